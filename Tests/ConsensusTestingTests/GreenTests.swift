@@ -61,4 +61,15 @@ final class GreenTests: XCTestCase {
       XCTAssertTrue("\($0)".contains("runs is -1"), "\($0)")
     }
   }
+
+  func testOwnSourcesAreNoWayAroundTheRefusal() {
+    XCTAssertThrowsError(try attempt { ($0.source, $0.load.keys) = (EditedSource(), 0) }) {
+      assertSays($0, "load.keys is 0")
+    }
+    var profile = SwarmProfile(name: "empty")
+    profile.operationKinds = []
+    XCTAssertThrowsError(try attempt { $0.source = SwarmSource(profile) }) {
+      assertSays($0, "no operationKinds")
+    }
+  }
 }

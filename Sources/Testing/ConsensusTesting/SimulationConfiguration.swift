@@ -69,7 +69,12 @@ extension SimulationConfiguration {
     var found: [String] = []
     func require(_ holds: Bool, _ problem: String) { if !holds { found.append(problem) } }
     require(runs >= 0, "runs is \(runs), must be 0 or more")
-    guard source == nil else { return found }
+    if let profile = (source as? SwarmSource)?.profile {
+      require(!profile.operationKinds.isEmpty, "the profile has no operationKinds")
+      require(profile.members.overlaps(1...9), "the profile's members must lie within 1...9")
+      require(profile.timescale.lowerBound > .zero, "the profile's timescale must be more than 0")
+      return found
+    }
     let nodes = NodeID.limit
     require(
       members.lowerBound >= 1 && members.upperBound <= nodes,
