@@ -78,4 +78,16 @@ final class FirstLineTests: XCTestCase {
       XCTAssertTrue("\($0)".contains("two ways: hello from n"), "\($0)")
     }
   }
+
+  func testAWriteThatWasRefusedIsNamed() throws {
+    let history = [get(9, 2...3)]
+    let violation = checkLinearizable(history, model: KeyedRegisters()).verdict.violation
+    var refused = OperationRecord(
+      id: RequestID(process: 0, sequence: 0), client: 0, command: .put(key: 1, value: 9),
+      calledAt: .zero)
+    refused.ending = .refused(at: .zero)
+    XCTAssertEqual(
+      Judge.sentence(try XCTUnwrap(violation), history, records: [refused]),
+      "client 2 reads 9 from k1, although put k1 9 of client 0 was refused")
+  }
 }

@@ -67,4 +67,29 @@ final class ReportTests: XCTestCase {
         "  not drawn, for they take no part: 1 of 3 nodes",
       ])
   }
+
+  func testStepsOfAStoreAreDrawn() throws {
+    let campaign = QuirkyCampaign { _, _, io in
+      io.note(.store(.applied(index: 1, .compact(revision: 9), .failed(.compacted))))
+      return nil
+    }
+    let example = try campaign.failure()
+    assertSays(
+      SpaceTimeDiagram(example.result.trace, of: example.finding, nodes: 3).lines, "compact")
+  }
+
+  func testAFindingWithoutATimeHasItsDiagram() throws {
+    var campaign = QuirkyCampaign()
+    campaign.configuration.historyCheck = {
+      $0.count > 2 ? Finding(.client, "Mine", "too many", at: .zero) : nil
+    }
+    assertSays(try campaign.failure(), "<- c")
+  }
+
+  func testAnswersAfterTheTimeoutAreHintedAt() throws {
+    var campaign = QuirkyCampaign()
+    campaign.configuration.load.timeout = .microseconds(100)
+    campaign.configuration.recoveryLimit = .milliseconds(300)
+    assertSays(try campaign.failure(), "is its timeout of 100 us too short?")
+  }
 }

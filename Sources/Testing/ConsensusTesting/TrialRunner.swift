@@ -129,7 +129,10 @@ public struct Judge: Sendable {
       }
       return result.verdict
     }
-    if let finding = historyCheck?(result.history) { return .violation(finding) }
+    if var finding = historyCheck?(result.history) {
+      if finding.time == .zero { finding.time = result.endedAt }
+      return .violation(finding)
+    }
     if checks.contains(.linearizable), let verdict = linearizability(result) { return verdict }
     if case .undecided = result.verdict { return result.verdict }
     if checks.contains(.recovers), case .stalled(let clients) = result.recovery {
@@ -151,7 +154,8 @@ public struct Judge: Sendable {
       return .violation(
         Finding(
           .client, "Linearizability", site: culprit.input.siteName,
-          Self.sentence(violation, history) + "\n" + violation.description, at: time))
+          Self.sentence(violation, history, records: result.history) + "\n" + violation.description,
+          at: time))
     case .unknown(let states): return .undecided("\(states) states of the search for an order")
     case .linearizable: break
     }
@@ -171,10 +175,17 @@ public struct Judge: Sendable {
     }
     let names = clients.map { "c\($0)" }.joined(separator: ", ")
     let limit = (trial.healing?.limit ?? .zero).text
+    let late = trial.clients.first {
+      clients.contains($0.id) && result.answeredLate.contains($0.id)
+    }
+    let hint = late.map {
+      "\nAnswers came after c\($0.id) had given up: is its timeout of \($0.timeout.text) too short?"
+    }
     return .violation(
       Finding(
         .liveness, "L2", site: "client",
-        "\(limit) after all faults had ended, \(names) had no answer yet", at: result.endedAt))
+        "\(limit) after all faults had ended, \(names) had no answer yet" + (hint ?? ""),
+        at: result.endedAt))
   }
 }
 

@@ -5,7 +5,8 @@ struct CausalPast {
   let records: [TraceRecord]
 
   init(of finding: Finding, in trace: [TraceRecord]) {
-    let past = trace.filter { $0.time <= finding.time && $0.kind != .violation }
+    let isTimeless = finding.time == .zero && finding.kind != .nondeterminism
+    let past = trace.filter { (isTimeless || $0.time <= finding.time) && $0.kind != .violation }
     guard let last = past.last else {
       records = []
       return

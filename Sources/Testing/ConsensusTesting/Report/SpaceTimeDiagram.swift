@@ -37,7 +37,7 @@ public struct SpaceTimeDiagram {
   private static func rows(
     _ past: [TraceRecord], _ finding: Finding, _ canvas: DiagramCanvas
   ) -> [String] {
-    let isOfStore = "MLW".contains(finding.invariant.prefix(1)) && finding.kind == .safety
+    let isOfStore = "MLW".contains(finding.invariant.prefix(1)) && finding.kind != .liveness
     func draw(_ records: [TraceRecord]) -> [String] {
       var rows = DiagramRows(canvas: canvas, storeOf: isOfStore ? finding.nodes : [])
       for record in records { rows.add(record) }

@@ -24,6 +24,8 @@ public struct RunResult: Sendable {
   public var trace: [TraceRecord]
   /// The messages of the trace that arrived.
   package var arrivals: [Arrival] = []
+  /// The clients that gave up a call of phase 2 whose answer came afterwards.
+  package var answeredLate: Set<Int> = []
   /// The last probe of each node; nil for one that is down or shows nothing.
   public var probes: [ConsensusProbe?]
   /// The last configuration of voters that each node reported; nil for none.

@@ -157,7 +157,10 @@ extension World {
   ) {
     guard let place = clients[slot].call, history[place].id == id, clients[slot].isAsking,
       clients[slot].node == node
-    else { return }
+    else {
+      if !reply.isRetry { missAnswer(to: id) }
+      return
+    }
     digest.combine(7 &+ UInt64(id.process) << 8)
     reply.combine(into: &digest)
     cause = from
@@ -180,6 +183,13 @@ extension World {
       clients[slot].node = next(after: node)
       scheduleTurn(slot, at: now + .milliseconds(20))
     }
+  }
+
+  @usableFromInline mutating func missAnswer(to id: RequestID) {
+    guard faults.isHealed, let call = history.last(where: { $0.id == id }), call.ending == .unknown,
+      call.calledAt >= .zero + trial.duration
+    else { return }
+    answeredLate.insert(call.client)
   }
 
   /// Notes what the client learns of its session.

@@ -38,6 +38,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline var recovery = Recovery.notTried
   /// The nodes that clients ask: all, or the core once healed.
   @usableFromInline var asked: [NodeID]
+  var answeredLate: Set<Int> = []
   var tieDraws: Draws
 
   /// Sets a run up; throws what is wrong with the trial. `listener` hears of each step of a
@@ -143,6 +144,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
       verdict: verdict, digest: digest, events: agenda.delivered, endedAt: now, history: history,
       recovery: recovery, counts: counts, trace: recorder.records,
       probes: machines.map { $0.isUp ? $0.probe : nil })
+    result.answeredLate = answeredLate
     result.arrivals = recorder.arrivals
     result.configurations = machines.map(\.configuration)
     result.unavailability = observer.unavailability
