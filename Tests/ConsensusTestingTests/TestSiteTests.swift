@@ -37,6 +37,15 @@ final class TestSiteTests: XCTestCase {
       func works(_ n: Int) throws {
         try calmer()
       }
+      func testCluster() {}
+      @Suite struct Modern {
+        @Test func viaHelper() { campaign() }
+        func campaign() {}
+        @Test func `keeps its word`() {
+          func local() {}
+          testCluster()
+        }
+      }
       """,
     ]
     for (name, text) in files {
@@ -64,5 +73,13 @@ final class TestSiteTests: XCTestCase {
     XCTAssertEqual(filter("calm(_:)", in: "Support/Helpers.swift"), "'testOne|works'")
     XCTAssertEqual(filter("calmer()", in: "Support/Helpers.swift"), "works")
     XCTAssertEqual(filter("unused()", in: "Support/Helpers.swift"), "Helpers")
+  }
+
+  func testHelpersThatLookLikeTestsAreNone() {
+    XCTAssertEqual(filter("campaign()", in: "Others.swift"), "viaHelper")
+    for function in ["testCluster()", "local()", "`keeps its word`()"] {
+      XCTAssertEqual(filter(function, in: "Others.swift"), "keeps.its.word")
+    }
+    XCTAssertEqual(filter("works(_:)", in: "Support/Helpers.swift"), "works")
   }
 }

@@ -22,10 +22,13 @@ public struct TestSite: Hashable, Sendable {
   /// What `swift test --filter` finds the test by: its name, or those of the tests that call it if
   /// it is a helper.
   var filter: String {
-    if name.hasPrefix("test") || TestSources([filePath]).isTest(name) { return name }
+    let name = TestSources.name(function[...])
     for files in TestSources.files(around: filePath) {
-      if let filter = TestSources(files).filter(forCallersOf: name) { return filter }
+      let sources = TestSources(files)
+      if sources.isTest(name) { return name }
+      if let filter = sources.filter(forCallersOf: name) { return filter }
     }
+    if name.hasPrefix("test") { return name }
     let file = fileID.split(separator: "/").last ?? ""
     return String(file.prefix { $0 != "." })
   }

@@ -29,26 +29,46 @@ struct TestSources {
   }
 
   private mutating func read(_ text: String) {
-    var type = ""
-    var before: [Substring] = []
-    let first = functions.count
+    var type = (name: "", mayBeCase: false)
+    var isMarked = false
+    var depth: Int?
     for line in text.split(separator: "\n") {
-      let words = line.split { !($0.isLetter || $0.isNumber || $0 == "_" || $0 == "@") }
+      let code = line.drop(while: \.isWhitespace)
+      guard let first = code.first, !code.hasPrefix("//") else { continue }
+      let indent = line.count - code.count
+      if let depth, indent > depth || "){#".contains(first) {
+        functions[functions.count - 1].body += line + "\n"
+        continue
+      }
+      depth = nil
+      let words = code.split { !($0.isLetter || $0.isNumber || $0 == "_" || $0 == "@") }
+      isMarked = isMarked || words.contains("@Test")
       if let place = words.firstIndex(of: "func"), place + 1 < words.count {
-        let isMarked = (before.suffix(3) + [line]).contains { $0.contains("@Test") }
-        let name = String(words[place + 1])
+        let name = Self.name(code[words[place].endIndex...].dropFirst())
+        let isCase =
+          indent > 0 && type.mayBeCase && name.hasPrefix("test") && code.contains(name + "()")
+          && !words[..<place].contains { ["private", "fileprivate", "static"].contains($0) }
         functions.append(
-          Function(name: name, type: type, isTest: isMarked || name.hasPrefix("test")))
-        before = []
-      } else if line.first != " ",
-        let place = words.firstIndex(where: { ["class", "struct", "extension"].contains($0) }),
+          Function(
+            name: name, type: indent > 0 ? type.name : "", isTest: isMarked || isCase,
+            body: line + "\n"))
+        (isMarked, depth) = (false, indent)
+      } else if indent == 0, let place = words.firstIndex(where: Self.types.contains),
         place + 1 < words.count
       {
-        type = String(words[place + 1])
+        type = (String(words[place + 1]), ["class", "extension"].contains(words[place]))
       }
-      before.append(line)
-      if functions.count > first { functions[functions.count - 1].body += line + "\n" }
     }
+  }
+
+  private static let types: [Substring] = ["class", "extension", "struct", "enum", "actor"]
+
+  /// The name of the function with which `text` begins, as a pattern that needs no quotes.
+  static func name(_ text: Substring) -> String {
+    let name =
+      text.first == "`"
+      ? text.dropFirst().prefix { $0 != "`" } : text.prefix { !"(<".contains($0) }
+    return String(name.map { $0.isLetter || $0.isNumber || $0 == "_" ? $0 : "." })
   }
 
   func isTest(_ name: String) -> Bool { functions.contains { $0.name == name && $0.isTest } }
@@ -73,18 +93,22 @@ struct TestSources {
 
   /// The file at `path`, then all Swift files of its folder, and so on as far out as the package
   /// goes.
-  static func files(around path: String) -> [[String]] {
+  static func files(around path: String) -> some Sequence<[String]> {
     let manager = FileManager.default
     var folder = URL(fileURLWithPath: path).deletingLastPathComponent()
-    var all = [[path]]
-    while folder.pathComponents.count > 1 {
-      let manifest = folder.appending(path: "Package.swift").path
-      if manager.fileExists(atPath: manifest) { return all }
-      let names = (try? manager.subpathsOfDirectory(atPath: folder.path)) ?? []
-      all.append(
-        names.filter { $0.hasSuffix(".swift") }.sorted().map { folder.path + "/" + $0 })
+    var places = [path]
+    while !manager.fileExists(atPath: folder.appending(path: "Package.swift").path) {
+      guard folder.pathComponents.count > 1 else {
+        places = [path]
+        break
+      }
+      places.append(folder.path)
       folder.deleteLastPathComponent()
     }
-    return [[path]]
+    return places.lazy.map { place -> [String] in
+      guard place != path else { return [path] }
+      let names = (try? manager.subpathsOfDirectory(atPath: place)) ?? []
+      return names.filter { $0.hasSuffix(".swift") }.sorted().map { place + "/" + $0 }
+    }
   }
 }
