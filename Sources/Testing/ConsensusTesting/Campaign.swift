@@ -8,6 +8,9 @@ struct Campaign {
   let surroundings: Surroundings
   var summary = SimulationSummary()
   private let guarded: GuardedRunner
+  private let store: FixtureStore?
+  /// The seeds that have not been run yet, with the numbers of their runs.
+  private var waiting: ArraySlice<(number: Int, seed: UInt64)> = []
   private let unfinished: UnfinishedRun
   private var undecided: [(seed: UInt64, reason: String)] = []
   /// Of the last runs, how many used up their events.
@@ -26,56 +29,41 @@ struct Campaign {
     self.site = site
     self.surroundings = surroundings
     unfinished = UnfinishedRun(site)
-    let progress = Progress(site.key)
+    store = configuration.fixtures.path(besides: site.filePath).map { FixtureStore(folder: $0) }
     guarded = GuardedRunner(
-      runner: runner, catchesTraps: configuration.catchesTraps && surroundings.catchesTraps
-    ) { seed in progress.wait("the run of seed \(seed) still goes on") }
+      runner: runner, catchesTraps: configuration.catchesTraps && surroundings.catchesTraps,
+      progress: Progress(site.key))
   }
 
   /// Replays what failed before, then runs `runs` trials. Throws the first counterexample.
   mutating func run(_ runs: Int) throws {
     let left = unfinished.read()
     defer { unfinished.remove() }
-    let store = configuration.fixtures.path(besides: site.filePath).map { FixtureStore(folder: $0) }
     for (file, fixture) in try store?.fixtures(of: site.name) ?? [] {
-      summary.fixtures += 1
-      try run(fixture.trial, file: file, store: nil, repeats: false)
-    }
-    let source = configuration.source ?? DefaultTrialSource()
-    let seeds = Seeds(test: site.key, fresh: surroundings.fresh)
-    if let fresh = surroundings.fresh {
-      Surroundings.announce("\(site.key): fresh seeds from \(fresh)")
+      try replay(fixture.trial, file: file, repeats: false)
     }
     if let seed = surroundings.seed {
-      try run(source.trial(seed: seed, configuration), file: nil, store: store, repeats: true)
+      try run(seed: seed, repeats: true)
       return try finish()
     }
     if let seed = left {
       Surroundings.announce("\(site.key): the last process ended in the run of seed \(seed)")
-      let trial = source.trial(seed: seed, configuration)
-      try run(trial, file: nil, store: store, repeats: false)
+      try run(seed: seed, repeats: false)
       summary.runs -= 1
     }
-    let interval = max(1, configuration.determinismInterval)
-    var numbers = (0..<(surroundings.runs ?? runs)).filter {
-      $0 % surroundings.shard.count == surroundings.shard.index
-    }[...]
-    while let number = numbers.first, undecidedInARow < Self.patience {
-      let alike = numbers.prefix(Self.togetherness).prefix { $0 % interval > 0 }
-      guard alike.count > 1, guarded.catchesTraps, !surroundings.announces else {
-        let trial = source.trial(seed: seeds.seed(number), configuration)
-        try run(trial, file: nil, store: store, repeats: number % interval == 0)
-        numbers.removeFirst()
-        continue
-      }
-      let ended = runTogether(alike.map { seeds.seed($0) }, of: source)
-      numbers.removeFirst(ended.count)
-      for (trial, result) in ended {
-        guard let result else {
-          try run(trial, file: nil, store: store, repeats: false, isQuiet: true)
-          continue
-        }
-        try settle(trial, result, file: nil, store: store)
+    let seeds = Seeds(test: site.key, fresh: surroundings.fresh)
+    if let fresh = surroundings.fresh {
+      Surroundings.announce("\(site.key): fresh seeds from \(fresh)")
+    }
+    let (interval, shard) = (max(1, configuration.determinismInterval), surroundings.shard)
+    let numbers = (0..<(surroundings.runs ?? runs)).filter { $0 % shard.count == shard.index }
+    waiting = ArraySlice(numbers.map { (number: $0, seed: seeds.seed($0)) })
+    while !waiting.isEmpty, undecidedInARow < Self.patience {
+      let alike = waiting.prefix(Self.togetherness).prefix { $0.number % interval > 0 }
+      let next = alike.isEmpty ? waiting.prefix(1) : alike
+      for run in try guarded.run(next.map(\.seed), draw: draw) {
+        waiting.removeFirst()
+        try settle(run, file: nil, repeats: alike.isEmpty)
       }
     }
     try finish()
@@ -84,14 +72,12 @@ struct Campaign {
   /// Runs that share a thread, most at a time: to change threads can take longer than a run.
   private static var togetherness: Int { 25 }
 
-  /// Runs the trials of `seeds` up to the first that does not pass.
-  private func runTogether(
-    _ seeds: [UInt64], of source: any TrialSource
-  ) -> [(trial: Trial, result: RunResult?)] {
-    let (unfinished, configuration) = (unfinished, configuration)
-    return guarded.runTogether(seeds.count) { number in
-      let trial = source.trial(seed: seeds[number], configuration)
-      unfinished.write(trial.seed)
+  /// Makes the trial of a seed, which is about to run.
+  private var draw: (UInt64) -> Trial {
+    { [configuration, unfinished, surroundings, site] seed in
+      if surroundings.announces { Surroundings.announce("\(site.key): seed \(seed)") }
+      let trial = (configuration.source ?? DefaultTrialSource()).trial(seed: seed, configuration)
+      unfinished.write(seed)
       return trial
     }
   }
@@ -119,129 +105,70 @@ struct Campaign {
     return !summary.counts.hadEffect && (all == 0 || summary.unavailable < all)
   }
 
-  /// Runs one trial; throws if it fails.
-  mutating func run(
-    _ trial: Trial, file: String?, store: FixtureStore?, repeats: Bool, isQuiet: Bool = false
-  ) throws {
-    if surroundings.announces {
-      Surroundings.announce("\(site.key): seed \(trial.seed)" + (file.map { ", \($0)" } ?? ""))
-    }
-    if file == nil { unfinished.write(trial.seed) }
-    let result = try guarded.run(trial, isQuiet: isQuiet, toldTo: try surroundings.listener())
-    try settle(trial, result, file: file, store: store)
-    guard repeats, configuration.checks.contains(.deterministic) else { return }
-    let again = try guarded.run(trial)
-    if again.digest != result.digest {
-      let finding = try Divergence.finding(of: trial, guarded)
-      throw try counterexample(finding, trial, file, store)
-    }
+  private mutating func run(seed: UInt64, repeats: Bool) throws {
+    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw)
+    try settle(runs[0], file: nil, repeats: repeats)
   }
 
-  /// Takes the result of a run into account; throws if it failed.
-  private mutating func settle(
-    _ trial: Trial, _ result: RunResult, file: String?, store: FixtureStore?
-  ) throws {
-    summary.runs += file == nil ? 1 : 0
+  /// Runs the trial of a fixture; throws if it fails.
+  mutating func replay(_ trial: Trial, file: String, repeats: Bool) throws {
+    if surroundings.announces { Surroundings.announce("\(site.key): \(file)") }
+    let runs = try guarded.run([trial.seed], onto: surroundings.tape()) { _ in trial }
+    try settle(runs[0], file: file, repeats: repeats)
+  }
+
+  /// Takes a run into account; throws if it failed.
+  private mutating func settle(_ run: JudgedRun, file: String?, repeats: Bool) throws {
+    let result = run.result
+    if file == nil { summary.runs += 1 } else { summary.fixtures += 1 }
     summary.add(result)
     undecidedInARow = result.lastWork == nil ? 0 : undecidedInARow + 1
     switch result.verdict {
-    case .violation(let finding): throw try counterexample(finding, trial, file, store)
+    case .violation(let finding): throw counterexample(finding, run, file)
     case .undecided(let reason):
       let work = result.lastWork.map { ", mostly \($0)" } ?? ""
-      undecided.append((trial.seed, reason + work))
+      undecided.append((run.seed, reason + work))
+    case .unavailableByDesign where run.trap != nil && !TrapGuard.hasRoom:
+      let reason = "too many traps for one process; `io.halt` stops a node without one"
+      throw UndecidedRuns(site: site, runs: [(run.seed, reason)])
     case .unavailableByDesign: summary.unavailable += 1
     case .pass: break
+    }
+    guard repeats, run.trap == nil, configuration.checks.contains(.deterministic) else { return }
+    let again = try guarded.run([run.seed]) { _ in run.trial }[0]
+    if again.result.digest != result.digest {
+      throw counterexample(Divergence.unexplained, again, file)
     }
   }
 }
 
 extension Campaign {
-  /// The report of a failing trial, made small. The trial is kept as it is first, so that nothing
-  /// that happens meanwhile can lose it.
-  private func counterexample(
-    _ finding: Finding, _ trial: Trial, _ file: String?, _ store: FixtureStore?
-  ) throws -> Counterexample {
-    let kept = file ?? store?.save(failure(finding, trial, nil), test: site.name)
-    var example = Counterexample(
-      finding: finding, trial: trial,
-      result: try guarded.run(trial, recording: true, isQuiet: true),
-      site: site, fixture: kept)
-    if file == nil, surroundings.shrinks, finding.kind != .nondeterminism,
-      let small = try smaller(example)
-    {
-      example = small
-      example.fixture = store?.save(failure(small.finding, small.trial, small), test: site.name)
-      if let kept, kept != example.fixture { store?.remove(kept) }
+  /// The report of a failing trial, made small. The trial is kept and named as it is first, so that
+  /// nothing that happens meanwhile can lose it.
+  private func counterexample(_ finding: Finding, _ run: JudgedRun, _ file: String?)
+    -> Counterexample
+  {
+    var first = Counterexample(finding: finding, trial: run.trial, result: run.result, site: site)
+    first.fixture = file ?? save(first)
+    Surroundings.announce(
+      "\(site.key): \(file ?? "seed \(run.seed)") fails: \(FailureReport(first).headline)")
+    let inquiry = Inquiry(first, after: run, guarded, configuration)
+    inquiry.explain(shrinking: file == nil && surroundings.shrinks)
+    let kept = file ?? save(inquiry.example) ?? first.fixture
+    if let old = first.fixture, old != kept { store?.remove(old) }
+    surroundings.keep(inquiry.example.result.trace)
+    if run.trap != nil, !waiting.isEmpty {
+      inquiry.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw)
     }
-    try surroundings.keep(example.result.trace)
+    var example = inquiry.example
+    example.fixture = kept
     return example
   }
 
-  private func failure(
-    _ finding: Finding, _ trial: Trial, _ example: Counterexample?
-  ) -> FailureFile {
-    FailureFile(
-      test: site.key, of: runner.subject, finding: finding, trial: trial,
-      digest: example?.result.digest ?? RunDigest(), shrunk: example?.shrunk)
-  }
-
-  /// The smallest trial that fails alike; nil if there is none, or if it does not fail again.
-  private func smaller(_ example: Counterexample) throws -> Counterexample? {
-    let progress = Progress(site.key)
-    var bounds = Shrinker.Bounds()
-    bounds.runs = configuration.shrinkLimit
-    bounds.events = configuration.shrinkEventLimit
-    bounds.members = configuration.members.lowerBound
-    bounds.isOver = { [limit = configuration.shrinkTimeLimit] shrunk in
-      progress.wait(
-        "\(example.finding.signature) with seed \(example.trial.seed) gets smaller: "
-          + "\(shrunk.trial.sizeText) after \(shrunk.runs) runs")
-      return limit.map { progress.elapsed > $0 } ?? false
-    }
-    guard let shrunk = guarded.shrink(example.trial, within: bounds, of: example.finding) else {
-      return nil
-    }
-    let result = try guarded.run(shrunk.trial, recording: true, isQuiet: true)
-    guard case .violation(let finding) = result.verdict,
-      finding.signature == example.finding.signature
-    else { return nil }
-    var small = example
-    (small.finding, small.trial, small.result) = (finding, shrunk.trial, result)
-    small.shrunk = shrunk
-    return small
-  }
-}
-
-extension GuardedRunner {
-  /// Makes a trial small that fails with `finding`.
-  fileprivate func shrink(
-    _ trial: Trial, within bounds: Shrinker.Bounds, of finding: Finding
-  ) -> ShrunkTrial? {
-    // The signature of a trap follows from the story.
-    let isRecorded = finding.invariant == "Trap"
-    return Shrinker.shrink(
-      trial, within: bounds,
-      story: { (try? run($0, recording: true, isQuiet: true).trace) ?? [] },
-      run: { trial in
-        guard let result = try? run(trial, recording: isRecorded, isQuiet: true) else {
-          return Shrinker.Outcome(failure: nil, events: 0)
-        }
-        guard case .violation(let finding) = result.verdict else {
-          return Shrinker.Outcome(failure: nil, events: result.events)
-        }
-        return Shrinker.Outcome(failure: TrialFailure(finding), events: result.events)
-      })
-  }
-}
-
-extension TrialRunner {
-  /// Makes a failing trial small in at most `limit` runs; nil if it does not fail.
-  public func shrink(_ trial: Trial, limit: Int = 600) -> ShrunkTrial? {
-    Shrinker.shrink(
-      trial, limit: limit, story: { (try? run($0, recording: true).trace) ?? [] },
-      run: { trial in
-        guard case .violation(let finding)? = try? run(trial).verdict else { return nil }
-        return TrialFailure(finding)
-      })
+  private func save(_ example: Counterexample) -> String? {
+    let file = FailureFile(
+      test: site.key, of: runner.subject, finding: example.finding, trial: example.trial,
+      digest: example.result.digest, shrunk: example.shrunk)
+    return store?.save(file, test: site.name)
   }
 }

@@ -14,6 +14,8 @@ public struct Counterexample: Error, CustomStringConvertible {
   public var fixture: String?
   /// The result of the shrinker; nil if the trial was not made smaller.
   public var shrunk: ShrunkTrial?
+  /// What else the runs after the failure showed, or why they were cut short.
+  public var remarks: [String] = []
 
   public init(
     finding: Finding, trial: Trial, result: RunResult, site: TestSite, fixture: String? = nil,

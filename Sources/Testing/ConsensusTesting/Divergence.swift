@@ -2,18 +2,18 @@ import HostileWorld
 
 /// Finds where two runs of the same trial part.
 enum Divergence {
-  static func finding(of trial: Trial, _ runner: GuardedRunner) throws -> Finding {
+  /// All that digests tell.
+  static let unexplained = finding("the same trial went two ways", at: nil)
+
+  /// `record` runs the trial once more; nil if it cannot.
+  static func finding(_ record: () -> RunResult?) -> Finding {
     // What a run draws for itself may be the same twice by chance.
     for _ in 0..<8 {
-      let first = try runner.run(trial, recording: true, isQuiet: true)
-      let second = try runner.run(trial, recording: true, isQuiet: true)
+      guard let first = record(), let second = record() else { return unexplained }
       if let found = finding(first, second) { return found }
     }
-    return Finding(
-      .nondeterminism, "Determinism", site: "",
-      "the same trial went two ways, and always the same one while it was watched\n"
-        + "Does a node use a clock, random numbers, or the order of a Set or Dictionary?", at: .zero
-    )
+    return finding(
+      "the same trial went two ways, and always the same one while it was watched", at: nil)
   }
 
   /// Nil if they went the same way.

@@ -18,6 +18,7 @@ public struct FailureReport {
     var lines = Fold.lines(place + headline, most: 6) + [""]
     lines += details.flatMap { Fold.lines($0, most: 2) }
     lines += reproduction
+    lines += example.remarks.flatMap { Fold.lines("note    " + $0, most: 2) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
     lines += story(height: min(24, max(8, 54 - lines.count)))
@@ -29,10 +30,11 @@ public struct FailureReport {
   /// Whether a test asked; else a command did, which says itself how to ask again.
   private var isTest: Bool { !example.site.filePath.isEmpty }
 
-  private var headline: String {
+  var headline: String {
     let first = finding.message.split(separator: "\n").first ?? ""
-    return "\(finding.kind.rawValue.uppercased()) \(finding.invariant): \(first) "
-      + "(\(finding.time.text))"
+    let isTimed = finding.time > .zero || !example.result.trace.isEmpty
+    return "\(finding.kind.rawValue.uppercased()) \(finding.invariant): \(first)"
+      + (isTimed ? " (\(finding.time.text))" : "")
   }
 
   /// The rest of the finding's message. What decides comes last; of a long one the middle is left
@@ -92,7 +94,8 @@ public struct FailureReport {
 
   /// The faults that had begun when it happened, in the order in which they did.
   private var begunFaults: [Fault] {
-    example.result.trace.filter { $0.kind == .faultBegin && $0.time <= finding.time }
+    guard !example.result.trace.isEmpty else { return example.trial.faults.faults }
+    return example.result.trace.filter { $0.kind == .faultBegin && $0.time <= finding.time }
       .compactMap { record in
         example.trial.faults.faults.first { record.text.hasPrefix("f\($0.id) ") }
       }
@@ -124,6 +127,7 @@ public struct FailureReport {
   }
 
   private func story(height: Int) -> [String] {
+    guard !example.result.trace.isEmpty else { return [] }
     var style = SpaceTimeDiagram.Style()
     style.height = height
     style.hasColor = hasColor

@@ -75,8 +75,7 @@
   let path =
     fixture.hasPrefix("/") ? fixture : (folder.map { $0 + "/" } ?? "") + fixture
   var campaign = Campaign(runner, configuration, site, try .current())
-  campaign.summary.fixtures = 1
   let trial = try FixtureStore.read(path).trial
-  try campaign.run(trial, file: path, store: nil, repeats: true)
+  try campaign.replay(trial, file: path, repeats: true)
   return campaign.summary
 }

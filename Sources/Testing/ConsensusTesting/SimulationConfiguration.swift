@@ -45,8 +45,9 @@ public struct SimulationConfiguration: Sendable {
   public var shrinkLimit = 600
   /// Events that all of these runs may take together.
   public var shrinkEventLimit: UInt64 = 20_000_000
-  /// Time on the clock of the machine after which the smallest trial so far is reported; nil for
-  /// no limit, so that the report is the same on every machine.
+  /// Time on the clock of the machine for all runs that follow a failure, after which the smallest
+  /// trial so far is reported; nil to give up only runs that do not end, so that the report is the
+  /// same on every machine.
   public var shrinkTimeLimit: Duration? = .seconds(60)
   /// Whether a subject that traps has failed like any other. On Linux its runs then have a thread
   /// of their own; elsewhere, or if false, a trap ends the process.
@@ -64,6 +65,9 @@ public struct SimulationConfiguration: Sendable {
 }
 
 extension SimulationConfiguration {
+  /// The sizes of the clusters that its source draws, as far as that is known.
+  var drawnMembers: ClosedRange<Int> { (source as? SwarmSource)?.profile.members ?? members }
+
   /// Everything that no campaign can be drawn from; empty if all is well.
   func problems(runs: Int) -> [String] {
     var found: [String] = []

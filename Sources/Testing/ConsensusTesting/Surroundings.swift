@@ -62,19 +62,23 @@ struct Surroundings: Sendable {
   private static func flag(_ text: String) -> Bool? { ["0": false, "1": true][text] }
 
   /// Writes the steps of a failing trial where they are wanted.
-  func keep(_ steps: [TraceRecord]) throws {
-    guard let trace else { return }
-    let text = steps.map { "\($0)\n" }.joined()
-    try Data(text.utf8).write(to: URL(fileURLWithPath: trace))
+  func keep(_ steps: [TraceRecord]) {
+    guard !steps.isEmpty, let file = traceFile() else { return }
+    try? file.write(contentsOf: Data(steps.map { "\($0)\n" }.joined().utf8))
   }
 
   /// Writes each step at once, for a run that may not come to its end; nil if nobody asked.
-  func listener() throws -> (@Sendable (TraceRecord) -> Void)? {
-    guard let trace, seed != nil else { return nil }
-    let url = URL(fileURLWithPath: trace)
-    try Data().write(to: url)
-    let file = try FileHandle(forWritingTo: url)
-    return { try? file.write(contentsOf: Data("\($0)\n".utf8)) }
+  func tape() -> Tape? {
+    guard seed != nil, let file = traceFile() else { return nil }
+    return Tape { try? file.write(contentsOf: Data("\($0)\n".utf8)) }
+  }
+
+  private func traceFile() -> FileHandle? {
+    guard let trace else { return nil }
+    try? Data().write(to: URL(fileURLWithPath: trace))
+    let file = FileHandle(forWritingAtPath: trace)
+    if file == nil { Self.announce("FEDSIM_TRACE is '\(trace)', which cannot be written") }
+    return file
   }
 
   /// Says something beside the test's own output.
@@ -83,19 +87,23 @@ struct Surroundings: Sendable {
   }
 }
 
+struct Stopwatch {
+  private let start = SuspendingClock.now
+
+  var elapsed: Duration { start.duration(to: .now) }
+}
+
 /// Says on stderr what takes long: every ten seconds, with the time since the beginning.
 final class Progress {
   private let name: String
-  private let start = ContinuousClock.now
+  private let clock = Stopwatch()
   private var last = Duration.zero
 
   init(_ name: String) { self.name = name }
 
-  var elapsed: Duration { start.duration(to: .now) }
-
   /// Says `text` if the last line is old enough.
   func wait(_ text: @autoclosure () -> String) {
-    let now = elapsed
+    let now = clock.elapsed
     guard now - last >= .seconds(10) else { return }
     last = now
     Surroundings.announce("\(name): \(text()), \(now.components.seconds) s so far")

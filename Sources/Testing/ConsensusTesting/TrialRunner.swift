@@ -2,14 +2,14 @@
 ///
 /// It is a function of the trial alone; campaigns, shrinkers and replays all call it.
 public struct TrialRunner {
-  @usableFromInline let body: (Trial, Recording?) throws(InvalidTrial) -> RunResult
+  @usableFromInline let body: (Trial, Attendance) throws(InvalidTrial) -> RunResult
   @usableFromInline let judge: Judge
   /// Name of the subject's type, for files of failing trials.
   public let subject: String
 
   @inlinable init(
     judge: Judge, subject: String = "",
-    body: @escaping (Trial, Recording?) throws(InvalidTrial) -> RunResult
+    body: @escaping (Trial, Attendance) throws(InvalidTrial) -> RunResult
   ) {
     self.judge = judge
     self.subject = subject
@@ -70,24 +70,36 @@ public struct TrialRunner {
     watchedBy observer: @escaping (Trial) -> Observer
   ) -> TrialRunner {
     TrialRunner(judge: Judge(configuration), subject: "\(Node.self)") {
-      (trial, recording) throws(InvalidTrial) in
+      (trial, attendance) throws(InvalidTrial) in
       var world = try World(
-        subject, trial, options: options, observer: observer(trial), recording: recording != nil,
-        toldTo: recording?.listener)
+        subject, trial, options: options, observer: observer(trial),
+        recording: attendance.isRecorded,
+        toldTo: attendance.listener)
+      world.attend(logListener: attendance.logListener, isCalledOff: attendance.isCalledOff)
       return world.run()
     }
   }
 
   /// Runs `trial` and judges what came of it: the verdict is complete.
   public func run(_ trial: Trial, recording: Bool = false) throws(InvalidTrial) -> RunResult {
-    judged(try unjudged(trial, recording ? Recording() : nil), trial)
+    judged(try unjudged(trial, Attendance(isRecorded: recording)), trial)
+  }
+
+  /// Makes a failing trial small in at most `limit` runs; nil if it does not fail.
+  public func shrink(_ trial: Trial, limit: Int = 600) -> ShrunkTrial? {
+    Shrinker.shrink(
+      trial, limit: limit, story: { (try? run($0, recording: true).trace) ?? [] },
+      run: { trial in
+        guard case .violation(let finding)? = try? run(trial).verdict else { return nil }
+        return TrialFailure(finding)
+      })
   }
 
   /// Runs `trial`; the verdict is that of the observer alone.
-  func unjudged(_ trial: Trial, _ recording: Recording?) throws(InvalidTrial) -> RunResult {
+  func unjudged(_ trial: Trial, _ attendance: Attendance) throws(InvalidTrial) -> RunResult {
     let problems = trial.problems
     guard problems.isEmpty else { throw InvalidTrial(problems: problems) }
-    return try body(trial, recording)
+    return try body(trial, attendance)
   }
 
   func judged(_ result: RunResult, _ trial: Trial) -> RunResult {
@@ -97,12 +109,13 @@ public struct TrialRunner {
   }
 }
 
-/// Asks for the story of a run.
-@usableFromInline struct Recording {
+/// What is asked of a run while it goes on.
+@usableFromInline struct Attendance {
+  @usableFromInline var isRecorded = false
   /// Hears of each step as it happens.
   @usableFromInline var listener: (@Sendable (TraceRecord) -> Void)?
-
-  init(toldTo listener: (@Sendable (TraceRecord) -> Void)? = nil) { self.listener = listener }
+  @usableFromInline var logListener: (@Sendable (String) -> Void)?
+  @usableFromInline var isCalledOff: (() -> Bool)?
 }
 
 /// Adds to what the observer found in a run what clients saw, and whether they were served.

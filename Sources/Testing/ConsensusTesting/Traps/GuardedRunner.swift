@@ -1,97 +1,110 @@
 import HostileWorld
 
-/// Runs trials for a campaign. A subject that traps has failed like any other, and the campaign
-/// goes on.
+/// A trial, and what came of it.
+struct JudgedRun {
+  /// The seed that drew it.
+  var seed: UInt64
+  var trial: Trial
+  var result: RunResult
+  var trap: Trap?
+  /// On the clock of the machine.
+  var duration: Duration
+
+  var finding: Finding? {
+    if case .violation(let finding) = result.verdict { finding } else { nil }
+  }
+}
+
+/// Draws, runs and judges trials for a campaign, so that a trap in any of it ends no process.
 struct GuardedRunner {
   let runner: TrialRunner
   /// Whether traps are findings; else they end the process.
   let catchesTraps: Bool
-  /// Called with the seed every ten seconds while a run goes on.
-  var whileWaiting: (UInt64) -> Void = { _ in }
+  let progress: Progress
 
-  /// Runs `trial` and judges it. `listener` hears of each step as it happens.
+  /// Runs the trials that `draw` makes of `seeds` on one thread, at least one, and ends with the
+  /// first that does not pass. With a `limit` nothing reaches the terminal. Throws `InvalidTrial`
+  /// and `Overdue`.
   func run(
-    _ trial: Trial, recording: Bool = false, isQuiet: Bool = false,
-    toldTo listener: (@Sendable (TraceRecord) -> Void)? = nil
-  ) throws -> RunResult {
-    let isRecorded = recording || listener != nil
-    let tape = Tape(toldTo: listener)
-    guard let trap = try attempt(trial, isRecorded ? tape : nil, isQuiet: isQuiet) else {
-      return try ended.take(judgedBy: runner, trial)
+    _ seeds: [UInt64], onto tape: Tape? = nil, within limit: Duration? = nil,
+    draw: @escaping (UInt64) -> Trial
+  ) throws -> [JudgedRun] {
+    let clock = Stopwatch()
+    var attendance = Attendance()
+    if let tape {
+      attendance = Attendance(isRecorded: true, listener: tape.add, logListener: tape.log)
     }
-    if isRecorded { return runner.judged(result(of: trap, tape), trial) }
-    // Once more, for its story and its last words.
-    let again = Tape()
-    guard let second = try attempt(trial, again, isQuiet: true) else {
-      return runner.judged(result(of: trap, Tape()), trial)
+    if let limit { attendance.isCalledOff = { clock.elapsed > limit } }
+    let series = Series(runner, attendance)
+    func work() { series.run(seeds, draw) }
+    func goesOn() -> Bool {
+      if let limit { return clock.elapsed < limit + .milliseconds(500) }
+      guard clock.elapsed >= .seconds(10) else { return true }
+      let hint = TrapGuard.parked > 0 ? " (an earlier trap may hold a lock)" : ""
+      progress.wait("the run of seed \(series.seed) still goes on\(hint)")
+      return true
     }
-    return runner.judged(result(of: second, again), trial)
-  }
-
-  /// Runs up to `count` trials that `draw` makes, on one thread, and ends with the first that does
-  /// not pass. The result is nil if it trapped, or could not be run.
-  func runTogether(
-    _ count: Int, _ draw: @escaping (Int) -> Trial
-  ) -> [(trial: Trial, result: RunResult?)] {
-    let series = Series()
-    let runner = runner
-    func work() {
-      for number in 0..<count {
-        let trial = draw(number)
-        series.runs.append((trial, nil))
-        series.seed = trial.seed
-        guard let result = try? runner.run(trial) else { return }
-        series.runs[number].result = result
-        guard case .pass = result.verdict else { return }
-      }
+    if !catchesTraps {
+      work()
+    } else if let trap = try TrapGuard.run(isQuiet: limit != nil, work, goesOn: goesOn) {
+      return series.runs + [try series.stopped(by: trap, tape ?? Tape())]
     }
-    _ = TrapGuard.run(isQuiet: false, work) { whileWaiting(series.seed) }
+    if let error = series.error { throw error }
     return series.runs
   }
+}
 
-  private final class Series {
-    var runs: [(trial: Trial, result: RunResult?)] = []
-    /// Of the run that goes on: all that another thread may look at meanwhile.
-    var seed: UInt64 = 0
+/// Runs on one thread, and how far they have come.
+private final class Series {
+  /// Of the run that goes on: all that another thread may look at meanwhile.
+  private(set) var seed: UInt64 = 0
+  private(set) var runs: [JudgedRun] = []
+  private(set) var error: (any Error)?
+  private var trial: Trial?
+  private var end: SimTime?
+  private var clock = Stopwatch()
+  private let runner: TrialRunner
+  private let attendance: Attendance
+
+  init(_ runner: TrialRunner, _ attendance: Attendance) {
+    self.runner = runner
+    self.attendance = attendance
   }
 
-  private let ended = Slot()
-
-  /// The end of the last run that had one.
-  private final class Slot {
-    var result: Result<RunResult, InvalidTrial>?
-
-    func take(judgedBy runner: TrialRunner, _ trial: Trial) throws -> RunResult {
-      defer { result = nil }
-      guard let result else { throw InvalidTrial(problems: ["the run had no end"]) }
-      return runner.judged(try result.get(), trial)
-    }
-  }
-
-  /// Runs `trial` as far as it goes; returns how it trapped, or nil.
-  private func attempt(_ trial: Trial, _ tape: Tape?, isQuiet: Bool) throws -> Trap? {
-    let (runner, slot) = (runner, ended)
-    func work() {
-      do throws(InvalidTrial) {
-        slot.result = .success(try runner.unjudged(trial, tape.map { Recording(toldTo: $0.add) }))
-      } catch {
-        slot.result = .failure(error)
+  func run(_ seeds: [UInt64], _ draw: (UInt64) -> Trial) {
+    do {
+      for seed in seeds {
+        (self.seed, self.trial, end, clock) = (seed, nil, nil, Stopwatch())
+        let trial = draw(seed)
+        self.trial = trial
+        let unjudged = try runner.unjudged(trial, attendance)
+        if attendance.isCalledOff?() == true { throw Overdue(isStuck: false) }
+        end = unjudged.endedAt
+        let result = runner.judged(unjudged, trial)
+        runs.append(JudgedRun(seed: seed, trial: trial, result: result, duration: clock.elapsed))
+        guard case .pass = result.verdict else { return }
       }
+    } catch {
+      self.error = error
     }
-    guard catchesTraps else {
-      work()
-      return nil
-    }
-    return TrapGuard.run(isQuiet: isQuiet, work) { whileWaiting(trial.seed) }
   }
 
-  private func result(of trap: Trap, _ tape: Tape) -> RunResult {
-    let finding = tape.finding(of: trap)
+  /// The run that went on when the thread stopped.
+  func stopped(by trap: Trap, _ tape: Tape) throws -> JudgedRun {
+    guard let trial else {
+      throw InvalidTrial(problems: ["the source of trials trapped on seed \(seed): \(trap.message)"]
+      )
+    }
+    let ofCheck = end.map {
+      Finding(
+        .crash, "Trap", site: "check", "the check of the history trapped: \(trap.message)", at: $0)
+    }
+    let (finding, story) = (ofCheck ?? tape.finding(of: trap), tape.story)
     var result = RunResult(
-      verdict: .violation(finding), digest: RunDigest(), events: UInt64(tape.records.count),
-      endedAt: finding.time, history: [], recovery: .notTried, counts: RunCounts(),
-      trace: tape.records)
-    for record in tape.records { result.digest.combine(record.time.nanoseconds) }
-    return result
+      verdict: .violation(finding), digest: RunDigest(), events: UInt64(story.count),
+      endedAt: finding.time, history: [], recovery: .notTried, counts: RunCounts(), trace: story)
+    for record in story { result.digest.combine(record.time.nanoseconds) }
+    if ofCheck == nil { result = runner.judged(result, trial) }
+    return JudgedRun(seed: seed, trial: trial, result: result, trap: trap, duration: clock.elapsed)
   }
 }

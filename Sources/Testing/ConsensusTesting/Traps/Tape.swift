@@ -3,20 +3,35 @@ import HostileWorld
 /// The story of a run as it goes, for runs that do not come to their end. One thread writes, and
 /// another reads once that has stopped.
 final class Tape: @unchecked Sendable {
-  private(set) var records: [TraceRecord] = []
+  private var records: [TraceRecord] = []
+  /// What the handler that has not returned yet has logged.
+  private var lines: [TraceRecord] = []
   private let listener: (@Sendable (TraceRecord) -> Void)?
 
   init(toldTo listener: (@Sendable (TraceRecord) -> Void)? = nil) { self.listener = listener }
 
+  var story: [TraceRecord] { records + lines }
+
   func add(_ record: TraceRecord) {
     records.append(record)
-    listener?(record)
+    lines = []
+    let isLogged = record.kind == .note && record.text.hasPrefix("\"")
+    if !isLogged { listener?(record) }
+  }
+
+  func log(_ text: String) {
+    guard let event = records.last else { return }
+    let line = TraceRecord(
+      number: event.number + lines.count + 1, time: event.time, kind: .note, node: event.node,
+      cause: event.number, text: "\"\(text)\"")
+    lines.append(line)
+    listener?(line)
   }
 
   /// The finding that the run stopped by `trap`: in the handler of the last event.
   func finding(of trap: Trap) -> Finding {
     let last = records.last
-    let said = trap.message.isEmpty ? "signal \(trap.signal)" : trap.message
+    let said = trap.message
     guard let last, let node = last.node else {
       return Finding(.crash, "Trap", "the subject trapped: \(said)", at: last?.time ?? .zero)
     }

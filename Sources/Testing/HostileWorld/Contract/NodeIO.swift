@@ -23,6 +23,8 @@ public struct NodeIO<Payload: SimPayload> {
   @usableFromInline var effects = ContiguousArray<NodeEffect<Payload>>()
   /// Whether the run tells its story.
   @usableFromInline var isRecorded = false
+  /// Hears each line at once: a handler that traps has no effects.
+  @usableFromInline var logListener: (@Sendable (String) -> Void)?
 
   @usableFromInline init(id: NodeID, members: [NodeID]) {
     currentID = id
@@ -125,7 +127,10 @@ public struct NodeIO<Payload: SimPayload> {
   /// Adds a line to the story of the run, which reports and `FEDSIM_TRACE` show. Costs nothing in
   /// runs without a story; `text` must not change anything.
   @inlinable public mutating func log(_ text: @autoclosure () -> String) {
-    if isRecorded { effects.append(.log(text())) }
+    guard isRecorded else { return }
+    let line = text()
+    logListener?(line)
+    effects.append(.log(line))
   }
 
   /// A uniform whole number in 0 ..< `bound`.

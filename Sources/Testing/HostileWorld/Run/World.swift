@@ -24,6 +24,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   /// Messages held back on clogged links.
   @usableFromInline var held = ContiguousArray<Event>()
   @usableFromInline var isOver = false
+  @usableFromInline var isCalledOff: (() -> Bool)?
   /// The reason why the subject itself ended the run.
   var panic: Finding?
   /// Links are cut, clogged or filtered.
@@ -78,6 +79,15 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     schedulePlan()
   }
 
+  /// Lets `logListener` hear what nodes log before their handlers return, and ends the run after
+  /// the event at which `isCalledOff` says so; its result then means nothing.
+  @usableFromInline package mutating func attend(
+    logListener: (@Sendable (String) -> Void)?, isCalledOff: (() -> Bool)?
+  ) {
+    io.logListener = logListener
+    self.isCalledOff = isCalledOff
+  }
+
   /// The present.
   @inlinable public var now: SimTime { agenda.now }
 
@@ -88,7 +98,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     while !isOver, let event = agenda.next(by: end) {
       digest.combine(agenda.now.nanoseconds)
       handle(event)
-      if observer.hasFinding || agenda.delivered >= limit { break }
+      if observer.hasFinding || agenda.delivered >= limit || isCalledOff?() == true { break }
     }
     return conclude()
   }

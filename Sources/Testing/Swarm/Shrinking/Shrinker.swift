@@ -142,7 +142,8 @@ public struct Shrinker {
     guard let story, !isExhausted else { return nil }
     runs += 1
     events &+= cost
-    return ShrinkStory(story(best))
+    let records = story(best)
+    return records.isEmpty ? nil : ShrinkStory(records)
   }
 
   /// Removes as many of `items` as it can: all, then ever smaller runs of neighbours, until no

@@ -1,0 +1,143 @@
+import Swarm
+
+/// The runs that follow a failure: for its story, for a smaller trial, for how often it traps. Each
+/// has a deadline, and `example` is fit to be reported whatever comes of them.
+final class Inquiry {
+  private(set) var example: Counterexample
+  private let first: JudgedRun
+  private let guarded: GuardedRunner
+  private let configuration: SimulationConfiguration
+  private let clock = Stopwatch()
+  private var hasTrapped: Bool
+  private var hasOverflowed: Bool
+  private var isStuck = false
+
+  init(
+    _ example: Counterexample, after first: JudgedRun, _ guarded: GuardedRunner,
+    _ configuration: SimulationConfiguration
+  ) {
+    self.example = example
+    self.first = first
+    self.guarded = guarded
+    self.configuration = configuration
+    hasTrapped = first.trap != nil
+    hasOverflowed = first.trap?.isStackOverflow == true
+  }
+
+  func explain(shrinking: Bool) {
+    let trial = first.trial
+    if example.finding.kind == .nondeterminism {
+      example.finding = Divergence.finding { rerun(trial, recording: true)?.result }
+    } else {
+      // The signature of a trap follows from its story.
+      if first.trap != nil, let run = rerun(trial, recording: true), run.trap != nil { adopt(run) }
+      if shrinking, goesOn() { shrink() }
+    }
+    if example.result.trace.isEmpty, example.shrunk == nil, !isStuck,
+      let run = rerun(trial, recording: true)
+    {
+      example.result = run.result
+    }
+    if example.result.trace.isEmpty {
+      remark("no story: FEDSIM_SEED with FEDSIM_TRACE=path writes one as it goes")
+    }
+  }
+
+  /// Goes on with `seeds` until ten have trapped; `before` runs had not.
+  func countTraps(in seeds: [UInt64], before: Int, draw: @escaping (UInt64) -> Trial) {
+    var (runs, traps, others) = (before + 1, 1, 0)
+    for seed in seeds {
+      guard traps < 10, goesOn(), let run = rerun(seed, draw: draw) else { break }
+      runs += 1
+      if run.trap != nil { traps += 1 } else if run.finding != nil { others += 1 }
+    }
+    let left = before + 1 + seeds.count - runs
+    remark(
+      "\(traps) of \(runs) runs trapped" + (others > 0 ? ", \(others) failed otherwise" : "")
+        + (left > 0 ? "; \(left) more were not run" : ""))
+  }
+
+  private func shrink() {
+    // The rest of the time is for the story of what comes out.
+    let share = 0.8
+    let original = example
+    var bounds = Shrinker.Bounds()
+    bounds.runs = configuration.shrinkLimit
+    bounds.events = configuration.shrinkEventLimit
+    bounds.members = configuration.drawnMembers.lowerBound
+    bounds.isOver = { [self] shrunk in
+      guarded.progress.wait(
+        "\(original.finding.signature) with seed \(first.seed) gets smaller: "
+          + "\(shrunk.trial.sizeText) after \(shrunk.runs) runs")
+      return !goesOn(share)
+    }
+    let shrunk = Shrinker.shrink(first.trial, within: bounds) { [self] in
+      rerun($0, recording: true, share: share)?.result.trace ?? []
+    } run: { [self] trial in
+      if trial == first.trial {
+        return .init(failure: TrialFailure(original.finding), events: original.result.events)
+      }
+      let run = goesOn(share) ? rerun(trial, recording: first.trap != nil, share: share) : nil
+      if let run, run.finding?.signature == original.finding.signature { adopt(run) }
+      return .init(failure: run?.finding.map { TrialFailure($0) }, events: run?.result.events ?? 0)
+    }
+    guard let shrunk else { return }
+    (example.trial, example.shrunk) = (shrunk.trial, shrunk)
+    guard example.result.trace.isEmpty, let run = rerun(shrunk.trial, recording: true) else {
+      return
+    }
+    if run.finding?.signature == original.finding.signature {
+      adopt(run)
+    } else {
+      example = original
+    }
+  }
+
+  private func adopt(_ run: JudgedRun) {
+    if let finding = run.finding { (example.finding, example.result) = (finding, run.result) }
+  }
+
+  private func remark(_ text: String) {
+    if !example.remarks.contains(text) { example.remarks.append(text) }
+  }
+
+  private func timeLeft(_ share: Double) -> Duration? {
+    configuration.shrinkTimeLimit.map { $0 * share - clock.elapsed }
+  }
+
+  /// Whether to make a run that the report can do without, within `share` of the time.
+  private func goesOn(_ share: Double = 1) -> Bool {
+    if isStuck || hasOverflowed { return false }
+    if let left = timeLeft(share), left <= .zero {
+      remark("shrinkTimeLimit was reached")
+      return false
+    }
+    // Runs that do not trap cost no thread.
+    guard hasTrapped, !TrapGuard.hasRoom else { return true }
+    remark("this process has seen too many traps for further runs")
+    return false
+  }
+
+  private func rerun(_ trial: Trial, recording: Bool, share: Double = 1) -> JudgedRun? {
+    rerun(trial.seed, onto: recording ? Tape() : nil, share: share) { _ in trial }
+  }
+
+  private func rerun(
+    _ seed: UInt64, onto tape: Tape? = nil, share: Double = 1, draw: @escaping (UInt64) -> Trial
+  ) -> JudgedRun? {
+    guard !hasOverflowed else { return nil }
+    let patience = Duration.seconds(10) + first.duration * 20
+    let limit = min(patience, max(.seconds(1), timeLeft(share) ?? patience))
+    do {
+      let run = try guarded.run([seed], onto: tape, within: limit, draw: draw)[0]
+      if let trap = run.trap { (hasTrapped, hasOverflowed) = (true, trap.isStackOverflow) }
+      return run
+    } catch {
+      guard (error as? Overdue)?.isStuck == true else { return nil }
+      isStuck = true
+      let reason = hasTrapped ? "does a trap hold a lock?" : "does a handler loop?"
+      remark("a further run did not end and was given up: \(reason)")
+      return nil
+    }
+  }
+}
