@@ -77,7 +77,7 @@ final class TrapTests: XCTestCase {
       XCTAssertTrue(example.finding.message.hasPrefix("n1 trapped on a client's put"), "\(example)")
       XCTAssertTrue(example.description.contains("FEDSIM_TRAPS=0"), "\(example)")
       // A helper is no test: the report names its file.
-      XCTAssertTrue(example.description.contains("swift test --filter TrapTests"), "\(example)")
+      XCTAssertTrue(example.description.contains("--filter TrapTests"), "\(example)")
       XCTAssertGreaterThan(example.result.trace.count, 10)
     }
   #endif

@@ -39,12 +39,16 @@ struct Campaign {
   mutating func run(_ runs: Int) throws {
     let left = unfinished.read()
     defer { unfinished.remove() }
-    for (file, fixture) in try store?.fixtures(of: site.name) ?? [] {
-      try replay(fixture.trial, file: file, repeats: false)
-    }
     if let seed = surroundings.seed {
       try run(seed: seed, repeats: true)
       return try finish()
+    }
+    for (file, fixture) in try store?.fixtures(of: site.name) ?? [] {
+      if fixture.suits(configuration.drawnMembers) {
+        try replay(fixture.trial, file: file, repeats: false)
+      } else {
+        Surroundings.announce("\(site.key): not for \(configuration.drawnMembers) members: \(file)")
+      }
     }
     if let seed = left {
       Surroundings.announce("\(site.key): the last process ended in the run of seed \(seed)")
@@ -149,6 +153,7 @@ extension Campaign {
     -> Counterexample
   {
     var first = Counterexample(finding: finding, trial: run.trial, result: run.result, site: site)
+    first.seed = file == nil ? run.seed : nil
     first.fixture = file ?? save(first)
     Surroundings.announce(
       "\(site.key): \(file ?? "seed \(run.seed)") fails: \(FailureReport(first).headline)")
@@ -166,9 +171,10 @@ extension Campaign {
   }
 
   private func save(_ example: Counterexample) -> String? {
-    let file = FailureFile(
+    var file = FailureFile(
       test: site.key, of: runner.subject, finding: example.finding, trial: example.trial,
       digest: example.result.digest, shrunk: example.shrunk)
+    file.members = configuration.drawnMembers
     return store?.save(file, test: site.name)
   }
 }

@@ -16,6 +16,8 @@ public struct Counterexample: Error, CustomStringConvertible {
   public var shrunk: ShrunkTrial?
   /// What else the runs after the failure showed, or why they were cut short.
   public var remarks: [String] = []
+  /// The seed that draws the trial as it was before it was made smaller; nil if it was read.
+  var seed: UInt64?
 
   public init(
     finding: Finding, trial: Trial, result: RunResult, site: TestSite, fixture: String? = nil,
@@ -27,6 +29,7 @@ public struct Counterexample: Error, CustomStringConvertible {
     self.site = site
     self.fixture = fixture
     self.shrunk = shrunk
+    seed = shrunk?.original.seed ?? trial.seed
   }
 
   public var description: String { FailureReport(self).text }

@@ -46,15 +46,20 @@ public struct FailureReport {
     return rest.prefix(3) + ["..."] + rest.suffix(18) + [""]
   }
 
+  #if DEBUG
+    private static let command = "swift test"
+  #else
+    private static let command = "swift test -c release -Xswiftc -enable-testing"
+  #endif
+
   private var reproduction: [String] {
     var lines: [String] = []
     if let fixture = example.fixture {
       lines.append("kept    \(fixture)")
     }
     if isTest {
-      // The seed draws the trial as it was before it was made smaller.
-      let seed = example.shrunk?.original.seed ?? example.trial.seed
-      lines.append("again   FEDSIM_SEED=\(seed) swift test --filter \(example.site.filter)")
+      let seed = example.seed.map { "FEDSIM_SEED=\($0) " } ?? ""
+      lines.append("again   \(seed)\(Self.command) --filter \(example.site.filter)")
       if finding.invariant == "Trap" {
         lines.append("stack   the same with FEDSIM_TRAPS=0, which lets it end the process")
       }
@@ -71,7 +76,7 @@ public struct FailureReport {
       lines.append("shrunk  \(shrunk.original.sizeText), in \(shrunk.runs) runs to")
     }
     // A seed that the shrinker found draws nothing by itself.
-    let hasOwnSeed = example.shrunk.map { $0.original.seed == trial.seed } ?? true
+    let hasOwnSeed = example.seed == trial.seed
     lines += ["trial   " + (hasOwnSeed ? "seed \(trial.seed): " : "") + trial.sizeText]
     if !trial.options.isEmpty { lines.append("options " + words) }
     if trial.ties != .fixed { lines.append("        events of one instant in a drawn order") }

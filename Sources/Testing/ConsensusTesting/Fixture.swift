@@ -23,6 +23,8 @@ public struct FailureFile: Codable, Hashable, Sendable {
   public var mutations: [String]?
   /// The size of the trial that failed first.
   public var shrunkFrom: String?
+  /// The sizes of cluster that the test asked for.
+  public var members: ClosedRange<Int>?
 
   public static let currentSchema = "fedsim.failure/1"
 
@@ -55,6 +57,12 @@ public struct FailureFile: Codable, Hashable, Sendable {
 }
 
 extension FailureFile {
+  /// Whether a campaign with clusters of these sizes replays it. One that names no sizes may have
+  /// been made smaller than those of its test.
+  func suits(_ sizes: ClosedRange<Int>) -> Bool {
+    members == nil || members == sizes || sizes.contains(trial.members)
+  }
+
   /// The text of its file: JSON with sorted keys.
   public var json: String {
     let encoder = JSONEncoder()
@@ -135,7 +143,10 @@ struct FixtureStore {
   /// Writes `fixture` and returns its path; nil if the folder takes no files.
   func save(_ fixture: FailureFile, test name: String) -> String? {
     let invariant = fixture.signature.split(separator: "/").dropFirst().first ?? "failure"
-    let path = "\(folder)/\(name)-\(invariant)-\(fixture.trial.seed).json"
+    var path = "\(folder)/\(name)-\(invariant)-\(fixture.trial.seed)"
+    // The cases of a parameterised test have the same seeds.
+    if let members = fixture.members, members.count == 1 { path += "-of\(members.lowerBound)" }
+    path += ".json"
     do {
       try FileManager.default.createDirectory(atPath: folder, withIntermediateDirectories: true)
       try Data(fixture.json.utf8).write(to: URL(fileURLWithPath: path), options: .atomic)

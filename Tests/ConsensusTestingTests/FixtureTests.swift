@@ -1,0 +1,32 @@
+import Foundation
+import XCTest
+
+@testable import ConsensusTesting
+
+/// Which kept trials a campaign runs, and what it says of them.
+final class FixtureTests: XCTestCase {
+  func testAFixtureNamesNoSeedAndASeedRunsNoFixture() throws {
+    var campaign = QuirkyCampaign(Quirky.lies)
+    campaign.keepFixtures(during: self)
+    assertSays(try campaign.failure(), "again   FEDSIM_SEED=")
+    assertSays(try campaign.failure(), "again   swift test")
+    campaign.environment = ["FEDSIM_SEED": "7"]
+    campaign.configuration.source = EditedSource { $0.seed += 1 }
+    assertSays(try campaign.failure(), "again   FEDSIM_SEED=7 ")
+  }
+
+  func testFixturesAreForTheSizesThatTheyName() throws {
+    var campaign = QuirkyCampaign(Quirky.lies)
+    campaign.keepFixtures(during: self)
+    campaign.configuration.members = 4...4
+    let path = try XCTUnwrap(campaign.failure().fixture)
+    campaign.quirk = { _, _, _ in nil }
+    XCTAssertEqual(try campaign.run().fixtures, 1)
+    campaign.configuration.members = 5...5
+    XCTAssertEqual(try campaign.run().fixtures, 0)
+    var file = try FixtureStore.read(path)
+    file.members = nil
+    try file.json.write(toFile: path, atomically: false, encoding: .utf8)
+    XCTAssertEqual(try campaign.run().fixtures, 1)
+  }
+}
