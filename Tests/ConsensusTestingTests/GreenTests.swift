@@ -39,7 +39,8 @@ final class GreenTests: XCTestCase {
       XCTAssertTrue("\($0)".hasSuffix("no client called"), "\($0)")
     }
     // Who asks for elections alone needs no client.
-    XCTAssertNoThrow(try attempt { $0.checks = .elections })
+    XCTAssertNoThrow(try attempt { ($0.checks, $0.clients) = (.elections, 0...0) })
+    XCTAssertThrowsError(try attempt { $0.checks = .raftSafety })
   }
 
   func testConfigurationsThatMakeNoSenseAreRefused() {
@@ -71,5 +72,50 @@ final class GreenTests: XCTestCase {
     XCTAssertThrowsError(try attempt { $0.source = SwarmSource(profile) }) {
       assertSays($0, "no operationKinds")
     }
+  }
+
+  func testOwnOperationsNeedAnEffectAndAModel() throws {
+    var campaign = QuirkyCampaign()
+    campaign.configuration.load = ClientLoad(
+      operations: 5, getWeight: 0, putWeight: 0, swapWeight: 0)
+    campaign.configuration.load.customWeight = 1
+    campaign.configuration.load.hasSessions = true
+    assertSays(try campaign.failure(UntestedSubject.self), "none had an effect")
+    campaign.quirk = { calls, _, _ in .custom(Int64(calls)) }
+    campaign.configuration.load.hasSessions = false
+    assertSays(try campaign.run(), "own operations, which no model judged")
+    for (amount, budget, isJudged) in [
+      (1 as Int64?, 9_999, true), (nil, 9_999, false), (1, 1, false),
+    ] {
+      campaign.configuration.historyCheck = linearizable(by: CounterModel(), budget: budget) { _ in
+        amount
+      } output: {
+        if case .custom(let sum) = $0 { sum } else { nil }
+      }
+      XCTAssertEqual(try campaign.run().unjudgedOperations == 0, isJudged)
+    }
+  }
+
+  func testChecksThatAreOffOrIdleAreNamed() throws {
+    var campaign = QuirkyCampaign { _, _, io in
+      io.note(.writeApplied(request: RequestID(process: 0, sequence: 0), index: 1))
+      return nil
+    }
+    campaign.configuration.checks = .timely
+    XCTAssertEqual(try campaign.run().unchecked, .all)
+    campaign.configuration.checks = [.exactlyOnce, .linearizable]
+    campaign.configuration.budget = .beyond
+    XCTAssertEqual(try campaign.run().unchecked, Checks.all.subtracting(.linearizable))
+  }
+
+  func testTimesAloneAreChecked() throws {
+    var campaign = QuirkyCampaign()
+    campaign.configuration.checks = .timely
+    campaign.configuration.calmLimits = { _ in
+      var limits = CalmLimits()
+      (limits.answer, limits.rest) = (.microseconds(1), .zero)
+      return limits
+    }
+    XCTAssertEqual(try campaign.failure().finding.invariant, "L7")
   }
 }

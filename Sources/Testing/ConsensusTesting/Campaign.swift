@@ -89,24 +89,25 @@ struct Campaign {
   private func finish() throws {
     if !undecided.isEmpty { throw UndecidedRuns(site: site, runs: undecided) }
     if isUntested { throw UntestedSubject(site: site, summary: summary) }
-    let missed = configuration.checks.intersection(summary.unchecked).subtracting(.conduct)
     // By default everything is asked for that a subject can show.
-    if summary.runs > 0, configuration.checks != .all, !missed.isEmpty {
-      Surroundings.announce(
-        "\(site.key): the subject notes nothing by which to check "
-          + missed.names.joined(separator: ", "))
+    let asked = configuration.checks == .all ? [] : configuration.checks.subtracting(.conduct)
+    if summary.runs > 0, let gaps = summary.gaps(in: asked) {
+      Surroundings.announce("\(site.key): \(gaps)")
     }
   }
 
-  /// Whether clients count, and no call of theirs had an effect though it could have had.
+  /// Whether no call of a client had an effect, though it could and should have had.
   private var isUntested: Bool {
-    let asksClients =
-      configuration.historyCheck != nil
-      || !configuration.checks.isDisjoint(with: [.linearizable, .recovers, .exactlyOnce, .store])
     let all = summary.runs + summary.fixtures
     // A share of few runs may be empty.
-    guard asksClients, surroundings.shard.count == 1 || all > 0 else { return false }
-    return !summary.counts.hadEffect && (all == 0 || summary.unavailable < all)
+    guard all > 0 else { return surroundings.shard.count == 1 }
+    guard !summary.hadEffect, summary.unavailable < all else { return false }
+    let (checks, counts) = (configuration.checks, summary.counts)
+    guard configuration.historyCheck == nil,
+      checks.isDisjoint(with: [.linearizable, .recovers, .exactlyOnce, .store])
+    else { return true }
+    let onlyElects = checks.isSubset(of: [.elections, .deterministic]) && counts.leaderChanges > 0
+    return counts.operationsCalled > 0 && !onlyElects
   }
 
   private mutating func run(seed: UInt64, repeats: Bool) throws {
@@ -125,7 +126,7 @@ struct Campaign {
   private mutating func settle(_ run: JudgedRun, file: String?, repeats: Bool) throws {
     let result = run.result
     if file == nil { summary.runs += 1 } else { summary.fixtures += 1 }
-    summary.add(result)
+    summary.add(run, configuration)
     undecidedInARow = result.lastWork == nil ? 0 : undecidedInARow + 1
     switch result.verdict {
     case .violation(let finding): throw counterexample(finding, run, file)

@@ -12,10 +12,20 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   public var events: UInt64 = 0
   /// The counts of all runs together.
   public var counts = RunCounts()
+  /// Operations of the subject's own that were answered, and that no `historyCheck` judged.
+  public var unjudgedOperations = 0
+  /// The checks that some run was held to; nil before the first.
+  private var applied: Checks?
+  private var ownCalled = 0
+  private var ownServed = 0
+  private var othersServed = 0
 
-  /// The checks that could not be judged, for the subject shows no probe, or does not note what
-  /// they need. `conduct` is among them unless misconduct was noted: silence may be either.
-  public var unchecked: Checks { Checks.missing(in: counts) }
+  /// The checks that were not judged: they are switched off, the trials give them nothing to judge,
+  /// or the subject does not show or note what they need. `conduct` is among them unless misconduct
+  /// was noted: silence may be either.
+  public var unchecked: Checks {
+    Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
+  }
 
   /// What no run came upon, although a protocol must be ready for it: a few words each.
   public var unseen: [String] {
@@ -40,12 +50,46 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       + (counts.operationsUnsupported == 0
         ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
       + (unseen.isEmpty ? "" : "; never seen: \(unseen.joined(separator: ", "))")
-      + (unchecked.isEmpty ? "" : "; not checked: \(unchecked.names.joined(separator: ", "))")
+      + (gaps(in: .all).map { "; \($0)" } ?? "")
   }
 
-  mutating func add(_ result: RunResult) {
-    events += result.events
-    counts.add(result.counts)
+  /// What was not checked of `checks` and of own operations; nil for nothing.
+  func gaps(in checks: Checks) -> String? {
+    var names = unchecked.intersection(checks).names
+    if unjudgedOperations > 0 {
+      names.append("\(unjudgedOperations) of \(ownServed) own operations, which no model judged")
+    }
+    return names.isEmpty ? nil : "not checked: " + names.joined(separator: ", ")
+  }
+
+  /// Whether some operation had an effect: a write or an own one, if any was called.
+  var hadEffect: Bool {
+    counts.writesCalled + ownCalled > 0 ? counts.writesDone + ownServed > 0 : othersServed > 0
+  }
+
+  mutating func add(_ run: JudgedRun, _ configuration: SimulationConfiguration) {
+    events += run.result.events
+    counts.add(run.result.counts)
+    var idle = Checks.linearizable
+    for call in run.result.history where call.command != .openSession {
+      let isOwn = if case .custom = call.command { true } else { false }
+      if isOwn { ownCalled += 1 }
+      guard case .answered(let reply, _) = call.ending, reply != .unsupported else { continue }
+      if isOwn { ownServed += 1 } else { othersServed += 1 }
+      if call.command.key != nil
+        || run.modelled?.contains(call.id) ?? (configuration.historyCheck != nil)
+      {
+        idle = []
+      } else if isOwn {
+        unjudgedOperations += 1
+      }
+    }
+    if run.result.recovery == .notTried || !run.trial.isQuorumSafe { idle.insert(.recovers) }
+    if configuration.calmLimits == nil { idle.insert(.timely) }
+    if configuration.budget == .beyond {
+      idle.formUnion([.raftSafety, .exactlyOnce, .conduct, .timely])
+    }
+    applied = configuration.checks.subtracting(idle).union(applied ?? [])
   }
 }
 
@@ -62,13 +106,5 @@ public struct UntestedSubject: Error, CustomStringConvertible {
     guard counts.operationsCalled > 0 else { return place + "no client called" }
     return place + "\(counts.operationsCalled) operations were called and none had an effect; "
       + "\(counts.operationsUnsupported) were answered as unsupported"
-  }
-}
-
-extension RunCounts {
-  /// Whether some operation had an effect: a write, if there were any.
-  var hadEffect: Bool {
-    let others = operationsAnswered - operationsUnsupported
-    return writesDone > 0 || others > 0 && (writesCalled == 0 || operationsCustom > 0)
   }
 }

@@ -24,7 +24,8 @@ public struct TrialRunner {
     let pledges = configuration.checks.pledges
     let bound = configuration.clockBound
     let limits = configuration.calmLimits ?? { _ in CalmLimits() }
-    guard !invariants.isEmpty || configuration.checks.contains(.store) else {
+    let isPledged = configuration.budget != .beyond && !pledges.isEmpty
+    guard !invariants.isEmpty || isPledged || configuration.checks.contains(.store) else {
       return of(subject, options: options, configuration) { _ in NoObserver() }
     }
     guard configuration.checks.contains(.recovers), let deadline = configuration.electionDeadline

@@ -9,6 +9,8 @@ struct JudgedRun {
   var trap: Trap?
   /// On the clock of the machine.
   var duration: Duration
+  /// The calls that own models judged; nil if none was asked.
+  var modelled: Set<RequestID>?
 
   var finding: Finding? {
     if case .violation(let finding) = result.verdict { finding } else { nil }
@@ -80,8 +82,10 @@ private final class Series {
         let unjudged = try runner.unjudged(trial, attendance)
         if attendance.isCalledOff?() == true { throw Overdue(isStuck: false) }
         end = unjudged.endedAt
-        let result = runner.judged(unjudged, trial)
-        runs.append(JudgedRun(seed: seed, trial: trial, result: result, duration: clock.elapsed))
+        let (result, modelled) = ModelledCalls.during { runner.judged(unjudged, trial) }
+        runs.append(
+          JudgedRun(
+            seed: seed, trial: trial, result: result, duration: clock.elapsed, modelled: modelled))
         guard case .pass = result.verdict else { return }
       }
     } catch {
