@@ -29,4 +29,18 @@ final class FixtureTests: XCTestCase {
     try file.json.write(toFile: path, atomically: false, encoding: .utf8)
     XCTAssertEqual(try campaign.run().fixtures, 1)
   }
+
+  func testATrialThatMayEndTheProcessIsOnDiskWhileItRuns() throws {
+    var campaign = QuirkyCampaign()
+    let path = UnfinishedRun(campaign.site).path
+    campaign.configuration.catchesTraps = false
+    campaign.quirk = { calls, _, io in
+      if calls == 1, (try? FixtureStore.read(path))?.trial.members != io.members.count {
+        io.panic("file", "the trial is not on disk")
+      }
+      return nil
+    }
+    try campaign.run()
+    XCTAssertFalse(FileManager.default.fileExists(atPath: path))
+  }
 }

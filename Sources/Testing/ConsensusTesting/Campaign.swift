@@ -37,7 +37,7 @@ struct Campaign {
 
   /// Replays what failed before, then runs `runs` trials. Throws the first counterexample.
   mutating func run(_ runs: Int) throws {
-    let left = unfinished.read()
+    let left = unfinished.begin()
     defer { unfinished.remove() }
     if let seed = surroundings.seed {
       try run(seed: seed, repeats: true)
@@ -51,7 +51,9 @@ struct Campaign {
       }
     }
     if let seed = left {
-      Surroundings.announce("\(site.key): the last process ended in the run of seed \(seed)")
+      Surroundings.announce(
+        "\(site.key): the last process ended in the run of seed \(seed); "
+          + "if this one does, its trial is in \(unfinished.path)")
       try run(seed: seed, repeats: false)
       summary.runs -= 1
     }
@@ -65,7 +67,7 @@ struct Campaign {
     while !waiting.isEmpty, undecidedInARow < Self.patience {
       let alike = waiting.prefix(Self.togetherness).prefix { $0.number % interval > 0 }
       let next = alike.isEmpty ? waiting.prefix(1) : alike
-      for run in try guarded.run(next.map(\.seed), draw: draw) {
+      for run in try guarded.run(next.map(\.seed), draw: draw()) {
         waiting.removeFirst()
         try settle(run, file: nil, repeats: alike.isEmpty)
       }
@@ -77,11 +79,14 @@ struct Campaign {
   private static var togetherness: Int { 25 }
 
   /// Makes the trial of a seed, which is about to run.
-  private var draw: (UInt64) -> Trial {
-    { [configuration, unfinished, surroundings, site] seed in
+  private func draw(isSuspect: Bool = false) -> (UInt64) -> Trial {
+    // A trap that is caught leaves a fixture.
+    let keepsTrials =
+      isSuspect || !guarded.catchesTraps || !TrapGuard.isAvailable || !TrapGuard.hasRoom
+    return { [configuration, unfinished, surroundings, site] seed in
       if surroundings.announces { Surroundings.announce("\(site.key): seed \(seed)") }
       let trial = (configuration.source ?? DefaultTrialSource()).trial(seed: seed, configuration)
-      unfinished.write(seed)
+      if keepsTrials { unfinished.write(trial) } else { unfinished.write(seed) }
       return trial
     }
   }
@@ -111,7 +116,7 @@ struct Campaign {
   }
 
   private mutating func run(seed: UInt64, repeats: Bool) throws {
-    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw)
+    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw(isSuspect: true))
     try settle(runs[0], file: nil, repeats: repeats)
   }
 
@@ -164,7 +169,7 @@ extension Campaign {
     if let old = first.fixture, old != kept { store?.remove(old) }
     surroundings.keep(inquiry.example.result.trace)
     if run.trap != nil, !waiting.isEmpty {
-      inquiry.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw)
+      inquiry.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw())
     }
     var example = inquiry.example
     example.fixture = kept

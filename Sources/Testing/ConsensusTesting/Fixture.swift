@@ -166,37 +166,56 @@ struct FixtureStore {
   }
 }
 
-/// The seed that is being run, in a file until the campaign is over: if the process ends meanwhile,
-/// the next campaign of the test begins with it.
+/// The seed or the trial that is being run, in a file until the campaign is over: if the process
+/// ends meanwhile, the next campaign of the test begins with that seed.
 final class UnfinishedRun {
-  private let file: URL
+  let path: String
+  private let test: String
   private var handle: FileHandle?
+  private var length = 0
 
   init(_ site: TestSite) {
+    test = site.key
     let name = "\(site.key).\(site.line)".map { $0.isLetter || $0.isNumber ? $0 : "." }
-    file = FileManager.default.temporaryDirectory.appending(path: "fedsim-\(String(name)).seed")
+    path =
+      FileManager.default.temporaryDirectory.appending(path: "fedsim-\(String(name)).json").path
   }
 
-  /// Through one open file: a new one each time would wait for the disk, longer than a run takes.
-  func write(_ seed: UInt64) {
-    if handle == nil {
-      _ = FileManager.default.createFile(atPath: file.path, contents: nil)
-      handle = try? FileHandle(forWritingTo: file)
+  /// Takes the file, unless a campaign that still goes on has it, and returns the seed left there.
+  func begin() -> UInt64? {
+    if !FileManager.default.fileExists(atPath: path) {
+      try? Data().write(to: URL(fileURLWithPath: path))
     }
-    let digits = "\(seed)"
-    let text = String(repeating: "0", count: 20 - digits.count) + digits
-    try? handle?.seek(toOffset: 0)
-    try? handle?.write(contentsOf: Data(text.utf8))
+    guard let file = FileHandle(forWritingAtPath: path),
+      flock(file.fileDescriptor, LOCK_EX | LOCK_NB) == 0
+    else { return nil }
+    handle = file
+    length = Int((try? file.seekToEnd()) ?? 0)
+    let text = FileManager.default.contents(atPath: path) ?? Data()
+    return (try? JSONDecoder().decode(UInt64.self, from: text))
+      ?? (try? FixtureStore.read(path).trial.seed)
   }
 
-  /// Returns the seed that another process left.
-  func read() -> UInt64? {
-    (try? Data(contentsOf: file)).flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
+  func write(_ seed: UInt64) { write(Data("\(seed)".utf8)) }
+
+  /// As a file that `replay` reads. This takes about a tenth as long as a run.
+  func write(_ trial: Trial) {
+    let file = FailureFile(test: test, signature: "crash/Unfinished", trial: trial)
+    if let text = try? JSONEncoder().encode(file) { write(text) }
+  }
+
+  /// Over the last one: a new file each time would wait for the disk, longer than a run takes.
+  private func write(_ text: Data) {
+    guard let handle else { return }
+    length = max(length, text.count)
+    let blanks = Data(repeating: UInt8(ascii: " "), count: length - text.count)
+    try? handle.seek(toOffset: 0)
+    try? handle.write(contentsOf: text + blanks)
   }
 
   func remove() {
     guard handle != nil else { return }
+    try? FileManager.default.removeItem(atPath: path)
     handle = nil
-    try? FileManager.default.removeItem(at: file)
   }
 }
