@@ -125,8 +125,8 @@ struct HubPipeline: Sendable {
       let transactions = next(for: object, store, catalogue, at: now)
       guard !transactions.isEmpty else {
         let times = [soaked[object], returning[object], evictionEnds[object]]
-        let time = times.compactMap(\.self).min() ?? .zero
-        if now < time, time < .distantFuture {
+        let time = times.compactMap(\.self).filter { now < $0 }.min() ?? .distantFuture
+        if time < .distantFuture {
           worklist.postpone(number, until: time, at: now)
         } else {
           worklist.finish(number, at: now)

@@ -3,6 +3,8 @@ import SimKernel
 
 extension ControlPlane {
   mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout Context) {
+    // What an earlier life was to be woken for never comes.
+    alarms = (Alarm(), Alarm())
     writer.restart()
     hubCommits.removeAll()
     outbox.removeAll()
@@ -32,6 +34,7 @@ extension ControlPlane {
       step(mirror: i, .started(cursor: cursor, epoch: epoch, isSettled: isSettled), &context)
       if isSettled { mirrors[i].beenRunning() }
     }
+    correctDrift(&context)
   }
 
   /// A process that starts does not know what others were told, and tells them all again.
@@ -70,11 +73,14 @@ extension ControlPlane {
       // The history between is gone: everything may have changed.
       hub?.start(context.store, context.catalogue, isSettled: false, at: context.now)
       callForAll(&context)
+      buryAll(&context)
+      forgetDrift(&context)
       told = ContiguousArray(servers.indices)
     }
     if tellsAll { told = ContiguousArray(servers.indices) }
     for i in told { step(server: i, .storeAdvanced, &context) }
     seen = context.store.revision
+    correctDrift(&context)
   }
 
   private mutating func noticeForHub(
@@ -204,9 +210,12 @@ extension ControlPlane {
       case .rejected:
         carryOut(writer.rejected(token.number, context.store, context.catalogue), &context)
       case .unknown:
-        // A hub that pushes reports for its members: it asks them again.
-        if let lost = writer.lost(token.number), calls?.purpose == .copies {
-          calls?.add(lost.object, for: lost.caller, at: context.now)
+        guard let lost = writer.lost(token.number) else { return }
+        if calls?.purpose == .copies {
+          // A hub that pushes reports for its members: it asks them again.
+          calls?.add(lost.write.object, for: lost.caller, at: context.now)
+        } else if case .tombstone(let key) = lost.write.content {
+          unburied.append((key, lost.write.stamp))
         }
       }
     case .health(let member):

@@ -23,22 +23,42 @@ extension ControlPlane {
     var draws = draws
     drift?.plan(at: context.now) { rules.timeToLook(draws: &draws) }
     self.draws = draws
-    correctDrift(&context)
+  }
+
+  /// The history of its store has a gap: what an agent remembers of orders may be out of date.
+  mutating func forgetDrift(_ context: inout Context) {
+    guard drift?.drifts.isEmpty == false, let i = ordersMirror else { return }
+    drift?.forget { _ in true }
+    mirrors[i].listAgain(context.now, &context.effects)
+    step(mirror: i, .wake, &context)
+  }
+
+  private var ordersMirror: Int? { mirrors.firstIndex(where: \.view.scope.hasWorks) }
+
+  /// Tells the mirror of the hub's orders which deleted copies it is to bring back now.
+  mutating func lendMissing(toMirror i: Int, _ context: Context) {
+    if let withdrawn = mirrors[i].withdrawn { drift?.forget(where: withdrawn.contains) }
+    guard seen == context.store.revision, let drifts = drift?.drifts else { return }
+    mirrors[i].missing = drifts.filter { $0.isDeleted && $0.dueAt ?? .zero <= context.now }
+      .map { .put($0.copy, $0.ordered) }
   }
 
   /// An agent that fetches knows what was ordered, and needs no hub for it. Where the hub writes,
   /// it finds the difference and writes again.
   mutating func correctDrift(_ context: inout Context) {
-    guard let all = drift?.drifts, !all.isEmpty, let hub = setup.authority else { return }
-    let drifts = all.filter { $0.dueAt.map { $0 <= context.now } ?? true }
-    if let next = all.compactMap(\.dueAt).filter({ context.now < $0 }).min() {
-      context.effects.append(.wake(.drift, at: next))
-    }
+    guard drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
+    let now = context.now
+    let drifts = drift?.takeDue(at: now, retry: now + setup.agents.callTimeout) ?? []
+    let next = drift?.drifts.lazy.map(\.nextTry).min() ?? .distantFuture
+    drift?.alarm.plan(.drift, at: next, now: now, into: &context.effects)
     guard !drifts.isEmpty else { return }
     if setup.placement?.pushes == true {
       context.effects.append(.send(.wanted(drifts.map(\.copy)), to: hub, .status))
     } else {
-      for drift in drifts {
+      if drifts.contains(where: \.isDeleted), let i = ordersMirror {
+        step(mirror: i, .wake, &context)
+      }
+      for drift in drifts where !drift.isDeleted {
         let stamp = Value(
           identity: UInt64(bitPattern: drift.changedAt.rawValue),
           sizeInBytes: MirrorCursor.sizeInBytes)
@@ -51,6 +71,5 @@ extension ControlPlane {
             ], after: setup.agents.processing))
       }
     }
-    context.effects.append(.wake(.drift, at: context.now + setup.agents.callTimeout))
   }
 }

@@ -21,8 +21,12 @@ extension ControlPlane {
     agent.start(at: context.now, draws: &draws, into: &effects)
     gossip = agent
     carryOut(effects, &context)
-    guard !isSettled else { return }
-    // It may have died between a deletion and its stamp.
+    if !isSettled { buryAll(&context) }
+  }
+
+  /// It may have missed a deletion, or died between one and its stamp.
+  mutating func buryAll(_ context: inout Context) {
+    guard gossip != nil else { return }
     for key in context.catalogue.keys(ownedBy: cluster) where context.store.record(of: key) == nil {
       bury(key, at: context.store.revision, &context)
     }
@@ -45,7 +49,7 @@ extension ControlPlane {
   }
 
   /// Notes the deletion of an own object, so that late rumours do not bring it back.
-  private mutating func bury(_ key: KeyID, at revision: Revision, _ context: inout Context) {
+  mutating func bury(_ key: KeyID, at revision: Revision, _ context: inout Context) {
     let write = RemoteWrite(number: 0, content: .tombstone(key), stamp: revision)
     carryOut(writer.receive(write, from: cluster, context.store, context.catalogue), &context)
   }

@@ -44,6 +44,8 @@ public struct ControlPlane: Sendable {
   var gossip: GossipAgent?
   /// Deletions that will be forgotten, the oldest first.
   var burials: ContiguousArray<(key: KeyID, at: SimTime)> = []
+  /// Deletions whose stamps may not have been written; they are, with the next round.
+  var unburied: ContiguousArray<(key: KeyID, at: Revision)> = []
   /// Phases and jitter of its signs of life.
   var draws: Draws
   var writer: RemoteWriter
@@ -58,7 +60,7 @@ public struct ControlPlane: Sendable {
   var seen = Revision(0)
   /// Servers that have been told of the news under way, by place.
   var toldAt: ContiguousArray<Revision>
-  private var alarms: (hub: Alarm, calls: Alarm) = (Alarm(), Alarm())
+  var alarms: (hub: Alarm, calls: Alarm) = (Alarm(), Alarm())
 
   /// The control plane of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
@@ -204,6 +206,9 @@ public struct ControlPlane: Sendable {
 
   mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout Context) {
     mirrors[i].allowance = copies
+    let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
+    if isDrifting { lendMissing(toMirror: i, context) }
+    defer { if isDrifting { mirrors[i].missing = [] } }
     mirrors[i].step(
       input, local: context.store, catalogue: context.catalogue, now: context.now,
       into: &context.effects)
@@ -230,10 +235,13 @@ public struct ControlPlane: Sendable {
     case .writer: break
     case .health(let peer): wakeHealth(peer, &context)
     case .fence: lookAtFence(&context)
-    case .drift: correctDrift(&context)
+    case .drift:
+      drift?.alarm.rang(at: context.now)
+      correctDrift(&context)
     case .peers: wakePeers(&context)
     case .peer(let peer): probePeer(peer, .wake, &context)
     case .gossip:
+      while let (key, revision) = unburied.popLast() { bury(key, at: revision, &context) }
       forgetBurials(&context)
       tellGossip(.wake, &context)
     }

@@ -13,10 +13,26 @@ struct DriftWatch: Sendable {
     var changedAt: Revision
     /// The instant at which it is put right; nil until that is planned.
     var dueAt: SimTime?
+    /// The instant at which that is tried again.
+    var retryAt: SimTime?
+
+    var isDeleted: Bool { changedAt == Revision(0) }
+    var nextTry: SimTime { retryAt ?? dueAt ?? .zero }
   }
 
   /// In the order in which they were found.
   private(set) var drifts: ContiguousArray<Drift> = []
+  var alarm = Alarm()
+
+  /// Returns those whose turn it is; their next one is at `retry`.
+  mutating func takeDue(at now: SimTime, retry: SimTime) -> [Drift] {
+    drifts.indices.filter { drifts[$0].nextTry <= now }.map { i in
+      drifts[i].retryAt = retry
+      return drifts[i]
+    }
+  }
+
+  mutating func forget(where isOver: (KeyID) -> Bool) { drifts.removeAll { isOver($0.copy) } }
 
   /// Plans by `wait` when new drifts are put right.
   mutating func plan(at now: SimTime, _ wait: () -> SimDuration) {
@@ -33,7 +49,10 @@ struct DriftWatch: Sendable {
       var (end, isOrdered) = (first, false)
       while end < events.count, events[end].revision == events[first].revision {
         let key = events[end].key
-        isOrdered = isOrdered || key == cursor || catalogue.meaning(of: key).role == .stamp
+        let (role, object) = catalogue.meaning(of: key)
+        isOrdered = isOrdered || key == cursor || role == .stamp
+        // The removal of what was deleted already shows in its stamp alone.
+        if role == .stamp, !drifts.isEmpty { forget { $0 == object } }
         end += 1
       }
       if !isOrdered || !drifts.isEmpty {
@@ -53,7 +72,7 @@ struct DriftWatch: Sendable {
   private mutating func note(_ event: WatchEvent, _ store: Store) -> Bool {
     let changedAt = event.value == nil ? Revision(0) : event.revision
     if let i = drifts.firstIndex(where: { $0.copy == event.key }) {
-      drifts[i].changedAt = changedAt
+      (drifts[i].changedAt, drifts[i].retryAt) = (changedAt, nil)
       return true
     }
     let before = Revision(event.revision.rawValue - 1)

@@ -50,8 +50,8 @@ struct RemoteWriter: Sendable {
 
   /// Nobody knows whether it was applied; the caller will ask again. Tells who that is, and what
   /// about.
-  mutating func lost(_ transaction: UInt64) -> (object: KeyID, caller: ClusterID)? {
-    jobs.removeValue(forKey: transaction).map { ($0.write.object, $0.caller) }
+  mutating func lost(_ transaction: UInt64) -> (write: RemoteWrite, caller: ClusterID)? {
+    jobs.removeValue(forKey: transaction).map { ($0.write, $0.caller) }
   }
 
   mutating func restart() { jobs.removeAll() }

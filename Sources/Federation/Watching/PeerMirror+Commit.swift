@@ -40,8 +40,10 @@ extension PeerMirror {
     }
     let next =
       listing.revision != nil
-      ? nextListingCommit(room, local, catalogue, now) : nextWatchCommit(room, local, &effects)
+      ? nextListingCommit(room, local, catalogue, now)
+      : nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
     guard var commit = next else { return }
+    noteOrders(commit.copies)
     allowance?.take(commit.copies.count, at: now)
     let key = catalogue.cursorKey(of: origin)
     // The comparison fences: whoever read an older cursor changes nothing.
@@ -54,7 +56,7 @@ extension PeerMirror {
   }
 
   /// Whether it has copies to write.
-  private var hasWork: Bool { listing.revision != nil || inbox.first != nil }
+  private var hasWork: Bool { listing.revision != nil || inbox.first != nil || !missing.isEmpty }
 
   private mutating func propose(_ commit: PendingCommit, _ effects: inout [PlaneEffect]) {
     nextToken += 1

@@ -13,10 +13,44 @@ extension PeerMirror {
       let reached = cursor.reflected, reached >= frame.through
     else { return }
     comparison = nil
-    guard reached == frame.through, local.revision >= cursorModRevision,
+    // The source knows nothing of orphans.
+    guard !settings.keepsOrphans, reached == frame.through, local.revision >= cursorModRevision,
       view.digest(of: local, catalogue, isImporters: true) != frame.digest
     else { return }
+    listAgain(now, &effects)
+  }
+
+  mutating func listAgain(_ now: SimTime, _ effects: inout [PlaneEffect]) {
     mustList = .differed
-    connect(now, &effects)
+    if phase == .watching || phase == .opening { connect(now, &effects) }
+  }
+
+  /// The transaction that brings back the `missing` copies. It is the mirror's, behind the fence of
+  /// its cursor, as a key that is absent cannot be compared with what it was.
+  mutating func nextRestoration(
+    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [PlaneEffect]
+  ) -> PendingCommit? {
+    guard !missing.isEmpty, mustList == nil, let reached = cursor.reflected,
+      local.revision >= cursorModRevision
+    else { return nil }
+    guard let withdrawn else {
+      listAgain(now, &effects)
+      return nil
+    }
+    let copies = missing.filter { !withdrawn.contains($0.key) }.prefix(room)
+    return copies.isEmpty
+      ? nil : PendingCommit(copies: Array(copies), cursor: .watching(reached), asOf: nil)
+  }
+
+  /// Notes which orders a transaction ends, and which it gives.
+  mutating func noteOrders(_ copies: [Mutation]) {
+    guard withdrawn != nil else { return }
+    for copy in copies {
+      if case .delete(let key) = copy {
+        withdrawn?.insert(key)
+      } else {
+        withdrawn?.remove(copy.key)
+      }
+    }
   }
 }

@@ -67,6 +67,9 @@ extension PeerMirror {
         return nil
       }
       listing.sweep = unlisted(in: local, catalogue)
+      if view.scope.hasWorks {
+        withdrawn = Set(catalogue.keys(ownedBy: origin)).subtracting(listing.keys)
+      }
     }
     let all = listing.sweep ?? []
     let end = min(listing.swept + room, all.count)

@@ -80,6 +80,11 @@ public struct PeerMirror: Sendable {
   var bookmark: EventFrame?
   /// One that says what the copies must come to there.
   var comparison: EventFrame?
+  /// Copies that others have deleted, as they were ordered; lent for one step.
+  var missing: [Mutation] = []
+  /// Of an agent: the copies whose orders have ended, which leaves no trace in its store where
+  /// others had deleted them. Nil until it has listed; looked up only.
+  var withdrawn: Set<KeyID>?
 
   enum Phase: Hashable, Sendable {
     case stopped
@@ -175,6 +180,7 @@ public struct PeerMirror: Sendable {
     hasConnection = false
     reconnect.reset()
     adopt(record)
+    if isSettled, view.scope.hasWorks { withdrawn = [] }
     if settings.habits.contains(.forgetsCursor), !isSettled { mustList = .restarted }
     connect(now, &effects)
   }
@@ -187,7 +193,7 @@ public struct PeerMirror: Sendable {
   mutating func adopt(_ record: Store.KeyRecord?) {
     cursor = MirrorCursor(record)
     cursorModRevision = record?.modRevision ?? Revision(0)
-    mustList = nil
+    (mustList, withdrawn) = (nil, nil)
     tornUntil = Revision(0)
     listing = Listing()
     inbox = FrameInbox(after: cursor.floor, limit: settings.windowFrames)

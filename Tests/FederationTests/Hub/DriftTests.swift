@@ -62,6 +62,41 @@ final class DriftTests: XCTestCase {
     }
   }
 
+  func testAHubThatMissedAWakeTriesAgainInItsNextLife() {
+    let world = world(pushes: true)
+    (world.isCut[1], world.losesWakes) = (true, true)
+    world.write(0, 8, in: 0)
+    world.run(for: .seconds(60))
+    world.losesWakes = false
+    world.restart(0, epoch: 2)
+    world.run(for: .seconds(1))
+    world.isCut[1] = false
+    world.run(for: .seconds(100))
+    XCTAssertEqual(world.value(of: 0, in: 1), 8)
+  }
+
+  func testWakesDoNotMultiply() {
+    let world = world(pushes: true)
+    world.isCut[1] = true
+    for edit in 0..<50 {
+      world.edit(0, UInt64(100 + edit), in: 1)
+      world.run(for: .seconds(6))
+    }
+    XCTAssertLessThan(world.driftWakes, 20, "one for each timeout of a call")
+  }
+
+  func testWhatTheHubDeletesMeanwhileIsNotBroughtBack() {
+    for (pushes, delay) in [false, true].flatMap({ p in (0..<60).map { (p, Int64($0) * 2) } }) {
+      let world = world(pushes: pushes)
+      world.write(0, nil, in: 0)
+      world.run(for: .milliseconds(delay))
+      world.edit(0, nil, in: 1)
+      world.run(for: .seconds(100))
+      XCTAssertNil(world.value(of: 0, in: 1), "pushes \(pushes), after \(delay) ms")
+      XCTAssertLessThan(world.driftWakes, 3)
+    }
+  }
+
   func testTheNewestOrderWinsAndWithoutCorrectionNobodyComes() {
     for pushes in [false, true] {
       let world = world(pushes: pushes)

@@ -19,6 +19,9 @@ final class PlaneWorld {
   private(set) var planes: [ControlPlane]
   /// Clusters that hear and say nothing.
   var isCut: [Bool]
+  /// Whether wakes come to nothing, as for processes that are down.
+  var losesWakes = false
+  private(set) var driftWakes = 0
   private(set) var commits: [Int]
   private(set) var sent: [TrafficCause: Int] = [:]
   /// Members whose objects were placed elsewhere, and when.
@@ -89,7 +92,9 @@ final class PlaneWorld {
       switch event {
       case .deliver(let message, let peer):
         if !isCut[cluster] { meet(cluster, .message(message, from: ClusterID(peer))) }
-      case .wake(let part): meet(cluster, .wake(part))
+      case .wake(let part):
+        if part == .drift { driftWakes += 1 }
+        if !losesWakes { meet(cluster, .wake(part)) }
       case .commit(let token, let mutations):
         let result = stores[cluster].apply(mutations)
         commits[cluster] += 1
