@@ -51,6 +51,32 @@ final class SnapshotMembershipTests: XCTestCase {
     return group
   }
 
+  /// Two snapshots wait behind a slow state machine, with entries between them.
+  func testACrashBetweenTwoSnapshotsKeepsTheSecond() throws {
+    var group = try groupWithSlowMember()
+    func write(_ requests: ClosedRange<UInt64>, isHeard: Bool) {
+      for request in requests {
+        group.tick(0)
+        group.put(0, request)
+        repeat {
+          if group.isSyncing[2] { group.completeSync(2) }
+          settle(&group, slow: 2, hears: isHeard)
+        } while group.isSyncing[2]
+      }
+    }
+    write(300...380, isHeard: true)
+    let first = group.members[2].node.snapshotIndex
+    group.now = group.now + Member.holdAfterSnapshot
+    write(400...430, isHeard: false)
+    write(500...502, isHeard: true)
+    let second = group.members[2].node.snapshotIndex
+    while group.members[2].appliedIndex < first, group.isApplying[2] { group.completeApply(2) }
+    XCTAssertLessThan(group.members[2].appliedIndex, second)
+    group.crash(2)
+    try group.restart(2)
+    XCTAssertEqual(group.members[2].appliedIndex, second)
+  }
+
   func testASnapshotTakenWhileANewerOneIsWrittenHasTheOldMembers() throws {
     var group = try groupWithSlowMember()
     let slow = { group.members[2] }

@@ -118,7 +118,8 @@ extension Member {
   }
 
   mutating func install(_ state: StateSnapshot) {
-    durableState = nil
+    // A newer one may wait behind it.
+    if durableState === state { durableState = nil }
     replayedIndex = state.applied
     appliedTerm = state.term
     // One behind the snapshot may wait in the queue already.
