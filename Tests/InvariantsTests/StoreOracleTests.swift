@@ -162,6 +162,57 @@ final class StoreOracleTests: XCTestCase {
     for row in rows { row.check(StoreOracle(), after: Self.history) }
   }
 
+  func testLessorsKeepTheirWord() {
+    func step(_ step: LessorStep) -> Step { .state(0, .lease(4, step)) }
+    func renewal(_ ttl: Int64) -> Step { step(.answered(ttl: ttl, index: 5)) }
+    func office(at index: UInt64) -> [Step] {
+      [
+        Self.store(0, .looksAfterLeases(true)),
+        .state(0, .tookLeasesOver(index: index, grace: .zero)),
+      ]
+    }
+    let (over, look) = (Step.wait(3_200), Step.state(0, .foundNoneExpired(index: 7)))
+    let writes: [Step] = (6...12).map { .leader(0, 1, commit: $0, last: $0, applied: $0) }
+    let cut = [Step.state(0, .ruled(index: 6, .checkpoint(lease: 4, remaining: 1)))] + office(at: 7)
+    let anew = [
+      Self.apply(1, 8, .revoke(lease: 4), 5), Self.apply(1, 9, .grant(lease: 4, ttl: 9), 5),
+    ]
+    let rows = [
+      Row(
+        "renewed, then run out", finds: nil, [renewal(3), look, over, step(.ordered), renewal(0)]),
+      Row("renewed for another time", finds: "L1/renewed", [renewal(2)]),
+      Row("renewed though run out", finds: "L1/renewed", [over, step(.ordered), renewal(3)]),
+      Row("less than it said", finds: "L1/shortened", [renewal(3), .wait(2_000), step(.ordered)]),
+      Row("not renewed though it lives", finds: "L1/denied", [renewal(0)]),
+      Row("overlooked", finds: "L1/late", [over, look]),
+      Row("its checkpoint is ignored", finds: "L1/late", cut + [.wait(1_200), look]),
+      Row(
+        "cut, and granted anew elsewhere", finds: nil,
+        cut + anew + [.wait(1_200), Self.store(0, .expired(lease: 4))]),
+      Row("a revocation is lost", finds: "L1/dropped", [over, step(.ordered)] + writes),
+      Row("or refused", finds: nil, [over, step(.ordered), step(.refused)] + writes),
+      Row(
+        "and not made again", finds: "L1/late",
+        [over, step(.ordered), step(.refused), over, over, look]),
+    ]
+    let prelude = Self.history + office(at: 0) + [Self.apply(0, 5, .grant(lease: 4, ttl: 3), 5)]
+    for row in rows { row.check(StoreOracle(), after: prelude) }
+  }
+
+  func testRoomIsGivenBackAndRefusalsHaveAReason() {
+    let compaction = Self.apply(0, 5, .compact(revision: 5), 5)
+    let refusal = Self.store(0, .applied(index: 5, .batch([], []), .failed(.other)))
+    let rows = [
+      Row("all its history", finds: nil, [.state(0, .occupies(index: 4, versions: 5))]),
+      Row("what is left", finds: nil, [compaction, .state(0, .occupies(index: 5, versions: 3))]),
+      Row(
+        "more", finds: "M2/room", [compaction, .state(0, .occupies(index: 5, versions: 5))]),
+      Row("for a reason of its own", finds: nil, [refusal]),
+      Row("for no alarm", finds: "M1/batch", [.state(0, .refusedForAlarm(index: 5)), refusal]),
+    ]
+    for row in rows { row.check(StoreOracle(), after: Self.history) }
+  }
+
   func testLeasesAndWatches() {
     let grant = Self.apply(0, 5, .grant(lease: 4, ttl: 1), 5)
     let expired = Self.store(0, .expired(lease: 4))

@@ -12,13 +12,14 @@ final class KeptFailureTests: XCTestCase {
     // went on to look after leases; a leader that was to hand over to a removed member; a key lease
     // that not all had seen granted anew, for longer too; a member whose store knew that it was
     // alone, while its log did not know that this was committed; and a change of members that
-    // waited behind a snapshot to be applied, and was forgotten with it.
+    // waited behind a snapshot to be applied, and was forgotten with it; a busy log that refused a
+    // revocation four times.
     for fixture in [
       "entries-before-their-term.json", "answer-to-an-earlier-leader.json",
       "committed-before-its-entries.json", "lessor-of-a-former-leader.json",
       "transfer-to-a-removed-member.json", "lease-granted-anew.json",
       "removal-before-its-commit.json", "shorter-lease-of-that-number.json",
-      "change-behind-a-snapshot.json",
+      "change-behind-a-snapshot.json", "revocation-refused-again.json",
     ] {
       try replay(RaftUnderTest.self, options: check.options, fixture: fixture) {
         $0.checks = check.configuration.checks
@@ -51,7 +52,7 @@ final class KeptFailureTests: XCTestCase {
     let check = fourRegions
     // In the second, who left crashed and began again with an older configuration.
     for seed: UInt64 in [198_057_725_820_590, 1_843_170_794_860_607] {
-      var trial = check.trial(seed: seed)
+      var trial = check.profile.trial(seed: seed)
       trial.options.removeAll { $0.name == "asyncStorage" }
       let result = try check.runner.run(trial)
       guard case .unavailableByDesign(let reason) = result.verdict else {

@@ -8,7 +8,8 @@ public struct KeyLeaseTable: Sendable {
     public var id: KeyLeaseID
     /// Seconds, as granted.
     public var ttl: Int64
-    /// Seconds left at the last checkpoint; 0: none was taken since the last keep-alive.
+    /// Seconds left at the last checkpoint; 0 for none. Members take no checkpoints themselves, as
+    /// etcd by default: who gives one must clear it when the lease is renewed.
     public var checkpointedTTL: Int64 = 0
     /// Keys that hang on it.
     public internal(set) var keyCount = 0

@@ -29,7 +29,7 @@ public struct StoreOptions: Hashable, Sendable {
   static let versionOverhead: Int64 = 53
 
   /// Bytes a stored version of `value` takes.
-  func size(of value: Value) -> Int64 {
+  public func size(of value: Value) -> Int64 {
     Self.versionOverhead + keySizeInBytes + Int64(value.sizeInBytes)
   }
 }

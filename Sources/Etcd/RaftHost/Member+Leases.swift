@@ -78,10 +78,9 @@ extension Member {
       var data = EntryHead.encode(
         .revoke, server: id, incarnation: incarnation, capacity: CommandCoding.stride)
       CommandCoding.append(.leaseRevoke(lease), to: &data)
-      // The lessor names again what was dropped.
       let isTaken = propose(
         Entry(data: data), request: .revoke, at: now, books: &books, output: &output)
-      if isTaken { revokes.underway += 1 }
+      if isTaken { revokes.underway += 1 } else { output.unrevoked.append(lease) }
     }
   }
 }

@@ -63,6 +63,8 @@ public struct MemberOutput: Sendable {
   public var applied: [AppliedEntry] = []
   /// Leases that it applied the end of, with how many keys went with each and the entry's index.
   public var revoked: [(lease: KeyLeaseID, keys: Int, index: LogIndex)] = []
+  /// Leases whose revocation Raft dropped; the lessor names them again.
+  public var unrevoked: [KeyLeaseID] = []
   /// Leases were granted or ended, or another member is to look after them.
   public var leasesChanged = false
   /// Its watches were told of something.
@@ -97,6 +99,7 @@ public struct MemberOutput: Sendable {
     appends.empty()
     applied.empty()
     revoked.empty()
+    unrevoked.empty()
     leasesChanged = false
     hasWatchNews = false
     sync = nil

@@ -54,6 +54,7 @@ public struct RaftCheck: Sendable {
 
   public func trial(seed: UInt64) -> Trial {
     var trial = profile.trial(seed: seed)
+    StoreWorkload.addBursts(to: &trial)
     if !undrawn.isEmpty { trial.faults = trial.faults.without(undrawn) }
     return trial
   }

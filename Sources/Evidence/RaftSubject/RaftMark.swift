@@ -51,6 +51,18 @@ public enum RaftMark: Int, CaseIterable, Sendable {
   /// Watchers were not given at once what they watch.
   case watcherBehind
   case watchStreamFull
+  /// As many leases ran out as a lessor names at a time.
+  case revocationBatchFull
+  /// A new leader found more leases than are revoked in a second.
+  case leasesSpread
+
+  // Upkeep.
+
+  /// The log did not take the revocation of a lease.
+  case revocationRefused
+  /// A lease was to be renewed that had run out.
+  case renewalTooLate
+  case defragmented
 
   /// The names, in the order of the numbers.
   public static var names: [String] { allCases.map { "\($0)" } }

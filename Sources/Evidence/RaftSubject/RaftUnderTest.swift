@@ -57,6 +57,7 @@ public struct RaftUnderTest: SimulatedNode {
   var notes: [CoreNote] = []
   var storeBooks = StoreBooks()
   var marks: MarkWatch
+  var progress = ProgressWatch()
   /// Present when faults are planted in the host or the store.
   var saboteur: MemberSaboteur?
   /// The end of what it counts on each of the others to hold, while it leads.
@@ -201,6 +202,7 @@ public struct RaftUnderTest: SimulatedNode {
       incoming.append(IncomingSnapshot(state: state, journal: payload.journal))
       send(.snapshotArrived(payload.number), to: sender, &io)
     }
+    progress.received(payload.message.type)
     member.receive(
       payload.message, sent: io.now, way: AppendTrace(), state: payload.state, at: io.now,
       books: &books, output: &output)
@@ -302,6 +304,7 @@ public struct RaftUnderTest: SimulatedNode {
       files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
     }
     setTimers(&io)
+    watchProgress(isTick: input == .tick, &io)
   }
 
   private mutating func persist(_ io: inout NodeIO<RaftPayload>) {
@@ -361,6 +364,7 @@ public struct RaftUnderTest: SimulatedNode {
     guard let node = outgoing.message.to.node else { return }
     told.sends(outgoing.message, to: node, &io)
     vouch(for: outgoing.message, to: node, &io)
+    progress.sent(outgoing.message, again: io.now + options.readRetryAfter)
     markLimits(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal
     send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)

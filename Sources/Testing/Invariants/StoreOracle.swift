@@ -28,9 +28,14 @@ public struct StoreOracle: WorldObserver {
   private var store = ReferenceStore()
   private var watches = WatchChecks()
   private var leases: LeaseChecks
+  private var lessors: LessorChecks
   private var revocations = RevocationChecks()
   private var answers: [UInt64: Answer] = [:]
   private var states: ContiguousArray<State> = [State(index: 0, revision: 1, compacted: 0)]
+  /// The index of the last command that a node refused for an alarm.
+  private var blamedOnAlarm: UInt64?
+  /// By node, the index of the last command that it applied.
+  private var reached = [UInt64](repeating: 0, count: NodeID.limit)
   private var lossy = NodeSet()
   private var lying = NodeSet()
   private var core = NodeSet()
@@ -40,6 +45,7 @@ public struct StoreOracle: WorldObserver {
   public init(clockBound: Int64 = 500, only invariants: [Invariant]? = nil) {
     found = FirstFinding(only: invariants)
     leases = LeaseChecks(clockBound: clockBound)
+    lessors = LessorChecks(clockBound: clockBound)
   }
 
   public var finding: Finding? { found.finding }
@@ -56,6 +62,7 @@ public struct StoreOracle: WorldObserver {
   public mutating func stopped(_ node: NodeID, at time: SimTime) {
     watches.stopped(node)
     leases.stopped(node)
+    lessors.forget(node)
     if lying.contains(node) { lossy.insert(node) }
   }
 
@@ -73,6 +80,7 @@ public struct StoreOracle: WorldObserver {
     _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, at time: SimTime
   ) {
     leases.probed(node, before: before, after: after)
+    lessors.probed(node, after, at: time, &found)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) { self.core = core }
@@ -109,14 +117,17 @@ public struct StoreOracle: WorldObserver {
       checkContent(node, index, revision, items, at: time)
     case .read(let index, let query, let answer):
       checkRead(node, index, query, answer, at: time)
-    case .looksAfterLeases(let does): leases.looksAfter(node, does, at: time)
+    case .looksAfterLeases(let does):
+      leases.looksAfter(node, does, at: time)
+      lessors.forget(node)
     case .renewed(let lease):
       leases.start(lease, node, at: time)
       if leases.isNewest(node), let ttl = store.ttl(of: lease) {
         revocations.renewed(lease, ttl: ttl, at: time)
       }
     case .expired(let lease):
-      leases.expired(lease, node, store, at: time, &found)
+      let least = lessors.leastTTL(of: lease, from: reached[node.index])
+      leases.expired(lease, leastTTL: least, node, at: time, &found)
       revocations.expired(lease)
     case .watching(let watcher, let watch): watches.began(watcher, node, watch, store)
     case .delivered(let watcher, let delivery):
@@ -125,7 +136,30 @@ public struct StoreOracle: WorldObserver {
   }
 
   public mutating func noted(_ statement: NodeStatement, by node: NodeID, at time: SimTime) {
-    if case .ruled(let index, let rule) = statement, index > store.index { store.rules.apply(rule) }
+    switch statement {
+    case .ruled(let index, let rule):
+      guard index > store.index else { return }
+      store.rules.apply(rule)
+      if case .checkpoint(let lease, let remaining) = rule {
+        lessors.checkpoint(lease, remaining: remaining, index: index)
+      }
+    case .tookLeasesOver(let index, let grace):
+      lessors.tookOver(node, index: index, graceEnd: time + grace)
+    case .foundNoneExpired(let index):
+      if !leases.isClockOutOfBound { lessors.foundNone(node, index: index, at: time, &found) }
+    case .refusedForAlarm(let index): blamedOnAlarm = index
+    case .lease(let lease, let step):
+      lessors.noted(
+        step, of: lease, by: node, trustsClocks: !leases.isClockOutOfBound, at: time, &found)
+      if step == .refused { leases.refused(lease, node, at: time) }
+      if case .answered(0, let index) = step, lessors.ttl(of: lease, at: index) != nil,
+        let ttl = lessors.leastTTL(of: lease, from: index)
+      {
+        leases.denied(lease, ttl: ttl, node, at: time, &found)
+      }
+    case .occupies(let index, let versions): checkRoom(node, index, versions, at: time)
+    case .vouched, .credited: break
+    }
   }
 
   // MARK: Commands
@@ -134,8 +168,13 @@ public struct StoreOracle: WorldObserver {
     _ node: NodeID, _ index: UInt64, _ command: StoreCommand, _ answer: StoreAnswer,
     at time: SimTime
   ) {
+    reached[node.index] = index
     if case .grant(let lease, let ttl) = command, case .done = answer {
-      leases.start(lease, ttl: ttl, node, at: time)
+      leases.start(lease, node, at: time)
+      lessors.applied(grantOf: lease, ttl: ttl, node, at: time)
+    }
+    if case .revoke(let lease) = command {
+      lessors.applied(revocationOf: lease, isDone: answer != .failed(.other), node)
     }
     if let first = answers[index] {
       guard first.command != command || first.answer != answer else { return }
@@ -149,7 +188,7 @@ public struct StoreOracle: WorldObserver {
     answers[index] = Answer(command: command, answer: answer, node: node)
     guard index > store.index else { return }
     switch answer {
-    case .failed(.other) where !store.rules.letPass(command): return
+    case .failed(.other) where blamedOnAlarm != index && !store.rules.letPass(command): return
     case .failed where command == .nothing: return
     default: break
     }
@@ -172,8 +211,11 @@ public struct StoreOracle: WorldObserver {
   ) {
     guard case .done = answer else { return }
     switch command {
-    case .grant(let lease, let ttl): revocations.granted(lease, ttl: ttl, at: time)
+    case .grant(let lease, let ttl):
+      revocations.granted(lease, ttl: ttl, at: time)
+      lessors.granted(lease, ttl: ttl, index: index)
     case .revoke(let lease):
+      lessors.revoked(lease, index: index)
       revocations.revoked(
         lease, by: node, index: index, isExcused: leases.isClockOutOfBound || isCut, at: time,
         &found)
@@ -202,6 +244,20 @@ public struct StoreOracle: WorldObserver {
     guard answer != right else { return }
     found.report(.m1, "read", at: time, [node]) {
       "\(node) answers \(query) after \(index) with \(answer); right is \(right)"
+    }
+  }
+
+  /// A store needs what there was before its oldest revision, and each change since.
+  private mutating func checkRoom(
+    _ node: NodeID, _ index: UInt64, _ versions: Int, at time: SimTime
+  ) {
+    guard let state = state(at: index) else { return }
+    let needed =
+      store.items(at: state.compacted - 1).count
+      + store.changes.count { state.compacted <= $0.revision && $0.revision <= state.revision }
+    guard versions > needed else { return }
+    found.report(.m2, "room", at: time, [node]) {
+      "\(node) keeps the room of \(versions) versions of keys; its compaction has left \(needed)"
     }
   }
 

@@ -12,6 +12,9 @@ extension RaftUnderTest {
     _ io: inout NodeIO<RaftPayload>
   ) {
     if let error = result.error { mark(error, &io) }
+    if result.isRefused, result.error == .noSpace || result.error == .corrupt {
+      io.note(.refusedForAlarm(index: applied.index.rawValue))
+    }
     guard command == .nothing else { return reach(CheckMark.number(of: command), &io) }
     let start = Member.mutationOffset
     let offset = CommandCoding.sessionCall(in: applied.data, at: start)?.command ?? start
@@ -66,7 +69,9 @@ extension RaftUnderTest {
     case 2 where isFull && member.isLeader && oldest < newest:
       member.propose(
         .compact(newest), request: .none, at: now, books: &books, output: &output)
-    case 5 where isFull: member.defragment()
+    case 5 where isFull:
+      member.defragment()
+      storeBooks.isDefragmented = true
     case 7 where member.isLeader: for alarm in alarms { propose(alarm, isRaised: false, now) }
     default: break
     }

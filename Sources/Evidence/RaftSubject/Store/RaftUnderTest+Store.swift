@@ -13,6 +13,8 @@ struct StoreBooks: Sendable {
   var nextContent = 30
   /// Ticks since there has been an alarm.
   var alarmed = 0
+  /// Whether the store was defragmented with this tick.
+  var isDefragmented = false
   /// The points that this life of the member has reached, by their numbers.
   var reached: (UInt64, UInt64) = (0, 0)
 }
@@ -35,6 +37,10 @@ extension RaftUnderTest {
       tellRules(applied, result, command, &io)
       io.note(.store(.applied(index: applied.index.rawValue, command, answer)))
     }
+    for lease in output.unrevoked {
+      io.mark(.revocationRefused)
+      io.note(.lease(lease.rawValue, .refused))
+    }
     // A leader takes the leases over with the first entry of its term, which is empty.
     let takesOver =
       member.node.isLeader && output.applied.contains { $0.result == nil }
@@ -42,6 +48,12 @@ extension RaftUnderTest {
     if isLessor != storeBooks.isLessor || isLessor && takesOver {
       storeBooks.isLessor = isLessor
       io.note(.store(.looksAfterLeases(isLessor)))
+      guard isLessor, let first = output.applied.last(where: { $0.result == nil }) else { return }
+      // More leases than are revoked in a second are spread, by a second each at most.
+      let most = member.store.leases.all.count + output.revoked.count
+      let spread = SimDuration.seconds(most < options.revokeRate ? 0 : Int64(most))
+      if spread > .zero { io.mark(.leasesSpread) }
+      io.note(.tookLeasesOver(index: first.index.rawValue, grace: options.electionTimeout + spread))
     }
   }
 
@@ -57,10 +69,21 @@ extension RaftUnderTest {
   /// The member looks after leases.
   mutating func revokeExpired(_ io: inout NodeIO<RaftPayload>) {
     endAlarms(io.now)
-    guard let next = member.nextLeaseExpiry, next <= io.now else { return }
+    guard let next = member.nextLeaseExpiry, next <= io.now else {
+      if storeBooks.nextContent & 3 == 0, member.lessor.isPrimary, output.applied.isEmpty {
+        io.note(.foundNoneExpired(index: member.appliedIndex.rawValue))
+      }
+      return
+    }
     let expired = member.revokeExpiredLeases(at: io.now, books: &books, output: &output)
+    if expired.count == options.revokeRate / 2 { io.mark(.revocationBatchFull) }
     if expired.count > options.pendingRevokes { io.mark(.revocationsQueued) }
-    for lease in expired { io.note(.store(.expired(lease: lease.rawValue))) }
+    for lease in expired {
+      io.note(.store(.expired(lease: lease.rawValue)))
+      io.note(.lease(lease.rawValue, .ordered))
+      // Its holder comes a moment too late, as few clients do by chance.
+      if output.applied.isEmpty, member.lessor.isPrimary { _ = renew(lease, &io) }
+    }
   }
 
   /// Watchers go on, and now and then all is told.
@@ -70,6 +93,12 @@ extension RaftUnderTest {
     if storeBooks.nextContent <= 0 {
       storeBooks.nextContent = 40 + Int(io.uniform(below: 80))
       tellContent(&io)
+    }
+    if storeBooks.isDefragmented {
+      storeBooks.isDefragmented = false
+      io.mark(.defragmented)
+      let versions = member.store.backendSize / member.store.options.size(of: Value(Int64(0)))
+      io.note(.occupies(index: member.appliedIndex.rawValue, versions: Int(versions)))
     }
   }
 
@@ -93,18 +122,35 @@ extension RaftUnderTest {
       }
       requests.add(request)
       propose(command, request, &io)
+    case .leases, .alarms:
+      let burst =
+        code == StoreWorkload.Code.leases.rawValue ? workload.leaseBurst() : workload.alarmBurst()
+      for command in burst {
+        member.propose(command, request: .none, at: io.now, books: &books, output: &output)
+      }
+      io.reply(.custom(0), to: request.id)
     case .read:
       requests.add(request)
       member.readLinearizably(
         request.id.entryRequest, at: io.now, books: &books, output: &output)
-    case .keepAlive:
-      let lease = workload.leaseToRenew()
-      let answer = member.keepLeaseAlive(lease, at: io.now)
-      if case .refused(let error) = answer { mark(error, &io) }
-      guard case .renewed(let ttl) = answer else { return io.reply(.custom(0), to: request.id) }
-      io.note(.store(.renewed(lease: lease.rawValue)))
-      io.reply(.custom(ttl), to: request.id)
+    case .keepAlive: io.reply(.custom(renew(workload.leaseToRenew(), &io)), to: request.id)
     }
+  }
+
+  /// Returns the seconds that `lease` lives from now; 0 if it is not renewed.
+  private mutating func renew(_ lease: KeyLeaseID, _ io: inout NodeIO<RaftPayload>) -> Int64 {
+    var ttl: Int64 = 0
+    switch member.keepLeaseAlive(lease, at: io.now) {
+    case .refused(let error): mark(error, &io)
+    case .revoking: io.mark(.renewalTooLate)
+    case .renewed(let seconds):
+      ttl = seconds
+      io.note(.store(.renewed(lease: lease.rawValue)))
+    }
+    if storeBooks.isLessor {
+      io.note(.lease(lease.rawValue, .answered(ttl: ttl, index: member.appliedIndex.rawValue)))
+    }
+    return ttl
   }
 
   /// Returns the digest that stands for the answer to a client's command.

@@ -16,6 +16,9 @@ struct StoreWorkload {
     case keepAlive = 3
     /// A command that few clients ever send, or that is refused.
     case rare = 4
+    /// Several commands at once that nobody waits for, on leases or on alarms.
+    case leases = 5
+    case alarms = 6
   }
 
   /// Codes for a profile; one listed twice is twice as probable.

@@ -1,3 +1,5 @@
+import SimKernel
+
 /// A note like those of `NodeObservation`, for promises that few subjects make. It is a type of its
 /// own so that a `switch` over all observations stays complete.
 @frozen public enum NodeStatement: Hashable, Sendable {
@@ -10,4 +12,27 @@
   /// It applied a command at `index` that changes what its key-value store takes, or for how long
   /// things last there: told before the `applied` of that index, which is then `nothing`.
   case ruled(index: UInt64, StoreRule)
+  /// What it does about a lease while it looks after leases.
+  case lease(Int64, LessorStep)
+  /// It took the leases over with the entry at `index`, and gives each at most `grace` more than it
+  /// has left: told after `looksAfterLeases`.
+  case tookLeasesOver(index: UInt64, grace: SimDuration)
+  /// With all up to `index` applied, it looked for leases to revoke and found none.
+  case foundNoneExpired(index: UInt64)
+  /// An alarm is why it refuses the command at `index`: told before the `applied` of that index.
+  case refusedForAlarm(index: UInt64)
+  /// With all up to `index` applied, its store takes the room of so many versions of keys, though
+  /// it has given back what it can.
+  case occupies(index: UInt64, versions: Int)
+}
+
+/// A step of the node that looks after leases.
+@frozen public enum LessorStep: Hashable, Sendable {
+  /// With all up to `index` applied, it tells a client that the lease lives for `ttl` seconds from
+  /// now; 0 for a lease that is gone or has run out.
+  case answered(ttl: Int64, index: UInt64)
+  /// It has the lease revoked: that goes into its log behind earlier revocations, or is `refused`.
+  case ordered
+  /// Its log did not take the revocation.
+  case refused
 }

@@ -8,9 +8,6 @@ struct LeaseChecks: Sendable {
     var node: NodeID
     var lease: Int64
     var time: SimTime
-    /// Seconds that it lives as far as the node knows; another may have been granted under its
-    /// number meanwhile.
-    var ttl: Int64
     /// Since when the node has known that it ran out, and when it last had it revoked.
     var expired: (first: SimTime, last: SimTime)?
   }
@@ -19,7 +16,7 @@ struct LeaseChecks: Sendable {
   /// adds when it takes over, and its rounds.
   private static let slack = SimDuration.seconds(3)
   /// A revocation may come to nothing: the time until it is made again, with a round of the lessor.
-  private static let repetition = SimDuration.seconds(4)
+  static let repetition = SimDuration.seconds(4)
 
   private var starts: [Start] = []
   /// The nodes whose lessors decide, and since when.
@@ -65,16 +62,15 @@ struct LeaseChecks: Sendable {
     for i in starts.indices where starts[i].node == node { starts[i].expired = nil }
   }
 
-  /// The lease's time begins anew on `node`, where it was granted or, without `ttl`, renewed.
-  mutating func start(_ lease: Int64, ttl: Int64? = nil, _ node: NodeID, at time: SimTime) {
-    let place = starts.firstIndex { $0.lease == lease && $0.node == node }
-    let known = place.map { starts.remove(at: $0).ttl }
-    starts.append(Start(node: node, lease: lease, time: time, ttl: ttl ?? known ?? .max))
+  /// The lease's time begins anew on `node`, where it was granted or renewed.
+  mutating func start(_ lease: Int64, _ node: NodeID, at time: SimTime) {
+    starts.removeAll { $0.lease == lease && $0.node == node }
+    starts.append(Start(node: node, lease: lease, time: time))
   }
 
   /// By no clock within the bound has the lease run out earlier.
   mutating func expired(
-    _ lease: Int64, _ node: NodeID, _ store: ReferenceStore, at time: SimTime,
+    _ lease: Int64, leastTTL: Int64?, _ node: NodeID, at time: SimTime,
     _ found: inout FirstFinding
   ) {
     // What was under way when it lost the lead may end first.
@@ -83,23 +79,44 @@ struct LeaseChecks: Sendable {
         "\(node) lets lease \(lease) expire, and has not led for long"
       }
     }
-    guard !isClockOutOfBound, let newest = store.leastTTL(of: lease) else { return }
+    guard !isClockOutOfBound, let ttl = leastTTL else { return }
     let place = starts.firstIndex { $0.lease == lease && $0.node == node }
-    let ttl = min(newest, place.map { starts[$0].ttl } ?? newest)
     let start = begin(of: place, on: node)
     if let place {
       starts[place].expired = (starts[place].expired?.first ?? time, time)
     } else if let start {
       // It came with what the node found at its start, or in a snapshot.
-      starts.append(Start(node: node, lease: lease, time: start, ttl: .max, expired: (time, time)))
+      starts.append(Start(node: node, lease: lease, time: start, expired: (time, time)))
     }
-    guard let start else { return }
-    let lived = (time - start).nanoseconds
-    guard lived < ttl * (1_000_000_000 - clockBound * 1_000) else { return }
+    guard let start, isEarly(time - start, for: ttl) else { return }
     found.report(.l1, "early", at: time, [node]) {
-      "\(node) lets lease \(lease) expire after \(SimDuration(nanoseconds: lived).text); it lives "
-        + "\(ttl) s"
+      "\(node) lets lease \(lease) expire after \((time - start).text); it lives \(ttl) s"
     }
+  }
+
+  /// The log of `node` did not take the revocation, which is no fault of its lessor's.
+  mutating func refused(_ lease: Int64, _ node: NodeID, at time: SimTime) {
+    for i in starts.indices where starts[i].lease == lease && starts[i].node == node {
+      starts[i].expired = (time, time)
+    }
+  }
+
+  /// A lessor tells a client that a lease is over, which it has as one of `ttl` seconds.
+  func denied(
+    _ lease: Int64, ttl: Int64, _ node: NodeID, at time: SimTime,
+    _ found: inout FirstFinding
+  ) {
+    let place = starts.firstIndex { $0.lease == lease && $0.node == node }
+    guard !isClockOutOfBound, let start = begin(of: place, on: node),
+      isEarly(time - start, for: ttl)
+    else { return }
+    found.report(.l1, "denied", at: time, [node]) {
+      "\(node) does not renew lease \(lease) after \((time - start).text); it lives \(ttl) s"
+    }
+  }
+
+  private func isEarly(_ lived: SimDuration, for ttl: Int64) -> Bool {
+    lived.nanoseconds < ttl * (1_000_000_000 - clockBound * 1_000)
   }
 
   /// Since when a lease has lived by the clock of a node's lessor.

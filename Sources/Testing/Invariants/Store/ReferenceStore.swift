@@ -59,11 +59,6 @@ struct ReferenceStore: Sendable {
   /// The number of seconds that a lease lives; nil if there is no such lease.
   func ttl(of lease: Int64) -> Int64? { leases.first { $0.id == lease }?.ttl }
 
-  /// The least number of seconds that a lessor may give it.
-  func leastTTL(of lease: Int64) -> Int64? {
-    ttl(of: lease).map { min($0, rules.remaining(of: lease) ?? $0) }
-  }
-
   /// Returns the items that were there once `revision` was.
   func items(at revision: Int64) -> [StoreItem] {
     if revision >= self.revision { return items }

@@ -1,0 +1,66 @@
+import HostileWorld
+import KeyValue
+import SimKernel
+import Swarm
+
+// What takes many commands of one kind, which an even mix of some fifty never has.
+extension StoreWorkload {
+  /// Leases that run out together, one whose time is cut, or keys that come and go on one.
+  mutating func leaseBurst() -> [Command] {
+    switch draws.below(6) {
+    case 0, 1, 2:
+      let (first, ttl) = (1 + Int64(draws.below(5)), 1 + Int64(draws.below(3)))
+      return (first...first + Int64(draws.below(4))).map { .leaseGrant(KeyLeaseID($0), ttl: ttl) }
+    case 3, 4:
+      let lease = newLease()
+      let left = 1 + Int64(draws.below(2))
+      return [
+        .leaseGrant(lease, ttl: 8),
+        .leaseCheckpoint([KeyLeaseCheckpoint(lease, remainingTTL: left)]),
+      ]
+    default:
+      let (lease, value) = (lease(), value())
+      return [lease, .none, lease, .none, lease, .none, lease].map { lease in
+        .txn(
+          TxnRequest(
+            success: (100..<108).map { .put(PutRequest(KeyID(UInt32($0)), value, lease: lease)) }))
+      }
+    }
+  }
+
+  /// Two alarms that are taken back one after the other, and what meets each state between.
+  mutating func alarmBurst() -> [Command] {
+    let alarms = [1, 2].map { StoreAlarm(member: $0, draws.isOne(in: 4) ? .corrupt : .noSpace) }
+    let removals: [Command] = [
+      .mutations([.delete(key())]),
+      .txn(TxnRequest(success: [.deleteRange(DeleteRangeRequest(KeyRange(key())))])),
+    ]
+    return alarms.map { .alarm(AlarmRequest($0, isRaised: true)) } + [draws.pick(removals)]
+      + alarms.flatMap {
+        [.alarm(AlarmRequest($0, isRaised: false)), .put(PutRequest(key(), value()))]
+      }
+  }
+
+  /// In one trial of eight, half of the store's operations are about leases, with limits that few
+  /// of them cross; in one of thirty-two, some are about alarms.
+  static func addBursts(to trial: inout Trial) {
+    var draws = Draws(seed: trial.seed, .swarm, fnv1a("bursts"))
+    let theme = draws.below(32)
+    guard theme <= 4 else { return }
+    let codes: [Code] =
+      theme == 4 ? [.alarms, .command, .command] : [.leases, .leases, .keepAlive]
+    if theme < 2 {
+      let limit = theme == 0 ? OptionWord("revokeRate", 3) : OptionWord("pendingRevokes", 1)
+      trial.options = trial.options.filter { $0.name != limit.name } + [limit]
+    }
+    for client in trial.clients.indices {
+      for (n, operation) in trial.clients[client].operations.enumerated() {
+        guard case .custom(_, let argument) = operation.command, draws.isOne(in: 2) else {
+          continue
+        }
+        trial.clients[client].operations[n].command = .custom(
+          draws.pick(codes).rawValue, argument: argument)
+      }
+    }
+  }
+}
