@@ -197,7 +197,8 @@ let package = Package(
     tests("FederationTests", needs: ["Federation", "SimKernel", "KeyValue", "TestSupport"]),
     tests(
       "FederationSubjectTests",
-      needs: ["FederationSubject", "ConsensusTesting", "HostileWorld", "TestSupport"]),
+      needs: ["FederationSubject", "ConsensusTesting", "HostileWorld", "TestSupport"],
+      exclude: ["Fixtures"]),
     tests(
       "FederationOraclesTests",
       needs: ["FederationOracles", "Federation", "SimKernel", "TestSupport"]),

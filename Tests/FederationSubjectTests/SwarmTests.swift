@@ -12,8 +12,8 @@ final class SwarmTests: XCTestCase {
     let configuration = FederationCheck.configuration
     let runner = FederationCheck.runner(FederationOptions(strategy), configuration)
     return try seeds.map { seed in
-      let trial = configuration.source?.trial(seed: seed, configuration)
-      switch try runner.run(XCTUnwrap(trial)).verdict {
+      let trial = FederationCheck.plainTrial(seed: seed)
+      switch try runner.run(trial).verdict {
       case .pass, .unavailableByDesign: return nil
       case .violation(let finding): return "seed \(seed): \(finding.signature) \(finding.message)"
       case .undecided(let reason): return "seed \(seed): undecided, \(reason)"
@@ -53,7 +53,40 @@ final class SwarmTests: XCTestCase {
     XCTAssertEqual(try verdicts(.pushedFinalizers, seeds: late...late), [nil])
   }
 
-  /// The seeds are the first that show it, in `fedsim check --federation`.
+  func testKeptTrialsPass() throws {
+    let paths = Repository.files(
+      below: "Tests/FederationSubjectTests/Fixtures", withExtension: "json")
+    XCTAssertFalse(paths.isEmpty)
+    for path in paths {
+      let file = try FailureFile(json: Repository.text(of: path))
+      let name = String(file.test.dropFirst("federation-".count))
+      let options = FederationOptions(try XCTUnwrap(.init(rawValue: name)))
+      XCTAssertEqual(try FederationCheck.runner(options).run(file.trial).verdict, .pass, path)
+    }
+  }
+
+  /// Faults that no plain trial shows.
+  private static let varied: [FederationOptions.Strategy: (seed: UInt64, promise: String)] = [
+    .wavesAtOnce: (8_631_888_207_412_748, "K5"), .lostPod: (1_400_416_832_657_618, "K2"),
+    .endlessPatience: (3_478_180_272_081_167, "K6"), .driftStays: (264_067_193_367_164, "F1"),
+    .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
+  ]
+
+  func testVariedTrialsFindEachFaultByItsPromise() throws {
+    for strategy in FederationOptions.Strategy.allCases {
+      guard let (seed, promise) = Self.varied[strategy], let sound = strategy.sound else {
+        continue
+      }
+      let trial = FederationCheck.trial(seed: seed)
+      let verdicts = try [strategy, sound].map {
+        try FederationCheck.runner(FederationOptions($0)).run(trial).verdict
+      }
+      guard case .violation(let finding) = verdicts[0] else { return XCTFail("\(strategy) passes") }
+      XCTAssertEqual(finding.invariant, promise)
+      XCTAssertEqual(verdicts[1], .pass, "\(sound)")
+    }
+  }
+
   func testCarelessnessIsFound() throws {
     let seeds: [FederationOptions.Strategy: UInt64] = [
       .naiveMirror: 7_961_533_290_948_888, .forgetfulGossip: 6_170_559_478_835_948,
@@ -73,7 +106,7 @@ final class SwarmTests: XCTestCase {
       .hastyFinalizers: 4_238_687_804_918_992, .lostOrphans: 4_238_687_804_918_992,
     ]
     for strategy in FederationOptions.Strategy.allCases {
-      guard let sound = strategy.sound else { continue }
+      guard let sound = strategy.sound, Self.varied[strategy] == nil else { continue }
       let seed = try XCTUnwrap(seeds[strategy], "\(strategy)")
       XCTAssertNotEqual(try verdicts(strategy, seeds: seed...seed), [nil], "\(strategy)")
       XCTAssertEqual(try verdicts(sound, seeds: seed...seed), [nil], "\(sound)")
@@ -85,7 +118,7 @@ final class SwarmTests: XCTestCase {
     var (deletions, cursors, converged, withdrawn, agreed) = (0, 0, 0, 0, 0)
     let options = FederationOptions(.peerWatch)
     for seed: UInt64 in [1, 2, 3, 1_508_159_136_711_159] {
-      let trial = FederationCheck.trial(seed: seed)
+      let trial = FederationCheck.plainTrial(seed: seed)
       var world = try World(
         FederatedCluster.self, trial, options: options,
         observer: BothObservers(

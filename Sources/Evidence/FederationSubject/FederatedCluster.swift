@@ -3,15 +3,6 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-/// The keys of what clusters report to the checks beside the changes of their stores.
-enum Told {
-  /// The clusters that it names to who asks for the service, one bit each.
-  static let answer = -1
-  /// The digest of the exports that it knows.
-  static let imports = -2
-  // From 0: how far the copies of that cluster's objects reach, as a revision of its store.
-}
-
 /// A cluster of a federation as a subject: its control plane, and a store that commits as fast as
 /// the disk. A crash ends the control plane; what was committed stays.
 ///
@@ -20,37 +11,32 @@ public struct FederatedCluster: SimulatedNode {
   public typealias Payload = PlanePayload
   public typealias Options = FederationOptions
 
-  private enum Waiting {
-    case plane(PlaneToken)
-    case client(RequestID)
-    /// Nobody waits for the result, such as after a timeout; the commit takes effect all the same.
-    case nobody
-  }
-  private struct Commit {
-    var ticket: DiskTicket
-    var mutations: [Mutation]
-    var waiting: Waiting
-    var deadline: SimTime
-  }
-
   private static let compactionTimer = TimerKey(-1)
-  private static let patienceTimer = TimerKey(-2)
+  static let patienceTimer = TimerKey(-2)
   private static let serviceTimer = TimerKey(-3)
+  static let handTimer = TimerKey(-4)
+  private static let lagTimer = TimerKey(-5)
   /// The time for which a control plane waits for a transaction.
-  private static let patience = SimDuration.milliseconds(50)
+  static let patience = SimDuration.milliseconds(50)
 
-  private let id: NodeID
-  private let options: Options
-  private let catalogue: ObjectCatalogue
+  let id: NodeID
+  let options: Options
+  let catalogue: ObjectCatalogue
   /// The catalogue that the control plane takes for the true one.
   private let believed: ObjectCatalogue
-  private let service: TrialService?
-  private var toldImports: UInt64?
-  private let setup: FederationSetup
-  private var plane: ControlPlane
-  private var store = Store()
+  let service: TrialService?
+  var toldImports: UInt64?
+  let setup: FederationSetup
+  var plane: ControlPlane
+  var store = Store()
   /// Under way, in order.
-  private var commits: [Commit] = []
+  var commits: [Commit] = []
+  /// What the control plane reads while that is behind the store.
+  private var lagging: Store?
+  /// Where a hub looks after its members.
+  var silence: SilenceWatch?
+  /// By cluster, the instant from which a message of it may be lost again.
+  private var nextLoss: [SimTime]
   private var effects: [PlaneEffect] = []
   private var compactsNext = Revision(0)
   /// Of a hub with that fault: what it may still write, and the members that it gave up.
@@ -76,9 +62,13 @@ public struct FederatedCluster: SimulatedNode {
     setup = options.setup(of: count, for: cluster, lot: io.uniform(below: 1 << 53))
     plane = ControlPlane(cluster, setup, seed: io.uniform(below: 1 << 53))
     turns = options.dropsBeyond.map { TokenBucket($0) }
+    nextLoss = Array(repeating: .zero, count: count)
+    if options.strategy.isKarmada { silence = SilenceWatch(clusterCount: count) }
     let transactions = CommitLog.transactions(in: image)
     // What its controllers see first is the cache of a server that is behind.
-    let known = transactions.count - Int(io.uniform(below: UInt64(transactions.count / 2 + 1)))
+    let unknown = Int(io.uniform(below: UInt64(transactions.count / 2 + 1)))
+    let isCurrent = options.variation[.startsCurrent] != nil && options.variation[.lagMs] == nil
+    let known = transactions.count - (isCurrent ? 0 : unknown)
     var cache = store
     for (number, transaction) in transactions.enumerated() {
       // Some may be news to those who watch: it died before it could tell of them.
@@ -88,13 +78,52 @@ public struct FederatedCluster: SimulatedNode {
     // What follows a torn record would never be read again.
     io.truncate(
       CommitLog.file, to: RecordLog.validLength(of: image[CommitLog.file] ?? []))
-    io.setTimer(Self.compactionTimer, after: options.compactEvery)
+    io.setTimer(Self.compactionTimer, after: compactEvery(at: io.now))
+    if let lag = options.variation.duration(.lagMs), io.incarnation > 0, setup.authority == nil,
+      setup.strategy != .gossip
+    {
+      lagging = cache
+      io.setTimer(Self.lagTimer, after: lag)
+    }
     meet(.started(epoch: UInt32(io.incarnation + 1), isSettled: false), &io, cache)
     meet(.storeAdvanced, &io)
+    if options.variation[.byHand] != nil, options.strategy.correctsDrift, cluster != setup.center {
+      changeByHand(&io)
+    }
     guard let service else { return }
     let counter = UInt64(io.incarnation + 1)
     commit(service.export(from: ClusterID(id.index), counter: counter), .nobody, &io)
     io.setTimer(Self.serviceTimer, after: TrialService.interval)
+  }
+
+  public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
+    options.variation.set(option, to: value)
+  }
+
+  /// Who compacts faster than others list is never caught up with: that ends with the unrest.
+  private func compactEvery(at now: SimTime) -> SimDuration {
+    (now - .zero < Variation.unrest ? options.variation.duration(.compactMs) : nil)
+      ?? options.compactEvery
+  }
+
+  /// Whether the mishap of `word` strikes now.
+  func strikes(_ word: Variation.Word, _ io: inout NodeIO<PlanePayload>) -> Bool {
+    guard let odds = options.variation[word], io.now - .zero < Variation.unrest else {
+      return false
+    }
+    return io.uniform(below: UInt64(odds)) == 0
+  }
+
+  /// Light loss spares the end of a stream, which nobody repeats: to miss that is a silent cut.
+  private mutating func loses(
+    _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
+  ) -> Bool {
+    guard nextLoss[peer.index] <= io.now, strikes(.lostMessages, &io) else { return false }
+    switch message {
+    case .stream(.closed), .stream(.gone): return false
+    default: nextLoss[peer.index] = io.now + Variation.lossPause
+    }
+    return true
   }
 
   public mutating func step(
@@ -103,14 +132,26 @@ public struct FederatedCluster: SimulatedNode {
     switch event {
     case .message(let payload, let peer):
       if case .renewal = payload.message, givenUp.contains(ClusterID(peer.index)) { return }
+      if loses(payload.message, from: peer, &io) { return }
+      if case .probed = payload.message { silence?.heard(ClusterID(peer.index), at: io.now) }
+      if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
+        io.mark(.callRefused)
+        return io.send(PlanePayload(message: refusal), to: peer)
+      }
       meet(.message(payload.message, from: ClusterID(peer.index)), &io)
     case .timer(Self.compactionTimer):
       _ = store.compact(upTo: compactsNext)
       compactsNext = store.revision
-      io.setTimer(Self.compactionTimer, after: options.compactEvery)
+      io.setTimer(Self.compactionTimer, after: compactEvery(at: io.now))
+    case .timer(Self.lagTimer):
+      lagging = nil
+      meet(.storeAdvanced, &io)
+    case .timer(Self.handTimer): changeByHand(&io)
     case .timer(Self.patienceTimer): giveUp(&io)
     case .timer(Self.serviceTimer):
       tellOfService(&io)
+      let isHub = plane.cluster == setup.center
+      if isHub || options.variation[.fences] != nil { silence?.round(isHub: isHub, &io) }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
       if let part = PlanePart(code: UInt64(key.number)) { meet(.wake(part), &io) }
@@ -121,11 +162,14 @@ public struct FederatedCluster: SimulatedNode {
     }
   }
 
-  private mutating func meet(
+  mutating func meet(
     _ input: ControlPlane.Input, _ io: inout NodeIO<PlanePayload>, _ cache: Store? = nil
   ) {
-    plane.step(input, store: cache ?? store, catalogue: believed, now: io.now, into: &effects)
+    plane.step(
+      input, store: cache ?? lagging ?? store, catalogue: believed, now: io.now, into: &effects)
     for effect in effects {
+      if let mark = FederationMark(effect) { io.mark(mark) }
+      silence?.saw(effect, &io)
       switch effect {
       case .send(let message, let peer, _):
         checkIsolation(message, peer, &io)
@@ -138,7 +182,7 @@ public struct FederatedCluster: SimulatedNode {
           if mutations.count > 1 { commit(mutations.dropLast(), .nobody, &io) }
           continue
         }
-        commit(mutations, .plane(token), &io)
+        propose(mutations, token, &io)
       case .wake(let part, let time):
         // The earlier one stays: whoever is woken asks again.
         if let other = wakes[part], io.now < other, other <= time { continue }
@@ -167,158 +211,5 @@ public struct FederatedCluster: SimulatedNode {
       }
     default: return mutations
     }
-  }
-
-  /// F9: whatever leaves is looked at, not only what arrives.
-  private func checkIsolation(
-    _ message: PlaneMessage, _ peer: ClusterID, _ io: inout NodeIO<PlanePayload>
-  ) {
-    for key in message.objects {
-      let object = catalogue.meaning(of: key).object
-      guard Int(object.index) >= catalogue.clusterCount, !catalogue.isShared(object, with: peer)
-      else { continue }
-      let number = Int(object.index) - catalogue.clusterCount
-      io.note(
-        .misconduct(
-          Misconduct(
-            .answer, site: "sent", "tells n\(peer.index + 1) of the secret k\(number)")))
-    }
-  }
-
-  /// Looks the service up as a client here would.
-  private mutating func tellOfService(_ io: inout NodeIO<PlanePayload>) {
-    guard let service else { return }
-    let answer = service.answer(
-      from: ClusterID(id.index), store,
-      lost: options.strategy == .deadEndpoints ? ClusterSet() : plane.unheardSources(at: io.now))
-    io.note(
-      .told(Told.answer, answer.members.reduce(0) { $0 | 1 << UInt64($1.index) }))
-    let imports = service.digest(
-      of: store, catalogue, byArrival: options.strategy == .precedenceByArrival)
-    guard imports != toldImports else { return }
-    toldImports = imports
-    io.note(.told(Told.imports, imports))
-  }
-
-  private mutating func commit(
-    _ mutations: [Mutation], _ waiting: Waiting, _ io: inout NodeIO<PlanePayload>
-  ) {
-    io.append(CommitLog.record(mutations), to: CommitLog.file)
-    if commits.isEmpty { io.setTimer(Self.patienceTimer, after: Self.patience) }
-    commits.append(
-      Commit(
-        ticket: io.sync(CommitLog.file), mutations: mutations, waiting: waiting,
-        deadline: io.now + Self.patience))
-  }
-
-  /// Control planes hear of transactions that take too long, and know nothing of their outcome.
-  private mutating func giveUp(_ io: inout NodeIO<PlanePayload>) {
-    var late: [PlaneToken] = []
-    for i in commits.indices where commits[i].deadline <= io.now {
-      guard case .plane(let token) = commits[i].waiting else { continue }
-      late.append(token)
-      commits[i].waiting = .nobody
-    }
-    if let next = commits.first(where: { io.now < $0.deadline }) {
-      io.setTimer(Self.patienceTimer, after: next.deadline - io.now)
-    }
-    for token in late { meet(.outcomeUnknown(token), &io) }
-  }
-
-  /// All that was written before the sync is committed, in order.
-  private mutating func synced(_ ticket: DiskTicket, _ io: inout NodeIO<PlanePayload>) {
-    guard let last = commits.firstIndex(where: { $0.ticket == ticket }) else { return }
-    let done = commits[...last]
-    commits.removeFirst(last + 1)
-    for commit in done {
-      let result = store.apply(commit.mutations)
-      if result.succeeded { note(commit.mutations, &io) }
-      meet(.storeAdvanced, &io)
-      switch commit.waiting {
-      case .nobody: break
-      case .client(let request): io.reply(.done, to: request)
-      case .plane(let token):
-        meet(result.succeeded ? .committed(token, at: result.revision) : .rejected(token), &io)
-      }
-    }
-  }
-
-  /// Tells of the objects that it shows, and of a hub's books, by its revision.
-  private func note(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
-    defer { noteCursors(mutations, &io) }
-    for mutation in mutations where Int(mutation.key.index) >= catalogue.clusterCount {
-      let number = Int64(mutation.key.index) - Int64(catalogue.clusterCount)
-      let operation: StoreOperation =
-        switch mutation {
-        case .put(let key, let value) where value.isRemoval && catalogue.isObject(key):
-          .delete(StoreKeys(number))
-        case .put(_, let value), .compareAndSwap(_, _, let value):
-          .put(key: number, value: Int64(bitPattern: value.identity), lease: 0)
-        case .delete: .delete(StoreKeys(number))
-        }
-      let revision = store.revision.rawValue
-      io.note(
-        .store(
-          .applied(
-            index: UInt64(revision), .operation(operation),
-            .done(revision: revision, succeeded: true, []))))
-    }
-  }
-
-  /// Tells how far the copies reach that came with the transaction.
-  private func noteCursors(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
-    for mutation in mutations where Int(mutation.key.index) < catalogue.clusterCount {
-      guard let reached = MirrorCursor(store.record(of: mutation.key)).reflected else { continue }
-      io.note(.told(Int(mutation.key.index), UInt64(reached.rawValue)))
-    }
-  }
-
-  private mutating func serve(_ request: ClientRequest, _ io: inout NodeIO<PlanePayload>) {
-    let number: Int
-    switch request.command {
-    case .get(let key), .put(let key, _): number = key % options.objects
-    default: return io.reply(.unsupported, to: request.id)
-    }
-    let key = KeyID(UInt32(catalogue.clusterCount + number))
-    guard case .put(_, let value) = request.command else {
-      let found = store.record(of: key)?.value
-      let isThere = found?.isRemoval == false
-      return io.reply(
-        .value(isThere ? found.map { Int64(bitPattern: $0.identity) } : nil), to: request.id)
-    }
-    if case .notOwner(let owner)? = catalogue.refusal(ofWriteTo: key, by: plane.cluster) {
-      return io.reply(.notLeader(hint: NodeID(Int(owner.index))), to: request.id)
-    }
-    // Whether it is there to be marked is not known before that.
-    if commits.contains(where: { $0.mutations.contains { $0.key == key } }) {
-      return io.reply(.refused, to: request.id)
-    }
-    let mutation: Mutation =
-      value % 5 == 0
-      ? setup.deletion(of: key, in: store, catalogue, at: io.now)
-      : .put(key, Value(identity: UInt64(bitPattern: value), sizeInBytes: 100))
-    commit([mutation] + order(value), .client(request.id), &io)
-  }
-
-  /// Now and then the operator of a hub has one of its members emptied, or takes that back.
-  private func order(_ value: Int64) -> [Mutation] {
-    guard value % 7 == 0, setup.authority == plane.cluster, let placement = setup.placement,
-      placement.members.count > 1
-    else {
-      return []
-    }
-    let members = placement.members.map { member in
-      catalogue.key(.cluster, of: catalogue.cursorKey(of: member.id))
-    }
-    guard !commits.contains(where: { $0.mutations.contains { members.contains($0.key) } }) else {
-      return []
-    }
-    let (empty, full) = (
-      ClusterRecord(isDrained: true).value, ClusterRecord(isDrained: false).value
-    )
-    if let drained = members.first(where: { store.record(of: $0)?.value == empty }) {
-      return [.put(drained, full)]
-    }
-    return [.put(members[Int(value / 7) % members.count], empty)]
   }
 }

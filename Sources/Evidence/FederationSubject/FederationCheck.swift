@@ -24,16 +24,58 @@ public enum FederationCheck {
 
   public static func trial(seed: UInt64) -> Trial { Source().trial(seed: seed, configuration) }
 
+  /// The trial of `seed` with the usual limits, a store that never says no, and no further crashes.
+  public static func plainTrial(seed: UInt64) -> Trial {
+    Source().plainTrial(seed: seed, configuration)
+  }
+
   public static func runner(
     _ options: FederationOptions, _ configuration: SimulationConfiguration = configuration
   ) -> TrialRunner {
     TrialRunner.of(FederatedCluster.self, options: options, configuration) { trial in
-      BothObservers(ObjectInvariants(trial, options), ServiceInvariants(trial, options))
+      BothObservers(
+        BothObservers(ObjectInvariants(trial, options), ServiceInvariants(trial, options)),
+        BothObservers(WorkInvariants(trial, options), DelayInvariants(trial, options)))
     }
   }
 
   private struct Source: TrialSource {
+    /// Of eight trials two are plain, one has light loss alone, and five are varied, three of them
+    /// with crashes within steps.
     func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
+      var trial = plainTrial(seed: seed, configuration)
+      var draws = Draws(seed: seed, .swarm, 4)
+      let kind = draws.below(8)
+      if kind == 2 {
+        trial.faults = FaultPlan([])
+        trial.options = [OptionWord(Variation.Word.lostMessages.rawValue, 8)]
+      }
+      if kind > 2 { trial.options = Variation.words(&draws) }
+      if kind > 4, configuration.faultKinds.contains(.crashAtStep), configuration.maximumFaults > 0
+      {
+        addCrashes(to: &trial, &draws)
+      }
+      return trial
+    }
+
+    /// Crashes between two effects of one step while clients write, and above all when they come
+    /// to an end: later writes would mend what a crash has left undone.
+    private func addCrashes(to trial: inout Trial, _ draws: inout Draws) {
+      var faults = trial.faults.faults
+      for _ in 0...draws.below(6) {
+        let node = draws.below(3) == 0 ? 0 : Int(draws.below(UInt64(trial.members)))
+        let effect: StepPoint.Effect = [.write, .sync, .send, .reply][Int(draws.below(4))]
+        let armed = SimDuration.milliseconds(Int64(max(draws.below(9_000), draws.below(9_000))))
+        faults.append(
+          .crashAtStep(
+            id: (faults.last?.id ?? 0) + 1, .nodes([NodeID(node)]),
+            .before(effect, in: nil, count: 1 + Int(draws.below(4))), armedAt: .at(.zero + armed),
+            downtime: .milliseconds(draws.logUniform(in: 10...8_000))))
+      }
+      trial.faults = FaultPlan(faults)
+    }
+
+    func plainTrial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
       var trial = DefaultTrialSource().trial(seed: seed, configuration)
       trial.healing?.settling = FederationCheck.convergence
       // Long enough for the others to notice.

@@ -1,4 +1,5 @@
 import Federation
+import HostileWorld
 import KeyValue
 import SimKernel
 
@@ -32,6 +33,9 @@ public struct FederationOptions: Sendable {
     /// Of a hub like Karmada's: it drops what it may not write yet; it does not note signs of life,
     /// or takes nobody back; its members keep what is taken off them; it keeps services to itself.
     case droppedTurns, unwrittenLeases, givenUpForGood, keptOnReturn, hubKeepsServices
+    /// A hub that knows no waves, loses a pod, or waits for the silent for ever; members that leave
+    /// changed copies alone, or never stop; servers that take their time to send again.
+    case wavesAtOnce, lostPod, endlessPatience, driftStays, neverFenced, lateResends
 
     /// The same without its fault; nil for those that have none.
     public var sound: Strategy? {
@@ -39,7 +43,8 @@ public struct FederationOptions: Sendable {
       case .peerWatch, .broker, .hubPull, .hubPush, .snapshotDiff, .gossip: nil
       case .finalizers, .pushedFinalizers, .orphans, .pushedOrphans: nil
       case .informers, .karmada: nil
-      case .trustsCache, .hastyMoves: .hubPull
+      case .trustsCache, .hastyMoves, .wavesAtOnce, .lostPod, .driftStays: .hubPull
+      case .endlessPatience, .neverFenced: .karmada
       case .informersKeepGone: .informers
       case .droppedTurns, .unwrittenLeases, .givenUpForGood, .keptOnReturn, .hubKeepsServices:
         .karmada
@@ -48,7 +53,7 @@ public struct FederationOptions: Sendable {
       case .forgetfulGossip, .gullibleGossip: .gossip
       case .gulliblePush, .threeTries, .lastingBackoff: .hubPush
       case .naiveMirror, .mirrorKeepsUnlisted, .mirrorStopsWhenGone, .mirrorRunsAhead,
-        .halfTransactions, .secretsForAll, .deadEndpoints, .precedenceByArrival:
+        .halfTransactions, .secretsForAll, .deadEndpoints, .precedenceByArrival, .lateResends:
         .peerWatch
       }
     }
@@ -82,6 +87,12 @@ public struct FederationOptions: Sendable {
       case .givenUpForGood: "A member that was given up once is never taken back."
       case .keptOnReturn: "Members keep what their hub takes off them."
       case .hubKeepsServices: "A hub does not pass on the services of its members."
+      case .wavesAtOnce: "A rollout changes all clusters at once."
+      case .lostPod: "A hub orders a pod too few."
+      case .endlessPatience: "A hub never gives up a silent member."
+      case .driftStays: "Members leave alone what others change in their copies."
+      case .neverFenced: "Members run on though their hub is silent."
+      case .lateResends: "What was lost is sent again only after seconds."
       }
     }
     /// The number of all these in the catalogue.
@@ -118,14 +129,31 @@ public struct FederationOptions: Sendable {
 
     /// Whether it has all that Karmada's presets have.
     var isKarmada: Bool { (sound ?? self) == .karmada }
+
+    /// Whether its members put right what others change in their copies.
+    var correctsDrift: Bool { way.hasHub && deletion != .orphan }
   }
   public var strategy: Strategy
   /// Objects there are; where each cluster has its own, they go round.
   public var objects = 6
   /// The time between two compactions. Each removes the history that is older than one such period.
   public var compactEvery = SimDuration.seconds(2)
+  var variation = Variation()
 
   public init(_ strategy: Strategy) { self.strategy = strategy }
+
+  /// The options that the clusters of `trial` have.
+  func varied(by trial: Trial) -> FederationOptions {
+    var options = self
+    for word in trial.options { _ = options.variation.set(word.name, to: word.value) }
+    return options
+  }
+
+  /// The pods of the object with this number; nil if it is only held.
+  func workload(_ number: Int) -> Workload? {
+    guard number < objects, let workload = variation.workload(number) else { return nil }
+    return strategy.way.hasHub ? workload : nil
+  }
 
   private static let writes = CallLimit(perSecond: 60, burst: 6)
 
@@ -173,17 +201,34 @@ public struct FederationOptions: Sendable {
           controllers: controllers)
         : nil)
     setup.gossip = GossipRule(interval: .milliseconds(100), exchangePeriod: .seconds(2))
-    setup.isGullible = strategy == .gullibleGossip || strategy == .gulliblePush
     setup.placement?.seed = lot
     if strategy.isKarmada { actAsKarmada(&setup, isHub: cluster == hub) }
-    if strategy == .hastyMoves { setup.placement?.rules.evictionLasts = .zero }
     setup.placement?.startTime = .milliseconds(700)
-    setup.placement?.trustsCache = strategy == .trustsCache
     let isUntold = strategy == .lostOrphans && cluster != hub
     setup.placement?.deletion = isUntold ? .background : strategy.deletion
-    if strategy == .hastyFinalizers { setup.placement?.deletionGrace = .zero }
-    if strategy == .forgetfulGossip { setup.tombstoneTTL = .milliseconds(400) }
+    variation.apply(to: &setup)
+    for number in 0..<objects {
+      setup.placement?.workloads[KeyID(UInt32(count + number))] = workload(number)
+    }
+    plantFault(in: &setup)
     return setup
+  }
+
+  private func plantFault(in setup: inout FederationSetup) {
+    switch strategy {
+    case .gullibleGossip, .gulliblePush: setup.isGullible = true
+    case .forgetfulGossip: setup.tombstoneTTL = .milliseconds(400)
+    case .hastyMoves: setup.placement?.rules.evictionLasts = .zero
+    case .hastyFinalizers: setup.placement?.deletionGrace = .zero
+    case .trustsCache: setup.placement?.trustsCache = true
+    case .wavesAtOnce: setup.placement?.rollout = nil
+    case .lostPod: setup.placement?.workloads[KeyID(UInt32(setup.clusterCount))]?.replicas -= 1
+    case .endlessPatience: setup.placement?.health?.evictAfter = nil
+    case .driftStays: setup.placement?.correctsDrift = false
+    case .neverFenced: setup.placement?.health?.fenceAfter = nil
+    case .lateResends: setup.watches.retransmit = .seconds(2) ... .seconds(2)
+    default: break
+    }
   }
 
   private func actAsKarmada(_ setup: inout FederationSetup, isHub: Bool) {

@@ -19,20 +19,18 @@ public struct ObjectInvariants: WorldObserver {
 
   public var witnesses: [Witness] {
     var seen = [
-      Witness("deletions that a copy followed", witnessed.deletions),
+      deletion == .foreground
+        ? Witness("deletions that waited for the copies", witnessed.finalized)
+        : Witness("deletions that a copy followed", witnessed.deletions),
       Witness("runs in which all came to show the same", witnessed.converged),
     ]
     if hasCursors { seen.append(Witness("cursors compared", witnessed.cursors)) }
     if slots != nil { seen.append(Witness("copies that had to move", witnessed.moved)) }
-    if deletion == .foreground {
-      seen.append(Witness("deletions that waited for the copies", witnessed.finalized))
-    }
     return seen
   }
 
   private let owners: [Int]
-  /// The objects of clients, which come before those of the service.
-  private let objectCount: Int
+  private let options: FederationOptions
   private let catalogue: ObjectCatalogue
   /// Members that are to have each object, where a hub decides.
   private let slots: Int?
@@ -85,7 +83,7 @@ public struct ObjectInvariants: WorldObserver {
     written = Array(repeating: [0], count: count)
     hasCursors = options.setup(of: trial.members).strategy.mirrorsPeers
     shown = Array(repeating: Array(repeating: Sight(), count: count), count: trial.members)
-    objectCount = options.objects
+    self.options = options.varied(by: trial)
     deletion = options.strategy.deletion
     mayBeNowhere = options.strategy.isKarmada
     isMarked = Array(repeating: false, count: count)
@@ -95,7 +93,8 @@ public struct ObjectInvariants: WorldObserver {
   public mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard finding == nil else { return }
     if case .misconduct(let misconduct) = note {
-      return report("F9", misconduct.site, "\(node) \(misconduct.text)", node, time)
+      finding = Finding(misconduct, node, time)
+      return
     }
     if hasCursors, case .told(let origin, let revision) = note, origin >= 0 {
       return reached(origin, revision, at: node, time)
@@ -108,7 +107,8 @@ public struct ObjectInvariants: WorldObserver {
     toldOf[node.index] = revision
     let (object, version): (Int, Version)
     switch operation {
-    case .put(let key, let value, _): (object, version) = (Int(key), value)
+    case .put(let key, let value, _):
+      (object, version) = (Int(key), options.workload(Int(key)) == nil ? value : value >> 8)
     case .delete(let keys): (object, version) = (Int(keys.low), nil)
     default: return
     }
@@ -293,7 +293,7 @@ public struct ObjectInvariants: WorldObserver {
   }
 
   /// Whether a hub owns the object and places it, if there is one: not the services of its members.
-  private func isHubs(_ object: Int) -> Bool { object < objectCount }
+  private func isHubs(_ object: Int) -> Bool { object < options.objects }
 
   /// Whether the hub wants `node` to have the object.
   private func isOrdered(_ object: Int, of node: NodeID) -> Bool {
@@ -329,6 +329,9 @@ public struct ObjectInvariants: WorldObserver {
         "K2", "slots", "the hub has \(works[object].count) works for k\(object), not \(slots)",
         hub, time)
     }
+    if candidates(for: object) >= slots, works[object].members.contains(where: drained.contains) {
+      return report("K2", "drained", "k\(object) stays in a member that is to be empty", hub, time)
+    }
     if !isGone, works[object].count > 0, revisions[object].observed != revisions[object].newest {
       report(
         "K1", "behind", "the hub does not know that all have the newest k\(object)", hub, time)
@@ -349,13 +352,8 @@ public struct ObjectInvariants: WorldObserver {
     guard isShared(object, with: node) else { return }
     let has = sight.isHeld ? history[object][sight.place] : nil
     let newest = history[object][history[object].count - 1]
-    if slots != nil, isHubs(object), !isOrdered(object, of: node) {
-      // Orphans are nobody's any more.
-      guard let has, deletion != .orphan else { return }
-      return report(
-        "F1", "left", "\(node) still shows \(has) of k\(object), which is not its any more", node,
-        time)
-    }
+    // What is left where it is not ordered, `WorkInvariants` finds.
+    if slots != nil, isHubs(object), !isOrdered(object, of: node) { return }
     guard has != newest else { return }
     report(
       "F1", has == nil ? "missing" : "stale",
@@ -366,7 +364,6 @@ public struct ObjectInvariants: WorldObserver {
   private mutating func report(
     _ invariant: String, _ site: String, _ message: String, _ node: NodeID, _ time: SimTime
   ) {
-    guard finding == nil else { return }
-    finding = Finding(.init(of: invariant), invariant, site: site, message, at: time, nodes: [node])
+    finding = finding ?? Finding(invariant, site, message, node, time)
   }
 }

@@ -119,7 +119,6 @@ public struct ServiceInvariants: WorldObserver {
   private mutating func report(
     _ invariant: String, _ site: String, _ message: String, _ node: NodeID, _ time: SimTime
   ) {
-    guard finding == nil else { return }
-    finding = Finding(.init(of: invariant), invariant, site: site, message, at: time, nodes: [node])
+    finding = finding ?? Finding(invariant, site, message, node, time)
   }
 }

@@ -75,7 +75,7 @@ extension Promise {
     entry(
       "federation.fenced",
       "With `fenceAfter`, no cluster runs on what another has taken over from it.",
-      ("F12", "what may run once does not run in two clusters"), by: .run),
+      ("F12", "what may run once does not run in two clusters"), by: .both),
     entry(
       "federation.ordered",
       "No copy of an object goes back to an older version, or comes back once deleted.",
@@ -116,7 +116,7 @@ extension Promise {
       ("K3", "a controller has seen all that its caches claim to know"), by: .both),
     entry(
       "federation.admitted", "What a cluster can say of the age of its copies is never too little.",
-      ("F8", "what a mirror says of its staleness is never too little"), by: .run),
+      ("F8", "what a mirror says of its staleness is never too little"), by: .both),
     entry(
       "federation.spared", "A deletion takes no copy of another object, nor one that is to stay.",
       ("F15", "a deletion takes no more than what belongs to the object"), by: .both),
@@ -136,6 +136,9 @@ extension Promise {
     entry(
       "federation.settled", "A hub writes nothing more once all is as it should be.",
       ("K4", "a controller comes to rest when all is as it should be"), by: .both),
+    entry("K5", "a rollout changes no more clusters at a time than a wave has"),
+    entry("K6", "a hub gives up the members that are silent, and no others"),
+    entry("L8", "under light loss, changes reach their copies soon", kind: .liveness),
     entry(
       "network.accounted", "All that links between regions carry was sent for a known reason.",
       ("F19", "what is sent between regions for each reason adds up to what links carry"),

@@ -1,4 +1,5 @@
 import Commands
+import FederationSubject
 import HostileWorld
 import RaftSubject
 import SimKernel
@@ -22,7 +23,7 @@ struct CheckText {
     lines += provoked
     if suspect.isRaft { lines += health }
     lines += summary.witnesses.map { "          \($0.count.grouped) \($0.what)" }
-    if !unreached.isEmpty, summary.runs < 10_000 {
+    if !unreached.isEmpty, summary.runs < 10_000 || !suspect.isRaft {
       lines += hanging("never     " + unreached.joined(separator: ", "))
     }
     lines += shortfalls.flatMap { hanging("SHORT     " + $0) }
@@ -90,10 +91,14 @@ struct CheckText {
       + (missing.isEmpty ? [] : ["no run reached " + missing.joined(separator: ", ")])
   }
 
-  /// The points, commands, refusals and limits that a campaign of fedsim's Raft never came to.
+  /// The points, commands, refusals and limits that a campaign never came to.
   private var unreached: [String] {
-    guard summary.runs >= 1_000, suspect.isRaft else { return [] }
-    return summary.health.unreached(of: CheckMark.names)
+    guard summary.runs >= 1_000 else { return [] }
+    guard case .federation(let strategy) = suspect else {
+      return summary.health.unreached(of: CheckMark.names)
+    }
+    return summary.health.unreached(of: FederationMark.names)
+      .filter(FederationMark.names(of: strategy).contains)
   }
 
   /// The rule of three.

@@ -1,0 +1,127 @@
+import ConsensusTesting
+import Federation
+import HostileWorld
+import KeyValue
+import SimKernel
+
+/// What a hub orders of its members, and what they make of it: pods add up (K2), changes go out in
+/// waves (K5), and copies are what was ordered, whoever changed them (F1). Watches
+/// `FederatedCluster`.
+struct WorkInvariants: WorldObserver {
+  /// One object in one member.
+  private struct Place {
+    /// The contents that are ordered, and those that it has; 0 for none.
+    var (work, copy): (Int64, Int64) = (0, 0)
+    var isChangedByHand = false
+    /// The hub's revision of the work, and that which the member has reported.
+    var (ordered, reported): (UInt64, UInt64) = (0, 0)
+  }
+
+  private(set) var finding: Finding?
+  private let options: FederationOptions
+  private let catalogue: ObjectCatalogue
+  /// By object and cluster; empty without a hub.
+  private var places: [[Place]] = []
+  /// The last revision that the hub told of. After a restart it tells all again.
+  private var toldOf: UInt64 = 0
+  /// Whether objects may be on their way off a member, which no wave waits for.
+  private var mayMove: Bool
+  /// By cluster, whether its fence is down.
+  private var isStopped: [Bool]
+  private var witnessed = (workloads: 0, waves: 0)
+
+  init(_ trial: Trial, _ options: FederationOptions) {
+    self.options = options.varied(by: trial)
+    catalogue = options.content(of: trial.members).catalogue
+    isStopped = Array(repeating: false, count: trial.members)
+    mayMove = options.strategy.isKarmada
+    guard options.strategy.way.hasHub else { return }
+    places = Array(
+      repeating: Array(repeating: Place(), count: trial.members), count: options.objects)
+  }
+
+  var witnesses: [Witness] {
+    guard !places.isEmpty else { return [] }
+    return [
+      Witness("workloads whose pods were counted", witnessed.workloads),
+      Witness("orders that went out in waves", witnessed.waves),
+    ]
+  }
+
+  mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
+    guard !places.isEmpty else { return }
+    switch note {
+    case .told(Told.stopped, let isDown): isStopped[node.index] = isDown == 1
+    case .told(Told.deletedByHand, let object):
+      places[Int(object)][node.index].copy = 0
+      fallthrough
+    case .told(Told.changedByHand, let object):
+      places[Int(object)][node.index].isChangedByHand = true
+    default: if let change = ToldChange(note) { changed(change, by: node, at: time) }
+    }
+  }
+
+  private mutating func changed(_ change: ToldChange, by node: NodeID, at time: SimTime) {
+    if node.index == 0 {
+      guard change.revision >= toldOf else { return }
+      toldOf = change.revision
+      booked(change.number, change.value, at: time)
+    } else if change.number < places.count {
+      places[change.number][node.index].copy = change.value
+      places[change.number][node.index].isChangedByHand = false
+    }
+  }
+
+  private mutating func booked(_ key: Int, _ value: Int64, at time: SimTime) {
+    let meaning = catalogue.meaning(of: KeyID(UInt32(key + catalogue.clusterCount)))
+    let object = Int(meaning.object.index) - catalogue.clusterCount
+    switch meaning.role {
+    case .cluster: mayMove = true
+    case .report(let member): places[object][Int(member.index)].reported = UInt64(bitPattern: value)
+    case .work(let member):
+      places[object][Int(member.index)].work = value
+      places[object][Int(member.index)].ordered = toldOf
+      guard value != 0, let wave = options.variation[.wave] else { return }
+      witnessed.waves += 1
+      let open = places[object].count { $0.work != 0 && $0.reported < $0.ordered }
+      guard open > wave, !mayMove else { return }
+      report("K5", "wave", "k\(object) changes in \(open) members at once, not \(wave)", 0, time)
+    default: break
+    }
+  }
+
+  mutating func settled(at time: SimTime) {
+    if let member = isStopped.firstIndex(of: true) {
+      report("F1", "stopped", "\(NodeID(member)) runs nothing, with all faults over", member, time)
+    }
+    for (object, members) in places.enumerated() {
+      for (member, place) in members.enumerated() where place.work != 0 {
+        guard place.isChangedByHand || place.copy != place.work else { continue }
+        report(
+          "F1", place.isChangedByHand ? "drifted" : "unlike",
+          "k\(object) in \(NodeID(member)) is not what the hub ordered, with all faults over",
+          member, time)
+      }
+      // Orphans are nobody's any more.
+      if options.strategy.deletion != .orphan,
+        let member = members.firstIndex(where: { $0.work == 0 && $0.copy != 0 })
+      {
+        report(
+          "F1", "left", "\(NodeID(member)) still shows k\(object), which is not its any more",
+          member, time)
+      }
+      let pods = members.filter { $0.work != 0 }.map { Int($0.work & 0xFF) }
+      guard let workload = options.workload(object), !pods.isEmpty else { continue }
+      witnessed.workloads += 1
+      let wanted = workload.replicas * (workload.division == .duplicated ? pods.count : 1)
+      guard pods.reduce(0, +) != wanted else { continue }
+      report("K2", "pods", "k\(object) runs \(pods) pods, not \(wanted) in all", 0, time)
+    }
+  }
+
+  private mutating func report(
+    _ invariant: String, _ site: String, _ message: String, _ node: Int, _ time: SimTime
+  ) {
+    finding = finding ?? Finding(invariant, site, message, NodeID(node), time)
+  }
+}
