@@ -4,6 +4,8 @@ import SimKernel
 /// Keeps the first broken promise.
 struct FirstFinding: Sendable {
   private(set) var finding: Finding?
+  /// Asked after each event, where a look at `finding` would copy it.
+  private(set) var isFound = false
   /// Data was lost beyond the budget: from then on nothing can be held against the subject.
   var isSuspended = false
   /// The invariants that are checked; nil for all.
@@ -35,6 +37,7 @@ struct FirstFinding: Sendable {
     _ name: String, _ site: String, at time: SimTime, _ nodes: [NodeID], _ message: () -> String
   ) {
     guard finding == nil, !isSuspended else { return }
+    isFound = true
     finding = Finding(
       FindingClass(of: name), name, site: site, message(), at: time, nodes: nodes)
   }

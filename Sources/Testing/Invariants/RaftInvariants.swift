@@ -55,7 +55,7 @@ public struct RaftInvariants: WorldObserver {
   }
 
   public var finding: Finding? { found.finding }
-  public var hasFinding: Bool { found.finding != nil }
+  public var hasFinding: Bool { found.isFound }
   /// Highest index known to be committed, by notes.
   public var lastCommitted: UInt64 { ghost.lastCommitted }
 

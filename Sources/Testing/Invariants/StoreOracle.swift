@@ -49,7 +49,7 @@ public struct StoreOracle: WorldObserver {
   }
 
   public var finding: Finding? { found.finding }
-  public var hasFinding: Bool { found.finding != nil }
+  public var hasFinding: Bool { found.isFound }
   /// The reference store's revision.
   public var revision: Int64 { store.revision }
 

@@ -39,16 +39,16 @@ public struct DurableImage: Hashable, Sendable {
 public enum ByteWords {
   /// The bytes of `words`.
   public static func bytes(of words: [UInt64]) -> [UInt8] {
-    var bytes: [UInt8] = []
-    bytes.reserveCapacity(words.count * 8)
-    for word in words {
-      for shift in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: word >> UInt64(8 * shift))) }
-    }
-    return bytes
+    (0..<words.count * 8).map { UInt8(truncatingIfNeeded: words[$0 >> 3] &>> UInt64($0 & 7 * 8)) }
   }
 
   /// The word that begins at `offset`; missing bytes count as 0.
   public static func word(of bytes: [UInt8], at offset: Int) -> UInt64 {
+    if offset >= 0, offset + 8 <= bytes.count {
+      return unsafe bytes.withUnsafeBytes {
+        UInt64(littleEndian: unsafe $0.loadUnaligned(fromByteOffset: offset, as: UInt64.self))
+      }
+    }
     var word: UInt64 = 0
     for i in 0..<8 where offset + i < bytes.count {
       word |= UInt64(bytes[offset + i]) << UInt64(8 * i)

@@ -10,10 +10,11 @@ extension World {
     // Taken from the end, which moves them; a walk would copy each.
     effects.reverse()
     while let effect = effects.popLast() {
-      if hasArmed, crashes(i, at: effect, handler, isBefore: true) { break }
+      let kind = hasArmed && !machines[i].armed.isEmpty ? effect.kind : nil
+      if let kind, crashes(i, at: kind, handler, isBefore: true) { break }
       apply(effect, of: i)
       guard machines[i].isUp else { break }
-      if hasArmed, crashes(i, at: effect, handler, isBefore: false) { break }
+      if let kind, crashes(i, at: kind, handler, isBefore: false) { break }
     }
     while !effects.isEmpty { effects.removeLast() }
     swap(&effects, &io.effects)
@@ -138,9 +139,8 @@ extension World {
 
   /// Counts the effect, and crashes node `i` if a crash waits for it.
   @usableFromInline mutating func crashes(
-    _ i: Int, at effect: NodeEffect<Payload>, _ handler: StepPoint.Handler, isBefore: Bool
+    _ i: Int, at kind: StepPoint.Effect, _ handler: StepPoint.Handler, isBefore: Bool
   ) -> Bool {
-    guard let kind = effect.kind else { return false }
     for place in machines[i].armed.indices {
       let point = machines[i].armed[place].point
       guard point.isBefore == isBefore, point.effect == kind,
@@ -160,7 +160,7 @@ extension World {
 
 extension NodeEffect {
   /// The kind of effect that a crash at a step goes by; nil for what is no step.
-  var kind: StepPoint.Effect? {
+  @inlinable var kind: StepPoint.Effect? {
     switch self {
     case .send: .send
     case .setTimer, .cancelTimer: .timer

@@ -91,7 +91,7 @@ import SimKernel
   /// The configuration of voters that it reported last.
   @usableFromInline var configuration: NodeConfiguration?
   /// Crashes that wait for a step.
-  var armed: [ArmedCrash] = []
+  @usableFromInline var armed: [ArmedCrash] = []
   var conditions = NodeConditions(NodeID(0), [])
   @usableFromInline var storage: NodeStorage
   /// The number of the election in which it last became leader; 0 for never.
@@ -127,7 +127,7 @@ import SimKernel
 }
 
 /// A crash that waits for its step.
-struct ArmedCrash: Sendable {
+@usableFromInline struct ArmedCrash: Sendable {
   var fault: Int
   var point: StepPoint
   var seen = 0

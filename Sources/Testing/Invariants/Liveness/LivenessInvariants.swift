@@ -50,7 +50,7 @@ public struct LivenessInvariants: WorldObserver {
   }
 
   public var finding: Finding? { found.finding }
-  public var hasFinding: Bool { found.finding != nil }
+  public var hasFinding: Bool { found.isFound }
 
   // MARK: Watching
 
