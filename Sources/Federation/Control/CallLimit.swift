@@ -1,17 +1,36 @@
+import SimKernel
+
 /// The rate at which one cluster may call another (client-go's QPS and burst).
 public struct CallLimit: Hashable, Sendable {
-  public var perSecond: Int
+  /// Thousandths of a call an hour, as scenarios count rates.
+  public var rate: Int64
   /// Calls at once, after a pause; at least 1.
   public var burst: Int
 
   public init(perSecond: Int, burst: Int) {
-    self.perSecond = perSecond
+    rate = Int64(perSecond) * Self.oneASecond
     self.burst = burst
   }
 
   /// One and a half times as many at once, as Karmada and KubeFed have it.
-  public init(perSecond: Int) {
-    self.init(perSecond: perSecond, burst: max(1, perSecond * 3 / 2))
+  public init(rate: Int64) {
+    self.rate = rate
+    burst = max(1, Int(rate * 3 / 2 / Self.oneASecond))
+  }
+
+  public init(perSecond: Int) { self.init(rate: Int64(perSecond) * Self.oneASecond) }
+
+  private static let oneASecond: Int64 = 3_600_000
+
+  /// The time for one call, rounded up to whole nanoseconds.
+  public var interval: SimDuration {
+    SimDuration(nanoseconds: (Self.oneASecond * 1_000_000_000 + rate - 1) / rate)
+  }
+
+  /// Calls a second: "40", "1.9".
+  public var perSecondText: String {
+    rate % Self.oneASecond == 0
+      ? "\(rate / Self.oneASecond)" : "\(Double(rate) / Double(Self.oneASecond))"
   }
 
   /// Karmada, hub and members: 40/s, burst 60.

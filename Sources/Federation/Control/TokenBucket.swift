@@ -57,6 +57,6 @@ public struct TokenBucket: Hashable, Sendable {
 extension TokenBucket {
   /// A full bucket for calls that are limited so.
   public init(_ limit: CallLimit) {
-    self.init(perSecond: Int64(limit.perSecond), burst: Int64(limit.burst))
+    self.init(interval: limit.interval, burst: Int64(limit.burst))
   }
 }

@@ -185,11 +185,11 @@ extension ControllerSettings {
   fileprivate var canonicalText: String {
     let calls =
       limit.map { limit in
-        "\(limit.perSecond)"
-          + (limit == CallLimit(perSecond: limit.perSecond) ? "" : " burst \(limit.burst)")
+        limit.perSecondText
+          + (limit == CallLimit(rate: limit.rate) ? "" : " burst \(limit.burst)")
       } ?? "unlimited"
     return "workers \(workers) calls \(calls)"
-      + (ownWrites.map { " writes \($0.perSecond) \($0.burst)" } ?? "")
+      + (ownWrites.map { " writes \($0.perSecondText) \($0.burst)" } ?? "")
       + (reportEvery.map { " reports \($0.nanoseconds)" } ?? "")
       + (retry == .fedsim
         ? ""
@@ -201,6 +201,7 @@ extension ControllerSettings {
 extension HealthRule {
   fileprivate var canonicalText: String {
     (preset == .none ? "" : " health \(preset.rawValue) \(evictAfter?.nanoseconds ?? 0)")
+      + (evictAfter == .zero ? " at once" : "")
       + (fenceAfter.map { " fence \($0.nanoseconds)" } ?? "")
       + (failbackAfter.map { " failback \($0.nanoseconds)" } ?? "")
   }

@@ -150,6 +150,6 @@ struct FederationCard {
   }
 
   private func limit(_ limit: CallLimit?) -> String {
-    limit.map { "\($0.perSecond)/s, burst \($0.burst)" } ?? "unlimited"
+    limit.map { "\($0.perSecondText)/s, burst \($0.burst)" } ?? "unlimited"
   }
 }

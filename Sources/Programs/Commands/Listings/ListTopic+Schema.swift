@@ -84,7 +84,7 @@ extension ListTopic {
     return [
       name, federation.strategy.rawValue, health.preset == .none ? "-" : health.preset.rawValue,
       health.evictAfter.map(time) ?? "-",
-      hasHub ? controllers.limit.map { "\($0.perSecond)/s" } ?? "unlimited" : "-",
+      hasHub ? controllers.limit.map { "\($0.perSecondText)/s" } ?? "unlimited" : "-",
       hasHub ? "\(time(retry.base)) to \(time(retry.longest))" : "-",
       federation.endpointChoice.rawValue,
     ]

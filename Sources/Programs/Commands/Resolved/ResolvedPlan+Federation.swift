@@ -66,9 +66,9 @@ extension ResolvedPlan {
   private func controllers(_ controllers: ControllerSettings) -> JSONNode {
     [
       "workers": .number(controllers.workers),
-      "callsPerSecond": controllers.limit.map { .number($0.perSecond) } ?? "unlimited",
+      "callsPerSecond": controllers.limit.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "burst": .number(controllers.limit?.burst),
-      "writesPerSecond": controllers.ownWrites.map { .number($0.perSecond) } ?? "unlimited",
+      "writesPerSecond": controllers.ownWrites.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "reportEvery": time(controllers.reportEvery, orElse: "at once"),
       "retry": .array([time(controllers.retry.base), time(controllers.retry.longest)]),
       "forgetFailures": .bool(controllers.retry.resetsOnReconnect),

@@ -43,6 +43,10 @@ struct Findings {
         help: help))
   }
 
+  mutating func dropWarnings(from index: Int) {
+    all[index...].removeAll { $0.code.severity != .error }
+  }
+
   /// Whether an error stands inside `span`.
   func hasError(inside span: SourceSpan) -> Bool {
     all.contains { finding in

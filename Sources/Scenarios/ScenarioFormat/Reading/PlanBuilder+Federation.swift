@@ -1,12 +1,18 @@
 import Federation
 import JSON
 import Plans
+import Results
 import SimKernel
 
 extension PlanBuilder {
   mutating func readFederation() {
     guard let view = root.view("federation", ScenarioSchema.federation) else { return }
-    let preset: FederationPreset? = view.choice("preset")
+    // A misspelt name is read as the one that was meant, of which nothing is sure enough to warn.
+    let preset = view.text("preset")
+      .flatMap { nearestName(to: $0, among: FederationPreset.allCases.map(\.rawValue)) }
+      .flatMap(FederationPreset.init)
+    let known = findings.all.count
+    defer { if preset?.rawValue != view.text("preset") { findings.dropWarnings(from: known) } }
     if view.node("strategy") == nil, view.node("preset") == nil {
       findings.add(
         .missingKey, "a federation needs \"strategy\" or \"preset\"", at: view.node.span.opening,
@@ -166,18 +172,20 @@ extension PlanBuilder {
     _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
   ) {
     let usual = strategy.hasHub ? preset : nil
+    func wait(_ key: String, usual: SimDuration?) -> SimDuration? {
+      view.text(key) == "never" ? nil : view.duration(key) ?? usual
+    }
     var rule = HealthRule(
       view.text("health") == nil ? usual?.health ?? .none : view.choice("health") ?? .none,
-      evictAfter: view.duration("evictAfter") ?? usual?.evictAfter)
+      evictAfter: wait("evictAfter", usual: usual?.evictAfter))
     let usualFence =
-      strategy == .hubPull && view.node("failbackAfter") == nil && view.node("health") == nil
+      strategy == .hubPull && view.duration("failbackAfter") == nil && view.node("health") == nil
       ? preset?.fenceAfter : nil
-    rule.fenceAfter = view.duration("fenceAfter") ?? usualFence
-    rule.failbackAfter =
-      view.duration("failbackAfter")
-      ?? (view.node("fenceAfter") == nil ? usual?.failbackAfter : nil)
+    rule.fenceAfter = wait("fenceAfter", usual: usualFence)
+    let isFenced = view.duration("fenceAfter") != nil
+    rule.failbackAfter = wait("failbackAfter", usual: isFenced ? nil : usual?.failbackAfter)
     federation?.health = rule
-    if view.node("fenceAfter") != nil, let node = view.node("failbackAfter") {
+    if isFenced, rule.failbackAfter != nil, let node = view.node("failbackAfter") {
       findings.add(
         .conflictingKeys, "what returns runs in both places for a while", at: node.caret,
         related: [(view.caret("fenceAfter"), "and nothing may run twice")])
@@ -204,17 +212,23 @@ extension PlanBuilder {
     return least...max(least, most)
   }
 
+  private mutating func limit(_ view: ObjectView?, _ key: String, usual: CallLimit?) -> CallLimit? {
+    if view?.text(key) == "unlimited" { return nil }
+    guard let view, let rate = view.grains(key) else { return usual }
+    // Rates are in thousandths an hour.
+    if rate >= 1_000 { return CallLimit(rate: rate) }
+    findings.add(
+      .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
+      help: "\"unlimited\" takes the limit away")
+    return usual
+  }
+
   private mutating func readControllers(_ view: ObjectView?, _ preset: FederationPreset?) {
     var controllers = ControllerSettings()
     controllers.workers = view?.integer("workers") ?? preset?.workers ?? controllers.workers
     controllers.callsTogether = preset == .kubefed
-    // Rates are in thousandths an hour.
-    let given = view?.grains("calls").map { CallLimit(perSecond: max(1, Int($0 / 3_600_000))) }
-    controllers.limit =
-      view?.text("calls") == "unlimited" ? nil : given ?? preset?.calls ?? .karmada
-    let writes = view?.grains("writes").map { CallLimit(perSecond: max(1, Int($0 / 3_600_000))) }
-    controllers.ownWrites =
-      view?.text("writes") == "unlimited" ? nil : writes ?? preset?.ownWrites
+    controllers.limit = limit(view, "calls", usual: preset?.calls ?? .karmada)
+    controllers.ownWrites = limit(view, "writes", usual: preset?.ownWrites)
     federation?.watches.writes = controllers.ownWrites
     controllers.reportEvery = view?.duration("reportEvery") ?? preset?.reportEvery
     let usual = preset?.retry ?? .fedsim

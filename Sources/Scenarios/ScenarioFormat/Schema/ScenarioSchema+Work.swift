@@ -141,14 +141,17 @@ extension ScenarioSchema {
         "health", .choice(FederationPlan.healthPresets.map(\.rawValue)), fallback: "nobody looks",
         "With a hub: whose rule tells that a member is gone."),
       SchemaField(
-        "evictAfter", .duration(DurationRange.instant), fallback: "never",
+        "evictAfter", .either([.duration(DurationRange.instant), .choice(["never"])]),
+        fallback: "\"never\", or the preset's",
         "With `health`: time from that verdict until the member's objects go elsewhere."),
       SchemaField(
-        "failbackAfter", .duration(DurationRange.wait), fallback: "never",
+        "failbackAfter", .either([.duration(DurationRange.wait), .choice(["never"])]),
+        fallback: "\"never\", or the preset's",
         "With `evictAfter`: how long a lost member must have been back until it is given what it "
           + "would have, had it never been gone."),
       SchemaField(
-        "fenceAfter", .duration(DurationRange.wait), fallback: "never",
+        "fenceAfter", .either([.duration(DurationRange.wait), .choice(["never"])]),
+        fallback: "\"never\", or the preset's",
         "With `health`: silence of the hub after which a member stops what it runs for it; to be "
           + "longer than the rule's signs of life are apart."),
       SchemaField(
@@ -222,7 +225,7 @@ extension ScenarioSchema {
     [
       SchemaField(
         "clusters", .integer(1...10_000), fallback: "all",
-        "So many, drawn evenly, object by object."),
+        "So many, drawn evenly, object by object; Karmada's presets take the first by name."),
       SchemaField(
         "regions", .integer(1...256), "Spread over so many regions, if so many are there."),
       SchemaField(
