@@ -150,7 +150,7 @@ extension FederationPlan {
       + (strategy == .snapshotDiff ? hub.map { " primary \($0)" } ?? "" : "")
       + (strategy.hasHub
         ? " placement \(placement.canonicalText) \(controllers.canonicalText)"
-          + health.canonicalText : "")
+          + health.canonicalText : controllers.writesText)
       + (watches.compareEvery.map { " compare \($0.nanoseconds)" } ?? "")
       + (watchers == 1 ? "" : " watchers \(watchers)")
       + (watches.listEvery == .seconds(1) ? "" : " list \(watches.listEvery.nanoseconds)")
@@ -181,6 +181,10 @@ extension FederationPlan {
 }
 
 extension ControllerSettings {
+  fileprivate var writesText: String {
+    ownWrites.map { " writes \($0.perSecondText) \($0.burst)" } ?? ""
+  }
+
   /// Nothing for the usual burst and waits.
   fileprivate var canonicalText: String {
     let calls =
@@ -189,7 +193,7 @@ extension ControllerSettings {
           + (limit == CallLimit(rate: limit.rate) ? "" : " burst \(limit.burst)")
       } ?? "unlimited"
     return "workers \(workers) calls \(calls)"
-      + (ownWrites.map { " writes \($0.perSecondText) \($0.burst)" } ?? "")
+      + writesText
       + (reportEvery.map { " reports \($0.nanoseconds)" } ?? "")
       + (retry == .fedsim
         ? ""

@@ -59,6 +59,7 @@ extension FederationPreset {
           .lists: "pkg/clustermesh/common/remote_cluster.go",
           .streamDeadAfter: "pkg/kvstore/etcd.go", .keepalive: "pkg/kvstore/etcd.go",
           .watchLifetime: "etcd server/etcdserver/api/v3rpc/watch.go",
+          .writes: "the chart's clustermesh-apiserver (etcd.qps); pkg/kvstore/etcd.go",
           .endpointChoice: "pkg/clustermesh/service_merger.go",
           .staleEndpoints: "pkg/clustermesh/common/remote_cluster.go (onStop)",
         ]
@@ -193,6 +194,7 @@ extension FederationPreset {
   }()
 
   private static let lighthouse: Files = [
+    .writes: "lighthouse pkg/agent/main.go; client-go rest/config.go",
     .endpointChoice: "lighthouse coredns/resolver/resolver.go",
     .staleEndpoints: "lighthouse coredns/resolver/resolver.go",
     .probeEvery: "pkg/pinger/pinger.go", .probeTimeout: "pkg/pinger/pinger.go",

@@ -23,6 +23,7 @@ extension ResolvedPlan {
         federation.clocksAhead.map { (plan.groups[$0.group].name, time($0.by)) }),
       "share": .array(federation.shares.map(share)),
       "watchers": .number(federation.watchers), "batchLimit": .number(watches.batchLimit),
+      "copiesPerSecond": watches.writes.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "backoff": waits(watches.backoff),
       "streamDeadAfter": time(watches.streamDeadAfter),
       "bookmarkEvery": time(watches.bookmarkEvery),

@@ -97,6 +97,10 @@ package enum FederationPreset: String, CaseIterable {
     case .ocm: .ocm
     // ConfigReplicationApplyLimit, one after the other.
     case .consulWAN: CallLimit(perSecond: 100, burst: 1)
+    // KVStoreMesh's etcd.qps, which is its burst, too.
+    case .clustermesh: CallLimit(perSecond: 100, burst: 100)
+    // Its agent leaves client-go's limit as it is.
+    case .lighthouse: CallLimit(perSecond: 5, burst: 10)
     default: nil
     }
   }

@@ -87,6 +87,7 @@ extension PlanBuilder {
     watches.copyRetry = preset?.copyRetry
     if view.node("streamDeadAfter") == nil { watches.keepalive = preset?.keepalive }
     federation?.watches = watches
+    federation?.watchers = view.integer("watchers") ?? 1
   }
 
   /// Pods that move do not help clients who are still sent to the lost ones.
@@ -155,9 +156,15 @@ extension PlanBuilder {
     let watches = strategy.hasHub && hasHealth(view)
     let needs = [
       ("hub", strategy.hasCenter || strategy == .snapshotDiff), ("placement", strategy.hasHub),
-      ("controllers", strategy.hasHub), ("health", strategy.hasHub),
+      ("controllers", strategy != .gossip), ("health", strategy.hasHub),
       ("evictAfter", watches), ("fenceAfter", watches), ("failbackAfter", watches),
     ]
+    for entry in view.entries("controllers")
+    where !strategy.hasHub && strategy != .gossip && entry.key != "writes" {
+      findings.add(
+        .withoutEffect, "\"\(entry.key)\" has no effect with the strategy \(strategy.rawValue)",
+        at: entry.keySpan)
+    }
     for (key, isUsed) in needs where !isUsed && view.node(key) != nil {
       findings.add(
         .withoutEffect,
@@ -228,7 +235,9 @@ extension PlanBuilder {
     controllers.workers = view?.integer("workers") ?? preset?.workers ?? controllers.workers
     controllers.callsTogether = preset == .kubefed
     controllers.limit = limit(view, "calls", usual: preset?.calls ?? .karmada)
-    controllers.ownWrites = limit(view, "writes", usual: preset?.ownWrites)
+    // Nodes that watch by themselves have no KVStoreMesh between.
+    let isDirect = preset == .clustermesh && federation?.watchers != 1
+    controllers.ownWrites = limit(view, "writes", usual: isDirect ? nil : preset?.ownWrites)
     federation?.watches.writes = controllers.ownWrites
     controllers.reportEvery = view?.duration("reportEvery") ?? preset?.reportEvery
     let usual = preset?.retry ?? .fedsim
@@ -269,7 +278,7 @@ extension PlanBuilder {
     }
   }
 
-  /// Reads how often copies are compared, and the number of watchers.
+  /// Reads how often copies are compared.
   private mutating func readComparison(
     _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
   ) {
@@ -279,7 +288,6 @@ extension PlanBuilder {
       federation?.watches.compareEvery =
         view.duration("compareEvery") ?? preset?.compareEvery ?? .seconds(300)
     }
-    federation?.watchers = view.integer("watchers") ?? 1
     if strategy != .peerWatch, view.node("watchers") != nil {
       findings.add(
         .withoutEffect, "with \(strategy.rawValue) nodes do not watch other clusters",

@@ -136,7 +136,9 @@ extension ScenarioSchema {
           + "without one each cluster has its own."),
       SchemaField(
         "placement", .object(placement), "With a hub: where each object goes beside the hub."),
-      SchemaField("controllers", .object(controllers), "With a hub: how much is done at a time."),
+      SchemaField(
+        "controllers", .object(controllers),
+        "How much is done at a time; without a hub, `writes` alone."),
       SchemaField(
         "health", .choice(FederationPlan.healthPresets.map(\.rawValue)), fallback: "nobody looks",
         "With a hub: whose rule tells that a member is gone."),
