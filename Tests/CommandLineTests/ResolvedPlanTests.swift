@@ -220,12 +220,12 @@ final class ResolvedPlanTests: XCTestCase {
         to("batchLimit", \.batchLimit, 2), to("backoff", \.backoff, .zero...second),
         to("streamDeadAfter", \.streamDeadAfter, second),
         to("bookmarkEvery", \.bookmarkEvery, second), to("listEvery", \.listEvery, second),
-        to("compareEvery", \.compareEvery, second),
+        to("compareEvery", \.compareEvery, second), to("writes", \.writes, .ocm),
       ],
       // No scenario says these.
       unseen: [
         "retransmit", "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
-        "fetchesLists", "keepsOrphans", "habits", "writes",
+        "fetchesLists", "keepsOrphans", "habits",
         "backoffLasts", "copyRetry", "keepalive", "waitsEvenly",
       ])
     check(
@@ -233,6 +233,7 @@ final class ResolvedPlanTests: XCTestCase {
       [
         to("preset", \.preset, .ocm), to("evictAfter", \.evictAfter, second),
         to("failbackAfter", \.failbackAfter, second), to("fenceAfter", \.fenceAfter, second),
+        to("evictUnreadyAfter", \.evictUnreadyAfter, second),
       ], unseen: ["haste"])
     check(
       \.federation!.shares[0],
@@ -249,7 +250,7 @@ final class ResolvedPlanTests: XCTestCase {
       ], unseen: ["processing", "callTimeout", "callsTogether"])
     check(
       \.federation!.controllers.limit!,
-      [to("perSecond", \.perSecond, 1), to("burst", \.burst, 1)])
+      [to("rate", \.rate, 1), to("burst", \.burst, 1)])
     check(
       \.federation!.controllers.retry,
       [

@@ -6,6 +6,8 @@ public struct HealthRule: Hashable, Sendable {
   /// From the verdict until the member's objects go elsewhere; nil for never, as Karmada has it
   /// since 1.12 (pkg/features/features.go).
   public var evictAfter: SimDuration?
+  /// The same where a probe or the member's agent says that it is not ready; nil for no difference.
+  public var evictUnreadyAfter: SimDuration?
   /// The time for which a member that was given up must have been back until objects return to it;
   /// nil for never.
   public var failbackAfter: SimDuration?
@@ -15,10 +17,12 @@ public struct HealthRule: Hashable, Sendable {
   public var haste: Int64 = 1
 
   public init(
-    _ preset: HealthPreset, evictAfter: SimDuration? = nil, fenceAfter: SimDuration? = nil
+    _ preset: HealthPreset, evictAfter: SimDuration? = nil, evictUnreadyAfter: SimDuration? = nil,
+    fenceAfter: SimDuration? = nil
   ) {
     self.preset = preset
     self.evictAfter = evictAfter
+    self.evictUnreadyAfter = evictUnreadyAfter
     self.fenceAfter = fenceAfter
   }
 }
@@ -27,11 +31,14 @@ extension HealthRule {
   /// Karmada 1.11 with the defaults of its programs, whose monitor looks each 5 s. It taints a
   /// silent member at the first look more than 300 s after the one that saw the last renewal
   /// (--failover-eviction-timeout), 260 s after the verdict, and policies tolerate the taint for
-  /// 300 s (--default-unreachable-toleration-seconds).
-  public static let karmada111 = HealthRule(.karmadaPull, evictAfter: .seconds(260 + 300))
+  /// 300 s (--default-unreachable-toleration-seconds). For one that is not ready, both waits count
+  /// from the verdict.
+  public static let karmada111 = HealthRule(
+    .karmadaPull, evictAfter: .seconds(260 + 300), evictUnreadyAfter: .seconds(300 + 300))
   /// The same with the 30 s and 30 s that its operator and artifacts/deploy set: the taint comes at
-  /// the look after the verdict.
-  public static let karmada111Operator = HealthRule(.karmadaPull, evictAfter: .seconds(5 + 30))
+  /// the look after the verdict on a silent member.
+  public static let karmada111Operator = HealthRule(
+    .karmadaPull, evictAfter: .seconds(5 + 30), evictUnreadyAfter: .seconds(30 + 30))
 }
 
 extension HealthRule {
@@ -43,6 +50,12 @@ extension HealthRule {
     }
   }
   var statusLasts: SimDuration? { preset.statusLasts.map { $0 / haste } }
+
+  /// The time until a member is given up that `input` has shown to be gone.
+  func patience(after input: HealthInput) -> SimDuration? {
+    let isUnready = if case .unready = input { true } else { preset.renewals == nil }
+    return (isUnready ? evictUnreadyAfter : nil) ?? evictAfter
+  }
 }
 
 /// The hub's judgement of all its members.
@@ -116,7 +129,7 @@ struct HealthWatch: Sendable {
       switch verdict {
       case .bad:
         members[i].returnsAt = .distantFuture
-        guard let wait = rule.evictAfter else { continue }
+        guard let wait = rule.patience(after: input) else { continue }
         members[i].evictedAt = now + wait
         effects.append(.wake(at: now + wait))
       case .good:

@@ -45,8 +45,22 @@ extension HubPipeline {
     avoided.contains(member) || drained.contains(member)
   }
 
+  /// The instant at which the eviction of `object` is to begin, if that is still to come.
+  private func evictionTurn(of object: KeyID, after now: SimTime) -> SimTime? {
+    guard let end = evictionEnds[object], let span = settings.rules.evictionLasts, now < end - span,
+      targets(of: object).contains(where: avoided.contains)
+    else { return nil }
+    return end - span
+  }
+
   /// Chooses the members for `object`; those that had it otherwise are to lose it.
   mutating func place(_ object: KeyID, _ catalogue: ObjectCatalogue, at now: SimTime) {
+    // A change does not jump the queue: Karmada's scheduler minds no taint where an object is.
+    if let turn = evictionTurn(of: object, after: now) {
+      placedAt[Int(object.index)] = min(placedAt[Int(object.index)], turns - 1)
+      return notice(object, catalogue, at: turn)
+    }
+    if returning[object] == nil { evictionEnds[object] = nil }
     let isFresh = placedAt[Int(object.index)] < freshTurn
     placedAt[Int(object.index)] = turns
     let before = targets(of: object)
@@ -79,9 +93,14 @@ extension HubPipeline {
   mutating func avoid(_ member: ClusterID, _ catalogue: ObjectCatalogue, at now: SimTime) {
     avoided.insert(member)
     turns += 1
-    let moving = catalogue.keys(ownedBy: hub).filter { targets(of: $0).contains(member) }
-    for (number, object) in moving.enumerated() {
-      notice(object, catalogue, at: now + (settings.rules.evictions?.wait(of: number) ?? .zero))
+    let objects = catalogue.keys(ownedBy: hub)
+    var queued = objects.count { evictionTurn(of: $0, after: now) != nil }
+    for object in objects
+    where targets(of: object).contains(member) && evictionTurn(of: object, after: now) == nil {
+      let turn = now + (settings.rules.evictions?.wait(of: queued) ?? .zero)
+      queued += 1
+      if now < turn { evictionEnds[object] = settings.rules.evictionLasts.map { turn + $0 } }
+      notice(object, catalogue, at: turn)
     }
   }
 

@@ -206,6 +206,7 @@ extension HealthRule {
   fileprivate var canonicalText: String {
     (preset == .none ? "" : " health \(preset.rawValue) \(evictAfter?.nanoseconds ?? 0)")
       + (evictAfter == .zero ? " at once" : "")
+      + (evictUnreadyAfter.map { " unready \($0.nanoseconds)" } ?? "")
       + (fenceAfter.map { " fence \($0.nanoseconds)" } ?? "")
       + (failbackAfter.map { " failback \($0.nanoseconds)" } ?? "")
   }

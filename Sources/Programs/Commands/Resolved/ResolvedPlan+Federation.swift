@@ -16,6 +16,7 @@ extension ResolvedPlan {
       "controllers": federation.strategy.hasHub ? controllers(federation.controllers) : .null,
       "health": health.preset == .none ? .null : .string(health.preset.rawValue),
       "evictAfter": time(health.evictAfter, orElse: "never"),
+      "evictUnreadyAfter": time(health.evictUnreadyAfter ?? health.evictAfter, orElse: "never"),
       "failbackAfter": time(health.failbackAfter, orElse: "never"),
       "fenceAfter": time(health.fenceAfter, orElse: "never"),
       "conflicts": .string(federation.conflicts?.rawValue),

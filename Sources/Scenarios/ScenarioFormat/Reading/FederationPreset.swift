@@ -56,6 +56,14 @@ package enum FederationPreset: String, CaseIterable {
     }
   }
 
+  var evictUnreadyAfter: SimDuration? {
+    switch self {
+    case .karmada111: HealthRule.karmada111.evictUnreadyAfter
+    case .karmada111Operator: HealthRule.karmada111Operator.evictUnreadyAfter
+    default: nil
+    }
+  }
+
   /// --cluster-available-delay; the weights then count over all that are there.
   var failbackAfter: SimDuration? { self == .kubefed ? .seconds(20) : nil }
 
@@ -171,7 +179,12 @@ package enum FederationPreset: String, CaseIterable {
       rules.drawsReplicaTies = true
     case .clusternet: rules.relaysServices = true
     case .consulWAN, .nomad: rules.forwardsLookups = true
-    case .ocm: rules.driftLooks = SystemRules.ocmLooks
+    case .ocm:
+      rules.driftLooks = SystemRules.ocmLooks
+      // A work goes as soon as its cluster is out of the decision, and has a finalizer.
+      rules.emptiesAfter = .zero
+      rules.evictionLasts = .zero
+      rules.removesFirst = true
     default: break
     }
     return rules

@@ -185,6 +185,7 @@ extension PlanBuilder {
     var rule = HealthRule(
       view.text("health") == nil ? usual?.health ?? .none : view.choice("health") ?? .none,
       evictAfter: wait("evictAfter", usual: usual?.evictAfter))
+    if view.node("evictAfter") == nil { rule.evictUnreadyAfter = usual?.evictUnreadyAfter }
     let usualFence =
       strategy == .hubPull && view.duration("failbackAfter") == nil && view.node("health") == nil
       ? preset?.fenceAfter : nil
