@@ -1,9 +1,12 @@
-import Experiments
+import Federation
 import Plans
 import Results
 import ScenarioFormat
+import SimKernel
 import Statistics
 import XCTest
+
+@testable import Experiments
 
 /// The conduct by which systems of the same strategy differ.
 final class SystemHabitTests: XCTestCase {
@@ -64,6 +67,41 @@ final class SystemHabitTests: XCTestCase {
         return sum + count
       }
       XCTAssertEqual(lists > 0, isAnew, "\(preset): \(lists)")
+    }
+  }
+
+  /// Whether the run ends within the backlog or long after it.
+  func testABacklogBehindALimitBreaksNoPromise() throws {
+    for preset in ["karmada-pull", "karmada-push", "ocm", "consul-wan"] {
+      for duration in ["25s", "200s"] {
+        let result = try run(
+          #""preset": "\#(preset)", "controllers": { "writes": "1/s" }"#, for: duration,
+          load: #""arrivals": { "fixed": "25/s" }, "during": ["3s", "4s"]"#)
+        XCTAssertEqual(result.violations, [], preset)
+        XCTAssertEqual(result.untested.contains("federation.converged"), duration == "25s", preset)
+      }
+    }
+  }
+
+  func testThePromisesClockStandsOnlyUnderFullUse() {
+    for (work, span) in [(Int64(50), Int64(15)), (100, 75)] {
+      var spare = SpareTime(clusterCount: 1)
+      for tenth in Int64(0)..<600 {
+        spare.use(
+          .writes, of: ClusterID(0), for: .milliseconds(work),
+          at: .zero + .milliseconds(100 * tenth))
+      }
+      XCTAssertEqual(spare.span(of: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
+      XCTAssertEqual(spare.span(of: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
+    }
+  }
+
+  func testServicesThatStayHomeNeedNotAgree() throws {
+    let service = #"{ "name": "s", "endpoints": { "aws:us-east-1": 1, "aws:eu-west-1": 1 } }"#
+    for preset in ["consul-wan", "nomad", "istio"] {
+      let result = try run(#""preset": "\#(preset)", "services": [\#(service)]"#, for: "20s")
+      XCTAssertEqual(result.violations, [], preset)
+      XCTAssertEqual(result.untested.contains("federation.agreed"), preset != "istio")
     }
   }
 

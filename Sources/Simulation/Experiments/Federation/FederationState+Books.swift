@@ -41,10 +41,15 @@ extension FederationState {
 
   /// K4: a hub writes nothing more when all has been as it should be for long.
   mutating func checkCause(_ engine: inout Engine) {
-    guard engine.plan.federation?.placement.wave == nil,
-      engine.now - changedAt > .seconds(60),
-      let time = convergenceTime(&engine), engine.now - changedAt > time, engine.isQuiet(for: time)
+    hubWrites += 1
+    guard engine.plan.federation?.placement.wave == nil, engine.now - changedAt > .seconds(60),
+      var time = convergenceTime(&engine)
     else { return }
+    // No backlog is larger than a binding made and scheduled, a status, and each work ordered,
+    // emptied and removed, of every object.
+    let objects = engine.keys.catalogue.keys(ownedBy: hub()).count
+    if hubWrites > objects * 3 * setup.clusterCount { time = longestWaits(&engine) }
+    guard engine.now - changedAt > time, engine.isQuiet(for: time) else { return }
     // What is still to be written is a cause.
     guard unseenCount(&engine) == 0 else {
       changedAt = engine.now

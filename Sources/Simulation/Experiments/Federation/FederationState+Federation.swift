@@ -93,6 +93,9 @@ extension FederationState {
       case .arrives(let arrival) = engine.network.send(
         on: path, bytes: bytes, connections: max(1, copies), at: engine.now)
     else { return refuse(message, from: cluster, to: peer, &engine) }
+    if case .write = message {
+      noteCall(from: cluster, oneWay: arrival - engine.now, at: engine.now)
+    }
     deliver(message, from: cluster, to: peer, at: arrival, &engine)
   }
 
@@ -161,7 +164,9 @@ extension FederationState {
     guard engine.members[m].isUp, !engine.runtimes[m].isPaused else {
       return step(plane: cluster, .outcomeUnknown(token), &engine)
     }
-    let slot = commits.insert(Commit(cluster: cluster, member: m, token: token))
+    let writes = mutations.count - (token.part == .hub ? 0 : 1)
+    let slot = commits.insert(
+      Commit(cluster: cluster, member: m, token: token, since: engine.now, writes: writes))
     let number = CommitNumber(slot: slot, generation: commits.generation(of: slot))
     let isFirst = openCommits[cluster].nextDeadline == nil
     let deadline = engine.now + engine.groups[cluster].plan.requestTimeout
@@ -183,6 +188,7 @@ extension FederationState {
     _ number: CommitNumber, _ result: Store.ApplyResult, _ engine: inout Engine
   ) {
     guard let commit = takeCommit(number) else { return }
+    noteWork(commit, at: engine.now)
     let outcome: ControlPlane.Input =
       result.succeeded ? .committed(commit.token, at: result.revision) : .rejected(commit.token)
     step(plane: commit.cluster, outcome, &engine)

@@ -87,6 +87,7 @@ extension FederationState {
     var bucket = callLimits[link, default: TokenBucket(limit)]
     let isEmpty = bucket.take(at: now) != nil
     if now <= bucket.nextToken { engine.recorder.promises.test(.withinRate) }
+    if now < bucket.nextToken { spare.stop(from: now, to: bucket.nextToken) }
     callLimits[link] = bucket
     guard isEmpty else { return }
     engine.recorder.broken(
@@ -141,7 +142,7 @@ extension FederationState {
         .converged, at: end,
         "\(engine.clusterName(g)) lacks what was written \((end - oldest).text) ago")
     }
-    checkImports(at: end, &engine)
+    checkImports(of: rules, at: end, after: time, &engine)
     checkBooks(at: end, after: time, &engine)
     guard setup.placement?.deletion == .foreground, let hub = setup.authority else { return }
     let store = localStore(hub, &engine)
@@ -155,8 +156,18 @@ extension FederationState {
   }
 
   /// F16: clusters that know the same exports make the same import of them.
-  private mutating func checkImports(at end: SimTime, _ engine: inout Engine) {
-    for service in ready.indices {
+  private mutating func checkImports(
+    of rules: FederationPlan, at end: SimTime, after time: SimDuration, _ engine: inout Engine
+  ) {
+    for service in ready.indices where !rules.keepsServicesHome {
+      let plan = rules.services[service]
+      let isWithheld = rules.shares.contains {
+        $0.resource ?? .serviceExport == .serviceExport
+          && $0.namespace ?? plan.namespace == plan.namespace
+      }
+      guard !isWithheld, end - .zero > (plan.exportedAt.values.max() ?? .zero) + time else {
+        continue
+      }
       let imports = engine.groups.indices.map {
         directory.merge(of: service, in: localStore($0, &engine))
       }
@@ -167,17 +178,19 @@ extension FederationState {
       else { continue }
       return engine.recorder.broken(
         .agreed, at: end,
-        "clusters do not agree on what \(engine.plan.federation?.services[service].name ?? "") is")
+        "clusters do not agree on what \(plan.name) is")
     }
   }
 
-  /// The time from the last disturbance until all must be equal: a stream found dead, the longest
-  /// waits, and the changes that are still to be sent at the allowed rate.
+  /// The time from a change or a disturbance until now in which all must have become equal.
   mutating func convergenceTime(_ engine: inout Engine) -> SimDuration? {
-    guard engine.ledger != nil else { return nil }
-    var time = SimDuration.seconds(15)
-    // One object after the other, each by a call around the world.
-    if setup.agents.callsTogether { time += .milliseconds(500) * Int64(unseenCount(&engine)) }
+    engine.ledger == nil ? nil : spare.span(of: longestWaits(&engine), until: engine.now)
+  }
+
+  /// What that takes without a backlog: polls, a stream found dead, and the waits after failures.
+  mutating func longestWaits(_ engine: inout Engine) -> SimDuration {
+    var time = SimDuration.seconds(15) + (setup.agents.reportEvery ?? .zero) * 2
+    if setup.strategy == .snapshotDiff { time += setup.watches.listEvery }
     if setup.strategy != .gossip, !engine.isDisturbed() { return time }
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound
     // From when on objects return to where they were, and how long both have them.
@@ -191,9 +204,6 @@ extension FederationState {
     time += setup.agents.retry.longest * 2
     if let pace = setup.placement?.rules.evictions, setup.placement?.health?.evictAfter != nil {
       time += pace.wait(of: engine.keys.catalogue.keys(ownedBy: setup.center).count)
-    }
-    if let limit = setup.agents.limit {
-      time += TokenBucket(limit).interval * Int64(unseenCount(&engine))
     }
     return time
   }

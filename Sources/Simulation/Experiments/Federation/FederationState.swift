@@ -12,6 +12,9 @@ struct FederationState: Sendable {
     var cluster: ClusterID
     var member: MemberPlace
     var token: PlaneToken
+    var since: SimTime
+    /// Those that count towards a limit: all but a mirror's cursor.
+    var writes: Int
   }
 
   let setup: FederationSetup
@@ -55,7 +58,10 @@ struct FederationState: Sendable {
   var serverLags: PlaceTable<ClusterID, ServerLag>
   /// The time of the last change that a hub has to follow: of an object, a member's health or the
   /// placement.
-  var changedAt = SimTime.zero
+  var changedAt = SimTime.zero { didSet { hubWrites = 0 } }
+  /// What the hub has written since.
+  var hubWrites = 0
+  var spare: SpareTime
   /// The last time at which a cluster showed something more than `late` after it was written.
   var lateUntil = SimTime.zero
   /// The calls that each cluster may still make to another at the allowed rate; looked up only.
@@ -79,6 +85,7 @@ struct FederationState: Sendable {
     serverLags = PlaceTable(repeating: ServerLag(), count: n)
     paths = ContiguousArray(repeating: nil, count: n * n)
     self.directory = directory
+    spare = SpareTime(clusterCount: n)
     pods = PodState(clusterCount: n, seed: seed)
     for a in agents.indices {
       for b in setup.peers(of: a) {
