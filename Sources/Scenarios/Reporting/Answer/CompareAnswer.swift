@@ -96,7 +96,7 @@ struct CompareAnswer {
   /// Of several outcomes the longest time alone; the table has the places.
   private func longestGaps(_ condition: String?) -> String {
     let texts = facts.map { facts in
-      facts.gaps.first.map { PlainNumber.duration($0.time) } ?? "none"
+      facts.gaps.map(\.longest).max().map(PlainNumber.duration) ?? "none"
     }
     var distinct: [String] = []
     for text in texts where !distinct.contains(text) { distinct.append(text) }

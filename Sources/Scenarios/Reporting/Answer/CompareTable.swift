@@ -123,7 +123,7 @@ struct CompareTable {
     if service.users.isEmpty { return nil }
     let gaps = service.gaps
     guard let worst = gaps.first else { return "nobody" }
-    var time = PlainNumber.duration(worst.time)
+    var time = worst.text
     if worst.missing == .writes { time += " (writes)" }
     if worst.missing == .reads { time += " (reads)" }
     if facts.count > 2 { return time }

@@ -51,7 +51,7 @@ struct RunTable {
   }
 
   private static func text(_ gap: ServiceFacts.Gap) -> String {
-    let time = PlainNumber.duration(gap.time)
+    let time = gap.text
     switch gap.missing {
     case .everything: return time
     case .writes: return "\(time) (writes)"

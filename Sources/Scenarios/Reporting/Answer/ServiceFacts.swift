@@ -29,6 +29,16 @@ struct ServiceFacts {
     var time: Int64
     /// Runs in which there was any.
     var runs: Int
+    /// The longest of the stretches that `time` is the sum of; nil where it is one.
+    var stretch: Int64?
+    /// The time of the run that their share of failed requests comes to.
+    var failing: Int64 = 0
+
+    var longest: Int64 { min(time, stretch ?? time) }
+    /// Whether service came and went, so that the sum tells of no outage.
+    var isScattered: Bool { longest * 4 < time || time < failing / 10 }
+    /// "121 s", "43 s in all".
+    var text: String { PlainNumber.duration(time) + (longest * 10 < time * 8 ? " in all" : "") }
   }
 
   let outcome: Outcome
@@ -148,7 +158,14 @@ struct ServiceFacts {
     func found(_ metric: Metric, _ labels: Labels, _ missing: Gap.Missing) -> Gap? {
       let times = outcome.value(metric, .value, filter: labels).present.filter { $0 > 0 }
       guard let middle = times.sorted().dropFirst(times.count / 2).first else { return nil }
-      return Gap(users: users, missing: missing, time: middle, runs: times.count)
+      let failing =
+        Int128(outcome.duration) * Int128(count(.operationsFailed, of: users))
+        / Int128(max(1, count(.operationsOffered, of: users)))
+      let stretches = outcome.value(.outage, .value, filter: users.labels).present.sorted()
+      return Gap(
+        users: users, missing: missing, time: middle, runs: times.count,
+        stretch: stretches.suffix(times.count).dropFirst(times.count / 2).first,
+        failing: Int64(clamping: failing))
     }
     // Results of older versions know the longest stretch alone.
     guard outcome.hasData(.unserved) else {

@@ -10,18 +10,52 @@ struct ServiceWords {
     guard let worst = facts.gaps.first else { return briefTrouble }
     let all = facts.outcome.runs.count
     return briefTrouble + (worst.runs < all ? " in \(worst.runs) of \(all) runs" : "")
-      + (failed > 0 ? " (\(failures) fail)" : "")
+      + (failed > 0 && !facts.gaps.contains(where: \.isScattered) ? " (\(failures) fail)" : "")
   }
 
   /// The same without shares.
   var briefTrouble: String {
     let gaps = facts.gaps
-    guard let worst = gaps.first else {
+    guard !gaps.isEmpty else {
       return facts.count(.operationsFailed) == 0
         ? "nobody goes without service"
         : "nobody goes without service for a second, but \(failures) fail"
     }
-    let time = PlainNumber.duration(worst.time)
+    return [outage(gaps.filter { !$0.isScattered }), flicker(gaps.filter(\.isScattered))]
+      .compactMap(\.self).joined(separator: ", and ")
+  }
+
+  /// "48% of the requests from us-west-2 fail meanwhile, with gaps of up to 4.9 s".
+  private func flicker(_ gaps: [ServiceFacts.Gap]) -> String? {
+    guard let longest = gaps.map(\.longest).max().map(PlainNumber.duration) else { return nil }
+    let regions = facts.outcome.regions.filter { region in
+      gaps.contains { $0.users.region == region }
+    }
+    func count(_ metric: Metric) -> Int64 {
+      regions.flatMap { region in
+        facts.outcome.value(
+          metric, .value, filter: Labels([.init(.region, region)]),
+          phase: facts.hasFaults ? .fault : nil
+        ).present
+      }.reduce(0, +)
+    }
+    let share =
+      Int128(count(.operationsFailed)) * 1_000_000 / Int128(max(1, count(.operationsOffered)))
+    guard share > 0 else {
+      return "users in \(places(regions)) wait again and again, for up to \(longest)"
+    }
+    return
+      "\(PlainNumber.share(Int64(clamping: share))) of the requests from \(places(regions)) fail"
+      + "\(facts.hasFaults ? " meanwhile" : ""), with gaps of up to \(longest)"
+  }
+
+  private func places(_ names: [String]) -> String {
+    names.count > 2 ? "\(names.count) places" : CompareAnswer.list(names.map(facts.plain))
+  }
+
+  private func outage(_ gaps: [ServiceFacts.Gap]) -> String? {
+    guard let worst = gaps.first else { return nil }
+    let time = worst.text
     if facts.everybodyWaited, facts.isInTurn {
       return "users of each member in turn go without service for \(time)"
     }
@@ -33,12 +67,9 @@ struct ServiceWords {
       }
     }
     let alike = gaps.filter { $0.missing == worst.missing && $0.time * 10 >= worst.time * 8 }
-    let who =
-      alike.count > 2
-      ? "users in \(alike.count) places"
-      : "users in " + CompareAnswer.list(alike.map { facts.plain($0.users.name) })
+    let who = "users in " + places(alike.map(\.users.name))
     let others = gaps.filter { gap in !alike.contains { $0.users == gap.users } }
-    let next = others.first.map { ", others for up to \(PlainNumber.duration($0.time))" } ?? ""
+    let next = others.first.map { ", others for up to \($0.text)" } ?? ""
     switch worst.missing {
     case .everything: return "\(who) go without service for \(time)\(next)"
     case .writes: return "\(who) cannot write for \(time)\(next)"
@@ -109,7 +140,7 @@ extension ServiceFacts {
     let gaps = gaps
     guard let most = gaps.first?.time, let least = gaps.last?.time else { return false }
     return gaps.count == users.count && least * 10 >= most * 8
-      && Set(gaps.map(\.missing)).count == 1
+      && Set(gaps.map(\.missing)).count == 1 && !gaps.contains(where: \.isScattered)
   }
 
   /// Whether the only thing that happened befell one member after the other, with a leader
