@@ -174,7 +174,7 @@ final class ServiceTests: XCTestCase {
     XCTAssertEqual([changed.health.evictAfter, changed.nameTTL], [.seconds(9), .seconds(1)])
     let divided = try federation(
       #""preset": "ocm", "nameTTL": "1s", "placement": { "clusters": 1, "division": "divided" }"#)
-    XCTAssertEqual(divided.system.changes, ["nameTTL", "division"])
+    XCTAssertEqual(divided.system.changes, ["nameTTL 1s", "division divided"])
     let other = try federation(#""preset": "kubefed", "strategy": "gossip""#)
     XCTAssertEqual(other.strategy, .gossip)
     XCTAssertEqual(other.health.preset, .none, "nobody to look after members")

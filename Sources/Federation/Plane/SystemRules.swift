@@ -4,7 +4,7 @@ import SimKernel
 public struct SystemRules: Hashable, Sendable {
   /// The name of the preset; nil where a scenario names no system.
   public var name: String?
-  /// The keys by which a scenario sets what the preset has otherwise.
+  /// What a scenario sets in the place of the preset, each key with its value.
   public var changes: [String] = []
   /// The rule by which clusters without a hub find that others are gone; nil for their watches.
   public var peerHealth: HealthPreset?

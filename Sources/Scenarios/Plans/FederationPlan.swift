@@ -58,6 +58,9 @@ public struct FederationPlan: Hashable, Sendable {
     }
   }
 
+  /// Whether services travel through the hub: who has to leave out lost clusters must hear of them.
+  public var relaysServices: Bool { system.relaysServices && staleEndpoints == .keep }
+
   public struct ClockAhead: Hashable, Sendable {
     public var group: Int
     public var by: SimDuration

@@ -20,6 +20,7 @@ extension Plan {
     outcome.clients = clientsText
     outcome.steps = steps.map(summary)
     outcome.published = published
+    outcome.system = federation.map(summary)
     return outcome
   }
 
@@ -51,7 +52,25 @@ extension Plan {
   private func words(for federation: FederationPlan) -> String {
     let changes = federation.system.changes
     return "\(federation.system.name ?? federation.strategy.rawValue) federation"
-      + (changes.isEmpty ? "" : " with its own \(changes.joined(separator: ", "))")
+      + (changes.isEmpty ? "" : " with \(changes.joined(separator: ", "))")
+  }
+
+  private func summary(of federation: FederationPlan) -> FederationSummary {
+    let (strategy, health, changes) = (
+      federation.strategy, federation.health, federation.system.changes
+    )
+    let moves = health.preset != .none && health.evictAfter != nil
+    var notes = changes.isEmpty ? " as it comes" : " with " + changes.joined(separator: ", ")
+    if strategy.hasHub, !moves, !faults.isEmpty { notes += "; failover is off without evictAfter" }
+    if strategy.hasHub, !federation.services.isEmpty, !federation.relaysServices {
+      notes += "; services are assumed to travel past the hub"
+    }
+    let center =
+      strategy.hasCenter ? federation.hub ?? 0 : strategy == .snapshotDiff ? federation.hub : nil
+    return FederationSummary(
+      preset: federation.system.name.map { "Preset \($0)\(notes)." } ?? "",
+      center: center.flatMap { groups[$0].members.first }.map { regions[$0.region].name } ?? "",
+      failover: !strategy.hasHub ? .noHub : moves ? .on : .off)
   }
 
   private var roundTrips: [[Int64]] {

@@ -211,6 +211,13 @@ extension Metric {
           + "back (returned). Also until it found one gone that is there (mistaken).",
         kind: .distribution, unit: .duration, better: .lower, aliases: ["failover"],
         labels: [.kind])
+    case .aftermath:
+      Entry(
+        title: "after a fault",
+        meaning: "By the region that a fault struck last (struck): the time until each stage of a "
+          + "failover, each failedCall, other failedRequest and wrongAnswer of discovery; and how "
+          + "long a service lacked pods (lostRun) or an object ran twice (doubleRun).",
+        kind: .distribution, unit: .duration, better: .lower, aliases: [], labels: [.region, .kind])
     case .doubleRun:
       Entry(
         title: "run twice for",

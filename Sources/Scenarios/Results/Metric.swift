@@ -57,6 +57,7 @@ public enum Metric: String, CaseIterable, Sendable {
   case wanMessages = "network.wanMessages"
   case syncLag = "federation.syncLag"
   case failover = "federation.failover"
+  case aftermath = "federation.aftermath"
   case doubleRun = "federation.doubleRun"
   case deletion = "federation.deletion"
   case backlog = "federation.backlog"

@@ -38,6 +38,8 @@ public struct Outcome: Sendable {
   public var steps: [FaultSummary] = []
   /// What the scenario is held against, if anything.
   public var published: PublishedClaim?
+  /// nil without a federation, and in results of old versions.
+  public var system: FederationSummary?
 
   public struct ClusterSummary: Hashable, Sendable {
     public var name: String

@@ -57,6 +57,10 @@ enum ResultSchema {
       ],
       optional: [
         "steps": list(fault), "topology": string, "clients": string,
+        "system": object([
+          "preset": string, "center": string,
+          "failover": oneOf(FederationSummary.Failover.allCases.map(\.rawValue)),
+        ]),
         "published": object(["claim": string, "source": string, "note": string]),
       ])
   }

@@ -29,6 +29,11 @@ struct ResultDecoder {
         text: try claim["claim"].string, source: try claim["source"].string,
         note: try claim["note"].string)
     }
+    if let system = try scenario.find("system") {
+      outcome.system = FederationSummary(
+        preset: try system["preset"].string, center: try system["center"].string,
+        failover: try system["failover"].choice(FederationSummary.Failover.self, "failover"))
+    }
     outcome.steps = try scenario.find("steps")?.list(Self.fault) ?? []
     return outcome
   }

@@ -69,7 +69,17 @@ struct ResultEncoder {
           ]
         ]
       } ?? [:]
-    return claim + [
+    let system: JSONNode =
+      outcome.system.map { system in
+        [
+          "system": [
+            "preset": .string(system.preset), "center": .string(system.center),
+            "failover": .string(system.failover.rawValue),
+          ]
+        ]
+      } ?? [:]
+    let optional = claim + system
+    return optional + [
       "name": .string(outcome.name), "title": .string(outcome.title),
       "question": .string(outcome.question), "summary": .string(outcome.summary),
       "digest": .string(outcome.scenarioDigest), "document": .string(outcome.document),

@@ -39,8 +39,8 @@ extension PlanBuilder {
       federation?.system = preset.system
       let placement = view.node("placement")
       federation?.system.changes =
-        Self.presetKeys.filter { view.node($0) != nil }
-        + ["division", "deletion"].filter { placement?[$0] != nil }
+        Self.presetKeys.flatMap { Self.settings($0, view.node($0)) }
+        + ["division", "deletion", "correctDrift"].flatMap { Self.settings($0, placement?[$0]) }
     }
     if let choice = federation?.endpointChoice, choice != .nearest,
       federation?.system.forwardsLookups == true
@@ -70,8 +70,19 @@ extension PlanBuilder {
   private static let presetKeys = [
     "strategy", "controllers", "health", "evictAfter", "failbackAfter", "fenceAfter",
     "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
-    "compareEvery",
+    "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
   ]
+
+  /// "controllers.writes 100/s", for each value in `node`.
+  private static func settings(_ path: String, _ node: JSONNode?) -> [String] {
+    guard let node else { return [] }
+    guard let members = node.members else {
+      return ["\(path) \(node.string ?? node.text(.compact))"]
+    }
+    return members.filter { !$0.key.hasPrefix("x-") }.flatMap {
+      settings("\(path).\($0.key)", $0.value)
+    }
+  }
 
   private mutating func readWatches(_ view: ObjectView, _ preset: FederationPreset?) {
     var watches = PeerWatchSettings()

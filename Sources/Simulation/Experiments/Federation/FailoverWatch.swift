@@ -23,6 +23,8 @@ struct FailoverWatch: Sendable {
   /// The revision of the hub's store at that time, and the start of the fault.
   var evictedAt = Revision(0)
   var began: SimTime?
+  /// The fault that the last verdict is put down to.
+  var cause: Aftermath.Strike?
   /// Copies that were ordered and are not shown yet; looked up only.
   var moving: Set<Move> = []
   /// Copies that were ordered of members that had been given up; looked up only.

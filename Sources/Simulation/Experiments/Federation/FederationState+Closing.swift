@@ -8,6 +8,7 @@ extension FederationState {
   mutating func close(at end: SimTime, _ engine: inout Engine) {
     forgetWhatPassed(&engine)
     closeFailover(at: end, &engine)
+    for service in ready.indices { endLostRun(of: service, at: end, &engine) }
     closeDrifts(at: end, &engine)
     closeDeletions(at: end, &engine)
     closeShared(&engine)

@@ -17,6 +17,9 @@ extension FederationState {
     // Who is back may be found lost before it has shown that it lives.
     let isGone = own.map { now - $0.ended < .seconds(30) } ?? false
     failover.began = isGone ? own?.began : hubs?.ended == .distantFuture ? hubs?.began : nil
+    failover.cause = (isGone ? own : hubs).map {
+      .init(region: engine.groupRegion(isGone ? member : hub()), at: $0.began)
+    }
     tellOfPods(.missed(cluster: engine.clusterName(member)), in: hub(), &engine)
     if failover.began == nil {
       engine.recorder.federation.failedOver(.mistaken, after: now - (hubs?.began ?? .zero))
@@ -98,6 +101,10 @@ extension FederationState {
     }
     let time = max(.zero, end - since - stopped)
     engine.recorder.federation.ranTwice(time)
+    if time > .zero {
+      engine.recorder.federation.aftermath.record(
+        Harm.doubleRun.rawValue, time, after: failover.cause)
+    }
     guard time > .zero, engine.plan.federation?.health.fenceAfter != nil else { return }
     engine.recorder.broken(
       .fenced, at: engine.now,
@@ -183,6 +190,10 @@ extension FederationState {
   }
 
   private mutating func noteFailover(_ stage: FailoverWatch.Stage, _ engine: inout Engine) {
+    if let cause = failover.cause ?? engine.recorder.federation.aftermath.strike {
+      engine.recorder.federation.aftermath.record(
+        stage.rawValue, engine.now - cause.at, after: cause)
+    }
     guard let began = failover.began else { return }
     engine.recorder.federation.failedOver(stage, after: engine.now - began)
   }

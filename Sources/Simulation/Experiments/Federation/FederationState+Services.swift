@@ -44,6 +44,7 @@ extension FederationState {
     let since = ready > 0 ? nil : pods.emptySince[service][cluster] ?? engine.now
     self.ready[service][cluster] = ready
     pods.emptySince[service][cluster] = since
+    reviewRun(of: service, &engine)
     if let key = engine.story?.key, pods.services[key] == service {
       tellOfPods(.running(pods: ready), in: cluster, &engine)
     }

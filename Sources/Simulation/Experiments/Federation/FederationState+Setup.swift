@@ -166,8 +166,7 @@ extension FederationSetup {
     for clock in federation.clocksAhead { clockOffsets[ClusterID(clock.group)] = clock.by }
     peerHealth = federation.peerHealth
     sharesServices = federation.authority != nil && !federation.services.isEmpty
-    // Who has to leave out lost clusters must hear of them.
-    relaysServices = federation.system.relaysServices && federation.staleEndpoints == .keep
+    relaysServices = federation.relaysServices
   }
 }
 

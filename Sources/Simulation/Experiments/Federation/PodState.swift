@@ -12,6 +12,9 @@ struct PodState: Sendable {
   var starting = PlaceTable<ServiceID, PlaceTable<ClusterID, Int>>()
   /// The time since which there has been none, where that is so.
   var emptySince = PlaceTable<ServiceID, PlaceTable<ClusterID, SimTime?>>()
+  /// What ran of each service before the last fault, and since when it is less; looked up only.
+  var usual: [ServiceID: Int] = [:]
+  var shortSince: [ServiceID: Aftermath.Strike] = [:]
   /// Whether a cluster has stopped them, for its hub is silent.
   var areStopped: PlaceTable<ClusterID, Bool>
   /// Draws for the time that each pod takes to start.

@@ -26,6 +26,7 @@ struct FederationRecords: Sendable {
   var exportConflicts: [Int64?] = []
   /// Counts of updates by region, where all clusters write the same objects.
   var updates: [SharedObjects.Counts?] = []
+  var aftermath = Aftermath()
   private var doubleRuns = Histogram()
   private var deletions = Histogram()
   /// Most objects that waited at a hub; nil without one.
@@ -121,6 +122,7 @@ struct FederationRecords: Sendable {
       for to in 0..<regionCount { appendPair(plan, from, to, &result) }
     }
     for region in 0..<regionCount { appendRegion(plan, region, &result) }
+    result += aftermath.records(plan)
     for (stage, times) in zip(FailoverWatch.Stage.allCases, failover) where times.count > 0 {
       result.append(
         MetricRecord(
@@ -237,7 +239,8 @@ extension Recorder {
     federation.synchronized(from: from, to: to, lag: lag)
   }
 
-  mutating func resolved(region: Int, isLocal: Bool, goneFor time: SimDuration?) {
+  mutating func resolved(region: Int, isLocal: Bool, goneFor time: SimDuration?, at now: SimTime) {
+    if time != nil { federation.aftermath.note(.wrongAnswer, at: now) }
     federation.resolved(region: region, isLocal: isLocal, goneFor: time)
   }
 }

@@ -188,7 +188,10 @@ struct Recorder: Sendable {
     guard operation.isMeasured else { return }
     let latency = (now - operation.intended).nanoseconds
     let phase = count(operation, load, latency, succeeded: succeeded)
-    guard succeeded else { return }
+    guard succeeded else {
+      return federation.aftermath.note(
+        operation.kind == .call ? .failedCall : .failedRequest, at: now)
+    }
     let metric = Self.metricIndex(of: operation.kind)
     note(latency, metric, load, operation.intended, phase)
     steps.record(operation, latency: latency, at: now)

@@ -41,6 +41,7 @@ extension World {
         time: engine.now.nanoseconds, kind: begins ? .faultStarted : .faultEnded, fault: index,
         text: fault.text))
     engine.follow("fault: \(fault.text)", begins: begins)
+    federation?.reviewStrikes(&engine)
     apply(fault.kind, index, begins: begins)
     watches.reviewSilence(&clients, &engine)
     clients.reviewSilence(&engine)
@@ -153,6 +154,7 @@ extension World {
   }
 
   mutating func setRegion(_ region: Int, isLost: Bool) {
+    if isLost { federation?.begin(.init(region: region, at: engine.now), &engine) }
     engine.lostRegions[region] = isLost
     if !isLost { engine.faults.lastHeal = engine.now }
     // People outlive a data centre: they go on asking, from where they are.
@@ -174,6 +176,7 @@ extension World {
     federation?.tell(isLost ? .lost : .back, ofRegion: region, &engine)
     if isLost { federation?.losePods(in: region, &engine) }
     if !isLost { federation?.restartAgents(in: region, &engine) }
+    federation?.reviewRuns(&engine)
     watches.setWatchers(in: region, areLost: isLost, &clients, &engine)
     engine.reviewLeaderships()
   }

@@ -77,7 +77,7 @@ extension Services {
         region: region,
         isLocal: answer.contains { engine.region(ofServicesAt: $0.place) == region },
         goneFor: answer.compactMap { emptyTime(of: service, at: $0.place, &federation, &engine) }
-          .max())
+          .max(), at: engine.now)
     }
     clients.ended.append((id, true))
   }

@@ -2,6 +2,7 @@ import KeyValue
 import Plans
 import RaftCore
 import RaftHost
+import Results
 import SimKernel
 import Workloads
 
@@ -152,6 +153,9 @@ extension World {
     {
       engine.recorder.federation.called(
         region: clients.loads[operation.load].plan.region, goneFor: call.goneFor)
+      if call.goneFor != nil {
+        engine.recorder.federation.aftermath.note(.wrongAnswer, at: engine.now)
+      }
     }
     let update = operation.kind == .update ? clients.updates.removeValue(forKey: id) : nil
     let l = operation.load
