@@ -20,7 +20,7 @@ struct AskedFacts {
     }
     if lateWatchers != nil, !asked.contains(.watchDelay) { asked.append(.watchDelay) }
     if outcome.hasFederation {
-      asked += [.staleReadRatio, .syncLag].filter { !asked.contains($0) }
+      asked += [.failover, .drift, .staleReadRatio, .syncLag].filter { !asked.contains($0) }
     }
     var found: [String] = []
     // What did not happen is said last.
@@ -33,6 +33,9 @@ struct AskedFacts {
     return found
   }
 
+  /// What is told however much else there is to tell.
+  var events: [String] { [.failover, .drift].compactMap(sentence) }
+
   private func didHappen(_ metric: Metric) -> Bool {
     outcome.value(metric, .value).merged != 0
   }
@@ -42,7 +45,7 @@ struct AskedFacts {
     case .staleness, .staleReadRatio: Staleness(outcome).map { "\($0.text)." }
     case .syncLag:
       spread(.syncLag).map { "Other clusters show a change after \($0)." }
-    case .failover: failover
+    case .failover: FailoverWords(outcome: outcome).text
     case .doubleRun:
       spread(.doubleRun).map { time in
         outcome.histogram(.doubleRun).max == 0
@@ -50,7 +53,7 @@ struct AskedFacts {
           : "Two clusters run the same objects for \(time)."
       }
     case .deletion: spread(.deletion).map { "A deletion takes \($0)." }
-    case .drift: spread(.drift).map { "What is changed by hand is put right after \($0)." }
+    case .drift: spread(.drift).map { "What is changed by hand stays so for \($0)." }
     case .convergence:
       time(.convergence).map { "What was held up is everywhere \($0) after the last fault." }
     case .lostUpdates, .lostUpdateRatio:
@@ -145,28 +148,6 @@ struct AskedFacts {
     case 1: return "One \(one)"
     default: return "\(number.grouped) \(many)"
     }
-  }
-
-  /// The last stage that a failover reached, and when all was as before.
-  private var failover: String? {
-    let stages = [
-      ("reached", "Clients reach what a lost cluster ran, elsewhere,"),
-      ("started", "What a lost cluster ran is started elsewhere"),
-      ("shown", "What a lost cluster held is elsewhere"),
-      ("detected", "A lost cluster is noticed"),
-    ]
-    func median(_ stage: String) -> String? {
-      outcome.histogram(.failover, filter: Labels([.init(.kind, stage)])).value(of: .p50)
-        .map(PlainNumber.duration)
-    }
-    let mistake =
-      median("mistaken") == nil ? "" : " Its hub takes clusters for lost that are there."
-    let back = median("returned").map { ", and it runs in its old place again after \($0)" } ?? ""
-    for (stage, text) in stages {
-      guard let time = median(stage) else { continue }
-      return "\(text) \(time) after the fault\(stage == "detected" ? "" : back)." + mistake
-    }
-    return mistake.isEmpty ? nil : String(mistake.dropFirst())
   }
 
   private var steps: String? {

@@ -15,6 +15,18 @@ struct FirstScreen {
     sentences.joined(separator: " ").wrapped(to: frame.width).map { Line($0) }
   }
 
+  /// What the outcomes with a preset rest on.
+  static func presets(_ outcomes: [Outcome]) -> [String] {
+    outcomes.enumerated().compactMap { index, outcome in
+      guard let text = outcome.system?.preset, !text.isEmpty else { return nil }
+      return outcomes.count > 1 ? "\(letter(index)): \(text)" : text
+    }
+  }
+
+  static func presets(_ outcomes: [Outcome], _ frame: Frame) -> [Line] {
+    presets(outcomes).flatMap { $0.wrapped(to: frame.width) }.map { Line($0) }
+  }
+
   /// Returns lines that say what was simulated, and how to see more.
   static func footer(_ outcomes: [Outcome], _ frame: Frame) -> [Line] {
     let runs = outcomes.flatMap(\.runs)

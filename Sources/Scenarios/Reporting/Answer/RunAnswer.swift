@@ -2,7 +2,7 @@ import Results
 import Text
 
 /// The answer of one scenario, in at most three sentences: a normal day, what befalls it, and what
-/// its author asked for beyond that.
+/// its author asked for beyond that. Failovers and drift are told on top of these.
 struct RunAnswer {
   let facts: ServiceFacts
   let judgement: Judgement
@@ -13,11 +13,11 @@ struct RunAnswer {
   }
 
   func sentences() -> [String] {
-    let asked = AskedFacts(outcome: facts.outcome).sentences()
+    let asked = AskedFacts(outcome: facts.outcome)
     var found = [broken, normalDay].compactMap(\.self)
-    found += [consequence].compactMap(\.self) + asked
+    found += [consequence].compactMap(\.self) + asked.sentences()
     if found.isEmpty { found.append("Nobody asked these clusters for anything.") }
-    return Array(found.prefix(3))
+    return found.prefix(3) + found.dropFirst(3).filter(asked.events.contains)
   }
 
   private var broken: String? {

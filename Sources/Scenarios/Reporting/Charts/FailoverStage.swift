@@ -1,10 +1,16 @@
 import Results
+import Statistics
 
 /// The stages of a failover as runs name them, in their order.
 enum FailoverStage: String, CaseIterable {
   case detected, evicted, placed, shown, started, published, found, reached, returned, mistaken
 
   var filter: Labels { Labels([.init(.kind, rawValue)]) }
+
+  /// The median over the runs of each one's median.
+  func time(in outcome: Outcome) -> Int64? {
+    outcome.value(.failover, .p50, filter: filter).interval?.median
+  }
 
   /// What has happened by then, after "from the fault until".
   var meaning: String {

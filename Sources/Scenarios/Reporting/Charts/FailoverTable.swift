@@ -23,7 +23,11 @@ struct FailoverTable {
     table.fills = false
     for stage in FailoverStage.allCases {
       let times = outcomes.flatMap { outcome in
-        statistics.map { outcome.histogram(.failover, filter: stage.filter).value(of: $0) }
+        statistics.map {
+          $0 == .p50
+            ? stage.time(in: outcome)
+            : outcome.histogram(.failover, filter: stage.filter).value(of: $0)
+        }
       }
       guard times.contains(where: { $0 != nil }) else { continue }
       let scale = Quantity(Metric.failover.entry.unit).scale(

@@ -55,6 +55,9 @@ struct Measure {
 
   private func inUnit(_ found: MetricValues, of outcome: Outcome) -> MetricValues {
     var values = found
+    if metric == .failover, statistic == .p50, !poolsStages {
+      values.merged = values.interval?.median
+    }
     guard isPerSecond else { return values }
     for (i, run) in outcome.runs.enumerated() where i < values.perSeed.count {
       let measured = Int128(max(1, run.endTime - (run.measuredFrom ?? outcome.warmup)))

@@ -37,7 +37,9 @@ struct RunPage {
 
   private var title: String { outcome.title.isEmpty ? outcome.name : outcome.title }
 
-  private var answer: [String] { RunAnswer(outcome, judgement).sentences() }
+  private var answer: [String] {
+    RunAnswer(outcome, judgement).sentences() + FirstScreen.presets([outcome])
+  }
 
   private var usersTable: [PagePart] {
     let table = RunTable(facts: ServiceFacts(outcome: outcome), frame: frame, room: 60).table

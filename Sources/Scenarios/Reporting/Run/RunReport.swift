@@ -12,10 +12,10 @@ public enum RunReport {
     let shown = outcome.completeOrAll
     let screen = FirstScreen(sentences: RunAnswer(shown, judgement).sentences(), frame: frame)
     let violations = ViolationLines(judgement: judgement, frame: frame).lines()
-    var blocks = [screen.answer]
+    var blocks = [screen.answer + FirstScreen.presets([outcome], frame)]
     let kinds = options.charts ?? (options.by == nil ? ChartKind.standard : [.summary])
     for kind in kinds {
-      let room = FirstScreen.rows - screen.answer.count - 6
+      let room = FirstScreen.rows - blocks[0].count - 6
       blocks.append(chart(kind, shown, judgement, frame, room: room))
     }
     blocks.append(violations)
