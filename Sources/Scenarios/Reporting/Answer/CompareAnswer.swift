@@ -9,7 +9,9 @@ struct CompareAnswer {
   init(_ outcomes: [Outcome]) { facts = outcomes.map { ServiceFacts(outcome: $0) } }
 
   func sentences() -> [String] {
-    let found = [normalDay, outage, price].compactMap(\.self)
+    let losses = Decision(facts.map(\.outcome))?.sentences ?? []
+    let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
+    let found = losses + rest.compactMap(\.self)
     return found.isEmpty ? ["No difference is shown."] : found
   }
 
@@ -98,13 +100,18 @@ struct CompareAnswer {
     let texts = facts.map { facts in
       facts.gaps.map(\.longest).max().map(PlainNumber.duration) ?? "none"
     }
-    var distinct: [String] = []
-    for text in texts where !distinct.contains(text) { distinct.append(text) }
-    let parts = distinct.map { text in
-      "\(text) in \(Self.list(texts.indices.filter { texts[$0] == text }.map(letter)))"
-    }
-    let text = "the longest time without service is \(Self.list(parts))."
+    let text = "the longest time without service is \(Self.each(texts))."
     return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
+  }
+
+  /// "3 s in A and B and 5 s in C".
+  static func each(_ texts: [String?]) -> String {
+    var distinct: [String] = []
+    for case let text? in texts where !distinct.contains(text) { distinct.append(text) }
+    return list(
+      distinct.map { text in
+        "\(text) in \(list(texts.indices.filter { texts[$0] == text }.map(letter)))"
+      })
   }
 
   /// "in A and B this; in C that".

@@ -6,10 +6,12 @@ import Text
 struct CompareTable {
   let facts: [ServiceFacts]
   let frame: Frame
+  let decision: Decision?
 
   init(_ outcomes: [Outcome], _ frame: Frame) {
     facts = outcomes.map { ServiceFacts(outcome: $0) }
     self.frame = frame
+    decision = Decision(outcomes)
   }
 
   func lines() -> [Line] {
@@ -18,16 +20,19 @@ struct CompareTable {
   }
 
   var table: Table {
-    if facts.count > 2 { return lineEach }
+    if facts.count > 2, decision == nil { return lineEach }
     var table = Table(columns: [.init(title: "", alignment: .left, preferred: 26)])
-    let names = names(in: (frame.width - 26) / max(1, facts.count) - 4)
+    let isTight = facts.count > 3 && !frame.isWide
+    let names = names(
+      in: isTight ? (frame.width - 24) / 4 - 2 : (frame.width - 26) / max(1, facts.count) - 4)
     for index in facts.indices {
       table.columns.append(
         .init(
-          title: "\(letter(index)) \(names[index])", gap: 2,
+          title: isTight ? letter(index) : "\(letter(index)) \(names[index])", gap: 2,
           style: .series(index)))
     }
     table.fills = false
+    if isTight { table.rows.append([.init("")] + names.map { .init($0) }) }
     for row in rows() where row.cells.contains(where: { $0 != nil }) {
       table.rows.append([.init(row.title)] + row.cells.map { .init($0 ?? "-") })
     }
@@ -54,7 +59,7 @@ struct CompareTable {
   private func narrowLines() -> [Line] {
     rows().filter { row in row.cells.contains { $0 != nil } }.flatMap { row in
       [Line(row.title)]
-        + row.cells.enumerated().map { index, cell in
+        + row.cells.enumerated().filter { $1 != "" }.map { index, cell in
           var line = Line()
           line.append("  \(letter(index)) ", .series(index))
           line.append(cell ?? "-")
@@ -68,7 +73,7 @@ struct CompareTable {
     return frame.cutsNames ? names.cutApart(to: room) : names
   }
 
-  private struct Row {
+  struct Row {
     var title: String
     /// Over a column, where outcomes have a line each; nil where it has none.
     var head: String?
@@ -76,6 +81,13 @@ struct CompareTable {
   }
 
   private func rows() -> [Row] {
+    guard let decision else { return usualRows() }
+    let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
+    return decision.rows + [Row(title: "All in all", cells: facts.map { _ in "" })]
+      + rest.map { Row(title: " " + $0.title, cells: $0.cells) }
+  }
+
+  private func usualRows() -> [Row] {
     let kinds = ServiceKind.allCases.filter { kind in
       facts.contains { $0.outcome.hasData(kind.metric) }
     }.prefix(3)
@@ -86,7 +98,7 @@ struct CompareTable {
           facts.usual(kind).map { PlainNumber.pair($0.median, $0.p99) }
         })
     }
-    if facts.contains(where: \.hasFaults), let kind = kinds.first {
+    if decision == nil, facts.contains(where: \.hasFaults), let kind = kinds.first {
       rows.append(
         Row(
           title: "\(kind.noun) during the fault",
@@ -99,7 +111,9 @@ struct CompareTable {
     rows.append(Row(title: "without service", head: "without service", cells: facts.map(gap)))
     rows.append(Row(title: "failed", head: "failed", cells: facts.map(failures)))
     rows.append(
-      Row(title: "reads that miss an update", head: "stale reads", cells: facts.map(staleness)))
+      Row(
+        title: facts.count > 3 ? "stale reads" : "reads that miss an update", head: "stale reads",
+        cells: facts.map(staleness)))
     if facts.contains(where: \.outcome.hasFederation) {
       rows.append(Row(title: "change seen elsewhere", cells: facts.map(lag)))
     }
@@ -126,7 +140,7 @@ struct CompareTable {
     var time = worst.text
     if worst.missing == .writes { time += " (writes)" }
     if worst.missing == .reads { time += " (reads)" }
-    if facts.count > 2 { return time }
+    if facts.count > 2 || decision != nil { return time }
     if service.everybodyWaited { return "everybody, \(time)" }
     return gaps.count == 1
       ? "\(service.plain(worst.users.name)), \(time)" : "\(gaps.count) places, up to \(time)"

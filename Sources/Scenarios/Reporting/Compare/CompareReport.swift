@@ -35,7 +35,8 @@ public enum CompareReport {
   ) -> [Line] {
     let outcomes = comparison.outcomes
     switch kind {
-    case .answer: return CompareTable(outcomes, frame).lines()
+    case .answer:
+      return joined([CompareTable(outcomes, frame).lines(), FirstScreen.presets(outcomes, frame)])
     case .table:
       return CompareHead(comparison: comparison, frame: frame).lines()
         + ComparisonTable(comparison: comparison, judgements: judgements, frame: frame).lines()

@@ -38,7 +38,8 @@ extension CompareReport {
     return Page(
       title: outcomes.map(\.name).joined(separator: " or "),
       question: names.joined(separator: " · "),
-      answer: CompareAnswer(outcomes).sentences(), verdict: parts.verdict,
+      answer: CompareAnswer(outcomes).sentences() + FirstScreen.presets(outcomes),
+      verdict: parts.verdict,
       sections: sections.filter { !$0.parts.isEmpty }, footer: PageParts.footer(outcomes)
     ).html()
   }

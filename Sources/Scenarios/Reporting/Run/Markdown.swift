@@ -37,6 +37,14 @@ struct Markdown {
       text += Self.escaped(outcome.summary) + (index == 0 ? " (baseline)" : "") + "\n"
     }
     text += "\nseeds \(seedText(comparison.pairedSeeds)) paired\n\n"
+    let sides = CompareTable(comparison.outcomes, .page(options))
+    if sides.decision != nil {
+      let table = sides.table
+      text += Self.table(
+        table.columns.map(\.title), table.rows.map { $0.map(\.text) }, right: [1, 2, 3, 4])
+      text +=
+        "\n" + FirstScreen.presets(comparison.outcomes).map { Self.escaped($0) + "\n\n" }.joined()
+    }
     var titles = ["metric"]
     for index in comparison.outcomes.indices {
       titles.append("\(letter(index)) median")

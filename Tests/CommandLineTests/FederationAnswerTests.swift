@@ -1,0 +1,55 @@
+import Experiments
+import Plans
+import Reporting
+import Results
+import ScenarioFormat
+import XCTest
+
+/// What reports say of federations without being asked.
+final class FederationAnswerTests: XCTestCase {
+  private func outcome(_ keys: String = "") throws -> Outcome {
+    let text = """
+      { "duration": "130s", "warmup": "3s",
+        "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:eu-west-2", "aws:us-west-2"],
+        "groups": [{ "name": "l", "perRegion": 1 }],
+        "federation": { \(keys) "preset": "karmada-pull", "placement": { "clusters": 2 },
+          "services": [{ "name": "s", "replicas": 1 }] },
+        "load": [{ "from": "aws:us-west-2", "arrivals": { "fixed": "2/s" },
+          "operation": "call", "service": "s", "timeout": "1s" }],
+        "faults": [{ "at": "5s", "for": "100s", "kind": "regionLoss", "region": "aws:eu-west-1" },
+          { "at": "120s", "for": "5s", "kind": "regionLoss", "region": "aws:us-east-1" }] }
+      """
+    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "karmada-pull")
+    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
+    return experiment.outcome(of: [try experiment.run(seed: 1)])
+  }
+
+  func testARunTellsOfItsPresetItsFailoverAndOfCallsThatFailOnAndOff() throws {
+    let moving = try outcome(#""evictAfter": "10s","#)
+    let text = RunReport.text(
+      moving, judgement: Judgement(moving), options: ReportOptions(width: 80)
+    ).split(separator: "\n").joined(separator: " ")
+    for words in ["Preset karmada-pull with evictAfter 10s.", "given up after", "with gaps of"] {
+      XCTAssertTrue(text.contains(words), text)
+    }
+    XCTAssertFalse(text.contains("nobody is served"), text)
+  }
+
+  func testOneTableTellsAMembersLossFromTheHubs() throws {
+    let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
+    let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
+    var options = ReportOptions(width: 80)
+    options.pricePerGigabyte = 20_000
+    let text = CompareReport.text(all, judgements: Judgement.comparing(all), options: options)
+    let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
+    for start in [
+      "given up by its hub failover off", "pod ready elsewhere", "that costs a month $",
+    ] {
+      XCTAssertTrue(lines.contains { $0.hasPrefix(start) }, text)
+    }
+    XCTAssertEqual(
+      lines.filter { $0.hasPrefix("pods missing") }.map { $0.contains("never") }, [false, true],
+      text)
+    XCTAssertTrue(text.contains("D: Preset karmada-pull as it comes; failover is off"), text)
+  }
+}
