@@ -35,6 +35,14 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertFalse(text.contains("nobody is served"), text)
   }
 
+  func testCardsFitTheScreen() {
+    for preset in FederationPreset.allCases {
+      let stage = Stage()
+      XCTAssertEqual(stage.run("list", "federations", preset.rawValue, "--width", "80"), .done)
+      XCTAssertEqual(stage.printed.split(separator: "\n").filter { $0.count > 80 }, [])
+    }
+  }
+
   func testOneTableTellsAMembersLossFromTheHubs() throws {
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]

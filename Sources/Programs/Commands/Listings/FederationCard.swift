@@ -10,12 +10,13 @@ struct FederationCard {
 
   var listing: Listing {
     let (system, files) = preset.sources
-    let head = ["system", system, system, "the version that was read"]
+    let head = ["system", system, system, files.isEmpty ? unsourced : "the version read"]
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
     return Listing(
-      ["constant", "value", "system", "source"], [head] + rows, textColumns: [0, 1, 3])
+      ["constant", "value", "system", "source"], [head] + rows, textColumns: [0, 1, 3],
+      notes: Set(files.values))
   }
 
   private var unsourced: String { preset == .fedsim ? "chosen by fedsim" : "assumed" }
@@ -46,6 +47,7 @@ struct FederationCard {
     if plan.strategy.hasHub { rows += hub }
     rows += [
       (.endpointChoice, plan.endpointChoice.rawValue),
+      (.balance, system.takesClustersAlike ? "by cluster, alike (round robin)" : nil),
       (.staleEndpoints, plan.staleEndpoints.rawValue),
       (.services, plan.strategy.hasHub ? (system.relaysServices ? "by the hub" : "direct") : nil),
       (.lookups, system.forwardsLookups ? "forwarded to their servers" : "answered locally"),
@@ -93,9 +95,11 @@ struct FederationCard {
         case .standing(let count): "one, after \(count) probes alike"
         case .lasting(let span): "for \(time(span))"
         }
+      let successes: String? = if case .lasting = rule.threshold { threshold } else { nil }
       return [
         (.probeEvery, time(rule.period) + (rule.pace == .pauses ? " after the last" : "")),
         (.probeTimeout, time(rule.timeout)), (.probeFailures, threshold),
+        (.probeSuccesses, successes),
         (.publishEvery, rule.publishPeriod.map(time)),
       ]
     case .listening(let detector):
@@ -110,6 +114,11 @@ struct FederationCard {
         ),
         (.silence, time(rule.grace)), (.lookEvery, rule.checkPeriod.map(time)),
         (
+          .silenceFrom,
+          rule.basis == .sending ? "the time in the hub's store" : "what the running hub saw"
+        ),
+        (.probeSuccesses, preset.statusLasts.flatMap { $0 > .zero ? "for \(time($0))" : nil }),
+        (
           .ownStatus,
           preset.statusLasts.map { $0 > .zero ? "after \(time($0))" : "with the next sign of life" }
         ),
@@ -123,6 +132,8 @@ struct FederationCard {
     let retry = controllers.retry
     return [
       (.evictAfter, health.evictAfter.map(time) ?? "never"),
+      (.evictUnreadyAfter, health.evictUnreadyAfter.map(time)),
+      (.moves, system.keepsPlaces ? "only replicas that are divided" : "all objects"),
       (
         .evictions,
         system.evictions.map { "\($0.workers) objects each \(time($0.pause))" } ?? "at once"
@@ -138,6 +149,7 @@ struct FederationCard {
       (.reportEvery, controllers.reportEvery.map(time) ?? "at once"),
       (.drift, system.driftLooks.map { "each \(range($0))" } ?? "at once"),
       (.ties, system.choosesByName ? "the first by name" : "drawn object by object"),
+      (.replicaTies, system.drawsReplicaTies ? "drawn object by object" : "to the first"),
       (.division, plan.placement.division.rawValue), (.deletion, plan.placement.deletion.rawValue),
     ]
   }

@@ -23,6 +23,12 @@ enum FederationConstant: String {
   case retryOverall = "retries of all objects"
   case retryOnReturn = "retry on return"
   case reportEvery
+  case probeSuccesses = "answers until back"
+  case silenceFrom = "silence counts from"
+  case evictUnreadyAfter = "evictAfter, if not ready"
+  case moves = "evicted are"
+  case replicaTies = "replica left over"
+  case balance = "calls are shared"
   case drift = "drift corrected"
   case ties = "equal clusters"
   case division, deletion, endpointChoice, staleEndpoints
@@ -138,6 +144,10 @@ extension FederationPreset {
       .strategy: "pkg/controllers/execution/execution_controller.go",
       .renewEvery: "cmd/agent/app/options/options.go", .silence: manager, .lookEvery: manager,
       .evictAfter: "pkg/features/features.go; pkg/controllers/cluster",
+      .evictUnreadyAfter: "pkg/controllers/cluster/cluster_controller.go",
+      .silenceFrom: "pkg/controllers/cluster/cluster_controller.go",
+      .moves: "pkg/controllers/cluster/taint_manager.go", .replicaTies: "pkg/util/helper",
+      .probeSuccesses: "pkg/controllers/status/cluster_condition_cache.go",
       .evictions: "pkg/controllers/cluster/eviction_worker.go",
       .lastCopy: "pkg/controllers/gracefuleviction/evictiontask.go",
       .evictionLasts: "pkg/controllers/gracefuleviction/evictiontask.go",
@@ -167,6 +177,10 @@ extension FederationPreset {
     .renewEvery: "pkg/registration/spoke/lease",
     .silence: "pkg/registration/hub/lease/controller.go",
     .ownStatus: "pkg/registration/spoke/managedcluster/available_reconcile.go",
+    .silenceFrom: "pkg/registration/hub/lease/controller.go",
+    .moves: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
+    .lastCopy: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
+    .evictionLasts: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
     .workers: "pkg/work/hub/manager.go",
     .evictAfter: "pkg/registration/hub/taint/controller.go", .calls: "pkg/common/options/agent.go",
     .writes: "pkg/common/options/options.go",
@@ -177,6 +191,7 @@ extension FederationPreset {
     .renewEvery: "pkg/agent/options/cluster_reg_options.go", .workers: "pkg/known/constant.go",
     .retry: "pkg/known/constant.go",
     .silence: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
+    .silenceFrom: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .services: "pkg/controllers/mcs/serviceexport_controller.go",
   ]
 
@@ -186,6 +201,7 @@ extension FederationPreset {
       .strategy: "pkg/controller/sync/controller.go", .probeEvery: defaults,
       .probeTimeout: defaults, .probeFailures: "pkg/controller/kubefedcluster/controller.go",
       .evictAfter: defaults, .failbackAfter: defaults,
+      .moves: "pkg/controller/sync/controller.go",
       .calls: "pkg/controller/util/cluster_util.go",
       .writes: "cmd/controller-manager/app/controller-manager.go",
       .workers: defaults, .retry: "pkg/controller/util/worker.go", .retryOnReturn: defaults,
@@ -195,6 +211,7 @@ extension FederationPreset {
 
   private static let lighthouse: Files = [
     .writes: "lighthouse pkg/agent/main.go; client-go rest/config.go",
+    .balance: "lighthouse coredns/resolver/service_info.go",
     .endpointChoice: "lighthouse coredns/resolver/resolver.go",
     .staleEndpoints: "lighthouse coredns/resolver/resolver.go",
     .probeEvery: "pkg/pinger/pinger.go", .probeTimeout: "pkg/pinger/pinger.go",

@@ -8,9 +8,13 @@ package struct Listing: Sendable {
   package let rows: [[String]]
   /// The columns that plain text shows; the other forms have all.
   package let textColumns: [Int]
+  /// Cells that plain text shows as numbered notes below the table; looked up only.
+  private let notes: Set<String>
 
-  package init(_ columns: [String], _ rows: [[String]], textColumns: [Int]? = nil) {
-    (self.columns, self.rows) = (columns, rows)
+  package init(
+    _ columns: [String], _ rows: [[String]], textColumns: [Int]? = nil, notes: Set<String> = []
+  ) {
+    (self.columns, self.rows, self.notes) = (columns, rows, notes)
     self.textColumns = textColumns ?? Array(columns.indices)
   }
 
@@ -27,7 +31,13 @@ package struct Listing: Sendable {
   private func text(width: Int) -> String {
     let hasHead = textColumns.count > 2
     let shown = ((hasHead ? [columns] : []) + rows).map { row in textColumns.map { row[$0] } }
-    return Table.list(shown, in: width)
+    var noted: [String] = []
+    for cell in shown.joined() where notes.contains(cell) && !noted.contains(cell) {
+      noted.append(cell)
+    }
+    func mark(_ cell: String) -> String { noted.firstIndex(of: cell).map { "[\($0 + 1)]" } ?? cell }
+    return Table.list(shown.map { $0.map(mark) }, in: width)
+      + (noted.isEmpty ? "" : "\n" + Table.list(noted.map { [mark($0), $0] }, in: width))
   }
 
   private var json: String {
