@@ -116,7 +116,10 @@ let package = Package(
       needs: ["SimKernel", "KeyValue", "Federation", "HostileWorld", "ConsensusTesting"]),
     library(
       "FederationOracles", on: "Evidence",
-      needs: ["SimKernel", "KeyValue", "Federation", "Plans", "ScenarioFormat"]),
+      needs: [
+        "SimKernel", "KeyValue", "Federation", "Plans", "ScenarioFormat", "Statistics", "Results",
+        "Experiments",
+      ]),
     library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
     library("Conformance", on: "Evidence", isHot: false, needs: ["RaftCore", "RaftText"]),
     library(

@@ -13,6 +13,12 @@ final class OracleRowTests: XCTestCase {
     }
   }
 
+  func testPresetsConductThemselvesAsTheirSystems() {
+    for row in FederationOracle.conduct(seed: 1, samples: 1) {
+      XCTAssertTrue(row.isMet, "\(row.name): \(row.simulated.mean); rule: \(row.rule)")
+    }
+  }
+
   func testRowsAreAFunctionOfTheSeed() {
     let rows = FederationOracle.rows(seed: 3, samples: 1)
     XCTAssertEqual(rows, FederationOracle.rows(seed: 3, samples: 1))

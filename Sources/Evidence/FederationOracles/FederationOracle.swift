@@ -5,8 +5,8 @@ import SimKernel
 /// They follow from the rules and defaults in the systems' own source: by arithmetic, or by draws
 /// of the rule alone, made apart from this code.
 public enum FederationOracle {
-  /// All rows, from `samples` runs of each (fewer where one run is long). From 1,000 on every
-  /// figure is judged; below, quantiles are not.
+  /// The rows of parts, from `samples` runs of each (fewer where one run is long). From 1,000 on
+  /// every figure is judged; below, quantiles are not.
   public static func rows(seed: UInt64, samples: Int) -> [OracleRow] {
     detection(seed: seed, samples: samples) + evictions(seed: seed, samples: samples)
       + membership(seed: seed, samples: samples)

@@ -203,21 +203,15 @@ extension FederationOracle {
 
   /// What is one time, whatever happens.
   private static func times() -> [OracleRow] {
-    let (karmada, old) = (plan("karmada-pull").system, plan("karmada-1.11").system)
+    let karmada = plan("karmada-pull").system
     let table: [(name: String, value: SimDuration?, expected: Double, source: String)] = [
       ("Karmada: longest eviction", karmada.evictionLasts, 600, "Karmada options.go"),
-      ("Karmada: last copy goes", karmada.emptiesAfter, 600, "Karmada evictiontask.go"),
-      ("Karmada 1.11: last copy goes", old.emptiesAfter, 0, "Karmada v1.11.0 evictiontask.go"),
       ("KubeFed: a cluster is trusted again", plan("kubefed").health.failbackAfter, 20, "KubeFed"),
       ("Consul: least time between lists", plan("consul-wan").watches.listEvery, 1, "config.go"),
       ("Nomad: least time between lists", plan("nomad").watches.listEvery, 0.1, "Nomad leader.go"),
       ("Linkerd: resync", plan("linkerd").watches.compareEvery, 600, "linkerd2 controller/k8s"),
       ("Consul: names kept", plan("consul-wan").nameTTL, 0, "Consul agent/config"),
       ("Kubernetes: names kept", plan("karmada-pull").nameTTL, 5, "CoreDNS plugin/kubernetes"),
-      (
-        "Karmada pull: a lost API server told", plan("karmada-pull").health.preset.statusLasts, 30,
-        "Karmada cluster_condition_cache.go"
-      ),
       ("Serf: all compared each", GossipRule.wan.exchangePeriod, 60, "memberlist config.go"),
       ("Federation v1: names kept", plan("federation-v1").nameTTL, 180, "federation dns.go"),
     ]

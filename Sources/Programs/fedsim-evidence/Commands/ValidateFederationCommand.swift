@@ -33,7 +33,9 @@ struct ValidateFederationCommand: Command {
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let rows = FederationOracle.rows(seed: seed, samples: samples)
+    let rows =
+      FederationOracle.rows(seed: seed, samples: samples)
+      + FederationOracle.conduct(seed: seed, samples: samples)
     let listing = Listing(
       ["verdict", "mean", "unit", "expected", "figure", "least", "p99", "most", "rule", "source"],
       rows.map { row in

@@ -1,0 +1,321 @@
+import Experiments
+import Results
+import SimKernel
+
+extension FederationOracle {
+  /// What presets do in whole runs, of which each row has one for 125 `samples`.
+  public static func conduct(seed: UInt64, samples: Int) -> [OracleRow] {
+    let all: [[Conduct]] = [
+      Conduct.copies, Conduct.verdicts, Conduct.evictions, Conduct.places, Conduct.discovery,
+    ]
+    return all.joined().map { $0.row(seed: seed, runs: max(1, samples / 125)) }
+  }
+}
+
+/// A figure of a whole run, and what the system's rule makes of it.
+private struct Conduct {
+  let name: String
+  let range: ClosedRange<Double>
+  let mean: Double
+  let unit: String
+  let rule: String
+  let source: String
+  let trial: RunTrial
+  let measure: (Outcome) -> Double
+
+  init(
+    _ name: String, _ range: ClosedRange<Double>, mean: Double? = nil, _ unit: String, rule: String,
+    source: String, _ trial: RunTrial, measure: @escaping (Outcome) -> Double
+  ) {
+    (self.name, self.range, self.unit, self.rule) = (name, range, unit, rule)
+    (self.source, self.trial, self.measure) = (source, trial, measure)
+    self.mean = mean ?? (range.lowerBound + range.upperBound) / 2
+  }
+
+  func row(seed: UInt64, runs: Int) -> OracleRow {
+    let experiment = trial.experiment
+    let values = (0..<runs).map { n -> Double in
+      var draws = FederationOracle.draws(seed, 700, n)
+      guard let run = try? experiment.run(seed: draws.next()), run.violations.isEmpty else {
+        return .infinity
+      }
+      return measure(experiment.outcome(of: [run]))
+    }
+    // Three and a half standard errors of an even draw over the range.
+    let tolerance = (range.upperBound - range.lowerBound) / Double(min(runs, 16)).squareRoot()
+    return OracleRow(
+      name: name, rule: rule, unit: unit,
+      expected: .init(range: range, mean: mean, tolerance: tolerance, isAbsolute: true),
+      simulated: .init(values), source: source)
+  }
+}
+
+extension Conduct {
+  private static let atOnce = #""evictAfter": "0s""#
+  private static let onlyInA = #""placement": { "only": ["a"] }"#
+  private static let onePod = RunTrial.service(#""replicas": 1"#)
+  private static let oneAndThree = #""endpoints": { "a": 1, "b": 3 }"#
+  private static let emptied =
+    #"{ "at": "21s", "kind": "endpoints", "service": "s", "group": "b", "ready": 0 }"#
+
+  private static func inOne(_ division: String) -> String {
+    #""placement": { "clusters": 1, "prefer": ["a"], "division": "\#(division)" }"#
+  }
+
+  private static func burst(_ count: Int) -> String {
+    #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
+  }
+
+  static var copies: [Conduct] {
+    [
+      Conduct(
+        "lists after a silent cut: istio", 6...6, "lists",
+        rule: "one of four is cut off: 3 streams each way list anew",
+        source: "client-go tools/cache/reflector.go",
+        RunTrial(preset: "istio", faults: [RunTrial.fault("partition", "a", for: 60)], seconds: 190)
+      ) { $0.figure(.federationResyncs) },
+      Conduct(
+        "last of 400 changes in a second: clustermesh", 1.7...2.3, "s",
+        rule: "(400 - 100) / 100 s, less that second",
+        source: "Cilium etcd.qps",
+        RunTrial(preset: "clustermesh", load: burst(400))
+      ) { $0.figure(.syncLag, .max) },
+      Conduct(
+        "last of 60 changes in a second: lighthouse", 8.6...9.4, "s",
+        rule: "(60 - 10) / 5 s, less that second",
+        source: "client-go rest/config.go",
+        RunTrial(preset: "lighthouse", load: burst(60))
+      ) { $0.figure(.syncLag, .max) },
+      Conduct(
+        "dead endpoints called without a hub: karmada-pull", 52...59, mean: 57.5, "s",
+        rule: "all the 59 s from their end to that of the run, but for the last calls",
+        source: "Karmada endpointslice_collect_controller.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [RunTrial.service(oneAndThree)],
+          load: RunTrial.calls("2/s"),
+          faults: [RunTrial.fault("regionLoss", "hub", for: 60), emptied], seconds: 80)
+      ) { $0.figure(.callsToDeadFor) },
+      Conduct(
+        "dead endpoints called without a hub: clusternet", 52...59, mean: 57.5, "s",
+        rule: "all the 59 s from their end to that of the run, but for the last calls",
+        source: "Clusternet serviceexport_controller.go",
+        RunTrial(
+          preset: "clusternet", keys: [RunTrial.service(oneAndThree)], load: RunTrial.calls("2/s"),
+          faults: [RunTrial.fault("regionLoss", "hub", for: 60), emptied], seconds: 80)
+      ) { $0.figure(.callsToDeadFor) },
+    ]
+  }
+
+  static var verdicts: [Conduct] {
+    [
+      Conduct(
+        "given up by a hub that is back: ocm", 1...3, mean: 2.9, "members",
+        rule: "each stored renewal is over 300 s old; a few renew before the first look",
+        source: "OCM hub/lease",
+        RunTrial(
+          preset: "ocm", faults: [RunTrial.fault("regionLoss", "hub", for: 310, at: 200)],
+          seconds: 530)
+      ) { $0.count("evicted") },
+      Conduct(
+        "given up by a hub that is back: clusternet", 1...3, mean: 2.9, "members",
+        rule: "each stored report is over 540 s old; a few report before the first look",
+        source: "Clusternet lifecycle",
+        RunTrial(
+          preset: "clusternet", faults: [RunTrial.fault("regionLoss", "hub", for: 550, at: 200)],
+          seconds: 770)
+      ) { $0.count("evicted") },
+      Conduct(
+        "given up by a hub that is back: karmada-1.11-operator", 0...0, "members",
+        rule: "the grace begins anew with the process",
+        source: "Karmada cluster_controller.go",
+        RunTrial(
+          preset: "karmada-1.11-operator", faults: [RunTrial.fault("regionLoss", "hub", for: 100)],
+          seconds: 320)
+      ) { $0.count("evicted") },
+      Conduct(
+        "lost API server noticed: karmada-pull", 30...40.1, "s",
+        rule: "the next look within 10 s, then 30 s of failures",
+        source: "Karmada cluster_condition_cache.go",
+        RunTrial(
+          preset: "karmada-pull", faults: [RunTrial.fault("crash", "a", for: 50)], seconds: 75)
+      ) { $0.last("detected") },
+      Conduct(
+        "verdict to eviction: Karmada 1.11, lost API server", 599.9...600.1, "s",
+        rule: "tainted after 300 s, tolerated for 300 s",
+        source: "Karmada v1.11.0 cluster_controller.go",
+        RunTrial(
+          preset: "karmada-1.11", faults: [RunTrial.fault("crash", "a", for: 650)], seconds: 675)
+      ) { $0.last("evicted") - $0.last("detected") },
+      Conduct(
+        "verdict to eviction: Karmada 1.11 operator, push", 59.9...60.1, "s",
+        rule: "tainted after 30 s, tolerated for 30 s",
+        source: "Karmada v1.11.0 cluster_controller.go",
+        RunTrial(
+          preset: "karmada-1.11-operator",
+          keys: [#""strategy": "hubPush", "health": "karmadaPush""#],
+          faults: [RunTrial.fault("partition", "a", for: 150)], seconds: 175)
+      ) { $0.last("evicted") - $0.last("detected") },
+    ]
+  }
+
+  static var evictions: [Conduct] {
+    [
+      Conduct(
+        "eviction of 60 objects that change: karmada-pull", 37.8...38.4, "s",
+        rule: "three each 2 s: the last after 19 pauses",
+        source: "Karmada eviction_worker.go, taint_toleration.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [atOnce, inOne("duplicated")],
+          load: RunTrial.writes("5/s", to: 60), faults: [RunTrial.fault("partition", "a", for: 95)],
+          seconds: 120)
+      ) { $0.last("placed") - $0.last("evicted") },
+      Conduct(
+        "only copy deleted after a cut of 100 s: karmada-1.11-operator", 1...1, "times",
+        rule: "evicted within 85 s, and deleted at once",
+        source: "Karmada v1.11.0 evictiontask.go",
+        RunTrial(
+          preset: "karmada-1.11-operator", keys: [onlyInA, onePod],
+          faults: [RunTrial.fault("partition", "a", for: 100)], seconds: 240)
+      ) { $0.count("lostRun") },
+      Conduct(
+        "only copy deleted after a cut of 600 s: karmada-pull", 0...0, "times",
+        rule: "back before 35 s and 600 s are over",
+        source: "Karmada evictiontask.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [atOnce, onlyInA, onePod],
+          faults: [RunTrial.fault("partition", "a", for: 600)], seconds: 740)
+      ) { $0.count("lostRun") },
+      Conduct(
+        "only copy deleted after a cut of 660 s: karmada-pull", 1...1, "times",
+        rule: "evicted within 50 s, and deleted 600 s later",
+        source: "Karmada evictiontask.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [atOnce, onlyInA, onePod],
+          faults: [RunTrial.fault("partition", "a", for: 660)], seconds: 800)
+      ) { $0.count("lostRun") },
+      Conduct(
+        "only copy deleted after a cut of 310 s: ocm", 1...1, "times",
+        rule: "out of the placement within 300 s, and deleted at once",
+        source: "OCM manifestworkreplicasetcontroller",
+        RunTrial(
+          preset: "ocm", keys: [onlyInA, onePod],
+          faults: [RunTrial.fault("partition", "a", for: 310)], seconds: 450)
+      ) { $0.count("lostRun") },
+      Conduct(
+        "duplicated pods started elsewhere: kubefed", 0...0, "pods",
+        rule: "a placement takes no substitute",
+        source: "KubeFed sync/controller.go",
+        RunTrial(
+          preset: "kubefed", keys: [onePod, inOne("duplicated")],
+          faults: [RunTrial.fault("regionLoss", "a", for: 100)], seconds: 125)
+      ) { $0.count("started") },
+      Conduct(
+        "divided pods started elsewhere: kubefed", 1...1, "pods",
+        rule: "replicas go to healthy clusters",
+        source: "KubeFed sync/controller.go",
+        RunTrial(
+          preset: "kubefed", keys: [onePod, inOne("divided")],
+          faults: [RunTrial.fault("regionLoss", "a", for: 100)], seconds: 125)
+      ) { $0.count("started") },
+    ]
+  }
+
+  static var places: [Conduct] {
+    [
+      Conduct(
+        "calls that stay with one replica: karmada-pull", 20...47, "%",
+        rule: "each of three members runs it: a third of 250 calls",
+        source: "Karmada propagation_helper.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [onePod, #""endpointChoice": "all""#],
+          load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "calls that stay with one replica: kubefed", 20...47, "%",
+        rule: "each of three members runs it: a third of 250 calls",
+        source: "KubeFed sync/controller.go",
+        RunTrial(
+          preset: "kubefed", keys: [onePod, #""endpointChoice": "all""#],
+          load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "calls that stay with one replica: ocm", 20...47, "%",
+        rule: "each of three members runs it: a third of 250 calls",
+        source: "OCM manifestworkreplicasetcontroller",
+        RunTrial(
+          preset: "ocm", keys: [onePod, #""endpointChoice": "all""#], load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "aggregated pods that return: Karmada 1.11", 0...0, "%",
+        rule: "what runs stays while the count is right",
+        source: "Karmada assignment.go",
+        RunTrial(
+          preset: "karmada-1.11-operator",
+          keys: [onePod, #""placement": { "division": "aggregated", "prefer": ["a"] }"#],
+          load: RunTrial.calls("2/s") + #", "during": ["220s", "240s"]"#,
+          faults: [RunTrial.fault("regionLoss", "a", for: 120)], seconds: 240)
+      ) { $0.count("started") > 0 ? $0.localCalls : .infinity },
+      Conduct(
+        "objects on the first of three members: karmada-pull", 100...100, "%",
+        rule: "the first by name",
+        source: "Karmada spreadconstraint/util.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [#""placement": { "clusters": 1 }"#],
+          load: RunTrial.writes("5/s", to: 300))
+      ) { 100 * $0.figure(.syncLag, .count, .init(.to, "a")) / $0.figure(.syncLag, .count) },
+      Conduct(
+        "objects on the first of three members: ocm", 11...56, "%",
+        rule: "balanced: a third",
+        source: "OCM placement",
+        RunTrial(
+          preset: "ocm", keys: [#""placement": { "clusters": 1 }"#],
+          load: RunTrial.writes("5/s", to: 300))
+      ) { 100 * $0.figure(.syncLag, .count, .init(.to, "a")) / $0.figure(.syncLag, .count) },
+    ]
+  }
+
+  static var discovery: [Conduct] {
+    [
+      Conduct(
+        "calls that stay in their cluster: istio", 13...37, "%",
+        rule: "one endpoint of four, 250 calls",
+        source: "Istio loadbalancer.go",
+        RunTrial(
+          preset: "istio", keys: [RunTrial.service(oneAndThree)], load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "calls that stay in their cluster: karmada-pull", 13...37, "%",
+        rule: "one endpoint of four, 250 calls",
+        source: "Karmada endpointslice_dispatch_controller.go",
+        RunTrial(
+          preset: "karmada-pull", keys: [RunTrial.service(oneAndThree)],
+          load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "headless calls that stay: lighthouse", 13...37, "%",
+        rule: "the pods of all clusters: one of four, 250 calls",
+        source: "Lighthouse coredns/resolver",
+        RunTrial(
+          preset: "lighthouse", keys: [RunTrial.service(oneAndThree + #", "headless": true"#)],
+          load: RunTrial.calls("10/s"))
+      ) { $0.localCalls },
+      Conduct(
+        "calls that stay, with affinity: istio", 7...43, "%",
+        rule: "each of 200 addresses draws for itself: one of four",
+        source: "kube-proxy, ClientIP",
+        RunTrial(
+          preset: "istio", keys: [RunTrial.service(oneAndThree + #", "affinity": "3h""#)],
+          load: RunTrial.calls("10/s") + #", "addresses": 200"#)
+      ) { $0.localCalls },
+      Conduct(
+        "the only cluster is still named: lighthouse", 9.7...10.1, mean: 10, "s",
+        rule: "six pings lost in 6 to 7 s, shown each 5 s from the fault on, then no record",
+        source: "Lighthouse coredns/resolver",
+        RunTrial(
+          preset: "lighthouse", keys: [RunTrial.service(#""endpoints": { "b": 1 }"#)],
+          load: RunTrial.calls("5/s"), faults: [RunTrial.fault("regionLoss", "b", for: 25)],
+          seconds: 50)
+      ) { $0.figure(.callsToDeadFor) },
+    ]
+  }
+}
