@@ -120,7 +120,7 @@ extension FederationState {
       for g in engine.groups.indices
       where g != hub && !engine.lostRegions[engine.groupRegion(g)]
         && engine.ledger?.isPlaced(object, at: ReplicaID(g)) == false
-        && localStore(g, &engine).record(of: object) != nil
+        && localStore(g, &engine).record(of: object)?.value.isRemoval == false
       {
         noteDoubleRun(of: object, in: g, until: end, &engine)
       }

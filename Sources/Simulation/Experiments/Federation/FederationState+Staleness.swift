@@ -78,7 +78,9 @@ extension FederationState {
       } ?? true
     guard !isWanted else { return }
     engine.ledger?.displace(mutation.key, from: replica, at: now)
-    noteGivenUp(mutation.key, by: g, &engine)
+    let before = engine.members[m].store.record(
+      of: mutation.key, asOf: Revision(revision.rawValue - 1))
+    if before?.value.isRemoval == false { noteGivenUp(mutation.key, by: g, &engine) }
   }
 
   /// F2 and F4: no copy goes back to what it was before, nor comes back once deleted.
