@@ -66,7 +66,9 @@ extension FederationState {
         actor: engine.actors.agents(of: cluster))
     case .observe(.listing(let reason), let origin) where reason != .first && reason != .polled:
       let link = FederationLink(origin: origin, importer: cluster)
-      resyncs[link, default: 0] += 1
+      if relisting.insert(link).inserted { resyncs[link, default: 0] += 1 }
+    case .observe(.listed, let origin):
+      relisting.remove(FederationLink(origin: origin, importer: cluster))
     case .refused(let count, let peer):
       engine.recorder.federation.refused(region: engine.groupRegion(peer), count: count)
     case .judged(let member, let verdict): noteVerdict(verdict, on: member, &engine)

@@ -68,6 +68,8 @@ struct FederationState: Sendable {
   var callLimits: [FederationLink: TokenBucket] = [:]
   /// Listings after the first, by origin and importer.
   var resyncs: [FederationLink: Int] = [:]
+  /// Those that are not finished; looked up only.
+  var relisting: Set<FederationLink> = []
 
   init(
     setup: FederationSetup, choice: EndpointChoice, agents: PlaceTable<ClusterID, Station>,
