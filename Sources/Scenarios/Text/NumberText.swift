@@ -63,10 +63,10 @@ extension Double {
     guard isFinite, magnitude < 1e15 else { return "-" }
     var scale = 1.0
     for _ in 0..<decimals { scale *= 10 }
-    let scaled = Int64((magnitude * scale).rounded())
+    let scaled = Int128((magnitude * scale).rounded())
     let sign = self < 0 && scaled > 0 ? "-" : ""
     guard decimals > 0 else { return sign + "\(scaled)" }
-    let (whole, rest) = scaled.quotientAndRemainder(dividingBy: Int64(scale))
+    let (whole, rest) = scaled.quotientAndRemainder(dividingBy: Int128(scale))
     let digits = String(rest)
     return sign + "\(whole)." + String(repeating: "0", count: decimals - digits.count) + digits
   }
