@@ -150,7 +150,7 @@ extension FederationPlan {
       + (strategy == .snapshotDiff ? hub.map { " primary \($0)" } ?? "" : "")
       + (strategy.hasHub
         ? " placement \(placement.canonicalText) \(controllers.canonicalText)"
-          + health.canonicalText : "")
+          + health.canonicalText : controllers.writesText)
       + (watches.compareEvery.map { " compare \($0.nanoseconds)" } ?? "")
       + (watchers == 1 ? "" : " watchers \(watchers)")
       + (watches.listEvery == .seconds(1) ? "" : " list \(watches.listEvery.nanoseconds)")
@@ -181,15 +181,19 @@ extension FederationPlan {
 }
 
 extension ControllerSettings {
+  fileprivate var writesText: String {
+    ownWrites.map { " writes \($0.perSecondText) \($0.burst)" } ?? ""
+  }
+
   /// Nothing for the usual burst and waits.
   fileprivate var canonicalText: String {
     let calls =
       limit.map { limit in
-        "\(limit.perSecond)"
-          + (limit == CallLimit(perSecond: limit.perSecond) ? "" : " burst \(limit.burst)")
+        limit.perSecondText
+          + (limit == CallLimit(rate: limit.rate) ? "" : " burst \(limit.burst)")
       } ?? "unlimited"
     return "workers \(workers) calls \(calls)"
-      + (ownWrites.map { " writes \($0.perSecond) \($0.burst)" } ?? "")
+      + writesText
       + (reportEvery.map { " reports \($0.nanoseconds)" } ?? "")
       + (retry == .fedsim
         ? ""
@@ -201,6 +205,8 @@ extension ControllerSettings {
 extension HealthRule {
   fileprivate var canonicalText: String {
     (preset == .none ? "" : " health \(preset.rawValue) \(evictAfter?.nanoseconds ?? 0)")
+      + (evictAfter == .zero ? " at once" : "")
+      + (evictUnreadyAfter.map { " unready \($0.nanoseconds)" } ?? "")
       + (fenceAfter.map { " fence \($0.nanoseconds)" } ?? "")
       + (failbackAfter.map { " failback \($0.nanoseconds)" } ?? "")
   }

@@ -16,6 +16,7 @@ extension ResolvedPlan {
       "controllers": federation.strategy.hasHub ? controllers(federation.controllers) : .null,
       "health": health.preset == .none ? .null : .string(health.preset.rawValue),
       "evictAfter": time(health.evictAfter, orElse: "never"),
+      "evictUnreadyAfter": time(health.evictUnreadyAfter ?? health.evictAfter, orElse: "never"),
       "failbackAfter": time(health.failbackAfter, orElse: "never"),
       "fenceAfter": time(health.fenceAfter, orElse: "never"),
       "conflicts": .string(federation.conflicts?.rawValue),
@@ -23,6 +24,7 @@ extension ResolvedPlan {
         federation.clocksAhead.map { (plan.groups[$0.group].name, time($0.by)) }),
       "share": .array(federation.shares.map(share)),
       "watchers": .number(federation.watchers), "batchLimit": .number(watches.batchLimit),
+      "copiesPerSecond": watches.writes.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "backoff": waits(watches.backoff),
       "streamDeadAfter": time(watches.streamDeadAfter),
       "bookmarkEvery": time(watches.bookmarkEvery),
@@ -66,9 +68,9 @@ extension ResolvedPlan {
   private func controllers(_ controllers: ControllerSettings) -> JSONNode {
     [
       "workers": .number(controllers.workers),
-      "callsPerSecond": controllers.limit.map { .number($0.perSecond) } ?? "unlimited",
+      "callsPerSecond": controllers.limit.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "burst": .number(controllers.limit?.burst),
-      "writesPerSecond": controllers.ownWrites.map { .number($0.perSecond) } ?? "unlimited",
+      "writesPerSecond": controllers.ownWrites.map { .verbatim($0.perSecondText) } ?? "unlimited",
       "reportEvery": time(controllers.reportEvery, orElse: "at once"),
       "retry": .array([time(controllers.retry.base), time(controllers.retry.longest)]),
       "forgetFailures": .bool(controllers.retry.resetsOnReconnect),

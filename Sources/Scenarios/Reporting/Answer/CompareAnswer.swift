@@ -9,7 +9,9 @@ struct CompareAnswer {
   init(_ outcomes: [Outcome]) { facts = outcomes.map { ServiceFacts(outcome: $0) } }
 
   func sentences() -> [String] {
-    let found = [normalDay, outage, price].compactMap(\.self)
+    let losses = Decision(facts.map(\.outcome))?.sentences ?? []
+    let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
+    let found = losses + rest.compactMap(\.self)
     return found.isEmpty ? ["No difference is shown."] : found
   }
 
@@ -96,15 +98,20 @@ struct CompareAnswer {
   /// Of several outcomes the longest time alone; the table has the places.
   private func longestGaps(_ condition: String?) -> String {
     let texts = facts.map { facts in
-      facts.gaps.first.map { PlainNumber.duration($0.time) } ?? "none"
+      facts.gaps.map(\.longest).max().map(PlainNumber.duration) ?? "none"
     }
-    var distinct: [String] = []
-    for text in texts where !distinct.contains(text) { distinct.append(text) }
-    let parts = distinct.map { text in
-      "\(text) in \(Self.list(texts.indices.filter { texts[$0] == text }.map(letter)))"
-    }
-    let text = "the longest time without service is \(Self.list(parts))."
+    let text = "the longest time without service is \(Self.each(texts))."
     return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
+  }
+
+  /// "3 s in A and B and 5 s in C".
+  static func each(_ texts: [String?]) -> String {
+    var distinct: [String] = []
+    for case let text? in texts where !distinct.contains(text) { distinct.append(text) }
+    return list(
+      distinct.map { text in
+        "\(text) in \(list(texts.indices.filter { texts[$0] == text }.map(letter)))"
+      })
   }
 
   /// "in A and B this; in C that".
@@ -135,9 +142,7 @@ struct CompareAnswer {
 
   /// "A hub notices a lost cluster after 42 s in A and 79 s in B; in C there is none that looks."
   private var detection: String? {
-    let times = facts.map {
-      $0.outcome.histogram(.failover, filter: FailoverStage.detected.filter).value(of: .p50)
-    }
+    let times = facts.map { FailoverStage.detected.time(in: $0.outcome) }
     let found = times.indices.compactMap { index in
       times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
     }

@@ -1,12 +1,18 @@
 import Federation
 import JSON
 import Plans
+import Results
 import SimKernel
 
 extension PlanBuilder {
   mutating func readFederation() {
     guard let view = root.view("federation", ScenarioSchema.federation) else { return }
-    let preset: FederationPreset? = view.choice("preset")
+    // A misspelt name is read as the one that was meant, of which nothing is sure enough to warn.
+    let preset = view.text("preset")
+      .flatMap { nearestName(to: $0, among: FederationPreset.allCases.map(\.rawValue)) }
+      .flatMap(FederationPreset.init)
+    let known = findings.all.count
+    defer { if preset?.rawValue != view.text("preset") { findings.dropWarnings(from: known) } }
     if view.node("strategy") == nil, view.node("preset") == nil {
       findings.add(
         .missingKey, "a federation needs \"strategy\" or \"preset\"", at: view.node.span.opening,
@@ -33,8 +39,8 @@ extension PlanBuilder {
       federation?.system = preset.system
       let placement = view.node("placement")
       federation?.system.changes =
-        Self.presetKeys.filter { view.node($0) != nil }
-        + ["division", "deletion"].filter { placement?[$0] != nil }
+        Self.presetKeys.flatMap { Self.settings($0, view.node($0)) }
+        + ["division", "deletion", "correctDrift"].flatMap { Self.settings($0, placement?[$0]) }
     }
     if let choice = federation?.endpointChoice, choice != .nearest,
       federation?.system.forwardsLookups == true
@@ -64,8 +70,19 @@ extension PlanBuilder {
   private static let presetKeys = [
     "strategy", "controllers", "health", "evictAfter", "failbackAfter", "fenceAfter",
     "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
-    "compareEvery",
+    "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
   ]
+
+  /// "controllers.writes 100/s", for each value in `node`.
+  private static func settings(_ path: String, _ node: JSONNode?) -> [String] {
+    guard let node else { return [] }
+    guard let members = node.members else {
+      return ["\(path) \(node.string ?? node.text(.compact))"]
+    }
+    return members.filter { !$0.key.hasPrefix("x-") }.flatMap {
+      settings("\(path).\($0.key)", $0.value)
+    }
+  }
 
   private mutating func readWatches(_ view: ObjectView, _ preset: FederationPreset?) {
     var watches = PeerWatchSettings()
@@ -81,6 +98,7 @@ extension PlanBuilder {
     watches.copyRetry = preset?.copyRetry
     if view.node("streamDeadAfter") == nil { watches.keepalive = preset?.keepalive }
     federation?.watches = watches
+    federation?.watchers = view.integer("watchers") ?? 1
   }
 
   /// Pods that move do not help clients who are still sent to the lost ones.
@@ -149,9 +167,15 @@ extension PlanBuilder {
     let watches = strategy.hasHub && hasHealth(view)
     let needs = [
       ("hub", strategy.hasCenter || strategy == .snapshotDiff), ("placement", strategy.hasHub),
-      ("controllers", strategy.hasHub), ("health", strategy.hasHub),
+      ("controllers", strategy != .gossip), ("health", strategy.hasHub),
       ("evictAfter", watches), ("fenceAfter", watches), ("failbackAfter", watches),
     ]
+    for entry in view.entries("controllers")
+    where !strategy.hasHub && strategy != .gossip && entry.key != "writes" {
+      findings.add(
+        .withoutEffect, "\"\(entry.key)\" has no effect with the strategy \(strategy.rawValue)",
+        at: entry.keySpan)
+    }
     for (key, isUsed) in needs where !isUsed && view.node(key) != nil {
       findings.add(
         .withoutEffect,
@@ -166,18 +190,21 @@ extension PlanBuilder {
     _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
   ) {
     let usual = strategy.hasHub ? preset : nil
+    func wait(_ key: String, usual: SimDuration?) -> SimDuration? {
+      view.text(key) == "never" ? nil : view.duration(key) ?? usual
+    }
     var rule = HealthRule(
       view.text("health") == nil ? usual?.health ?? .none : view.choice("health") ?? .none,
-      evictAfter: view.duration("evictAfter") ?? usual?.evictAfter)
+      evictAfter: wait("evictAfter", usual: usual?.evictAfter))
+    if view.node("evictAfter") == nil { rule.evictUnreadyAfter = usual?.evictUnreadyAfter }
     let usualFence =
-      strategy == .hubPull && view.node("failbackAfter") == nil && view.node("health") == nil
+      strategy == .hubPull && view.duration("failbackAfter") == nil && view.node("health") == nil
       ? preset?.fenceAfter : nil
-    rule.fenceAfter = view.duration("fenceAfter") ?? usualFence
-    rule.failbackAfter =
-      view.duration("failbackAfter")
-      ?? (view.node("fenceAfter") == nil ? usual?.failbackAfter : nil)
+    rule.fenceAfter = wait("fenceAfter", usual: usualFence)
+    let isFenced = view.duration("fenceAfter") != nil
+    rule.failbackAfter = wait("failbackAfter", usual: isFenced ? nil : usual?.failbackAfter)
     federation?.health = rule
-    if view.node("fenceAfter") != nil, let node = view.node("failbackAfter") {
+    if isFenced, rule.failbackAfter != nil, let node = view.node("failbackAfter") {
       findings.add(
         .conflictingKeys, "what returns runs in both places for a while", at: node.caret,
         related: [(view.caret("fenceAfter"), "and nothing may run twice")])
@@ -204,17 +231,25 @@ extension PlanBuilder {
     return least...max(least, most)
   }
 
+  private mutating func limit(_ view: ObjectView?, _ key: String, usual: CallLimit?) -> CallLimit? {
+    if view?.text(key) == "unlimited" { return nil }
+    guard let view, let rate = view.grains(key) else { return usual }
+    // Rates are in thousandths an hour.
+    if rate >= 1_000 { return CallLimit(rate: rate) }
+    findings.add(
+      .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
+      help: "\"unlimited\" takes the limit away")
+    return usual
+  }
+
   private mutating func readControllers(_ view: ObjectView?, _ preset: FederationPreset?) {
     var controllers = ControllerSettings()
     controllers.workers = view?.integer("workers") ?? preset?.workers ?? controllers.workers
     controllers.callsTogether = preset == .kubefed
-    // Rates are in thousandths an hour.
-    let given = view?.grains("calls").map { CallLimit(perSecond: max(1, Int($0 / 3_600_000))) }
-    controllers.limit =
-      view?.text("calls") == "unlimited" ? nil : given ?? preset?.calls ?? .karmada
-    let writes = view?.grains("writes").map { CallLimit(perSecond: max(1, Int($0 / 3_600_000))) }
-    controllers.ownWrites =
-      view?.text("writes") == "unlimited" ? nil : writes ?? preset?.ownWrites
+    controllers.limit = limit(view, "calls", usual: preset?.calls ?? .karmada)
+    // Nodes that watch by themselves have no KVStoreMesh between.
+    let isDirect = preset == .clustermesh && federation?.watchers != 1
+    controllers.ownWrites = limit(view, "writes", usual: isDirect ? nil : preset?.ownWrites)
     federation?.watches.writes = controllers.ownWrites
     controllers.reportEvery = view?.duration("reportEvery") ?? preset?.reportEvery
     let usual = preset?.retry ?? .fedsim
@@ -255,7 +290,7 @@ extension PlanBuilder {
     }
   }
 
-  /// Reads how often copies are compared, and the number of watchers.
+  /// Reads how often copies are compared.
   private mutating func readComparison(
     _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
   ) {
@@ -265,7 +300,6 @@ extension PlanBuilder {
       federation?.watches.compareEvery =
         view.duration("compareEvery") ?? preset?.compareEvery ?? .seconds(300)
     }
-    federation?.watchers = view.integer("watchers") ?? 1
     if strategy != .peerWatch, view.node("watchers") != nil {
       findings.add(
         .withoutEffect, "with \(strategy.rawValue) nodes do not watch other clusters",
