@@ -65,11 +65,12 @@ final class SwarmTests: XCTestCase {
     }
   }
 
-  /// Faults that no plain trial shows.
+  /// Seeds as `fedsim check --federation` draws them.
   private static let varied: [FederationOptions.Strategy: (seed: UInt64, promise: String)] = [
     .wavesAtOnce: (8_631_888_207_412_748, "K5"), .lostPod: (1_400_416_832_657_618, "K2"),
     .endlessPatience: (3_478_180_272_081_167, "K6"), .driftStays: (264_067_193_367_164, "F1"),
     .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
+    .forgetfulGossip: (7_344_025_166_865_781, "F2"),
   ]
 
   func testVariedTrialsFindEachFaultByItsPromise() throws {
@@ -89,7 +90,7 @@ final class SwarmTests: XCTestCase {
 
   func testCarelessnessIsFound() throws {
     let seeds: [FederationOptions.Strategy: UInt64] = [
-      .naiveMirror: 7_961_533_290_948_888, .forgetfulGossip: 6_170_559_478_835_948,
+      .naiveMirror: 7_961_533_290_948_888,
       .gullibleGossip: 2_973_361_203_022_229, .gulliblePush: 6_978_315_891_411_973,
       .mirrorKeepsUnlisted: 6_739_504_696_133_290, .mirrorStopsWhenGone: 8_051_886_964_090_598,
       .mirrorRunsAhead: 6_667_151_256_035_311, .secretsForAll: 8_328_044_310_622_146,

@@ -118,10 +118,12 @@ public struct FederatedCluster: SimulatedNode {
   private mutating func loses(
     _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
   ) -> Bool {
-    guard nextLoss[peer.index] <= io.now, strikes(.lostMessages, &io) else { return false }
+    // Rumours are not sent again; they count on the other links.
+    let link = setup.strategy == .gossip ? 0 : peer.index
+    guard nextLoss[link] <= io.now, strikes(.lostMessages, &io) else { return false }
     switch message {
     case .stream(.closed), .stream(.gone): return false
-    default: nextLoss[peer.index] = io.now + Variation.lossPause
+    default: nextLoss[link] = io.now + Variation.lossPause
     }
     return true
   }

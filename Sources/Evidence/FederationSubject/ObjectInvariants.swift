@@ -49,6 +49,8 @@ public struct ObjectInvariants: WorldObserver {
   private var hasOrders = false
   /// The instant at which a hub last wrote a record.
   private var lastBooked = SimTime.zero
+  /// The latest reports that came without a pause.
+  private var reporting = SimTime.zero...SimTime.zero
   /// The state of an object as a cluster shows it.
   private struct Sight {
     /// The newest version that it has shown, by place in the history.
@@ -131,8 +133,7 @@ public struct ObjectInvariants: WorldObserver {
     _ key: Int, _ version: Version, at node: NodeID, _ revision: UInt64, _ time: SimTime
   ) {
     let meaning = catalogue.meaning(of: KeyID(UInt32(key + catalogue.clusterCount)))
-    // Signs of life are noted for ever.
-    if meaning.role != .lease { lastBooked = time }
+    noteUnrest(meaning.role, at: time)
     let object = Int(meaning.object.index) - catalogue.clusterCount
     switch meaning.role {
     case .work(let member):
@@ -175,6 +176,15 @@ public struct ObjectInvariants: WorldObserver {
       }
     case .object, .binding, .stamp, .lease, .policy: break
     }
+  }
+
+  /// Signs of life are noted for ever, and an agent that has to list reports once more.
+  private mutating func noteUnrest(_ role: ObjectRole, at time: SimTime) {
+    if case .report = role {
+      reporting = (time - reporting.upperBound > .seconds(2) ? time : reporting.lowerBound)...time
+      if time - reporting.lowerBound < .seconds(8) { return }
+    }
+    if role != .lease { lastBooked = time }
   }
 
   /// K1: as many members as are to have `object` have the version that its status speaks of. A hub

@@ -48,6 +48,11 @@ struct WorkInvariants: WorldObserver {
     ]
   }
 
+  mutating func stopped(_ node: NodeID, at time: SimTime) {
+    // A hub that starts again places anew what it had not ordered everywhere.
+    if node.index == 0 { mayMove = true }
+  }
+
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard !places.isEmpty else { return }
     switch note {

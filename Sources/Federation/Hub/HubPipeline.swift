@@ -25,6 +25,9 @@ struct HubPipeline: Sendable {
   private var open: [KeyID: (count: Int, failed: Bool)] = [:]
   /// Objects whose last transactions failed, and may yet be committed; looked up only.
   private var unsure: Set<KeyID> = []
+  /// Objects whose binding was written last. Their works come next, or an object that changes
+  /// faster than the hub may write would never get any; looked up only.
+  private var rebound: Set<KeyID> = []
   /// The instant at which the next wave of a change may begin, by object; looked up only.
   var soaked: [KeyID: SimTime] = [:]
   /// Members that get nothing new, and how often that changed.
@@ -203,13 +206,18 @@ struct HubPipeline: Sendable {
     {
       place(object, catalogue, at: now)
     }
-    if binding != current { return [[.put(bindingKey, current.value)]] }
+    let hasWorksNext = rebound.remove(object) != nil && binding?.isScheduled == true
+    if binding != current, !hasWorksNext {
+      rebound.insert(object)
+      return [[.put(bindingKey, current.value)]]
+    }
     let wanted = works(for: object, template.value, store, catalogue)
     var works = wave(of: wanted, for: object, store, catalogue, at: now)
     if hasTakenOver(object, wanted, store, catalogue, at: now) {
       works += withdrawals(of: object, store, catalogue)
     }
     if !works.isEmpty { return works }
+    if binding != current { return [[.put(bindingKey, current.value)]] }
     return wanted.isEmpty ? status(of: object, template, store, catalogue) : []
   }
 

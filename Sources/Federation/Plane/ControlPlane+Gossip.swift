@@ -27,6 +27,7 @@ extension ControlPlane {
   /// It may have missed a deletion, or died between one and its stamp.
   mutating func buryAll(_ context: inout Context) {
     guard gossip != nil else { return }
+    unstamped.removeAll()
     for key in context.catalogue.keys(ownedBy: cluster) where context.store.record(of: key) == nil {
       bury(key, at: context.store.revision, &context)
     }
@@ -34,8 +35,15 @@ extension ControlPlane {
 
   /// An object changed here: by its owner's client, or because a rumour said so.
   mutating func spread(_ event: WatchEvent, _ context: inout Context) {
-    guard gossip != nil, let owner = context.catalogue.owner(of: event.key) else { return }
-    if event.value == nil, owner == cluster { bury(event.key, at: event.revision, &context) }
+    guard gossip != nil else { return }
+    guard let owner = context.catalogue.owner(of: event.key) else {
+      unstamped[context.catalogue.meaning(of: event.key).object] = nil
+      return
+    }
+    if event.value == nil, owner == cluster {
+      unstamped[event.key] = event.revision
+      bury(event.key, at: event.revision, &context)
+    }
     if event.value == nil, setup.tombstoneTTL != nil { burials.append((event.key, context.now)) }
     var sharers: ClusterSet?
     if context.catalogue.hasSecrets {
@@ -124,6 +132,7 @@ extension ControlPlane {
     if let record, context.catalogue.owner(of: key) == cluster {
       return (record.value, record.modRevision)
     }
+    if let revision = unstamped[key] { return (nil, revision) }
     return context.store.record(of: context.catalogue.key(.stamp, of: key)).map {
       (record?.value, Revision(Int64(bitPattern: $0.value.identity)))
     }

@@ -44,6 +44,8 @@ public struct ControlPlane: Sendable {
   var gossip: GossipAgent?
   /// Deletions that will be forgotten, the oldest first.
   var burials: ContiguousArray<(key: KeyID, at: SimTime)> = []
+  /// Own deletions whose stamps the store does not show yet; looked up only.
+  var unstamped: [KeyID: Revision] = [:]
   /// Deletions whose stamps may not have been written; they are, with the next round.
   var unburied: ContiguousArray<(key: KeyID, at: Revision)> = []
   /// Phases and jitter of its signs of life.

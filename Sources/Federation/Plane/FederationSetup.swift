@@ -81,7 +81,7 @@ public struct FederationSetup: Hashable, Sendable {
   private var orderScope: WatchScope? {
     let relays = sharesServices && relaysServices
     if strategy == .hubPull { return relays ? .worksAndServices : .works }
-    return relays ? .relayed : nil
+    return relays ? .services : nil
   }
 
   private func others(

@@ -110,8 +110,9 @@ extension PeerMirror {
     tornUntil = frame.through
     var through = frame.through
     if !isLast {
-      let (last, next) = (frame.events[end - 1].revision, frame.events[end].revision)
-      through = last < next ? max(last, cursor.floor) : cursor.floor
+      // To go on from further back would write old versions over these.
+      let whole = frame.events[..<end].last { $0.revision < frame.events[end].revision }
+      through = max(whole?.revision ?? cursor.floor, cursor.floor)
     }
     if isLast { inbox.removeFirst() }
     return PendingCommit(

@@ -35,6 +35,8 @@ extension PeerMirror {
       }
       (listing.revision, listing.asOf) = (page.revision, page.asOf)
     }
+    // A server that started again has answered a repeated request with another list.
+    guard page.revision == listing.revision else { return connect(now, &effects) }
     listing.nextPage += 1
     listing.entries.append(contentsOf: page.entries)
     listing.keys.append(contentsOf: page.entries.lazy.map(\.key))

@@ -11,11 +11,13 @@ public enum WatchScope: UInt8, Hashable, Sendable {
   case works
   /// The same, and what the hub knows of other members' services.
   case worksAndServices
+  /// Those services alone: a hub that pushes writes its own objects by calls.
+  case services
 
   /// Whether it carries a hub's works.
   var hasWorks: Bool { self == .works || self == .worksAndServices }
   /// Whether it carries what other clusters own.
-  var isRelay: Bool { self == .relayed || self == .worksAndServices }
+  var isRelay: Bool { self == .relayed || self == .worksAndServices || self == .services }
 }
 
 /// A watch as both its ends see it.
@@ -36,6 +38,7 @@ struct WatchView: Hashable, Sendable {
     switch scope {
     case .own: return catalogue.isExported(key, by: source) ? key : nil
     case .relayed: return relayed(key, catalogue)
+    case .services: return catalogue.owner(of: key) == source ? nil : relayed(key, catalogue)
     case .works, .worksAndServices:
       let meaning = catalogue.meaning(of: key)
       if meaning.role == .work(importer) { return meaning.object }

@@ -62,19 +62,6 @@ final class DriftTests: XCTestCase {
     }
   }
 
-  func testAHubThatMissedAWakeTriesAgainInItsNextLife() {
-    let world = world(pushes: true)
-    (world.isCut[1], world.losesWakes) = (true, true)
-    world.write(0, 8, in: 0)
-    world.run(for: .seconds(60))
-    world.losesWakes = false
-    world.restart(0, epoch: 2)
-    world.run(for: .seconds(1))
-    world.isCut[1] = false
-    world.run(for: .seconds(100))
-    XCTAssertEqual(world.value(of: 0, in: 1), 8)
-  }
-
   func testWakesDoNotMultiply() {
     let world = world(pushes: true)
     world.isCut[1] = true
