@@ -37,7 +37,10 @@ extension ControlPlane {
 
   /// Tells the mirror of the hub's orders which deleted copies it is to bring back now.
   mutating func lendMissing(toMirror i: Int, _ context: Context) {
-    if let withdrawn = mirrors[i].withdrawn { drift?.forget(where: withdrawn.contains) }
+    // The end of a copy that was overwritten shows in the store.
+    if let withdrawn = mirrors[i].withdrawn {
+      drift?.forget { $0.isDeleted && withdrawn.contains($0.copy) }
+    }
     guard seen == context.store.revision, let drifts = drift?.drifts else { return }
     mirrors[i].missing = drifts.filter { $0.isDeleted && $0.dueAt ?? .zero <= context.now }
       .map { .put($0.copy, $0.ordered) }

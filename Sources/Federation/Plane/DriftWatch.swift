@@ -32,7 +32,7 @@ struct DriftWatch: Sendable {
     }
   }
 
-  mutating func forget(where isOver: (KeyID) -> Bool) { drifts.removeAll { isOver($0.copy) } }
+  mutating func forget(where isOver: (Drift) -> Bool) { drifts.removeAll(where: isOver) }
 
   /// Plans by `wait` when new drifts are put right.
   mutating func plan(at now: SimTime, _ wait: () -> SimDuration) {
@@ -52,7 +52,7 @@ struct DriftWatch: Sendable {
         let (role, object) = catalogue.meaning(of: key)
         isOrdered = isOrdered || key == cursor || role == .stamp
         // The removal of what was deleted already shows in its stamp alone.
-        if role == .stamp, !drifts.isEmpty { forget { $0 == object } }
+        if role == .stamp, !drifts.isEmpty { forget { $0.copy == object } }
         end += 1
       }
       if !isOrdered || !drifts.isEmpty {

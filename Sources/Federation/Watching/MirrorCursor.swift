@@ -13,9 +13,11 @@ public enum MirrorCursor: Hashable, Sendable {
   /// came and went since the last cursor was never copied, so observers must be told at once that
   /// all up to here is reflected (`StalenessLedger.reflected`).
   case listed(Revision)
-  /// The copies are the origin's objects as of its `revision`, or newer where a large transaction
-  /// was torn.
+  /// The copies are the origin's objects as of its `revision`.
   case watching(Revision)
+  /// They are those as of the revision before, and some show this one: its transaction did not fit
+  /// into one of the importer's.
+  case torn(Revision)
 
   /// Bytes a cursor takes in the store: an identity and a key path (assumed).
   public static let sizeInBytes: UInt32 = 64
@@ -32,7 +34,7 @@ public enum MirrorCursor: Hashable, Sendable {
     case 1: self = .listing(revision)
     case 2: self = .listed(revision)
     case 3: self = .watching(revision)
-    default: self = .none
+    default: self = revision.rawValue > 0 ? .torn(revision) : .none
     }
   }
 
@@ -41,6 +43,7 @@ public enum MirrorCursor: Hashable, Sendable {
     let identity =
       switch self {
       case .none: UInt64(0)
+      case .torn(let revision): UInt64(revision.rawValue) << 2
       case .listing(let revision): UInt64(revision.rawValue) << 2 | 1
       case .listed(let revision): UInt64(revision.rawValue) << 2 | 2
       case .watching(let revision): UInt64(revision.rawValue) << 2 | 3
@@ -52,7 +55,9 @@ public enum MirrorCursor: Hashable, Sendable {
   public var floor: Revision {
     switch self {
     case .none: Revision(0)
-    case .listing(let revision), .listed(let revision), .watching(let revision): revision
+    case .listing(let revision), .listed(let revision), .watching(let revision),
+      .torn(let revision):
+      revision
     }
   }
 
@@ -61,6 +66,10 @@ public enum MirrorCursor: Hashable, Sendable {
     switch self {
     case .none, .listing: nil
     case .listed(let revision), .watching(let revision): revision
+    case .torn(let revision): Revision(revision.rawValue - 1)
     }
   }
+
+  /// Whether it tells all that the copies hold, whoever wrote it.
+  var isExact: Bool { reflected == floor }
 }

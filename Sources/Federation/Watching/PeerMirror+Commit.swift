@@ -108,15 +108,13 @@ extension PeerMirror {
     let isLast = end == frame.events.count
     inbox.takenOfFirst = end
     tornUntil = frame.through
-    var through = frame.through
-    if !isLast {
-      // To go on from further back would write old versions over these.
-      let whole = frame.events[..<end].last { $0.revision < frame.events[end].revision }
-      through = max(whole?.revision ?? cursor.floor, cursor.floor)
+    if isLast {
+      inbox.removeFirst()
+      return PendingCommit(copies: copies, cursor: .watching(frame.through), asOf: frame.asOf)
     }
-    if isLast { inbox.removeFirst() }
-    return PendingCommit(
-      copies: copies, cursor: .watching(through), asOf: isLast ? frame.asOf : nil)
+    let last = frame.events[end - 1].revision
+    let reached: MirrorCursor = last < frame.events[end].revision ? .watching(last) : .torn(last)
+    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached, asOf: nil)
   }
 
   /// The last change of each key, in the order of these; etcd refuses a key twice in one
@@ -157,7 +155,7 @@ extension PeerMirror {
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
     meetBookmark()
     switch commit.cursor {
-    case .none, .watching: break
+    case .none, .watching, .torn: break
     case .listing:
       if listing.fence == nil { listing.fence = revision }
     case .listed(let through): finishListing(at: through, now, &effects)
@@ -181,7 +179,8 @@ extension PeerMirror {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
     let present = MirrorCursor(record)
-    if let record, present == commit.cursor, present.reflected != cursor.reflected {
+    if let record, present == commit.cursor, present.isExact, present.reflected != cursor.reflected
+    {
       cursorModRevision = record.modRevision
       return finish(commit, at: record.modRevision, now, &effects)
     }
@@ -193,7 +192,7 @@ extension PeerMirror {
 
   mutating func commitUnknown(_ token: PlaneToken, _ now: SimTime) {
     guard let commit = pending, commit.token == token else { return }
-    guard let rule = settings.copyRetry, case .watching = commit.cursor else {
+    guard let rule = settings.copyRetry, listing.revision == nil else {
       pending?.retryAt = now + settings.commitRetryAfter
       return
     }

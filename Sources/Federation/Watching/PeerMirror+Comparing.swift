@@ -14,7 +14,8 @@ extension PeerMirror {
     else { return }
     comparison = nil
     // The source knows nothing of orphans.
-    guard !settings.keepsOrphans, reached == frame.through, local.revision >= cursorModRevision,
+    guard !settings.keepsOrphans, cursor.floor == frame.through,
+      local.revision >= cursorModRevision,
       view.digest(of: local, catalogue, isImporters: true) != frame.digest
     else { return }
     listAgain(now, &effects)
@@ -38,8 +39,8 @@ extension PeerMirror {
       return nil
     }
     let copies = missing.filter { !withdrawn.contains($0.key) }.prefix(room)
-    return copies.isEmpty
-      ? nil : PendingCommit(copies: Array(copies), cursor: .watching(reached), asOf: nil)
+    let same = cursor.isExact ? .watching(reached) : cursor
+    return copies.isEmpty ? nil : PendingCommit(copies: Array(copies), cursor: same, asOf: nil)
   }
 
   /// Notes which orders a transaction ends, and which it gives.

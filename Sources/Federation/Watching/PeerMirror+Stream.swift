@@ -29,7 +29,7 @@ extension PeerMirror {
     return switch cursor {
     case .none: .first
     case .listing: .unfinished
-    case .listed, .watching: settings.fetchesLists ? .polled : nil
+    case .listed, .watching, .torn: settings.fetchesLists ? .polled : nil
     }
   }
 

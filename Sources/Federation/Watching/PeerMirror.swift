@@ -196,7 +196,7 @@ public struct PeerMirror: Sendable {
     (mustList, withdrawn) = (nil, nil)
     tornUntil = Revision(0)
     listing = Listing()
-    inbox = FrameInbox(after: cursor.floor, limit: settings.windowFrames)
+    inbox = FrameInbox(after: cursor.reflected ?? cursor.floor, limit: settings.windowFrames)
   }
 
   private mutating func receive(
