@@ -3,6 +3,7 @@ import Plans
 import Reporting
 import Results
 import ScenarioFormat
+import TestSupport
 import XCTest
 
 /// What reports say of federations without being asked.
@@ -24,15 +25,40 @@ final class FederationAnswerTests: XCTestCase {
     return experiment.outcome(of: [try experiment.run(seed: 1)])
   }
 
+  private func report(of outcome: Outcome) -> String {
+    RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions(width: 80))
+      .split(separator: "\n").joined(separator: " ")
+  }
+
   func testARunTellsOfItsPresetItsFailoverAndOfCallsThatFailOnAndOff() throws {
     let moving = try outcome(#""evictAfter": "10s","#)
-    let text = RunReport.text(
-      moving, judgement: Judgement(moving), options: ReportOptions(width: 80)
-    ).split(separator: "\n").joined(separator: " ")
+    let text = report(of: moving)
     for words in ["Preset karmada-pull with evictAfter 10s.", "given up after", "with gaps of"] {
       XCTAssertTrue(text.contains(words), text)
     }
     XCTAssertFalse(text.contains("nobody is served"), text)
+  }
+
+  func testTheGalleryAnswersWhatOperatorsAskOfReturnsAndRestarts() throws {
+    for (name, words) in [
+      ("deleted-on-return", "it deletes one object that no other runs"),
+      ("restart-while-remote-is-away", "those of one that it cannot reach are missing for"),
+    ] {
+      let file = try Repository.text(of: "scenarios/\(name).json")
+      let read = ScenarioReader.read(bytes: Array(file.utf8), name: name)
+      let experiment = Experiment(plan: try XCTUnwrap(read.plan))
+      let text = report(of: experiment.outcome(of: [try experiment.run(seed: 1)]))
+      XCTAssertTrue(text.contains(words), text)
+      // Its calls go to two distances, of which the median may be either.
+      XCTAssertFalse(text.contains("from then on"), text)
+    }
+  }
+
+  func testAFolderOfTooManyScenariosIsNotCompared() {
+    let stage = Stage()
+    XCTAssertEqual(
+      stage.run("compare", Repository.root.appending(path: "scenarios/published").path), .usage)
+    XCTAssertTrue(stage.complained.contains("2 to 4 scenarios can be compared"), stage.complained)
   }
 
   func testCardsFitTheScreen() {

@@ -226,7 +226,7 @@ final class ResolvedPlanTests: XCTestCase {
       unseen: [
         "retransmit", "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
         "fetchesLists", "keepsOrphans", "habits",
-        "backoffLasts", "copyRetry", "keepalive", "waitsEvenly",
+        "backoffLasts", "listsAfter", "copyRetry", "keepalive", "waitsEvenly",
       ])
     check(
       \.federation!.health,

@@ -124,4 +124,48 @@ final class SystemHabitTests: XCTestCase {
     XCTAssertGreaterThan(own, 8_000_000_000)
     XCTAssertLessThan(five, 2_000_000_000)
   }
+
+  /// Its members mirror the hub for services, and that says nothing of what was pushed to them.
+  func testAPushedMemberThatRestartsLosesWhatWasDeletedMeanwhile() throws {
+    for seed: UInt64 in 1...3 {
+      let result = try run(
+        #""preset": "karmada-push", "services": [{ "name": "s", "replicas": 1 }]"#,
+        faults: #"{ "at": "5s", "for": "150s", "kind": "regionLoss", "region": "aws:eu-west-1" }"#,
+        for: "400s", seed: seed,
+        load: """
+          "arrivals": { "fixed": "1/s" }, "keys": { "count": 20, "exist": true },
+          "operation": "delete", "during": ["10s", "30s"]
+          """)
+      let unseen = result.records.filter { $0.metric == .federationUnseen }.map(\.value)
+      XCTAssertFalse(unseen.isEmpty)
+      for case .scalar(let count) in unseen { XCTAssertEqual(count, 0, "seed \(seed)") }
+    }
+  }
+
+  func testWhoForgetsServicesWithARestart() throws {
+    let service = #"{ "name": "s", "endpoints": { "aws:eu-west-1": 1 } }"#
+    for (preset, forgets) in [("istio", true), ("clustermesh", true), ("linkerd", false)] {
+      let result = try run(
+        #""preset": "\#(preset)", "services": [\#(service)]"#,
+        faults: """
+          { "at": "5s", "for": "30s", "kind": "partition", "isolate": "aws:eu-west-1" },
+          { "at": "10s", "for": "5s", "kind": "regionLoss", "region": "aws:us-east-1" }
+          """, for: "60s")
+      let times = result.histogram(.aftermath, filter: Labels([.init(.kind, "forgotten")]))
+      XCTAssertEqual(times?.max ?? 0 > 20_000_000_000, forgets, preset)
+    }
+  }
+
+  func testClustersWithoutAHubNoticeALossByTheirOwnRule() throws {
+    for (preset, seconds) in [
+      ("linkerd", Int64(90)...94), ("lighthouse", 6...12), ("clustermesh", 25...40),
+    ] {
+      let result = try run(
+        #""preset": "\#(preset)""#,
+        faults: #"{ "at": "20s", "for": "100s", "kind": "regionLoss", "region": "aws:eu-west-1" }"#,
+        for: "120s")
+      let times = result.histogram(.aftermath, filter: Labels([.init(.kind, "detected")]))
+      XCTAssertTrue(seconds.contains(try XCTUnwrap(times?.max) / 1_000_000_000), preset)
+    }
+  }
 }

@@ -66,6 +66,23 @@ extension Conduct {
     #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
   }
 
+  private static let manyKeys = #", "keys": { "count": 100000 }"#
+
+  /// An agent comes back to 300 orders, which were given within a second.
+  private static func backlog(
+    _ preset: String, rate: Double, burst most: Double, source: String
+  ) -> Conduct {
+    let time = (300 - most) / rate
+    return Conduct(
+      "first to last of 300 copies by an agent: " + preset, time - 1.1...time + 1.1, "s",
+      rule: "(300 - \(Int(most))) / \(Int(rate)) s; the objects are up to a second apart",
+      source: source,
+      RunTrial(
+        preset: preset, keys: [onlyInA], load: burst(300) + manyKeys,
+        faults: [RunTrial.fault("partition", "a", for: 50, at: 8)], seconds: 100)
+    ) { $0.figure(.syncLag, .max) - $0.figure(.syncLag, .min) }
+  }
+
   static var copies: [Conduct] {
     [
       Conduct(
@@ -74,6 +91,29 @@ extension Conduct {
         source: "client-go tools/cache/reflector.go",
         RunTrial(preset: "istio", faults: [RunTrial.fault("partition", "a", for: 60)], seconds: 190)
       ) { $0.figure(.federationResyncs) },
+      Conduct(
+        "lists after a silent cut of 42 s: clustermesh", 0...0, "lists",
+        rule: "its watches resume, and no heartbeat gets two minutes old",
+        source: "Cilium pkg/kvstore/etcd.go",
+        RunTrial(
+          preset: "clustermesh", faults: [RunTrial.fault("partition", "a", for: 42)], seconds: 190)
+      ) { $0.figure(.federationResyncs) },
+      Conduct(
+        "lists after a silent cut of 151 s: clustermesh", 6...6, "lists",
+        rule: "each heartbeat gets two minutes old, and a check finds that within 30 s",
+        source: "Cilium pkg/kvstore/etcd.go, remote_cluster.go",
+        RunTrial(
+          preset: "clustermesh", faults: [RunTrial.fault("partition", "a", for: 151)], seconds: 290)
+      ) { $0.figure(.federationResyncs) },
+      backlog("karmada-pull", rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
+      backlog("ocm", rate: 50, burst: 100, source: "OCM pkg/common/options"),
+      Conduct(
+        "last of 100 new objects in a second: karmada-push", 5...8.6, "s",
+        rule: "a binding, its schedule and a work each, and at most a status: (300 to 400 - 60) / "
+          + "40 s, less up to that second",
+        source: "Karmada controllermanager.go",
+        RunTrial(preset: "karmada-push", keys: [onlyInA], load: burst(100) + manyKeys)
+      ) { $0.figure(.syncLag, .max) },
       Conduct(
         "last of 400 changes in a second: clustermesh", 1.7...2.3, "s",
         rule: "(400 - 100) / 100 s, less that second",
@@ -299,6 +339,15 @@ extension Conduct {
           preset: "lighthouse", keys: [RunTrial.service(oneAndThree + #", "headless": true"#)],
           load: RunTrial.calls("10/s"))
       ) { $0.localCalls },
+      Conduct(
+        "calls to three of four endpoints: lighthouse", 38...62, "%",
+        rule: "two clusters alike, whatever they have: half of 200 calls",
+        source: "Lighthouse coredns/resolver/service_info.go",
+        RunTrial(
+          preset: "lighthouse", keys: [RunTrial.service(oneAndThree)],
+          load: RunTrial.calls("50/s", from: "c") + #", "during": ["21s", "25s"]"#,
+          faults: [RunTrial.fault("regionLoss", "b", for: 8)])
+      ) { 100 * $0.figure(.operationsFailed) / $0.figure(.operationsOffered) },
       Conduct(
         "calls that stay, with affinity: istio", 7...43, "%",
         rule: "each of 200 addresses draws for itself: one of four",

@@ -11,14 +11,14 @@ extension FederationOracle {
     var mean: Double
     var p99: Double?
     /// Where the rule stands.
-    var source = "20,000 draws of the rule with the defaults"
+    var source: String
   }
 
   private static let cases: [Case] = [
     Case(
       preset: .liqoTunnel, fault: .blackHoled, name: "Liqo tunnel",
       rule: "ping each 2 s fails unanswered after 2 s; bad at the 5th in a row; shown each 10 s",
-      range: 10...22, mean: 16, p99: 21.4),
+      range: 10...22, mean: 16, p99: 21.4, source: "Liqo, the gateway's ping flags"),
     Case(
       preset: .kubefed, fault: .blackHoled, name: "KubeFed v0.10.0, black-holed",
       rule: "probed 10 s after the last round, fails unanswered after 3 s; one failure is bad once"
@@ -40,36 +40,38 @@ extension FederationOracle {
       preset: .karmadaPull, fault: .blackHoled, name: "Karmada pull (leaseReceiver)",
       rule: "renewed each 10 s; counts from the 5 s check that saw it; bad at the first check with"
         + " > 40 s of silence (the 9th after)",
-      range: 30...50, mean: 42, p99: 49),
+      range: 30...50, mean: 42, p99: 49, source: "Karmada cluster_controller.go, options.go"),
     Case(
       preset: .nodeLease, fault: .blackHoled, name: "node lease, grace 50 s",
       rule: "renewed each 10 s; counts from arrival; bad at the first 5 s check with >= 50 s",
-      range: 40...55, mean: 47.5, p99: 54),
+      range: 40...55, mean: 47.5, p99: 54, source: "Kubernetes node_lifecycle_controller.go"),
     Case(
       preset: .ocm, fault: .blackHoled, name: "OCM (leaseSender)",
       rule: "renewed each 60 s + U(0, 25 %); bad once the hub's clock is >= 300 s past the sending",
-      range: 225...300, mean: 266.1),
+      range: 225...300, mean: 266.1, source: "OCM hub/lease/controller.go"),
     Case(
       preset: .clusternet, fault: .blackHoled, name: "Clusternet (report)",
       rule: "report each 180 s; bad 540 s after the last arrival; resync not counted",
-      range: 360...540, mean: 450, p99: 538),
+      range: 360...540, mean: 450, p99: 538, source: "Clusternet clusterlifecycle_controller.go"),
     Case(
       preset: .clusternetChecked, fault: .blackHoled, name: "Clusternet, looked at each 30 s",
       rule: "as above, at the first 30 s check with >= 540 s of silence",
-      range: 360...570, mean: 465),
+      range: 360...570, mean: 465, source: "Clusternet clusterlifecycle_controller.go; 30 s assumed"
+    ),
     Case(
-      preset: .consulPeering, fault: .blackHoled, name: "Consul peering (stream)",
-      rule: "heartbeat each 15 s; bad 120 s after the last arrival",
-      range: 105...120, mean: 112.5),
+      preset: .consulPeering, fault: .blackHoled, name: "heartbeats as in Consul's peering",
+      rule:
+        "heartbeat each 15 s; bad 120 s after the last arrival; who dials notices sooner",
+      range: 105...120, mean: 112.5, source: "Consul peerstream/server.go"),
     Case(
       preset: .linkerdGateway, fault: .refused, name: "Linkerd gateway, refused",
       rule: "probe each 3 s + U(0, 10 %); bad at the 3rd failure in a row",
-      range: 6...10, mean: 7.88),
+      range: 6...10, mean: 7.88, source: "linkerd2 service-mirror/probe_worker.go"),
     Case(
       preset: .linkerdGateway, fault: .blackHoled, name: "Linkerd gateway, black-holed",
       rule: "serial: a probe fails after 30 s and the next starts at once; the first starts up to"
         + " 3 s + 10 % after the crash (the model rounds 93.3 to 93)",
-      range: 90...93.3, mean: 91.58),
+      range: 90...93.3, mean: 91.58, source: "linkerd2 service-mirror/probe_worker.go"),
     Case(
       preset: .lighthouse, fault: .blackHoled, name: "Submariner ping",
       rule: "ping each 1 s; bad at the first that finds more than 5 lost before it, 6 to 7 s after"

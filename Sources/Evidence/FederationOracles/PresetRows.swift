@@ -58,6 +58,16 @@ extension FederationOracle {
         expected: .init(range: 30...60, mean: 45),
         simulated: .init(trials("ocm", 601) { $0.waits(10)[9] }), source: reflector),
       OracleRow(
+        name: "informers: a wait 2 min after the tenth", rule: "as the first", unit: "s",
+        expected: .init(range: 0.8...1.6, mean: 1.2),
+        simulated: .init(trials("ocm", 603) { $0.wait(after: 10, andRestOf: .seconds(121)) }),
+        source: reflector),
+      OracleRow(
+        name: "informers: a wait 1 min after the tenth", rule: "as the tenth", unit: "s",
+        expected: .init(range: 30...60, mean: 45),
+        simulated: .init(trials("ocm", 604) { $0.wait(after: 10, andRestOf: .seconds(60)) }),
+        source: reflector),
+      OracleRow(
         name: "informers: life of a watch", rule: "asked for: 5 min and up to as much again",
         unit: "s", expected: .init(range: 300...600, mean: 450),
         simulated: .init(trials("ocm", 602) { $0.lifetime() }), source: reflector),
@@ -136,7 +146,10 @@ extension FederationOracle {
     let clusternet = plan("clusternet").controllers.retry
     let karmada = plan("karmada-push").controllers.retry
     let table: [(name: String, rule: RetryRule?, text: String, waits: [Double], source: String)] = [
-      ("Clusternet", clusternet, "always 5 s", Array(repeating: 5, count: 10), "Clusternet"),
+      (
+        "Clusternet", clusternet, "always 5 s", Array(repeating: 5, count: 10),
+        "Clusternet pkg/known/constant.go"
+      ),
       (
         "Karmada", karmada, "5 ms doubling",
         [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
@@ -166,7 +179,8 @@ extension FederationOracle {
     let period = plan("ocm").controllers.reportEvery ?? .zero
     let waits = (0..<max(1_000, samples)).map { n in
       var draws = draws(seed, 630, n)
-      var looks = PollSchedule(period: period, jitterPerMille: 900, first: .zero)
+      var looks = PollSchedule(
+        period: period, jitterPerMille: ControllerSettings.reportJitter, first: .zero)
       let change =
         SimTime.zero + .seconds(200)
         + SimDuration(nanoseconds: Int64(draws.below(100_000_000_000)))
@@ -206,8 +220,26 @@ extension FederationOracle {
     let karmada = plan("karmada-pull").system
     let table: [(name: String, value: SimDuration?, expected: Double, source: String)] = [
       ("Karmada: longest eviction", karmada.evictionLasts, 600, "Karmada options.go"),
-      ("KubeFed: a cluster is trusted again", plan("kubefed").health.failbackAfter, 20, "KubeFed"),
-      ("Consul: least time between lists", plan("consul-wan").watches.listEvery, 1, "config.go"),
+      (
+        "KubeFed: a cluster is trusted again", plan("kubefed").health.failbackAfter, 20,
+        "KubeFed defaults.go"
+      ),
+      (
+        "KubeFed: all is written again", plan("kubefed").controllers.retry.reconnectAfter, 23,
+        "KubeFed defaults.go, sync/controller.go"
+      ),
+      (
+        "KubeFed: a call fails", plan("kubefed").controllers.callTimeout, 30,
+        "KubeFed sync/dispatch/operation.go"
+      ),
+      (
+        "KubeFed: drift is put right", plan("kubefed").system.driftDelay, 10,
+        "KubeFed util/worker.go"
+      ),
+      (
+        "Consul: least time between lists", plan("consul-wan").watches.listEvery, 1,
+        "Consul config.go"
+      ),
       ("Nomad: least time between lists", plan("nomad").watches.listEvery, 0.1, "Nomad leader.go"),
       ("Linkerd: resync", plan("linkerd").watches.compareEvery, 600, "linkerd2 controller/k8s"),
       ("Consul: names kept", plan("consul-wan").nameTTL, 0, "Consul agent/config"),

@@ -43,6 +43,18 @@ struct StreamTrial {
     return waits
   }
 
+  /// The wait in seconds after a watch that followed `count` refusals, and ran for `span`.
+  mutating func wait(after count: Int, andRestOf span: SimDuration) -> Double {
+    _ = waits(count)
+    while requests.isEmpty, now < Self.end { wake() }
+    guard let stream = requests.popLast()?.stream else { return .infinity }
+    step(.message(.opened(stream, at: Revision(1))))
+    now = now + span
+    step(.message(.closed(stream, .refused)))
+    for case .backingOff(let end) in seen { return seconds(end - now) }
+    return .infinity
+  }
+
   /// The seconds from the silence of the other end until that is known.
   mutating func silence() -> Double {
     let quiet = settings.streamDeadAfter.nanoseconds

@@ -19,6 +19,8 @@ public struct ControllerSettings: Hashable, Sendable {
   /// The time between two checks of an agent for reports to send, each time up to 90 % later (Open
   /// Cluster Management: 10 s); nil for at once.
   public var reportEvery: SimDuration?
+  /// That, in parts of a thousand.
+  public static let reportJitter: Int64 = 900
 
   public init(
     workers: Int = 5, processing: SimDuration = .milliseconds(5), limit: CallLimit? = .karmada,

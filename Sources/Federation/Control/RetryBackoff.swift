@@ -32,10 +32,11 @@ public struct RetryRule: Hashable, Sendable {
     return rule
   }()
   /// KubeFed v0.10.0: 5 s doubling to 60 s (pkg/controller/util/worker.go); all objects again 20 s
-  /// after a member is back (core/v1beta1/defaults).
+  /// after a member is back (core/v1beta1/defaults), and 3 s more (smallDelay of the sync
+  /// controller).
   public static let kubefed: RetryRule = {
     var rule = RetryRule(base: .seconds(5), longest: .seconds(60), resetsOnReconnect: true)
-    rule.reconnectAfter = .seconds(20)
+    rule.reconnectAfter = .seconds(23)
     return rule
   }()
   /// 50 ms doubling to 30 s (admiral).

@@ -98,12 +98,15 @@ extension ServiceDirectory {
 
   /// Returns the answer to `service` for a client in `cluster` that asks the member with this
   /// `store`. Endpoints in `lost` clusters count only where there are no others, as a cluster that
-  /// hears of nobody may be cut off itself; not even then if it `trustsLosses`.
+  /// hears of nobody may be cut off itself; not even then if it `trustsLosses`. Those in `unknown`
+  /// clusters never count.
   public func resolve(
     _ service: ServiceID, from cluster: ClusterID, view store: Store, choice: EndpointChoice,
-    lost: ClusterSet = ClusterSet(), trustsLosses: Bool = false
+    lost: ClusterSet = ClusterSet(), trustsLosses: Bool = false, unknown: ClusterSet = ClusterSet()
   ) -> ServiceAnswer {
-    let all = importView(of: service, in: store).backends.filter { $0.readyEndpoints > 0 }
+    let all = importView(of: service, in: store).backends.filter {
+      $0.readyEndpoints > 0 && !unknown.contains($0.cluster)
+    }
     let heard = all.filter { !lost.contains($0.cluster) }
     let ready = heard.isEmpty && !trustsLosses ? all : heard
     guard let nearest = nearest(of: ready, to: cluster) else { return .nxdomain }

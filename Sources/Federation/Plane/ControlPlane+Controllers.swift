@@ -14,12 +14,12 @@ extension ControlPlane {
     calls = nil
     if hub?.settings.pushes == true {
       calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
-    } else if let authority = setup.authority, authority != cluster {
+    } else if setup.strategy == .hubPull, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
       reportLooks = setup.agents.reportEvery.map { period in
         let phase = draws.below(UInt64(period.nanoseconds))
         return PollSchedule(
-          period: period, jitterPerMille: 900,
+          period: period, jitterPerMille: ControllerSettings.reportJitter,
           first: context.now + SimDuration(nanoseconds: Int64(phase)))
       }
     }

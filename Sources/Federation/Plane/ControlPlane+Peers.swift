@@ -92,7 +92,9 @@ extension ControlPlane {
           context.effects.append(.send(.hearsay(rumour), to: peer, .gossip))
         }
       case .wake(let time): context.effects.append(.wake(.peers, at: time))
-      case .verdict(let peer, let verdict): peers?.judge(peer, verdict)
+      case .verdict(let peer, let verdict):
+        peers?.judge(peer, verdict)
+        context.effects.append(.judged(peer, verdict))
       }
     }
   }
@@ -105,7 +107,9 @@ extension ControlPlane {
       case .probe(let number):
         context.effects.append(.send(.probe(number), to: peer, .heartbeat))
       case .wake(let time): context.effects.append(.wake(.peer(peer), at: time))
-      case .verdict(let verdict): peers?.judge(peer, verdict)
+      case .verdict(let verdict):
+        peers?.judge(peer, verdict)
+        context.effects.append(.judged(peer, verdict))
       }
     }
   }

@@ -36,6 +36,11 @@ public struct SystemRules: Hashable, Sendable {
   /// The time from one look of an agent at its copies to the next; nil where it hears of each
   /// change.
   public var driftLooks: ClosedRange<SimDuration>?
+  /// Where it hears of each, the time until it acts (KubeFed: RetryDelay in util/worker.go).
+  public var driftDelay = SimDuration.zero
+  /// Whether a cluster that restarts knows the services of another only once it has listed them
+  /// (istiod has them in memory, KVStoreMesh in an etcd without a volume).
+  public var forgetsServices = false
   /// Whether an order to remove a copy is carried out before the object can be ordered there again,
   /// as it has a finalizer (Karmada's Work).
   public var removesFirst = false
@@ -48,7 +53,7 @@ public struct SystemRules: Hashable, Sendable {
   /// The time from any instant to an agent's next look at its copies. Each look waits for a uniform
   /// draw, so that a long wait is met more often.
   public func timeToLook(draws: inout Draws) -> SimDuration {
-    guard let looks = driftLooks else { return .zero }
+    guard let looks = driftLooks else { return driftDelay }
     let (least, most) = (looks.lowerBound.nanoseconds, looks.upperBound.nanoseconds)
     while true {
       let wait = least + Int64(draws.below(UInt64(most - least) + 1))

@@ -133,12 +133,16 @@ extension PeerMirror {
   mutating func meetDeadlines(_ now: SimTime, _ effects: inout [PlaneEffect]) {
     if let waiting = pending?.retryAt, now >= waiting { retryCommit(&effects) }
     if now >= sweepAt { sweepAt = .distantFuture }
+    if now >= listsAt {
+      (mustList, listsAt) = (mustList ?? .silent, .distantFuture)
+      if phase == .opening { return connect(now, &effects) }
+    }
     if case .backingOff(let until) = phase, now >= until { return connect(now, &effects) }
     guard isListening else { return }
     if now >= lastHeard + settings.streamDeadAfter {
       effects.append(.observe(.streamDead, of: origin))
       endStream()
-      if settings.habits.contains(.listsAfterSilence) { mustList = mustList ?? .silent }
+      if settings.habits.contains(.listsAfterSilence) { planListing() }
       return backOff(now, &effects)
     }
     guard now >= resendAt else { return }
@@ -150,8 +154,19 @@ extension PeerMirror {
     }
   }
 
+  private mutating func planListing() {
+    guard mustList == nil, listsAt == .distantFuture else { return }
+    guard let span = settings.listsAfter else {
+      mustList = .silent
+      return
+    }
+    let width = UInt64((span.upperBound - span.lowerBound).nanoseconds)
+    listsAt =
+      originHeard + span.lowerBound + SimDuration(nanoseconds: Int64(draws.below(width + 1)))
+  }
+
   func nextDeadline() -> SimTime {
-    var deadline = min(pending?.retryAt ?? .distantFuture, sweepAt, allowedAt)
+    var deadline = min(min(pending?.retryAt ?? .distantFuture, listsAt), sweepAt, allowedAt)
     if case .backingOff(let until) = phase { deadline = min(deadline, until) }
     if isListening {
       deadline = min(deadline, min(resendAt, lastHeard + settings.streamDeadAfter))

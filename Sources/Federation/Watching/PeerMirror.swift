@@ -44,7 +44,9 @@ public struct PeerMirror: Sendable {
   var listsSinceWatch = 0
 
   /// The instant at which the origin last sent anything, on whichever stream.
-  private var originHeard = SimTime.zero
+  private(set) var originHeard = SimTime.zero
+  /// The instant from which its silence costs a list, once a stream has been found dead.
+  var listsAt = SimTime.distantFuture
 
   // The stream.
   var lastHeard = SimTime.zero
@@ -175,7 +177,7 @@ public struct PeerMirror: Sendable {
     precondition(phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
     alarm = Alarm()
     (epoch, attempts) = (newEpoch, 0)
-    originHeard = now
+    (originHeard, listsAt) = (now, .distantFuture)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
     hasConnection = false
     reconnect.reset()
@@ -204,7 +206,10 @@ public struct PeerMirror: Sendable {
   ) {
     lastHeard = now
     // A refusal may come from anybody on the way.
-    if case .closed(_, .refused) = message {} else { originHeard = now }
+    if case .closed(_, .refused) = message {
+    } else {
+      (originHeard, listsAt) = (now, .distantFuture)
+    }
     switch message {
     case .opened: watchRuns(now, &effects)
     case .events(_, let frame), .bookmark(_, let frame):

@@ -77,6 +77,10 @@ public struct PeerWatchSettings: Hashable, Sendable {
   /// watch runs.
   public var backoffLasts: SimDuration?
 
+  /// With `listsAfterSilence`, how long the other end must have been silent, drawn each time; nil
+  /// for as long as it takes to find a stream dead.
+  public var listsAfter: ClosedRange<SimDuration>?
+
   /// Whether each of the waits is twice the one before, and none is drawn.
   public var waitsEvenly = false
 
@@ -99,6 +103,15 @@ public struct PeerWatchSettings: Hashable, Sendable {
     habits = .informer
     backoffLasts = .seconds(120)
     watchLifetime = .seconds(300) ... .seconds(600)
+  }
+
+  /// Takes the habits of Cilium's connections to other clusters. Their etcd client resumes a watch
+  /// that fell silent. A check each 30 s begins all anew once the heartbeat, which is written each
+  /// minute, is two minutes old (pkg/kvstore/etcd.go, statusChecker).
+  public mutating func actAsClusterMesh() {
+    actAsInformers()
+    listsAfter = .seconds(60) ... .seconds(150)
+    watchLifetime = Self.endless
   }
 
   /// Silence after which the importer pings; nil for two thirds of `streamDeadAfter` (30 of 45 s).

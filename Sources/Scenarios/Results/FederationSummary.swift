@@ -16,5 +16,6 @@ public struct FederationSummary: Hashable, Sendable {
 
 /// The kinds of `Metric.aftermath` beside the stages of a failover.
 package enum Harm: String, Sendable {
-  case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun
+  case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun, lastCopyDeleted
+  case forgotten
 }

@@ -215,8 +215,9 @@ extension Metric {
       Entry(
         title: "after a fault",
         meaning: "By the region that a fault struck last (struck): the time until each stage of a "
-          + "failover, each failedCall, other failedRequest and wrongAnswer of discovery; and how "
-          + "long a service lacked pods (lostRun) or an object ran twice (doubleRun).",
+          + "failover, each failedCall, other failedRequest, wrongAnswer of discovery and "
+          + "lastCopyDeleted; and how long a service lacked pods (lostRun), an object ran twice "
+          + "(doubleRun), or a cluster that restarted had forgotten another one's services.",
         kind: .distribution, unit: .duration, better: .lower, aliases: [], labels: [.region, .kind])
     case .doubleRun:
       Entry(

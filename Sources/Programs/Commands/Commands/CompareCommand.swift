@@ -11,9 +11,10 @@ struct CompareCommand: Command {
     overview: "Put scenarios or saved results side by side; first is the baseline.",
     usage: "[<options>] <baseline> <other> ...",
     arguments: [
-      .init("<baseline> <other>", "Scenario files, saved results, or a mix; 2 to 4.")
+      .init(
+        "<baseline> <other>", "Scenario files, saved results, or a mix; 2 to 4, or their folder.")
     ],
-    count: 2...4,
+    count: 1...4,
     options: [
       CompareOptions.baseline.spec, CompareOptions.seeds.spec, SharedOptions.set.spec,
       CompareOptions.metric.spec, CompareOptions.chart.spec, SimulationOptions.by.spec,
@@ -31,12 +32,26 @@ struct CompareCommand: Command {
   private let outputs: OutputPlan
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    sources = parsed.positional.map(ScenarioSource.init)
+    sources = try Self.sources(parsed)
     own = try CompareOptions(parsed)
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
     let output = try GlobalOptions(parsed).output
     outputs = OutputPlan(paths: [output].compactMap { $0 } + shared.paths)
     try outputs.check(against: sources.filter(\.isFile).map(\.argument), parsed)
+  }
+
+  private static func sources(_ parsed: ParsedArguments) throws(UsageError) -> [ScenarioSource] {
+    let given = parsed.positional
+    guard given.count == 1 else { return given.map(ScenarioSource.init) }
+    guard InputFile.isFolder(given[0]) else {
+      throw parsed.error("Missing expected argument '<other>'.")
+    }
+    let found = (try? ScenarioSource.all(given)) ?? []
+    guard (2...4).contains(found.count) else {
+      throw parsed.error(
+        "2 to 4 scenarios can be compared; the folder '\(given[0])' holds \(found.count).")
+    }
+    return found
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {

@@ -28,10 +28,14 @@ struct FederationCard {
     var rows: [(FederationConstant, String?)] = [
       (.strategy, plan.strategy.rawValue),
       (.backoff, hears ? range(watches.backoff) : nil),
+      (.backoffLasts, watches.backoffLasts.map(forgetting)),
       (.streamDeadAfter, hears ? time(watches.streamDeadAfter) : nil),
       (.keepalive, hears ? time(watches.keepaliveAfter) : nil),
       (.watchLifetime, polls || !hears ? nil : lifetime),
       (.lists, hears ? relisting : nil),
+      (.listsAfter, watches.listsAfter.map(range)),
+      (.pageSize, hears ? "\(watches.pageSize) objects" : nil),
+      (.bookmarkEvery, polls || !hears ? nil : time(watches.bookmarkEvery)),
       (.listEvery, polls ? time(watches.listEvery) : nil),
       (.compareEvery, watches.compareEvery.map(time)),
       (.copyRetry, watches.copyRetry.map { "\($0.giveUpAfter ?? 0) times" }),
@@ -50,6 +54,7 @@ struct FederationCard {
       (.balance, system.takesClustersAlike ? "by cluster, alike (round robin)" : nil),
       (.staleEndpoints, plan.staleEndpoints.rawValue),
       (.services, plan.strategy.hasHub ? (system.relaysServices ? "by the hub" : "direct") : nil),
+      (.forgets, system.forgetsServices ? "forgotten until listed" : nil),
       (.lookups, system.forwardsLookups ? "forwarded to their servers" : "answered locally"),
       (.nameTTL, time(plan.nameTTL)),
     ]
@@ -62,6 +67,15 @@ struct FederationCard {
     if habits.contains(.startsAfresh) { return "on each connection" }
     return habits.contains(.listsAfterSilence)
       ? "after silence and at the start" : "when history is gone"
+  }
+
+  private func forgetting(_ span: SimDuration) -> String {
+    span == PeerWatchSettings.endless.lowerBound ? "never" : "after \(time(span)) without one"
+  }
+
+  /// "3s and up to 10 % more".
+  private func jittered(_ period: SimDuration, _ perMille: Int64) -> String {
+    time(period) + (perMille > 0 ? " and up to \(perMille / 10) % more" : "")
   }
 
   private var lifetime: String {
@@ -97,21 +111,19 @@ struct FederationCard {
         }
       let successes: String? = if case .lasting = rule.threshold { threshold } else { nil }
       return [
-        (.probeEvery, time(rule.period) + (rule.pace == .pauses ? " after the last" : "")),
+        (
+          .probeEvery,
+          jittered(rule.period, rule.jitterPerMille)
+            + (rule.pace == .pauses ? " after the last" : "")
+        ),
         (.probeTimeout, time(rule.timeout)), (.probeFailures, threshold),
         (.probeSuccesses, successes),
         (.publishEvery, rule.publishPeriod.map(time)),
       ]
     case .listening(let detector):
       let rule = detector.rule
-      let jitter = preset.renewals?.jitterPerMille ?? 0
       return [
-        (
-          .renewEvery,
-          preset.renewals.map {
-            time($0.period) + (jitter > 0 ? " and up to \(jitter / 10) % more" : "")
-          }
-        ),
+        (.renewEvery, preset.renewals.map { jittered($0.period, $0.jitterPerMille) }),
         (.silence, time(rule.grace)), (.lookEvery, rule.checkPeriod.map(time)),
         (
           .silenceFrom,
@@ -130,6 +142,7 @@ struct FederationCard {
   private var hub: [(FederationConstant, String?)] {
     let (system, controllers, health) = (plan.system, plan.controllers, plan.health)
     let retry = controllers.retry
+    let driftDelay = system.driftDelay > .zero ? "after \(time(system.driftDelay))" : "at once"
     return [
       (.evictAfter, health.evictAfter.map(time) ?? "never"),
       (.evictUnreadyAfter, health.evictUnreadyAfter.map(time)),
@@ -144,10 +157,13 @@ struct FederationCard {
       (.fenceAfter, health.fenceAfter.map(time) ?? "never"),
       (.calls, limit(controllers.limit)), (.writes, limit(controllers.ownWrites)),
       (.workers, "\(controllers.workers) at once"), (.retry, range(retry.base...retry.longest)),
-      (.retryOverall, limit(retry.overall)),
+      (.callTimeout, time(controllers.callTimeout)), (.retryOverall, limit(retry.overall)),
       (.retryOnReturn, retry.resetsOnReconnect ? "after \(time(retry.reconnectAfter))" : "no"),
-      (.reportEvery, controllers.reportEvery.map(time) ?? "at once"),
-      (.drift, system.driftLooks.map { "each \(range($0))" } ?? "at once"),
+      (
+        .reportEvery,
+        controllers.reportEvery.map { jittered($0, ControllerSettings.reportJitter) } ?? "at once"
+      ),
+      (.drift, system.driftLooks.map { "each \(range($0))" } ?? driftDelay),
       (.ties, system.choosesByName ? "the first by name" : "drawn object by object"),
       (.replicaTies, system.drawsReplicaTies ? "drawn object by object" : "to the first"),
       (.division, plan.placement.division.rawValue), (.deletion, plan.placement.deletion.rawValue),

@@ -3,6 +3,12 @@ import ScenarioFormat
 /// A constant of a federated system, by the words of its card.
 enum FederationConstant: String {
   case strategy, backoff, streamDeadAfter, watchLifetime, lists, listEvery, compareEvery
+  case bookmarkEvery
+  case backoffLasts = "waits begin anew"
+  case listsAfter = "silence that costs a list"
+  case pageSize = "page of a list"
+  case callTimeout = "call fails after"
+  case forgets = "services after a restart"
   case keepalive = "sign of life asked for after"
   case copyRetry = "copies tried again"
   case helpers = "others asked to probe"
@@ -46,7 +52,14 @@ extension FederationPreset {
     switch self {
     case .karmadaPush: ("Karmada 1.19", Self.informers + Self.karmada + Self.karmadaProbes)
     case .karmadaPull: ("Karmada 1.19", Self.informers + Self.karmada)
-    case .karmada111, .karmada111Operator: ("Karmada 1.11", Self.informers + Self.karmada)
+    case .karmada111: ("Karmada 1.11", Self.informers + Self.oldKarmada)
+    case .karmada111Operator:
+      (
+        "Karmada 1.11",
+        Self.informers + Self.oldKarmada + [
+          .evictAfter: Self.manifests, .evictUnreadyAfter: Self.manifests,
+        ]
+      )
     case .ocm: ("Open Cluster Management 1.3", Self.informers + Self.ocm)
     case .clusternet: ("Clusternet 0.18", Self.informers + Self.clusternet)
     case .kubefed: ("KubeFed 0.10", Self.informers + Self.kubefed)
@@ -55,7 +68,10 @@ extension FederationPreset {
     case .istio:
       (
         "Istio 1.22",
-        Self.informers + [.endpointChoice: "pilot/pkg/networking/core/loadbalancer/loadbalancer.go"]
+        Self.informers + [
+          .endpointChoice: "pilot/pkg/networking/core/loadbalancer/loadbalancer.go",
+          .forgets: "pkg/kube/multicluster/secretcontroller.go",
+        ]
       )
     case .clustermesh:
       (
@@ -63,6 +79,8 @@ extension FederationPreset {
         Self.dns + [
           .strategy: "pkg/clustermesh/common/remote_cluster.go",
           .lists: "pkg/clustermesh/common/remote_cluster.go",
+          .listsAfter: "pkg/kvstore/etcd.go",
+          .forgets: "the chart's clustermesh-apiserver (emptyDir)",
           .streamDeadAfter: "pkg/kvstore/etcd.go", .keepalive: "pkg/kvstore/etcd.go",
           .watchLifetime: "etcd server/etcdserver/api/v3rpc/watch.go",
           .writes: "the chart's clustermesh-apiserver (etcd.qps); pkg/kvstore/etcd.go",
@@ -88,6 +106,7 @@ extension FederationPreset {
           .lists: "agent/grpc-external/services/peerstream/stream_resources.go",
           .watchLifetime: "agent/grpc-external/services/peerstream/stream_resources.go",
           .backoff: "agent/consul/leader_peering.go",
+          .backoffLasts: "agent/consul/leader_peering.go",
           .streamDeadAfter: "agent/consul/leader_peering.go", .nameTTL: "agent/config/runtime.go",
         ]
       )
@@ -111,7 +130,8 @@ extension FederationPreset {
           .lookups: "nomad/service_registration_endpoint.go; nomad/rpc.go",
         ]
       )
-    case .federationV1: ("Kubernetes Federation v1", [:])
+    case .federationV1:
+      ("Kubernetes Federation v1", [.nameTTL: "dns.go of the federation's service controller"])
     case .fedsim: ("fedsim", [:])
     }
   }
@@ -120,7 +140,9 @@ extension FederationPreset {
   private static let reflector = "client-go tools/cache/reflector.go"
   private static let informers: Files =
     dns + [
-      .backoff: reflector, .watchLifetime: reflector, .lists: reflector,
+      .backoff: reflector, .backoffLasts: reflector, .watchLifetime: reflector, .lists: reflector,
+      .pageSize: "client-go tools/pager/pager.go",
+      .bookmarkEvery: "apiserver pkg/storage/cacher/cacher.go",
       .streamDeadAfter: "apimachinery pkg/util/net/http.go",
       .keepalive: "apimachinery pkg/util/net/http.go",
     ]
@@ -166,6 +188,13 @@ extension FederationPreset {
     ]
   }()
 
+  private static let oldKarmada: Files =
+    karmada + [
+      .evictions: "pkg/controllers/cluster/taint_manager.go",
+      .evictAfter: "pkg/controllers/cluster; cmd/webhook/app/options/options.go",
+    ]
+  private static let manifests = "operator/pkg/controlplane: manifests.go, webhook/mainfests.go"
+
   private static let karmadaProbes: Files = [
     .probeEvery: "pkg/controllers/status/cluster_status_controller.go",
     .probeTimeout: "pkg/util/membercluster_client.go",
@@ -173,7 +202,10 @@ extension FederationPreset {
   ]
 
   private static let ocm: Files = [
-    .strategy: "spokeagent.go of the work agent",
+    .strategy: "pkg/work/spoke/spokeagent.go", .reportEvery: "pkg/work/spoke/options.go",
+    .division: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
+    .ties: "pkg/placement/plugins/balance/balance.go",
+    .deletion: "pkg/work/spoke/controllers/finalizercontroller",
     .renewEvery: "pkg/registration/spoke/lease",
     .silence: "pkg/registration/hub/lease/controller.go",
     .ownStatus: "pkg/registration/spoke/managedcluster/available_reconcile.go",
@@ -184,7 +216,7 @@ extension FederationPreset {
     .workers: "pkg/work/hub/manager.go",
     .evictAfter: "pkg/registration/hub/taint/controller.go", .calls: "pkg/common/options/agent.go",
     .writes: "pkg/common/options/options.go",
-    .drift: "manifestwork_controller.go of the work agent",
+    .drift: "pkg/work/spoke/controllers/manifestcontroller",
   ]
 
   private static let clusternet: Files = [
@@ -192,6 +224,7 @@ extension FederationPreset {
     .retry: "pkg/known/constant.go",
     .silence: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .silenceFrom: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
+    .evictAfter: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .services: "pkg/controllers/mcs/serviceexport_controller.go",
   ]
 
@@ -206,6 +239,8 @@ extension FederationPreset {
       .writes: "cmd/controller-manager/app/controller-manager.go",
       .workers: defaults, .retry: "pkg/controller/util/worker.go", .retryOnReturn: defaults,
       .deletion: "pkg/controller/sync/controller.go",
+      .division: "pkg/controller/sync/controller.go", .drift: "pkg/controller/util/worker.go",
+      .callTimeout: "pkg/controller/sync/dispatch/operation.go",
     ]
   }()
 

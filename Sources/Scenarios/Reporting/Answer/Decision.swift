@@ -43,7 +43,9 @@ struct Decision {
       rows += [counts("dead endpoints named", .wrongAnswer), times("pods missing for", .lostRun)]
     }
     rows.append(times("run twice for", .doubleRun))
-    if has(.callLatency) { rows.append(counts("failed calls", .failedCall)) }
+    if has(.callLatency) {
+      rows += [counts("failed calls", .failedCall), times("the last of them after", .failedCall)]
+    }
     return rows + [counts("failed reads, writes", .failedRequest)]
   }
 
@@ -58,7 +60,7 @@ struct Decision {
   private func cell(_ stage: FailoverStage, _ loss: Loss) -> String? {
     if let time = loss.time(until: stage) { return PlainNumber.duration(time) }
     return switch loss.outcome.system?.failover {
-    case .noHub: "no hub"
+    case .noHub where stage != .detected: "no hub"
     case .off where stage != .detected: "failover off"
     default: "never"
     }
@@ -71,26 +73,38 @@ struct Decision {
       place, losses, rest in
       let counts = losses.map { $0.regions.isEmpty ? nil : number($0.count(Harm.failedCall)) }
       guard counts.contains(where: { $0 != nil }) else { return nil }
-      let words = CompareAnswer.each(counts).split(separator: " ", maxSplits: 1)
-      let first =
-        words[0] == "none"
-        ? "no call fails" : words[0] == "1" ? "1 call fails" : "\(words[0]) calls fail"
-      return "After a fault at \(place), \(first) \(words[1])\(rest)."
+      return "After a fault at \(place), \(failures(counts))\(rest)"
     }
   }
 
+  /// "139 calls fail in B and C, and none in A".
+  private func failures(_ counts: [String?]) -> String {
+    let spared = counts.indices.filter { counts[$0] == number(0) }.map(letter)
+    let others = counts.map { $0 == number(0) ? nil : $0 }
+    guard others.contains(where: { $0 != nil }) else {
+      return "no call fails in \(CompareAnswer.list(spared))"
+    }
+    let words = CompareAnswer.each(others).split(separator: " ", maxSplits: 1)
+    return (words[0] == "1" ? "1 call fails" : "\(words[0]) calls fail") + " \(words[1])"
+      + (spared.isEmpty ? "" : ", and none in \(CompareAnswer.list(spared))")
+  }
+
   private var moves: String {
+    let noticed = members.map { $0.time(until: .detected).map(PlainNumber.duration) }
+    let start =
+      noticed.contains { $0 != nil }
+      ? ". It is noticed after \(CompareAnswer.each(noticed))" : ""
     let times = members.map {
       ($0.time(until: .started) ?? $0.time(until: .shown)).map(PlainNumber.duration)
     }
-    guard times.contains(where: { $0 != nil }) else { return "; nothing moves elsewhere" }
-    return "; others take over after \(CompareAnswer.each(times))"
-      + (times.contains(nil) ? ", and never in the rest" : "")
+    guard times.contains(where: { $0 != nil }) else { return start + "; nothing moves elsewhere." }
+    return start + "; others take over after \(CompareAnswer.each(times))"
+      + (times.contains(nil) ? ", and never in the rest." : ".")
   }
 
   private var mistakes: String {
     let letters = hubs.indices.filter { hubs[$0].count(FailoverStage.evicted) > 0 }.map(letter)
     return letters.isEmpty
-      ? "" : "; in \(CompareAnswer.list(letters)) the hub gives up healthy members"
+      ? "." : "; in \(CompareAnswer.list(letters)) the hub gives up healthy members."
   }
 }

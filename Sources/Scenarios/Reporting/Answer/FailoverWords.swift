@@ -2,12 +2,12 @@ import Results
 import Statistics
 import Text
 
-/// What a hub did about clusters that it took for lost.
+/// What a hub did about clusters that it took for lost, and what befell those that came back.
 struct FailoverWords {
   let outcome: Outcome
 
   var text: String? {
-    let found = [progress, mistake].compactMap(\.self)
+    let found = [progress, mistake, deletions, forgotten].compactMap(\.self)
     return found.isEmpty ? nil : found.joined(separator: " ")
   }
 
@@ -33,8 +33,29 @@ struct FailoverWords {
       if last - median > median / 3 { text += " (the last after \(PlainNumber.duration(last)))" }
       break
     }
-    return text
-      + (time(.returned).map { ", and it runs in its old place again after \($0)." } ?? ".")
+    guard deletions == nil, let returned = time(.returned) else { return text + "." }
+    return text + ", and it runs in its old place again after \(returned)."
+  }
+
+  private var deletions: String? {
+    let count = Loss(outcome).count(Harm.lastCopyDeleted)
+    guard count > 0 else { return nil }
+    let (what, verb) =
+      count == 1 ? ("one object", "it is") : ("\(count.grouped) objects", "they are")
+    return "Once a cluster hears its hub again, it deletes \(what) that no other runs"
+      + (time(.returned).map { "; \(verb) created anew \($0) after the fault." } ?? ".")
+  }
+
+  private var forgotten: String? {
+    let loss = Loss(outcome)
+    guard let first = loss.shortest(.forgotten), let last = loss.longest(.forgotten) else {
+      return nil
+    }
+    return "A cluster that restarts has forgotten the services of the others, and finds them again "
+      + "after \(PlainNumber.duration(first))"
+      + (last - first < 1_000_000_000
+        ? "."
+        : "; those of one that it cannot reach are missing for \(PlainNumber.duration(last)).")
   }
 
   private var mistake: String? {

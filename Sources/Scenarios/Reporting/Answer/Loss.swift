@@ -12,6 +12,7 @@ struct Loss {
   }
 
   func time(until stage: FailoverStage) -> Int64? { median(stage.rawValue, .p50) }
+  func shortest(_ harm: Harm) -> Int64? { median(harm.rawValue, .min) }
   func longest(_ harm: Harm) -> Int64? { median(harm.rawValue, .max) }
   func count(_ kind: some RawRepresentable<String>) -> Int64 { median(kind.rawValue, .count) ?? 0 }
 

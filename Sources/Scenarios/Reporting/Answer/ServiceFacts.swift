@@ -6,6 +6,8 @@ struct ServiceFacts {
   struct Latency {
     var median: Int64
     var p99: Int64
+    /// From p40 to p60. Where answers come from two distances, the median may be of either.
+    var middle: ClosedRange<Int64>
   }
 
   /// Clients of a region; of one cluster alone where those of the region use several.
@@ -147,8 +149,8 @@ struct ServiceFacts {
   ) -> Latency? {
     let histogram = outcome.histogram(kind.metric, filter: users?.labels ?? .none, phase: phase)
     guard histogram.count > 0 else { return nil }
-    let found = histogram.quantiles(partsPerMillion: [500_000, 990_000])
-    return Latency(median: found[0], p99: found[1])
+    let found = histogram.quantiles(partsPerMillion: [400_000, 500_000, 600_000, 990_000])
+    return Latency(median: found[1], p99: found[3], middle: found[0]...found[2])
   }
 
   /// The longest first.

@@ -90,6 +90,7 @@ struct ServiceWords {
       for kind in facts.kinds {
         guard let before = facts.latency(kind, .normal), let now = facts.latency(kind, phase),
           isNoticed(before.median, now.median, both: phase == .after),
+          !before.middle.overlaps(now.middle),
           phase == .after || !facts.mostFailDuringFaults
         else { continue }
         let own = mostChanged(kind, phase, before.median, now.median)

@@ -38,7 +38,7 @@ enum FailoverStage: String, CaseIterable {
     case .started: "pod ready elsewhere"
     case .published: "known to the others"
     case .found: "named by lookups"
-    case .reached: "calls answered again"
+    case .reached: "first call there"
     case .returned: "back in its old place"
     case .mistaken: "healthy found lost"
     }

@@ -160,7 +160,10 @@ package enum FederationPreset: String, CaseIterable {
     switch self {
     case .linkerd: rules.peerHealth = .linkerdGateway
     case .lighthouse: rules.takesClustersAlike = true
-    case .kubefed: rules.keepsPlaces = true
+    case .istio, .clustermesh: rules.forgetsServices = true
+    case .kubefed:
+      rules.keepsPlaces = true
+      rules.driftDelay = .seconds(10)
     case .karmadaPush, .karmadaPull:
       rules.relaysServices = true
       rules.choosesByName = true
@@ -218,10 +221,7 @@ package enum FederationPreset: String, CaseIterable {
     case .nomad, .serf, .fedsim: break
     // No server of etcd ends a watch.
     case .makeMirror: watches.watchLifetime = PeerWatchSettings.endless
-    case .clustermesh:
-      // It starts the whole connection anew.
-      watches.actAsInformers()
-      watches.watchLifetime = PeerWatchSettings.endless
+    case .clustermesh: watches.actAsClusterMesh()
     default: watches.actAsInformers()
     }
   }

@@ -109,7 +109,11 @@ extension PlanBuilder {
     else { return }
     findings.add(
       .withoutEffect, "clients go on calling the pods of lost clusters, wherever new ones run",
-      at: view.caret("services"), help: "\"staleEndpoints\": \"withdraw\" leaves them out")
+      at: view.caret("services"),
+      help: federation.relaysServices
+        ? "so it is in this system: \"staleEndpoints\": \"keep\" accepts that; \"withdraw\" stands "
+          + "for a mesh beside it, whose services do not need the hub"
+        : "\"staleEndpoints\": \"withdraw\" leaves them out")
   }
 
   /// A member must be able to hear of its hub before it takes it for lost, and must have stopped

@@ -64,10 +64,13 @@ extension PlanBuilder {
     let views = view.views("services", ScenarioSchema.service)
     guard views.count == federation?.services.count else { return }
     var aliases: [(service: Int, node: JSONNode)] = []
+    // What a misspelt preset was meant to be may have a hub.
+    let isGuessed = view.node("strategy") == nil && federation?.system.name != view.text("preset")
     for (number, view) in views.enumerated() {
       if let node = view.node("externalName") { aliases.append((number, node)) }
       readRoutes(of: number, view)
-      if let service = federation?.services[number] { checkPods(of: service, view, strategy) }
+      guard !isGuessed, let service = federation?.services[number] else { continue }
+      checkPods(of: service, view, strategy)
     }
     follow(aliases)
   }

@@ -25,6 +25,20 @@ extension FederationState {
     }
   }
 
+  /// `cluster`, which has no hub to tell it, takes `peer` for gone.
+  mutating func noteLoss(of peer: ClusterID, by cluster: ClusterID, _ engine: inout Engine) {
+    let region = engine.groupRegion(peer)
+    guard setup.authority == nil, let fault = engine.faults.strikes[region],
+      fault.ended == .distantFuture,
+      engine.faults.strikes[engine.groupRegion(cluster)]?.ended != .distantFuture,
+      noticed.updateValue(fault.began, forKey: FederationLink(origin: peer, importer: cluster))
+        != fault.began
+    else { return }
+    engine.recorder.federation.aftermath.record(
+      FailoverWatch.Stage.detected.rawValue, engine.now - fault.began,
+      after: .init(region: region, at: fault.began))
+  }
+
   /// Endpoints that no hub places are missing only with their region.
   private func running(_ service: ServiceID, _ engine: inout Engine) -> Int {
     guard let plan = engine.plan.federation?.services[service] else { return 0 }

@@ -9,6 +9,11 @@ extension FederationState {
     forgetWhatPassed(&engine)
     closeFailover(at: end, &engine)
     for service in ready.indices { endLostRun(of: service, at: end, &engine) }
+    for g in engine.groups.indices {
+      for origin in forgotten[g]?.origins.members ?? [] {
+        learnServices(of: origin, in: g, at: end, &engine)
+      }
+    }
     closeDrifts(at: end, &engine)
     closeDeletions(at: end, &engine)
     closeShared(&engine)

@@ -87,6 +87,14 @@ extension FederationState {
       localStore(hub, &engine).record(of: object) != nil
     else { return }
     noteDoubleRun(of: object, in: g, until: engine.now, &engine)
+    guard failover.shownAt[object] == nil, let cause = failover.cause,
+      localStore(hub, &engine).record(of: engine.keys.catalogue.key(.deletion, of: object)) == nil
+    else { return }
+    for other in engine.groups.indices where other != hub && other != g {
+      if localStore(other, &engine).record(of: object)?.value.isRemoval == false { return }
+    }
+    engine.recorder.federation.aftermath.record(
+      Harm.lastCopyDeleted.rawValue, engine.now - cause.at, after: cause)
   }
 
   private mutating func noteDoubleRun(

@@ -24,7 +24,10 @@ extension FederationState {
       callLimits[FederationLink(origin: cluster, importer: peer)] = nil
     }
     for number in openCommits[cluster].removeAll() { _ = takeCommit(number) }
-    if !isSettled { checkCursors(in: cluster, &engine) }
+    if !isSettled {
+      checkCursors(in: cluster, &engine)
+      forgetServices(in: cluster, &engine)
+    }
     step(plane: cluster, .started(epoch: epoch + 1, isSettled: isSettled), &engine)
   }
 
@@ -69,6 +72,11 @@ extension FederationState {
       if relisting.insert(link).inserted { resyncs[link, default: 0] += 1 }
     case .observe(.listed, let origin):
       relisting.remove(FederationLink(origin: origin, importer: cluster))
+      learnServices(of: origin, in: cluster, at: engine.now, &engine)
+    case .observe(.streamDead, let origin) where setup.peerHealth == nil:
+      noteLoss(of: origin, by: cluster, &engine)
+    case .judged(let peer, let verdict) where setup.authority == nil:
+      if verdict == .bad { noteLoss(of: peer, by: cluster, &engine) }
     case .refused(let count, let peer):
       engine.recorder.federation.refused(region: engine.groupRegion(peer), count: count)
     case .judged(let member, let verdict): noteVerdict(verdict, on: member, &engine)

@@ -51,12 +51,35 @@ extension FederationState {
     publish(service, cluster, &engine)
   }
 
+  /// `cluster` restarts, and with it, in some systems, goes what it knew of the services of others.
+  mutating func forgetServices(in cluster: ClusterID, _ engine: inout Engine) {
+    guard engine.plan.federation?.system.forgetsServices == true else { return }
+    let origins = engine.groups.indices.filter { origin in
+      setup.source(ofCopiesFrom: origin, at: cluster) == origin
+        && ready.indices.contains { ready[$0][origin] > 0 }
+    }
+    forgotten[cluster] = (ClusterSet(origins), engine.now)
+  }
+
+  /// `cluster` has a list of `origin`, or the run is over.
+  mutating func learnServices(
+    of origin: ClusterID, in cluster: ClusterID, at time: SimTime, _ engine: inout Engine
+  ) {
+    guard let (origins, since) = forgotten[cluster], origins.contains(origin) else { return }
+    forgotten[cluster]?.origins.remove(origin)
+    engine.recorder.federation.aftermath.record(
+      Harm.forgotten.rawValue, time - since,
+      after: .init(region: engine.groupRegion(cluster), at: since))
+  }
+
   /// Returns the answer of member `m` to a lookup of `service`, or of its pods in `cluster`.
   mutating func endpoints(
     of service: ServiceID, at m: MemberPlace, in cluster: ClusterID?, _ engine: inout Engine
   ) -> ServiceAnswer {
     let g = engine.runtimes[m].group
+    let unknown = forgotten[g]?.origins ?? ClusterSet()
     if let cluster {
+      if unknown.contains(cluster) { return .nxdomain }
       return directory.resolve(
         engine.finalService(service), in: cluster, view: engine.members[m].store)
     }
@@ -68,7 +91,7 @@ extension FederationState {
     let lost = isWithdrawn ? planes[g].unheardSources(at: engine.now) : ClusterSet()
     var answer = directory.resolve(
       final, from: g, view: engine.members[m].store, choice: choice, lost: lost,
-      trustsLosses: treatment == .withdrawAll)
+      trustsLosses: treatment == .withdrawAll, unknown: unknown)
     if engine.plan.federation?.system.takesClustersAlike == true, !isHeadless,
       case .endpoints(let backends) = answer
     {

@@ -70,6 +70,11 @@ struct FederationState: Sendable {
   var resyncs: [FederationLink: Int] = [:]
   /// Those that are not finished; looked up only.
   var relisting: Set<FederationLink> = []
+  /// Whose services a cluster has forgotten with its restart, and when that was; looked up only.
+  var forgotten: [ClusterID: (origins: ClusterSet, since: SimTime)] = [:]
+  /// Without a hub, the start of the last fault of an origin that its importer has noticed; looked
+  /// up only.
+  var noticed: [FederationLink: SimTime] = [:]
 
   init(
     setup: FederationSetup, choice: EndpointChoice, agents: PlaceTable<ClusterID, Station>,
