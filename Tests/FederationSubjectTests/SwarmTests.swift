@@ -70,7 +70,8 @@ final class SwarmTests: XCTestCase {
     .wavesAtOnce: (8_631_888_207_412_748, "K5"), .lostPod: (1_400_416_832_657_618, "K2"),
     .endlessPatience: (3_478_180_272_081_167, "K6"), .driftStays: (264_067_193_367_164, "F1"),
     .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
-    .forgetfulGossip: (7_344_025_166_865_781, "F2"),
+    .noSoak: (3_045_933_958_955_360, "K5"), .agentsKeepUnlisted: (6_717_404_888_216_029, "F21"),
+    .forgetfulGossip: (7_902_454_437_570_247, "F2"),
   ]
 
   func testVariedTrialsFindEachFaultByItsPromise() throws {

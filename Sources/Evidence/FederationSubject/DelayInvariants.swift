@@ -36,7 +36,8 @@ struct DelayInvariants: WorldObserver {
       repeating: Array(repeating: Copy(), count: trial.members), count: options.objects)
     toldOf = Array(repeating: 0, count: trial.members)
     trustsStamps = self.options.variation[.lagMs] == nil
-    guard trial.options.map(\.name) == [Variation.Word.lostMessages.rawValue] else { return }
+    let others = trial.options.filter { !Variation.narrowWindow.contains($0) }
+    guard others.map(\.name) == [Variation.Word.lostMessages.rawValue] else { return }
     let (network, disk) = (trial.network, trial.disk)
     let way = network.oneWay.flatMap { $0 }.max() ?? .zero
     let step: SimDuration = way + network.jitter + disk.syncMinimum + disk.syncMean

@@ -21,6 +21,11 @@ extension FederatedCluster {
     if case .notOwner(let owner)? = catalogue.refusal(ofWriteTo: key, by: plane.cluster) {
       return io.reply(.notLeader(hint: NodeID(Int(owner.index))), to: request.id)
     }
+    if options.variation[.cools] != nil, number > 0,
+      io.incarnation > 0 || io.now - .zero > .seconds(2) * Int64(number)
+    {
+      return io.reply(.unsupported, to: request.id)
+    }
     // Whether it is there to be marked is not known before that.
     if isBeingWritten(key) {
       return io.reply(.refused, to: request.id)
@@ -28,7 +33,7 @@ extension FederatedCluster {
     // The lowest byte of a workload is for its pods.
     let identity = UInt64(bitPattern: value) << (options.workload(number) == nil ? 0 : 8)
     let mutation: Mutation =
-      value % 5 == 0
+      value % (options.variation[.deletes] == nil ? 5 : 2) == 0
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
       : .put(key, Value(identity: identity, sizeInBytes: 100))
     commit([mutation] + order(value), .client(request.id), &io)

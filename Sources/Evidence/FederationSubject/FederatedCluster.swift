@@ -42,8 +42,8 @@ public struct FederatedCluster: SimulatedNode {
   /// Of a hub with that fault: what it may still write, and the members that it gave up.
   private var turns: TokenBucket?
   private var givenUp = ClusterSet()
-  /// The instant at which each part is woken next; looked up only.
-  private var wakes: [PlanePart: SimTime] = [:]
+  /// The instants at which each part is to be woken; looked up only.
+  private var wakes: [PlanePart: [SimTime]] = [:]
 
   public init(
     id: NodeID, peers: [NodeID], options: Options, image: DurableImage,
@@ -63,7 +63,9 @@ public struct FederatedCluster: SimulatedNode {
     plane = ControlPlane(cluster, setup, seed: io.uniform(below: 1 << 53))
     turns = options.dropsBeyond.map { TokenBucket($0) }
     nextLoss = Array(repeating: .zero, count: count)
-    if options.strategy.isKarmada { silence = SilenceWatch(clusterCount: count) }
+    if options.strategy.isKarmada {
+      silence = SilenceWatch(clusterCount: count, probes: setup.strategy == .hubPush, at: io.now)
+    }
     let transactions = CommitLog.transactions(in: image)
     // What its controllers see first is the cache of a server that is behind.
     let unknown = Int(io.uniform(below: UInt64(transactions.count / 2 + 1)))
@@ -115,6 +117,7 @@ public struct FederatedCluster: SimulatedNode {
   }
 
   /// Light loss spares the end of a stream, which nobody repeats: to miss that is a silent cut.
+  /// So it is to miss a hub's probes.
   private mutating func loses(
     _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
   ) -> Bool {
@@ -122,7 +125,7 @@ public struct FederatedCluster: SimulatedNode {
     let link = setup.strategy == .gossip ? 0 : peer.index
     guard nextLoss[link] <= io.now, strikes(.lostMessages, &io) else { return false }
     switch message {
-    case .stream(.closed), .stream(.gone): return false
+    case .stream(.closed), .stream(.gone), .probe, .probed: return false
     default: nextLoss[link] = io.now + Variation.lossPause
     }
     return true
@@ -135,7 +138,9 @@ public struct FederatedCluster: SimulatedNode {
     case .message(let payload, let peer):
       if case .renewal = payload.message, givenUp.contains(ClusterID(peer.index)) { return }
       if loses(payload.message, from: peer, &io) { return }
-      if case .probed = payload.message { silence?.heard(ClusterID(peer.index), at: io.now) }
+      if case .probed(let number) = payload.message {
+        silence?.answered(number, by: ClusterID(peer.index), at: io.now)
+      }
       if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
         io.mark(.callRefused)
         return io.send(PlanePayload(message: refusal), to: peer)
@@ -153,10 +158,14 @@ public struct FederatedCluster: SimulatedNode {
     case .timer(Self.serviceTimer):
       tellOfService(&io)
       let isHub = plane.cluster == setup.center
-      if isHub || options.variation[.fences] != nil { silence?.round(isHub: isHub, &io) }
+      if isHub || options.variation.isFenced(setup.strategy) { silence?.round(isHub: isHub, &io) }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
-      if let part = PlanePart(code: UInt64(key.number)) { meet(.wake(part), &io) }
+      guard let part = PlanePart(code: UInt64(key.number)) else { return }
+      let now = io.now
+      wakes[part]?.removeAll { $0 <= now }
+      setTimer(for: part, &io)
+      meet(.wake(part), &io)
     case .disk(let ticket, .synced): synced(ticket, &io)
     case .disk(_, .failed): io.halt("its disk failed")
     case .disk: break
@@ -186,16 +195,20 @@ public struct FederatedCluster: SimulatedNode {
         }
         propose(mutations, token, &io)
       case .wake(let part, let time):
-        // The earlier one stays: whoever is woken asks again.
-        if let other = wakes[part], io.now < other, other <= time { continue }
-        wakes[part] = time
-        io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
+        let isFirst = wakes[part]?.allSatisfy { time < $0 } ?? true
+        wakes[part, default: []].append(time)
+        if isFirst { setTimer(for: part, &io) }
       case .evicted(let member):
         if options.strategy == .givenUpForGood { givenUp.insert(member) }
       case .observe, .judged, .refused, .stopped: break
       }
     }
     effects.removeAll(keepingCapacity: true)
+  }
+
+  private func setTimer(for part: PlanePart, _ io: inout NodeIO<PlanePayload>) {
+    guard let time = wakes[part]?.min() else { return }
+    io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
   }
 
   /// What is left of a transaction by the fault that the strategy has; nil for nothing at all.

@@ -40,8 +40,8 @@ public enum FederationCheck {
   }
 
   private struct Source: TrialSource {
-    /// Of eight trials two are plain, one has light loss alone, and five are varied, three of them
-    /// with crashes within steps.
+    /// Of eight trials two are plain, one has light loss alone, and five are varied: one of them
+    /// with all limits at their least, three with crashes within steps.
     func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
       var trial = plainTrial(seed: seed, configuration)
       var draws = Draws(seed: seed, .swarm, 4)
@@ -49,11 +49,16 @@ public enum FederationCheck {
       if kind == 2 {
         trial.faults = FaultPlan([])
         trial.options = [OptionWord(Variation.Word.lostMessages.rawValue, 8)]
+        if draws.isOne(in: 2) { trial.options += Variation.narrowWindow }
       }
       if kind > 2 { trial.options = Variation.words(&draws) }
+      if kind == 3 { Variation.tighten(&trial.options) }
       if kind > 4, configuration.faultKinds.contains(.crashAtStep), configuration.maximumFaults > 0
       {
         addCrashes(to: &trial, &draws)
+      }
+      for habit in Variation.habits where kind > 2 && draws.isOne(in: 2) {
+        trial.options.append(OptionWord(habit.rawValue, 1))
       }
       return trial
     }

@@ -12,7 +12,7 @@ public struct FederationOptions: Sendable {
     /// Mirrors that list after a silence and at their start; a hub and agents with the habits of
     /// Karmada's presets: they write at a limited rate, carry out each removal before they order
     /// anew, take objects off members that are silent, and pass services on.
-    case informers, karmada
+    case informers, karmada, pushedKarmada
     /// Strategies with an injected fault, which break their promises.
     case forgetfulGossip, gullibleGossip, gulliblePush
     case naiveMirror, mirrorKeepsUnlisted, mirrorStopsWhenGone, mirrorRunsAhead
@@ -36,14 +36,18 @@ public struct FederationOptions: Sendable {
     /// A hub that knows no waves, loses a pod, or waits for the silent for ever; members that leave
     /// changed copies alone, or never stop; servers that take their time to send again.
     case wavesAtOnce, lostPod, endlessPatience, driftStays, neverFenced, lateResends
+    /// A hub that lets no wave soak; agents that keep what a list of orders does not have.
+    case noSoak, agentsKeepUnlisted
 
     /// The same without its fault; nil for those that have none.
     public var sound: Strategy? {
       switch self {
       case .peerWatch, .broker, .hubPull, .hubPush, .snapshotDiff, .gossip: nil
       case .finalizers, .pushedFinalizers, .orphans, .pushedOrphans: nil
-      case .informers, .karmada: nil
-      case .trustsCache, .hastyMoves, .wavesAtOnce, .lostPod, .driftStays: .hubPull
+      case .informers, .karmada, .pushedKarmada: nil
+      case .trustsCache, .hastyMoves, .wavesAtOnce, .lostPod, .driftStays, .noSoak,
+        .agentsKeepUnlisted:
+        .hubPull
       case .endlessPatience, .neverFenced: .karmada
       case .informersKeepGone: .informers
       case .droppedTurns, .unwrittenLeases, .givenUpForGood, .keptOnReturn, .hubKeepsServices:
@@ -62,7 +66,7 @@ public struct FederationOptions: Sendable {
     public var fault: String? {
       switch self {
       case .peerWatch, .broker, .hubPull, .hubPush, .snapshotDiff, .gossip, .finalizers,
-        .pushedFinalizers, .orphans, .pushedOrphans, .informers, .karmada:
+        .pushedFinalizers, .orphans, .pushedOrphans, .informers, .karmada, .pushedKarmada:
         nil
       case .forgetfulGossip: "Deletions are forgotten before everybody has heard of them."
       case .gullibleGossip: "Late rumours are believed over what is newer."
@@ -92,6 +96,8 @@ public struct FederationOptions: Sendable {
       case .endlessPatience: "A hub never gives up a silent member."
       case .driftStays: "Members leave alone what others change in their copies."
       case .neverFenced: "Members run on though their hub is silent."
+      case .noSoak: "A wave follows as soon as the last one has its change."
+      case .agentsKeepUnlisted: "Agents keep copies that a list of their orders does not have."
       case .lateResends: "What was lost is sent again only after seconds."
       }
     }
@@ -102,7 +108,7 @@ public struct FederationOptions: Sendable {
     var way: FederationStrategy {
       switch sound ?? self {
       case .finalizers, .orphans, .karmada: .hubPull
-      case .pushedFinalizers, .pushedOrphans: .hubPush
+      case .pushedFinalizers, .pushedOrphans, .pushedKarmada: .hubPush
       case let strategy: FederationStrategy(rawValue: strategy.rawValue) ?? .peerWatch
       }
     }
@@ -118,17 +124,17 @@ public struct FederationOptions: Sendable {
     var habits: MirrorHabits {
       switch self {
       case .naiveMirror: .makeMirror
-      case .mirrorKeepsUnlisted: .keepsUnlisted
+      case .mirrorKeepsUnlisted, .agentsKeepUnlisted: .keepsUnlisted
       case .mirrorStopsWhenGone: .stopsWhenGone
       case .mirrorRunsAhead: .cursorRunsAhead
-      case .informers, .karmada: .informer
+      case .informers: .informer
       case .informersKeepGone: [.informer, .keepsUnlisted]
-      default: sound == .karmada ? .informer : []
+      default: isKarmada ? .informer : []
       }
     }
 
     /// Whether it has all that Karmada's presets have.
-    var isKarmada: Bool { (sound ?? self) == .karmada }
+    var isKarmada: Bool { [.karmada, .pushedKarmada].contains(sound ?? self) }
 
     /// Whether its members put right what others change in their copies.
     var correctsDrift: Bool { way.hasHub && deletion != .orphan }
@@ -222,6 +228,7 @@ public struct FederationOptions: Sendable {
     case .hastyFinalizers: setup.placement?.deletionGrace = .zero
     case .trustsCache: setup.placement?.trustsCache = true
     case .wavesAtOnce: setup.placement?.rollout = nil
+    case .noSoak: setup.placement?.rollout?.soak = .zero
     case .lostPod: setup.placement?.workloads[KeyID(UInt32(setup.clusterCount))]?.replicas -= 1
     case .endlessPatience: setup.placement?.health?.evictAfter = nil
     case .driftStays: setup.placement?.correctsDrift = false
@@ -235,8 +242,9 @@ public struct FederationOptions: Sendable {
     setup.sharesServices = true
     setup.relaysServices = !(strategy == .hubKeepsServices && isHub)
     setup.placement?.controllers.ownWrites = strategy == .droppedTurns ? nil : Self.writes
-    setup.placement?.health = HealthRule(.karmadaPull, evictAfter: .milliseconds(500))
-    // Silence of 2 s.
+    setup.placement?.health = HealthRule(
+      strategy.way == .hubPush ? .karmadaPush : .karmadaPull, evictAfter: .milliseconds(500))
+    // Silence of 2 s, or probes that fail for 1.5 s.
     setup.placement?.health?.haste = 20
     setup.placement?.rules.removesFirst = true
     setup.placement?.rules.evictions = EvictionPace(workers: 3, pause: .milliseconds(100))

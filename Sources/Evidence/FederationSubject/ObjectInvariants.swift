@@ -336,7 +336,8 @@ public struct ObjectInvariants: WorldObserver {
     let wanted = isGone ? 0...0 : min(slots, candidates(for: object))...slots
     if !wanted.contains(works[object].count) {
       return report(
-        "K2", "slots", "the hub has \(works[object].count) works for k\(object), not \(slots)",
+        "K2", "slots",
+        "the hub has \(works[object].count) works for k\(object), not \(wanted.upperBound)",
         hub, time)
     }
     if candidates(for: object) >= slots, works[object].members.contains(where: drained.contains) {

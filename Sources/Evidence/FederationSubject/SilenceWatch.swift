@@ -7,22 +7,40 @@ import SimKernel
 /// rounds of half a second, so that pauses and jumps of clocks accuse nobody.
 struct SilenceWatch: Sendable {
   static let fence = SimDuration.milliseconds(1_500)
-  /// The silence after which a hub of the trials finds a member lost.
-  private static let grace = SimDuration.seconds(2)
-  /// Rounds: more than that, the time for which it is tolerated, and a look or two.
-  private static let longSilence = 8
+  /// The time in which the answer to a probe counts.
+  private static let probeTimeout = SimDuration.milliseconds(1_600)
 
   private struct Peer {
     var silentRounds = 0
-    var heardAt = SimTime.zero
+    var heardAt: SimTime?
+    var probe = (number: UInt32.zero, sentAt: SimTime.zero)
     var (isLost, isGivenUp) = (false, false)
   }
   private var peers: [Peer]
   private var isStopped = false
+  /// Whether the hub asks its members, which send no signs of life.
+  private let probes: Bool
+  /// The least silence after which a hub of the trials finds a member lost.
+  private let grace: SimDuration
+  /// Rounds: more than the longest, the time for which it is tolerated, and a look or two.
+  private let longSilence: Int
 
-  init(clusterCount: Int) { peers = Array(repeating: Peer(), count: clusterCount) }
+  init(clusterCount: Int, probes: Bool, at start: SimTime) {
+    self.probes = probes
+    peers = Array(repeating: Peer(), count: clusterCount)
+    (grace, longSilence) = probes ? (.milliseconds(1_500), 14) : (.seconds(2), 8)
+    // For all that a member knows when it starts, its hub has always been silent.
+    peers[0].silentRounds = Int(start.nanoseconds / TrialService.interval.nanoseconds)
+  }
 
-  /// A hub has stored a member's sign of life, or a member has its hub's answer.
+  /// A hub has the answer of a member, or a member that of its hub.
+  mutating func answered(_ number: UInt32, by peer: ClusterID, at now: SimTime) {
+    let probe = peers[Int(peer.index)].probe
+    peers[Int(peer.index)].silentRounds = 0
+    if probe.number == number, now - probe.sentAt < Self.probeTimeout { heard(peer, at: now) }
+  }
+
+  /// A sign of life counts: a hub has stored it, or it came in time.
   mutating func heard(_ peer: ClusterID, at now: SimTime) {
     peers[Int(peer.index)].silentRounds = 0
     peers[Int(peer.index)].heardAt = now
@@ -30,6 +48,7 @@ struct SilenceWatch: Sendable {
 
   mutating func saw(_ effect: PlaneEffect, _ io: inout NodeIO<PlanePayload>) {
     switch effect {
+    case .send(.probe(let number), let peer, _): peers[Int(peer.index)].probe = (number, io.now)
     case .stopped(let isDown):
       isStopped = isDown
       io.note(.told(Told.stopped, isDown ? 1 : 0))
@@ -37,8 +56,10 @@ struct SilenceWatch: Sendable {
       (peers[Int(member.index)].isLost, peers[Int(member.index)].isGivenUp) = (false, false)
     case .judged(let member, .bad):
       peers[Int(member.index)].isLost = true
-      let silence = io.now - peers[Int(member.index)].heardAt
-      guard silence < Self.grace else { return }
+      // A hub that has just started believes its first probe.
+      guard let heardAt = peers[Int(member.index)].heardAt ?? (probes ? nil : .zero) else { return }
+      let silence = io.now - heardAt
+      guard silence < grace else { return }
       io.broke(
         "K6", "hasty", "finds n\(member.index + 1) lost \(silence.text) after a sign of life")
     case .evicted(let member):
@@ -53,7 +74,7 @@ struct SilenceWatch: Sendable {
   mutating func round(isHub: Bool, _ io: inout NodeIO<PlanePayload>) {
     for i in isHub ? 1..<peers.count : 0..<1 {
       peers[i].silentRounds += 1
-      guard peers[i].silentRounds > Self.longSilence else { continue }
+      guard peers[i].silentRounds > longSilence else { continue }
       if isHub, !peers[i].isGivenUp {
         io.broke("K6", "silent", "does not give up n\(i + 1), which has been silent for long")
       } else if !isHub, !isStopped {

@@ -29,6 +29,11 @@ struct Variation: Sendable {
     case startsCurrent
     /// Light loss: one in so many messages, and no two of one link within `lossPause`.
     case lostMessages
+    /// Every other write is a deletion, not one in five.
+    case deletes
+    /// Object n is left alone after 2n s, or once its owner has restarted: no later write mends
+    /// what went wrong.
+    case cools
 
     fileprivate var choices: [Int64] {
       switch self {
@@ -41,7 +46,7 @@ struct Variation: Sendable {
       case .lostCommits, .unheardCommits, .refusedCalls, .lostMessages: [4, 16]
       case .pods: [1, 1, 2, 3]
       case .wave: [1, 1, 2]
-      case .callsTogether, .byHand, .fences, .startsCurrent: [1]
+      case .deletes, .cools, .callsTogether, .byHand, .fences, .startsCurrent: [1]
       case .lagMs: [500, 2_000]
       }
     }
@@ -51,6 +56,7 @@ struct Variation: Sendable {
   static let replicas = 7
   /// Stores and connections say no for so long, by their cluster's clock.
   static let unrest = SimDuration.seconds(12)
+  static let soak = SimDuration.milliseconds(50)
   static let lossPause = SimDuration.seconds(2)
 
   private var values: [(word: Word, value: Int)] = []
@@ -65,12 +71,27 @@ struct Variation: Sendable {
     return true
   }
 
-  /// Each word with probability 1/4; `startsCurrent` with 3/4.
+  /// How clients write.
+  static let habits = [Word.deletes, .cools]
+
+  /// Each of the other words with probability 1/4; `startsCurrent` with 3/4.
   static func words(_ draws: inout Draws) -> [OptionWord] {
-    Word.allCases.compactMap { word in
+    Word.allCases.filter { !habits.contains($0) }.compactMap { word in
       let value = word.choices[Int(draws.below(UInt64(word.choices.count)))]
       return draws.below(4) < (word == .startsCurrent ? 3 : 1)
         ? OptionWord(word.rawValue, value) : nil
+    }
+  }
+
+  /// One frame at a time, with room for all that waits: no backlog builds up.
+  static let narrowWindow = [
+    OptionWord(Word.windowFrames.rawValue, 1), OptionWord(Word.batchLimit.rawValue, 64),
+  ]
+
+  /// Sets all limits to their least at once, which few draws do.
+  static func tighten(_ words: inout [OptionWord]) {
+    for limit in [Word.batchLimit, .windowFrames, .pageSize, .workers, .callBurst, .fanOut] {
+      words = words.filter { $0.name != limit.rawValue } + [OptionWord(limit.rawValue, 1)]
     }
   }
 
@@ -84,6 +105,11 @@ struct Variation: Sendable {
     return workload
   }
 
+  /// A hub that writes into its members has nobody there to stop anything.
+  func isFenced(_ strategy: FederationStrategy) -> Bool {
+    self[.fences] != nil && strategy == .hubPull
+  }
+
   func apply(to setup: inout FederationSetup) {
     if let limit = self[.batchLimit] { setup.watches.batchLimit = limit }
     if let frames = self[.windowFrames] { setup.watches.windowFrames = frames }
@@ -95,10 +121,10 @@ struct Variation: Sendable {
       setup.agents.workers = workers
       setup.placement?.controllers.workers = workers
     }
-    if self[.fences] != nil { setup.placement?.health?.fenceAfter = SilenceWatch.fence }
+    if isFenced(setup.strategy) { setup.placement?.health?.fenceAfter = SilenceWatch.fence }
     setup.watches.compareEvery = duration(.compareMs)
     setup.agents.reportEvery = duration(.reportMs)
     setup.agents.callsTogether = self[.callsTogether] != nil
-    setup.placement?.rollout = self[.wave].map { Rollout(wave: $0, soak: .milliseconds(50)) }
+    setup.placement?.rollout = self[.wave].map { Rollout(wave: $0, soak: Self.soak) }
   }
 }

@@ -5,8 +5,8 @@ import KeyValue
 import SimKernel
 
 /// What a hub orders of its members, and what they make of it: pods add up (K2), changes go out in
-/// waves (K5), and copies are what was ordered, whoever changed them (F1). Watches
-/// `FederatedCluster`.
+/// waves that soak (K5), an agent has what its cursor says (F21), and copies are what was ordered,
+/// whoever changed them (F1). Watches `FederatedCluster`.
 struct WorkInvariants: WorldObserver {
   /// One object in one member.
   private struct Place {
@@ -15,6 +15,8 @@ struct WorkInvariants: WorldObserver {
     var isChangedByHand = false
     /// The hub's revision of the work, and that which the member has reported.
     var (ordered, reported): (UInt64, UInt64) = (0, 0)
+    /// The instant at which the hub first had the report of that work.
+    var doneAt: SimTime?
   }
 
   private(set) var finding: Finding?
@@ -28,6 +30,7 @@ struct WorkInvariants: WorldObserver {
   private var mayMove: Bool
   /// By cluster, whether its fence is down.
   private var isStopped: [Bool]
+  private var areClocksTrue = true
   private var witnessed = (workloads: 0, waves: 0)
 
   init(_ trial: Trial, _ options: FederationOptions) {
@@ -53,10 +56,15 @@ struct WorkInvariants: WorldObserver {
     if node.index == 0 { mayMove = true }
   }
 
+  mutating func clockChanged(_ node: NodeID, _ clock: NodeClock, at time: SimTime) {
+    areClocksTrue = false
+  }
+
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard !places.isEmpty else { return }
     switch note {
     case .told(Told.stopped, let isDown): isStopped[node.index] = isDown == 1
+    case .told(0, let revision) where node.index > 0: reached(revision, by: node, at: time)
     case .told(Told.deletedByHand, let object):
       places[Int(object)][node.index].copy = 0
       fallthrough
@@ -82,16 +90,50 @@ struct WorkInvariants: WorldObserver {
     let object = Int(meaning.object.index) - catalogue.clusterCount
     switch meaning.role {
     case .cluster: mayMove = true
-    case .report(let member): places[object][Int(member.index)].reported = UInt64(bitPattern: value)
+    case .report(let member):
+      var place = places[object][Int(member.index)]
+      place.reported = UInt64(bitPattern: value)
+      if place.doneAt == nil, place.reported >= place.ordered { place.doneAt = time }
+      places[object][Int(member.index)] = place
     case .work(let member):
       places[object][Int(member.index)].work = value
       places[object][Int(member.index)].ordered = toldOf
+      places[object][Int(member.index)].doneAt = nil
       guard value != 0, let wave = options.variation[.wave] else { return }
       witnessed.waves += 1
+      if wave == 1 { checkSoak(of: object, value, at: time) }
       let open = places[object].count { $0.work != 0 && $0.reported < $0.ordered }
       guard open > wave, !mayMove else { return }
       report("K5", "wave", "k\(object) changes in \(open) members at once, not \(wave)", 0, time)
     default: break
+    }
+  }
+
+  /// Another member gets the version `value`.
+  private mutating func checkSoak(of object: Int, _ value: Int64, at time: SimTime) {
+    guard !mayMove, areClocksTrue,
+      let last = places[object].filter({ $0.work == value }).compactMap(\.doneAt).max(),
+      time - last < Variation.soak
+    else { return }
+    report(
+      "K5", "soak", "k\(object) goes on after \((time - last).text), not \(Variation.soak.text)", 0,
+      time)
+  }
+
+  /// The cursor of an agent has come to `revision` of its hub.
+  private mutating func reached(_ revision: UInt64, by node: NodeID, at time: SimTime) {
+    guard options.strategy.way == .hubPull, options.strategy.deletion != .orphan else { return }
+    for object in places.indices {
+      let place = places[object][node.index]
+      guard place.ordered > 0, place.ordered <= revision, place.copy != place.work,
+        !place.isChangedByHand
+      else {
+        continue
+      }
+      report(
+        "F21", "order",
+        "the cursor of \(node) is past the order for k\(object), which it has not met",
+        node.index, time)
     }
   }
 
