@@ -11,6 +11,7 @@ enum Step {
   case note(Int, NodeObservation)
   case state(Int, NodeStatement)
   case call(process: Int)
+  case hear(Int, from: Int)
   case fault(Fault, Int)
   case clock(Int, NodeClock)
   case healed([Int])
@@ -40,6 +41,7 @@ struct Story<Observer: WorldObserver> {
         NodeID(i), incarnation: starts[i] ?? 0, image: DurableImage(), at: time)
       starts[i, default: 0] += 1
       probes[i] = nil
+    case .hear(let i, let peer): observer.delivered(from: NodeID(peer), to: NodeID(i), at: time)
     case .stop(let i): observer.stopped(NodeID(i), at: time)
     case .probe(let i, let probe):
       observer.probed(NodeID(i), before: probes[i], after: probe, at: time)

@@ -3,13 +3,14 @@ import Invariants
 import SimKernel
 import XCTest
 
-/// What is promised for a time, or soon: C4, L1, L6, L7, P2 and X3.
+/// What is promised for a time, or soon: C4, C5, L1, L6, L7, L9, P2 and X3.
 final class TimelyTests: XCTestCase {
   private func check(_ rows: [Row]) {
     var limits = CalmLimits()
     limits.answer = .milliseconds(50)
     limits.following = .milliseconds(40)
     limits.session = .milliseconds(500)
+    limits.resigning = .seconds(2)
     limits.rest = .milliseconds(100)
     for row in rows {
       row.check(RaftInvariants(nodes: 3, members: 3, limits: limits), after: Pieces.calm)
@@ -33,6 +34,32 @@ final class TimelyTests: XCTestCase {
         behind + [.append(1, 2, 1), .follower(1, 1, commit: 1, last: 2)]
           + [.append(2, 2, 1), .follower(2, 1, last: 2)] + later),
       Row("one that a fault holds up", finds: nil, [pause(for: 400)] + behind + later),
+    ])
+  }
+
+  func testALeaderThatHearsNoQuorumStepsDown() {
+    let late: [Step] = [.wait(2_100), .hear(1, from: 2)]
+    check([
+      Row("a leader that hears nobody", finds: "L9/leader", late),
+      Row(
+        "one that heard a peer", finds: nil,
+        [.wait(500), .hear(0, from: 1), .wait(1_600), .hear(1, from: 2)]),
+      Row("one that stepped down", finds: nil, [.follower(0, 1, commit: 1, last: 1)] + late),
+      Row("one that was paused", finds: nil, [pause(for: 400)] + late),
+    ])
+  }
+
+  func testALeaderCountsOnWhatItWasToldInItsTerm() {
+    let held: [Step] = [.append(0, 2, 1), .append(1, 2, 1), .durable(1, 2, 1)]
+    let credit = Step.state(0, .credited(peer: NodeID(1), index: 2))
+    check([
+      Row("told", finds: nil, held + [.acknowledge(1, 2, 1, to: 0), credit]),
+      Row("told of less", finds: "C5/untold", held + [.acknowledge(1, 1, 1, to: 0), credit]),
+      Row(
+        "taken back", finds: "C5/forgotten",
+        held + [
+          .acknowledge(1, 2, 1, to: 0), credit, .state(0, .credited(peer: NodeID(1), index: 1)),
+        ]),
     ])
   }
 

@@ -37,7 +37,8 @@ struct ApplyQueue: Sendable {
     underway -= 1
     let job = jobs[first]
     first += 1
-    if first == jobs.count || first >= 1_024 {
+    // The front is given back once it outweighs the rest: O(1) amortised.
+    if first > jobs.count / 2 {
       jobs.removeFirst(first)
       first = 0
     }

@@ -38,7 +38,10 @@ extension Member {
     } catch {
       return fail("cannot persist an append: \(error)")
     }
-    if let snapshot = message.snapshot { acceptState(of: snapshot, at: now, output: &output) }
+    if let snapshot = message.snapshot {
+      acceptState(of: snapshot, at: now, output: &output)
+      serveAppliedReads(output: &output)
+    }
     answer(message.responses, at: now, books: &books, output: &output)
     afterApplying(at: now, output: &output)
     runLoop(at: now, books: &books, output: &output)

@@ -87,15 +87,9 @@ extension Member {
   /// Keeps the state that came with a snapshot message until Raft takes the snapshot, or not.
   mutating func keep(_ state: StateSnapshot?) {
     guard let state, state.applied > appliedIndex else { return }
-    incomingStates.removeAll { $0.applied == state.applied }
-    if incomingStates.count >= 4,
-      let oldest = incomingStates.firstIndex(where: { state in
-        state.applied != ready.snapshot?.index
-          && !appending.contains { $0.snapshot?.index == state.applied }
-      })
-    {
-      incomingStates.remove(at: oldest)
-    }
+    // The log begins after the last snapshot that Raft took.
+    let taken = [node.firstIndex - 1, ready.snapshot?.index] + appending.map(\.snapshot?.index)
+    incomingStates.removeAll { $0.applied == state.applied || !taken.contains($0.applied) }
     incomingStates.append(state)
   }
 

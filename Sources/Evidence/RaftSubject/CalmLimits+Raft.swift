@@ -11,6 +11,8 @@ extension CalmLimits {
     let timeout = each.map(\.electionTimeout).max() ?? options.electionTimeout
     rest = timeout * 8
     session = each.map(\.sessionTimeout).min()
+    // It looks once in each election timeout at who was heard in the last.
+    resigning = each.allSatisfy(\.checkQuorum) ? timeout * 5 / 2 : nil
     let way = trial.network.oneWay.flatMap { $0 }.max() ?? .zero
     func time(steps: Int64) -> SimDuration {
       let (network, disk) = (trial.network, trial.disk)

@@ -196,6 +196,7 @@ public struct RaftUnderTest: SimulatedNode {
       io.mark(.copyDropped)
       return false
     }
+    if payload.message.type == .readIndex { watchQuestion(payload, from: sender, &io) }
     if let state = payload.state {
       incoming.removeAll { $0.state.applied == state.applied }
       if incoming.count >= 16 { incoming.remove(at: 8) }
@@ -246,6 +247,7 @@ public struct RaftUnderTest: SimulatedNode {
   private mutating func endSnapshot(at place: Int?, succeeded: Bool, _ now: SimTime) {
     guard let place else { return }
     let ended = outgoing.remove(at: place)
+    if succeeded { progress.heldUntil = now + member.options.logHoldAfterSnapshot }
     member.snapshotSent(
       to: ended.to.member, succeeded: succeeded, at: now, books: &books, output: &output)
   }

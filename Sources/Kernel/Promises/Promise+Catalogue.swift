@@ -26,7 +26,8 @@ extension Promise {
     entry("C2", "nobody campaigns with a committed change of members that it has not applied"),
     entry("C3", "elections are won by a quorum of voters, learners and strangers aside"),
     entry("C4", "a member that is named as caught up, promoted or told to lead is caught up"),
-    entry("C5", "a leader counts on what the others hold, on no more, and goes on doing so"),
+    entry(
+      "C5", "a leader counts on what others hold and told it, on no more, and goes on doing so"),
     entry("Q2", "no two nodes hold the lease at one instant"),
     entry("X1", "a request takes effect at most once"),
     entry("X2", "a request takes effect on all nodes or on none: sessions end by replicated time"),
@@ -48,6 +49,7 @@ extension Promise {
     entry("L6", "while all is calm, followers keep up with their leader", kind: .liveness),
     entry(
       "L7", "while all is calm, clients are answered within a few round trips", kind: .liveness),
+    entry("L9", "a leader that hears from no quorum steps down", kind: .liveness),
     entry("raft.core", "No member's core meets what etcd's would panic on.", by: .run),
     entry("raft.restart", "A member that restarts can go on from what its disk holds.", by: .run),
     entry("M1", "commands answer as the reference store does, revisions included", kind: .client),
@@ -136,7 +138,7 @@ extension Promise {
     entry(
       "federation.settled", "A hub writes nothing more once all is as it should be.",
       ("K4", "a controller comes to rest when all is as it should be"), by: .both),
-    entry("K5", "a rollout changes no more clusters at a time than a wave has"),
+    entry("K5", "a rollout changes no more clusters at a time than a wave has, and lets each soak"),
     entry("K6", "a hub gives up the members that are silent, and no others"),
     entry("L8", "under light loss, changes reach their copies soon", kind: .liveness),
     entry(

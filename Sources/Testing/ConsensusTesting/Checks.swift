@@ -44,7 +44,7 @@ public struct Checks: OptionSet, Hashable, Sendable {
   public static let logIndices = Checks(rawValue: 4096)
 
   /// While nothing disturbs the subject it keeps to its `calmLimits`: followers keep up, clients
-  /// are answered, sessions last (L6, L7, X3).
+  /// are answered, sessions last (L6, L7, X3); and a leader that is cut off steps down (L9).
   public static let timely = Checks(rawValue: 8192)
 
   /// Everything but `logIndices`, as far as the subject shows and notes what it takes.
@@ -72,7 +72,7 @@ public struct Checks: OptionSet, Hashable, Sendable {
   /// The pledges that are watched while a run goes on.
   public var pledges: [Pledge] {
     (contains(.membership) ? [.c4, .c5] : []) + (contains(.traffic) ? [.p2] : [])
-      + (contains(.timely) ? [.l6, .l7, .x3] : [])
+      + (contains(.timely) ? [.l6, .l7, .l9, .x3] : [])
   }
 }
 

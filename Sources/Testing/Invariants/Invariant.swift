@@ -54,6 +54,7 @@ public enum Pledge: String, CaseIterable, Hashable, Sendable {
   case p2 = "P2"
   case l6 = "L6"
   case l7 = "L7"
+  case l9 = "L9"
 }
 
 /// One row a promise: what `explain` prints.

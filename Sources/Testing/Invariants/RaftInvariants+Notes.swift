@@ -12,6 +12,7 @@ extension RaftInvariants {
     case .durable(let index, let term): durability.durable(node, index: index, term: term, &ghost)
     case .acknowledged(let term, let index, let leader):
       guard leader.index < ghost.nodes.count else { return }
+      credits.acknowledged(node, to: leader, term: term, index: index)
       durability.acknowledged(
         node, term: term, index: index, leader: leader, &ghost, at: time, &found)
     case .committed(let index, let term):
@@ -69,6 +70,7 @@ extension RaftInvariants {
       configurations.applied(node, index: index, configuration, &ghost, at: time, &found)
       credits.forget(node)
       timely.reconfigured(at: time)
+      resigns.beginAnew(node, at: time)
     case .snapshotTaken(let index, let term, let state):
       applies.snapshot(
         node, index: index, term: term, state: state, isInstalled: false, ghost, at: time, &found)

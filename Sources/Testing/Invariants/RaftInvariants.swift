@@ -25,6 +25,7 @@ public struct RaftInvariants: WorldObserver {
   var traffic = TrafficChecks()
   var credits: CreditChecks
   var timely: TimelyChecks
+  var resigns: ResignChecks
   /// The nodes that are to go on once all faults are over.
   private var core: NodeSet?
   public private(set) var unavailability: String?
@@ -38,6 +39,7 @@ public struct RaftInvariants: WorldObserver {
   ) {
     credits = CreditChecks(nodes: nodes)
     timely = TimelyChecks(limits, nodes: nodes)
+    resigns = ResignChecks(limit: limits.resigning, nodes: nodes)
     found = FirstFinding(only: invariants, pledges: pledges)
     ghost = Ghost(nodes: nodes, members: members)
     configurations = ConfigurationChecks(members: members)
@@ -87,15 +89,25 @@ public struct RaftInvariants: WorldObserver {
     if after.role == .leader, before?.role != .leader || before?.term != after.term {
       elections.elected(node, term: after.term, ghost, at: time, &found)
       ballots.elected(term: after.term)
+      resigns.beginAnew(node, at: time)
     }
     reads.probed(node, after, ghost, at: time, &found)
     timely.probed(node, before: before, after: after, ghost, at: time, &found)
   }
 
-  public mutating func called(_ operation: OperationRecord) { reads.called(operation, ghost) }
+  public mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {
+    resigns.delivered(from: peer, to: node, at: time)
+    if resigns.isDue(at: time) { resigns.look(ghost, at: time, &found) }
+  }
+
+  public mutating func called(_ operation: OperationRecord) {
+    reads.called(operation, ghost)
+    if case .admin = operation.command { resigns.operated(at: operation.calledAt) }
+  }
 
   public mutating func ended(_ operation: OperationRecord, at time: SimTime) {
     timely.ended(operation, ghost, at: time, &found)
+    if case .admin = operation.command { resigns.operated(at: time) }
   }
 
   public mutating func sessionEnded(_ operation: OperationRecord, at time: SimTime) {
@@ -104,6 +116,7 @@ public struct RaftInvariants: WorldObserver {
 
   public mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) {
     timely.began(fault, at: time)
+    if fault.kind == .pause || fault.kind == .slowCPU { resigns.excuse(nodes) }
     for node in nodes.nodes where node.index < ghost.nodes.count {
       if fault.kind == .diskLies { ghost.nodes[node.index].lies = true }
       if fault.number(.wipe) != 0 { ghost.nodes[node.index].hasLost = true }
@@ -115,6 +128,7 @@ public struct RaftInvariants: WorldObserver {
     ghost.nodes[node.index].clock = clock
     reads.clockChanged(node, ghost, at: time, &found)
     timely.clockChanged(clock, at: time)
+    resigns.excuse(NodeSet([node]))
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) {

@@ -1,3 +1,5 @@
+import ConsensusTesting
+import HostileWorld
 import Invariants
 import KeyValue
 import RaftCore
@@ -36,5 +38,22 @@ final class CatalogueTests: XCTestCase {
     XCTAssertNil(Catalogue[named: "truncate"])
     XCTAssertEqual(Catalogue.suggestions(for: "truncate"), ["truncateOnMatch"])
     XCTAssertEqual(Catalogue.suggestions(for: "zzzz"), [])
+  }
+
+  /// Seeds as `fedsim check` draws them.
+  func testPromisesFindFaultsWithoutThePlainRaft() throws {
+    let table: [(String, seed: UInt64, signature: String)] = [
+      ("countStaleAcks", 4_354_640_771_482_969, "safety/C5/untold"),
+      ("jointChecksByHalf", 6_322_430_070_931_437, "liveness/L9/leader"),
+      ("logGoesWithSnapshot", 6_871_541_798_273_696, "liveness/D3/snapshot/log"),
+      ("readsAwaitNextStep", 5_103_132_997_656_651, "liveness/D3/read/late"),
+    ]
+    for (name, seed, signature) in table {
+      var check = RaftCheck().planting([try XCTUnwrap(Catalogue[named: name])])
+      check.options.isJudged = false
+      guard case .violation(let finding) = try check.runner.run(check.trial(seed: seed)).verdict
+      else { return XCTFail("\(name) passes") }
+      XCTAssertEqual(finding.signature, signature)
+    }
   }
 }

@@ -46,6 +46,11 @@ public struct HostMutations: OptionSet, Hashable, Sendable {
   /// What follows a full stretch of entries is taken for applied. (A11)
   public static let stretchesSkip = HostMutations(bit: 36)
 
+  /// The log is cut as soon as a snapshot has arrived. (A20; etcd releaseDelayAfterSnapshot)
+  public static let logGoesWithSnapshot = HostMutations(bit: 37)
+  /// The answers to reads wait for whatever happens next. (A21)
+  public static let readsAwaitNextStep = HostMutations(bit: 38)
+
   /// A revocation that came to nothing is not made again. (A12; etcd lessor.go, expired leases)
   public static let revokesOnce = HostMutations(bit: 48)
   /// Whoever stops leading refuses the writes under way, though they may still be committed. (A13)

@@ -11,6 +11,7 @@ struct PromiseBreaker: Sendable {
   private var stretchEnd: LogIndex?
   /// Whom the last snapshot went to.
   private var receiver = MemberID.none
+  private var reads: [MemberOutput.ServedRead] = []
 
   mutating func prepare(_ member: Member) {
     (revocations, snapshots) = (member.revokes.underway, member.snapshotsUnderway)
@@ -35,6 +36,8 @@ struct PromiseBreaker: Sendable {
     if faults.contains(.readsAreAskedTwice), member.reads.question == member.reads.firstQuestion {
       output.messages.removeAll { $0.message.type == .readIndex }
     }
+    if faults.contains(.logGoesWithSnapshot) { member.logHeldUntil = .zero }
+    if faults.contains(.readsAwaitNextStep) { swap(&reads, &output.reads) }
     if faults.contains(.snapshotsRepeat) { sendAgain(&member, &output) }
   }
 

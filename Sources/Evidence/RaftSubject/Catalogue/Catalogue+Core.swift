@@ -136,7 +136,7 @@ extension Catalogue {
       "In a joint configuration the incoming half alone commits."
     ).core(.jointCommitsByHalf),
     Mutant(
-      "B07c", "jointChecksByHalf", "B07c", [.l3],
+      "B07c", "jointChecksByHalf", "B07c", pledges: [.l9],
       "In a joint configuration a leader needs to hear the incoming half only."
     ).core(.jointChecksByHalf),
     Mutant(
@@ -152,7 +152,7 @@ extension Catalogue {
       "Takes the acknowledgement in the middle without sorting them first."
     ).core(.unsortedCommitIndex),
     Mutant(
-      "B10a", "countStaleAcks", "B10a, 12", [.r7],
+      "B10a", "countStaleAcks", "B10a, 12", pledges: [.c5],
       "A leader counts acknowledgements of an earlier term."
     ).core(.countStaleAcks),
   ]

@@ -36,6 +36,14 @@ extension Catalogue {
       "A7", "transfersToWhoLags", "kind A; thesis, section 3.10", pledges: [.c4],
       "A leader hands over at once, whatever the other lacks."
     ).core(.transfersToWhoLags),
+    Mutant(
+      "A20", "logGoesWithSnapshot", "kind B", [.d3],
+      "The log is cut as soon as a snapshot has arrived."
+    ).host(.logGoesWithSnapshot),
+    Mutant(
+      "A21", "readsAwaitNextStep", "kind B", [.d3],
+      "The answers to reads wait for whatever happens next."
+    ).host(.readsAwaitNextStep),
   ]
 
   /// The mutants behind commands that are seldom given, and behind limits that are seldom met.

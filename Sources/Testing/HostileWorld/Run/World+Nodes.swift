@@ -21,6 +21,7 @@ extension World {
     payload.combine(into: &digest)
     counts.messagesDelivered &+= 1
     if recorder.isOn { note(received: payload, link, cause) }
+    observer.delivered(from: link.from, to: link.to, at: now)
     deliver(.message(payload, from: link.from), to: to, .message)
   }
 

@@ -28,6 +28,8 @@ public protocol WorldObserver {
   /// A node noted something, in order with what it sends and writes.
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime)
   mutating func noted(_ statement: NodeStatement, by node: NodeID, at time: SimTime)
+  /// A message is about to be handed to `node`.
+  mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime)
   /// A client calls.
   mutating func called(_ operation: OperationRecord)
   /// A call has ended.
@@ -64,6 +66,7 @@ extension WorldObserver {
   @inlinable public mutating func noted(
     _ statement: NodeStatement, by node: NodeID, at time: SimTime
   ) {}
+  @inlinable public mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {}
   @inlinable public mutating func called(_ operation: OperationRecord) {}
   @inlinable public mutating func ended(_ operation: OperationRecord, at time: SimTime) {}
   @inlinable public mutating func sessionEnded(_ operation: OperationRecord, at time: SimTime) {}
@@ -140,6 +143,11 @@ public struct BothObservers<First: WorldObserver, Second: WorldObserver>: WorldO
   ) {
     first.noted(statement, by: node, at: time)
     second.noted(statement, by: node, at: time)
+  }
+
+  @inlinable public mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {
+    first.delivered(from: peer, to: node, at: time)
+    second.delivered(from: peer, to: node, at: time)
   }
 
   @inlinable public mutating func called(_ operation: OperationRecord) {

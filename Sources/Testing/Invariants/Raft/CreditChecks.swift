@@ -1,7 +1,8 @@
 import HostileWorld
 import SimKernel
 
-/// C5: a leader counts on what the others hold, on no more, and goes on counting on it.
+/// C5: a leader counts on what the others hold and have told it in its term, on no more, and goes
+/// on counting on it.
 struct CreditChecks: Sendable {
   private struct Credit: Sendable {
     var term: UInt64 = 0
@@ -11,10 +12,21 @@ struct CreditChecks: Sendable {
   private let nodes: Int
   /// By leader and peer, the last that the one counted on.
   private var credits: ContiguousArray<Credit>
+  /// The same of the most that the other has acknowledged to it, in the newest term.
+  private var words: ContiguousArray<Credit>
+  private var seesWords = false
 
   init(nodes: Int) {
     self.nodes = nodes
     credits = ContiguousArray(repeating: Credit(), count: nodes * nodes)
+    words = credits
+  }
+
+  mutating func acknowledged(_ peer: NodeID, to leader: NodeID, term: UInt64, index: UInt64) {
+    let place = leader.index * nodes + peer.index
+    seesWords = true
+    guard (term, index) > (words[place].term, words[place].index) else { return }
+    words[place] = Credit(term: term, index: index)
   }
 
   /// `node` starts anew, or acts by other members.
@@ -33,6 +45,11 @@ struct CreditChecks: Sendable {
     if old.term == term, index < old.index {
       return found.report(.c5, "forgotten", at: time, [node, peer]) {
         "\(node) counts on \(peer) up to \(index) only, after \(old.index) in the same term"
+      }
+    }
+    if seesWords, peer != node, index > 0, (term, index) > (words[place].term, words[place].index) {
+      return found.report(.c5, "untold", at: time, [node, peer]) {
+        "\(node) counts on \(peer) up to \(index), which has not said so in term \(term)"
       }
     }
     // A peer that went on to another term may have dropped what it held.

@@ -12,6 +12,9 @@ public struct CalmLimits: Hashable, Sendable {
   /// The longest that a sync takes on a disk that no fault slows. Where it is nil, nothing is asked
   /// for once a disk was slowed.
   public var sync: SimDuration?
+  /// The longest that a leader goes on while it hears from no quorum. It holds under faults, too,
+  /// unless they hold the leader up or change its clock.
+  public var resigning: SimDuration?
   /// The time after a disturbance until the others hold again.
   public var rest = SimDuration.seconds(3)
 
