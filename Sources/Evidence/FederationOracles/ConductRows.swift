@@ -74,8 +74,9 @@ extension Conduct {
   ) -> Conduct {
     let time = (300 - most) / rate
     return Conduct(
-      "first to last of 300 copies by an agent: " + preset, time - 1.1...time + 1.1, "s",
-      rule: "(300 - \(Int(most))) / \(Int(rate)) s; the objects are up to a second apart",
+      "first to last of 300 copies by an agent: " + preset, time...time + 1.1, mean: time + 0.8,
+      "s",
+      rule: "(300 - \(Int(most))) / \(Int(rate)) s, and most of the second between the orders",
       source: source,
       RunTrial(
         preset: preset, keys: [onlyInA], load: burst(300) + manyKeys,

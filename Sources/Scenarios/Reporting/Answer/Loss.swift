@@ -13,7 +13,8 @@ struct Loss {
 
   func time(until stage: FailoverStage) -> Int64? { median(stage.rawValue, .p50) }
   func shortest(_ harm: Harm) -> Int64? { median(harm.rawValue, .min) }
-  func longest(_ harm: Harm) -> Int64? { median(harm.rawValue, .max) }
+  /// Nil for what most runs do not have.
+  func longest(_ harm: Harm) -> Int64? { count(harm) > 0 ? median(harm.rawValue, .max) : nil }
   func count(_ kind: some RawRepresentable<String>) -> Int64 { median(kind.rawValue, .count) ?? 0 }
 
   private func median(_ kind: String, _ statistic: Statistic) -> Int64? {
