@@ -18,6 +18,9 @@ struct Fence: Sendable {
 
   init(after: SimDuration) { self.after = after }
 
+  /// The process starts: answers to the questions of earlier `epoch`s fit none of its own.
+  mutating func start(epoch: UInt32) { (count, asked) = ((epoch &- 1) &<< 20, []) }
+
   /// The instant at which the fence must be checked next.
   var deadline: SimTime { heardAt + after }
 

@@ -6,6 +6,7 @@ extension ControlPlane {
     // What an earlier life was to be woken for never comes.
     alarms = (Alarm(), Alarm())
     writer.restart()
+    fence?.start(epoch: epoch)
     hubCommits.removeAll()
     outbox.removeAll()
     hubCommitCount = UInt64(epoch) << 32
@@ -71,6 +72,8 @@ extension ControlPlane {
       }
     } else {
       // The history between is gone: everything may have changed.
+      hubCommits.removeAll()
+      outbox.removeAll()
       hub?.start(context.store, context.catalogue, isSettled: false, at: context.now)
       callForAll(&context)
       buryAll(&context)

@@ -1,0 +1,19 @@
+import SimKernel
+import XCTest
+
+@testable import Federation
+
+/// Which answers of a hub a fence counts.
+final class FenceTests: XCTestCase {
+  func testAnAnswerToAFormerLifeFitsNoQuestionOfThisOne() {
+    var (former, present) = (Fence(after: .seconds(30)), Fence(after: .seconds(30)))
+    former.start(epoch: 1)
+    let old = former.ask(at: .zero + .seconds(1))
+    present.start(epoch: 2)
+    let new = present.ask(at: .zero + .seconds(20))
+    present.answered(old)
+    XCTAssertEqual(present.deadline, .zero + .seconds(30))
+    present.answered(new)
+    XCTAssertEqual(present.deadline, .zero + .seconds(50))
+  }
+}
