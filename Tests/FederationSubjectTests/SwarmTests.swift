@@ -71,6 +71,7 @@ final class SwarmTests: XCTestCase {
     .endlessPatience: (3_478_180_272_081_167, "K6"), .driftStays: (264_067_193_367_164, "F1"),
     .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
     .noSoak: (3_045_933_958_955_360, "K5"), .agentsKeepUnlisted: (6_717_404_888_216_029, "F21"),
+    .unlimitedCalls: (3_926_827_224_394_122, "F20"), .numbersAnew: (3_045_933_958_955_360, "K7"),
     .forgetfulGossip: (7_902_454_437_570_247, "F2"),
   ]
 

@@ -120,7 +120,7 @@ extension Member {
         revokes.confirm(isLeader: isLeader)
         continue
       }
-      output.reads.append(MemberOutput.ServedRead(request: request, trace: trace))
+      output.reads.append(MemberOutput.ServedRead(request: request, index: index, trace: trace))
     }
     reads.current.removeAll(keepingCapacity: true)
     reads.phase = .idle

@@ -18,6 +18,8 @@ public struct MemberOutput: Sendable {
   }
   public struct ServedRead: Sendable {
     public var request: RequestID
+    /// The index that it had to wait for.
+    public var index: LogIndex
     public var trace: ReadTrace
   }
   public enum Refusal: Hashable, Sendable {

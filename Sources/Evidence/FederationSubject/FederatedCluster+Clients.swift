@@ -41,7 +41,8 @@ extension FederatedCluster {
 
   /// Somebody overwrites or deletes a copy, where the hub is to put that right.
   mutating func changeByHand(_ io: inout NodeIO<PlanePayload>) {
-    guard io.now - .zero < Variation.unrest else { return }
+    guard io.now - .zero < Variation.unrest, options.variation[.cools] == nil || io.incarnation == 0
+    else { return }
     io.setTimer(Self.handTimer, after: io.uniform(in: .milliseconds(1) ... .seconds(1)))
     let key = KeyID(
       UInt32(catalogue.clusterCount) + UInt32(io.uniform(below: UInt64(options.objects))))

@@ -35,6 +35,7 @@ public struct FederatedCluster: SimulatedNode {
   private var lagging: Store?
   /// Where a hub looks after its members.
   var silence: SilenceWatch?
+  private var calls: CallWatch
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
   private var effects: [PlaneEffect] = []
@@ -61,6 +62,7 @@ public struct FederatedCluster: SimulatedNode {
     let cluster = ClusterID(id.index)
     setup = options.setup(of: count, for: cluster, lot: io.uniform(below: 1 << 53))
     plane = ControlPlane(cluster, setup, seed: io.uniform(below: 1 << 53))
+    calls = CallWatch(options.setup(of: count, withoutFault: true).agents, clusterCount: count)
     turns = options.dropsBeyond.map { TokenBucket($0) }
     nextLoss = Array(repeating: .zero, count: count)
     if options.strategy.isKarmada {
@@ -87,7 +89,8 @@ public struct FederatedCluster: SimulatedNode {
       lagging = cache
       io.setTimer(Self.lagTimer, after: lag)
     }
-    meet(.started(epoch: UInt32(io.incarnation + 1), isSettled: false), &io, cache)
+    let epoch = options.strategy == .numbersAnew ? 1 : UInt32(io.incarnation + 1)
+    meet(.started(epoch: epoch, isSettled: false), &io, cache)
     meet(.storeAdvanced, &io)
     if options.variation[.byHand] != nil, options.strategy.correctsDrift, cluster != setup.center {
       changeByHand(&io)
@@ -141,6 +144,7 @@ public struct FederatedCluster: SimulatedNode {
       if case .probed(let number) = payload.message {
         silence?.answered(number, by: ClusterID(peer.index), at: io.now)
       }
+      if case .write(let write) = payload.message { calls.received(write, from: peer, &io) }
       if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
         io.mark(.callRefused)
         return io.send(PlanePayload(message: refusal), to: peer)
@@ -184,6 +188,7 @@ public struct FederatedCluster: SimulatedNode {
       switch effect {
       case .send(let message, let peer, _):
         checkIsolation(message, peer, &io)
+        if case .write = message { calls.sent(to: peer, &io) }
         io.send(PlanePayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = kept(mutations, of: token, at: io.now) else { continue }

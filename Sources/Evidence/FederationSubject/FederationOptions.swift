@@ -38,6 +38,8 @@ public struct FederationOptions: Sendable {
     case wavesAtOnce, lostPod, endlessPatience, driftStays, neverFenced, lateResends
     /// A hub that lets no wave soak; agents that keep what a list of orders does not have.
     case noSoak, agentsKeepUnlisted
+    /// A hub that calls as often as it likes, or numbers its calls anew in each life.
+    case unlimitedCalls, numbersAnew
 
     /// The same without its fault; nil for those that have none.
     public var sound: Strategy? {
@@ -55,7 +57,7 @@ public struct FederationOptions: Sendable {
       case .hastyFinalizers: .finalizers
       case .lostOrphans: .orphans
       case .forgetfulGossip, .gullibleGossip: .gossip
-      case .gulliblePush, .threeTries, .lastingBackoff: .hubPush
+      case .gulliblePush, .threeTries, .lastingBackoff, .unlimitedCalls, .numbersAnew: .hubPush
       case .naiveMirror, .mirrorKeepsUnlisted, .mirrorStopsWhenGone, .mirrorRunsAhead,
         .halfTransactions, .secretsForAll, .deadEndpoints, .precedenceByArrival, .lateResends:
         .peerWatch
@@ -96,6 +98,8 @@ public struct FederationOptions: Sendable {
       case .endlessPatience: "A hub never gives up a silent member."
       case .driftStays: "Members leave alone what others change in their copies."
       case .neverFenced: "Members run on though their hub is silent."
+      case .unlimitedCalls: "A hub calls its members as often as it likes."
+      case .numbersAnew: "A hub numbers its calls from 1 in each life."
       case .noSoak: "A wave follows as soon as the last one has its change."
       case .agentsKeepUnlisted: "Agents keep copies that a list of their orders does not have."
       case .lateResends: "What was lost is sent again only after seconds."
@@ -179,7 +183,8 @@ public struct FederationOptions: Sendable {
   /// Returns the setup that the control plane of `cluster` believes in, among `count` clusters;
   /// `lot` breaks the ties of a hub.
   func setup(
-    of count: Int, for cluster: ClusterID = ClusterID(0), lot: UInt64 = 0
+    of count: Int, for cluster: ClusterID = ClusterID(0), lot: UInt64 = 0,
+    withoutFault: Bool = false
   ) -> FederationSetup {
     let hub = ClusterID(0)
     let retry =
@@ -216,7 +221,7 @@ public struct FederationOptions: Sendable {
     for number in 0..<objects {
       setup.placement?.workloads[KeyID(UInt32(count + number))] = workload(number)
     }
-    plantFault(in: &setup)
+    if !withoutFault { plantFault(in: &setup) }
     return setup
   }
 
@@ -228,6 +233,7 @@ public struct FederationOptions: Sendable {
     case .hastyFinalizers: setup.placement?.deletionGrace = .zero
     case .trustsCache: setup.placement?.trustsCache = true
     case .wavesAtOnce: setup.placement?.rollout = nil
+    case .unlimitedCalls: setup.agents.limit = nil
     case .noSoak: setup.placement?.rollout?.soak = .zero
     case .lostPod: setup.placement?.workloads[KeyID(UInt32(setup.clusterCount))]?.replicas -= 1
     case .endlessPatience: setup.placement?.health?.evictAfter = nil

@@ -13,7 +13,9 @@ struct SilenceWatch: Sendable {
   private struct Peer {
     var silentRounds = 0
     var heardAt: SimTime?
-    var probe = (number: UInt32.zero, sentAt: SimTime.zero)
+    /// The last probes, and when the newest was sent that has an answer.
+    var probes: [(number: UInt32, sentAt: SimTime)] = []
+    var confirmedAt = SimTime.zero
     var (isLost, isGivenUp) = (false, false)
   }
   private var peers: [Peer]
@@ -35,9 +37,11 @@ struct SilenceWatch: Sendable {
 
   /// A hub has the answer of a member, or a member that of its hub.
   mutating func answered(_ number: UInt32, by peer: ClusterID, at now: SimTime) {
-    let probe = peers[Int(peer.index)].probe
-    peers[Int(peer.index)].silentRounds = 0
-    if probe.number == number, now - probe.sentAt < Self.probeTimeout { heard(peer, at: now) }
+    let i = Int(peer.index)
+    peers[i].silentRounds = 0
+    guard let probe = peers[i].probes.last(where: { $0.number == number }) else { return }
+    peers[i].confirmedAt = max(peers[i].confirmedAt, probe.sentAt)
+    if now - probe.sentAt < Self.probeTimeout { heard(peer, at: now) }
   }
 
   /// A sign of life counts: a hub has stored it, or it came in time.
@@ -48,10 +52,14 @@ struct SilenceWatch: Sendable {
 
   mutating func saw(_ effect: PlaneEffect, _ io: inout NodeIO<PlanePayload>) {
     switch effect {
-    case .send(.probe(let number), let peer, _): peers[Int(peer.index)].probe = (number, io.now)
+    case .send(.probe(let number), let peer, _):
+      peers[Int(peer.index)].probes = peers[Int(peer.index)].probes.suffix(7) + [(number, io.now)]
     case .stopped(let isDown):
       isStopped = isDown
       io.note(.told(Told.stopped, isDown ? 1 : 0))
+      let silence = io.now - peers[0].confirmedAt
+      guard !isDown, silence > Self.fence else { return }
+      io.broke("F12", "resumed", "runs again, by a word of its hub that is \(silence.text) old")
     case .judged(let member, .good):
       (peers[Int(member.index)].isLost, peers[Int(member.index)].isGivenUp) = (false, false)
     case .judged(let member, .bad):

@@ -34,6 +34,8 @@ struct Variation: Sendable {
     /// Object n is left alone after 2n s, or once its owner has restarted: no later write mends
     /// what went wrong.
     case cools
+    /// Calls a second to each other cluster.
+    case callRate
 
     fileprivate var choices: [Int64] {
       switch self {
@@ -46,6 +48,7 @@ struct Variation: Sendable {
       case .lostCommits, .unheardCommits, .refusedCalls, .lostMessages: [4, 16]
       case .pods: [1, 1, 2, 3]
       case .wave: [1, 1, 2]
+      case .callRate: [10]
       case .deletes, .cools, .callsTogether, .byHand, .fences, .startsCurrent: [1]
       case .lagMs: [500, 2_000]
       }
@@ -76,7 +79,7 @@ struct Variation: Sendable {
 
   /// Each of the other words with probability 1/4; `startsCurrent` with 3/4.
   static func words(_ draws: inout Draws) -> [OptionWord] {
-    Word.allCases.filter { !habits.contains($0) }.compactMap { word in
+    Word.allCases.filter { !habits.contains($0) && $0 != .callRate }.compactMap { word in
       let value = word.choices[Int(draws.below(UInt64(word.choices.count)))]
       return draws.below(4) < (word == .startsCurrent ? 3 : 1)
         ? OptionWord(word.rawValue, value) : nil
@@ -93,6 +96,7 @@ struct Variation: Sendable {
     for limit in [Word.batchLimit, .windowFrames, .pageSize, .workers, .callBurst, .fanOut] {
       words = words.filter { $0.name != limit.rawValue } + [OptionWord(limit.rawValue, 1)]
     }
+    words.append(OptionWord(Word.callRate.rawValue, Word.callRate.choices[0]))
   }
 
   func duration(_ word: Word) -> SimDuration? { self[word].map { .milliseconds(Int64($0)) } }
@@ -116,6 +120,7 @@ struct Variation: Sendable {
     if let size = self[.pageSize] { setup.watches.pageSize = size }
     if let bytes = self[.packetBytes] { setup.gossip.packetBytes = bytes }
     if let peers = self[.fanOut] { setup.gossip.fanOut = peers }
+    if let rate = self[.callRate] { setup.agents.limit = CallLimit(perSecond: rate, burst: 20) }
     if let burst = self[.callBurst] { setup.agents.limit?.burst = burst }
     if let workers = self[.workers] {
       setup.agents.workers = workers

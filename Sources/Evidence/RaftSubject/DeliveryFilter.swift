@@ -1,5 +1,4 @@
 import HostileWorld
-import RaftCore
 import SimKernel
 
 /// A record of the forwarded requests that have been seen: a connection delivers each once, and
@@ -10,8 +9,6 @@ struct DeliveryFilter: Sendable {
   private var lives: [(node: NodeID, life: UInt32, heard: SimTime?)] = []
   /// The tick at which each was heard last, by its index; -1 for never.
   private var last: [Int] = []
-  /// The first question for a read's index that came from each life of the others.
-  private var questions: [(sender: NodeID, life: UInt32, context: [UInt8])] = []
 
   mutating func heard(_ life: UInt32, from node: NodeID, at now: SimTime, tick: Int) {
     while last.count <= node.index { last.append(-1) }
@@ -35,18 +32,6 @@ struct DeliveryFilter: Sendable {
     }
     lives[place].heard = nil
     return lives[place].node
-  }
-
-  /// Whether no other life of `sender` is known to have asked under the same context.
-  mutating func isNew(question payload: RaftPayload, from sender: NodeID) -> Bool {
-    guard payload.message.from == sender.member, let context = payload.message.entries.first?.data
-    else { return true }
-    if !questions.contains(where: { $0.sender == sender && $0.life == payload.life }) {
-      questions.append((sender, payload.life, context))
-    }
-    return !questions.contains {
-      $0.sender == sender && $0.life != payload.life && $0.context == context
-    }
   }
 
   func life(of node: NodeID) -> UInt32? { lives.first { $0.node == node }?.life }

@@ -70,6 +70,10 @@ public enum RaftMark: Int, CaseIterable, Sendable {
 
 extension NodeIO<RaftPayload> {
   mutating func mark(_ mark: RaftMark) { note(.mark(mark.rawValue)) }
+
+  mutating func complain(_ matter: Misconduct.Matter, _ site: String, _ text: String) {
+    note(.misconduct(Misconduct(matter, site: site, text)))
+  }
 }
 
 /// Sees marks in how a member changes from one event to the next.

@@ -57,7 +57,8 @@ public struct RaftUnderTest: SimulatedNode {
   var notes: [CoreNote] = []
   var storeBooks = StoreBooks()
   var marks: MarkWatch
-  var progress = ProgressWatch()
+  var readWatch = ReadWatch()
+  var logWatch = LogWatch()
   /// Present when faults are planted in the host or the store.
   var saboteur: MemberSaboteur?
   /// The end of what it counts on each of the others to hold, while it leads.
@@ -203,7 +204,7 @@ public struct RaftUnderTest: SimulatedNode {
       incoming.append(IncomingSnapshot(state: state, journal: payload.journal))
       send(.snapshotArrived(payload.number), to: sender, &io)
     }
-    progress.received(payload.message.type)
+    readWatch.received(payload.message.type)
     member.receive(
       payload.message, sent: io.now, way: AppendTrace(), state: payload.state, at: io.now,
       books: &books, output: &output)
@@ -247,7 +248,7 @@ public struct RaftUnderTest: SimulatedNode {
   private mutating func endSnapshot(at place: Int?, succeeded: Bool, _ now: SimTime) {
     guard let place else { return }
     let ended = outgoing.remove(at: place)
-    if succeeded { progress.heldUntil = now + member.options.logHoldAfterSnapshot }
+    if succeeded { logWatch.heldUntil = now + member.options.logHoldAfterSnapshot }
     member.snapshotSent(
       to: ended.to.member, succeeded: succeeded, at: now, books: &books, output: &output)
   }
@@ -302,11 +303,13 @@ public struct RaftUnderTest: SimulatedNode {
     for message in output.messages { send(message, &io) }
     if output.sync != nil { persist(&io) }
     for append in output.appends { persist(append, &io) }
-    if let marker = told.takeOwnSnapshot(&member, &io) {
+    let marker = told.takeOwnSnapshot(&member, &io)
+    if let marker {
       files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
     }
     setTimers(&io)
-    watchProgress(isTick: input == .tick, &io)
+    watchReads(isTick: input == .tick, &io)
+    watchLog(snapshot: marker?.index, &io)
   }
 
   private mutating func persist(_ io: inout NodeIO<RaftPayload>) {
@@ -366,7 +369,7 @@ public struct RaftUnderTest: SimulatedNode {
     guard let node = outgoing.message.to.node else { return }
     told.sends(outgoing.message, to: node, &io)
     vouch(for: outgoing.message, to: node, &io)
-    progress.sent(outgoing.message, again: io.now + options.readRetryAfter)
+    readWatch.sent(outgoing.message, again: io.now + options.readRetryAfter)
     markLimits(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal
     send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)
@@ -382,14 +385,6 @@ struct IncomingSnapshot: Sendable {
   var state: StateSnapshot
   /// The entries that make its state.
   var journal: [Entry]
-}
-
-extension NodeID {
-  var member: MemberID { MemberID(UInt64(index) + 1) }
-}
-
-extension MemberID {
-  var node: NodeID? { 1...UInt64(NodeID.limit) ~= rawValue ? NodeID(Int(rawValue) - 1) : nil }
 }
 
 extension Disk {

@@ -56,6 +56,11 @@ struct ToldState: Sendable {
     changes.last.map { $0 > applied } ?? false
   }
 
+  /// The first such change, if it is no later than `last`.
+  func configuration(after applied: LogIndex, upTo last: LogIndex) -> LogIndex? {
+    changes.first { applied < $0 && $0 <= last }
+  }
+
   // MARK: Telling
 
   /// The member started.

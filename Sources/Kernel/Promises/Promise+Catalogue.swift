@@ -105,7 +105,7 @@ extension Promise {
     entry(
       "federation.withinRate",
       "No cluster calls another more often than `controllers.calls` allows.",
-      ("F20", "nobody exceeds their rate limit over any span of time"), by: .run),
+      ("F20", "nobody exceeds their rate limit over any span of time"), by: .both),
     entry(
       "federation.withdrawn",
       "With `withdraw`, lookups leave out the clusters that are gone, and no others.",
@@ -140,6 +140,7 @@ extension Promise {
       ("K4", "a controller comes to rest when all is as it should be"), by: .both),
     entry("K5", "a rollout changes no more clusters at a time than a wave has, and lets each soak"),
     entry("K6", "a hub gives up the members that are silent, and no others"),
+    entry("K7", "no two calls of a cluster have the same number, across restarts"),
     entry("L8", "under light loss, changes reach their copies soon", kind: .liveness),
     entry(
       "network.accounted", "All that links between regions carry was sent for a known reason.",

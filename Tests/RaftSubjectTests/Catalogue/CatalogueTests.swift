@@ -47,6 +47,9 @@ final class CatalogueTests: XCTestCase {
       ("jointChecksByHalf", 6_322_430_070_931_437, "liveness/L9/leader"),
       ("logGoesWithSnapshot", 6_871_541_798_273_696, "liveness/D3/snapshot/log"),
       ("readsAwaitNextStep", 5_103_132_997_656_651, "liveness/D3/read/late"),
+      ("logGoesWhole", 5_103_132_997_656_651, "liveness/D3/snapshot/kept"),
+      ("snapshotsNeverEnd", 6_871_541_798_273_696, "liveness/D3/snapshot/uncut"),
+      ("changesAreNotAwaited", 6_717_404_888_216_029, "safety/D1/change/applied"),
     ]
     for (name, seed, signature) in table {
       var check = RaftCheck().planting([try XCTUnwrap(Catalogue[named: name])])

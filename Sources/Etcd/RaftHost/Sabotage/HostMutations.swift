@@ -50,6 +50,12 @@ public struct HostMutations: OptionSet, Hashable, Sendable {
   public static let logGoesWithSnapshot = HostMutations(bit: 37)
   /// The answers to reads wait for whatever happens next. (A21)
   public static let readsAwaitNextStep = HostMutations(bit: 38)
+  /// No entry stays behind a snapshot. (A22; etcd SnapshotCatchUpEntries)
+  public static let logGoesWhole = HostMutations(bit: 39)
+  /// A snapshot that has ended counts as under way for ever. (A23)
+  public static let snapshotsNeverEnd = HostMutations(bit: 40)
+  /// A follower's loop moves on while a change of members waits. (A24; etcd raft.go, waitApply)
+  public static let changesAreNotAwaited = HostMutations(bit: 41)
 
   /// A revocation that came to nothing is not made again. (A12; etcd lessor.go, expired leases)
   public static let revokesOnce = HostMutations(bit: 48)

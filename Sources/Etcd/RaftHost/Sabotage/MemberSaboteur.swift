@@ -83,6 +83,7 @@ extension MemberOptions {
     var options = self
     if mutations.contains(.staleReadContext) { options.readRetryReusesContext = true }
     if mutations.contains(.leaseIgnoresDrift) { options.leaderLease?.clockBound = 0 }
+    if mutations.contains(.logGoesWhole) { options.snapshotKeep = 0 }
     if mutations.contains(.revokesOnce) { options.lessor.retryAfter = 1 << 60 }
     return options
   }

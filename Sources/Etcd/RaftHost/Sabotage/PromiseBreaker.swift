@@ -37,6 +37,12 @@ struct PromiseBreaker: Sendable {
       output.messages.removeAll { $0.message.type == .readIndex }
     }
     if faults.contains(.logGoesWithSnapshot) { member.logHeldUntil = .zero }
+    if faults.contains(.snapshotsNeverEnd) {
+      member.snapshotsUnderway = max(member.snapshotsUnderway, snapshots)
+    }
+    if faults.contains(.changesAreNotAwaited), member.phase == .persisting {
+      member.handedConfChange = 0
+    }
     if faults.contains(.readsAwaitNextStep) { swap(&reads, &output.reads) }
     if faults.contains(.snapshotsRepeat) { sendAgain(&member, &output) }
   }

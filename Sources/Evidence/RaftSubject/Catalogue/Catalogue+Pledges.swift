@@ -44,6 +44,10 @@ extension Catalogue {
       "A21", "readsAwaitNextStep", "kind B", [.d3],
       "The answers to reads wait for whatever happens next."
     ).host(.readsAwaitNextStep),
+    Mutant(
+      "A22", "logGoesWhole", "kind B", [.d3],
+      "No entry stays behind a snapshot."
+    ).host(.logGoesWhole),
   ]
 
   /// The mutants behind commands that are seldom given, and behind limits that are seldom met.

@@ -16,6 +16,10 @@ extension Catalogue {
       "A13", "refusesWhatIsUnderway", "kind E", [.x1],
       "Whoever stops leading refuses the writes under way."
     ).host(.refusesWhatIsUnderway),
+    Mutant(
+      "A23", "snapshotsNeverEnd", "kind E", [.d3],
+      "A snapshot that has ended counts as under way for ever."
+    ).host(.snapshotsNeverEnd),
   ]
 
   /// The mutants that a crash between two steps shows.
@@ -40,6 +44,10 @@ extension Catalogue {
       "A17", "snapshotLeasesAreLost", "kind G", [.l1],
       "A leader whose state came with a snapshot looks after none of its leases."
     ).host(.snapshotLeasesAreLost),
+    Mutant(
+      "A24", "changesAreNotAwaited", "kind G", [.d1],
+      "A follower's loop moves on while a change of members waits."
+    ).host(.changesAreNotAwaited),
   ]
 
   /// The mutants that only a second Raft beside the first one saw once.

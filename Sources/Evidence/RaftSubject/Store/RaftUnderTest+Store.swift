@@ -15,6 +15,8 @@ struct StoreBooks: Sendable {
   var alarmed = 0
   /// Whether the store was defragmented with this tick.
   var isDefragmented = false
+  /// The calls under sessions that its store has refused.
+  var refused: [(session: SessionID, sequence: UInt64)] = []
   /// The points that this life of the member has reached, by their numbers.
   var reached: (UInt64, UInt64) = (0, 0)
 }
@@ -34,6 +36,7 @@ extension RaftUnderTest {
       let command = StoreCommand(
         in: applied.data, at: Member.mutationOffset, member.store.options)
       let answer = StoreAnswer(result, of: command)
+      if result.isRefused || !storeBooks.refused.isEmpty { watchRefusals(applied, result, &io) }
       tellRules(applied, result, command, &io)
       io.note(.store(.applied(index: applied.index.rawValue, command, answer)))
     }
@@ -57,6 +60,21 @@ extension RaftUnderTest {
     }
   }
 
+  /// A refusal is an answer, too: a session does not decide the same call again.
+  private mutating func watchRefusals(
+    _ applied: MemberOutput.AppliedEntry, _ result: Store.ApplyResult,
+    _ io: inout NodeIO<RaftPayload>
+  ) {
+    guard let call = CommandCoding.sessionCall(in: applied.data, at: Member.mutationOffset)?.call
+    else { return }
+    if storeBooks.refused.contains(where: { $0 == (call.session, call.sequence) }) {
+      let text = "it decides call \(call.sequence) of a session anew, which it has refused"
+      io.complain(.answer, "session/refused", text)
+    } else if result.isRefused {
+      storeBooks.refused.append((call.session, call.sequence))
+    }
+  }
+
   /// All that the store holds.
   func tellContent(_ io: inout NodeIO<RaftPayload>) {
     let items = member.store.all().map { StoreItem(Int64($0.key.index), $0.record) }
@@ -74,6 +92,16 @@ extension RaftUnderTest {
         io.note(.foundNoneExpired(index: member.appliedIndex.rawValue))
       }
       return
+    }
+    // A holder that gives its lease back in this very moment, as few do by chance.
+    let now = io.now.nanoseconds
+    if storeBooks.nextContent & 3 == 1,
+      let lease = member.store.leases.all.first(where: {
+        member.lessor.remaining($0.id, now: now) ?? 1 <= 0
+      })
+    {
+      member.propose(
+        .leaseRevoke(lease.id), request: .none, at: io.now, books: &books, output: &output)
     }
     let expired = member.revokeExpiredLeases(at: io.now, books: &books, output: &output)
     if expired.count == options.revokeRate / 2 { io.mark(.revocationBatchFull) }

@@ -85,7 +85,7 @@ struct MutantTable {
     text += "median plan: \(median(\.faults)) faults, \(median(\.operations)) operations, "
     text += "\(median(\.nodes)) nodes\n"
     let telling = rows.count { $0.own != nil }
-    text += "breaks: the promise that is broken where no plain Raft judges each step (D1 to D3),\n"
+    text += "breaks: the promise that is broken where no plain Raft judges each step,\n"
     text += "and in which trial; \(telling) of \(rows.count) break one\n"
     let red = rows.filter { !$0.isTwinGreen }.map(\.plant.name)
     if !red.isEmpty { text += "failed without the mutation, too: \(red.joined(separator: ", "))\n" }

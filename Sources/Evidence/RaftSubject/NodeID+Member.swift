@@ -1,0 +1,10 @@
+import HostileWorld
+import RaftCore
+
+extension NodeID {
+  var member: MemberID { MemberID(UInt64(index) + 1) }
+}
+
+extension MemberID {
+  var node: NodeID? { 1...UInt64(NodeID.limit) ~= rawValue ? NodeID(Int(rawValue) - 1) : nil }
+}
