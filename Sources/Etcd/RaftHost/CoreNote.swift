@@ -5,7 +5,14 @@ public struct CoreNote: Sendable {
   public var step: CoreStep
   public var state: CoreState
   /// The rest of it; nil for notes that go without (`MemberOptions.keepsNotes`).
-  public var status: Status?
+  public var status: Status? { whole?.status }
+  fileprivate var whole: Whole?
+
+  /// Apart, as most notes have none and are copied often.
+  fileprivate final class Whole: Sendable {
+    let status: Status
+    init(_ status: Status) { self.status = status }
+  }
 }
 
 /// The state that one step of a core may change, except its members and what it knows of them.
@@ -61,7 +68,7 @@ extension Member {
   @inline(never) mutating func note(_ step: CoreStep) {
     notes.append(
       CoreNote(
-        step: step, state: CoreState(node), status: notesHaveStatus ? node.status : nil))
+        step: step, state: CoreState(node), whole: notesHaveStatus ? .init(node.status) : nil))
   }
 
   // Out of line, so that the hot path has nothing of it but the test.

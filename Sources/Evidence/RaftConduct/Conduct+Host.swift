@@ -7,6 +7,8 @@ import SimKernel
 /// separately and left out.
 struct Outbox: Sendable {
   private var owed: [(ready: Int, message: Message)] = []
+  /// Those before this place have left, as most do in order.
+  private var first = 0
   /// Readies taken, and those of them that the core was told to be done.
   private var taken = 0
   private var finished = 0
@@ -23,14 +25,20 @@ struct Outbox: Sendable {
 
   /// False if nobody asked for it.
   mutating func remove(_ message: Message) -> Bool {
-    guard let place = owed.firstIndex(where: { $0.message == message }) else { return false }
-    owed.remove(at: place)
+    guard let place = (first..<owed.count).first(where: { owed[$0].message == message }) else {
+      return false
+    }
+    if place == first { first += 1 } else { owed.remove(at: place) }
+    if first == owed.count {
+      owed.removeAll(keepingCapacity: true)
+      first = 0
+    }
     return true
   }
 
   /// The first message that should have left by now; nil if there is none.
   var late: Message? {
-    owed.isEmpty || owed[0].ready > finished ? nil : owed[0].message
+    owed.isEmpty || owed[first].ready > finished ? nil : owed[first].message
   }
 }
 
@@ -42,15 +50,13 @@ extension Conduct {
   /// at `now` by its own clock, and what it sent. `input` is what the event was, if that is for the
   /// core.
   public mutating func judge(
-    _ notes: [CoreNote], of node: RawNode, sent: [MemberOutput.Outgoing], after input: Input?,
+    _ notes: inout [CoreNote], of node: RawNode, sent: [MemberOutput.Outgoing], after input: Input?,
     at now: SimTime
   ) {
     var isTaken = input == nil
-    // By reference: notes are large.
-    let span = notes.span
-    for place in span.indices {
-      if let input, !isTaken { isTaken = span[place].step.takes(input) }
-      judge(span[place], at: now)
+    for place in notes.indices {
+      if let input, !isTaken { isTaken = notes[place].step.takes(input) }
+      judge(inPlace: &notes[place], at: now)
     }
     if !notes.isEmpty { judgeMembers(in: node) }
     guard breach == nil else { return }
@@ -67,6 +73,13 @@ extension Conduct {
     } else if let input, !isTaken {
       breach = Breach(.answer, "host/\(input)", "its host keeps a \(input) from Raft")
     }
+  }
+}
+
+extension Conduct {
+  /// Notes are large, and one that is only borrowed from an array is copied.
+  @inline(__always) private mutating func judge(inPlace note: inout CoreNote, at now: SimTime) {
+    judge(note, at: now)
   }
 }
 

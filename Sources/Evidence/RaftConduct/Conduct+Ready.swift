@@ -137,6 +137,9 @@ extension Conduct {
   }
 
   private func flaw(in said: [Message], _ due: [Due]) -> Breach? {
+    if said.count == due.count, said.indices.allSatisfy({ due[$0].isMet(by: said[$0]) }) {
+      return nil
+    }
     for place in 0..<max(said.count, due.count) {
       let found = place < said.count ? said[place] : nil
       let wanted = place < due.count ? due[place] : nil

@@ -118,8 +118,12 @@ extension PlainRaft {
 extension ConfState {
   /// The highest index that voters have acknowledged, or `value` of them shows, as quorums need it.
   func quorumIndex(_ value: (MemberID) -> UInt64) -> UInt64 {
-    [voters, votersOutgoing].filter { !$0.isEmpty }.map { half in
-      half.map(value).sorted(by: >)[half.count / 2]
-    }.min() ?? .max
+    func held(by half: [MemberID]) -> UInt64 {
+      guard !half.isEmpty else { return .max }
+      var values = half.map(value)
+      values.sort()
+      return values[(half.count - 1) / 2]
+    }
+    return min(held(by: voters), held(by: votersOutgoing))
   }
 }

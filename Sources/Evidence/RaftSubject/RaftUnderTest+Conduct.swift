@@ -12,7 +12,7 @@ extension RaftUnderTest {
     defer { if !notes.isEmpty { notes.removeAll(keepingCapacity: true) } }
     guard conduct.breach == nil else { return }
     conduct.judge(
-      notes, of: member.node, sent: output.messages, after: input, at: io.now)
+      &notes, of: member.node, sent: output.messages, after: input, at: io.now)
     if !output.reads.isEmpty { conduct.judge(readsAt: member.appliedIndex) }
     if let end = probe?.leaseEnd { conduct.judge(leaseUntil: end) }
     guard let breach = conduct.breach else { return }
