@@ -93,6 +93,21 @@ final class HistogramTests: XCTestCase {
     XCTAssertEqual(none, histogram([5, 7]))
   }
 
+  func testBucketsCountFromZeroWhateverComesFirst() {
+    var (falling, rising, merged) = (Histogram(), Histogram(), Histogram())
+    for value: Int64 in [5, 3, 3, 2] { falling.record(value) }
+    for value: Int64 in [2, 3, 3, 5] {
+      rising.record(value)
+      var one = Histogram()
+      one.record(value)
+      one.merge(merged)
+      merged = one
+    }
+    XCTAssertEqual(falling.buckets, [0, 0, 1, 2, 0, 1])
+    XCTAssertEqual([rising, merged], [falling, falling])
+    XCTAssertEqual(Histogram().buckets, [])
+  }
+
   func testOnlyPartsThatFitAreTakenBack() {
     // Taken apart and put together, it is the same.
     for seed in 0..<15 as Range<UInt64> {

@@ -69,10 +69,14 @@ public struct Scheduler: Sendable {
     let most = policy.spread == nil ? min(policy.clusters.upperBound, group.count) : group.count
     var best: [Entry] = []
     best.reserveCapacity(most + 1)
-    for candidate in group where !avoided.contains(candidate.id) {
+    // What the last of a full list has: all but a few of a thousand candidates stop at it.
+    var bar = (worth: Int64.min, draw: UInt64.min)
+    for candidate in group {
       let isHere = policy.score.steadiness != 0 && current.contains(candidate.id)
       let draw = lot.map { mixed($0 ^ candidate.salt) } ?? 0
-      let entry = (candidate, candidate.worth + (isHere ? policy.score.steadiness : 0), draw)
+      let worth = candidate.worth + (isHere ? policy.score.steadiness : 0)
+      if (worth, draw) < bar || avoided.contains(candidate.id) { continue }
+      let entry = (candidate, worth, draw)
       if best.count == most {
         guard let last = best.last, precedes(entry, last) else { continue }
         best.removeLast()
@@ -85,6 +89,7 @@ public struct Scheduler: Sendable {
         while place > 0, precedes(entry, best[place - 1]) { place -= 1 }
       }
       best.insert(entry, at: place)
+      if best.count == most, let last = best.last { bar = (last.worth, last.draw) }
     }
     return best.map(\.candidate)
   }

@@ -2,7 +2,7 @@
 /// lays them out: exact below 1,024, then 512 buckets per doubling. Merging is exact.
 public struct Histogram: Sendable, Equatable {
   /// Counts by bucket, up to the highest one used.
-  public private(set) var buckets: [Int64] = []
+  public var buckets: [Int64] { repeatElement(0, count: lowest) + counts }
   public private(set) var count: Int64 = 0
   /// Smallest and largest value recorded; 0 when empty.
   public private(set) var min: Int64 = 0
@@ -12,6 +12,9 @@ public struct Histogram: Sendable, Equatable {
 
   /// Binary logarithm of the buckets in each doubling.
   private let halfBits: Int
+  /// Counts from bucket `lowest`, that of `min`, to that of `max`: 1 ms has 6,000 below it.
+  private var counts: [Int64] = []
+  private var lowest = 0
 
   /// Buckets of 1/512 relative width.
   public init() { halfBits = 9 }
@@ -39,16 +42,24 @@ public struct Histogram: Sendable, Equatable {
     return mantissa << Int64(shift) + (1 << Int64(shift) - 1)
   }
 
+  private mutating func makeRoom(from first: Int, through last: Int) {
+    if counts.isEmpty { lowest = first }
+    if first < lowest {
+      counts.insert(contentsOf: repeatElement(0, count: lowest - first), at: 0)
+      lowest = first
+    }
+    let missing = last + 1 - lowest - counts.count
+    if missing > 0 { counts.append(contentsOf: repeatElement(0, count: missing)) }
+  }
+
   /// Counts `value`, which must not be negative. O(1) amortised.
   public mutating func record(_ value: Int64, times: Int64 = 1) {
     precondition(value >= 0, "histogram of the negative value \(value)")
     precondition(times >= 0, "\(times) times the value \(value)")
     guard times > 0 else { return }
     let index = self.index(of: value)
-    if index >= buckets.count {
-      buckets.append(contentsOf: [Int64](repeating: 0, count: index + 1 - buckets.count))
-    }
-    buckets[index] += times
+    if index < lowest || index - lowest >= counts.count { makeRoom(from: index, through: index) }
+    counts[index - lowest] += times
     min = count == 0 ? value : Swift.min(min, value)
     max = Swift.max(max, value)
     count += times
@@ -63,12 +74,10 @@ public struct Histogram: Sendable, Equatable {
       self = other
       return
     }
-    if other.buckets.count > buckets.count {
-      buckets.append(contentsOf: [Int64](repeating: 0, count: other.buckets.count - buckets.count))
-    }
-    var i = self.index(of: other.min)
-    while i < other.buckets.endIndex {
-      buckets[i] += other.buckets[i]
+    makeRoom(from: other.lowest, through: other.lowest + other.counts.count - 1)
+    var i = 0
+    while i < other.counts.endIndex {
+      counts[other.lowest - lowest + i] += other.counts[i]
       i += 1
     }
     min = Swift.min(min, other.min)
@@ -90,14 +99,14 @@ public struct Histogram: Sendable, Equatable {
   public func quantiles(partsPerMillion ranks: [Int64]) -> [Int64] {
     guard count > 0 else { return ranks.map { _ in 0 } }
     var result: [Int64] = []
-    var index = self.index(of: min)
-    var seen = buckets[index]
+    var index = lowest
+    var seen = counts[0]
     for rank in ranks {
       let share = (Int128(count) * Int128(rank) + 999_999) / 1_000_000
       let needed = Swift.min(Swift.max(1, Int64(clamping: share)), count)
       while seen < needed {
         index += 1
-        seen += buckets[index]
+        seen += counts[index - lowest]
       }
       result.append(Swift.min(Swift.max(self.highestValue(in: index), min), max))
     }
@@ -107,10 +116,10 @@ public struct Histogram: Sendable, Equatable {
   /// The highest value and the count of every bucket in use, in ascending order. O(buckets).
   public var nonZero: [(value: Int64, count: Int64)] {
     var pairs: [(value: Int64, count: Int64)] = []
-    var index = count == 0 ? buckets.endIndex : self.index(of: min)
-    while index < buckets.endIndex {
-      if buckets[index] > 0 { pairs.append((self.highestValue(in: index), buckets[index])) }
-      index += 1
+    var i = 0
+    while i < counts.endIndex {
+      if counts[i] > 0 { pairs.append((self.highestValue(in: lowest + i), counts[i])) }
+      i += 1
     }
     return pairs
   }
@@ -124,8 +133,8 @@ public struct Histogram: Sendable, Equatable {
       guard value >= 0, count > 0 else { return nil }
       let index = self.index(of: value)
       guard index > last, value == self.highestValue(in: index) else { return nil }
-      buckets.append(contentsOf: repeatElement(0, count: index - last))
-      buckets[index] = count
+      makeRoom(from: index, through: index)
+      counts[index - lowest] = count
       let (total, overflow) = self.count.addingReportingOverflow(count)
       guard !overflow else { return nil }
       self.count = total

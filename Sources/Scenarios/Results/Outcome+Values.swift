@@ -66,10 +66,10 @@ extension Outcome {
   /// Whether any run recorded `metric` under `filter`.
   public func hasData(_ metric: Metric, filter: Labels = .none) -> Bool {
     runs.contains { run in
-      run.records.contains { record in
-        guard record.metric == metric, record.window == nil, record.labels.matches(filter) else {
-          return false
-        }
+      run.records.indices.contains { i in
+        guard run.records[i].metric == metric else { return false }
+        let record = run.records[i]
+        guard record.window == nil, record.labels.matches(filter) else { return false }
         if case .distribution(let histogram) = record.value { return histogram.count > 0 }
         return true
       }

@@ -27,9 +27,10 @@ extension RunResult {
   func records(
     _ metric: Metric, filter: Labels, window: ExpectRule.Window?, phase: RunPhase? = nil
   ) -> [MetricRecord] {
-    let matching = self.records(of: phase).filter {
-      $0.metric == metric && $0.window == window && $0.labels.matches(filter)
-    }
+    let all = self.records(of: phase)
+    // By index: a fleet has tens of thousands of records, and few are worth a copy.
+    let matching = all.indices.filter { all[$0].metric == metric }.map { all[$0] }
+      .filter { $0.window == window && $0.labels.matches(filter) }
     let names: [[LabelName]] = matching.map { $0.labels.pairs.map(\.name) }
     let coarsest = names.min {
       $0.count != $1.count ? $0.count < $1.count : $0.lexicographicallyPrecedes($1)

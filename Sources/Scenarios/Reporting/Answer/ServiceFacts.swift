@@ -44,8 +44,12 @@ struct ServiceFacts {
   }
 
   let outcome: Outcome
+  let kinds: [ServiceKind]
 
-  var kinds: [ServiceKind] { ServiceKind.allCases.filter { outcome.hasData($0.metric) } }
+  init(outcome: Outcome) {
+    self.outcome = outcome
+    kinds = ServiceKind.allCases.filter { outcome.hasData($0.metric) }
+  }
 
   /// In the order of the scenario's regions.
   var users: [Users] {

@@ -104,10 +104,10 @@ extension PlanBuilder {
   private mutating func addGroup(
     _ name: String, _ view: ObjectView, _ seats: [Seat], at span: SourceSpan
   ) {
-    if let twin = groups.first(where: { $0.plan.name == name }) {
+    if let twin = groupSpans[name] {
       findings.add(
         .duplicateName, "group \(quoted(name)) is declared twice", at: span,
-        related: [(twin.span, "first here")])
+        related: [(twin, "first here")])
       return
     }
     let membersSpan = view.caret(view.node("members") == nil ? "perRegion" : "members")
@@ -136,6 +136,7 @@ extension PlanBuilder {
     plan.version = version
     plan.sharedProcessors = view.integer("sharedProcessors")
     plan.quota = view.grains("quota") ?? plan.quota
+    groupSpans[name] = span
     groups.append(
       GroupDraft(
         plan: plan, disks: diskTable(view), span: span, membersSpan: membersSpan,

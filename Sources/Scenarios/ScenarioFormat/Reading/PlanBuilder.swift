@@ -26,6 +26,8 @@ struct PlanBuilder {
   var qualities: [LinkQuality] = []
   var links: [LinkPlan] = []
   var groups: [GroupDraft] = []
+  /// Where each of `groups` is declared, by its name.
+  var groupSpans: [String: SourceSpan] = [:]
   /// The releases that upgrades have brought groups to, by group.
   var versions: [Int: EtcdVersion] = [:]
   var loads: [LoadPlan] = []

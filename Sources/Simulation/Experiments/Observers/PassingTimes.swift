@@ -10,9 +10,12 @@ struct PassingTimes: Sendable {
   /// By commit index, ascending: those that clients may still wait for.
   private var commits: [(index: LogIndex, time: SimTime)] = []
   private var head = 0
+  /// The last index in `commits`, at hand for the heartbeats that bring no news.
+  private var highest: LogIndex?
 
   mutating func told(commit index: LogIndex, at now: SimTime) {
-    if let last = commits.last, last.index >= index { return }
+    if let highest, highest >= index { return }
+    highest = index
     commits.append((index, now))
     if commits.count - head > 1_024 { head += 512 }
     if head >= 1_024 {
