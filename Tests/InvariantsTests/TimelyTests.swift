@@ -46,6 +46,9 @@ final class TimelyTests: XCTestCase {
         [.wait(500), .hear(0, from: 1), .wait(1_600), .hear(1, from: 2)]),
       Row("one that stepped down", finds: nil, [.follower(0, 1, commit: 1, last: 1)] + late),
       Row("one that was paused", finds: nil, [pause(for: 400)] + late),
+      Row(
+        "one that hands over", finds: nil,
+        [.wait(1_000), .state(0, .handingOver(peer: NodeID(1))), .wait(1_100), .hear(1, from: 2)]),
     ])
   }
 
@@ -94,6 +97,9 @@ final class TimelyTests: XCTestCase {
     let rows = [
       Row("a client's wish", finds: nil, granted + [asked(2), apply(2, .revoke(lease: 4))]),
       Row("nobody's wish", finds: "L1/unasked", granted + [apply(2, .revoke(lease: 4))]),
+      Row(
+        "its holder's wish", finds: nil,
+        granted + [.state(0, .lease(4, .returned)), apply(2, .revoke(lease: 4))]),
       Row("its time", finds: nil, granted + [.wait(1_000), apply(2, .revoke(lease: 4))]),
       Row(
         "a renewal", finds: "L1/unasked",

@@ -27,6 +27,18 @@ final class KeptFailureTests: XCTestCase {
     }
   }
 
+  func testASoundMemberIsNotAccused() throws {
+    let check = RaftCheck()
+    // A holder gives its lease back while the lessor has it revoked, and it is granted anew between
+    // the two; a member hands on the question of another; an operator who waits for no answer has
+    // a leader hand over just before it is cut off.
+    for fixture in ["lease-given-back.json", "question-of-another.json", "hasty-transfer.json"] {
+      try replay(RaftUnderTest.self, options: check.options, fixture: fixture) {
+        $0 = check.configuration
+      }
+    }
+  }
+
   /// Trials had four regions at most when these seeds were drawn. How they end is asked, and not
   /// each step.
   private var fourRegions: RaftCheck {

@@ -61,8 +61,7 @@ public struct RaftUnderTest: SimulatedNode {
   var logWatch = LogWatch()
   /// Present when faults are planted in the host or the store.
   var saboteur: MemberSaboteur?
-  /// The end of what it counts on each of the others to hold, while it leads.
-  var credits: [UInt64] = []
+  var peers = ToldPeers()
   /// Snapshots that came with their state, until they are put in place.
   var incoming: [IncomingSnapshot] = []
   /// Snapshots under way to others.
@@ -144,6 +143,7 @@ public struct RaftUnderTest: SimulatedNode {
     }
     saboteur?.revise(&member, at: io.now, books: &books, output: &output)
     if case .message(_, let sender) = event { tellCredit(of: sender, &io) }
+    tellSuccessor(&io)
     finish(after: input, &io)
     guard case .timer(Timer.tick) = event, !isStopped else { return }
     saboteur?.prepare(&member, at: io.now)
@@ -369,7 +369,7 @@ public struct RaftUnderTest: SimulatedNode {
     guard let node = outgoing.message.to.node else { return }
     told.sends(outgoing.message, to: node, &io)
     vouch(for: outgoing.message, to: node, &io)
-    readWatch.sent(outgoing.message, again: io.now + options.readRetryAfter)
+    readWatch.sent(outgoing.message, by: member.id, again: io.now + options.readRetryAfter)
     markLimits(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal
     send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)

@@ -20,9 +20,10 @@ struct ReadWatch: Sendable {
     if type == .readIndexResponse { (question, isAnswered) = (nil, true) }
   }
 
-  mutating func sent(_ message: Message, again: SimTime) {
+  mutating func sent(_ message: Message, by member: MemberID, again: SimTime) {
     hasSent = true
-    if message.type == .readIndex, !isAnswered { question = (message.to, again, 0) }
+    guard message.type == .readIndex, message.from == member, !isAnswered else { return }
+    question = (message.to, again, 0)
   }
 }
 

@@ -3,7 +3,12 @@ import RaftCore
 import RaftHost
 import SimKernel
 
-// What a leader says of how far others are.
+/// What a leader has told the checks of the others.
+struct ToldPeers: Sendable {
+  /// The end of what it counts on each to hold.
+  fileprivate var credits: [UInt64] = []
+  fileprivate var successor = MemberID.none
+}
 
 extension RaftUnderTest {
   /// A leader tells another to take over, which must have all that it has (thesis §3.10). While it
@@ -19,12 +24,20 @@ extension RaftUnderTest {
   /// A leader heard `sender`, which may have told it what it holds.
   mutating func tellCredit(of sender: NodeID, _ io: inout NodeIO<RaftPayload>) {
     guard let match = member.node.progress(of: sender.member)?.match.rawValue else {
-      return credits.removeAll(keepingCapacity: true)
+      return peers.credits.removeAll(keepingCapacity: true)
     }
-    while credits.count <= sender.index { credits.append(0) }
-    guard credits[sender.index] != match else { return }
-    credits[sender.index] = match
+    while peers.credits.count <= sender.index { peers.credits.append(0) }
+    guard peers.credits[sender.index] != match else { return }
+    peers.credits[sender.index] = match
     io.note(.credited(peer: sender, index: match))
+  }
+
+  /// The wish for a transfer may come long after the operator uttered it, by way of a follower.
+  mutating func tellSuccessor(_ io: inout NodeIO<RaftPayload>) {
+    let successor = member.node.leadTransferee
+    guard successor != peers.successor else { return }
+    peers.successor = successor
+    if let peer = successor.node { io.note(.handingOver(peer: peer)) }
   }
 }
 

@@ -50,6 +50,7 @@ extension RaftInvariants {
       configurations.vouched(node, for: peer, index: index, ghost, at: time, &found)
     case .credited(let peer, let index):
       credits.credited(node, peer, index: index, ghost, at: time, &found)
+    case .handingOver: resigns.beginAnew(node, at: time)
     case .ruled, .lease, .tookLeasesOver, .foundNoneExpired, .refusedForAlarm, .occupies: break
     }
   }

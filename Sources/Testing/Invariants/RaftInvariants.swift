@@ -117,6 +117,7 @@ public struct RaftInvariants: WorldObserver {
   public mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) {
     timely.began(fault, at: time)
     if fault.kind == .pause || fault.kind == .slowCPU { resigns.excuse(nodes) }
+    if fault.kind == .admin { resigns.operated(at: time) }
     for node in nodes.nodes where node.index < ghost.nodes.count {
       if fault.kind == .diskLies { ghost.nodes[node.index].lies = true }
       if fault.number(.wipe) != 0 { ghost.nodes[node.index].hasLost = true }

@@ -128,7 +128,7 @@ public struct StoreOracle: WorldObserver {
     case .expired(let lease):
       let least = lessors.leastTTL(of: lease, from: reached[node.index])
       leases.expired(lease, leastTTL: least, node, at: time, &found)
-      revocations.expired(lease)
+      revocations.ordered(lease)
     case .watching(let watcher, let watch): watches.began(watcher, node, watch, store)
     case .delivered(let watcher, let delivery):
       watches.delivered(watcher, delivery, store, at: time, &found)
@@ -151,6 +151,7 @@ public struct StoreOracle: WorldObserver {
     case .lease(let lease, let step):
       lessors.noted(
         step, of: lease, by: node, trustsClocks: !leases.isClockOutOfBound, at: time, &found)
+      if step == .returned { revocations.ordered(lease) }
       if step == .refused { leases.refused(lease, node, at: time) }
       if case .answered(0, let index) = step, lessors.ttl(of: lease, at: index) != nil,
         let ttl = lessors.leastTTL(of: lease, from: index)
@@ -158,7 +159,7 @@ public struct StoreOracle: WorldObserver {
         leases.denied(lease, ttl: ttl, node, at: time, &found)
       }
     case .occupies(let index, let versions): checkRoom(node, index, versions, at: time)
-    case .vouched, .credited: break
+    default: break
     }
   }
 

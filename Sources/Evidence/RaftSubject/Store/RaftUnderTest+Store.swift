@@ -100,6 +100,7 @@ extension RaftUnderTest {
         member.lessor.remaining($0.id, now: now) ?? 1 <= 0
       })
     {
+      io.note(.lease(lease.id.rawValue, .returned))
       member.propose(
         .leaseRevoke(lease.id), request: .none, at: io.now, books: &books, output: &output)
     }

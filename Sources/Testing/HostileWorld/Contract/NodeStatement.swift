@@ -9,6 +9,8 @@ import SimKernel
   /// As leader it counts on `peer`, which has answered, to hold everything up to `index`: told when
   /// that changes, before anything is committed by it.
   case credited(peer: NodeID, index: UInt64)
+  /// As leader it hands its office to `peer`, and gives that an election timeout of its own.
+  case handingOver(peer: NodeID)
   /// It applied a command at `index` that changes what its key-value store takes, or for how long
   /// things last there: told before the `applied` of that index, which is then `nothing`.
   case ruled(index: UInt64, StoreRule)
@@ -33,6 +35,8 @@ import SimKernel
   case answered(ttl: Int64, index: UInt64)
   /// It has the lease revoked: that goes into its log behind earlier revocations, or is `refused`.
   case ordered
+  /// The lease's holder has it revoked, and waits for no answer.
+  case returned
   /// Its log did not take the revocation.
   case refused
 }

@@ -124,6 +124,7 @@ struct LessorChecks: Sendable {
     if i == words.count { words.append(Word(node: node, lease: lease)) }
     let word = words[i]
     switch step {
+    case .returned: break
     case .refused: words[i].waiting = nil
     case .ordered, .answered(0, _):
       if step == .ordered {

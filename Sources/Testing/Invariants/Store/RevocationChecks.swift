@@ -25,8 +25,8 @@ struct RevocationChecks: Sendable {
     pledges[place].until = max(pledges[place].until, time + .seconds(min(ttl, 1_000_000)))
   }
 
-  /// A lessor names it as one that has run out.
-  mutating func expired(_ lease: Int64) { orders.append(lease) }
+  /// A lessor names it as one that has run out, or its holder gives it back.
+  mutating func ordered(_ lease: Int64) { orders.append(lease) }
 
   /// The lease ends at `index` of the log; `isExcused` if its time was cut by a checkpoint, or no
   /// clock can be trusted.

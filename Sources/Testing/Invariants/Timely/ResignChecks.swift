@@ -23,7 +23,7 @@ struct ResignChecks: Sendable {
 
   mutating func excuse(_ more: NodeSet) { excused.bits |= more.bits }
 
-  /// `node` is elected, or acts by other members.
+  /// `node` is elected, hands over, or acts by other members.
   mutating func beginAnew(_ node: NodeID, at time: SimTime) {
     since[node.index] = max(since[node.index], time)
   }
