@@ -37,6 +37,8 @@ final class KeptFailureTests: XCTestCase {
         $0 = check.configuration
       }
     }
+    // A crash leaves nothing of a member's first entry, nor of its files.
+    XCTAssertEqual(try check.runner.run(check.trial(seed: 5_271_339_614_030_889)).verdict, .pass)
   }
 
   /// Trials had four regions at most when these seeds were drawn. How they end is asked, and not

@@ -143,6 +143,8 @@ public struct Member: Sendable {
   }
 
   public var isLeader: Bool { isUp && node.isLeader }
+  /// Whether its loop waits for nothing, and no append is with the disk's thread.
+  public var isIdle: Bool { phase == .idle && appending.isEmpty }
   /// The leader it knows, or `.none`.
   public var knownLeader: MemberID { node.lead }
 

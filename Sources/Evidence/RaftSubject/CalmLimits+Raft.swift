@@ -13,6 +13,7 @@ extension CalmLimits {
     session = each.map(\.sessionTimeout).min()
     // It looks once in each election timeout at who was heard in the last.
     resigning = each.allSatisfy(\.checkQuorum) ? timeout * 5 / 2 : nil
+    if each.allSatisfy(\.checkQuorum) { loyalty = each.map { $0.electionTimeout / 2 }.min() }
     let way = trial.network.oneWay.flatMap { $0 }.max() ?? .zero
     func time(steps: Int64) -> SimDuration {
       let (network, disk) = (trial.network, trial.disk)

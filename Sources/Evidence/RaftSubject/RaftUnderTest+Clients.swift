@@ -126,7 +126,8 @@ extension RaftUnderTest {
     for read in output.reads {
       guard let request = requests.take(read.request) else { continue }
       let index = member.appliedIndex.rawValue
-      io.note(.readServed(request: request.id, index: index))
+      // What it waited for must be new enough, not only what it happens to have.
+      io.note(.readServed(request: request.id, index: min(index, read.index.rawValue)))
       if case .custom(_, let argument) = request.command { answerRead(argument, request, &io) }
       guard case .get(let key) = request.command else { continue }
       let value = member.store.record(of: KeyID(key))?.value.identity

@@ -62,6 +62,8 @@ public struct RaftUnderTest: SimulatedNode {
   /// Present when faults are planted in the host or the store.
   var saboteur: MemberSaboteur?
   var peers = ToldPeers()
+  /// It was asked for a vote, or has handed its disk an append, since it was last idle.
+  var isOwing = false
   /// Snapshots that came with their state, until they are put in place.
   var incoming: [IncomingSnapshot] = []
   /// Snapshots under way to others.
@@ -142,7 +144,9 @@ public struct RaftUnderTest: SimulatedNode {
     case .client(let request): ask(request, &io)
     }
     saboteur?.revise(&member, at: io.now, books: &books, output: &output)
-    if case .message(_, let sender) = event { tellCredit(of: sender, &io) }
+    if case .message(let payload, let sender) = event {
+      tellProgress(of: sender, after: payload, &io)
+    }
     tellSuccessor(&io)
     finish(after: input, &io)
     guard case .timer(Timer.tick) = event, !isStopped else { return }
@@ -197,17 +201,21 @@ public struct RaftUnderTest: SimulatedNode {
       io.mark(.copyDropped)
       return false
     }
-    if payload.message.type == .readIndex { watchQuestion(payload, from: sender, &io) }
+    let (type, commit) = (payload.message.type, member.node.commit)
+    if type == .vote || type == .preVote {
+      tellRequest(forVote: payload.message, from: sender, &io)
+    }
     if let state = payload.state {
       incoming.removeAll { $0.state.applied == state.applied }
       if incoming.count >= 16 { incoming.remove(at: 8) }
       incoming.append(IncomingSnapshot(state: state, journal: payload.journal))
       send(.snapshotArrived(payload.number), to: sender, &io)
     }
-    readWatch.received(payload.message.type)
+    readWatch.received(payload, by: member.id)
     member.receive(
       payload.message, sent: io.now, way: AppendTrace(), state: payload.state, at: io.now,
       books: &books, output: &output)
+    if type == .append { tellShown(by: payload, since: commit, &io) }
     return true
   }
 
@@ -308,6 +316,7 @@ public struct RaftUnderTest: SimulatedNode {
       files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
     }
     setTimers(&io)
+    if isOwing { tellIdle(&io) }
     watchReads(isTick: input == .tick, &io)
     watchLog(snapshot: marker?.index, &io)
   }
@@ -325,6 +334,7 @@ public struct RaftUnderTest: SimulatedNode {
 
   /// A write of the append thread's.
   private mutating func persist(_ append: Message, _ io: inout NodeIO<RaftPayload>) {
+    isOwing = true
     let state = HardState(term: append.term, vote: append.vote, commit: append.commit)
     let journal = append.snapshot.flatMap { snapshot in
       incoming.first { $0.state.applied == snapshot.index }?.journal
@@ -345,38 +355,6 @@ public struct RaftUnderTest: SimulatedNode {
       io.setTimer(Timer.backend, after: options.backendInterval)
     }
     if output.isRemoved { io.setTimer(Timer.removed, after: .seconds(1)) }
-  }
-
-  private mutating func setSnapshotTimer(_ io: inout NodeIO<RaftPayload>) {
-    if let next = outgoing.map(\.deadline).min() {
-      io.setTimer(Timer.snapshots, after: max(.zero, next - io.now))
-    }
-  }
-
-  // MARK: Sending
-
-  private mutating func send(
-    _ content: RaftPayload.Content, to node: NodeID, _ io: inout NodeIO<RaftPayload>
-  ) {
-    sent += 1
-    let peer = deliveries.life(of: node)
-    io.send(RaftPayload(content: content, number: sent, life: life, peerLife: peer), to: node)
-  }
-
-  private mutating func send(
-    _ outgoing: MemberOutput.Outgoing, _ io: inout NodeIO<RaftPayload>
-  ) {
-    guard let node = outgoing.message.to.node else { return }
-    told.sends(outgoing.message, to: node, &io)
-    vouch(for: outgoing.message, to: node, &io)
-    readWatch.sent(outgoing.message, by: member.id, again: io.now + options.readRetryAfter)
-    markLimits(of: outgoing.message, &io)
-    let journal = outgoing.state == nil ? [] : told.journal
-    send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)
-    if outgoing.state != nil {
-      self.outgoing.append((node, sent, io.now + options.electionTimeout * 5))
-      setSnapshotTimer(&io)
-    }
   }
 }
 

@@ -4,7 +4,7 @@ import RaftHost
 import SimKernel
 
 /// What a member owes to reads where messages are lost and clients go on writing: it asks again for
-/// their index, never as in a former life, and answers as soon as it can.
+/// their index, and answers as soon as it can.
 struct ReadWatch: Sendable {
   /// The question for a read's index that has no answer, and the ticks since it was due again in
   /// which other messages left.
@@ -13,17 +13,16 @@ struct ReadWatch: Sendable {
   fileprivate var hasSent = false
   /// What was applied after the last event.
   fileprivate var applied: LogIndex = 0
-  /// The first question that came from each life of the others.
-  fileprivate var heard: [(sender: NodeID, life: UInt32, context: [UInt8])] = []
+  /// Its own questions that came back to it, from a member that takes it for the leader.
+  fileprivate var returned: [[UInt8]] = []
 
-  mutating func received(_ type: MessageType) {
-    if type == .readIndexResponse { (question, isAnswered) = (nil, true) }
-  }
-
-  mutating func sent(_ message: Message, by member: MemberID, again: SimTime) {
-    hasSent = true
-    guard message.type == .readIndex, message.from == member, !isAnswered else { return }
-    question = (message.to, again, 0)
+  mutating func received(_ payload: RaftPayload, by member: MemberID) {
+    switch payload.message.type {
+    case .readIndexResponse: (question, isAnswered) = (nil, true)
+    case .readIndex where payload.message.from == member:
+      returned += payload.message.entries.map(\.data)
+    default: break
+    }
   }
 }
 
@@ -54,21 +53,15 @@ extension RaftUnderTest {
     }
   }
 
-  /// The answer to a question of a former life may still come, and must not fit a new one.
-  mutating func watchQuestion(
-    _ payload: RaftPayload, from sender: NodeID, _ io: inout NodeIO<RaftPayload>
-  ) {
-    guard payload.message.from == sender.member, let context = payload.message.entries.first?.data
+  /// A message leaves, which may be a question of its own.
+  mutating func watchSending(_ message: Message, _ io: inout NodeIO<RaftPayload>) {
+    readWatch.hasSent = true
+    guard message.type == .readIndex, message.from == member.id,
+      let context = message.entries.first, !readWatch.returned.contains(context.data)
     else { return }
-    var isFirst = true
-    for known in readWatch.heard where known.sender == sender {
-      if known.life == payload.life {
-        isFirst = false
-      } else if known.context == context {
-        io.complain(.answer, "read/context", "\(sender) asks it under a context of another life")
-      }
-    }
-    if isFirst { readWatch.heard.append((sender, payload.life, context)) }
+    if !options.readRetryReusesContext { io.note(.askingReadIndex(number: context.digest)) }
+    guard !readWatch.isAnswered else { return }
+    readWatch.question = (message.to, io.now + options.readRetryAfter, 0)
   }
 }
 

@@ -65,7 +65,8 @@ struct ToldState: Sendable {
 
   /// The member started.
   mutating func started(_ member: inout Member, _ io: inout NodeIO<RaftPayload>) {
-    if !recovered.isNew {
+    // A crash may leave nothing of a first life.
+    if !recovered.isNew || io.incarnation > 0 {
       io.note(
         .recovered(
           term: recovered.state.term.rawValue, candidate: recovered.state.vote.node,
@@ -311,8 +312,9 @@ struct ToldState: Sendable {
       io.note(.voted(term: message.term.rawValue, candidate: node, isPreVote: false))
     case .preVoteResponse where !message.reject:
       io.note(.voted(term: message.term.rawValue, candidate: node, isPreVote: true))
-    case .voteResponse: io.mark(.voteRefused)
-    case .preVoteResponse: io.mark(.preVoteRefused)
+    case .voteResponse, .preVoteResponse:
+      io.mark(message.type == .voteResponse ? .voteRefused : .preVoteRefused)
+      io.note(.refusedVote(candidate: node))
     case .propose: io.mark(.proposalForwarded)
     case .readIndex: io.mark(.readForwarded)
     case .snapshot: io.mark(.snapshotSent)

@@ -22,14 +22,26 @@ extension RaftUnderTest {
 
 extension RaftUnderTest {
   /// A leader heard `sender`, which may have told it what it holds.
-  mutating func tellCredit(of sender: NodeID, _ io: inout NodeIO<RaftPayload>) {
-    guard let match = member.node.progress(of: sender.member)?.match.rawValue else {
+  mutating func tellProgress(
+    of sender: NodeID, after payload: RaftPayload, _ io: inout NodeIO<RaftPayload>
+  ) {
+    guard let progress = member.node.progress(of: sender.member) else {
       return peers.credits.removeAll(keepingCapacity: true)
     }
     while peers.credits.count <= sender.index { peers.credits.append(0) }
-    guard peers.credits[sender.index] != match else { return }
-    peers.credits[sender.index] = match
-    io.note(.credited(peer: sender, index: match))
+    if peers.credits[sender.index] != progress.match.rawValue {
+      peers.credits[sender.index] = progress.match.rawValue
+      io.note(.credited(peer: sender, index: progress.match.rawValue))
+    }
+    guard progress.state != .replicate, payload.message.type == .appendResponse,
+      payload.message.term == member.node.term, !member.roster.isRemoved(sender.member)
+    else { return }
+    if progress.state == .snapshot {
+      io.note(.awaitingSnapshot(peer: sender, firstIndex: member.node.firstIndex.rawValue))
+    } else {
+      let held = payload.message.reject ? nil : payload.message.index.rawValue
+      io.note(.probing(peer: sender, next: progress.next.rawValue, held: held))
+    }
   }
 
   /// The wish for a transfer may come long after the operator uttered it, by way of a follower.

@@ -19,9 +19,11 @@ extension Promise {
     entry("R8", "a leader counts replicas only for entries of its own term"),
     entry("R9", "terms never go back in one life of a node"),
     entry("R10", "no node drops an entry that is committed"),
+    entry("R11", "a follower commits no further than its leader has shown their logs to agree"),
     entry("S1", "what was durable and acknowledged is there after a crash"),
     entry("S2", "votes and acknowledgements leave only when what they promise is durable"),
     entry("S3", "a snapshot is the state at its index, and installing one loses nothing committed"),
+    entry("S4", "a node whose writes have ended knows its log to be durable", kind: .liveness),
     entry("C1", "one change of members at a time, and quorums of consecutive ones intersect"),
     entry("C2", "nobody campaigns with a committed change of members that it has not applied"),
     entry("C3", "elections are won by a quorum of voters, learners and strangers aside"),
@@ -29,6 +31,7 @@ extension Promise {
     entry(
       "C5", "a leader counts on what others hold and told it, on no more, and goes on doing so"),
     entry("Q2", "no two nodes hold the lease at one instant"),
+    entry("Q3", "no two questions of a node for a read's index are alike, across restarts"),
     entry("X1", "a request takes effect at most once"),
     entry("X2", "a request takes effect on all nodes or on none: sessions end by replicated time"),
     entry("X3", "a session stays while it is used"),
@@ -37,6 +40,9 @@ extension Promise {
       kind: .liveness),
     entry(
       "P2", "while all is calm, no snapshot goes to who has all that is in it", kind: .liveness),
+    entry(
+      "P3", "a leader goes on from where it knows a follower to be, with entries if it has them",
+      kind: .liveness),
     entry("D1", "after each step a node knows what its protocol says, no more and no less"),
     entry("D2", "a node gives the answers that its protocol demands, once they are durable"),
     entry(
@@ -50,6 +56,10 @@ extension Promise {
     entry(
       "L7", "while all is calm, clients are answered within a few round trips", kind: .liveness),
     entry("L9", "a leader that hears from no quorum steps down", kind: .liveness),
+    entry(
+      "L10", "a request for a vote is answered for its term, and refused only for a reason",
+      kind: .liveness),
+    entry("L11", "who hears its leader does not help to depose it", kind: .liveness),
     entry("raft.core", "No member's core meets what etcd's would panic on.", by: .run),
     entry("raft.restart", "A member that restarts can go on from what its disk holds.", by: .run),
     entry("M1", "commands answer as the reference store does, revisions included", kind: .client),

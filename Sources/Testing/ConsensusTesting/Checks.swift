@@ -4,17 +4,17 @@ public struct Checks: OptionSet, Hashable, Sendable {
   public let rawValue: Int
   public init(rawValue: Int) { self.rawValue = rawValue }
 
-  /// One leader a term, one vote a term, won by voters (R1, R2, R9, C3).
+  /// One leader a term, one vote a term, won by voters who answer (R1, R2, R9, C3, L10).
   public static let elections = Checks(rawValue: 1)
-  /// Logs, commits and applied entries agree (R3 to R8, R10).
+  /// Logs, commits and applied entries agree (R3 to R8, R10, R11).
   public static let logs = Checks(rawValue: 16)
-  /// Promised state is durable and survives (S1 to S3).
+  /// Promised state is durable and survives (S1 to S4).
   public static let durability = Checks(rawValue: 32)
-  /// Changes of members (C1, C2).
+  /// Changes of members (C1, C2), and what a leader says of them (C4, C5).
   public static let membership = Checks(rawValue: 64)
-  /// Reads and leases (Q1, Q2).
+  /// Reads and leases (Q1 to Q3).
   public static let reads = Checks(rawValue: 128)
-  /// Windows of messages are kept (P1).
+  /// Windows of messages are kept, and nobody is sent what it has (P1 to P3).
   public static let traffic = Checks(rawValue: 256)
   /// All of the above: with a probe at most one leader in a term, and terms and commits that never
   /// go back within one life of a node; with notes all invariants R, S, C, Q and P.
@@ -44,7 +44,8 @@ public struct Checks: OptionSet, Hashable, Sendable {
   public static let logIndices = Checks(rawValue: 4096)
 
   /// While nothing disturbs the subject it keeps to its `calmLimits`: followers keep up, clients
-  /// are answered, sessions last (L6, L7, X3); and a leader that is cut off steps down (L9).
+  /// are answered, sessions last (L6, L7, X3); a leader that is cut off steps down (L9), and one
+  /// that is heard stays (L11).
   public static let timely = Checks(rawValue: 8192)
 
   /// Everything but `logIndices`, as far as the subject shows and notes what it takes.
@@ -71,8 +72,16 @@ public struct Checks: OptionSet, Hashable, Sendable {
 
   /// The pledges that are watched while a run goes on.
   public var pledges: [Pledge] {
-    (contains(.membership) ? [.c4, .c5] : []) + (contains(.traffic) ? [.p2] : [])
-      + (contains(.timely) ? [.l6, .l7, .l9, .x3] : [])
+    let groups: [(Checks, [Pledge])] = [
+      (.elections, [.l10]),
+      (.logs, [.r11]),
+      (.durability, [.s4]),
+      (.membership, [.c4, .c5]),
+      (.reads, [.q3]),
+      (.traffic, [.p2, .p3]),
+      (.timely, [.l6, .l7, .l9, .l11, .x3]),
+    ]
+    return groups.filter { contains($0.0) }.flatMap(\.1)
   }
 }
 

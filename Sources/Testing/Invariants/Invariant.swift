@@ -55,6 +55,12 @@ public enum Pledge: String, CaseIterable, Hashable, Sendable {
   case l6 = "L6"
   case l7 = "L7"
   case l9 = "L9"
+  case l10 = "L10"
+  case l11 = "L11"
+  case r11 = "R11"
+  case s4 = "S4"
+  case q3 = "Q3"
+  case p3 = "P3"
 }
 
 /// One row a promise: what `explain` prints.

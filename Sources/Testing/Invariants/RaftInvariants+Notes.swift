@@ -23,6 +23,7 @@ extension RaftInvariants {
       joint.applied(node, index: index, term: term, ghost, at: time, &found)
     case .truncated(let from): logs.truncated(node, from: from, &ghost, at: time, &found)
     case .voted(let term, let candidate, let isPreVote):
+      canvass.voted(node, term: term, candidate: candidate, at: time, &found)
       guard !isPreVote else { return }
       elections.voted(node, term: term, candidate: candidate, &ghost, at: time, &found)
       ballots.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
@@ -51,6 +52,17 @@ extension RaftInvariants {
     case .credited(let peer, let index):
       credits.credited(node, peer, index: index, ghost, at: time, &found)
     case .handingOver: resigns.beginAnew(node, at: time)
+    case .probing(let peer, let next, let held):
+      credits.probing(node, peer, next: next, held: held, ghost, at: time, &found)
+    case .awaitingSnapshot(let peer, let firstIndex):
+      credits.awaitingSnapshot(node, peer, firstIndex: firstIndex, ghost, at: time, &found)
+    case .shown(let index): ghost.nodes[node.index].shown = index
+    case .askedForVote(let request): canvass.asked(node, request, ghost, at: time)
+    case .refusedVote(let candidate): canvass.refused(node, candidate: candidate, at: time, &found)
+    case .idle(let durable):
+      canvass.idle(node, at: time, &found)
+      durability.idle(node, durable: durable, ghost, at: time, &found)
+    case .askingReadIndex(let number): reads.asking(node, number: number, at: time, &found)
     case .ruled, .lease, .tookLeasesOver, .foundNoneExpired, .refusedForAlarm, .occupies: break
     }
   }
@@ -70,6 +82,7 @@ extension RaftInvariants {
     case .appliedConfiguration(let index, let configuration):
       configurations.applied(node, index: index, configuration, &ghost, at: time, &found)
       credits.forget(node)
+      canvass.reconfigured(node)
       timely.reconfigured(at: time)
       resigns.beginAnew(node, at: time)
     case .snapshotTaken(let index, let term, let state):

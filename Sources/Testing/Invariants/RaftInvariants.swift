@@ -14,6 +14,7 @@ public struct RaftInvariants: WorldObserver {
   var found: FirstFinding
   var elections = ElectionChecks()
   var ballots = BallotChecks()
+  var canvass: CanvassChecks
   var logs = LogChecks()
   var commits = CommitChecks()
   var probes = ProbeChecks()
@@ -40,6 +41,7 @@ public struct RaftInvariants: WorldObserver {
     credits = CreditChecks(nodes: nodes)
     timely = TimelyChecks(limits, nodes: nodes)
     resigns = ResignChecks(limit: limits.resigning, nodes: nodes)
+    canvass = CanvassChecks(loyalty: limits.loyalty, nodes: nodes)
     found = FirstFinding(only: invariants, pledges: pledges)
     ghost = Ghost(nodes: nodes, members: members)
     configurations = ConfigurationChecks(members: members)
@@ -67,6 +69,7 @@ public struct RaftInvariants: WorldObserver {
     if ghost.nodes[node.index].hasLost { found.isSuspended = true }
     ghost.nodes[node.index].restart()
     credits.forget(node)
+    canvass.started(node)
     timely.started(node, at: time)
   }
 
@@ -91,6 +94,7 @@ public struct RaftInvariants: WorldObserver {
       ballots.elected(term: after.term)
       resigns.beginAnew(node, at: time)
     }
+    canvass.probed(node, before: before, after: after, at: time)
     reads.probed(node, after, ghost, at: time, &found)
     timely.probed(node, before: before, after: after, ghost, at: time, &found)
   }
@@ -130,6 +134,7 @@ public struct RaftInvariants: WorldObserver {
     reads.clockChanged(node, ghost, at: time, &found)
     timely.clockChanged(clock, at: time)
     resigns.excuse(NodeSet([node]))
+    canvass.excuse(node)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) {

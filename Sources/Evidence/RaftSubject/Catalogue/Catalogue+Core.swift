@@ -60,11 +60,11 @@ extension Catalogue {
   /// Leaders that are disturbed, or that nobody can replace.
   static let protection: [Mutant] = [
     Mutant(
-      "B20a", "ignoreLowTermPreVote", "B20a", [.l3],
+      "B20a", "ignoreLowTermPreVote", "B20a", pledges: [.l10],
       "Gives no answer to a pre-vote of a lower term."
     ).core(.ignoreLowTermPreVote),
     Mutant(
-      "B20b", "preVoteGrantOwnTerm", "B20b", [.l3],
+      "B20b", "preVoteGrantOwnTerm", "B20b", pledges: [.l10],
       "Grants a pre-vote under its own term, not the one asked for."
     ).core(.preVoteGrantOwnTerm),
     Mutant(
@@ -76,11 +76,11 @@ extension Catalogue {
       "Gives no answer to a leader of a lower term."
     ).core(.noLowTermAnswer),
     Mutant(
-      "B21b", "noVoteLease", "B21b", [.l5],
+      "B21b", "noVoteLease", "B21b", pledges: [.l11],
       "Follows a candidate though it hears its leader."
     ).core(.noVoteLease),
     Mutant(
-      "B22", "learnerRefusesVote", "B22, 31", [.l3],
+      "B22", "learnerRefusesVote", "B22, 31", pledges: [.l10],
       "Whoever believes to be a learner does not vote."
     ).core(.learnerRefusesVote),
     Mutant(
@@ -100,7 +100,7 @@ extension Catalogue {
       "Takes an append after a previous entry of any term."
     ).core(.ignorePreviousTerm),
     Mutant(
-      "B12a", "commitBeyondMatched", "B12a, 11", [.r6, .r7],
+      "B12a", "commitBeyondMatched", "B12a, 11", pledges: [.r11],
       "A follower commits up to its own last entry, not the append's."
     ).core(.commitBeyondMatched),
     Mutant(
@@ -112,11 +112,11 @@ extension Catalogue {
       "The end of a write counts though the term has changed since."
     ).core(.storageAckWithoutTerm),
     Mutant(
-      "B15b", "storageAckByBatch", "B15b", [.s1, .r4],
+      "B15b", "storageAckByBatch", "B15b", pledges: [.s4],
       "The end of a write vouches for its own last entry, not for the log's."
     ).core(.storageAckByBatch),
     Mutant(
-      "B15c", "storageAckOnlyWithEntries", "B15c", [.l4],
+      "B15c", "storageAckOnlyWithEntries", "B15c", pledges: [.s4],
       "Writes without entries do not vouch for those before."
     ).core(.storageAckOnlyWithEntries),
   ]
@@ -196,11 +196,11 @@ extension Catalogue {
   /// The mutants that cost time or traffic.
   static let progress: [Mutant] = [
     Mutant(
-      "B24a", "snapshotStateSticks", "B24a", [.l4],
+      "B24a", "snapshotStateSticks", "B24a", pledges: [.p3],
       "Sends entries again only when the snapshot it sent, or more, is there."
     ).core(.snapshotStateSticks),
     Mutant(
-      "B24b", "probeSticks", "B24b", [.l4],
+      "B24b", "probeSticks", "B24b", pledges: [.p3],
       "A member that is caught up stays in the probe state."
     ).core(.probeSticks),
     Mutant(
@@ -212,7 +212,7 @@ extension Catalogue {
       "Appends under way are still counted after a change of state."
     ).core(.windowLeaks),
     Mutant(
-      "K1", "nextBelowMatch", "nextBelowMatch, 13", [.p1, .l4],
+      "K1", "nextBelowMatch", "nextBelowMatch, 13", pledges: [.p3],
       "A refusal moves `next` down, below what is known to match too."
     ).core(.nextBelowMatch),
     Mutant(

@@ -66,7 +66,7 @@ extension Catalogue {
       "A leader answers reads without hearing of a quorum."
     ).core(.readWithoutQuorum),
     Mutant(
-      "B18", "staleReadContext", "B18", [.q1],
+      "B18", "staleReadContext", "B18", pledges: [.q3],
       "Asks a read again under the same context, and Raft tells reads by their context."
     ).host(.staleReadContext),
     Mutant(

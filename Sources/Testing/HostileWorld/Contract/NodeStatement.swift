@@ -11,6 +11,24 @@ import SimKernel
   case credited(peer: NodeID, index: UInt64)
   /// As leader it hands its office to `peer`, and gives that an election timeout of its own.
   case handingOver(peer: NodeID)
+  /// As leader it has an answer of `peer`, and sends it one append at a time from `next` on; `held`
+  /// is what the answer says that `peer` holds, nil for a refusal. Told after `credited`.
+  case probing(peer: NodeID, next: UInt64, held: UInt64?)
+  /// As leader it has an answer of `peer`, and sends it no entries until a snapshot is there; its
+  /// own log begins at `firstIndex`. Told after `credited`.
+  case awaitingSnapshot(peer: NodeID, firstIndex: UInt64)
+  /// Its leader has shown that their logs agree up to `index`: told before the `committed` that
+  /// rests on it.
+  case shown(index: UInt64)
+  /// A request for its vote has come, and has changed nothing yet. Who tells of one tells of all,
+  /// and of each answer by `voted` or `refusedVote`.
+  case askedForVote(VoteRequestNote)
+  /// It refuses a vote or a pre-vote, as a message says that leaves now.
+  case refusedVote(candidate: NodeID)
+  /// Its writes have ended and its answers have left; it knows its log to be durable up to `index`.
+  case idle(durable: UInt64)
+  /// It asks for the index of reads, and will know the answer by `number` alone.
+  case askingReadIndex(number: UInt64)
   /// It applied a command at `index` that changes what its key-value store takes, or for how long
   /// things last there: told before the `applied` of that index, which is then `nothing`.
   case ruled(index: UInt64, StoreRule)

@@ -33,6 +33,8 @@ struct NodeGhost: Sendable {
   /// Votes that it cast, ascending by term.
   var votes: ContiguousArray<Vote> = []
   var commit: UInt64 = 0
+  /// The end of what its next commit may rest on, if it has told.
+  var shown: UInt64?
   /// Last index applied in this life; nil before the first.
   var applied: UInt64?
   /// Index of the last snapshot installed in this life.
@@ -77,6 +79,7 @@ struct NodeGhost: Sendable {
     isRecovering = hasLog || !durableVotes.isEmpty
     probe = nil
     commit = 0
+    shown = nil
     applied = nil
     installed = 0
     effect = nil

@@ -1,7 +1,7 @@
 import HostileWorld
 import SimKernel
 
-/// R6 at commit, R7 durable quorum, R8 the rule of the current term.
+/// R6 at commit, R7 durable quorum, R8 the rule of the current term, R11 that of followers.
 struct CommitChecks: Sendable {
   /// A node learned that everything up to `index` is committed.
   mutating func committed(
@@ -13,6 +13,12 @@ struct CommitChecks: Sendable {
       let before = ghost.nodes[i].commit
       found.report(.r7, "commit", at: time, [node]) {
         "\(node) takes its commit \(before) back to \(index)"
+      }
+    }
+    if let shown = ghost.nodes[i].shown.take(), index > shown {
+      found.report(.r11, "commit", at: time, [node]) {
+        "\(node) holds \(index) to be committed; its leader has shown that their logs agree up to "
+          + "\(shown)"
       }
     }
     ghost.nodes[i].commit = index

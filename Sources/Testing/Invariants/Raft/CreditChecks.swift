@@ -2,7 +2,7 @@ import HostileWorld
 import SimKernel
 
 /// C5: a leader counts on what the others hold and have told it in its term, on no more, and goes
-/// on counting on it.
+/// on counting on it. P3: it goes on from there.
 struct CreditChecks: Sendable {
   private struct Credit: Sendable {
     var term: UInt64 = 0
@@ -61,5 +61,42 @@ struct CreditChecks: Sendable {
       "\(node) counts on \(peer) to hold \(ghost.text(entry)); durable there is "
         + ghost.text(ghost.nodes[peer.index].durable)
     }
+  }
+
+  func probing(
+    _ node: NodeID, _ peer: NodeID, next: UInt64, held: UInt64?, _ ghost: Ghost, at time: SimTime,
+    _ found: inout FirstFinding
+  ) {
+    guard let credit = credit(of: peer, with: node, ghost) else { return }
+    if next <= credit {
+      found.report(.p3, "again", at: time, [node, peer]) {
+        "\(node) sends to \(peer) from \(next) on, and counts on it to hold all up to \(credit)"
+      }
+    } else if held == credit {
+      found.report(.p3, "probe", at: time, [node, peer]) {
+        "\(node) goes on looking for the end of the log of \(peer), which has told it: \(credit)"
+      }
+    }
+  }
+
+  func awaitingSnapshot(
+    _ node: NodeID, _ peer: NodeID, firstIndex: UInt64, _ ghost: Ghost, at time: SimTime,
+    _ found: inout FirstFinding
+  ) {
+    guard let credit = credit(of: peer, with: node, ghost), firstIndex <= credit &+ 1 else {
+      return
+    }
+    found.report(.p3, "snapshot", at: time, [node, peer]) {
+      "\(node) lets \(peer) wait for a snapshot, though that holds all up to \(credit) and its own "
+        + "log begins at \(firstIndex)"
+    }
+  }
+
+  /// Nil unless `node` has said in its term that it counts on something.
+  private func credit(of peer: NodeID, with node: NodeID, _ ghost: Ghost) -> UInt64? {
+    guard peer.index < nodes else { return nil }
+    let credit = credits[node.index * nodes + peer.index]
+    return credit.term == ghost.nodes[node.index].probe?.term && credit.index > 0
+      ? credit.index : nil
   }
 }

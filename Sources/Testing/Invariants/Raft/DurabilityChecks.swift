@@ -1,7 +1,7 @@
 import HostileWorld
 import SimKernel
 
-/// S1 what was durable survives, S2 persist before speaking.
+/// S1 what was durable survives, S2 persist before speaking, S4 what is written is known to be.
 struct DurabilityChecks: Sendable {
   /// The log of a node is durable up to `index`.
   mutating func durable(_ node: NodeID, index: UInt64, term: UInt64, _ ghost: inout Ghost) {
@@ -11,6 +11,17 @@ struct DurabilityChecks: Sendable {
     // Word of an earlier part of what is durable already.
     if !ghost.holdsDurably(i, place) { ghost.nodes[i].durable = place }
     promise(i, place, &ghost)
+  }
+
+  /// S4: no write of `node` is under way, and none will tell it more than it knows.
+  func idle(
+    _ node: NodeID, durable: UInt64, _ ghost: Ghost, at time: SimTime, _ found: inout FirstFinding
+  ) {
+    let last = ghost.nodes[node.index].lastIndex
+    guard durable < last, !ghost.nodes[node.index].isRecovering else { return }
+    found.report(.s4, "idle", at: time, [node]) {
+      "\(node) has ended its writes, and knows its log to be durable up to \(durable) of \(last)"
+    }
   }
 
   /// Node `i` may not lose `place` any more. O(1) as long as its log only grows.

@@ -1,12 +1,15 @@
 import HostileWorld
 import SimKernel
 
-/// Q1 reads see every commit known when they were called, Q2 leases exclude each other.
+/// Q1 reads see every commit known when they were called, Q2 leases exclude each other, Q3 no
+/// answer fits two questions.
 struct ReadChecks: Sendable {
   /// The call in progress of each client, and the highest commit known when it was made.
   private var calls: ContiguousArray<(id: RequestID, commit: UInt64)>
   /// Until when each node believes that it holds the lease, in true time.
   private var leases: ContiguousArray<SimTime>
+  /// By node, the numbers of its questions in all lives; looked up only.
+  private var questions: ContiguousArray<Set<UInt64>>
   /// A clock left the declared bound: leases are void.
   private(set) var isOutOfBound = false
   let clockBound: Int64
@@ -15,6 +18,7 @@ struct ReadChecks: Sendable {
     let none = RequestID(process: -1, sequence: 0)
     calls = ContiguousArray(repeating: (none, 0), count: ClientScript.limit + 1)
     leases = ContiguousArray(repeating: .zero, count: nodes)
+    questions = ContiguousArray(repeating: [], count: nodes)
     self.clockBound = clockBound
   }
 
@@ -43,6 +47,16 @@ struct ReadChecks: Sendable {
     found.report(.q1, "read", at: time, [node]) {
       "\(node) serves a read at \(index); when it was called, commits were known up to "
         + "\(calls[client].commit)"
+    }
+  }
+
+  /// Q3: the answer to the earlier question may still come, with an index that is too old.
+  mutating func asking(
+    _ node: NodeID, number: UInt64, at time: SimTime, _ found: inout FirstFinding
+  ) {
+    guard !questions[node.index].insert(number).inserted else { return }
+    found.report(.q3, "number", at: time, [node]) {
+      "\(node) asks for the index of reads under a number that it has used before"
     }
   }
 

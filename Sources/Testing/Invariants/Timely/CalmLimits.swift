@@ -15,6 +15,9 @@ public struct CalmLimits: Hashable, Sendable {
   /// The longest that a leader goes on while it hears from no quorum. It holds under faults, too,
   /// unless they hold the leader up or change its clock.
   public var resigning: SimDuration?
+  /// The least time after word from its leader in which a member votes for no other, unless the
+  /// leader hands over. It holds under faults, too, unless they change the member's clock.
+  public var loyalty: SimDuration?
   /// The time after a disturbance until the others hold again.
   public var rest = SimDuration.seconds(3)
 
