@@ -30,10 +30,9 @@ final class FixtureTests: XCTestCase {
     XCTAssertEqual(try campaign.run().fixtures, 1)
   }
 
-  func testATrialThatMayEndTheProcessIsOnDiskWhileItRuns() throws {
+  func testATrialIsOnDiskWhileItRuns() throws {
     var campaign = QuirkyCampaign()
     let path = UnfinishedRun(campaign.site).path
-    campaign.configuration.catchesTraps = false
     campaign.quirk = { calls, _, io in
       if calls == 1, (try? FixtureStore.read(path))?.trial.members != io.members.count {
         io.panic("file", "the trial is not on disk")

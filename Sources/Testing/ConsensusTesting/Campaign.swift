@@ -79,14 +79,11 @@ struct Campaign {
   private static var togetherness: Int { 25 }
 
   /// Makes the trial of a seed, which is about to run.
-  private func draw(isSuspect: Bool = false) -> (UInt64) -> Trial {
-    // A trap that is caught leaves a fixture.
-    let keepsTrials =
-      isSuspect || !guarded.catchesTraps || !TrapGuard.isAvailable || !TrapGuard.hasRoom
-    return { [configuration, unfinished, surroundings, site] seed in
+  private func draw() -> (UInt64) -> Trial {
+    { [configuration, unfinished, surroundings, site] seed in
       if surroundings.announces { Surroundings.announce("\(site.key): seed \(seed)") }
       let trial = (configuration.source ?? DefaultTrialSource()).trial(seed: seed, configuration)
-      if keepsTrials { unfinished.write(trial) } else { unfinished.write(seed) }
+      unfinished.write(trial)
       return trial
     }
   }
@@ -116,7 +113,7 @@ struct Campaign {
   }
 
   private mutating func run(seed: UInt64, repeats: Bool) throws {
-    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw(isSuspect: true))
+    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw())
     try settle(runs[0], file: nil, repeats: repeats)
   }
 

@@ -166,8 +166,8 @@ struct FixtureStore {
   }
 }
 
-/// The seed or the trial that is being run, in a file until the campaign is over: if the process
-/// ends meanwhile, the next campaign of the test begins with that seed.
+/// The trial that is being run, in a file until the campaign is over: if the process
+/// ends meanwhile, the next campaign of the test begins with its seed.
 final class UnfinishedRun {
   let path: String
   private let test: String
@@ -191,14 +191,10 @@ final class UnfinishedRun {
     else { return nil }
     handle = file
     length = Int((try? file.seekToEnd()) ?? 0)
-    let text = FileManager.default.contents(atPath: path) ?? Data()
-    return (try? JSONDecoder().decode(UInt64.self, from: text))
-      ?? (try? FixtureStore.read(path).trial.seed)
+    return try? FixtureStore.read(path).trial.seed
   }
 
-  func write(_ seed: UInt64) { write(Data("\(seed)".utf8)) }
-
-  /// As a file that `replay` reads. This takes about a tenth as long as a run.
+  /// As a file that `replay` reads. This takes about a sixth as long as a run.
   func write(_ trial: Trial) {
     let file = FailureFile(test: test, signature: "crash/Unfinished", trial: trial)
     if let text = try? JSONEncoder().encode(file) { write(text) }

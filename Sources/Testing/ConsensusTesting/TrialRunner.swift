@@ -158,7 +158,7 @@ public struct Judge: Sendable {
   /// Nil if the history is linearizable.
   private func linearizability(_ result: RunResult) -> RunVerdict? {
     var history = keyedHistory(result.history)
-    let claimsOrder = history.contains { $0.logIndex != nil }
+    let claimsOrder = checks.contains(.logIndices) && history.contains { $0.logIndex != nil }
     if !claimsOrder, LikelyOrder.explains(history, budget: searchLimit) { return nil }
     // Reports call clients as diagrams do.
     for i in history.indices { history[i].client %= ClientScript.limit + 1 }

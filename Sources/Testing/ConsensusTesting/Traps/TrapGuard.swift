@@ -17,8 +17,6 @@ struct Overdue: Error {
   /// Runs work that may trap. A trap ends a process; here the work has a thread of its own, and
   /// that thread alone stops, for good, with whatever it holds.
   enum TrapGuard {
-    static let isAvailable = true
-
     /// The threads of this process that have stopped for good, or were given up.
     static var parked: Int {
       var count: Int32 = 0
@@ -266,7 +264,6 @@ struct Overdue: Error {
 #else
   /// Runs work that may trap, and ends with it here.
   enum TrapGuard {
-    static let isAvailable = false
     static let parked = 0
 
     static func run(

@@ -113,8 +113,8 @@ extension PlannedOperation: Codable {
   public func encode(to encoder: any Encoder) throws {
     var container = encoder.container(keyedBy: Key.self)
     switch start {
-    case .think(let time): try container.encode(time, forKey: .think)
-    case .at(let time): try container.encode(time, forKey: .at)
+    case .think(let time): try container.encode(time.nanoseconds, forKey: .think)
+    case .at(let time): try container.encode(time.nanoseconds, forKey: .at)
     }
     switch command {
     case .get(let key): try container.encode(key, forKey: .get)

@@ -27,14 +27,14 @@ extension Fault: Codable {
     var container = encoder.container(keyedBy: Key.self)
     try container.encode(id, forKey: .id)
     switch start {
-    case .at(let time): try container.encode(time, forKey: .at)
+    case .at(let time): try container.encode(time.nanoseconds, forKey: .at)
     case .when(let trigger): try container.encode(trigger, forKey: .when)
     }
-    try container.encode(kind, forKey: .kind)
+    try container.encode(kind.rawValue, forKey: .kind)
     try container.encode(target, forKey: .target)
     if !numbers.entries.isEmpty { try container.encode(numbers, forKey: .parameters) }
     if !words.isEmpty { try container.encode(words, forKey: .words) }
-    try container.encodeIfPresent(duration, forKey: .duration)
+    try container.encodeIfPresent(duration?.nanoseconds, forKey: .duration)
   }
 }
 

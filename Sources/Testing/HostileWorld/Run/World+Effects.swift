@@ -138,23 +138,37 @@ extension World {
   // MARK: Crashes at a step
 
   /// Counts the effect, and crashes node `i` if a crash waits for it.
-  @usableFromInline mutating func crashes(
+  @inlinable mutating func crashes(
     _ i: Int, at kind: StepPoint.Effect, _ handler: StepPoint.Handler, isBefore: Bool
   ) -> Bool {
-    for place in machines[i].armed.indices {
-      let point = machines[i].armed[place].point
+    guard let fault = machines[i].armed.count(kind, handler, isBefore: isBefore) else {
+      return false
+    }
+    crashAtStep(i, by: fault)
+    return true
+  }
+
+  @usableFromInline mutating func crashAtStep(_ i: Int, by fault: Int) {
+    machines[i].armed.removeAll { $0.fault == fault }
+    hasArmed = machines.contains { !$0.armed.isEmpty }
+    crash(NodeID(i), by: fault)
+  }
+}
+
+extension [ArmedCrash] {
+  /// Counts a step, and returns the first fault that has waited for it.
+  @usableFromInline mutating func count(
+    _ kind: StepPoint.Effect, _ handler: StepPoint.Handler, isBefore: Bool
+  ) -> Int? {
+    for place in indices {
+      let point = self[place].point
       guard point.isBefore == isBefore, point.effect == kind,
         point.handler.map({ $0 == handler }) ?? true
       else { continue }
-      machines[i].armed[place].seen += 1
-      guard machines[i].armed[place].seen == point.count else { continue }
-      let fault = machines[i].armed[place].fault
-      machines[i].armed.removeAll { $0.fault == fault }
-      hasArmed = machines.contains { !$0.armed.isEmpty }
-      crash(NodeID(i), by: fault)
-      return true
+      self[place].seen += 1
+      if self[place].seen == point.count { return self[place].fault }
     }
-    return false
+    return nil
   }
 }
 

@@ -156,7 +156,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
       probes: machines.map { $0.isUp ? $0.probe : nil })
     result.answeredLate = answeredLate
     result.arrivals = recorder.arrivals
-    result.configurations = machines.map(\.configuration)
+    result.configurations = machines.map { $0.configuration }
     result.unavailability = observer.unavailability
     result.witnesses = observer.witnesses
     if case .undecided = result.verdict { result.lastWork = lastWork() }
