@@ -87,6 +87,23 @@ final class TimelyTests: XCTestCase {
     ])
   }
 
+  func testSessionsLastByTheTimeOfTheLog() {
+    func call(_ session: Int64, _ index: UInt64, at stamp: Int64, isOver: Bool = false) -> Step {
+      let stamp = SimTime.zero + .milliseconds(stamp)
+      return .state(0, .sessionUsed(session, index: index, stamp: stamp, isOver: isOver))
+    }
+    check([
+      Row("its time", finds: nil, [call(1, 2, at: 100), call(1, 3, at: 600, isOver: true)]),
+      Row("less", finds: "X3/log", [call(1, 2, at: 100), call(1, 3, at: 599, isOver: true)]),
+      Row(
+        "by the stamp of another", finds: nil,
+        [call(1, 2, at: 100), call(2, 3, at: 600), call(1, 4, at: 200, isOver: true)]),
+      Row(
+        "a use that came late", finds: "X3/log",
+        [call(2, 2, at: 400), call(1, 3, at: 100), call(1, 4, at: 600, isOver: true)]),
+    ])
+  }
+
   func testLeasesEndWhenTheyMay() {
     let id = RequestID(process: 0, sequence: 0)
     func apply(_ index: UInt64, _ command: StoreCommand) -> Step {

@@ -34,6 +34,9 @@ struct DeliveryFilter: Sendable {
     return lives[place].node
   }
 
+  /// Whether `node` was heard, and its silence was not told since.
+  func isHeard(_ node: NodeID) -> Bool { lives.contains { $0.node == node && $0.heard != nil } }
+
   func life(of node: NodeID) -> UInt32? { lives.first { $0.node == node }?.life }
 
   mutating func isFirst(_ payload: RaftPayload, from sender: NodeID, to life: UInt32) -> Bool {

@@ -106,6 +106,7 @@ extension RaftUnderTest {
     default: return io.reply(.unsupported, to: request.id)
     }
     requests.add(request)
+    checkRefusal(of: change, &io)
     // The operator has looked: all that can be connected is.
     let since = SimTime(nanoseconds: io.now.nanoseconds - 2 * Member.healthInterval.nanoseconds)
     member.propose(
@@ -142,23 +143,7 @@ extension RaftUnderTest {
       if answer.problem == nil { checkDone(request, &io) }
       io.reply(answer.problem == nil ? .done : .refused, to: request.id)
     }
-    if !output.membership.isEmpty { formerlyRemoved = Set(member.roster.removed) }
-  }
-
-  /// An operator who is told that a member was added, or removed, can count on it.
-  private func checkDone(_ request: ClientRequest, _ io: inout NodeIO<RaftPayload>) {
-    guard case .admin(let word, let node, _) = request.command else { return }
-    let isThere = member.roster.contains(node.member)
-    let wasThere = member.roster.isRemoved(node.member) && !formerlyRemoved.contains(node.member)
-    switch word {
-    case "addVoter", "addLearner", "promote": if isThere || wasThere { return }
-    case "remove": if !isThere { return }
-    default: return
-    }
-    io.note(
-      .misconduct(
-        Misconduct(
-          .answer, site: "done", "it confirms \"\(word) \(node)\", which was not done")))
+    if !output.membership.isEmpty { rosterWatch.formerlyRemoved = Set(member.roster.removed) }
   }
 }
 

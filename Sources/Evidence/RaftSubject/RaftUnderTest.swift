@@ -44,8 +44,6 @@ public struct RaftUnderTest: SimulatedNode {
   private(set) var waitedSince = 0
   private var syncs = (before: 0, last: 0)
   var requests = PendingRequests()
-  /// The members that were removed when a change was last answered; looked up only.
-  var formerlyRemoved: Set<MemberID> = []
   var files: MemberFiles
   /// The sync of what it found at its start, while that is under way.
   var opening: DiskTicket?
@@ -59,6 +57,7 @@ public struct RaftUnderTest: SimulatedNode {
   var marks: MarkWatch
   var readWatch = ReadWatch()
   var logWatch = LogWatch()
+  var rosterWatch = RosterWatch()
   /// Present when faults are planted in the host or the store.
   var saboteur: MemberSaboteur?
   var peers = ToldPeers()
@@ -113,7 +112,7 @@ public struct RaftUnderTest: SimulatedNode {
   }
 
   mutating func begin(_ io: inout NodeIO<RaftPayload>) {
-    formerlyRemoved = Set(member.roster.removed)
+    rosterWatch.formerlyRemoved = Set(member.roster.removed)
     told.started(&member, &io)
     finish(after: nil, &io)
     io.setTimer(Timer.tick, after: options.heartbeat)
@@ -151,6 +150,7 @@ public struct RaftUnderTest: SimulatedNode {
     finish(after: input, &io)
     guard case .timer(Timer.tick) = event, !isStopped else { return }
     saboteur?.prepare(&member, at: io.now)
+    watchPublishing(&io)
     tickStore(&io)
     saboteur?.revise(&member, at: io.now, books: &books, output: &output)
   }

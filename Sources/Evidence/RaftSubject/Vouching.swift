@@ -33,8 +33,15 @@ extension RaftUnderTest {
       peers.credits[sender.index] = progress.match.rawValue
       io.note(.credited(peer: sender, index: progress.match.rawValue))
     }
-    guard progress.state != .replicate, payload.message.type == .appendResponse,
-      payload.message.term == member.node.term, !member.roster.isRemoved(sender.member)
+    guard progress.state != .replicate, !member.roster.isRemoved(sender.member) else { return }
+    if progress.state == .snapshot, member.isIdle, member.replayedIndex >= member.node.commit,
+      !outgoing.contains(where: { $0.to == sender }),
+      !output.messages.contains(where: { $0.state != nil })
+    {
+      io.complain(.flow, "snapshot/unsent", "it lets \(sender) wait for a snapshot that is nowhere")
+    }
+    guard payload.message.type == .appendResponse,
+      payload.message.term == member.node.term
     else { return }
     if progress.state == .snapshot {
       io.note(.awaitingSnapshot(peer: sender, firstIndex: member.node.firstIndex.rawValue))

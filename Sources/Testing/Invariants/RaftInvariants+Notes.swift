@@ -63,6 +63,8 @@ extension RaftInvariants {
       canvass.idle(node, at: time, &found)
       durability.idle(node, durable: durable, ghost, at: time, &found)
     case .askingReadIndex(let number): reads.asking(node, number: number, at: time, &found)
+    case .sessionUsed(let session, let index, let stamp, let isOver):
+      sessions.used(session, by: node, index: index, stamp: stamp, isOver: isOver, at: time, &found)
     case .ruled, .lease, .tookLeasesOver, .foundNoneExpired, .refusedForAlarm, .occupies: break
     }
   }

@@ -27,6 +27,7 @@ public struct RaftInvariants: WorldObserver {
   var credits: CreditChecks
   var timely: TimelyChecks
   var resigns: ResignChecks
+  var sessions: SessionChecks
   /// The nodes that are to go on once all faults are over.
   private var core: NodeSet?
   public private(set) var unavailability: String?
@@ -42,6 +43,7 @@ public struct RaftInvariants: WorldObserver {
     timely = TimelyChecks(limits, nodes: nodes)
     resigns = ResignChecks(limit: limits.resigning, nodes: nodes)
     canvass = CanvassChecks(loyalty: limits.loyalty, nodes: nodes)
+    sessions = SessionChecks(timeout: limits.session)
     found = FirstFinding(only: invariants, pledges: pledges)
     ghost = Ghost(nodes: nodes, members: members)
     configurations = ConfigurationChecks(members: members)

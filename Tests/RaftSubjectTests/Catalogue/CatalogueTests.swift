@@ -60,6 +60,8 @@ final class CatalogueTests: XCTestCase {
       ("readsAwaitNextStep", 5_103_132_997_656_651, "liveness/D3/read/late"),
       ("logGoesWhole", 5_103_132_997_656_651, "liveness/D3/snapshot/kept"),
       ("snapshotsNeverEnd", 6_871_541_798_273_696, "liveness/D3/snapshot/uncut"),
+      ("oneSnapshotAtATime", 1_108_866_274_680_416, "liveness/D3/snapshot/unsent"),
+      ("publishesOnce", 6_630_468_104_094_339, "liveness/D3/unpublished"),
       ("changesAreNotAwaited", 6_717_404_888_216_029, "safety/D1/change/applied"),
     ]
     for (name, seed, signature) in table {

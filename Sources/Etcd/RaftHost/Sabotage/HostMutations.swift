@@ -69,4 +69,6 @@ public struct HostMutations: OptionSet, Hashable, Sendable {
   public static let oneSnapshotAtATime = HostMutations(bit: 52)
   /// A leader whose state came with a snapshot looks after none of its leases. (A17)
   public static let snapshotLeasesAreLost = HostMutations(bit: 53)
+  /// A new member makes itself known once, whether that arrives or not. (A25)
+  public static let publishesOnce = HostMutations(bit: 54)
 }

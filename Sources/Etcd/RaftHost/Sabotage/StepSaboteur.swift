@@ -12,6 +12,9 @@ struct StepSaboteur: Sendable {
   ) {
     let faults = member.options.mutations
     if faults.contains(.oneSnapshotAtATime) { keepOneSnapshot(of: member, &output) }
+    if faults.contains(.publishesOnce), member.publishAgainAt > now {
+      member.publishAgainAt = .distantFuture
+    }
     guard faults.contains(.snapshotLeasesAreLost) else { return }
     if hasInstalled { isRestored = true }
     let isPrimary = member.lessor.isPrimary

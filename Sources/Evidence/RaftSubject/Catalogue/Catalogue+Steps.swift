@@ -20,6 +20,10 @@ extension Catalogue {
       "A23", "snapshotsNeverEnd", "kind E", [.d3],
       "A snapshot that has ended counts as under way for ever."
     ).host(.snapshotsNeverEnd),
+    Mutant(
+      "A25", "publishesOnce", "kind E; etcd publishV3", [.d3],
+      "A new member makes itself known once, whether that arrives or not."
+    ).host(.publishesOnce),
   ]
 
   /// The mutants that a crash between two steps shows.

@@ -32,7 +32,9 @@ extension RaftUnderTest {
   /// Tells what was applied and what leases there are; before answers and watch events.
   mutating func tellStore(_ io: inout NodeIO<RaftPayload>) {
     for applied in output.applied {
-      guard let result = applied.result, result.effect.isOwn else { continue }
+      guard let result = applied.result else { continue }
+      tellSession(of: applied, result.effect, &io)
+      guard result.effect.isOwn else { continue }
       let command = StoreCommand(
         in: applied.data, at: Member.mutationOffset, member.store.options)
       let answer = StoreAnswer(result, of: command)
@@ -58,6 +60,24 @@ extension RaftUnderTest {
       if spread > .zero { io.mark(.leasesSpread) }
       io.note(.tookLeasesOver(index: first.index.rawValue, grace: options.electionTimeout + spread))
     }
+  }
+
+  private func tellSession(
+    of applied: MemberOutput.AppliedEntry, _ effect: Store.Effect, _ io: inout NodeIO<RaftPayload>
+  ) {
+    guard let call = CommandCoding.sessionCall(in: applied.data, at: Member.mutationOffset)?.call
+    else { return }
+    // As a repetition uses no session, it is told under none.
+    let session: SessionID =
+      switch effect {
+      case .sessionOpened(let opened): opened
+      case .repeated: .none
+      default: call.session
+      }
+    io.note(
+      .sessionUsed(
+        session.rawValue, index: applied.index.rawValue, stamp: SimTime(nanoseconds: call.time),
+        isOver: effect == .sessionEnded))
   }
 
   /// A refusal is an answer, too: a session does not decide the same call again.

@@ -64,6 +64,8 @@ struct WatchClients: Sendable {
     for i in streams.indices {
       if io.uniform(below: 12) == 0 { act(on: i, &member, &io) }
       read(i, &member, &io)
+      // There is room now, and events wait outside: few clients ask just then by chance.
+      if member.watches.hasVictims { member.requestWatchProgress(on: streams[i].id) }
     }
   }
 

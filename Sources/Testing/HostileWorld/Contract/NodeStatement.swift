@@ -29,6 +29,9 @@ import SimKernel
   case idle(durable: UInt64)
   /// It asks for the index of reads, and will know the answer by `number` alone.
   case askingReadIndex(number: UInt64)
+  /// It applied a call under `session` at `index`, which opened or used that, or found it over.
+  /// The entry carries `stamp`; time in the log is the latest of these.
+  case sessionUsed(Int64, index: UInt64, stamp: SimTime, isOver: Bool)
   /// It applied a command at `index` that changes what its key-value store takes, or for how long
   /// things last there: told before the `applied` of that index, which is then `nothing`.
   case ruled(index: UInt64, StoreRule)
