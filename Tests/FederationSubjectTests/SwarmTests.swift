@@ -53,6 +53,13 @@ final class SwarmTests: XCTestCase {
     XCTAssertEqual(try verdicts(.pushedFinalizers, seeds: late...late), [nil])
   }
 
+  /// Its orders come one at a time, and the one that takes an object off it is among the last.
+  func testAFencedMemberWithABacklogStaysStopped() throws {
+    let trial = FederationCheck.trial(seed: 3_860_441_189_526_681)
+    let result = try FederationCheck.runner(FederationOptions(.karmada)).run(trial)
+    XCTAssertEqual(result.verdict, .pass)
+  }
+
   func testKeptTrialsPass() throws {
     let paths = Repository.files(
       below: "Tests/FederationSubjectTests/Fixtures", withExtension: "json")

@@ -57,6 +57,10 @@ struct DelayInvariants: WorldObserver {
     if case .told(let key, let stamp) = note, key <= Told.reflects, trustsStamps {
       return claimed(Told.reflects - key, SimTime(nanoseconds: Int64(stamp)), by: node, at: time)
     }
+    if case .told(Told.overdue, let peer) = note, limit != nil {
+      let text = "\(node) is late to send again what \(NodeID(Int(peer))) has not acknowledged"
+      finding = finding ?? Finding("L8", "resent", text, node, time)
+    }
     guard let change = ToldChange(note), change.revision >= toldOf[node.index] else { return }
     toldOf[node.index] = change.revision
     let meaning = catalogue.meaning(of: KeyID(UInt32(change.number + catalogue.clusterCount)))

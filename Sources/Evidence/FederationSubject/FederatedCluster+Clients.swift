@@ -52,6 +52,18 @@ extension FederatedCluster {
     commit([io.uniform(below: 2) == 0 ? .delete(key) : .put(key, scribble)], .nobody, &io)
   }
 
+  /// Whether it is the cluster that exports its service no more.
+  func hasWithdrawn(at now: SimTime) -> Bool {
+    options.variation[.withdraws] != nil && id.index == catalogue.clusterCount - 1
+      && now - .zero > Variation.unrest / 2
+  }
+
+  mutating func withdraw(_ io: inout NodeIO<PlanePayload>) {
+    let keys = service?.export(from: plane.cluster, counter: 1).map(\.key) ?? []
+    let left = keys.filter { store.record(of: $0)?.value.isRemoval == false && !isBeingWritten($0) }
+    if !left.isEmpty { commit(left.map { .delete($0) }, .nobody, &io) }
+  }
+
   private func isBeingWritten(_ key: KeyID) -> Bool {
     commits.contains { $0.mutations.contains { $0.key == key } }
   }

@@ -18,12 +18,55 @@ extension FederatedCluster {
     }
   }
 
+  /// `message` arrives.
+  mutating func watch(
+    _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
+  ) {
+    switch message {
+    case .probed(let number), .probedHub(let number, _):
+      silence?.answered(number, by: ClusterID(peer.index), at: io.now)
+    case .write(let write): calls.received(write, from: peer, &io)
+    case .stream(.acknowledge(let stream, let revision, _)):
+      sends.acknowledged(revision, of: stream, by: peer, at: io.now)
+    default: break
+    }
+  }
+
+  /// `message` leaves.
+  mutating func watch(
+    _ message: PlaneMessage, to peer: ClusterID, isRepeated: Bool, _ io: inout NodeIO<PlanePayload>
+  ) {
+    switch message {
+    case .write: calls.sent(to: peer, &io)
+    case .stream(.events(let stream, let frame)), .stream(.bookmark(let stream, let frame)):
+      // One that moves nothing on is a sign of life, and waits for no answer.
+      guard frame.after < frame.through else { return }
+      sends.sent(frame, of: stream, to: peer, isRepeated: isRepeated, &io)
+    case .rumours:
+      let last = ClusterID(catalogue.clusterCount - 1)
+      let isForAll = message.objects.contains {
+        catalogue.isShared(catalogue.meaning(of: $0).object, with: last)
+      }
+      if isForAll { sends.gossiped(to: peer, &io) }
+    default: break
+    }
+  }
+
   /// Looks the service up as a client here would.
   mutating func tellOfService(_ io: inout NodeIO<PlanePayload>) {
     guard let service else { return }
-    let answer = service.answer(
-      from: ClusterID(id.index), store,
-      lost: options.strategy == .deadEndpoints ? ClusterSet() : plane.unheardSources(at: io.now))
+    let lost = options.strategy == .deadEndpoints ? ClusterSet() : plane.unheardSources(at: io.now)
+    let answer = service.answer(from: plane.cluster, store, lost: lost)
+    // In turn for clients everywhere, as its own would always be sent to itself.
+    let round = Int(io.now.nanoseconds / TrialService.interval.nanoseconds).magnitude
+    let choice = EndpointChoice.allCases[Int(round % UInt(EndpointChoice.allCases.count))]
+    let asker = ClusterID(Int(round / 5 % UInt(catalogue.clusterCount)))
+    let chosen = service.answer(from: asker, store, choice: choice, lost: lost)
+    if chosen.members.isEmpty != answer.members.isEmpty
+      || !chosen.members.allSatisfy(answer.contains)
+    {
+      io.broke("F6", "choice", "names other clusters by the rule \(choice) than it holds to serve")
+    }
     io.note(
       .told(Told.answer, answer.members.reduce(0) { $0 | 1 << UInt64($1.index) }))
     let imports = service.digest(

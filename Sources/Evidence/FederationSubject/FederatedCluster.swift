@@ -35,7 +35,8 @@ public struct FederatedCluster: SimulatedNode {
   private var lagging: Store?
   /// Where a hub looks after its members.
   var silence: SilenceWatch?
-  private var calls: CallWatch
+  var calls: CallWatch
+  var sends: SendWatch
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
   private var effects: [PlaneEffect] = []
@@ -62,7 +63,9 @@ public struct FederatedCluster: SimulatedNode {
     let cluster = ClusterID(id.index)
     setup = options.setup(of: count, for: cluster, lot: io.uniform(below: 1 << 53))
     plane = ControlPlane(cluster, setup, seed: io.uniform(below: 1 << 53))
-    calls = CallWatch(options.setup(of: count, withoutFault: true).agents, clusterCount: count)
+    let sound = options.setup(of: count, withoutFault: true)
+    calls = CallWatch(sound.agents, clusterCount: count)
+    sends = SendWatch(sound.watches, clusterCount: count)
     turns = options.dropsBeyond.map { TokenBucket($0) }
     nextLoss = Array(repeating: .zero, count: count)
     if options.strategy.isKarmada {
@@ -97,7 +100,9 @@ public struct FederatedCluster: SimulatedNode {
     }
     guard let service else { return }
     let counter = UInt64(io.incarnation + 1)
-    commit(service.export(from: ClusterID(id.index), counter: counter), .nobody, &io)
+    if !hasWithdrawn(at: io.now) {
+      commit(service.export(from: ClusterID(id.index), counter: counter), .nobody, &io)
+    }
     io.setTimer(Self.serviceTimer, after: TrialService.interval)
   }
 
@@ -128,7 +133,7 @@ public struct FederatedCluster: SimulatedNode {
     let link = setup.strategy == .gossip ? 0 : peer.index
     guard nextLoss[link] <= io.now, strikes(.lostMessages, &io) else { return false }
     switch message {
-    case .stream(.closed), .stream(.gone), .probe, .probed: return false
+    case .stream(.closed), .stream(.gone), .probe, .probed, .probedHub: return false
     default: nextLoss[link] = io.now + Variation.lossPause
     }
     return true
@@ -141,10 +146,7 @@ public struct FederatedCluster: SimulatedNode {
     case .message(let payload, let peer):
       if case .renewal = payload.message, givenUp.contains(ClusterID(peer.index)) { return }
       if loses(payload.message, from: peer, &io) { return }
-      if case .probed(let number) = payload.message {
-        silence?.answered(number, by: ClusterID(peer.index), at: io.now)
-      }
-      if case .write(let write) = payload.message { calls.received(write, from: peer, &io) }
+      watch(payload.message, from: peer, &io)
       if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
         io.mark(.callRefused)
         return io.send(PlanePayload(message: refusal), to: peer)
@@ -160,6 +162,7 @@ public struct FederatedCluster: SimulatedNode {
     case .timer(Self.handTimer): changeByHand(&io)
     case .timer(Self.patienceTimer): giveUp(&io)
     case .timer(Self.serviceTimer):
+      if hasWithdrawn(at: io.now) { withdraw(&io) }
       tellOfService(&io)
       let isHub = plane.cluster == setup.center
       if isHub || options.variation.isFenced(setup.strategy) { silence?.round(isHub: isHub, &io) }
@@ -186,9 +189,9 @@ public struct FederatedCluster: SimulatedNode {
       if let mark = FederationMark(effect) { io.mark(mark) }
       silence?.saw(effect, &io)
       switch effect {
-      case .send(let message, let peer, _):
+      case .send(let message, let peer, let reason):
         checkIsolation(message, peer, &io)
-        if case .write = message { calls.sent(to: peer, &io) }
+        watch(message, to: peer, isRepeated: reason == .retry, &io)
         io.send(PlanePayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = kept(mutations, of: token, at: io.now) else { continue }

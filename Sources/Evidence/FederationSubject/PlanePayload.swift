@@ -31,7 +31,8 @@ public struct PlanePayload: SimPayload {
     case .written, .unwritten: "written"
     case .rumours: "rumours"
     case .summary, .wanted: "compare"
-    case .renewal, .unready, .probe, .probed, .refused, .unreached, .vouch, .vouched, .hearsay:
+    case .renewal, .unready, .probe, .probed, .probedHub, .refused, .unreached, .vouch, .vouched,
+      .hearsay:
       "health"
     }
   }

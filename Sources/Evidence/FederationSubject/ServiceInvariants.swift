@@ -25,6 +25,8 @@ public struct ServiceInvariants: WorldObserver {
   /// through a hub, which has none.
   private let isJudged: Bool
   private let hasHub: Bool
+  /// The clusters that are to serve in the end, one bit each.
+  private let serving: UInt64
   /// By cluster, since when it is down.
   private var downSince: [SimTime?]
   /// Since when it is up.
@@ -40,6 +42,8 @@ public struct ServiceInvariants: WorldObserver {
   public init(_ trial: Trial, _ options: FederationOptions) {
     hasHub = options.strategy.isKarmada
     isJudged = hasHub || options.strategy.way == .peerWatch
+    let withdrawn = options.varied(by: trial).variation[.withdraws] == nil ? 0 : 1
+    serving = UInt64(1) << UInt64(trial.members - withdrawn) - (hasHub ? 2 : 1)
     upSince = Array(repeating: .zero, count: trial.members)
     downSince = Array(repeating: nil, count: trial.members)
     named = Array(repeating: 0, count: trial.members)
@@ -102,8 +106,12 @@ public struct ServiceInvariants: WorldObserver {
 
   public mutating func settled(at time: SimTime) {
     guard finding == nil, isJudged else { return }
-    let everybody = UInt64(1) << UInt64(named.count) - (hasHub ? 2 : 1)
-    for node in named.indices where named[node] != everybody {
+    for node in named.indices where named[node] & ~serving != 0 {
+      return report(
+        "F6", "deleted", "\(NodeID(node)) still names a deleted service, with all faults over",
+        NodeID(node), time)
+    }
+    for node in named.indices where named[node] != serving {
       return report(
         "F7", "withdrawn", "\(NodeID(node)) still leaves clusters out, with all faults over",
         NodeID(node), time)

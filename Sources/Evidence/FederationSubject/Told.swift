@@ -12,6 +12,8 @@ enum Told {
   static let (changedByHand, deletedByHand) = (-3, -4)
   /// Whether it has stopped what it runs for its hub.
   static let stopped = -5
+  /// The cluster to which it has not sent a frame again when that was due.
+  static let overdue = -6
   /// From here downwards, by cluster: the instant that the copies of its objects reflect.
   static let reflects = -16
   // From 0: how far the copies of that cluster's objects reach, as a revision of its store.

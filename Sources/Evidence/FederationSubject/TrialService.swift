@@ -37,8 +37,10 @@ struct TrialService: Sendable {
   }
 
   /// The clusters that `cluster` names, which has not heard of `lost` ones lately.
-  func answer(from cluster: ClusterID, _ store: Store, lost: ClusterSet) -> ClusterSet {
-    let answer = directory.resolve(id, from: cluster, view: store, choice: .all, lost: lost)
+  func answer(
+    from cluster: ClusterID, _ store: Store, choice: EndpointChoice = .all, lost: ClusterSet
+  ) -> ClusterSet {
+    let answer = directory.resolve(id, from: cluster, view: store, choice: choice, lost: lost)
     return ClusterSet(answer.backends.map(\.cluster))
   }
 

@@ -34,6 +34,8 @@ struct Variation: Sendable {
     /// Object n is left alone after 2n s, or once its owner has restarted: no later write mends
     /// what went wrong.
     case cools
+    /// The last cluster deletes its service halfway through the unrest.
+    case withdraws
     /// Calls a second to each other cluster.
     case callRate
 
@@ -49,7 +51,7 @@ struct Variation: Sendable {
       case .pods: [1, 1, 2, 3]
       case .wave: [1, 1, 2]
       case .callRate: [10]
-      case .deletes, .cools, .callsTogether, .byHand, .fences, .startsCurrent: [1]
+      case .deletes, .cools, .withdraws, .callsTogether, .byHand, .fences, .startsCurrent: [1]
       case .lagMs: [500, 2_000]
       }
     }
@@ -75,7 +77,7 @@ struct Variation: Sendable {
   }
 
   /// How clients write.
-  static let habits = [Word.deletes, .cools]
+  static let habits = [Word.deletes, .cools, .withdraws]
 
   /// Each of the other words with probability 1/4; `startsCurrent` with 3/4.
   static func words(_ draws: inout Draws) -> [OptionWord] {

@@ -17,6 +17,7 @@ struct WorkInvariants: WorldObserver {
     var (ordered, reported): (UInt64, UInt64) = (0, 0)
     /// The instant at which the hub first had the report of that work.
     var doneAt: SimTime?
+    var orderedAt = SimTime.zero
   }
 
   private(set) var finding: Finding?
@@ -63,7 +64,9 @@ struct WorkInvariants: WorldObserver {
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard !places.isEmpty else { return }
     switch note {
-    case .told(Told.stopped, let isDown): isStopped[node.index] = isDown == 1
+    case .told(Told.stopped, let isDown):
+      isStopped[node.index] = isDown == 1
+      if isDown == 0 { resumed(node, at: time) }
     case .told(0, let revision) where node.index > 0: reached(revision, by: node, at: time)
     case .told(Told.deletedByHand, let object):
       places[Int(object)][node.index].copy = 0
@@ -99,6 +102,7 @@ struct WorkInvariants: WorldObserver {
       places[object][Int(member.index)].work = value
       places[object][Int(member.index)].ordered = toldOf
       places[object][Int(member.index)].doneAt = nil
+      places[object][Int(member.index)].orderedAt = time
       guard value != 0, let wave = options.variation[.wave] else { return }
       witnessed.waves += 1
       if wave == 1 { checkSoak(of: object, value, at: time) }
@@ -118,6 +122,21 @@ struct WorkInvariants: WorldObserver {
     report(
       "K5", "soak", "k\(object) goes on after \((time - last).text), not \(Variation.soak.text)", 0,
       time)
+  }
+
+  /// A fence goes up by a word of the hub that is younger than the fence, so the member can know of
+  /// all that was ordered before.
+  private mutating func resumed(_ node: NodeID, at time: SimTime) {
+    for object in places.indices where areClocksTrue {
+      let place = places[object][node.index]
+      guard place.work == 0, place.copy != 0, time - place.orderedAt > SilenceWatch.fence else {
+        continue
+      }
+      let age = (time - place.orderedAt).text
+      report(
+        "F12", "taken off", "\(node) runs k\(object) again, which was taken off it \(age) ago",
+        node.index, time)
+    }
   }
 
   /// The cursor of an agent has come to `revision` of its hub.

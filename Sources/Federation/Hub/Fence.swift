@@ -1,3 +1,4 @@
+import KeyValue
 import SimKernel
 
 /// Tells a cluster to stop what it runs for its hub once the hub has not answered for long: it may
@@ -9,9 +10,10 @@ struct Fence: Sendable {
   let after: SimDuration
   /// The instant at which the cluster sent the last question that the hub answered.
   var heardAt = SimTime.zero
-  /// Since when the cluster has stopped; nil while it runs what it has.
-  var downSince: SimTime?
-  var isDown: Bool { downSince != nil }
+  /// The revision of the hub that has all orders up to that answer; nil before the first.
+  private(set) var ordersUpTo: Revision?
+  /// Whether the cluster has stopped what it runs.
+  var isDown = false
   /// Questions without an answer, the oldest first.
   private var asked: [(number: UInt32, at: SimTime)] = []
   private var count: UInt32 = 0
@@ -19,7 +21,9 @@ struct Fence: Sendable {
   init(after: SimDuration) { self.after = after }
 
   /// The process starts: answers to the questions of earlier `epoch`s fit none of its own.
-  mutating func start(epoch: UInt32) { (count, asked) = ((epoch &- 1) &<< 20, []) }
+  mutating func start(epoch: UInt32) {
+    (count, asked, ordersUpTo) = ((epoch &- 1) &<< 20, [], nil)
+  }
 
   /// The instant at which the fence must be checked next.
   var deadline: SimTime { heardAt + after }
@@ -32,9 +36,9 @@ struct Fence: Sendable {
     return count
   }
 
-  mutating func answered(_ number: UInt32) {
+  mutating func answered(_ number: UInt32, ordersUpTo revision: Revision) {
     guard let question = asked.first(where: { $0.number == number }) else { return }
-    heardAt = max(heardAt, question.at)
+    (heardAt, ordersUpTo) = (max(heardAt, question.at), revision)
     asked.removeAll { $0.number <= number }
   }
 }

@@ -23,7 +23,7 @@ extension ControlPlane {
         raiseFence(&context)
       } else if fence != nil {
         // Others may run by now what it ran.
-        fence?.downSince = context.now
+        fence?.isDown = true
         context.effects.append(.stopped(true))
       }
     }
@@ -40,11 +40,17 @@ extension ControlPlane {
     return context.now + ahead - (setup.clockOffsets[cluster] ?? .zero)
   }
 
-  /// The hub is there. A member runs nothing again before it has fetched what is still wanted.
-  mutating func hearHub(_ hub: ClusterID, _ context: inout Context) {
-    guard let fence, let down = fence.downSince, context.now < fence.deadline,
-      let i = mirror(of: hub),
-      mirrors[i].hasAll(since: down, upTo: fence.heardAt, at: context.now)
+  func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> PlaneMessage {
+    guard isServing else { return .refused(number) }
+    guard hub != nil, let i = server(for: peer) else { return .probed(number) }
+    return .probedHub(number, ordersUpTo: servers[i].lastNews(in: store))
+  }
+
+  /// A member runs nothing again before it has fetched what its hub had for it when that answered.
+  mutating func resumeIfCaughtUp(_ context: inout Context) {
+    guard let fence, context.now < fence.deadline, let orders = fence.ordersUpTo,
+      let i = setup.authority.flatMap(mirror(of:)),
+      let reached = mirrors[i].knownCursor.reflected, reached >= orders
     else { return }
     raiseFence(&context)
   }
@@ -52,7 +58,7 @@ extension ControlPlane {
   private mutating func raiseFence(_ context: inout Context) {
     guard let deadline = fence?.deadline else { return }
     if fence?.isDown == true { context.effects.append(.stopped(false)) }
-    fence?.downSince = nil
+    fence?.isDown = false
     context.effects.append(.wake(.fence, at: deadline))
   }
 
@@ -61,7 +67,7 @@ extension ControlPlane {
     guard fence.deadline <= context.now else {
       return context.effects.append(.wake(.fence, at: fence.deadline))
     }
-    self.fence?.downSince = context.now
+    self.fence?.isDown = true
     context.effects.append(.stopped(true))
   }
 

@@ -138,9 +138,10 @@ public struct ControlPlane: Sendable {
       let sentAt = time - (setup.clockOffsets[cluster] ?? .zero)
       judge(peer, .unready(sentAt: sentAt), &context)
     case .message(.probed(let number), let peer):
-      fence?.answered(number)
       judge(peer, .probeAnswered(number), &context)
       answered(probe: number, by: peer, &context)
+    case .message(.probedHub(let number, let revision), _):
+      fence?.answered(number, ordersUpTo: revision)
     case .message(.refused(let number), let peer):
       judge(peer, .probeFailed(number), &context)
       answered(probe: number, by: peer, &context)
@@ -166,8 +167,7 @@ public struct ControlPlane: Sendable {
         tell(peer, keys, .antiEntropy, &context)
       }
     case .message(.probe(let number), let peer):
-      let answer: PlaneMessage = isServing ? .probed(number) : .refused(number)
-      context.effects.append(.send(answer, to: peer, .heartbeat))
+      context.effects.append(.send(answer(toProbe: number, of: peer, store), to: peer, .heartbeat))
       remind(peer, &context)
     case .committed(let token, let revision): ended(token, .committed(at: revision), &context)
     case .rejected(let token): ended(token, .rejected, &context)
@@ -175,9 +175,7 @@ public struct ControlPlane: Sendable {
     case .storeAdvanced: readNews(&context)
     case .wake(let part): wake(part, &context)
     }
-    if fence != nil, case .message(_, let peer) = input, peer == setup.authority {
-      hearHub(peer, &context)
-    }
+    if fence?.isDown == true { resumeIfCaughtUp(&context) }
     work(&context)
   }
 

@@ -84,6 +84,8 @@ public enum PlaneMessage: Hashable, Sendable {
   /// A question whether the receiver lives, and the answer.
   case probe(UInt32)
   case probed(UInt32)
+  /// A hub's answer to a member, which has all its orders once its copies reach that revision.
+  case probedHub(UInt32, ordersUpTo: Revision)
   /// The receiver of that question lives, and its API server does not.
   case refused(UInt32)
   /// That question was refused on its way.
@@ -104,7 +106,7 @@ public enum PlaneMessage: Hashable, Sendable {
     switch self {
     case .stream(let message): message.wireBytes
     case .write(let write): write.wireBytes
-    case .written, .unwritten, .renewal, .unready, .probe, .probed, .refused,
+    case .written, .unwritten, .renewal, .unready, .probe, .probed, .probedHub, .refused,
       .unreached, .vouch, .vouched, .hearsay:
       FederationMessage.frameBytes
     case .rumours(let writes):
@@ -144,8 +146,8 @@ public enum PlaneMessage: Hashable, Sendable {
       }
     case .summary(let known): known.map(\.key)
     case .wanted(let keys): keys
-    case .stream, .written, .unwritten, .renewal, .unready, .probe, .probed, .refused, .unreached,
-      .vouch, .vouched, .hearsay:
+    case .stream, .written, .unwritten, .renewal, .unready, .probe, .probed, .probedHub,
+      .refused, .unreached, .vouch, .vouched, .hearsay:
       []
     }
   }
@@ -160,7 +162,7 @@ public enum PlaneMessage: Hashable, Sendable {
     case .renewal(let time): UInt64(bitPattern: time.nanoseconds)
     case .unready(let time): ~UInt64(bitPattern: time.nanoseconds)
     case .probe(let number): UInt64(number) << 32 | 1
-    case .probed(let number): UInt64(number) << 32 | 2
+    case .probed(let number), .probedHub(let number, _): UInt64(number) << 32 | 2
     case .refused(let number): UInt64(number) << 32 | 6
     case .unreached(let number): UInt64(number) << 32 | 9
     case .vouch(let cluster, let round): UInt64(cluster.index) << 32 | UInt64(round) << 8 | 7

@@ -62,7 +62,6 @@ extension PeerMirror {
   mutating func watchRuns(_ now: SimTime, _ effects: inout [PlaneEffect]) {
     if phase == .opening {
       phase = .watching
-      watchingSince = now
       if settings.backoffLasts == nil { reconnect.reset() }
       listsSinceWatch = 0
       effects.append(.observe(.watching(after: inbox.received), of: origin))

@@ -59,8 +59,6 @@ public struct PeerMirror: Sendable {
   /// The end of its last wait.
   var waitedUntil = SimTime.zero
   var hasConnection = false
-  /// Since when the watch runs, if it does.
-  var watchingSince = SimTime.zero
   var acknowledged = Revision(0)
 
   // What waits to be committed.
@@ -124,14 +122,6 @@ public struct PeerMirror: Sendable {
   /// does not count as gone.
   func hears(at now: SimTime) -> Bool { now - originHeard <= settings.streamDeadAfter }
 
-  /// Whether the copies show all that the origin had to tell at `time`. A watch that was opened
-  /// since `start` tells it with the first round trip; of an older one nobody knows what it missed
-  /// before a bookmark comes.
-  func hasAll(since start: SimTime, upTo time: SimTime, at now: SimTime) -> Bool {
-    guard isWatching, pending == nil else { return false }
-    if watchingSince >= start, now - watchingSince > .seconds(1) { return true }
-    return asOf.map { $0 >= time } ?? false
-  }
   /// The cursor up to which the copies are known to reach.
   public var knownCursor: MirrorCursor { cursor }
   /// Every change that the origin's serving member had applied by then is in the copies; nil

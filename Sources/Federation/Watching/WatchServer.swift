@@ -67,6 +67,9 @@ public struct WatchServer: Sendable {
     if mode == .watching, !isBehind { scanned = max(scanned, revision) }
   }
 
+  /// A revision after which `store` has nothing for the importer.
+  func lastNews(in store: Store) -> Revision { isWatching && !isBehind ? sent : store.revision }
+
   /// Meets `input`, given the member's `store` as it is now. O(new history).
   public mutating func step(
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,

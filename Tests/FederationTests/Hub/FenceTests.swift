@@ -1,3 +1,4 @@
+import KeyValue
 import SimKernel
 import XCTest
 
@@ -11,9 +12,11 @@ final class FenceTests: XCTestCase {
     let old = former.ask(at: .zero + .seconds(1))
     present.start(epoch: 2)
     let new = present.ask(at: .zero + .seconds(20))
-    present.answered(old)
+    present.answered(old, ordersUpTo: Revision(3))
     XCTAssertEqual(present.deadline, .zero + .seconds(30))
-    present.answered(new)
+    XCTAssertNil(present.ordersUpTo)
+    present.answered(new, ordersUpTo: Revision(9))
     XCTAssertEqual(present.deadline, .zero + .seconds(50))
+    XCTAssertEqual(present.ordersUpTo, Revision(9))
   }
 }
