@@ -52,6 +52,16 @@ extension FederatedCluster {
     }
   }
 
+  /// A hub is about to write.
+  func watchOrders(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
+    guard let silence else { return }
+    for mutation in mutations where store.record(of: mutation.key) == nil {
+      guard case .work(let member) = catalogue.meaning(of: mutation.key).role else { continue }
+      if case .delete = mutation { continue }
+      silence.placed(on: member, &io)
+    }
+  }
+
   /// Looks the service up as a client here would.
   mutating func tellOfService(_ io: inout NodeIO<PlanePayload>) {
     guard let service else { return }

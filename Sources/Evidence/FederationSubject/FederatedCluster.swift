@@ -195,6 +195,7 @@ public struct FederatedCluster: SimulatedNode {
         io.send(PlanePayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = kept(mutations, of: token, at: io.now) else { continue }
+        if token.part == .hub { watchOrders(mutations, &io) }
         if options.strategy == .halfTransactions, case .mirror = token.part {
           // The cursor comes last.
           commit(mutations.suffix(1), .plane(token), &io)

@@ -17,9 +17,11 @@ struct SilenceWatch: Sendable {
     var probes: [(number: UInt32, sentAt: SimTime)] = []
     var confirmedAt = SimTime.zero
     var (isLost, isGivenUp) = (false, false)
+    var givenUpAt = 0
   }
   private var peers: [Peer]
   private var isStopped = false
+  private var rounds = 0
   /// Whether the hub asks its members, which send no signs of life.
   private let probes: Bool
   /// The least silence after which a hub of the trials finds a member lost.
@@ -72,14 +74,24 @@ struct SilenceWatch: Sendable {
         "K6", "hasty", "finds n\(member.index + 1) lost \(silence.text) after a sign of life")
     case .evicted(let member):
       peers[Int(member.index)].isGivenUp = true
+      peers[Int(member.index)].givenUpAt = rounds
       guard !peers[Int(member.index)].isLost else { return }
       io.broke("K6", "healthy", "gives up n\(member.index + 1), which it takes for healthy")
     default: break
     }
   }
 
+  /// The hub orders of `member` an object that this has no work for. What was decided before the
+  /// member was given up may still wait for its turn.
+  func placed(on member: ClusterID, _ io: inout NodeIO<PlanePayload>) {
+    let peer = peers[Int(member.index)]
+    guard peer.isGivenUp, rounds - peer.givenUpAt > 2 else { return }
+    io.broke("K6", "placed", "places an object on n\(member.index + 1), which it has given up")
+  }
+
   /// A round has passed, at the hub or at a member that is fenced.
   mutating func round(isHub: Bool, _ io: inout NodeIO<PlanePayload>) {
+    rounds += 1
     for i in isHub ? 1..<peers.count : 0..<1 {
       peers[i].silentRounds += 1
       guard peers[i].silentRounds > longSilence else { continue }

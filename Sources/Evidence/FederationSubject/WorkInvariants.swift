@@ -18,6 +18,8 @@ struct WorkInvariants: WorldObserver {
     /// The instant at which the hub first had the report of that work.
     var doneAt: SimTime?
     var orderedAt = SimTime.zero
+    /// Whether the object was deleted since the member last had what was ordered.
+    var mayBeOrphan = false
   }
 
   private(set) var finding: Finding?
@@ -25,6 +27,9 @@ struct WorkInvariants: WorldObserver {
   private let catalogue: ObjectCatalogue
   /// By object and cluster; empty without a hub.
   private var places: [[Place]] = []
+  /// By object, the revision since which the hub has it, and whether a client has marked it for
+  /// deletion.
+  private var templates: [(since: UInt64?, isMarked: Bool)] = []
   /// The last revision that the hub told of. After a restart it tells all again.
   private var toldOf: UInt64 = 0
   /// Whether objects may be on their way off a member, which no wave waits for.
@@ -42,6 +47,7 @@ struct WorkInvariants: WorldObserver {
     guard options.strategy.way.hasHub else { return }
     places = Array(
       repeating: Array(repeating: Place(), count: trial.members), count: options.objects)
+    templates = Array(repeating: (nil, false), count: options.objects)
   }
 
   var witnesses: [Witness] {
@@ -83,8 +89,14 @@ struct WorkInvariants: WorldObserver {
       toldOf = change.revision
       booked(change.number, change.value, at: time)
     } else if change.number < places.count {
-      places[change.number][node.index].copy = change.value
-      places[change.number][node.index].isChangedByHand = false
+      var place = places[change.number][node.index]
+      (place.copy, place.isChangedByHand) = (change.value, false)
+      if place.work != 0, place.copy == place.work,
+        place.ordered > templates[change.number].since ?? .max
+      {
+        place.mayBeOrphan = false
+      }
+      places[change.number][node.index] = place
     }
   }
 
@@ -93,6 +105,10 @@ struct WorkInvariants: WorldObserver {
     let object = Int(meaning.object.index) - catalogue.clusterCount
     switch meaning.role {
     case .cluster: mayMove = true
+    case .deletion: if value != 0 { templates[object].isMarked = true }
+    case .object where templates.indices.contains(object):
+      guard value != 0 else { return deleted(object, at: time) }
+      templates[object].since = templates[object].since ?? toldOf
     case .report(let member):
       var place = places[object][Int(member.index)]
       place.reported = UInt64(bitPattern: value)
@@ -111,6 +127,15 @@ struct WorkInvariants: WorldObserver {
       report("K5", "wave", "k\(object) changes in \(open) members at once, not \(wave)", 0, time)
     default: break
     }
+  }
+
+  private mutating func deleted(_ object: Int, at time: SimTime) {
+    let (since, isMarked) = templates[object]
+    if options.strategy.deletion == .foreground, since != nil, !isMarked {
+      report("F15", "unasked", "the hub deletes k\(object), which nobody asked for", 0, time)
+    }
+    templates[object] = (nil, false)
+    for member in places[object].indices { places[object][member].mayBeOrphan = true }
   }
 
   /// Another member gets the version `value`.
@@ -169,9 +194,10 @@ struct WorkInvariants: WorldObserver {
           member, time)
       }
       // Orphans are nobody's any more.
-      if options.strategy.deletion != .orphan,
-        let member = members.firstIndex(where: { $0.work == 0 && $0.copy != 0 })
-      {
+      let keepsOrphans = options.strategy.deletion == .orphan
+      if let member = members.firstIndex(where: {
+        $0.work == 0 && $0.copy != 0 && !(keepsOrphans && $0.mayBeOrphan)
+      }) {
         report(
           "F1", "left", "\(NodeID(member)) still shows k\(object), which is not its any more",
           member, time)

@@ -71,6 +71,7 @@ extension RaftUnderTest {
     _ command: Command, _ request: ClientRequest, _ io: inout NodeIO<RaftPayload>
   ) {
     if refusesForRoom(command, request, &io) { return }
+    if !member.node.isLeader { writeWatch.took(request.id.entryRequest, at: io.now) }
     member.propose(
       command, in: request.session.map { SessionID($0) } ?? .none,
       sequence: UInt64(request.id.sequence), request: request.id.entryRequest, at: io.now,

@@ -21,6 +21,7 @@ extension RaftUnderTest {
     told.sends(outgoing.message, to: node, &io)
     vouch(for: outgoing.message, to: node, &io)
     watchSending(outgoing.message, &io)
+    writeWatch.sent(outgoing.message)
     rosterWatch.sent(outgoing.message)
     markLimits(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal

@@ -56,6 +56,7 @@ public struct RaftUnderTest: SimulatedNode {
   var storeBooks = StoreBooks()
   var marks: MarkWatch
   var readWatch = ReadWatch()
+  var writeWatch = WriteWatch()
   var logWatch = LogWatch()
   var rosterWatch = RosterWatch()
   /// Present when faults are planted in the host or the store.
@@ -318,6 +319,7 @@ public struct RaftUnderTest: SimulatedNode {
     setTimers(&io)
     if isOwing { tellIdle(&io) }
     watchReads(isTick: input == .tick, &io)
+    watchWrites(&io)
     watchLog(snapshot: marker?.index, &io)
   }
 

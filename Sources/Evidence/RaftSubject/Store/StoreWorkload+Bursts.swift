@@ -14,10 +14,9 @@ extension StoreWorkload {
     case 3, 4:
       let lease = newLease()
       let left = 1 + Int64(draws.below(2))
-      return [
-        .leaseGrant(lease, ttl: 8),
-        .leaseCheckpoint([KeyLeaseCheckpoint(lease, remainingTTL: left)]),
-      ]
+      // A checkpoint may name a lease that is gone by then.
+      let notes = [KeyLeaseID(99), lease].map { KeyLeaseCheckpoint($0, remainingTTL: left) }
+      return [.leaseGrant(lease, ttl: 8), .leaseCheckpoint(notes.suffix(Int(left)))]
     default:
       let (lease, value) = (lease(), value())
       return [lease, .none, lease, .none, lease, .none, lease].map { lease in
