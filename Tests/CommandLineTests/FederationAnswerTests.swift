@@ -61,6 +61,12 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertTrue(stage.complained.contains("2 to 4 scenarios can be compared"), stage.complained)
   }
 
+  func testAMistypedFolderIsNamed() {
+    let stage = Stage()
+    XCTAssertEqual(stage.run("compare", "scenarios/same-outrage"), .usage)
+    XCTAssertTrue(stage.complained.contains("no folder 'scenarios/same-outrage'"), stage.complained)
+  }
+
   func testCardsFitTheScreen() {
     for preset in FederationPreset.allCases {
       let stage = Stage()

@@ -44,7 +44,9 @@ struct CompareCommand: Command {
     let given = parsed.positional
     guard given.count == 1 else { return given.map(ScenarioSource.init) }
     guard InputFile.isFolder(given[0]) else {
-      throw parsed.error("Missing expected argument '<other>'.")
+      let isMistyped = !given[0].hasSuffix(".json") && given[0].contains("/")
+      throw parsed.error(
+        isMistyped ? "There is no folder '\(given[0])'." : "Missing expected argument '<other>'.")
     }
     let found = (try? ScenarioSource.all(given)) ?? []
     guard (2...4).contains(found.count) else {
