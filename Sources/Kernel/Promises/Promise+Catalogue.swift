@@ -46,7 +46,7 @@ extension Promise {
     entry("D1", "after each step a node knows what its protocol says, no more and no less"),
     entry("D2", "a node gives the answers that its protocol demands, once they are durable"),
     entry(
-      "D3", "a leader sends each member what it lacks, when it may, and nothing else",
+      "D3", "a node passes on what others lack or wait for, when it may, and nothing else",
       kind: .liveness),
     entry("L2", "clients of the healed core get answers", kind: .liveness),
     entry("L3", "the healed core has a leader within the deadline", kind: .liveness),
