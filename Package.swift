@@ -76,11 +76,16 @@ let package = Package(
         "Text", "JSON", "SimKernel", "Promises", "Federation", "Regions", "Results", "Plans",
       ]),
     library(
-      "Topologies", on: "Scenarios", isHot: false,
-      needs: ["JSON", "SimKernel", "Federation", "Regions"]),
+      "Topologies", on: "Scenarios",
+      needs: [
+        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results", "Plans",
+        "ScenarioFormat",
+      ]),
     library(
       "Reporting", on: "Scenarios", isHot: false,
-      needs: ["Text", "JSON", "Pages", "Statistics", "Results"]),
+      needs: [
+        "Text", "JSON", "Pages", "SimKernel", "Statistics", "Results", "Plans", "Topologies",
+      ]),
 
     // How long and how much: what `fedsim run` simulates.
     library("SimNetwork", on: "Simulation", needs: ["SimKernel"]),
@@ -192,7 +197,7 @@ let package = Package(
       "TopologiesTests",
       needs: [
         "Topologies", "Experiments", "Plans", "Regions", "Results", "ScenarioFormat", "SimKernel",
-        "Statistics",
+        "Statistics", "TestSupport",
       ]),
     tests(
       "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),

@@ -24,21 +24,21 @@ final class AnswerTests: XCTestCase {
         "load": [{ "from": "far", "to": "etcd", "arrivals": { "fixed": "2/s" },
           "operation": "put", "timeout": "10s" }]
         """, says: ["One cluster in a answers a write in 2.6 s."],
-      never: ["served", "without service"]),
+      never: ["are down", "outage"]),
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],
         "groups": [{ "name": "etcd", "members": { "a": 1 }, "quota": "1MB" }],
         "load": [{ "from": "a", "arrivals": { "fixed": "20/s" }, "valueSize": "20kB",
           "mix": { "put": 1, "linearizableGet": 1 } }]
-        """, says: ["Its database is full", "Nobody can write for"], never: ["overloaded"]),
+        """, says: ["has reached its quota", "No client can write for"], never: ["overloaded"]),
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],
         "groups": [{ "name": "etcd", "members": { "a": 1 }, "disk": "900ms" }],
         "load": [{ "from": "a", "arrivals": { "fixed": "30/s" }, "operation": "put",
           "timeout": "1s" }]
-        """, says: ["requests a second are asked for, and"]),
+        """, says: ["84% of all requests fail", "`load.timeout` is 1s", "`groups.disk`"]),
     Case(
       scenario: """
         "duration": "20s", "warmup": "2s", "regions": ["a", "b"],
@@ -46,7 +46,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 3 } }],
         "load": [{ "from": "b", "arrivals": { "fixed": "20/s" }, "operation": "put" }],
         "steps": [{ "at": "10s", "do": "loseForever", "target": "a" }]
-        """, says: ["When a is lost for good, nobody is served for 10 s"]),
+        """, says: ["When a is lost for good, all clients are down for 10 s"]),
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],
@@ -54,7 +54,7 @@ final class AnswerTests: XCTestCase {
         "load": [{ "from": "a", "arrivals": { "fixed": "20/s" }, "operation": "put" }],
         "faults": [{ "at": "30s", "for": "5s", "kind": "crash", "target": "leader" }]
         """, says: ["It never comes to it in this run that the leader crashes."],
-      never: ["nobody goes without service"]),
+      never: ["no downtime"]),
     // Who takes an alarm back has not caused it.
     Case(
       scenario: """
@@ -63,7 +63,7 @@ final class AnswerTests: XCTestCase {
         "load": [{ "from": "a", "arrivals": { "fixed": "20/s" }, "valueSize": "20kB",
           "mix": { "put": 1, "linearizableGet": 1 } }],
         "steps": [{ "at": "10s", "do": "disarmAlarm" }]
-        """, says: ["Its database is full", "nobody can write for"], never: ["not done"]),
+        """, says: ["has reached its quota", "no client can write for"], never: ["not done"]),
     Case(
       scenario: """
         "duration": "20s", "warmup": "2s",
@@ -71,7 +71,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 1, "b": 1 } }],
         "load": [{ "from": "a", "arrivals": { "fixed": "5/s" } }],
         "expect": [{ "metric": "raft.leaderless", "atLeast": "17s" }]
-        """, says: ["It never has a leader that a majority reaches.", "1 of 1 met"]),
+        """, says: ["never has a leader that a majority can reach.", "1 of 1 met"]),
     // What was refused has not happened.
     Case(
       scenario: """
@@ -81,7 +81,8 @@ final class AnswerTests: XCTestCase {
         "faults": [{ "at": "10s", "kind": "crash", "target": "etcd/a-b" }],
         "steps": [{ "id": "oops", "at": "20s", "do": "removeMember", "target": "etcd/a-a",
           "patience": "8s" }]
-        """, says: ["When a-b crashes, nobody", "oops (etcdserver: unhealthy cluster)"],
+        """,
+      says: ["When a-b crashes, there is no downtime", "oops (etcdserver: unhealthy cluster)"],
       never: ["a-a is removed"]),
   ]
 
@@ -92,7 +93,9 @@ final class AnswerTests: XCTestCase {
       let experiment = Experiment(plan: plan)
       let outcome = experiment.outcome(of: [try experiment.run(seed: 1)])
       let screen = RunReport.text(
-        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 400))
+        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120)
+      )
+      .replacing("\n", with: " ")
       for words in one.says { XCTAssertTrue(screen.contains(words), screen, line: one.line) }
       for words in one.never { XCTAssertFalse(screen.contains(words), screen, line: one.line) }
     }

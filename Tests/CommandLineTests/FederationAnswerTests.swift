@@ -83,7 +83,7 @@ final class FederationAnswerTests: XCTestCase {
     let text = CompareReport.text(all, judgements: Judgement.comparing(all), options: options)
     let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     for start in [
-      "given up by its hub failover off", "pod ready elsewhere", "that costs a month $",
+      "given up by its hub failover off", "pod ready elsewhere", "traffic cost per m",
     ] {
       XCTAssertTrue(lines.contains { $0.hasPrefix(start) }, text)
     }

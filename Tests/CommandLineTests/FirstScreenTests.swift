@@ -90,9 +90,9 @@ final class FirstScreenTests: XCTestCase {
     let story = answer.joined(separator: "\n")
     let medians = outcomes.map { ServiceFacts(outcome: $0).usual(.write)?.median ?? 0 }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
-    XCTAssertTrue(answer[0].contains("one cluster over three regions (B) needs"), story)
-    XCTAssertTrue(answer[1].contains("in A nobody is served for 31 s"), story)
-    XCTAssertTrue(answer[1].contains("in B users in eu-central-1 go without service for"), story)
+    XCTAssertTrue(answer[0].contains("ms in B (one cluster over three regions)"), story)
+    XCTAssertTrue(answer[1].contains("in A all clients are down for 31 s"), story)
+    XCTAssertTrue(answer[1].contains("in B clients in eu-central-1 are down for"), story)
   }
 
   private func check(_ screen: String, _ met: [Met], _ story: String) throws {
@@ -108,9 +108,9 @@ final class FirstScreenTests: XCTestCase {
         try XCTUnwrap(Double(latency[0])) * unit, met.median, accuracy: 0.07 * met.median + 0.0005,
         story)
       let others = Array(cells.dropFirst())
-      let head = try XCTUnwrap(lines.first { $0.hasPrefix("users in") })
+      let head = try XCTUnwrap(lines.first { $0.hasPrefix("clients in") })
       var gap = 0.0
-      if head.contains("without service"), let cell = others.first, cell != "never" {
+      if head.contains("downtime"), let cell = others.first, cell != "none" {
         let parts = cell.components(separatedBy: " ")
         gap = (Double(parts[0]) ?? .nan) * (parts[1] == "s" ? 1 : parts[1] == "min" ? 60 : 0.001)
       }
@@ -125,7 +125,7 @@ final class FirstScreenTests: XCTestCase {
       }
     }
     let isFelt = met.contains { $0.least > 0 }
-    let says = screen.contains("without service for") || screen.contains("nobody is served for")
+    let says = screen.replacing("\n", with: " ").contains("are down for")
     if isFelt || met.allSatisfy({ $0.most == 0 && $0.failedShare == 0 }) {
       XCTAssertEqual(says, isFelt, story)
     }

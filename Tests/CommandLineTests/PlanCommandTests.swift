@@ -10,13 +10,18 @@ final class PlanCommandTests: XCTestCase {
     let rows: [(words: [String], reason: String, line: UInt)] = [
       ([], "Say where users are", #line),
       (["--users", "aws:us-est-1"], "Did you mean 'aws:us-east-1'?", #line),
-      (["--users", "lab"], "cloud regions only", #line),
+      (["--users", "lab"], "with --matrix <file>", #line),
       (["--users", "aws:us-east-1=0"], "from 1 to", #line),
       (["--users", "aws:us-east-1=many"], "from 1 to", #line),
       (["--users", "aws:us-east-1,aws:us-east-1"], "named twice", #line),
       (["--users", "aws:us-east-1", "--survive", "planet"], "One of: zone, region", #line),
-      (["--users", "aws:us-east-1", "--reads", "blue"], "One of: fresh, old", #line),
+      (["--users", "aws:us-east-1", "--reads", "blue"], "One of: linearizable", #line),
       (["--users", "aws:us-east-1", "--rate", "0"], "from 1 to 10000", #line),
+      (["--users", "frankfurt"], "Add the provider, as in 'aws:frankfurt'", #line),
+      (
+        ["--users", "aws:us-east-1", "--outage", "20s", "--client-timeout", "15s"],
+        "twice the client timeout", #line
+      ),
       (["--users", "aws:us-east-1", "--budget", "much"], "an amount of dollars", #line),
     ]
     for row in rows {
@@ -26,27 +31,60 @@ final class PlanCommandTests: XCTestCase {
     }
   }
 
-  /// The scenarios are kept, ready to run, and whoever changed one finds it as it was.
-  func testScenariosAreLeftToRun() throws {
+  /// Runs a small plan with real simulations, and returns its report on one line.
+  private func plan(
+    _ words: [String], in folder: String, exits expected: ExitCode = .done, line: UInt = #line
+  ) -> String {
+    let stage = Stage(simulator: .experiments)
+    let small = ["--client-timeout", "2s", "--outage", "20s", "--rate", "40", "--seeds", "1"]
+    let status = stage.run(["plan", "--save", "\(folder)/plan"] + small + words)
+    XCTAssertEqual(status, expected, stage.complained, line: line)
+    return stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  func testEditedFilesAreKeptAndTheSameCommandSucceedsAgain() throws {
     try withFolder { folder in
-      let words = ["plan", "--users", "aws:us-east-1=3,aws frankfurt", "--save", "\(folder)/mine"]
-      let stage = Stage()
-      XCTAssertEqual(stage.run(words), .done, stage.complained)
-      XCTAssertTrue(stage.printed.contains("  fedsim run \(folder)/mine/"), stage.printed)
-      let files = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/mine")
-      XCTAssertGreaterThan(files.count, 1)
-      for file in files {
-        let run = Stage()
-        XCTAssertEqual(run.run("validate", "\(folder)/mine/\(file)"), .done, run.complained)
-      }
-      let texts = [(name: "a", text: "1"), (name: "b", text: "2")]
-      let usual = "\(folder)/plan"
-      let free = { PlanFolder.free(for: texts, from: usual) }
-      XCTAssertEqual(free(), usual)
-      XCTAssertEqual(try PlanFolder(asked: usual).write(texts), usual)
-      XCTAssertEqual(free(), usual)
-      try write("mine", to: "\(usual)/a.json")
-      XCTAssertEqual(free(), "\(usual)-2")
+      let words = ["--users", "aws:us-east-1", "--regions", "aws:us-east-1", "--survive", "zone"]
+      let (first, file) = (plan(words, in: folder), "\(folder)/plan/three-zones.json")
+      XCTAssertEqual(plan(words, in: folder), first)
+      XCTAssertEqual(Stage().run("validate", file, "--strict"), .done)
+
+      let edited = try read(file).replacing("\"warmup\": \"5s\"", with: "\"warmup\": \"4s\"")
+      try write(edited, to: file)
+      XCTAssertTrue(plan(words, in: folder).contains("three-zones-2.json"))
+      XCTAssertEqual(try read(file), edited)
+    }
+  }
+
+  func testOwnSitesAreComparedWithTodaysClusterUnderStatedAssumptions() throws {
+    try withFolder { folder in
+      try write(",dc1,dc2,dc3\ndc1,0,4,20\ndc2,4,0,22\ndc3,20,22,0\n", to: "\(folder)/rtt.csv")
+      let today = """
+        { "duration": "20s", "regions": [{ "name": "dc1" }],
+          "groups": [{ "name": "etcd", "members": { "dc1": 3 } }],
+          "load": [{ "from": "dc1", "arrivals": { "poisson": "9/s" }, "operation": "put" }] }
+        """
+      try write(today, to: "\(folder)/today.json")
+      let report = plan(
+        ["--matrix", "\(folder)/rtt.csv", "--current", "\(folder)/today.json", "--rpo", "0"],
+        in: folder)
+      let parts = [
+        "Run one cluster stretched over dc1, dc2 and dc3", "today's layout in dc1", "FAIL",
+        "--heartbeat-interval=100 --election-timeout=1000", "The leader is dc1",
+        "time out after 2s", "Each outage lasts 20s", "per month", "lowest mean latency wins",
+      ]
+      for part in parts { XCTAssertTrue(report.contains(part), "\(part)\n\(report)") }
+    }
+  }
+
+  func testRelaxingARequirementAsAdvisedGivesARecommendation() throws {
+    try withFolder { folder in
+      let words = ["--users", "aws:us-east-1", "--regions", "aws:us-east-1,aws:eu-west-1"]
+      let refusal = plan(words + ["--rto", "1s"], in: folder, exits: .expectationFailed)
+      let advice = try XCTUnwrap(refusal.firstMatch(of: /--rto from 1s to ([0-9.]+m?s)/), refusal)
+      XCTAssertFalse(refusal.contains("(recommended)"), refusal)
+      let report = plan(words + ["--rto", String(advice.output.1)], in: folder)
+      XCTAssertTrue(report.contains("(recommended)"), "\(refusal)\n\(report)")
     }
   }
 }

@@ -185,7 +185,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("addresses", \.addresses, 2),
         to("isByHand", \.isByHand, true), to("isLostWithRegion", \.isLostWithRegion, true),
         to("session", \.session, .wait), to("member", \.member, 1), to("chain", \.chain, 2),
-        to("keepAlive", \.keepAlive, second),
+        to("keepAlive", \.keepAlive, second), to("failsOver", \.failsOver, true),
         to("during", \.during, .init(start: .zero, end: second)),
         to("shape", \.shape.puts, 2),
       ])

@@ -38,7 +38,9 @@ final class ResultSchemaTests: XCTestCase {
     var found = (schema["required"] as? [String] ?? []).filter { object[$0] == nil }
       .map { "\(path).\($0) is missing" }
     for key in object.keys.sorted() {
-      guard let schema = known[key], let value = object[key] else {
+      guard let schema = known[key] ?? schema["additionalProperties"] as? [String: Any],
+        let value = object[key]
+      else {
         found.append("\(path).\(key) is not declared")
         continue
       }

@@ -1,3 +1,4 @@
+import Foundation
 import Plans
 import Results
 import ScenarioFormat
@@ -58,7 +59,7 @@ final class SweepCommandTests: XCTestCase {
     let rows: [(vary: [String], find: String, answer: String, line: UInt)] = [
       (
         ["duration=20s..100s"], "client.failed <= 60",
-        "client.failed <= 60 holds up to duration=50.7s (45.7s to 55.7s by seed).", #line
+        "client.failed <= 60 holds up to duration=45.7s", #line
       ),
       (
         ["duration=20s..100s"], "client.failed > 3", "holds everywhere from duration=20s to 100s.",
@@ -70,7 +71,7 @@ final class SweepCommandTests: XCTestCase {
       ),
       (
         ["duration=20s..100s", "warmup=1s,2s"], "client.failed >= 60",
-        "With warmup=2s, client.failed >= 60 holds from duration=50s on", #line
+        "With warmup=2s, client.failed >= 60 holds from duration=55s upward", #line
       ),
     ]
     for row in rows {
@@ -108,6 +109,79 @@ final class SweepCommandTests: XCTestCase {
         XCTAssertEqual(printed.count, 1, format)
       }
     }
+  }
+
+  func testAKeptRunIsReusedOnlyForTheSameInputs() throws {
+    try withFolder { folder in
+      let variants = [[], ["warmup=0s"], ["warmup=5s"]]
+      let file = """
+        { "duration": "20s", "regions": ["a"], "groups": [{ "name": "etcd", "perRegion": 3 }],
+          "load": [{ "from": "a", "arrivals": { "fixed": "5/s" } }] }
+        """
+      try write(file, to: "\(folder)/a.json")
+      for expected in [2, 0] {
+        for variant in variants {
+          let runs = Counter()
+          let stage = Stage(simulator: simulator(runs))
+          let words = ["sweep", "\(folder)/a.json", "--vary", "duration=20s,30s", "--seeds", "1"]
+          stage.run(words + ["--keep", "\(folder)/runs"] + variant.flatMap { ["--set", $0] })
+          XCTAssertEqual(runs.count.withLock(\.self), expected, "\(variant) \(stage.complained)")
+        }
+      }
+      let keys = try ["8s", "9s"].map { end in
+        let rule = #"[{ "metric": "client.failed", "atMost": 9, "during": ["6s", "\#(end)"] }]"#
+        let read = ScenarioReader.read(
+          bytes: Array(file.utf8), name: "a", overrides: ["expect=\(rule)"])
+        return RunCache.key(of: try XCTUnwrap(read.plan))
+      }
+      XCTAssertNotEqual(keys[0], keys[1])
+
+      for name in try FileManager.default.contentsOfDirectory(atPath: "\(folder)/runs") {
+        let path = "\(folder)/runs/\(name)"
+        try write(try read(path).replacing("\"\(Tool.version)\"", with: "\"0.0.1\""), to: path)
+      }
+      let runs = Counter()
+      let again = ["--vary", "duration=20s,30s", "--seeds", "1", "--keep", "\(folder)/runs"]
+      Stage(simulator: simulator(runs)).run(["sweep", "\(folder)/a.json"] + again)
+      XCTAssertEqual(runs.count.withLock(\.self), 2)
+
+      let stage = Stage(simulator: simulator())
+      let words = ["--vary", "duration=20s,30s", "--keep", "\(folder)/a.json/runs"]
+      XCTAssertEqual(stage.run(scenario + words).rawValue, 73, stage.complained)
+    }
+  }
+
+  func testShortNamesAndWildcardsWork() {
+    let paths = ["heartbeat=50ms,100ms", "rtt=1ms..300ms", "groups.*.electionTimeout=2s,3s"]
+    for path in paths + ["load.timeout=1s,2s", "rate=5/s,9/s"] {
+      let stage = Stage(simulator: simulator())
+      XCTAssertEqual(stage.run(scenario + ["--vary", path]), .done, stage.complained)
+    }
+    let stage = Stage()
+    stage.run("validate", "builtin:three-regions", "--print-resolved", "--set", "rtt=34ms")
+    XCTAssertEqual(stage.printed.ranges(of: "\"oneWay\": \"17ms\"").count, 3, stage.printed)
+  }
+
+  func testOnlyElectionTimeoutsThatEtcdAcceptsAreSearched() throws {
+    let timeouts = Mutex<Set<Int64>>([])
+    let simulator = Simulator(
+      run: { plan, seed, _ throws(SimulatorBug) in
+        let milliseconds = plan.groups[0].electionTimeout.nanoseconds / 1_000_000
+        _ = timeouts.withLock { $0.insert(milliseconds) }
+        var result = RunResult.made(
+          seed: milliseconds < 1_234 ? 9 : 0, isComplete: true, plan: plan)
+        result.seed = seed
+        return result
+      }, outcome: Simulator.quick.outcome)
+    let stage = Stage(simulator: simulator)
+    let words = ["--set", "heartbeat=100ms", "--vary", "electionTimeout=200ms..90s"]
+    stage.run(scenario + words + ["--find", "client.failed < 1"])
+    for timeout in timeouts.withLock(\.self) {
+      XCTAssertTrue(timeout.isMultiple(of: 100) && (500...50_000).contains(timeout), "\(timeout)")
+    }
+    let report = stage.printed.replacing("\n", with: " ")
+    XCTAssertTrue(report.contains("from electionTimeout=1.3s"), report)
+    XCTAssertTrue(report.contains("etcd's tuning guide recommends"), report)
   }
 
   func testMistakesAreExplained() {

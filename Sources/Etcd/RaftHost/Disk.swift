@@ -80,6 +80,11 @@ public struct Disk: Sendable {
     throughput.map { SimDuration(bytes: bytes, perSecond: $0) } ?? .zero
   }
 
+  /// Returns how long a write that is issued at `now` has to wait for earlier writes and copies.
+  public func backlog(at now: SimTime) -> SimDuration {
+    max(.zero, max(busyUntil, copying?.until ?? .zero) - now)
+  }
+
   /// Writes a copy of `bytes` beside all else, and returns when that is done.
   public mutating func copy(_ bytes: Int, at now: SimTime) -> SimTime {
     let since = max(copying?.until ?? now, now)

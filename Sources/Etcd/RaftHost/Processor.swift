@@ -27,6 +27,9 @@ public struct Processor: Sendable {
     return freeAt
   }
 
+  /// Returns how long work that arrives at `now` has to wait.
+  public func backlog(at now: SimTime) -> SimDuration { max(.zero, freeAt - now) }
+
   /// Adds work that nobody waits for, behind the work before it.
   public mutating func occupy(_ cost: SimDuration) { freeAt = freeAt + cost }
 }

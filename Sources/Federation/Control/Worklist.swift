@@ -16,6 +16,9 @@ struct Worklist: Sendable {
   /// Keys that wait for a worker.
   var waitingCount: Int { queue.waitingCount }
 
+  /// Whether keys are waiting while every worker is busy.
+  var isSaturated: Bool { idle <= 0 && waitingCount > 0 }
+
   mutating func add(_ key: Int, at time: SimTime, _ urgency: ReconcileQueue.Urgency = .fresh) {
     queue.add(key, at: time, urgency)
   }

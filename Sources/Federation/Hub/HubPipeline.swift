@@ -69,6 +69,8 @@ struct HubPipeline: Sendable {
   /// Objects that wait for a controller.
   var waitingCount: Int { worklist.waitingCount }
 
+  var areWorkersBusy: Bool { worklist.isSaturated }
+
   /// The process starts. It begins with a write of its own, as it may read from a member that is
   /// behind: what the store has when that is committed is no older than the start.
   mutating func start(

@@ -47,6 +47,12 @@ struct RemoteCalls: Sendable {
 
   var waitingCount: Int { worklist.waitingCount + held.count }
 
+  /// What holds up the waiting calls; nil if none is waiting.
+  var blocker: Blocker? {
+    if !held.isEmpty { return .callLimit }
+    return worklist.isSaturated ? .workers : worklist.waitingCount > 0 ? .retryBackoff : nil
+  }
+
   /// `target` may lack the newest state of `object`.
   mutating func add(_ object: KeyID, for target: ClusterID, at time: SimTime) {
     let name = UInt64(target.index) << 32 | UInt64(object.index)

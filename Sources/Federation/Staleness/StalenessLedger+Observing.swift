@@ -5,9 +5,11 @@ extension StalenessLedger {
   /// A version of `key` was acknowledged at `source`, which has it itself from then on.
   ///
   /// Call in the order of the source's revisions, and before any replica is said to show it: at
-  /// its first application anywhere. `identity` is nil for a deletion. O(replicas).
+  /// its first application anywhere. `identity` is nil for a deletion. With `awaitsPlacement`, this
+  /// and later versions are retained until `finishPlacing`. O(replicas).
   public mutating func committed(
-    _ key: KeyID, identity: UInt64?, revision: Revision, from source: ReplicaID, at now: SimTime
+    _ key: KeyID, identity: UInt64?, revision: Revision, from source: ReplicaID, at now: SimTime,
+    awaitsPlacement: Bool = false
   ) {
     let place = Int(key.index)
     if place >= keys.count {
@@ -25,6 +27,11 @@ extension StalenessLedger {
       for replica in audience(of: key) where replica != source {
         expect(entry, of: key, at: replica)
       }
+    }
+    if identity == nil {
+      keys[place].awaitsPlacement = false
+    } else if awaitsPlacement {
+      keys[place].awaitsPlacement = true
     }
     markSeen(key, by: source, through: entry, at: now) { _ in }
   }

@@ -15,26 +15,49 @@ extension StalenessLedger {
   }
 
   /// `replica` is to show `key` from now on; it lacks the newest version until it does. `isThere`:
-  /// it shows that already.
-  public mutating func place(_ key: KeyID, at replica: ReplicaID, isThere: Bool = false) {
+  /// it shows that already. If that version was delivered before, its lag counts from `now`.
+  public mutating func place(
+    _ key: KeyID, at replica: ReplicaID, isThere: Bool = false, now: SimTime? = nil
+  ) {
     guard audiences != nil, !isPlaced(key, at: replica) else { return }
     let place = Int(key.index)
     let missing = place + 1 - (audiences?.count ?? 0)
     if missing > 0 { audiences?.append(contentsOf: repeatElement([], count: missing)) }
     audiences?[place].append(replica)
     guard !isThere, place < keys.count, let newest = keys[place].newest else { return }
-    var entry = keys[place].tail
+    var entry = keys[place].awaitsPlacement ? keys[place].head : keys[place].tail
     if entry == Self.none {
       entry = remember(
         key, newest.identity, newest.revision, at: newest.at, from: newest.source,
         newest.sequence)
+      entries[Int(entry)].movedAt = now
     }
-    // What was written before a mark belongs to it, though it is ordered only now.
-    for i in marks.indices where entries[Int(entry)].sequence <= marks[i].sequence {
-      marks[i].remaining += 1
-      marks[i].reachedAt = nil
+    while entry != Self.none {
+      // What was written before a mark belongs to it, though it is ordered only now.
+      for i in marks.indices where entries[Int(entry)].sequence <= marks[i].sequence {
+        marks[i].remaining += 1
+        marks[i].reachedAt = nil
+      }
+      expect(entry, of: key, at: replica)
+      entry = entries[Int(entry)].next
     }
-    expect(entry, of: key, at: replica)
+  }
+
+  /// Returns whether any replica besides its source is expected to show `key`.
+  public func isPlacedAnywhere(_ key: KeyID) -> Bool {
+    audiences == nil || !audience(of: key).isEmpty
+  }
+
+  /// Returns whether the versions of `key` are retained for replicas that a hub has yet to choose.
+  public func awaitsPlacement(_ key: KeyID) -> Bool {
+    Int(key.index) < keys.count && keys[Int(key.index)].awaitsPlacement
+  }
+
+  /// Stops retaining the versions of `key`, which is now placed on all of its replicas.
+  public mutating func finishPlacing(_ key: KeyID) {
+    guard awaitsPlacement(key) else { return }
+    keys[Int(key.index)].awaitsPlacement = false
+    forgetSeen(key)
   }
 
   /// `replica` need not show `key` any more, and lacks nothing of it.

@@ -49,7 +49,7 @@ extension StalenessLedger {
         report(
           LagSample(
             key: key, source: version.source, replica: replica,
-            acknowledgedAt: version.acknowledgedAt, lag: now - version.acknowledgedAt))
+            acknowledgedAt: version.acknowledgedAt, lag: now - version.dueAt))
       }
       isDone = entry == target || version.next == Self.none
       entry = version.next
@@ -66,8 +66,9 @@ extension StalenessLedger {
   }
 
   /// Drops the versions in front that nobody lacks, and the row with the last of them.
-  private mutating func forgetSeen(_ key: KeyID) {
+  mutating func forgetSeen(_ key: KeyID) {
     let place = Int(key.index)
+    if keys[place].awaitsPlacement { return }
     while keys[place].head != Self.none, entries[Int(keys[place].head)].lackedBy == 0 {
       let seen = keys[place].head
       let next = entries[Int(seen)].next

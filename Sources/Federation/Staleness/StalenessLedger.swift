@@ -114,6 +114,11 @@ public struct StalenessLedger: Sendable {
     var previous = StalenessLedger.none
     var lackedBy: Int32
     var source: ReplicaID
+    /// When a hub moved the object to another cluster, if this version had been delivered before.
+    var movedAt: SimTime?
+
+    /// The instant from which replication lag counts.
+    var dueAt: SimTime { movedAt ?? acknowledgedAt }
   }
 
   struct KeyState: Sendable {
@@ -122,6 +127,8 @@ public struct StalenessLedger: Sendable {
     var row = StalenessLedger.none
     var activePlace: Int32 = -1
     var versions: UInt32 = 0
+    /// Whether its versions are retained because a hub has yet to place it on some replicas.
+    var awaitsPlacement = false
     /// The newest version, and the instant at which it was acknowledged; nil for none, or a
     /// deletion.
     var newest:
@@ -166,8 +173,31 @@ public struct StalenessLedger: Sendable {
           report(
             LagSample(
               key: key, source: version.source, replica: replica,
-              acknowledgedAt: version.acknowledgedAt, lag: now - version.acknowledgedAt))
+              acknowledgedAt: version.acknowledgedAt, lag: now - version.dueAt))
         }
+      }
+    }
+  }
+
+  /// The number of versions that have been acknowledged so far.
+  public var committedCount: Int { Int(sequence) }
+
+  /// Calls `body` once for each version that some replica lacks, with those replicas.
+  public func forEachUndelivered(
+    _ body: (_ source: ReplicaID, Revision, _ acknowledgedAt: SimTime, _ lacking: [ReplicaID]) ->
+      Void
+  ) {
+    let replicas = (0..<replicaCount).map { ReplicaID($0) }
+    for key in active {
+      var lacking: [ReplicaID] = []
+      var entry = keys[Int(key.index)].head
+      while entry != Self.none {
+        let version = entries[Int(entry)]
+        lacking += replicas.filter { row(of: key, $0) == entry }
+        if !lacking.isEmpty {
+          body(version.source, version.revision, version.acknowledgedAt, lacking)
+        }
+        entry = version.next
       }
     }
   }

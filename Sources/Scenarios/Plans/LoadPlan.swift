@@ -132,6 +132,8 @@ public struct LoadPlan: Hashable, Sendable {
   /// The one member of the group that its clients talk to; nil where `memberChoice` decides.
   public var member: Int?
   public var memberChoice = MemberChoice.nearest
+  /// Whether its clients use the nearest other cluster while their own cannot serve them.
+  public var failsOver: Bool = false
   /// Requests of which each operation consists, one after the other.
   public var chain = 1
   /// The range in which its operations start, from the start of the run; nil for the whole run.

@@ -21,6 +21,8 @@ extension Plan {
     var lines = [
       "fedsim.plan/1", "duration \(duration.nanoseconds)", "warmup \(warmup.nanoseconds)",
     ]
+    // Without a warm-up, measuring normally waits until the clusters serve.
+    if warmup == .zero, !measuresOnceServing { lines.append("measured from the start") }
     for region in regions {
       lines.append(
         "region \(region.name) \(region.interZone.nanoseconds) \(region.intraZone.nanoseconds)")
@@ -34,7 +36,7 @@ extension Plan {
       let target = if case .group(let number) = load.target { "\(number)" } else { "nearest" }
       lines.append(
         "load \(load.name) from \(load.region) to \(target)\(load.member.map { ".\($0)" } ?? "") "
-          + load.demandText(names: self))
+          + load.demandText(names: self) + (load.failsOver ? ", fails over" : ""))
     }
     if let federation { lines += federation.canonicalLines }
     lines += faults.map(\.canonicalText)

@@ -21,6 +21,7 @@ extension Plan {
     outcome.steps = steps.map(summary)
     outcome.published = published
     outcome.system = federation.map(summary)
+    outcome.settings = settings
     return outcome
   }
 

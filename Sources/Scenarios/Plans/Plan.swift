@@ -59,6 +59,19 @@ public struct Plan: Sendable {
   }
 }
 
+extension Plan {
+  /// Returns, in ascending order, the windows in which expectations look at `metric`, or at any
+  /// metric if that is nil.
+  public func recordedWindows(of metric: Metric?) -> [ExpectRule.Window] {
+    let windows = rules.flatMap { rule -> [ExpectRule.Window?] in
+      let own: Metric? = if case .metric(let own, _) = rule.subject { own } else { nil }
+      return [(own, rule.window), (rule.against?.metric, rule.against?.window)]
+        .filter { metric == nil || $0.0 == metric }.map(\.1)
+    }
+    return Set(windows.compactMap(\.self)).sorted()
+  }
+}
+
 /// A distribution of durations: quantile points (parts per million, nanoseconds), named.
 public struct DistributionPlan: Hashable, Sendable {
   public struct Point: Hashable, Sendable {

@@ -44,7 +44,9 @@ extension Metric {
     case .operationsSucceeded:
       scalar("ok", "Offered operations that were acknowledged.", .count, .higher)
     case .operationsFailed:
-      scalar("failed", "Offered operations refused, timed out or still open.", .count, .lower)
+      scalar(
+        "failed", "Offered operations that were refused, timed out, or overdue when the run ended.",
+        .count, .lower)
     case .errors:
       scalar(
         "errors", "Failed operations by what the client was told.", .count, .lower,
@@ -53,7 +55,10 @@ extension Metric {
       scalar(
         "conflicts", "Transactions of updates that found the key changed.", .count, .lower)
     case .okRatio:
-      scalar("ok share", "Acknowledged share of the offered operations.", .ratio, .higher)
+      scalar(
+        "ok share",
+        "Acknowledged share of the offered operations. Pending ones count only under overload.",
+        .ratio, .higher)
     case .okRate:
       scalar("ok rate", "Acknowledged operations a second.", .rate, .higher)
     case .writeRate:
@@ -61,8 +66,8 @@ extension Metric {
     case .outage:
       scalar(
         "worst-region outage",
-        "Longest time that no read, or no write, of a region succeeded which it asked a cluster "
-          + "for; a lost region asks nothing.",
+        "Longest gap between successful reads, or writes, from a region. It is 0 in a run without "
+          + "faults, elections, failed requests or downtime.",
         .duration, .lower, [.cluster, .region])
     case .unserved:
       scalar(
@@ -147,8 +152,8 @@ extension Metric {
     case .catchUp:
       Entry(
         title: "catching up",
-        meaning: "From when a member starts, or a cut ends, until it has applied all that its "
-          + "group had by then.",
+        meaning: "Time from the start of a member's process, or the end of a partition, until the "
+          + "member has caught up or the run ends. It includes opening the database.",
         kind: .distribution, unit: .duration, better: .lower, aliases: ["catchUp"],
         labels: [.cluster, .region])
     case .databaseSize:
@@ -269,7 +274,8 @@ extension Metric {
         kind: .distribution, unit: .duration, better: .lower, aliases: ["staleness"],
         labels: [.from, .to])
     case .staleReadRatio:
-      scalar("stale reads", "Share of reads that lacked a version.", .ratio, .lower, [.to])
+      scalar(
+        "stale reads, of all reads", "Share of all reads that were stale.", .ratio, .lower, [.to])
     case .behindSession:
       scalar(
         "reads behind their session",
@@ -291,62 +297,82 @@ extension Metric {
         .duration, .lower)
     case .federationUnseen:
       scalar(
-        "updates unseen at the end", "Updates some cluster had not served at the end.", .count,
+        "copies missing at the end", "Copies of changes that had not arrived when the run ended.",
+        .count,
         .lower, [.from, .to])
     case .federationResyncs:
       scalar(
         "full re-lists", "Times a mirror had to list its source anew.", .count, .lower,
         [.from, .to])
-    }
-  }
-
-  private func latency(_ title: String, _ meaning: String, _ aliases: [String]) -> Entry {
-    Entry(
-      title: title, meaning: meaning, kind: .distribution, unit: .duration, better: .lower,
-      aliases: aliases, labels: [.cluster, .load, .region])
-  }
-
-  private func watch(_ title: String, _ meaning: String, _ aliases: [String]) -> Entry {
-    Entry(
-      title: title, meaning: meaning, kind: .distribution, unit: .duration, better: .lower,
-      aliases: aliases, labels: [.cluster, .from, .to])
-  }
-
-  private func scalar(
-    _ title: String, _ meaning: String, _ unit: Unit, _ better: Better,
-    _ labels: [LabelName] = [.region]
-  ) -> Entry {
-    Entry(
-      title: title, meaning: meaning, kind: .scalar, unit: unit, better: better,
-      aliases: [String(rawValue.split(separator: ".").last ?? "")], labels: labels)
-  }
-}
-
-/// One number taken from a metric.
-public enum Statistic: String, CaseIterable, Sendable {
-  case min, p50, p90, p95, p99
-  case p999 = "p99.9"
-  case p9999 = "p99.99"
-  case max, mean, count, value
-
-  /// Cumulative probability in parts per million, for percentiles.
-  public var partsPerMillion: Int64? {
-    switch self {
-    case .p50: 500_000
-    case .p90: 900_000
-    case .p95: 950_000
-    case .p99: 990_000
-    case .p999: 999_000
-    case .p9999: 999_900
-    case .min, .max, .mean, .count, .value: nil
-    }
-  }
-
-  /// Whether it can be taken from a metric of `kind`.
-  public func applies(to kind: Metric.Kind) -> Bool {
-    switch kind {
-    case .distribution: self != .value
-    case .scalar: self == .value || self == .max || self == .mean || self == .count
+    case .operationsPending:
+      scalar(
+        "pending", "Offered operations that were in flight, and not overdue, when the run ended.",
+        .count, .neither)
+    case .downtimeStage:
+      scalar(
+        "downtime by stage",
+        "The parts of client.unserved, by what clients waited for (kind) at which member (to).",
+        .duration, .lower, [.cluster, .region, .operation, .kind, .to])
+    case .leaseOverdue:
+      durations(
+        "lease overdue",
+        "Time from the end of a lease's TTL until its revocation or the end of "
+          + "the run, by cause.", [.cluster, .kind])
+    case .leasesPending:
+      scalar(
+        "expired leases pending", "Expired leases that were not yet revoked when the run ended.",
+        .count, .lower, [.cluster])
+    case .watchEventsPending:
+      scalar(
+        "watch events pending", "Events that watchers had not received when the run ended.", .count,
+        .neither)
+    case .startUp:
+      durations(
+        "member start-up", "Time that a restarted member needed to open its database.",
+        [.cluster, .region])
+    case .queueWait:
+      durations(
+        "queue wait",
+        "Wait in the longest queue of each kind, sampled every 100 ms while work "
+          + "is queued.", [.kind, .from, .to])
+    case .overloadOffered:
+      scalar(
+        "offered under overload",
+        "Requests or changes offered per second while a backlog grew, by bottleneck.", .rate,
+        .neither, [.cluster, .kind])
+    case .overloadAchieved:
+      scalar(
+        "achieved under overload", "Requests or changes completed per second during that time.",
+        .rate, .higher, [.cluster, .kind])
+    case .lagShare:
+      scalar(
+        "share of replication lag", "Share of all replication lag that each cause accounts for.",
+        .ratio, .neither, [.kind])
+    case .changesMade:
+      scalar(
+        "changes made", "Acknowledged changes; the sum of delivered, lost and pending ones.",
+        .count, .neither, [.from])
+    case .changesDelivered:
+      scalar(
+        "changes delivered", "Changes that reached every cluster that should have them.", .count,
+        .higher, [.from])
+    case .changesLost:
+      scalar(
+        "changes lost",
+        "Changes that will never arrive, because their origin was destroyed or a "
+          + "mirror dropped them.", .count, .lower, [.from])
+    case .changesPending:
+      scalar(
+        "changes pending", "Changes that were queued or in flight when the run ended.", .count,
+        .lower, [.from])
+    case .deletionsPending:
+      scalar(
+        "deletions pending", "Foreground deletions that were unfinished when the run ended.",
+        .count, .lower, [])
+    case .unfinishedRuns:
+      scalar(
+        "unfinished runs", "Runs that an interrupted command did not finish; otherwise absent.",
+        .count, .lower, [])
     }
   }
 }

@@ -14,6 +14,7 @@ public enum Metric: String, CaseIterable, Sendable {
   case operationsOffered = "client.offered"
   case operationsSucceeded = "client.ok"
   case operationsFailed = "client.failed"
+  case operationsPending = "client.pending"
   case errors = "client.errors"
   case conflicts = "client.conflicts"
   case okRatio = "client.okRatio"
@@ -21,6 +22,7 @@ public enum Metric: String, CaseIterable, Sendable {
   case writeRate = "client.write.rate"
   case outage = "client.outage"
   case unserved = "client.unserved"
+  case downtimeStage = "client.unservedStage"
   case absent = "client.absent"
   case unavailable = "client.unavailable"
   case resolveWrong = "client.resolve.wrong"
@@ -32,6 +34,9 @@ public enum Metric: String, CaseIterable, Sendable {
   case leasesLost = "client.lease.lost"
   case leaseKeysExpired = "client.lease.expiredKeys"
   case leaseExpiry = "client.lease.expiry"
+  case leaseOverdue = "client.lease.overdue"
+  case leasesPending = "client.lease.pending"
+  case watchEventsPending = "client.watch.pending"
   case watchEvents = "client.watch.events"
   case watchRelists = "client.watch.relists"
   case watchResumes = "client.watch.resumes"
@@ -45,6 +50,10 @@ public enum Metric: String, CaseIterable, Sendable {
   case term = "raft.term"
   case led = "raft.led"
   case catchUp = "raft.catchUp"
+  case startUp = "raft.startUp"
+  case queueWait = "queue.wait"
+  case overloadOffered = "overload.offeredRate"
+  case overloadAchieved = "overload.achievedRate"
   case databaseSize = "store.size"
   case stepTime = "operator.step"
   case stepsFailed = "operator.failed"
@@ -56,6 +65,12 @@ public enum Metric: String, CaseIterable, Sendable {
   case wanBytes = "network.wanBytes"
   case wanMessages = "network.wanMessages"
   case syncLag = "federation.syncLag"
+  case lagShare = "federation.lagShare"
+  case changesMade = "federation.changes"
+  case changesDelivered = "federation.changes.delivered"
+  case changesLost = "federation.changes.lost"
+  case changesPending = "federation.changes.pending"
+  case deletionsPending = "federation.deletion.pending"
   case failover = "federation.failover"
   case aftermath = "federation.aftermath"
   case doubleRun = "federation.doubleRun"
@@ -75,6 +90,7 @@ public enum Metric: String, CaseIterable, Sendable {
   case convergence = "federation.convergence"
   case federationUnseen = "federation.unseen"
   case federationResyncs = "federation.resyncs"
+  case unfinishedRuns = "run.unfinished"
 
   public enum Kind: String, Sendable {
     /// Many samples: percentiles, mean, min, max and count apply.
@@ -114,7 +130,8 @@ extension Metric {
     switch self {
     case .writeLatency, .readLatency, .staleReadLatency, .resolveLatency, .updateLatency,
       .keepAliveLatency, .callLatency, .watchDelay, .watchCommitDelay, .operationsOffered,
-      .operationsSucceeded, .operationsFailed, .okRatio, .okRate, .writeRate, .errors, .conflicts:
+      .operationsSucceeded, .operationsFailed, .okRatio, .okRate, .writeRate, .errors, .conflicts,
+      .operationsPending, .syncLag:
       true
     default: false
     }

@@ -40,6 +40,11 @@ public struct Outcome: Sendable {
   public var published: PublishedClaim?
   /// nil without a federation, and in results of old versions.
   public var system: FederationSummary?
+  /// The values of the settings that a report may name as a cause, by key. A value is empty if it
+  /// differs between loads or clusters. Results of older versions have none.
+  public var settings: [String: String] = [:]
+  /// The version of fedsim that saved it; nil if it was not read from a file.
+  public var savedByVersion: String?
 
   public struct ClusterSummary: Hashable, Sendable {
     public var name: String
@@ -105,4 +110,24 @@ extension Outcome {
 
   /// The same, but all runs where none came to its end: they say what they can.
   public var completeOrAll: Outcome { complete.runs.isEmpty ? self : complete }
+
+  /// The number of runs that the command did not finish because it was interrupted.
+  public var unfinishedRuns: Int {
+    Int(runs.first?.scalar(.unfinishedRuns, filter: .none, window: nil)?.value ?? 0)
+  }
+
+  /// Returns this outcome marked as part of a command that left `count` runs unfinished. The mark
+  /// is a metric of every run, so it survives in all formats that hold metrics.
+  public func interrupted(leaving count: Int) -> Outcome {
+    var marked = self
+    let record = MetricRecord(metric: .unfinishedRuns, labels: .none, value: .scalar(Int64(count)))
+    for index in runs.indices where count > 0 {
+      marked.runs[index].records.removeAll { $0.metric == .unfinishedRuns }
+      let position = marked.runs[index].records.count {
+        $0.metric.rawValue < record.metric.rawValue
+      }
+      marked.runs[index].records.insert(record, at: position)
+    }
+    return marked
+  }
 }

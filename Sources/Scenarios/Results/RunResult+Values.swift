@@ -82,16 +82,18 @@ extension RunResult {
     }
   }
 
-  /// Acknowledged of offered operations, from the two counts.
+  /// Returns the acknowledged share of the offered operations. Operations that are pending at the
+  /// end are left out, unless they are the backlog of an overloaded cluster.
   private func okShare(
     filter: Labels, _ window: ExpectRule.Window?, _ phase: RunPhase?
   ) -> WeightedScalar? {
     func count(_ metric: Metric) -> Int64? {
       scalar(metric, filter: filter, window: window, phase: phase)?.value
     }
-    guard let offered = count(.operationsOffered), let succeeded = count(.operationsSucceeded),
-      offered > 0
+    guard var offered = count(.operationsOffered), let succeeded = count(.operationsSucceeded)
     else { return nil }
+    if !records.contains(where: \.isRequestOverload) { offered -= count(.operationsPending) ?? 0 }
+    guard offered > 0 else { return nil }
     let share = (Int128(succeeded) * 1_000_000 + Int128(offered) / 2) / Int128(offered)
     return WeightedScalar(value: Int64(clamping: share), samples: offered)
   }

@@ -93,6 +93,11 @@ public struct MetricRecord: Sendable {
     self.phase = phase
     self.value = value
   }
+
+  /// Whether the record reports a cluster that could not keep up with its clients' requests.
+  public var isRequestOverload: Bool {
+    metric == .overloadOffered && labels[.kind].flatMap(QueueKind.init) != nil
+  }
 }
 
 /// A metric against simulated time: one value per step, nil where nothing was sampled.

@@ -1,46 +1,96 @@
+import Plans
 import Regions
+import SimKernel
 
-/// Where users are, and what a control plane for them must survive.
+/// The input of `fedsim plan`: where the users are, where members can run, and the requirements.
 public struct PlanningRequest: Sendable {
-  /// The users in a region, and their share of all requests beside the others' weights.
+  /// The users at one site.
   public struct Users: Hashable, Sendable {
-    public var region: CloudRegion
-    /// 1 or more.
+    public var site: Site
+    /// Their share of all requests, relative to the other weights; at least 1.
     public var weight: Int
 
-    public init(region: CloudRegion, weight: Int) {
-      (self.region, self.weight) = (region, weight)
-    }
+    public init(site: Site, weight: Int) { (self.site, self.weight) = (site, weight) }
   }
 
-  /// What may be lost at a time while the rest goes on.
-  public enum Loss: String, CaseIterable, Sendable { case zone, region, provider }
+  /// The failure domain whose loss a layout must survive.
+  public enum FailureDomain: String, CaseIterable, Sendable { case zone, region, provider }
 
-  /// At least one, each region once.
+  /// Prices in millionths of a dollar.
+  public struct Prices: Sendable {
+    /// For 10^9 bytes between regions.
+    public var gigabyte: Int64 = 20_000
+    /// For one etcd member and for one managed control plane, per month.
+    public var member: Int64 = 0
+    public var cluster: Int64 = 0
+  }
+
+  /// At least one entry, and each site once.
   public var users: [Users]
-  public var survives: Loss
-  /// Whether a read may miss what another region wrote a moment ago.
-  public var mayReadOld: Bool
-  /// Regions in which members may stand; those of the users among them, or not.
-  public var candidates: [CloudRegion]
-  /// Requests a second of all users together, 1 or more.
-  public var rate: Int
+  /// The sites at which members can run. Their round trips to all users must be known.
+  public var candidates: [Site]
+  public var map: SiteMap
+  /// Today's cluster, which is simulated as a baseline.
+  public var current: Plan?
 
-  public init(
-    users: [Users], survives: Loss, mayReadOld: Bool, candidates: [CloudRegion], rate: Int
-  ) {
-    self.users = users
-    self.survives = survives
-    self.mayReadOld = mayReadOld
-    self.candidates = candidates
-    self.rate = rate
+  public var survives: FailureDomain = .region
+  /// Whether the users in a lost region may wait until it is back.
+  public var allowsWaiting: Bool = false
+  public var needsLinearizableReads: Bool = false
+  /// The longest downtime, the longest window of lost writes, and the highest p99 write latency of
+  /// any region; nil for no limit.
+  public var rto: SimDuration?
+  public var rpo: SimDuration?
+  public var maxWriteP99: SimDuration?
+  /// Millionths of a dollar per month; nil for no limit.
+  public var budget: Int64?
+  public var prices: Prices = Prices()
+
+  /// The requests per second of all users together; at least 1.
+  public var rate: Int = 20
+  /// The default is what fedsim's clients use with etcd's default timers.
+  public var clientTimeout: SimDuration = .seconds(9)
+  /// The length of each simulated outage; nil for five client timeouts, and at least 30 s.
+  public var givenOutage: SimDuration?
+
+  public init(users: [Users], candidates: [Site], map: SiteMap = SiteMap()) {
+    (self.users, self.candidates, self.map) = (users, candidates, map)
   }
 
-  /// All regions of the users' providers, and of the others too where a provider may be lost.
-  public static func candidates(
-    for users: [Users], surviving loss: Loss, in catalogue: RegionCatalogue = .builtIn
-  ) -> [CloudRegion] {
-    let providers = Set(users.map(\.region.provider))
-    return catalogue.regions.filter { loss == .provider || providers.contains($0.provider) }
+  /// The share of writes among a region's own requests, in percent.
+  public static let writePercent: Int = 40
+  /// The least rate of a region, per second. At a lower one, the wait for the next request would be
+  /// mistaken for downtime.
+  public static let leastRate: Int = 10
+
+  public var outage: SimDuration { givenOutage ?? max(.seconds(30), clientTimeout * 5) }
+
+  /// The requests per second that each entry of `users` makes for its own objects, in thousandths.
+  public var rates: [Int] {
+    let total = users.reduce(0) { $0 + $1.weight }
+    return users.map { max(Self.leastRate * 1_000, rate * 1_000 * $0.weight / total) }
+  }
+
+  /// Returns the mean of one value for each entry of `users`, weighted by their shares.
+  func weightedMean(_ values: [Int64]) -> Int64 {
+    let sum = zip(values, users).reduce(Int128(0)) { $0 + Int128($1.0) * Int128($1.1.weight) }
+    return Int64(sum / Int128(users.reduce(0) { $0 + $1.weight }))
+  }
+
+  /// Returns the mean latency of a request, given that of a write and that of a read.
+  static func mix(write: Int64, read: Int64) -> Int64 {
+    (write * Int64(writePercent) + read * Int64(100 - writePercent)) / 100
+  }
+
+  /// Returns the difference from `latency` that counts as a tie: 1 ms or 2%, whichever is more.
+  static func tie(at latency: Int64) -> Int64 { max(1_000_000, latency / 50) }
+
+  /// Returns the name of `site` without its provider, if the users and candidates have only one.
+  public func shortName(_ site: Site) -> String {
+    let provider = site.cloud?.provider
+    let isOnlyProvider = (users.map(\.site) + candidates).allSatisfy {
+      $0.cloud == nil || $0.cloud?.provider == provider
+    }
+    return isOnlyProvider ? site.cloud?.name ?? site.name : site.name
   }
 }

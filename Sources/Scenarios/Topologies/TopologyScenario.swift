@@ -1,174 +1,144 @@
 import Federation
 import JSON
+import Plans
 import Regions
+import Results
+import ScenarioFormat
 import SimKernel
 
-/// The scenario that shows a topology on a normal day and while it loses what it must survive.
+/// A scenario that `fedsim plan` generated, but that the scenario reader rejects.
+public struct PlanningError: Error, Sendable {
+  public let message: String
+}
+
+/// The scenario that shows one layout in normal operation and during one outage. Its expectations
+/// are the user's requirements, so running the saved file checks them again.
 public struct TopologyScenario: Sendable {
   public let topology: Topology
-  public let request: PlanningRequest
-  /// The regions that are lost; none where a zone is, that of the leader.
-  public let lostRegions: [CloudRegion]
-  private let catalogue: RegionCatalogue
+  public let outage: Outage
+  public let document: String
+  public let plan: Plan
+  /// The part of the run, before the outage, from which latency and replication lag are taken.
+  let steadyState: ExpectRule.Window
 
-  /// When the fault begins, and how long it lasts.
-  public static let faultStart = SimDuration.seconds(20)
-  public static let faultDuration = SimDuration.seconds(30)
-
-  public init(
-    of topology: Topology, for request: PlanningRequest, losing lostRegions: [CloudRegion],
-    in catalogue: RegionCatalogue = .builtIn
-  ) {
-    self.topology = topology
-    self.lostRegions = lostRegions
-    self.request = request
-    self.catalogue = catalogue
-  }
-
-  /// The file's text.
-  public var text: String { document.text(.document) + "\n" }
-
-  private var document: JSONNode {
-    var document: JSONNode = [
-      "format": "fedsim.scenario/1",
+  /// Creates the scenario. Only with `measuresSteadyState` does it run long enough before the
+  /// outage to give percentiles.
+  init(
+    of topology: Topology, losing outage: Outage, for request: PlanningRequest,
+    measuresSteadyState: Bool
+  ) throws(PlanningError) {
+    // Long enough for 600 requests from the smallest region, within 15 to 60 s.
+    let steady = min(60, max(15, 600_000 / (request.rates.min() ?? 1)))
+    let start = SimDuration.seconds(measuresSteadyState ? Int64(steady) + 7 : 10)
+    (self.topology, self.outage) = (topology, outage)
+    steadyState = .init(from: Self.warmup.nanoseconds, to: (start - .seconds(2)).nanoseconds)
+    let layout = LayoutDocument(topology: topology, request: request)
+    let title = topology.title(for: request)
+    let head: JSONNode = [
+      "format": .string(ScenarioSchema.format),
       "title": .string(title.prefix(1).uppercased() + title.dropFirst()),
-      "question": .string("What do users feel on a normal day, and when \(lossInWords) is lost?"),
-      "duration": "70s", "warmup": "5s",
-      "regions": .strings(regions.map(\.description)),
-      "groups": .array([group]),
+      "question": .string("Does this layout meet the requirements when \(outage.title) is lost?"),
+      "duration": .time(start + request.outage + .seconds(15)), "warmup": .time(Self.warmup),
     ]
-    if case .federated(let strategy) = topology.shape {
-      var federation: JSONNode = ["strategy": .string(strategy.rawValue)]
-      if strategy.hasCenter { federation += ["hub": .string(topology.regions[0].description)] }
-      document += ["federation": federation]
-    }
-    document += [
-      "load": .array(request.users.flatMap(loads)),
-      "faults": .array(faults),
-      "accept": .strings(["W202"]),
-    ]
-    return document
-  }
-
-  /// In a few words, to stand in a sentence; without the provider where all regions have one.
-  public var title: String {
-    let isMixed = Set(regions.map(\.provider)).count > 1
-    return topology.title { isMixed ? $0.description : $0.name }
-  }
-
-  /// Those of users and of members.
-  private var regions: [CloudRegion] {
-    var found = request.users.map(\.region)
-    for region in topology.regions + (topology.learner.map { [$0] } ?? [])
-    where !found.contains(region) {
-      found.append(region)
-    }
-    return found
-  }
-
-  private var group: JSONNode {
-    if case .federated = topology.shape {
-      return [
-        "name": "local", "perRegion": .number(3),
-        "regions": .strings(topology.regions.map(\.description)),
+    let body = head + layout.document(including: request.candidates.filter(outage.hits).prefix(1))
+    let healthy = try Self.read(body.text(.document), topology)
+    let times: JSONNode = ["at": .time(start), "for": .time(request.outage)]
+    let rules =
+      Self.downtimeRules(outage, request)
+      + (measuresSteadyState ? Self.steadyRules(steadyState, healthy, request) : [])
+    let whole =
+      body + [
+        "faults": .array(outage.faults(in: healthy).map { times + $0 }), "expect": .array(rules),
+        "accept": .strings(["W202"]),
       ]
-    }
-    let each = topology.shape == .zones ? 3 : 1
-    var group: JSONNode = [
-      "name": "etcd",
-      "members": .object(topology.regions.map { ($0.description, .number(each)) }),
-      "leader": .string(topology.regions[0].description),
-    ]
-    if let learner = topology.learner {
-      group += ["learners": [learner.description: .number(1)]]
-    }
-    return group + timers
+    document = whole.text(.document) + "\n"
+    plan = try Self.read(document, topology)
   }
 
-  /// Heartbeats of the longest round trip, and ten of those for an election (etcd.io, tuning: time
-  /// parameters); nothing where the defaults are enough.
-  private var timers: JSONNode {
-    let longest = topology.regions.reduce(SimDuration.zero) { longest, one in
-      topology.regions.reduce(longest) { max($0, catalogue.roundTrip(from: one, to: $1).duration) }
+  private static let warmup: SimDuration = .seconds(5)
+
+  private static func read(_ text: String, _ topology: Topology) throws(PlanningError) -> Plan {
+    let result = ScenarioReader.read(bytes: Array(text.utf8), name: "\(topology.name).json")
+    guard let plan = result.plan else {
+      let reason =
+        result.diagnostics.first { $0.severity == .error }?.message ?? "it is not a scenario"
+      throw PlanningError(message: "The layout '\(topology.name)' cannot be simulated: \(reason).")
     }
-    let step = SimDuration.milliseconds(10)
-    let beats = (longest.nanoseconds + step.nanoseconds - 1) / step.nanoseconds
-    guard beats > 10 else { return [:] }
-    return [
-      "heartbeat": .string("\(beats * 10)ms"), "electionTimeout": .string("\(beats * 100)ms"),
-    ]
+    return plan
   }
 
-  /// Requests for the region's own objects, and a fifth as many for those of others.
-  private func loads(of users: PlanningRequest.Users) -> [JSONNode] {
-    let weights = request.users.reduce(0) { $0 + $1.weight }
-    let thousandths = max(1, request.rate * 1_000 * users.weight / weights)
-    let read = request.mayReadOld ? "serializableGet" : "linearizableGet"
-    func load(_ name: String, _ rate: Int, _ more: JSONNode) -> JSONNode {
+  private static func downtimeRules(_ outage: Outage, _ request: PlanningRequest) -> [JSONNode] {
+    let limit = min(request.rto ?? request.outage, request.longestRecovery)
+    return request.users.filter { !request.allowsWaiting || !outage.destroys($0.site) }.flatMap {
+      users in
+      ["write", "read"].map { operation -> JSONNode in
+        [
+          "metric": .string(Metric.unserved.rawValue),
+          "where": ["region": .string(users.site.name), "operation": .string(operation)],
+          "atMost": .time(limit),
+        ]
+      }
+    }
+  }
+
+  /// Returns the rules on write latency and replication lag. They are present even without a
+  /// requirement, because they make the run record its steady state.
+  private static func steadyRules(
+    _ window: ExpectRule.Window, _ plan: Plan, _ request: PlanningRequest
+  ) -> [JSONNode] {
+    func rule(_ metric: Metric, _ labels: JSONNode, _ limit: SimDuration?) -> JSONNode {
       [
-        "name": .string(name), "from": .string(users.region.description),
-        "arrivals": ["poisson": .string(Self.perSecond(rate))],
-      ] + more + [
-        "keys": ["count": .number(200)], "resource": "ConfigMap", "lostWithRegion": .bool(false),
+        "metric": .string(metric.rawValue), "stat": "p99", "where": labels,
+        "during": .array([window.from, window.to].map { .time(SimDuration(nanoseconds: $0)) }),
+        "atMost": .time(limit ?? request.clientTimeout),
       ]
     }
-    let own = load(
-      users.region.name, thousandths,
-      ["mix": ["put": .number(40), read: .number(60)], "objects": "own"])
-    guard topology.clusterCount > 1 || request.users.count > 1 else { return [own] }
-    let others = load(
-      "\(users.region.name)-others", thousandths / 5,
-      ["operation": .string(read), "objects": "others"])
-    return [own, others]
-  }
-
-  /// "2.5/s" of 2500.
-  private static func perSecond(_ thousandths: Int) -> String {
-    let decimals = String(thousandths % 1_000 + 1_000).dropFirst()
-    return "\(thousandths / 1_000).\(decimals)/s"
-  }
-
-  /// "us-east-1", "Google Cloud", "a zone".
-  public var lossInWords: String {
-    switch request.survives {
-    case .zone: "a zone"
-    case .region: lostRegions.first?.name ?? "a region"
-    case .provider: lostRegions.first?.provider.title ?? "a provider"
+    let writes = request.users.map {
+      rule(.writeLatency, ["region": .string($0.site.name)], request.maxWriteP99)
     }
+    return writes
+      + plan.rescueLinks(for: request).map { from, to in
+        rule(
+          .syncLag, ["from": .string(from.name), "to": .string(to.name)],
+          request.survives == .zone ? nil : request.rpo)
+      }
   }
+}
 
-  private var faults: [JSONNode] {
-    let time: JSONNode = [
-      "at": .string("\(Self.faultStart.nanoseconds / 1_000_000_000)s"),
-      "for": .string("\(Self.faultDuration.nanoseconds / 1_000_000_000)s"),
-    ]
-    guard request.survives == .zone else {
-      return lostRegions.map { time + ["kind": "regionLoss", "region": .string($0.description)] }
-    }
-    let group = topology.clusterCount > 1 ? topology.regions[0].description : "etcd"
-    return [time + ["kind": "crash", "target": .string("\(group)/leader")]]
-  }
+extension PlanningRequest {
+  /// The longest downtime that still counts as a recovery during the outage.
+  public var longestRecovery: SimDuration { outage * 9 / 10 }
+}
 
-  /// What may be lost, one thing after the other: the place of the leader or hub, and those of most
-  /// users among the ones with members.
-  public static func losses(
-    of topology: Topology, for request: PlanningRequest
-  ) -> [[CloudRegion]] {
-    let users = request.users.enumerated()
-      .sorted { (-$0.1.weight, $0.0) < (-$1.1.weight, $1.0) }.map(\.element.region)
-    let places = topology.regions.prefix(1) + users.filter(topology.regions.contains).prefix(2)
-    var found: [[CloudRegion]] = []
-    for place in places {
-      let lost =
-        switch request.survives {
-        case .zone: [CloudRegion]()
-        case .region: [place]
-        case .provider:
-          (users + topology.regions.filter { !users.contains($0) })
-            .filter { $0.provider == place.provider }
+extension Plan {
+  /// Returns, for each site of a federation that accepts writes, the nearest site that outlives it.
+  /// Writes that have not arrived there are lost with their cluster.
+  func rescueLinks(for request: PlanningRequest) -> [(from: Site, to: Site)] {
+    guard let federation else { return [] }
+    let (sites, homes) = (sites, groups.map { $0.members[0].region })
+    func nearest(to region: Int, of others: [Int]) -> Int? {
+      others.contains(region)
+        ? region
+        : others.min {
+          links[region * sites.count + $0].oneWay < links[region * sites.count + $1].oneWay
         }
-      if !found.contains(lost) { found.append(lost) }
     }
-    return found
+    let hub =
+      federation.strategy.hasHub
+      ? federation.hub ?? 0 : federation.strategy == .snapshotDiff ? federation.hub : nil
+    let origins = hub.map { [homes[$0]] } ?? loads.compactMap { nearest(to: $0.region, of: homes) }
+    return Set(origins).sorted().compactMap { origin in
+      let survivors = homes.filter {
+        $0 != origin
+          && (request.survives != .provider || sites[$0].provider != sites[origin].provider)
+      }
+      return nearest(to: origin, of: survivors).map { (sites[origin], sites[$0]) }
+    }
+  }
+}
+
+extension JSONNode {
+  static func time(_ duration: SimDuration) -> JSONNode {
+    .string(durationText(duration.nanoseconds))
   }
 }

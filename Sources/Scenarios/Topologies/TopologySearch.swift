@@ -1,177 +1,365 @@
-import Federation
-import Regions
+import Plans
 import SimKernel
 
-/// The search for the topologies of a request that are worth simulating: the best of each kind by
-/// what distance alone lets requests take.
-public struct TopologySearch: Sendable {
-  /// Candidates that are looked at for clusters of three and of five, those nearest to all users:
-  /// all sets of more would take longer than the simulations.
-  static let most = [3: 30, 5: 14]
-
-  private let request: PlanningRequest
-  private let distances: Distances
-  /// By place among the distances.
-  private let users: [(place: Int, weight: Int64)]
-  /// Candidates by place, those nearest to all users first.
-  private let near: [Int]
-
-  public init(_ request: PlanningRequest, in catalogue: RegionCatalogue = .builtIn) {
-    self.request = request
-    var regions = request.users.map(\.region)
-    regions += request.candidates.filter { !regions.contains($0) }
-    let distances = Distances(among: regions, in: catalogue)
-    self.distances = distances
-    let users = request.users.enumerated().map { (place: $0, weight: Int64($1.weight)) }
-    self.users = users
-    near = request.candidates.map(distances.place)
-      .map { (place: $0, way: Self.way(from: users, to: $0, distances)) }
-      .sorted { ($0.way, $0.place) < ($1.way, $1.place) }.map(\.place)
+/// Finds the best layout of each kind by quorum arithmetic, so that only a few need simulating.
+///
+/// The search is exhaustive within each kind, with branch and bound. Fewer candidates therefore
+/// never give a better layout.
+struct TopologySearch: Sendable {
+  enum Kind: CaseIterable, Sendable {
+    case zones
+    /// Three voters anywhere.
+    case stretched
+    /// Three voters anywhere, with learners or with two more voters at the users' sites.
+    case extended
+    /// Two clusters anywhere, or clusters at any of the sites that are nearest to the users.
+    case failover, federated
   }
 
-  /// At most one of each kind, the simplest first. Those that do not survive what the request names
-  /// are among them, to show what surviving costs.
-  public func topologies() -> [Topology] {
-    guard let home = near.first else { return [] }
-    var found = [Topology(.zones, regions: named([home]))]
-    if let three = stretched(over: 3) {
-      found.append(Topology(.stretched, regions: named(three)))
-      found.append(
-        Topology(.stretched, regions: named(worstLed(three)), isLeaderKept: false))
-      if request.mayReadOld, let place = learner(beside: three) {
-        found.append(
-          Topology(.stretched, regions: named(three), learner: distances.regions[place]))
+  /// What arithmetic predicts for a layout. Lower is better for every value.
+  struct Estimate: Sendable {
+    /// The mean latency of all users, and the write latency of the slowest, in nanoseconds.
+    var latency: Int64 = .max
+    var slowestWrite: Int64 = .max
+    /// The longest one-way delay from a cluster to its nearest surviving peer.
+    var lag: Int64 = .max
+    /// The longest round trip between voters, which decides the election timeout.
+    var span: Int64 = .max
+    var members: Int64 = .max
+    /// The most client timeouts in a row that any user waits for during one outage.
+    var timeouts: Int64 = .max
+    /// The monthly price without traffic.
+    var price: Int64 = .max
+
+    /// Returns whether no value exceeds that of `limits`.
+    func isWithin(_ limits: Estimate) -> Bool {
+      latency <= limits.latency && slowestWrite <= limits.slowestWrite && lag <= limits.lag
+        && span <= limits.span
+        && members <= limits.members && timeouts <= limits.timeouts && price <= limits.price
+    }
+  }
+
+  typealias Candidate = (topology: Topology, estimate: Estimate)
+  typealias Objective = @Sendable (Estimate) -> Int64
+
+  private let request: PlanningRequest
+  /// The users' sites first, in their order, then the other candidates.
+  private let sites: [Site]
+  private let candidates: [Int]
+  /// Round trips in nanoseconds, row by row.
+  private let distances: [Int64]
+  /// Whether two sites can hold voters of one cluster: their round trip is known, and one disaster
+  /// cannot hit both.
+  private let areApart: [Bool]
+  private let providers: [Int]
+  private let weights: [Double]
+  /// The reads per nanosecond of each user site.
+  private let readRates: [Double]
+
+  /// The WAL fsync and the processing that every write takes besides distance.
+  private static let commit: Int64 = 2_000_000
+  private static let unknown: Int64 = 1_000_000_000_000
+
+  init(_ request: PlanningRequest) {
+    var sites = request.users.map(\.site)
+    sites += request.candidates.filter { !sites.contains($0) }
+    let distances = sites.flatMap { a in
+      sites.map { b in
+        a == b ? 0 : request.map.roundTrip(between: a, and: b)?.time.nanoseconds ?? Self.unknown
       }
     }
-    if let five = stretched(over: 5) {
-      found.append(Topology(.stretched, regions: named(five)))
+    let names = sites.map(\.provider)
+    let total = Double(request.users.reduce(0) { $0 + $1.weight })
+    (self.request, self.sites, self.distances) = (request, sites, distances)
+    candidates = sites.indices.filter { request.candidates.contains(sites[$0]) }
+    areApart = distances.indices.map {
+      distances[$0] < Self.unknown && !sites[$0 / sites.count].isNear(sites[$0 % sites.count])
     }
-    let homes = clusterPlaces
-    if homes.count > 1 {
-      found += FederationStrategy.advisable.map {
-        Topology(.federated($0), regions: named(homes))
+    providers = names.map { names.firstIndex(of: $0) ?? 0 }
+    weights = request.users.map { Double($0.weight) / total }
+    let readShare =
+      Double(100 - PlanningRequest.writePercent + (request.users.count > 1 ? 20 : 0)) / 100
+    readRates = request.rates.map { Double($0) * readShare / 1e12 }
+  }
+
+  /// The candidate that is nearest to the users with the largest share.
+  var mainSite: Site? {
+    let user = weights.firstIndex(of: weights.max() ?? 0) ?? 0
+    return candidates.isEmpty ? nil : sites[nearest(to: user, of: candidates)]
+  }
+
+  /// Returns the layout of `kind` within `limits` that has the lowest `objective`, with ties going
+  /// to the shorter election timeout. A larger layout is preferred only if it is better by more
+  /// than a tie.
+  func best(
+    _ kind: Kind, within limits: Estimate = Estimate(),
+    by objective: @escaping Objective = { $0.latency }
+  ) -> Candidate? {
+    var best = Best(limits: limits, objective: objective)
+    switch kind {
+    case .zones:
+      for site in candidates { best.offer(estimate(voters: [site])) { topology(.zones, [site]) } }
+    case .stretched: searchStretched(members: 3, &best)
+    case .extended:
+      searchStretched(members: 3, &best)
+      for members in 4...3 + weights.count {
+        best.requireGain()
+        searchStretched(members: members, &best)
+      }
+      return best.found.flatMap { $0.estimate.members > 3 ? $0 : nil }
+    case .failover, .federated: searchFederated(kind == .failover ? .failover : .federated, &best)
+    }
+    return best.found
+  }
+
+  private struct Best {
+    let limits: Estimate
+    let objective: Objective
+    private(set) var found: Candidate?
+    /// The objective and the span that a layout has to beat.
+    private var bar: (Int64, Int64) = (.max, .max)
+
+    init(limits: Estimate, objective: @escaping Objective) {
+      (self.limits, self.objective) = (limits, objective)
+    }
+
+    /// Returns whether a layout with this estimate, or with any higher one, can still win.
+    func admits(_ estimate: Estimate) -> Bool {
+      estimate.isWithin(limits) && (objective(estimate), estimate.span) < bar
+    }
+
+    mutating func offer(_ estimate: Estimate, _ topology: () -> Topology) {
+      if admits(estimate) {
+        (found, bar) = ((topology(), estimate), (objective(estimate), estimate.span))
       }
     }
+
+    /// Makes the layouts that follow win only if they are better by more than a tie.
+    mutating func requireGain() {
+      guard let value = found.map({ objective($0.estimate) }) else { return }
+      bar = (value - PlanningRequest.tie(at: value), 0)
+    }
+  }
+
+  // MARK: Stretched clusters
+
+  private func searchStretched(members: Int, _ best: inout Best) {
+    let userSites = candidates.filter { $0 < weights.count }
+    guard members <= (request.needsLinearizableReads ? 5 : 3 + userSites.count),
+      members <= best.limits.members
+    else { return }
+    // The shortest way from each user to a leader, through any member.
+    let ways = candidates.map { leader in
+      (
+        leader: leader,
+        ways: weights.indices.map { user in
+          candidates.map { distance(user, $0) + distance($0, leader) }.min() ?? 0
+        }
+      )
+    }
+    let ranked = ways.map { (entry: $0, mean: bound($0.ways, quorum: 0).latency) }.sorted {
+      $0.mean < $1.mean
+    }
+    for (leader, ways) in ranked.map(\.entry) {
+      let others = candidates.filter { areApart[leader * sites.count + $0] }
+        .sorted { (distance(leader, $0), $0) < (distance(leader, $1), $1) }
+      for (index, partner) in others.enumerated() {
+        guard best.admits(bound(ways, quorum: distance(leader, partner))) else { break }
+        for third in others[(index + 1)...] where areApart[partner * sites.count + third] {
+          let core = [leader, partner, third]
+          if members > 3 {
+            extend(core, by: members - 3, at: userSites.filter { !core.contains($0) }, &best)
+          } else if isSpread(core) {
+            best.offer(estimate(voters: core)) { topology(.stretched, core) }
+          }
+        }
+      }
+    }
+  }
+
+  /// Offers `core` with `count` more members at `spare` sites: learners where they gain the most,
+  /// and every pair of voters if `count` is 2.
+  private func extend(_ core: [Int], by count: Int, at spare: [Int], _ best: inout Best) {
+    if !request.needsLinearizableReads, spare.count >= count, isSpread(core) {
+      var learners: [Int] = []
+      func gain(_ site: Int) -> Double {
+        weights[site] * Double(distance(site, nearest(to: site, of: core + learners)))
+      }
+      while learners.count < count, let next = spare.max(by: { gain($0) < gain($1) }),
+        gain(next) > 0,
+        (core + learners).allSatisfy({ distance($0, next) < Self.unknown })
+      {
+        learners.append(next)
+      }
+      if learners.count == count {
+        best.offer(estimate(voters: core, learners: learners)) {
+          topology(.stretched, core, learners: learners)
+        }
+      }
+    }
+    guard count == 2 else { return }
+    let apart = spare.filter { site in core.allSatisfy { areApart[$0 * sites.count + site] } }
+    for (index, fourth) in apart.enumerated() {
+      for fifth in apart[(index + 1)...] where areApart[fourth * sites.count + fifth] {
+        let voters = core + [fourth, fifth]
+        if isSpread(voters) {
+          best.offer(estimate(voters: voters)) { topology(.stretched, voters) }
+        }
+      }
+    }
+  }
+
+  /// Returns whether a quorum of `voters` is left when a provider is lost, if that is required.
+  private func isSpread(_ voters: [Int]) -> Bool {
+    request.survives != .provider
+      || voters.allSatisfy { one in
+        voters.count { providers[$0] == providers[one] } <= voters.count / 2
+      }
+  }
+
+  /// Returns a lower bound for all layouts with these `ways` to the leader and this quorum
+  /// distance.
+  private func bound(_ ways: [Int64], quorum: Int64) -> Estimate {
+    var (latency, slowest) = (0.0, Int64(0))
+    for user in weights.indices {
+      let write = ways[user] + quorum + Self.commit
+      let read = request.needsLinearizableReads ? ways[user] + quorum : 0
+      latency += weights[user] * Double(PlanningRequest.mix(write: write, read: read))
+      slowest = max(slowest, write)
+    }
+    return Estimate(
+      latency: Int64(latency), slowestWrite: slowest, lag: 0, span: quorum, members: 3, timeouts: 1,
+      price: 0)
+  }
+
+  /// Estimates one cluster whose leader is the first of `voters`. A single voter stands for three
+  /// zones.
+  private func estimate(voters: [Int], learners: [Int] = []) -> Estimate {
+    let leader = voters[0]
+    let quorum = voters.map { distance(leader, $0) }.sorted()[voters.count / 2]
+    var (latency, slowest, span) = (0.0, Int64(0), Int64(0))
+    for a in voters { for b in voters { span = max(span, distance(a, b)) } }
+    for user in weights.indices {
+      let member = nearest(to: user, of: voters)
+      let (near, round) = (distance(user, member), distance(member, leader) + quorum)
+      var (write, read) = (near + round + Self.commit, near)
+      // A nearer learner serves the reads, and refuses each write before it goes to a voter.
+      for learner in learners where distance(user, learner) < near {
+        (write, read) = (write + distance(user, learner), min(read, distance(user, learner)))
+      }
+      if request.needsLinearizableReads {
+        read = near + round + readIndexWait(round, at: member, voters)
+      }
+      latency += weights[user] * Double(PlanningRequest.mix(write: write, read: read))
+      slowest = max(slowest, write)
+    }
+    let members = Int64(max(3, voters.count) + learners.count)
+    return Estimate(
+      latency: Int64(latency), slowestWrite: slowest, lag: 0, span: span, members: members,
+      timeouts: timeouts(among: voters + learners),
+      price: members * request.prices.member + request.prices.cluster)
+  }
+
+  /// Returns the median wait of a read at `member` for the ReadIndex round before it, as etcd runs
+  /// one round at a time.
+  private func readIndexWait(_ round: Int64, at member: Int, _ voters: [Int]) -> Int64 {
+    var rate = 0.0
+    for user in weights.indices where nearest(to: user, of: voters) == member {
+      rate += readRates[user]
+    }
+    // A round is in progress with probability x / (x + e^-x); the series stands in for e^x.
+    let x = rate * Double(round)
+    let busy = x / (x + 1 / (1 + x + x * x / 2 + x * x * x / 6))
+    return busy <= 0.5 ? 0 : Int64(Double(round) * (1 - 0.5 / busy))
+  }
+
+  // MARK: Federations
+
+  private func searchFederated(_ shape: Topology.Shape, _ best: inout Best) {
+    guard !candidates.isEmpty else { return }
+    var homes: [Int] = []
+    for home in weights.indices.map({ nearest(to: $0, of: candidates) }) where !homes.contains(home)
+    { homes.append(home) }
+    var sets = candidates.enumerated().flatMap { index, a in
+      candidates[(index + 1)...].map { [a, $0] }
+    }
+    let subsets = (0..<1 << homes.count).map { bits in
+      homes.indices.filter { bits >> $0 & 1 == 1 }.map { homes[$0] }
+    }
+    sets += subsets.filter { $0.count > 2 }
+    // Where all users depend on one provider or one area, a standby elsewhere completes the set.
+    sets += subsets.filter { $0.count > 1 && lag(of: $0) == nil }.flatMap { set in
+      candidates.filter { !set.contains($0) }.map { set + [$0] }
+    }
+    for count in 2...homes.count + 1 {
+      for set in sets where set.count == count {
+        guard let estimate = estimate(clusters: set) else { continue }
+        best.offer(estimate) { topology(shape, set) }
+      }
+      best.requireGain()
+    }
+  }
+
+  /// Returns the longest delay from a cluster to its nearest peer that does not fail with it; nil
+  /// if a cluster has no such peer.
+  private func lag(of clusters: [Int]) -> Int64? {
+    var longest: Int64 = 0
+    for site in clusters {
+      let peers = clusters.filter {
+        areApart[site * sites.count + $0]
+          && (request.survives != .provider || providers[$0] != providers[site])
+      }
+      guard !peers.isEmpty, clusters.allSatisfy({ distance(site, $0) < Self.unknown }) else {
+        return nil
+      }
+      longest = max(longest, distance(site, nearest(to: site, of: peers)) / 2)
+    }
+    return longest
+  }
+
+  private func estimate(clusters: [Int]) -> Estimate? {
+    guard let lag = lag(of: clusters) else { return nil }
+    var (latency, slowest) = (0.0, Int64(0))
+    for user in weights.indices {
+      let near = distance(user, nearest(to: user, of: clusters))
+      latency += weights[user] * Double(PlanningRequest.mix(write: near + Self.commit, read: near))
+      slowest = max(slowest, near + Self.commit)
+    }
+    let count = Int64(clusters.count)
+    // Among equally fast layouts, `span` prefers the one that risks the fewest writes.
+    return Estimate(
+      latency: Int64(latency), slowestWrite: slowest, lag: lag, span: lag, members: 3 * count,
+      timeouts: timeouts(among: clusters),
+      price: count * (3 * request.prices.member + request.prices.cluster))
+  }
+
+  // MARK: Geometry
+
+  /// Returns the longest series of dead sites that a user tries before it reaches a living one.
+  private func timeouts(among members: [Int]) -> Int64 {
+    guard request.survives == .provider, members.count > 1 else { return 1 }
+    var most = 1
+    for user in weights.indices {
+      let lost = providers[nearest(to: user, of: members)]
+      let living = members.reduce(Int64.max) {
+        providers[$1] == lost ? $0 : min($0, distance(user, $1))
+      }
+      most = max(most, members.count { distance(user, $0) < living })
+    }
+    return Int64(most)
+  }
+
+  private func distance(_ a: Int, _ b: Int) -> Int64 { distances[a * sites.count + b] }
+
+  /// Returns the nearest of `others`, which must not be empty; of equally near ones the first.
+  private func nearest(to site: Int, of others: [Int]) -> Int {
+    var found = others[0]
+    for other in others where distance(site, other) < distance(site, found) { found = other }
     return found
   }
 
-  /// Whether `topology` serves users elsewhere while what the request names is lost.
-  public func survives(_ topology: Topology) -> Bool {
-    switch (request.survives, topology.shape) {
-    case (.zone, _): true
-    case (_, .zones): false
-    case (.region, _): true
-    case (.provider, .stretched): Self.isSpread(topology.regions.map(\.provider))
-    case (.provider, .federated): Set(topology.regions.map(\.provider)).count > 1
-    }
-  }
-
-  // MARK: - Parts
-
-  private func named(_ places: [Int]) -> [CloudRegion] { places.map { distances.regions[$0] } }
-
-  /// The sum over all users, each as often as its weight.
-  private static func way(
-    from users: [(place: Int, weight: Int64)], to place: Int, _ distances: Distances
-  ) -> Int64 {
-    users.reduce(0) { $0 + distances[$1.place, place].nanoseconds * $1.weight }
-  }
-
-  /// The members of one cluster, the leader first, that let users wait least.
-  private func stretched(over count: Int) -> [Int]? {
-    var best: (members: [Int], wait: Int64)?
-    for set in Self.subsets(of: candidates(for: count), count) {
-      guard isSafe(set) else { continue }
-      for leader in set {
-        let members = [leader] + set.filter { $0 != leader }
-        let wait = wait(members)
-        if best.map({ wait < $0.wait }) ?? true { best = (members, wait) }
-      }
-    }
-    return best?.members
-  }
-
-  /// Whether a quorum outlives what may be lost, and whatever befalls a city.
-  private func isSafe(_ set: [Int]) -> Bool {
-    if request.survives == .provider,
-      !Self.isSpread(set.map { distances.regions[$0].provider })
-    {
-      return false
-    }
-    return set.allSatisfy { one in
-      set.allSatisfy { $0 == one || !distances.areNeighbours($0, one) }
-    }
-  }
-
-  /// The nearest ones, and where a provider may be lost as many of each.
-  private func candidates(for count: Int) -> [Int] {
-    let most = Self.most[count] ?? count
-    guard request.survives == .provider else { return Array(near.prefix(most)) }
-    return CloudProvider.allCases.flatMap { provider in
-      near.filter { distances.regions[$0].provider == provider }
-        .prefix(most / CloudProvider.allCases.count)
-    }
-  }
-
-  /// What a write and a read of all users take, each as often as its weight.
-  private func wait(_ members: [Int]) -> Int64 {
-    users.reduce(0) { sum, user in
-      let write = distances.confirmed(from: user.place, by: members)
-      let read =
-        request.mayReadOld
-        ? distances[user.place, distances.nearest(to: user.place, of: members)] : write
-      return sum + (write + read).nanoseconds * user.weight
-    }
-  }
-
-  /// Whether a quorum is left when all members of one provider are gone.
-  private static func isSpread(_ providers: [CloudProvider]) -> Bool {
-    providers.allSatisfy { one in
-      providers.count { $0 == one } <= (providers.count - 1) / 2
-    }
-  }
-
-  /// The same members, led from where it is worst for the users.
-  private func worstLed(_ members: [Int]) -> [Int] {
-    members.map { leader in [leader] + members.filter { $0 != leader } }
-      .max { wait($0) < wait($1) } ?? members
-  }
-
-  /// Where users without a member gain most from one; nil if nobody gains.
-  private func learner(beside members: [Int]) -> Int? {
-    users.filter { near.contains($0.place) && !members.contains($0.place) }
-      .map { user in
-        let member = distances.nearest(to: user.place, of: members)
-        return (user.place, distances[user.place, member].nanoseconds * user.weight)
-      }.max { $0.1 < $1.1 }?.0
-  }
-
-  /// A cluster where users are, and another one if that is a single place; the one nearest to all
-  /// users first.
-  private var clusterPlaces: [Int] {
-    var found: [Int] = []
-    for user in users {
-      let place = distances.nearest(to: user.place, of: near)
-      if !found.contains(place) { found.append(place) }
-    }
-    let isProvider = request.survives == .provider
-    let provider = { (place: Int) in distances.regions[place].provider }
-    if isProvider ? Set(found.map(provider)).count == 1 : found.count == 1,
-      let more = near.first(where: { place in
-        !distances.areNeighbours(place, found[0])
-          && (!isProvider || provider(place) != provider(found[0]))
-      })
-    {
-      found.append(more)
-    }
-    return near.filter(found.contains)
-  }
-
-  /// All sets of `count` elements, in the order of `elements`.
-  static func subsets<Element>(of elements: [Element], _ count: Int) -> [[Element]] {
-    guard count > 0 else { return [[]] }
-    return elements.indices.flatMap { first in
-      subsets(of: Array(elements[(first + 1)...]), count - 1).map { [elements[first]] + $0 }
-    }
+  private func topology(_ shape: Topology.Shape, _ voters: [Int], learners: [Int] = []) -> Topology
+  {
+    Topology(shape, sites: voters.map { sites[$0] }, learners: learners.map { sites[$0] })
   }
 }

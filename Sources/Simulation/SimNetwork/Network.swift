@@ -43,6 +43,7 @@ public struct Network: Sendable {
   private(set) var streams: ContiguousArray<Stream> = []
   /// Bytes and packets handed to each link, by (from, to).
   public private(set) var traffic: [Traffic]
+  public private(set) var congestion: Congestion
 
   /// Packets and bytes that were sent over a link, lost ones included.
   public struct Traffic: Hashable, Sendable {
@@ -85,6 +86,7 @@ public struct Network: Sendable {
     self.withinZone = withinZone
     self.seed = seed
     traffic = Array(repeating: Traffic(), count: links.count)
+    congestion = Congestion(linkCount: links.count)
   }
 
   /// Opens the path from `source` to `target`. Both directions are opened apart. A connection that
@@ -133,9 +135,12 @@ public struct Network: Sendable {
         + streams[i].window.wait(
           bytes: bytes / connections, window: window, loss: loss(of: i),
           roundTrip: roundTrip(of: i), at: now)
+      congestion.record(departure - now, by: loss(of: i) > 0 ? .loss : .window, on: link, at: now)
     }
     if let rate = links[link].bytesPerSecond {
       let length = SimDuration(bytes: bytes, perSecond: rate)
+      congestion.record(
+        max(.zero, links[link].busyUntil - departure) + length, by: .bandwidth, on: link, at: now)
       departure = max(departure, links[link].busyUntil) + length
       links[link].busyUntil = departure
     }
@@ -143,6 +148,7 @@ public struct Network: Sendable {
     var arrival = departure + delay(of: i)
     if links[link].lossPartsPerMillion + streams[i].extraLoss > 0 {
       guard let wait = delayByLosses(of: i, bytes: bytes, at: now) else { return .lost }
+      congestion.record(wait, by: .loss, on: link, at: now)
       arrival = arrival + wait
     }
     if links[link].isReliable {
@@ -197,11 +203,13 @@ public struct Network: Sendable {
       let length = SimDuration(bytes: bytes, perSecond: rate)
       departure = max(now, links[link].bulkBusyUntil) + length
       links[link].bulkBusyUntil = departure
+      congestion.record(departure - now, by: .bandwidth, on: link, at: now)
     }
     if let window = links[link].window {
       let trip = roundTrip(of: i)
       let kept = SendWindow.kept(of: window, loss: loss(of: i), roundTrip: trip)
       let length = SendWindow.time(of: bytes, window: kept, roundTrip: trip) - trip
+      congestion.record(length, by: loss(of: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))
     }
     return .arrives(at: departure + delay(of: i))

@@ -24,13 +24,18 @@ package enum OptionUse: CaseIterable, Sendable {
     switch self {
     case .simulation:
       [
-        "--users", "--survive", "--reads", "--regions", "--rate", "--seed", "--seeds", "--set",
+        "--users", "--regions", "--matrix", "--current", "--rate", "--client-timeout", "--outage",
+        "--seed", "--seeds", "--set",
         "--vary", "--preset", "--trials", "--elections", "--custom",
         "--samples", "--federation", "--runs", "--campaign", "--budget", "--mutant", "--mutants",
         "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
         "--in-flight",
       ]
-    case .judgement: ["--expect", "--find", "--fail-on", "--allow-mismatch", "--strict"]
+    case .judgement:
+      [
+        "--expect", "--find", "--fail-on", "--allow-mismatch", "--strict", "--survive",
+        "--allow-wait", "--reads", "--rto", "--rpo", "--max-write-p99",
+      ]
     case .report:
       [
         "--chart", "--metric", "--by", "--baseline", "--noise", "--price-per-gb",

@@ -1,7 +1,8 @@
 /// Options that several commands take, with one meaning.
 package enum SharedOptions {
   package static let set = ValueOption<String>(
-    "--set <path=value>", "Override a value: --set duration=30s (repeatable)"
+    "--set <path=value>",
+    "Override a value: 'duration=30s', 'load.*.timeout=1s' or just 'rtt=80ms'. (repeatable)"
   ) { text throws(BadValue) in
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[0].isEmpty else {

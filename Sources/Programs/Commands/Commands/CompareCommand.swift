@@ -130,7 +130,10 @@ struct CompareCommand: Command {
         throw CommandFailure(.interrupted)
       }
     }
-    var simulated = zip(plans, results).map(context.simulator.outcome)[...]
+    let unfinished = isInterrupted ? runs.unfinishedCount(results) : 0
+    var simulated = zip(plans, results).map {
+      context.simulator.outcome($0, $1).interrupted(leaving: unfinished)
+    }[...]
     let outcomes = contenders.compactMap { contender in
       if case .saved(let outcome) = contender.origin { outcome } else { simulated.popFirst() }
     }

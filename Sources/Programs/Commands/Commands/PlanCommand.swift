@@ -1,34 +1,38 @@
 import Plans
-import Regions
 import Reporting
 import Results
-import ScenarioFormat
+import Text
 import Topologies
 
-/// `fedsim plan`: where to put members, by where users are and what must survive.
+/// `fedsim plan`: finds the layout that best meets the user's requirements.
 struct PlanCommand: Command {
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>", "Seeds of each simulation. (default: 1..4)", read: SeedRange.read)
   static let save = ValueOption<String>(
-    "--save <folder>", "Where the scenario files go. (default: plan)")
+    "--save <folder>",
+    "Folder for the scenario files. Files that you edited are kept. (default: plan)")
 
   static let spec = CommandSpec(
     name: "plan",
     summary: "Find out where to put members, and whether to federate.",
-    overview: "Say where users are and what must survive; get the placement to take, what the "
-      + "others are worth, and a scenario file for each.",
+    overview:
+      "Say where your users are and what you require. fedsim simulates the most promising layouts "
+      + "under the "
+      + "same outages, recommends one, and saves a scenario file for each. The exit code is 1 if "
+      + "none meets the requirements.",
     usage: "--users <list> [<options>]",
     count: 0...0,
     options: PlanningOptions.specs + [
       save.spec, SimulationOptions.html.spec, seeds.spec, SimulationOptions.jobs.spec,
     ],
     examples: [
-      "fedsim plan --users aws:us-east-1=3,aws:eu-central-1=2 --survive region"
+      "fedsim plan --users aws:us-east-1=3,aws:eu-central-1=2 --rto 15s --rpo 0",
+      "fedsim plan --current builtin:three-zones --reads linearizable",
     ])
 
   private let options: PlanningOptions
   private let seeds: SeedRange
-  private let folder: String?
+  private let folder: PlanFolder
   private let jobs: Int
   private let pagePath: String?
   private let outputs: OutputPlan
@@ -36,106 +40,85 @@ struct PlanCommand: Command {
   init(_ parsed: ParsedArguments) throws(UsageError) {
     options = try PlanningOptions(parsed)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 4)
-    folder = try parsed.last(Self.save)
+    folder = PlanFolder(
+      asked: try parsed.last(Self.save),
+      inputs: [options.currentPath, options.matrixPath].compactMap(\.self))
     pagePath = try parsed.last(SimulationOptions.html)
     outputs = OutputPlan(paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: [], parsed)
+    try outputs.check(against: folder.inputs, parsed)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    let search = TopologySearch(options.request)
-    var scenarios: [TopologyScenario] = []
-    for topology in search.topologies() {
-      scenarios += TopologyScenario.losses(of: topology, for: options.request)
-        .map { TopologyScenario(of: topology, for: options.request, losing: $0) }
+    let request = try options.request(in: context)
+    if let path = folder.asked {
+      try OutputFolder(path).prepare()
+      try OutputFolder(path).checkWritable()
     }
-    var plans: [Plan] = []
-    for scenario in scenarios { plans.append(try plan(scenario, in: context)) }
-    if let folder { try OutputFolder(folder).prepare() }
-    var estimate = RunEstimate()
-    for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
-    if let time = estimate.text(threads: jobs) {
-      context.note("this takes \(time); a smaller --rate or fewer --seeds are quicker")
+    let result: PlanResult
+    do {
+      result = try Planner(request).plan { try simulate($0, in: context) }
+    } catch let failure as CommandFailure {
+      throw failure
+    } catch {
+      throw CommandFailure(.badInput, (error as? PlanningError)?.message ?? "\(error)")
     }
-    let (results, isInterrupted) = try SimulationRuns(plans, seeds: seeds.seeds).simulate(
-      label: "plan", noun: "runs", threads: jobs, in: context)
-    let all = zip(zip(scenarios, plans), results).compactMap { pair, results in
-      finding(pair.0, pair.1, results.filter(\.isComplete), search, context)
-    }
-    let names = all.map(\.name)
-    let findings = names.indices.filter { names.firstIndex(of: names[$0]) == $0 }
-      .compactMap { place in
-        TopologyReport.worst(of: all.filter { $0.name == names[place] }, options.demands)
-      }
-    guard !findings.isEmpty else { throw CommandFailure(.interrupted) }
-    let report = TopologyReport(findings, options.demands)
-    let files = report.names.compactMap { name in
-      let loss = findings.first { $0.name == name }?.lostRegions
-      return scenarios.first {
-        $0.topology.name == name && $0.lostRegions.map(\.description) == loss
-      }.map { (name, $0.text) }
-    }
+    let report = TopologyReport(result)
     if let pagePath {
       try OutputFile(pagePath).write(report.page(context.reportOptions(isFile: true)))
     }
-    let place = try save(files, comparing: report.rivals, in: context)
+    let next = try save(result, comparing: report.rivals, in: context)
     try context.publish { format, isFile in
       switch format {
-      case .text: report.text(context.reportOptions(isFile: isFile)) + place
+      case .text: report.text(context.reportOptions(isFile: isFile)) + next
       case .json: report.json
       case .csv: report.csv
       case .markdown: report.markdown(context.reportOptions(isFile: isFile))
       }
     }
-    if isInterrupted { return .interrupted }
-    return report.hasAnswer ? .done : .expectationFailed
+    return result.recommended == nil ? .expectationFailed : .done
   }
 
-  private func plan(
-    _ scenario: TopologyScenario, in context: CommandContext
-  ) throws(CommandFailure) -> Plan {
-    let name = scenario.topology.name
-    let result = ScenarioReader.read(bytes: Array(scenario.text.utf8), name: "\(name).json")
-    guard let plan = result.plan else {
-      let reason = result.diagnostics.first?.message ?? "it is no scenario"
-      throw SimulatorBug(scenario: name, seed: 0, reason: "a plan's scenario is wrong: \(reason)")
-        .failure
+  private func simulate(_ plans: [Plan], in context: CommandContext) throws(CommandFailure)
+    -> [Outcome]
+  {
+    var estimate = RunEstimate()
+    for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
+    if let time = estimate.text(threads: jobs) {
+      context.note("this takes \(time); a smaller --rate or fewer --seeds are quicker")
     }
-    return plan
+    let runs = SimulationRuns(plans, seeds: seeds.seeds)
+    let (results, _) = try runs.simulate(label: "plan", noun: "runs", threads: jobs, in: context)
+    guard runs.unfinishedCount(results) == 0 else {
+      throw CommandFailure(
+        .interrupted,
+        "Interrupted before all layouts were simulated, so there is no recommendation.")
+    }
+    return zip(plans, results).map(context.simulator.outcome)
   }
 
-  private func finding(
-    _ scenario: TopologyScenario, _ plan: Plan, _ results: [RunResult],
-    _ search: TopologySearch, _ context: CommandContext
-  ) -> TopologyFinding? {
-    guard !results.isEmpty else { return nil }
-    let topology = scenario.topology
-    return TopologyFinding(
-      name: topology.name, title: scenario.title,
-      outcome: context.simulator.outcome(plan, results), survives: search.survives(topology),
-      isFederated: topology.clusterCount > 1,
-      lostRegions: scenario.lostRegions.map(\.description), loss: scenario.lossInWords,
-      memberCount: topology.memberCount,
-      clusterCount: topology.clusterCount)
-  }
-
-  /// Writes the scenarios, and returns the line that says where they are. Without a folder asked
-  /// for, the answer is worth more than the files.
-  private func save(
-    _ files: [(name: String, text: String)], comparing rivals: [String], in context: CommandContext
-  ) throws(CommandFailure) -> String {
+  /// Saves each layout under the outage that all share, and under its worst outage if that is
+  /// another. Returns the text that says where the files are. A failure is only a warning unless
+  /// the user named the folder.
+  private func save(_ result: PlanResult, comparing rivals: [String], in context: CommandContext)
+    throws(CommandFailure) -> String
+  {
+    let worst = result.layouts.filter { $0.worstImpact.outage != $0.impacts[0].outage }
+    let files: [PlanFolder.File] =
+      result.layouts.map { ($0.name, $0.impacts[0].scenario.document) }
+      + worst.map { ("\($0.name)-worst-outage", $0.worstImpact.scenario.document) }
     do throws(CommandFailure) {
-      let path = try PlanFolder(asked: folder).write(files)
-      let names = (rivals.isEmpty ? files.prefix(1).map(\.name) : rivals).map {
-        "\(path)/\($0).json"
+      let (path, paths) = try folder.write(files, warn: context.warn)
+      let chosen = rivals.compactMap { name in
+        files.firstIndex { $0.name == name }.map { shellQuoted(paths[$0]) }
       }
-      let command = names.count > 1 ? "compare" : "run"
-      return "\nThe scenarios are in '\(path)'. Next, with more seeds and all numbers:\n"
-        + "  fedsim \(command) \(names.joined(separator: " "))\n"
+      return
+        "\nThe scenarios are in '\(path)'. To see all numbers for the loss of "
+        + "\(result.layouts[0].impacts[0].outage.title):\n"
+        + "  fedsim \(chosen.count > 1 ? "compare" : "run") \(chosen.joined(separator: " "))\n"
     } catch {
-      if folder != nil { throw error }
+      if folder.asked != nil { throw error }
       context.warn("the scenario files were not written: \(error.message)")
       return ""
     }

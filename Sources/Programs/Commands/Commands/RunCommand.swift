@@ -121,7 +121,10 @@ package struct RunCommand: Command {
       in: context,
       isLast: { plan, result in stopsEarly && Self.fails(simulator.outcome(plan, [result])) })
     say(results, of: runs, isInterrupted: isInterrupted, in: context)
-    let outcomes = zip(plans, results).filter { !$1.isEmpty }.map(simulator.outcome)
+    let unfinished = isInterrupted ? runs.unfinishedCount(results) : 0
+    let outcomes = zip(plans, results).filter { !$1.isEmpty }.map {
+      simulator.outcome($0, $1).interrupted(leaving: unfinished)
+    }
     if outcomes.isEmpty { throw CommandFailure(.interrupted) }
     return (outcomes, isInterrupted)
   }

@@ -14,7 +14,7 @@ struct SweepCommand: Command {
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>", "Seeds, the same at each value. (default: 1..3)", read: SeedRange.read)
   static let keep = ValueOption<String>(
-    "--keep <folder>", "Keep finished runs there, and go on from them next time.")
+    "--keep <folder>", "Cache finished runs here and resume from them.")
 
   static let spec = CommandSpec(
     name: "sweep",
@@ -28,7 +28,10 @@ struct SweepCommand: Command {
       vary.spec, find.spec, seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
       keep.spec, SimulationOptions.html.spec, SimulationOptions.jobs.spec,
     ],
-    examples: ["fedsim sweep eu.json --vary load.0.arrivals.poisson=100/s..10000/s"])
+    examples: [
+      "fedsim sweep builtin:three-regions --vary rtt=1ms..300ms",
+      "fedsim sweep builtin:three-zones --vary electionTimeout=500ms,1s,2s",
+    ])
 
   /// More would outlast anybody's patience.
   static let mostRuns = 20_000
@@ -87,25 +90,23 @@ struct SweepCommand: Command {
     var context = context
     try outputs.checkCreatable()
     if let folder {
-      try OutputFolder(folder).prepare()
-      context = context.with(KeptRuns(folder: folder).around(context.simulator))
+      context = context.with(
+        try RunCache(folder: folder, warn: context.warn).around(context.simulator))
     }
     let reader = SweepReader(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
       variations: variations, rule: rule, context: context)
-    let grid = try reader.plans(at: Self.combinations(variations.map(\.points)))
+    let sweep = Sweep(
+      variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
+    let (grid, searches) = try sweep.grid()
     var estimate = RunEstimate()
     for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
     if let time = estimate.text(threads: jobs) {
       context.note(
         "these \(grid.count * seeds.seeds.count) runs take \(time)"
-          + (folder == nil ? "; with --keep what is done stays done" : ""))
+          + (folder == nil ? "; --keep <folder> lets you resume after an interruption" : ""))
     }
-    let sweep = Sweep(
-      variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
-    let found = try sweep.simulate(grid, seeds: seeds.seeds)
-    let report = SweepReport(
-      paths: variations.map(\.path), points: found.points, answer: found.answer, rule: found.rule)
+    let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)
     func options(_ isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
       options.metrics = metrics
@@ -120,12 +121,7 @@ struct SweepCommand: Command {
       case .markdown: report.markdown(options(isFile))
       }
     }
-    return found.isInterrupted ? .interrupted : .done
-  }
-
-  /// Each value of the first with each of the second.
-  private static func combinations(_ lists: [[String]]) -> [[String]] {
-    lists.reduce([[]]) { found, list in found.flatMap { start in list.map { start + [$0] } } }
+    return report.isInterrupted ? .interrupted : .done
   }
 }
 

@@ -22,6 +22,8 @@ package struct OutputFile: Sendable {
     }
   }
 
+  package var exists: Bool { FileManager.default.fileExists(atPath: resolved) }
+
   /// Refuses a file that is already there.
   package func checkAbsent() throws(CommandFailure) {
     let target = resolved
@@ -102,6 +104,18 @@ package struct OutputFolder: Sendable {
   package let path: String
 
   package init(_ path: String) { self.path = path }
+
+  /// Fails unless a file can be written here. Permissions alone do not show a full disk.
+  package func checkWritable() throws(CommandFailure) {
+    let probe = "\(path)/.fedsim-\(ProcessInfo.processInfo.processIdentifier)"
+    do throws(CommandFailure) {
+      try OutputFile(probe).write("\n")
+    } catch {
+      let reason = error.message.components(separatedBy: "': ").last ?? ""
+      throw CommandFailure(.cannotCreateOutput, "Cannot write to the folder '\(path)': \(reason)")
+    }
+    _ = unsafe unlink(probe)
+  }
 
   /// Creates the folder if it does not exist, in a folder that does.
   package func prepare() throws(CommandFailure) {

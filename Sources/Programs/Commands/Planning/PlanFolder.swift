@@ -1,32 +1,75 @@
 import Results
+import SimKernel
 
-/// The folder that takes the scenarios of a plan.
+/// The folder that receives the scenario files of a plan.
+///
+/// Each file carries a checksum of its own text. A file whose checksum is missing or wrong was
+/// written or edited by the user, and is never overwritten.
 struct PlanFolder {
-  /// What the user asked for; nil for one of our own choice, in which nothing is overwritten.
+  typealias File = (name: String, text: String)
+
+  /// The folder that the user named; nil to choose one in which nothing would be replaced.
   let asked: String?
+  /// The files that the command reads, which are not replaced either.
+  var inputs: [String] = []
 
-  static let usual = "plan"
+  static let standard: String = "plan"
 
-  /// Writes each text to a file of its name, and returns the folder.
-  func write(_ files: [(name: String, text: String)]) throws(CommandFailure) -> String {
-    let path = asked ?? Self.free(for: files)
-    try OutputFolder(path).prepare()
-    for file in files { try OutputFile("\(path)/\(file.name).json").write(file.text) }
-    return path
+  /// Writes each file, under another name if the user has edited the one that is there. Returns the
+  /// folder and the path of each file.
+  func write(_ files: [File], warn: (String) -> Void) throws(CommandFailure) -> (
+    folder: String, paths: [String]
+  ) {
+    let folder = asked ?? Self.unusedFolder(for: files)
+    try OutputFolder(folder).prepare()
+    var paths: [String] = []
+    for file in files {
+      let (text, wanted) = (Self.stamped(file.text), "\(folder)/\(file.name).json")
+      var (path, number) = (wanted, 1)
+      while !isReplaceable(path, by: text) {
+        number += 1
+        path = "\(folder)/\(file.name)-\(number).json"
+      }
+      if path != wanted { warn("'\(wanted)' is yours and was kept; the new scenario is '\(path)'") }
+      try OutputFile(path).write(text)
+      paths.append(path)
+    }
+    return (folder, paths)
   }
 
-  /// "plan", or "plan-2" where that holds something else under these names.
-  static func free(
-    for files: [(name: String, text: String)], from usual: String = PlanFolder.usual
-  ) -> String {
-    let names = [usual] + (2...99).map { "\(usual)-\($0)" }
-    return names.first { folder in
+  /// Returns "plan", or "plan-2" and so on if that holds something else under the same names.
+  static func unusedFolder(for files: [File], from standard: String = PlanFolder.standard) -> String
+  {
+    let folders = [standard] + (2...99).map { "\(standard)-\($0)" }
+    return folders.first { folder in
       files.allSatisfy { file in
-        guard case .success(let bytes) = InputFile.bytes(of: "\(folder)/\(file.name).json") else {
-          return true
-        }
-        return bytes == Array(file.text.utf8)
+        text(at: "\(folder)/\(file.name).json").map { $0 == stamped(file.text) } ?? true
       }
-    } ?? usual
+    } ?? standard
+  }
+
+  private func isReplaceable(_ path: String, by text: String) -> Bool {
+    guard OutputFile(path).exists else { return true }
+    guard let old = Self.text(at: path) else { return false }
+    if old == text { return true }
+    if inputs.contains(where: { OutputFile($0).resolved == OutputFile(path).resolved }) {
+      return false
+    }
+    var lines = old.split(separator: "\n", omittingEmptySubsequences: false)
+    guard lines.count > 2 else { return false }
+    lines.remove(at: 1)
+    return Self.stamped(lines.joined(separator: "\n")) == old
+  }
+
+  /// Inserts the checksum of `text` as its second line.
+  private static func stamped(_ text: String) -> String {
+    var digest = RunDigest()
+    digest.combine(bytes: text.utf8)
+    let firstLine = text.prefix { $0 != "\n" }
+    return "\(firstLine)\n  \"x-checksum\": \"\(digest)\",\(text.dropFirst(firstLine.count))"
+  }
+
+  private static func text(at path: String) -> String? {
+    (try? InputFile.bytes(of: path).get()).map { String(decoding: $0, as: UTF8.self) }
   }
 }

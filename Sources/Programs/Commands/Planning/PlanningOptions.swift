@@ -1,115 +1,140 @@
+import Plans
 import Regions
-import Reporting
 import Results
 import ScenarioFormat
 import SimKernel
 import Topologies
 
-/// The options of `fedsim plan`: users, demands, prices.
+/// The options of `fedsim plan` that describe the users, the requirements and the prices.
 struct PlanningOptions: Sendable {
-  static let users = ValueOption<[PlanningRequest.Users]>(
-    "--users <list>", "Where users are, by weight: 'aws:us-east-1=3,aws:eu-west-1'.",
+  typealias NamedUsers = (name: String, weight: Int)
+
+  static let users = ValueOption<[NamedUsers]>(
+    "--users <list>", "Where users are, with optional weights: 'aws:us-east-1=3,aws:eu-west-1'.",
     read: readUsers)
-  static let survive = ValueOption<PlanningRequest.Loss>(
-    oneOf: "--survive <what>", "A zone, region or provider that may be lost. (default: region)")
+  static let candidates = ValueOption<[String]>(
+    "--regions <list>",
+    "Candidate regions for etcd members. (default: your own sites, or all regions of the users' "
+      + "providers)"
+  ) { text throws(BadValue) in try readList(text) { $0 } }
+  static let matrix = ValueOption<String>(
+    "--matrix <file>", "A CSV file of round trips between your own sites, in ms.")
+  static let current = ValueOption<String>(
+    "--current <scenario>",
+    "Today's cluster, shown as a baseline. Its sites and load supply the defaults of other options."
+  )
+  static let survive = ValueOption<PlanningRequest.FailureDomain>(
+    oneOf: "--survive <what>",
+    "All users must be served during the loss of a zone, region or provider. (default: region)")
+  static let allowWait = Flag(
+    "--allow-wait", "Accept that users in a lost region wait until it is back.")
   static let reads = ValueOption<Reads>(
-    oneOf: "--reads <age>",
-    "fresh, if none may miss what another region just wrote, or old. (default: old)")
-  static let candidates = ValueOption<[CloudRegion]>(
-    "--regions <list>", "Regions where members may stand. (default: all of the users' providers)"
-  ) { text throws(BadValue) in
-    let found = try readList(text, readRegion)
-    if Set(found).count < found.count { throw BadValue("A region is named twice.") }
-    return found
-  }
+    oneOf: "--reads <kind>", "linearizable or stale; fresh and old mean the same. (default: stale)")
+  static let rto = duration("--rto <time>", "Longest downtime for any user, such as 15s.")
+  static let rpo = duration(
+    "--rpo <time>", "Longest window of acknowledged writes that may be lost; 0 for none.")
+  static let maxWriteP99 = duration(
+    "--max-write-p99 <time>", "Highest p99 write latency in any region, such as 100ms.")
+  static let clientTimeout = duration(
+    "--client-timeout <time>", "How long clients wait for an answer, 100ms to 10m. (default: 9s)",
+    .milliseconds(100)...(.seconds(600)))
+  static let outage = duration(
+    "--outage <time>",
+    "Length of each simulated outage, 20s to 1h. (default: five client timeouts, at least 30s)",
+    .seconds(20)...(.seconds(3_600)))
   static let rate = ValueOption<Int>(
-    "--rate <n>", "Requests a second of all users, 1 to 10000. (default: 20)"
+    "--rate <n>", "Requests per second of all users, 1 to 10000. (default: 20)"
   ) { text throws(BadValue) in
     let number = text.hasSuffix("/s") ? String(text.dropLast(2)) : text
-    guard let rate = Int(number), (1...10_000).contains(rate) else {
+    guard let rate = Int(number), (1...mostRate).contains(rate) else {
       throw BadValue("It must be a whole number from 1 to 10000.")
     }
     return rate
   }
-  /// What AWS takes for what leaves its regions in the US and the EU for another one (EC2 on-demand
-  /// pricing, data transfer); others cost up to seven times as much.
+  /// The default is what AWS charges for traffic between its regions in the US and the EU (EC2
+  /// on-demand pricing, data transfer). Other routes cost up to seven times as much.
   static let gigabyte = ValueOption<Int64>(
-    "--price-per-gb <usd>", "Traffic between regions. (default: 0.02)",
+    "--price-per-gb <usd>", "Price of traffic between regions. (default: 0.02)",
     read: CompareOptions.price.read)
   static let member = ValueOption<Int64>(
-    "--price-per-member <usd>", "A machine for a month. (default: 0)",
+    "--price-per-member <usd>", "Monthly price of an etcd member. (default: 0)",
     read: CompareOptions.price.read)
   static let cluster = ValueOption<Int64>(
-    "--price-per-cluster <usd>", "A managed control plane for a month. (default: 0)",
+    "--price-per-cluster <usd>", "Monthly price of a managed control plane. (default: 0)",
     read: CompareOptions.price.read)
   static let budget = ValueOption<Int64>(
-    "--budget <usd>", "The most that a month may cost by these prices.",
-    read: CompareOptions.price.read)
+    "--budget <usd>", "Monthly budget.", read: CompareOptions.price.read)
 
-  static let specs = [
-    users.spec, survive.spec, reads.spec, candidates.spec, rate.spec, gigabyte.spec, member.spec,
-    cluster.spec, budget.spec,
+  static let specs: [OptionSpec] = [
+    users.spec, candidates.spec, matrix.spec, current.spec, rate.spec, clientTimeout.spec,
+    outage.spec, survive.spec,
+    allowWait.spec, reads.spec, rto.spec, rpo.spec, maxWriteP99.spec, budget.spec, gigabyte.spec,
+    member.spec, cluster.spec,
   ]
 
-  enum Reads: String, CaseIterable, Sendable { case fresh, old }
+  enum Reads: String, CaseIterable, Sendable { case linearizable, stale, fresh, old }
 
-  let request: PlanningRequest
-  let prices: TopologyPrices
-  let budget: Int64?
+  /// Each region of users may get its own cluster, and has its own rows in the report.
+  static let mostUsers: Int = 12
+  static let mostRate: Int = 10_000
+
+  let users: [NamedUsers]?
+  let candidates: [String]?
+  let matrixPath: String?
+  let currentPath: String?
+  /// The values that `--current` supplies unless they are given.
+  let reads: Reads?
+  let rate: Int?
+  let clientTimeout: SimDuration?
+  /// The requirements and the prices, without users or sites.
+  let requirements: PlanningRequest
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    guard let users = try parsed.last(Self.users) else {
+    (users, candidates) = (try parsed.last(Self.users), try parsed.last(Self.candidates))
+    (matrixPath, currentPath) = (try parsed.last(Self.matrix), try parsed.last(Self.current))
+    if users == nil, currentPath == nil {
       throw parsed.error("Say where users are, such as --users aws:us-east-1=3,aws:eu-west-1.")
     }
-    let loss = try parsed.last(Self.survive) ?? .region
-    let candidates = try parsed.last(Self.candidates)
-    request = PlanningRequest(
-      users: users, survives: loss, mayReadOld: try parsed.last(Self.reads) != .fresh,
-      candidates: candidates ?? PlanningRequest.candidates(for: users, surviving: loss),
-      rate: try parsed.last(Self.rate) ?? 20)
-    prices = TopologyPrices(
-      gigabyte: try parsed.last(Self.gigabyte) ?? 20_000,
-      member: try parsed.last(Self.member) ?? 0, cluster: try parsed.last(Self.cluster) ?? 0)
-    budget = try parsed.last(Self.budget)
+    (reads, rate) = (try parsed.last(Self.reads), try parsed.last(Self.rate))
+    clientTimeout = try parsed.last(Self.clientTimeout)
+    var request = PlanningRequest(users: [], candidates: [])
+    request.survives = try parsed.last(Self.survive) ?? request.survives
+    request.allowsWaiting = parsed.isOn(Self.allowWait) && request.survives != .zone
+    (request.rto, request.rpo) = (try parsed.last(Self.rto), try parsed.last(Self.rpo))
+    (request.maxWriteP99, request.budget) = (
+      try parsed.last(Self.maxWriteP99), try parsed.last(Self.budget)
+    )
+    request.givenOutage = try parsed.last(Self.outage)
+    request.prices.gigabyte = try parsed.last(Self.gigabyte) ?? request.prices.gigabyte
+    request.prices.member = try parsed.last(Self.member) ?? 0
+    request.prices.cluster = try parsed.last(Self.cluster) ?? 0
+    requirements = request
   }
 
-  var demands: TopologyDemands {
-    TopologyDemands(
-      users: request.users.map { ($0.region.description, $0.weight) },
-      cities: request.users.map(\.region.city),
-      loss: "a \(request.survives.rawValue)",
-      lossDuration: TopologyScenario.faultDuration.nanoseconds, mayReadOld: request.mayReadOld,
-      prices: prices, budget: budget)
+  private static func duration(
+    _ label: String, _ help: String, _ range: ClosedRange<SimDuration> = .zero...(.seconds(86_400))
+  ) -> ValueOption<SimDuration> {
+    ValueOption(label, help) { text throws(BadValue) in
+      let time = (text == "0" ? 0 : QuantityRange.duration(text)).map {
+        SimDuration(nanoseconds: $0)
+      }
+      guard let time, range.contains(time) else {
+        let ends = [range.lowerBound, range.upperBound].map { durationText($0.nanoseconds) }
+        throw BadValue(
+          "It must be a duration with a unit, such as 500ms or 2m, from \(ends[0]) to \(ends[1]).")
+      }
+      return time
+    }
   }
 
-  /// More regions of users than anybody could read of, each with a cluster to simulate.
-  private static let mostUsers = 12
-
-  private static func readUsers(_ text: String) throws(BadValue) -> [PlanningRequest.Users] {
-    let found = try readList(text) { part throws(BadValue) -> PlanningRequest.Users in
+  private static func readUsers(_ text: String) throws(BadValue) -> [NamedUsers] {
+    let found = try readList(text) { part throws(BadValue) -> NamedUsers in
       let parts = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard let weight = parts.count == 1 ? 1 : Int(parts[1]), (1...1_000_000).contains(weight)
       else { throw BadValue("A weight is a whole number from 1 to 1000000.") }
-      return PlanningRequest.Users(region: try readRegion(String(parts[0])), weight: weight)
+      return (String(parts[0]), weight)
     }
-    if Set(found.map(\.region)).count < found.count { throw BadValue("A region is named twice.") }
     if found.count > mostUsers { throw BadValue("Name at most \(mostUsers) regions.") }
     return found
-  }
-}
-
-/// The region that `text` names, as scenarios read it.
-func readRegion(_ text: String) throws(BadValue) -> CloudRegion {
-  let catalogue = RegionCatalogue.builtIn
-  switch catalogue.meaning(of: text) {
-  case .region(let region): return region
-  case .unclear(let regions):
-    let names = regions.prefix(6).map(\.description).joined(separator: ", ")
-    throw BadValue("It can mean more than one region: \(names).")
-  case .unknown:
-    let guess = nearestName(to: text, among: catalogue.regions.map(\.description))
-    throw BadValue(
-      (guess.map { "Did you mean '\($0)'? " } ?? "")
-        + "Round trips are known of cloud regions only; 'fedsim list regions' names them.")
   }
 }

@@ -1,6 +1,7 @@
 import JSON
 import Reporting
 import Results
+import Topologies
 
 /// The JSON Schemas (2020-12) of what `fedsim sweep` and `fedsim plan` print.
 enum DecisionSchemas {
@@ -14,20 +15,29 @@ enum DecisionSchemas {
       "value": Parts.optional(Parts.integer),
       "perSeed": Parts.list(Parts.optional(Parts.integer)),
     ])
-    let point = Parts.object([
-      "values": Parts.described(
-        Parts.list(Parts.string), "As a scenario writes them, in the order of the paths."),
-      "seeds": Parts.list(Parts.seed), "numbers": Parts.list(number),
-    ])
+    let point = Parts.object(
+      [
+        "values": Parts.described(
+          Parts.list(Parts.string), "As a scenario writes them, in the order of the paths."),
+        "seeds": Parts.list(Parts.seed), "numbers": Parts.list(number),
+      ],
+      optional: [
+        "note": Parts.described(Parts.string, "\"overloaded\", \"etcd refuses\" or empty.")
+      ])
     return text(
       "sweep", "A fedsim sweep", "What became of a scenario with other values.",
-      Parts.object([
-        "format": ["const": .string(SweepReport.format)], "title": Parts.string,
-        "answer": Parts.list(Parts.string),
-        "limit": Parts.described(
-          Parts.optional(Parts.integer), "Of the first number, where a limit was searched."),
-        "paths": Parts.list(Parts.string), "points": Parts.list(point),
-      ]))
+      Parts.object(
+        [
+          "format": ["const": .string(SweepReport.format)], "title": Parts.string,
+          "answer": Parts.list(Parts.string),
+          "limit": Parts.described(
+            Parts.optional(Parts.integer), "Of the first number, where a limit was searched."),
+          "paths": Parts.list(Parts.string), "points": Parts.list(point),
+        ],
+        optional: [
+          "interrupted": Parts.described(Parts.boolean, "If true, unfinished points are left out."),
+          "notes": Parts.list(Parts.string),
+        ]))
   }
 
   static var plan: String {
@@ -35,25 +45,58 @@ enum DecisionSchemas {
     let users = Parts.object([
       "region": Parts.string, "weight": Parts.whole, "write": time, "read": time,
     ])
-    let topology = Parts.object([
-      "name": Parts.described(Parts.string, "Of its scenario file, without extension."),
-      "title": Parts.string, "recommended": Parts.boolean, "survives": Parts.boolean,
-      "users": Parts.described(Parts.list(users), "Medians of a normal day, nanoseconds."),
+    let outage: JSONNode = [
       "lostRegions": Parts.list(Parts.string),
-      "unservedThere": Parts.described(time, "Nanoseconds; null without users there."),
+      "unservedThere": Parts.described(
+        time, "Downtime in the lost regions, in nanoseconds; null without users there."),
       "unservedElsewhere": time,
-      "writesAtRisk": Parts.described(time, "Nanoseconds; null for all since the last backup."),
+    ]
+    let requirement = Parts.object([
+      "name": Parts.oneOf(Assessment.Requirement.allCases.map(\.rawValue)), "met": Parts.boolean,
+      "limit": Parts.described(time, "Nanoseconds, or millionths of a dollar."), "value": time,
+    ])
+    let required: JSONNode = [
+      "name": Parts.described(
+        Parts.string, "The name of its scenario file, without the extension."),
+      "title": Parts.string, "recommended": Parts.boolean,
+      "survives": Parts.described(
+        Parts.boolean,
+        "Whether all users, including those in the lost region, are served again during every "
+          + "outage."
+      ),
+      "users": Parts.described(
+        Parts.list(users), "Median latencies before the outage, in nanoseconds."),
+      "writesAtRisk": Parts.described(
+        time, "The RPO in nanoseconds; null for everything since the last backup."),
       "syncLag": time, "longestSyncLag": time,
-      "staleReads": Parts.described(Parts.whole, "Parts per million."),
+      "staleReads": Parts.described(
+        Parts.whole, "Parts per million of the reads of other regions' objects."),
       "wanBytesPerMonth": Parts.whole, "usdPerMonth": Parts.number, "members": Parts.whole,
       "clusters": Parts.whole,
-    ])
+    ]
+    let topology = Parts.object(
+      required + outage,
+      optional: [
+        "meetsRequirements": Parts.boolean, "requirements": Parts.list(requirement),
+        "writeP99": time,
+        "downtime": Parts.described(
+          time, "The RTO in nanoseconds; null if the layout does not recover."),
+        "lostUpdates": Parts.whole,
+        "outages": Parts.described(
+          Parts.list(Parts.object(["lost": Parts.string, "survives": Parts.boolean] + outage)),
+          "The outages that can affect the layout. The first is the same for all layouts; its "
+            + "figures also stand above."
+        ),
+      ])
+    let texts = Parts.list(Parts.string)
     return text(
-      "plan", "A fedsim plan", "Placements of members, and what each is worth.",
-      Parts.object([
-        "format": ["const": .string(TopologyReport.format)], "answer": Parts.list(Parts.string),
-        "topologies": Parts.list(topology),
-      ]))
+      "plan", "A fedsim plan", "Layouts, their figures, and whether they meet the requirements.",
+      Parts.object(
+        [
+          "format": ["const": .string(TopologyReport.format)], "answer": texts,
+          "topologies": Parts.list(topology),
+        ],
+        optional: ["rule": Parts.string, "assumptions": texts, "etcdFlags": texts]))
   }
 
   private static func text(

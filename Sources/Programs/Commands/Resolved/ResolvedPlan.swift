@@ -146,6 +146,7 @@ struct ResolvedPlan {
       "from": .string(regionName(load.region)),
       "to": target(load.target),
       "member": member(of: load),
+      "failover": .bool(load.failsOver),
       "arrivals": arrivals(load.arrivals),
       "during": load.during.map { .array([time($0.start), time($0.end)]) } ?? "the whole run",
       "mix": .object(load.mix.map { ($0.operation.rawValue, .number($0.weight)) }),

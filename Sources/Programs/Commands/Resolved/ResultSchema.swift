@@ -57,6 +57,7 @@ enum ResultSchema {
       ],
       optional: [
         "steps": list(fault), "topology": string, "clients": string,
+        "settings": ["type": "object", "additionalProperties": string],
         "system": object([
           "preset": string, "center": string,
           "failover": oneOf(FederationSummary.Failover.allCases.map(\.rawValue)),

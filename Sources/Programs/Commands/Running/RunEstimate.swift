@@ -22,7 +22,7 @@ struct RunEstimate {
   }
 
   /// Operations a second; of clients that wait for their answers as if these took 10 ms.
-  private static func rate(of arrivals: LoadPlan.Arrivals) -> Double {
+  static func rate(of arrivals: LoadPlan.Arrivals) -> Double {
     switch arrivals {
     case .poisson(let gap), .fixed(let gap): 1e9 / Double(max(1, gap.nanoseconds))
     case .closed(let clients, let think):

@@ -29,6 +29,11 @@ struct SimulationRuns: Sendable {
     }
   }
 
+  /// Returns the number of runs that `results` lack or hold only in part.
+  func unfinishedCount(_ results: [[RunResult]]) -> Int {
+    runs.count - results.joined().count(where: \.isComplete)
+  }
+
   /// Simulates them, and returns the results of each scenario in ascending order of seed. Ctrl-C
   /// stops runs between two events; what they came to counts.
   ///

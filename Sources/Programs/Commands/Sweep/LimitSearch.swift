@@ -59,30 +59,30 @@ struct LimitSearch: Sendable {
     }
   }
 
-  /// "holds up to rtt=87ms (85ms to 90ms by seed)"; empty before anything is known.
+  /// "holds up to rtt=85ms (the limit is 85ms to 90ms, depending on the seed)". The value is the
+  /// one at which the rule holds under every seed. Empty before anything is known.
   func text(of path: String) -> String {
     let limits = seeds.compactMap(limit)
     guard let first = limits.first else { return "" }
     let ends = "\(path)=\(range.text(range.first)) to \(range.text(range.last))"
-    let ragged = isRagged ? "; beyond that it holds at some values and not at others" : ""
     let isRising = limits.contains { if case .from = $0 { true } else { false } }
     let isFalling = limits.contains { if case .upTo = $0 { true } else { false } }
     if !isRising, !isFalling, Set(limits).count == 1 {
       return "holds \(first == .everywhere ? "everywhere" : "nowhere") from \(ends)"
     }
-    guard isRising != isFalling else {
-      return "has no one limit from \(ends): it differs by seed where it holds"
+    guard isRising != isFalling, !limits.contains(.nowhere) else {
+      return "has no limit from \(ends) that holds for every seed"
     }
     let values = limits.map { limit in
       switch limit {
       case .upTo(let value), .from(let value): value
-      case .everywhere: isRising ? range.first : range.last
-      case .nowhere: isRising ? range.last : range.first
+      case .everywhere, .nowhere: isRising ? range.first : range.last
       }
     }.sorted()
     let (low, high) = (range.text(values[0]), range.text(values[values.count - 1]))
-    let spread = low == high ? "" : " (\(low) to \(high) by seed)"
-    let median = "\(path)=\(range.text(values[values.count / 2]))"
-    return (isRising ? "holds from \(median) on" : "holds up to \(median)") + spread + ragged
+    let spread = low == high ? "" : " (the limit is \(low) to \(high), depending on the seed)"
+    let ragged = isRagged ? "; beyond that, it holds at some values and not at others" : ""
+    return (isRising ? "holds from \(path)=\(high) upward" : "holds up to \(path)=\(low)") + spread
+      + ragged
   }
 }

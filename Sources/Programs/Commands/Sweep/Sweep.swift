@@ -5,115 +5,171 @@ import ScenarioFormat
 
 /// The runs of a sweep: a grid of values first, then those that narrow a limit.
 struct Sweep {
-  struct Findings {
-    var points: [SweepPoint] = []
-    var answer: [String] = []
-    var rule: ExpectRule?
-    var isInterrupted = false
-  }
-
   let variations: [Variation]
   let jobs: Int
-  /// Those to show; nil for the usual ones.
+  /// The metrics to show; nil for the usual ones.
   let metrics: [Metric]?
   let reader: SweepReader
   let context: CommandContext
 
+  /// The position and the setting of the variation that `--find` searches; nil without `--find`.
+  private var searched: (index: Int, setting: SearchedSetting)? {
+    guard reader.rule != nil else { return nil }
+    return variations.enumerated().lazy.compactMap { index, variation in
+      guard case .range(let range) = variation.values else { return nil }
+      return (index, SearchedSetting(path: variation.path, asked: range))
+    }.first
+  }
+
+  /// A search under one value of the variation that is not searched.
+  struct Search {
+    /// That value; empty if only one setting is varied.
+    let other: String
+    var limit: LimitSearch
+    /// Sentences on the values that etcd refuses and on its tuning advice.
+    let notes: [String]
+  }
+
+  /// Returns the first points to simulate, and the searches that begin with them.
+  func grid() throws(CommandFailure) -> (points: [SweepReader.Variant], searches: [Search]) {
+    guard let (index, setting) = searched else {
+      let values = variations.reduce([[String]()]) { found, variation in
+        found.flatMap { start in variation.points.map { start + [$0] } }
+      }
+      return (try reader.plans(at: values), [])
+    }
+    var (searches, points): ([Search], [[String]]) = ([], [])
+    for other in variations.count == 1 ? [""] : variations[1 - index].points {
+      let plan = try reader.plans(at: [values(setting.safestValue, other)], warns: false)[0].plan
+      guard let range = setting.acceptedRange(in: plan) else {
+        throw CommandFailure(
+          .badInput,
+          "\(condition(other))etcd would not start with any value of '\(setting.path)' in this "
+            + "range: \(setting.rule)."
+        )
+      }
+      let isCut = (range.first, range.last) != (setting.asked.first, setting.asked.last)
+      let cut =
+        "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
+        + "\(setting.rule)."
+      let notes = (isCut ? [cut] : []) + [setting.advice(for: plan)].compactMap(\.self)
+      searches.append(Search(other: other, limit: LimitSearch(range), notes: notes))
+      points += range.points.map { values(range.text($0), other) }
+    }
+    // The first variation changes slowest, as in a sweep without a search.
+    if index == 0 {
+      points.sort { setting.asked.value(of: $0[0]) ?? 0 < setting.asked.value(of: $1[0]) ?? 0 }
+    }
+    return (try reader.plans(at: points), searches)
+  }
+
+  /// Simulates the `grid` and narrows the `searches`. After an interruption, points that lack a
+  /// seed are left out and no limit is reported.
   func simulate(
-    _ grid: [SweepReader.Variant], seeds: [UInt64]
-  ) throws(CommandFailure) -> Findings {
-    var findings = Findings()
-    findings.rule = grid.first?.rule
-    var searches: [String: LimitSearch] = [:]
+    _ grid: [SweepReader.Variant], _ searches: [Search], seeds: [UInt64]
+  ) throws(CommandFailure) -> SweepReport {
+    var report = SweepReport(paths: variations.map(\.path), points: [], rule: grid.first?.rule)
+    var searches = searches
     var wanted = grid.map { (variant: $0, seeds: seeds) }
     var isGrid = true
-    while !wanted.isEmpty, !findings.isInterrupted {
-      let seedsOf = Dictionary(
-        wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
-      let runs = SimulationRuns(wanted.map(\.variant.plan)) { seedsOf[$0.name] ?? [] }
-      let finished = FinishedPoints(variants: wanted, sweep: self)
-      let (results, isStopped) = try runs.simulate(
-        label: isGrid ? "sweep" : "narrow the limit", noun: "runs", threads: jobs, in: context,
-        news: finished.news
-      ) { plan, result in
-        finished.note(result, of: plan)
-        return false
-      }
-      findings.isInterrupted = isStopped
+    while !wanted.isEmpty {
+      let (results, unfinished) = try simulate(wanted, label: isGrid ? "sweep" : "narrow the limit")
       for (variant, results) in zip(wanted.map(\.variant), results) {
         let complete = results.filter(\.isComplete)
-        guard !complete.isEmpty else { continue }
-        if isGrid {
-          findings.points.append(
-            SweepPoint(
-              values: variant.values, outcome: context.simulator.outcome(variant.plan, complete)))
+        if isGrid, complete.count == seeds.count {
+          let outcome = context.simulator.outcome(variant.plan, complete)
+          let isRefused = variant.plan.groups.contains(where: \.isRefusedByEtcd)
+          report.points.append(
+            SweepPoint(values: variant.values, outcome: outcome, isRefusedByEtcd: isRefused))
         }
-        note(variant, complete, in: &searches)
+        record(variant, complete, in: &searches)
+      }
+      if unfinished > 0 {
+        report.interrupt(leaving: unfinished, ofPoints: grid.count)
+        guard !report.points.isEmpty else {
+          throw CommandFailure(.interrupted, "Interrupted before any point had finished.")
+        }
+        context.note(report.answer[0])
+        return report
       }
       isGrid = false
       wanted = try narrowing(searches)
     }
-    if findings.points.isEmpty { throw CommandFailure(.interrupted) }
-    findings.answer = answer(searches, findings.points)
-    return findings
+    for search in searches {
+      guard let rule = reader.rule, let path = searched?.setting.path else { continue }
+      let text = search.limit.text(of: path)
+      if !text.isEmpty { report.answer.append("\(condition(search.other))\(rule) \(text).") }
+      report.answer += search.notes.filter { !report.answer.contains($0) }
+    }
+    return report
   }
 
-  /// The variation whose limit is searched, and its place.
-  private var searched: (place: Int, range: QuantityRange)? {
-    variations.enumerated().lazy.compactMap { place, variation in
-      if case .range(let range) = variation.values { (place, range) } else { nil }
-    }.first
+  /// Returns the results of each variant, and the number of runs that an interruption prevented.
+  private func simulate(
+    _ wanted: [(variant: SweepReader.Variant, seeds: [UInt64])], label: String
+  ) throws(CommandFailure) -> (results: [[RunResult]], unfinished: Int) {
+    let seeds = Dictionary(
+      wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
+    let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
+    let finished = FinishedPoints(variants: wanted, sweep: self)
+    let (results, _) = try runs.simulate(
+      label: label, noun: "runs", threads: jobs, in: context, news: finished.news
+    ) {
+      plan, result in
+      finished.note(result, of: plan)
+      return false
+    }
+    return (results, runs.unfinishedCount(results))
   }
 
-  /// The value that is not searched; empty where there is none.
-  private func other(_ values: [String], _ place: Int) -> String {
-    values.indices.first { $0 != place }.map { values[$0] } ?? ""
+  /// Returns the values of all variations, in their order.
+  private func values(_ searchedValue: String, _ other: String) -> [String] {
+    variations.indices.map { $0 == searched?.index ? searchedValue : other }
   }
 
-  private func note(
-    _ variant: SweepReader.Variant, _ results: [RunResult], in searches: inout [String: LimitSearch]
+  /// "With heartbeat=50ms, "; empty if only one setting is varied.
+  private func condition(_ other: String) -> String {
+    guard let index = searched?.index, variations.count > 1 else { return "" }
+    return "With \(variations[1 - index].setting(other)), "
+  }
+
+  private func record(
+    _ variant: SweepReader.Variant, _ results: [RunResult], in searches: inout [Search]
   ) {
-    guard variant.rule != nil, let (place, range) = searched,
-      let value = range.value(of: variant.values[place])
+    guard let (index, setting) = searched,
+      let value = setting.asked.value(of: variant.values[index]),
+      let search = searches.firstIndex(where: {
+        values(variant.values[index], $0.other) == variant.values
+      })
     else { return }
     for result in results {
       let judgement = Judgement(context.simulator.outcome(variant.plan, [result]))
       guard let item = judgement.items.first, item.verdict != .notJudged else { continue }
-      searches[other(variant.values, place), default: LimitSearch(range)].note(
-        value, seed: result.seed, holds: item.verdict == .met)
+      // The latency of an overloaded cluster keeps growing, so an upper limit holds only by luck.
+      let isLuck = item.rule.isLatencyLimit && result.records.contains(where: \.isRequestOverload)
+      searches[search].limit.note(value, seed: result.seed, holds: item.verdict == .met && !isLuck)
     }
   }
 
   private func narrowing(
-    _ searches: [String: LimitSearch]
+    _ searches: [Search]
   ) throws(CommandFailure) -> [(variant: SweepReader.Variant, seeds: [UInt64])] {
-    guard let (place, range) = searched else { return [] }
-    var wanted: [(values: [String], seeds: [UInt64])] = []
-    for (other, search) in searches.sorted(by: { $0.key < $1.key }) {
-      for next in search.wanted {
-        var values = variations.map { _ in other }
-        values[place] = range.text(next.value)
-        wanted.append((values, next.seeds))
+    let wanted = searches.flatMap { search in
+      search.limit.wanted.map {
+        (values: values(search.limit.range.text($0.value), search.other), seeds: $0.seeds)
       }
     }
     return zip(try reader.plans(at: wanted.map(\.values), warns: false), wanted).map {
       ($0, $1.seeds)
     }
   }
+}
 
-  /// "client.write.latency p99 < 100ms holds up to rtt=87ms (85ms to 90ms by seed)."
-  private func answer(_ searches: [String: LimitSearch], _ points: [SweepPoint]) -> [String] {
-    guard let rule = reader.rule, let (place, _) = searched else { return [] }
-    let path = variations[place].path
-    var others: [String] = []
-    for point in points where !others.contains(other(point.values, place)) {
-      others.append(other(point.values, place))
-    }
-    return others.compactMap { value in
-      guard let text = searches[value]?.text(of: path), !text.isEmpty else { return nil }
-      let condition =
-        variations.count == 1 ? "" : "With \(variations[1 - place].setting(value)), "
-      return "\(condition)\(rule) \(text)."
-    }
+extension ExpectRule {
+  /// Whether the rule is an upper limit on the latency of requests.
+  fileprivate var isLatencyLimit: Bool {
+    guard case .metric(let metric, let statistic) = subject else { return false }
+    return metric.rawValue.hasSuffix(".latency") && statistic != .count
+      && [.below, .atMost].contains(comparison)
   }
 }

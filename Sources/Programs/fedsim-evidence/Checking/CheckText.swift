@@ -1,5 +1,6 @@
 import Commands
 import FederationSubject
+import Foundation
 import HostileWorld
 import RaftSubject
 import SimKernel
@@ -35,7 +36,7 @@ struct CheckText {
       lines.append("undecided, for they used up their budget: seed \(seed) and others")
     }
     if summary.failed == 0, summary.undecided.isEmpty, summary.runs > 0 {
-      lines.append("With 95% confidence fewer than \(rate) of such runs fail.")
+      lines.append("With 95% confidence, fewer than \(rate) of such runs fail.")
     }
     return lines.joined(separator: "\n") + "\n"
   }
@@ -101,11 +102,14 @@ struct CheckText {
       .filter(FederationMark.names(of: strategy).contains)
   }
 
-  /// The rule of three.
+  /// The exact upper bound on the failure rate after n runs without a failure, 1 - 0.05^(1/n),
+  /// rounded up.
   private var rate: String {
-    let ppm = 3_000_000 / max(1, summary.runs)
-    return ppm >= 10_000
-      ? "\(ppm / 10_000)%" : ppm >= 1_000 ? "0.\(ppm / 1_000)%" : "\(max(1, ppm)) in a million"
+    let ppm = Int(
+      (-expm1(log(0.05) / Double(max(1, summary.runs))) * 1_000_000 - 1e-6).rounded(.up))
+    if ppm < 1_000 { return "\(ppm) in a million" }
+    let tenths = (ppm + 999) / 1_000
+    return ppm >= 100_000 ? "\((tenths + 9) / 10)%" : "\(tenths / 10).\(tenths % 10)%"
   }
 
   private func count(_ number: Int, _ noun: String) -> String {

@@ -34,7 +34,13 @@ struct AskedFacts {
   }
 
   /// What is told however much else there is to tell.
-  var events: [String] { [.failover, .drift].compactMap(sentence) }
+  var events: [String] {
+    let isLagging = ReplicationFacts(outcome)?.isPoor == true
+    return
+      ([.failover, .drift] + (isLagging ? [.syncLag] : [])
+      + (lateWatchers == nil ? [] : [.watchDelay]))
+      .compactMap(sentence)
+  }
 
   private func didHappen(_ metric: Metric) -> Bool {
     outcome.value(metric, .value).merged != 0
@@ -43,43 +49,48 @@ struct AskedFacts {
   private func sentence(_ metric: Metric) -> String? {
     switch metric {
     case .staleness, .staleReadRatio: Staleness(outcome).map { "\($0.text)." }
-    case .syncLag:
-      spread(.syncLag).map { "Other clusters show a change after \($0)." }
+    case .syncLag: ReplicationFacts(outcome)?.sentence
     case .failover: FailoverWords(outcome: outcome).text
     case .doubleRun:
       spread(.doubleRun).map { time in
         outcome.histogram(.doubleRun).max == 0
-          ? "No two clusters run the same objects."
-          : "Two clusters run the same objects for \(time)."
+          ? "No object runs in two clusters at once."
+          : "Objects run in two clusters at once for \(time)."
       }
-    case .deletion: spread(.deletion).map { "A deletion takes \($0)." }
-    case .drift: spread(.drift).map { "What is changed by hand stays so for \($0)." }
+    case .deletion:
+      spread(.deletion).map { time in
+        let isCutShort = outcome.value(.deletionsPending, .value).merged ?? 0 > 0
+        return
+          "A deletion takes "
+          + "\(time)\(isCutShort ? "; some were unfinished when the run ended" : "")."
+      }
+    case .drift: spread(.drift).map { "A manual edit of a copy persists for \($0)." }
     case .convergence:
-      time(.convergence).map { "What was held up is everywhere \($0) after the last fault." }
+      time(.convergence).map { "The clusters converge \($0) after the last fault ends." }
     case .lostUpdates, .lostUpdateRatio:
-      share(.lostUpdateRatio).map { "\($0) of all updates are lost without a word." }
+      share(.lostUpdateRatio).map {
+        "\($0) of all updates are silently overwritten.".capitalizedFirst
+      }
     case .behindSession:
-      count(.behindSession, "read shows", "reads show")
-        .map { "\($0) less than the same clients had seen." }
+      count(.behindSession, "read returns", "reads return")
+        .map { "\($0) an older version than the same clients had already seen." }
     case .exportConflicts:
-      count(.exportConflicts, "service is", "services are")
-        .map { "\($0) exported in ways that contradict each other." }
+      count(.exportConflicts, "service has", "services have").map { "\($0) conflicting exports." }
     case .refused:
-      count(.refused, "object is", "objects are")
-        .map { "\($0) asked for in vain by a cluster that may not have them." }
+      count(
+        .refused, "unauthorized request for an object is", "unauthorized requests for objects are"
+      )
+      .map { "\($0) refused." }
     case .federationUnseen:
-      count(.federationUnseen, "update is", "updates are").map {
-        $0.hasPrefix("No ")
-          ? "Every update is everywhere at the end."
-          : "\($0) not everywhere at the end."
+      count(.federationUnseen, "copy of a change is", "copies of changes are").map {
+        "\($0) missing at the end."
       }
     case .federationResyncs:
-      count(.federationResyncs, "whole list has", "whole lists have")
-        .map { "\($0) to be fetched anew." }
+      count(.federationResyncs, "full relist is", "full relists are").map { "\($0) needed." }
     case .callsToDead, .callsToDeadFor:
-      time(.callsToDeadFor).map { "Clients go on calling endpoints that are gone for up to \($0)." }
+      time(.callsToDeadFor).map { "Clients keep calling dead endpoints for up to \($0)." }
     case .resolveWrong, .resolveWrongFor:
-      time(.resolveWrongFor).map { "Lookups name endpoints that are gone for up to \($0)." }
+      time(.resolveWrongFor).map { "Lookups return dead endpoints for up to \($0)." }
     default: clusterSentence(metric)
     }
   }
@@ -87,24 +98,29 @@ struct AskedFacts {
   private func clusterSentence(_ metric: Metric) -> String? {
     switch metric {
     case .watchDelay, .watchCommitDelay:
-      lateWatchers.map { "Some watcher hears of a change only after \($0)." }
-        ?? spread(.watchDelay).map { "A watcher hears of a change after \($0)." }
+      lateWatchers.map { "The slowest watch event takes \($0)." }
+        ?? spread(.watchDelay).map { "A watch event arrives after \($0)." }
     case .watchRelists, .watchRelistTime:
-      count(.watchRelists, "watcher has", "watchers have").map { "\($0) to list anew." }
-    case .watchResumes:
-      count(.watchResumes, "watch is", "watches are").map { "\($0) taken up again." }
+      count(.watchRelists, "watcher has", "watchers have").map { "\($0) to relist." }
+    case .watchResumes: count(.watchResumes, "watch is", "watches are").map { "\($0) resumed." }
     case .leasesLost, .leaseKeysExpired:
-      count(.leasesLost, "lease ends", "leases end").map { "\($0) while clients hold them." }
+      count(.leasesLost, "lease expires", "leases expire").map { "\($0) while still in use." }
     case .conflicts:
-      count(.conflicts, "update finds", "updates find").map { "\($0) the key changed meanwhile." }
+      count(.conflicts, "update has", "updates have").map {
+        "\($0) to be retried after a conflict."
+      }
     case .elections, .leaderChanges:
-      count(.elections, "leader is", "leaders are").map { "\($0) elected after the first." }
+      count(.elections, "election follows", "elections follow").map { "\($0) the first one." }
     case .leaderless:
-      time(.leaderless).map { "For \($0) no majority reaches a leader." }
+      time(.leaderless).map { "The time without a reachable leader is \($0)." }
     case .lostWrites, .lostSpan:
       count(.lostWrites, "acknowledged write is", "acknowledged writes are")
-        .map { found in "\(found) lost" + (time(.lostSpan).map { ", of the last \($0)." } ?? ".") }
-    case .downtime: time(.downtime).map { "Writes are back after \($0)." }
+        .map { found in
+          found + " lost"
+            + (didHappen(.lostWrites)
+              ? time(.lostSpan).map { ", spanning \($0) (RPO)." } ?? "." : ".")
+        }
+    case .downtime: time(.downtime).map { "Writes succeed again after \($0) (RTO)." }
     case .stepTime, .stepsFailed: steps
     default: nil
     }
@@ -114,12 +130,12 @@ struct AskedFacts {
   private var lateWatchers: String? {
     let histogram = outcome.histogram(.watchDelay)
     guard let usual = histogram.value(of: .p50), histogram.max >= 1_000_000_000,
-      histogram.max / 20 > usual
+      histogram.max / 20 > usual || usual >= 1_000_000_000
     else { return nil }
     return PlainNumber.duration(histogram.max)
   }
 
-  /// "46 ms (1 in 100 after 125 ms)".
+  /// "46 ms (p99 125 ms)".
   private func spread(_ metric: Metric) -> String? {
     let histogram = outcome.histogram(metric)
     guard histogram.count > 0 else { return nil }
@@ -128,8 +144,8 @@ struct AskedFacts {
     let slow = histogram.count < 100 ? histogram.max : found[1]
     guard slow * 10 > found[0] * 13 else { return median }
     return histogram.count < 100
-      ? "\(median), at most \(PlainNumber.duration(slow))"
-      : "\(median), 1 in 100 only after \(PlainNumber.duration(slow))"
+      ? "\(median) (maximum \(PlainNumber.duration(slow)))"
+      : "\(median) (p99 \(PlainNumber.duration(slow)))"
   }
 
   private func time(_ metric: Metric) -> String? {
@@ -152,12 +168,13 @@ struct AskedFacts {
 
   private var steps: String? {
     if outcome.value(.stepsFailed, .value).merged ?? 0 > 0 {
-      return count(.stepsFailed, "thing that operators do fails", "things that operators do fail")
+      return count(.stepsFailed, "operator step fails", "operator steps fail")
         .map { "\($0)." }
     }
     let histogram = outcome.histogram(.stepTime)
     guard histogram.count > 0 else { return nil }
-    return "What operators do takes \(PlainNumber.duration(histogram.max))"
-      + (histogram.count > 1 ? " at most." : ".")
+    return
+      "The \(histogram.count > 1 ? "longest " : "")operator step takes "
+      + "\(PlainNumber.duration(histogram.max))."
   }
 }

@@ -2,76 +2,80 @@ import Results
 import Statistics
 import Text
 
-/// The differences between outcomes in three sentences at most: a normal day, an outage, the price.
+/// The differences between outcomes: usual latency, the effect of faults, and the trade-off.
 struct CompareAnswer {
   let facts: [ServiceFacts]
 
   init(_ outcomes: [Outcome]) { facts = outcomes.map { ServiceFacts(outcome: $0) } }
 
   func sentences() -> [String] {
+    let overloads = facts.enumerated().flatMap { index, facts in
+      [Overload(ofRequestsIn: facts.outcome), Overload(ofChangesIn: facts.outcome)]
+        .compactMap { $0.map { "In \(letter(index)), \($0.sentence.uncapitalizedFirst)" } }
+    }
     let losses = Decision(facts.map(\.outcome))?.sentences ?? []
     let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
-    let found = losses + rest.compactMap(\.self)
-    return found.isEmpty ? ["No difference is shown."] : found
+    let found = overloads + losses + rest.compactMap(\.self)
+    return found.isEmpty ? ["No difference was found."] : found
   }
 
-  /// "a cluster in each of three regions (B)" where that tells them apart, else "B federated".
+  /// The cause of the worst number of each outcome. Outcomes with the same cause share a sentence.
+  var causes: [String] {
+    let firsts = facts.map { Diagnosis(facts: $0).sentences.first }
+    return firsts.indices.compactMap { index in
+      guard let text = firsts[index], firsts.firstIndex(of: text) == index else { return nil }
+      return "\(Self.list(firsts.indices.filter { firsts[$0] == text }.map(letter))): \(text)"
+    }
+  }
+
+  /// "B (a cluster in each of three regions)" where that tells them apart, else "B (federated)".
   private func subject(_ index: Int) -> String {
     let texts = facts.map(\.outcome.topology)
     guard !texts.contains(""), Set(texts).count == texts.count, texts.count == 2 else {
       return name(index)
     }
-    return "\(facts[index].plain(texts[index])) (\(letter(index)))"
+    return "\(letter(index)) (\(facts[index].plain(texts[index])))"
   }
 
   private func name(_ index: Int) -> String {
-    "\(letter(index)) \(facts[index].outcome.name.cut(to: 24))"
+    "\(letter(index)) (\(facts[index].outcome.name.cut(to: 24)))"
   }
 
-  // MARK: A normal day
+  // MARK: Usual latency
 
   private var normalDay: String? {
     if let older = facts.firstIndex(where: \.isOlder), !facts.allSatisfy(\.isOlder) {
-      return "\(name(older)) was saved by an older fedsim, which did not tell outages from normal "
-        + "days: simulate it again to compare latencies."
+      return "\(name(older)) was saved by an older fedsim, which did not separate outages from "
+        + "normal operation. Simulate it again to compare latencies."
     }
-    let day = facts.contains { $0.hasFaults && $0.hasNormalDay } ? "on a normal day " : ""
+    // An overloaded cluster has no usual latency, and its own sentence says so.
+    if facts.contains(where: { !$0.hasFaults && Overload(ofRequestsIn: $0.outcome) != nil }) {
+      return nil
+    }
     let kinds = ServiceKind.allCases.filter { kind in facts.allSatisfy { $0.usual(kind) != nil } }
     guard let first = kinds.first else { return nil }
-    var text = day + sentence(of: first)
-    if let other = kinds.dropFirst().first { text += remark(on: other, beside: first) }
-    return "\(text).".capitalizedFirst
+    let ranges = facts.compactMap { $0.range(of: first) }
+    let texts = ranges.map(PlainNumber.span)
+    var text =
+      "\(facts.contains(where: \.isBeforeFaults) ? "Before the fault, a" : "A") \(first.noun) "
+      + "takes "
+    text +=
+      Set(texts).count == 1
+      ? "\(texts[0]) in \(facts.count == 2 ? "both" : "all of them")"
+      : Self.list(facts.indices.map { "\(texts[$0]) in \(subject($0))" })
+    if ranges.contains(where: PlainNumber.differs) { text += ", depending on the client's region" }
+    return text + (kinds.dropFirst().first.map { remark(on: $0, beside: ranges) } ?? "") + "."
   }
 
-  private func medians(_ kind: ServiceKind) -> [Int64] { facts.map { $0.usual(kind)?.median ?? 0 } }
-
-  private func sentence(of kind: ServiceKind) -> String {
-    let medians = medians(kind)
-    guard facts.count == 2 else {
-      let parts = facts.indices.map { "\(PlainNumber.duration(medians[$0])) in \(name($0))" }
-      return "a \(kind.noun) takes \(Self.list(parts))"
+  /// Mentions a second kind of request if it favors another outcome than the `first` kind does.
+  private func remark(on kind: ServiceKind, beside first: [ClosedRange<Int64>]) -> String {
+    let ranges = facts.compactMap { $0.range(of: kind) }
+    func faster(_ ranges: [ClosedRange<Int64>]) -> Int? {
+      let (a, b) = (ranges[0].upperBound, ranges[1].upperBound)
+      return PlainNumber.differs(min(a, b)...max(a, b)) ? (a < b ? 0 : 1) : nil
     }
-    let (fast, slow) = medians[0] <= medians[1] ? (0, 1) : (1, 0)
-    guard let times = PlainNumber.times(medians[slow], medians[fast]) else {
-      let (low, high) = (PlainNumber.duration(medians[fast]), PlainNumber.duration(medians[slow]))
-      let time = low == high ? low : PlainNumber.range(medians[fast], medians[slow])
-      return "a \(kind.noun) takes \(time) in both"
-    }
-    let (quick, long) = (subject(fast), subject(slow))
-    return "\(quick) answer\(quick.isPlural ? "" : "s") a \(kind.noun) in "
-      + "\(PlainNumber.duration(medians[fast])); \(long) need\(long.isPlural ? "" : "s") "
-      + "\(PlainNumber.duration(medians[slow])), \(times) as long"
-  }
-
-  /// Returns what is different for the second kind: nothing, where it follows the first.
-  private func remark(on other: ServiceKind, beside first: ServiceKind) -> String {
-    guard facts.count == 2 else { return "" }
-    let (a, b) = (medians(first), medians(other))
-    let isSame = PlainNumber.times(max(b[0], b[1]), min(b[0], b[1])) == nil
-    let wasSame = PlainNumber.times(max(a[0], a[1]), min(a[0], a[1])) == nil
-    if isSame || (!wasSame && (a[0] < a[1]) == (b[0] < b[1])) { return "" }
-    let parts = [0, 1].map { "\(PlainNumber.duration(b[$0])) in \(letter($0))" }
-    return "; a \(other.noun) takes \(Self.list(parts))"
+    guard facts.count == 2, let winner = faster(ranges), winner != faster(first) else { return "" }
+    return "; a \(kind.noun) takes \(Self.each(ranges.map(PlainNumber.span)))"
   }
 
   // MARK: An outage
@@ -98,9 +102,9 @@ struct CompareAnswer {
   /// Of several outcomes the longest time alone; the table has the places.
   private func longestGaps(_ condition: String?) -> String {
     let texts = facts.map { facts in
-      facts.gaps.map(\.longest).max().map(PlainNumber.duration) ?? "none"
+      facts.gaps.first?.text ?? "none"
     }
-    let text = "the longest time without service is \(Self.each(texts))."
+    let text = "the longest downtime is \(Self.each(texts))."
     return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
   }
 
@@ -129,15 +133,15 @@ struct CompareAnswer {
 
   private var price: String? {
     if facts.count > 2 { return staleReads ?? detection }
-    let texts = facts.map { facts -> String? in
+    let texts = facts.enumerated().compactMap { index, facts -> String? in
       guard facts.outcome.hasFederation else { return nil }
-      if let staleness = Staleness(facts.outcome) { return staleness.text.uncapitalizedFirst }
-      let lag = facts.outcome.histogram(.syncLag)
-      guard lag.count > 0 else { return nil }
-      return "other clusters show a change after "
-        + PlainNumber.duration(lag.quantile(partsPerMillion: 500_000))
+      let replication = ReplicationFacts(facts.outcome)
+      let stale = replication?.isCutShort == true ? nil : Staleness(facts.outcome)
+      return (stale.map { $0.text + "." } ?? replication?.sentence).map {
+        "In \(letter(index)), \($0.uncapitalizedFirst)"
+      }
     }
-    return texts.contains { $0 != nil } ? "The price: \(Self.joined(texts))." : traffic
+    return texts.isEmpty ? traffic : texts.joined(separator: " ")
   }
 
   /// "A hub notices a lost cluster after 42 s in A and 79 s in B; in C there is none that looks."
@@ -148,8 +152,8 @@ struct CompareAnswer {
     }
     let others = times.indices.filter { times[$0] == nil }.map(letter)
     guard !found.isEmpty else { return nil }
-    return "A hub notices a lost cluster after \(Self.list(found))"
-      + (others.isEmpty ? "." : "; in \(Self.list(others)) none does.")
+    return "The hub detects a lost cluster after \(Self.list(found))"
+      + (others.isEmpty ? "." : "; it is not detected in \(Self.list(others)).")
   }
 
   private var staleReads: String? {
@@ -158,7 +162,7 @@ struct CompareAnswer {
         found.share > 0 ? "\(letter(index)) (\(PlainNumber.share(found.share)))" : nil
       }
     }
-    return parts.isEmpty ? nil : "Reads miss updates in \(Self.list(parts))."
+    return parts.isEmpty ? nil : "Some reads are stale in \(Self.list(parts))."
   }
 
   /// The sentence that names the outcome with much more traffic between regions, if there is one.
@@ -170,7 +174,7 @@ struct CompareAnswer {
       most * 2 >= least * 3, let times = PlainNumber.times(most, least)
     else { return nil }
     let index = bytes[0] == most ? 0 : 1
-    return "\(letter(index)) sends \(times) as much between regions."
+    return "\(letter(index)) sends \(times) as much traffic between regions."
   }
 
   static func list(_ parts: [String]) -> String {

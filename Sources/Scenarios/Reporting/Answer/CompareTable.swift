@@ -16,7 +16,14 @@ struct CompareTable {
 
   func lines() -> [Line] {
     if frame.isNarrow { return narrowLines() }
-    return table.rows.isEmpty ? [] : table.lines(in: frame.width)
+    guard !table.rows.isEmpty else { return [] }
+    return table.lines(in: frame.width) + (caption?.wrapped(to: frame.width).map { Line($0) } ?? [])
+  }
+
+  /// Says which part of the run the latencies are from, if there are faults.
+  var caption: String? {
+    facts.contains(where: \.isBeforeFaults)
+      ? "Latencies are from before the fault unless stated otherwise." : nil
   }
 
   var table: Table {
@@ -83,7 +90,7 @@ struct CompareTable {
   private func rows() -> [Row] {
     guard let decision else { return usualRows() }
     let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
-    return decision.rows + [Row(title: "All in all", cells: facts.map { _ in "" })]
+    return decision.rows + [Row(title: "Whole run", cells: facts.map { _ in "" })]
       + rest.map { Row(title: " " + $0.title, cells: $0.cells) }
   }
 
@@ -91,43 +98,46 @@ struct CompareTable {
     let kinds = ServiceKind.allCases.filter { kind in
       facts.contains { $0.outcome.hasData(kind.metric) }
     }.prefix(3)
-    var rows = kinds.enumerated().map { index, kind in
-      Row(
-        title: "\(kind.noun), median / p99", head: index < 2 ? kind.noun : nil,
-        cells: facts.map { facts in
-          facts.usual(kind).map { PlainNumber.pair($0.median, $0.p99) }
-        })
+    var rows = kinds.enumerated().flatMap { index, kind in
+      [
+        Row(
+          title: "\(kind.noun), median", head: index < 2 ? "median \(kind.noun)" : nil,
+          cells: facts.map { $0.range(of: kind).map(PlainNumber.span) }),
+        Row(
+          title: "\(kind.noun), p99",
+          cells: facts.map { $0.range(of: kind, \.p99).map(PlainNumber.span) }),
+      ].prefix(index == 0 ? 2 : 1)
     }
     if decision == nil, facts.contains(where: \.hasFaults), let kind = kinds.first {
-      rows.append(
-        Row(
-          title: "\(kind.noun) during the fault",
-          cells: facts.map { facts in
-            facts.mostFailDuringFaults
-              ? "most fail"
-              : facts.latency(kind, .fault).map { PlainNumber.pair($0.median, $0.p99) }
-          }))
+      rows.append(Row(title: "median during the fault", cells: facts.map { duringFault(kind, $0) }))
     }
-    rows.append(Row(title: "without service", head: "without service", cells: facts.map(gap)))
-    rows.append(Row(title: "failed", head: "failed", cells: facts.map(failures)))
+    rows.append(Row(title: "downtime", head: "downtime", cells: facts.map(gap)))
+    rows.append(Row(title: "failed requests", head: "failed", cells: facts.map(failures)))
+    let overloads = facts.map { Overload(ofRequestsIn: $0.outcome) }
     rows.append(
       Row(
-        title: facts.count > 3 ? "stale reads" : "reads that miss an update", head: "stale reads",
-        cells: facts.map(staleness)))
-    if facts.contains(where: \.outcome.hasFederation) {
-      rows.append(Row(title: "change seen elsewhere", cells: facts.map(lag)))
-    }
+        title: "overload, answered/s", head: "overload",
+        cells: overloads.map {
+          $0.map { "\(Overload.rate($0.achieved)) of \(Overload.rate($0.offered))" }
+        }))
+    let isOfOthers = facts.contains { Staleness($0.outcome)?.isOfOthers == true }
+    let stale = isOfOthers ? "stale remote reads" : "stale reads"
+    rows.append(Row(title: stale, head: stale, cells: facts.map(staleness)))
+    rows.append(
+      Row(
+        title: "replication lag, median",
+        cells: facts.map { ReplicationFacts($0.outcome)?.medianText }))
     let traffic = Measure.traffic
     rows.append(
       Row(
-        title: "between regions",
+        title: "cross-region traffic",
         cells: facts.map { facts in
           traffic.values(of: facts.outcome).interval.map { traffic.quantity.text($0.median) }
         }))
     if let price = frame.options.pricePerGigabyte {
       rows.append(
         Row(
-          title: "that costs a month", head: "a month",
+          title: "traffic cost per month", head: "cost per month",
           cells: facts.map { cost($0.outcome, price) }))
     }
     return rows
@@ -136,14 +146,14 @@ struct CompareTable {
   private func gap(_ service: ServiceFacts) -> String? {
     if service.users.isEmpty { return nil }
     let gaps = service.gaps
-    guard let worst = gaps.first else { return "nobody" }
+    guard let worst = gaps.first else { return "none" }
     var time = worst.text
     if worst.missing == .writes { time += " (writes)" }
     if worst.missing == .reads { time += " (reads)" }
     if facts.count > 2 || decision != nil { return time }
-    if service.everybodyWaited { return "everybody, \(time)" }
+    if service.everybodyWaited { return "all regions, \(time)" }
     return gaps.count == 1
-      ? "\(service.plain(worst.users.name)), \(time)" : "\(gaps.count) places, up to \(time)"
+      ? "\(service.plain(worst.users.name)), \(time)" : "\(gaps.count) regions, up to \(time)"
   }
 
   private func failures(_ facts: ServiceFacts) -> String? {
@@ -151,22 +161,24 @@ struct CompareTable {
     guard offered > 0 else { return nil }
     let failed = facts.count(.operationsFailed)
     return failed == 0
-      ? "nothing" : PlainNumber.share(Int64(Int128(failed) * 1_000_000 / Int128(offered)))
+      ? "none" : PlainNumber.share(Int64(Int128(failed) * 1_000_000 / Int128(offered)))
   }
 
   private func staleness(_ facts: ServiceFacts) -> String? {
     guard let found = Staleness(facts.outcome) else {
       return facts.outcome.hasFederation ? "not measured" : nil
     }
-    if found.share == 0 { return "none" }
+    if found.share == 0 {
+      return facts.outcome.hasFederation ? "none in \(found.reads.grouped)" : "none"
+    }
     return PlainNumber.share(found.share)
       + (self.facts.count > 2 ? "" : ", by \(PlainNumber.duration(found.age))")
   }
 
-  private func lag(_ facts: ServiceFacts) -> String? {
-    let histogram = facts.outcome.histogram(.syncLag)
-    guard histogram.count > 0 else { return nil }
-    return "after " + PlainNumber.duration(histogram.quantile(partsPerMillion: 500_000))
+  private func duringFault(_ kind: ServiceKind, _ facts: ServiceFacts) -> String? {
+    if facts.mostFailDuringFaults { return "most fail" }
+    let medians = facts.users.compactMap { facts.latency(kind, .fault, of: $0)?.median }
+    return medians.min().flatMap { low in medians.max().map { PlainNumber.span(low...$0) } }
   }
 
   private func cost(_ outcome: Outcome, _ price: Int64) -> String? {

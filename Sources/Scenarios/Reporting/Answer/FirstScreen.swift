@@ -1,19 +1,48 @@
 import Results
 import Text
 
-/// The part of a report that a terminal of 80 x 24 shows at once: the answer, a table that goes
-/// with it, and the results of expectations.
+/// The default report: a summary, its causes, a table, and the results of expectations.
 struct FirstScreen {
-  /// One line is left for the prompt.
-  static let rows = 23
+  /// The number of lines that it aims to fit into.
+  static let rows = 40
 
-  let sentences: [String]
-  let frame: Frame
+  /// The summary, led by a notice if the command was interrupted, and then the causes.
+  let paragraphs: [String]
+  /// The accounting of requests and changes, the spread over seeds, and warnings.
+  let notes: [String]
 
-  /// The answer as one paragraph.
-  var answer: [Line] {
-    sentences.joined(separator: " ").wrapped(to: frame.width).map { Line($0) }
+  init(_ outcome: Outcome, _ judgement: Judgement) {
+    let answer = RunAnswer(outcome.completeOrAll, judgement)
+    paragraphs = Self.paragraphs([outcome], answer.sentences(), answer.causes)
+    notes = answer.facts.accounts + Caveats([answer.facts.outcome]).sentences
   }
+
+  init(comparing outcomes: [Outcome]) {
+    let shown = outcomes.map(\.completeOrAll)
+    let answer = CompareAnswer(shown)
+    paragraphs = Self.paragraphs(outcomes, answer.sentences(), answer.causes)
+    notes = Caveats(shown).sentences
+  }
+
+  private static func paragraphs(_ outcomes: [Outcome], _ summary: [String], _ causes: [String])
+    -> [String]
+  {
+    [
+      Caveats.interruption(of: outcomes) ?? "", summary.joined(separator: " "),
+      causes.joined(separator: " "),
+    ]
+    .filter { !$0.isEmpty }
+  }
+
+  func answerLines(_ frame: Frame) -> [Line] {
+    joined(paragraphs.map { $0.wrapped(to: frame.width).map { Line($0) } })
+  }
+
+  func noteLines(_ frame: Frame) -> [Line] {
+    notes.flatMap { $0.wrapped(to: frame.width) }.map { Line($0) }
+  }
+
+  var markdown: String { (paragraphs + notes).map { Markdown.prose($0) + "\n\n" }.joined() }
 
   /// What the outcomes with a preset rest on.
   static func presets(_ outcomes: [Outcome]) -> [String] {
@@ -29,9 +58,7 @@ struct FirstScreen {
 
   /// Returns lines that say what was simulated, and how to see more.
   static func footer(_ outcomes: [Outcome], _ frame: Frame) -> [Line] {
-    let runs = outcomes.flatMap(\.runs)
-    let complete = runs.filter(\.isComplete)
-    let each = outcomes.first?.complete.runs.count ?? 0
+    let each = outcomes.first?.completeOrAll.runs.count ?? 0
     let durations = Set(outcomes.map(\.duration))
     var text = each == 1 ? "One run" : "\(each) runs"
     if let duration = durations.first, durations.count == 1 {
@@ -39,11 +66,8 @@ struct FirstScreen {
     }
     let clients = Set(outcomes.map(\.clients))
     if let habit = clients.first, clients.count == 1, !habit.isEmpty { text += "; \(habit)" }
-    if complete.isEmpty { text = "No run came to its end: this covers only what was simulated" }
-    if complete.count < runs.count, !complete.isEmpty {
-      text += "; \(runs.count - complete.count) more did not come to their end and are left out"
-    }
-    return "\(text). Where the time goes: --chart why. Everything: --chart all."
+    if each == 1 { text += ". Spread over seeds: --seeds 1..4" }
+    return "\(text). Breakdown: --chart why. All charts: --chart all."
       .wrapped(to: frame.width).map { Line($0) }
   }
 

@@ -22,9 +22,21 @@ enum PlainNumber {
 
   /// "74 to 231 ms".
   static func range(_ low: Int64, _ high: Int64) -> String {
+    if duration(low) == duration(high) { return duration(high) }
     let scale = scale(for: high)
     if low * 20 < scale.size { return "\(duration(low)) to \(duration(high))" }
     return "\(number(low, per: scale.size)) to \(number(high, per: scale.size)) \(scale.name)"
+  }
+
+  /// Returns whether the ends of a range are too far apart to be shown as one number.
+  static func differs(_ times: ClosedRange<Int64>) -> Bool {
+    let difference = times.upperBound - times.lowerBound
+    return difference > 1_000_000 && difference * 10 > times.lowerBound
+  }
+
+  /// Formats the durations of several regions: as a range if they differ, else as the highest.
+  static func span(_ times: ClosedRange<Int64>) -> String {
+    differs(times) ? range(times.lowerBound, times.upperBound) : duration(times.upperBound)
   }
 
   /// A share in parts per million: "2.2%", "24%", "under 0.1%".

@@ -1,8 +1,8 @@
 import Results
 import Text
 
-/// The answer of one scenario, in at most three sentences: a normal day, what befalls it, and what
-/// its author asked for beyond that. Failovers and drift are told on top of these.
+/// The summary of one scenario: its usual latency, the effect of its faults, and what its
+/// expectations ask about. Problems such as overload or high replication lag are always included.
 struct RunAnswer {
   let facts: ServiceFacts
   let judgement: Judgement
@@ -13,87 +13,77 @@ struct RunAnswer {
   }
 
   func sentences() -> [String] {
-    let asked = AskedFacts(outcome: facts.outcome)
-    var found = [broken, normalDay].compactMap(\.self)
-    found += [consequence].compactMap(\.self) + asked.sentences()
-    if found.isEmpty { found.append("Nobody asked these clusters for anything.") }
-    return found.prefix(3) + found.dropFirst(3).filter(asked.events.contains)
+    let outcome = facts.outcome
+    let asked = AskedFacts(outcome: outcome)
+    let overload = Overload(ofRequestsIn: outcome)
+    // The few requests that an overloaded cluster answers say nothing about its usual latency.
+    let isLatencyUsual = overload == nil || facts.hasFaults
+    var found = [
+      violation, overload?.sentence, Overload(ofChangesIn: outcome)?.sentence,
+      isLatencyUsual ? usualLatency : nil, consequence,
+    ].compactMap(\.self)
+    for sentence in asked.sentences() where found.count < 3 || asked.events.contains(sentence) {
+      found.append(sentence)
+    }
+    return found.isEmpty ? [withoutAnswers] : found
   }
 
-  private var broken: String? {
+  /// The causes of the bad numbers, a sentence each.
+  var causes: [String] { Diagnosis(facts: facts).sentences }
+
+  private var withoutAnswers: String {
+    let offered = facts.count(.operationsOffered)
+    return offered == 0
+      ? "No request started in the measured time."
+      : "None of the \(counted(offered, "request")) in the measured time was answered before the "
+        + "run ended."
+  }
+
+  private var violation: String? {
     guard let first = judgement.violations.first else { return nil }
-    let count = judgement.violations.count
-    return "A promise was broken: \(first.violation.invariant) in the run of seed \(first.seed)"
-      + (count > 1 ? ", and \(count - 1) more." : ".")
+    let more = judgement.violations.count - 1
+    return "The invariant \(first.violation.invariant) was violated with seed \(first.seed)"
+      + (more > 0
+        ? ", and there \(more == 1 ? "was" : "were") \(counted(more, "more violation"))." : ".")
   }
 
-  /// "One cluster over three regions answers a write in 74 to 231 ms, by where its users are."
-  private var normalDay: String? {
-    let places = facts.users.count
-    var ranges: [String] = []
-    var depends = false
-    for kind in facts.kinds.prefix(2) {
-      guard let whole = facts.usual(kind) else { continue }
-      let medians = facts.users.compactMap { facts.usual(kind, of: $0)?.median }
-      let (low, high) = (medians.min() ?? whole.median, medians.max() ?? whole.median)
-      if places > 1, high > 2 * low, high - low > 1_000_000 {
-        depends = true
-        ranges.append("a \(kind.noun) in \(PlainNumber.range(low, high))")
-      } else {
-        ranges.append("a \(kind.noun) in \(PlainNumber.duration(whole.median))")
-      }
+  /// "One cluster over three regions answers a write in 74 to 231 ms, depending on the client's
+  /// region."
+  private var usualLatency: String? {
+    let ranges = facts.kinds.prefix(2).compactMap { kind in facts.range(of: kind).map { (kind, $0) }
     }
     guard !ranges.isEmpty else { return nil }
     let outcome = facts.outcome
     let subject = outcome.topology.isEmpty ? outcome.name : facts.plain(outcome.topology)
-    let verb = subject.isPlural ? "answer" : "answers"
-    let day =
-      (facts.hasFaults && facts.hasNormalDay ? "On a normal day " : "")
-      + "\(subject) \(verb) "
-    return (day + ranges.joined(separator: " and ") + (depends ? ", by where its users are." : "."))
-      .capitalizedFirst
+    let times = ranges.map { "a \($0.noun) in \(PlainNumber.span($1))" }.joined(separator: " and ")
+    let depends =
+      ranges.contains { PlainNumber.differs($0.1) } ? ", depending on the client's region" : ""
+    return "\(facts.isBeforeFaults ? "Before the fault, " : "")\(subject) "
+      .capitalizedFirst + "\(subject.isPlural ? "answer" : "answers") \(times)\(depends)."
   }
 
-  private var isOne: Bool { facts.outcome.topology.lowercased().hasPrefix("one cluster ") }
-
-  /// What keeps clusters from serving whatever befalls them; most often empty.
+  /// A condition that keeps a cluster from serving whatever else happens; usually empty.
   private var standingReason: String {
+    let isOne = facts.outcome.clusters.count == 1
     if facts.mainError?.contains("database space exceeded") == true {
-      return "\(isOne ? "Its" : "A") database is full, and takes no writes until there is room. "
+      return "\(isOne ? "The" : "A") database has reached its quota and rejects writes. "
     }
     return facts.hasClusterWithoutLeader
-      ? "\(isOne ? "It" : "One of the clusters") never has a leader that a majority reaches. " : ""
+      ? "\(isOne ? "The cluster" : "One cluster") never has a leader that a majority can reach. "
+      : ""
   }
 
-  /// The reason why clusters that nothing befalls do not serve, where one explains most of it.
-  private var reason: String {
-    switch facts.mainError {
-    case _ where !standingReason.isEmpty: return standingReason
-    case let error?:
-      let isLate = ["timed out", "too many requests", "deadline exceeded"].contains {
-        error.contains($0)
-      }
-      guard isLate, let rates = facts.overload, rates.answered > 0 else {
-        return "Most that fail are told \"\(error)\". "
-      }
-      return (isOne ? "It is" : "They are")
-        + " overloaded: \(rates.asked.grouped) requests a second are asked for, and "
-        + "\(rates.answered.grouped) answered. "
-    case nil: return ""
-    }
-  }
-
-  /// The consequence of the faults, or the trouble of the clusters themselves where there are none.
+  /// The effect of the faults, or the clusters' own trouble where there are no faults.
   private var consequence: String? {
     if facts.users.isEmpty { return nil }
     let (words, events) = (ServiceWords(facts: facts), EventWords(outcome: facts.outcome))
     if let missed = events.missed { return missed }
     guard let condition = events.condition else {
       guard facts.hasTrouble || !events.unfinished.isEmpty else { return nil }
-      return reason + words.trouble.capitalizedFirst + "\(events.unfinished)."
+      return standingReason + words.trouble.capitalizedFirst + "\(events.unfinished)."
     }
     if facts.failsOnlyAfterwards {
-      return "\(condition), nobody notices; when that is over, \(words.trouble)."
+      return "\(condition), no request fails; after the fault has ended, \(words.trouble)."
     }
     return standingReason
       + "\(condition), \(words.trouble)\(words.slower)\(words.absent)\(events.unfinished)."

@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// The service by client region, a row each: latencies of a normal day, time without it, failures.
 struct RunTable {
@@ -10,8 +11,13 @@ struct RunTable {
   func lines() -> [Line] {
     guard let table else { return [] }
     let left = facts.users.count - table.rows.count
-    return table.lines(in: frame.width)
+    return caption.wrapped(to: frame.width).map { Line($0) } + table.lines(in: frame.width)
       + (left > 0 ? [Line("and \(left) more; all of them: --chart summary --by region")] : [])
+  }
+
+  /// Says which statistics and which part of the run the latencies are.
+  var caption: String {
+    "Latency as median / p99\(facts.isBeforeFaults ? ", before the fault" : ""):"
   }
 
   /// nil where nobody asks for anything.
@@ -22,13 +28,9 @@ struct RunTable {
     // Failures are counted by region alone.
     let hasFailures =
       facts.count(.operationsFailed) > 0 && facts.users.allSatisfy { $0.cluster == nil }
-    var table = Table(columns: [.init(title: "users in", alignment: .left, preferred: 20)])
-    let isWordy = kinds.reduce(0) { $0 + $1.noun.count } > 16
-    table.columns += kinds.enumerated().map { place, kind in
-      let title = frame.isNarrow || isWordy ? kind.noun : "\(kind.noun), median / p99"
-      return .init(title: title, gap: 2, priority: place)
-    }
-    if hasGaps { table.columns.append(.init(title: "without service", gap: 2)) }
+    var table = Table(columns: [.init(title: "clients in", alignment: .left, preferred: 20)])
+    table.columns += kinds.enumerated().map { .init(title: $1.noun, gap: 2, priority: $0) }
+    if hasGaps { table.columns.append(.init(title: "downtime", gap: 2)) }
     if hasFailures { table.columns.append(.init(title: "failed", preferred: 7, gap: 2)) }
     table.fills = false
     let gaps = facts.gaps
@@ -42,7 +44,7 @@ struct RunTable {
       }
       if hasGaps {
         let gap = gaps.first { $0.users == place }
-        cells.append(.init(gap.map(Self.text) ?? "never"))
+        cells.append(.init(gap.map(Self.text) ?? "none"))
       }
       if hasFailures { cells.append(.init(share(of: place))) }
       table.rows.append(cells)

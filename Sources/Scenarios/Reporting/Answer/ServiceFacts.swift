@@ -6,6 +6,8 @@ struct ServiceFacts {
   struct Latency {
     var median: Int64
     var p99: Int64
+    /// The number of samples.
+    var count: Int64
     /// From p40 to p60. Where answers come from two distances, the median may be of either.
     var middle: ClosedRange<Int64>
   }
@@ -23,36 +25,50 @@ struct ServiceFacts {
 
   /// Clients that were without service, or could not write, or not read, for much longer.
   struct Gap {
-    enum Missing { case everything, writes, reads }
+    enum Missing {
+      case everything, writes, reads
+
+      /// The `operation` label of its records.
+      var operation: String? { self == .everything ? nil : self == .writes ? "write" : "read" }
+    }
 
     var users: Users
     var missing = Missing.everything
     /// Nanoseconds; the median over the runs in which there was any.
     var time: Int64
-    /// Runs in which there was any.
-    var runs: Int
+    /// The index of the run that `time` is taken from.
+    var run: Int
+    /// The time in each run, including the runs without any.
+    var bySeed: [Int64]
     /// The longest of the stretches that `time` is the sum of; nil where it is one.
     var stretch: Int64?
     /// The time of the run that their share of failed requests comes to.
     var failing: Int64 = 0
 
+    /// The number of runs in which there was any.
+    var runs: Int { bySeed.count { $0 > 0 } }
     var longest: Int64 { min(time, stretch ?? time) }
     /// Whether service came and went, so that the sum tells of no outage.
     var isScattered: Bool { longest * 4 < time || time < failing / 10 }
-    /// "121 s", "43 s in all".
-    var text: String { PlainNumber.duration(time) + (longest * 10 < time * 8 ? " in all" : "") }
+    /// "121 s", "43 s in total".
+    var text: String { PlainNumber.duration(time) + (longest * 10 < time * 8 ? " in total" : "") }
   }
 
   let outcome: Outcome
   let kinds: [ServiceKind]
+  /// In the order of the scenario's regions.
+  let users: [Users]
+  /// Whether any request was answered before the first fault.
+  let hasNormalDay: Bool
 
   init(outcome: Outcome) {
     self.outcome = outcome
     kinds = ServiceKind.allCases.filter { outcome.hasData($0.metric) }
+    users = Self.users(of: outcome)
+    hasNormalDay = kinds.contains { outcome.histogram($0.metric, phase: .normal).count > 0 }
   }
 
-  /// In the order of the scenario's regions.
-  var users: [Users] {
+  private static func users(of outcome: Outcome) -> [Users] {
     let present = Set(outcome.labelValues(.region, of: .operationsOffered))
     // One pass, as there may be a thousand clusters.
     var served: [String: Set<String>] = [:]
@@ -76,8 +92,28 @@ struct ServiceFacts {
   /// Whether there was normal time beside that of faults.
   var hasFaults: Bool { outcome.runs.contains { !$0.disturbances.isEmpty } }
 
-  /// Whether there was time before the faults.
-  var hasNormalDay: Bool { kinds.contains { latency($0, .normal) != nil } }
+  /// Whether `usual` latencies are those before the first fault.
+  var isBeforeFaults: Bool { hasFaults && hasNormalDay }
+
+  /// Returns " from" and the region of `users`, or nothing if there are no other clients.
+  func origin(_ users: Users) -> String { self.users.count > 1 ? " from \(plain(users.name))" : "" }
+
+  /// Returns the lowest and the highest `usual` value of any region; nil without data.
+  func range(of kind: ServiceKind, _ value: (Latency) -> Int64 = \.median) -> ClosedRange<Int64>? {
+    var values: [Int64] = users.compactMap { usual(kind, of: $0).map(value) }
+    if values.isEmpty { values = usual(kind).map { [value($0)] } ?? [] }
+    return values.min().flatMap { low in values.max().map { low...$0 } }
+  }
+
+  /// Returns the median of the region with the highest `usual` one, for each seed.
+  func slowestMedians(_ kind: ServiceKind) -> [Int64] {
+    let medians = users.compactMap { users in usual(kind, of: users).map { (users, $0.median) } }
+    let labels = medians.max { $0.1 < $1.1 }?.0.labels ?? .none
+    let values = outcome.value(
+      kind.metric, .p50, filter: labels, phase: hasNormalDay ? .normal : .after
+    ).present
+    return values.isEmpty ? outcome.value(kind.metric, .p50, filter: labels).present : values
+  }
 
   /// Of the time before faults; without any, of that after them, or of the whole run.
   func usual(_ kind: ServiceKind, of users: Users? = nil) -> Latency? {
@@ -132,29 +168,14 @@ struct ServiceFacts {
     return counts.sorted { $0.key < $1.key }.first { 2 * $0.value > all }?.key
   }
 
-  /// Requests a second that are asked for, and that are answered, where it is clearly fewer.
-  var overload: (asked: Int64, answered: Int64)? {
-    let rates = outcome.runs.map { run -> (asked: Double, answered: Double) in
-      func sum(_ metric: Metric) -> Double {
-        run.records.filter { $0.metric == metric && $0.window == nil }.reduce(0) { sum, record in
-          if case .scalar(let value) = record.value { sum + Double(value) } else { sum }
-        }
-      }
-      let time = Double(max(1, run.endTime - (run.measuredFrom ?? outcome.warmup))) / 1e9
-      return (sum(.operationsOffered) / time, sum(.okRate) / 1_000)
-    }
-    let asked = rates.reduce(0) { $0 + $1.asked } / Double(max(1, rates.count))
-    let answered = rates.reduce(0) { $0 + $1.answered } / Double(max(1, rates.count))
-    return asked > 2 && answered * 10 < asked * 9 ? (Int64(asked), Int64(answered)) : nil
-  }
-
   func latency(
     _ kind: ServiceKind, _ phase: RunPhase?, of users: Users? = nil
   ) -> Latency? {
     let histogram = outcome.histogram(kind.metric, filter: users?.labels ?? .none, phase: phase)
     guard histogram.count > 0 else { return nil }
     let found = histogram.quantiles(partsPerMillion: [400_000, 500_000, 600_000, 990_000])
-    return Latency(median: found[1], p99: found[3], middle: found[0]...found[2])
+    return Latency(
+      median: found[1], p99: found[3], count: histogram.count, middle: found[0]...found[2])
   }
 
   /// The longest first.
@@ -162,14 +183,17 @@ struct ServiceFacts {
 
   private func gap(of users: Users) -> Gap? {
     func found(_ metric: Metric, _ labels: Labels, _ missing: Gap.Missing) -> Gap? {
-      let times = outcome.value(metric, .value, filter: labels).present.filter { $0 > 0 }
-      guard let middle = times.sorted().dropFirst(times.count / 2).first else { return nil }
+      let bySeed = outcome.value(metric, .value, filter: labels).perSeed.map { $0.value ?? 0 }
+      let times = bySeed.filter { $0 > 0 }
+      guard let middle = times.sorted().dropFirst(times.count / 2).first,
+        let run = bySeed.firstIndex(of: middle)
+      else { return nil }
       let failing =
         Int128(outcome.duration) * Int128(count(.operationsFailed, of: users))
         / Int128(max(1, count(.operationsOffered, of: users)))
       let stretches = outcome.value(.outage, .value, filter: users.labels).present.sorted()
       return Gap(
-        users: users, missing: missing, time: middle, runs: times.count,
+        users: users, missing: missing, time: middle, run: run, bySeed: bySeed,
         stretch: stretches.suffix(times.count).dropFirst(times.count / 2).first,
         failing: Int64(clamping: failing))
     }
@@ -195,7 +219,7 @@ struct ServiceFacts {
       guard let middle = times.sorted().dropFirst(times.count / 2).first, middle > 0 else {
         return nil
       }
-      return Gap(users: users, time: middle, runs: times.count)
+      return Gap(users: users, time: middle, run: 0, bySeed: times)
     }
   }
 

@@ -17,12 +17,23 @@ enum ServiceKind: CaseIterable {
     }
   }
 
+  /// The operation whose latency split covers this kind; nil if its latency is not split.
+  var attributed: Attribution.Operation? {
+    switch self {
+    case .write: .write
+    case .read: .read
+    case .update: .update
+    case .keepAlive: .keepAlive
+    case .staleRead, .call, .lookup: nil
+    }
+  }
+
   var noun: String {
     switch self {
     case .write: "write"
     case .read: "read"
-    case .staleRead: "read that may be old"
-    case .update: "read and update"
+    case .staleRead: "serializable read"
+    case .update: "guarded update"
     case .call: "call"
     case .lookup: "lookup"
     case .keepAlive: "lease keepalive"

@@ -10,6 +10,8 @@ struct Staleness {
   let most: Int64
   /// Whether reads of a region's own objects, which are never stale, are left out.
   let isOfOthers: Bool
+  /// The number of reads that `share` refers to.
+  let reads: Int64
 
   /// nil where no client read what another cluster or member had written.
   init?(_ outcome: Outcome) {
@@ -25,17 +27,17 @@ struct Staleness {
     let stale = histogram.nonZero.reduce(Int64(0)) { $1.value > 0 ? $0 + $1.count : $0 }
     share = Int64(Int128(stale) * 1_000_000 / Int128(max(1, histogram.count)))
     age = histogram.quantile(partsPerMillion: 1_000_000 - share / 2)
-    most = histogram.max
+    (most, reads) = (histogram.max, histogram.count)
   }
 
-  /// "15% of reads of other regions' objects miss an update, mostly one that is 45 ms old (at most
-  /// 210 ms)".
+  /// "15% of the reads of other regions' objects are stale, typically by 45 ms (at most 210 ms)".
   var text: String {
-    let reads = isOfOthers ? "reads of other regions' objects miss" : "reads miss"
-    guard share > 0 else { return "No read misses an update" }
+    let objects = isOfOthers ? " of other regions' objects" : ""
+    guard share > 0 else { return "No stale read was seen in \(counted(reads, "read"))\(objects)" }
     let limit = most > age * 11 / 10 ? " (at most \(PlainNumber.duration(most)))" : ""
-    return "\(PlainNumber.share(share)) of \(reads) an update, mostly one that is "
-      + "\(PlainNumber.duration(age)) old\(limit)"
+    return
+      "\(PlainNumber.share(share).capitalizedFirst) of the reads\(objects) are stale, typically by "
+      + "\(PlainNumber.duration(age))\(limit)"
   }
 }
 

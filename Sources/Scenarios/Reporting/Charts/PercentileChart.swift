@@ -20,6 +20,7 @@ struct PercentileChart {
     let counts = Set(curves.filter { $0.count > 0 }.map(\.count)).sorted()
     let word = metric.entry.title
     var text = "PERCENTILES ON A NINES AXIS: \(word)"
+    if outcomes.contains(where: { !$0.faults.isEmpty }) { text += " over the whole run" }
     let seeds = outcomes.map { $0.runs.count }.max() ?? 0
     text += ", \(seeds) seed\(seeds == 1 ? "" : "s")"
     if counts.count == 1 {

@@ -11,9 +11,13 @@ struct CompareDocument {
   let exitCode: ExitCode
 
   var text: String {
+    let answer = CompareAnswer(comparison.outcomes)
+    let interruption = Caveats.interruption(of: comparison.outcomes)
     let document: JSONNode = [
       "format": .string(Self.format),
-      "answer": .strings(CompareAnswer(comparison.outcomes).sentences()),
+      "answer": .strings([interruption].compactMap(\.self) + answer.sentences() + answer.causes),
+      "notes": .strings(Caveats(comparison.outcomes).sentences),
+      "interrupted": .bool(interruption != nil),
       "tool": ["name": "fedsim", "version": .string(ResultFile.toolVersion)],
       "pairedSeeds": .numbers(comparison.pairedSeeds),
       "outcomes": .array(comparison.outcomes.enumerated().map(outcome)),

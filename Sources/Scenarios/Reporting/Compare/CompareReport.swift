@@ -12,12 +12,13 @@ public enum CompareReport {
   ) -> String {
     let frame = Frame(options)
     let shown = outcomes.map(\.completeOrAll)
-    let screen = FirstScreen(sentences: CompareAnswer(shown).sentences(), frame: frame)
+    let screen = FirstScreen(comparing: outcomes)
     let comparison = Comparison(shown, options)
-    var blocks = [screen.answer]
+    var blocks = [screen.answerLines(frame)]
     let wantsRows = options.metrics != nil || options.by != nil
     let kinds = options.charts ?? (wantsRows ? [.table] : ChartKind.standard)
     for kind in kinds { blocks.append(chart(kind, comparison, judgements, frame)) }
+    blocks.append(screen.noteLines(frame))
     blocks.append(
       judgements.flatMap { ViolationLines(judgement: $0, frame: frame).lines() })
     let used = joined(blocks).count + 3

@@ -10,8 +10,14 @@ enum JUnitReport {
     var text = ""
   }
 
-  static func text(_ outcomes: [Outcome], _ judgements: [Judgement]) -> String {
-    let suites = zip(outcomes, judgements).map { ($0.name, cases($0, $1)) }
+  static func text(_ outcomes: [Outcome], _ judgements: [Judgement], interruption: String? = nil)
+    -> String
+  {
+    var suites = zip(outcomes, judgements).map { ($0.name, cases($0, $1)) }
+    if let interruption {
+      suites.append(
+        ("fedsim", [Case(name: "all runs finish", element: "error", text: interruption)]))
+    }
     var text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
     text += "<testsuites name=\"fedsim\"\(counts(suites.flatMap(\.1)))>\n"
     for (name, cases) in suites {

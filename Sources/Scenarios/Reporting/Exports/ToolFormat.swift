@@ -21,13 +21,16 @@ public enum ToolFormat: String, CaseIterable, Sendable {
   /// The document; `judgements` are of the `outcomes`, of which there is at least one.
   public func text(_ outcomes: [Outcome], _ judgements: [Judgement]) -> String {
     let complete = outcomes.map(\.completeOrAll)
+    // NDJSON and OpenMetrics report an interruption as the metric `run.unfinished`.
+    let notice = Caveats.interruption(of: outcomes)
+    let comment = notice.map { "#[\($0)]\n" } ?? ""
     return switch self {
     case .ndjson: NDJSON.text(complete)
     case .openmetrics: OpenMetrics.text(complete)
-    case .junit: JUnitReport.text(complete, judgements)
-    case .hgrm: PercentileText.text(complete[0])
-    case .hlog: HistogramLog.text(complete)
-    case .perfetto: TraceEvents.text(complete)
+    case .junit: JUnitReport.text(complete, judgements, interruption: notice)
+    case .hgrm: PercentileText.text(complete[0]) + comment
+    case .hlog: HistogramLog.text(complete) + comment
+    case .perfetto: TraceEvents.text(complete, interruption: notice)
     }
   }
 }

@@ -6,12 +6,12 @@ import Results
 enum TraceEvents {
   private typealias Members = [(key: String, value: JSONNode)]
 
-  static func text(_ outcomes: [Outcome]) -> String {
+  static func text(_ outcomes: [Outcome], interruption: String? = nil) -> String {
     var (events, number) = ([JSONNode](), 0)
     for outcome in outcomes {
       for run in outcome.runs {
         number += 1
-        let name = "\(outcome.name), seed \(run.seed)"
+        let name = "\(outcome.name), seed \(run.seed)" + (interruption.map { " (\($0))" } ?? "")
         events.append(naming("process_name", name, number, 0))
         events += self.events(of: run, outcome, process: number)
       }

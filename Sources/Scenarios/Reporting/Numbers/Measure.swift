@@ -100,7 +100,7 @@ struct Measure {
     ]
     + percentiles("read staleness", .staleness, [.p50, .p99])
     + [
-      Measure("stale reads", .staleReadRatio),
+      Measure("stale reads, of all reads", .staleReadRatio),
       Measure("reads behind their session", .behindSession),
     ]
     + percentiles("sync lag", .syncLag, [.p99])
@@ -108,7 +108,7 @@ struct Measure {
     + [
       Measure("lost updates", .lostUpdates), Measure("conflicts reported", .updateConflicts),
       Measure("convergence after a cut", .convergence),
-      Measure("updates unseen at the end", .federationUnseen),
+      Measure("copies missing at the end", .federationUnseen),
       Measure("full re-lists", .federationResyncs),
       Measure("wrong answers", .resolveWrong), Measure("wrong answers for", .resolveWrongFor),
       Measure("local answers", .resolveLocalRatio), Measure("export conflicts", .exportConflicts),
@@ -219,7 +219,7 @@ extension RunPhase {
   /// As tables call it.
   var title: String {
     switch self {
-    case .normal: "on a normal day"
+    case .normal: "before the fault"
     case .fault: "during the fault"
     case .after: "after the fault"
     }

@@ -17,13 +17,15 @@ extension CompareReport {
       let title = outcome.title.isEmpty ? outcome.name : outcome.title
       return "\(letter(index)): \(title)"
     }
+    let (screen, sides) = (FirstScreen(comparing: outcomes), CompareTable(outcomes, frame))
     let sections = [
       PageSection(
         "",
-        [.table(CompareTable(outcomes, frame).table.onPage(isFolding: true))]
+        [.table(sides.table.onPage(isFolding: true))]
+          + ([sides.caption].compactMap(\.self) + screen.notes).map { .paragraph($0) }
           + parts.violations),
       PageSection("How long the slowest take", [charts.percentiles(outcomes)].compactMap(\.self)),
-      PageSection("Where the time goes", causes),
+      PageSection("Where the time goes", parts.downtime + causes),
       PageSection("What happens when", parts.replays),
       PageSection("How a failover goes", parts.failover),
       PageSection("What was expected", parts.expectations),
@@ -38,7 +40,7 @@ extension CompareReport {
     return Page(
       title: outcomes.map(\.name).joined(separator: " or "),
       question: names.joined(separator: " · "),
-      answer: CompareAnswer(outcomes).sentences() + FirstScreen.presets(outcomes),
+      answer: screen.paragraphs + FirstScreen.presets(outcomes),
       verdict: parts.verdict,
       sections: sections.filter { !$0.parts.isEmpty }, footer: PageParts.footer(outcomes)
     ).html()

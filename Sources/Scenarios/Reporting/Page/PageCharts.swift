@@ -55,7 +55,7 @@ struct PageCharts {
     }
     return .lines(
       LineChart(
-        "\(metric.entry.title) by how many stay below it, each step a factor of ten rarer",
+        "\(metric.entry.title) by percentile, all regions and the whole run (log scale)",
         x: ranks.marks.filter { $0.nines > 0 }.map {
           Tick($0.nines / Double(ranks.nines), $0.text)
         }, y: Self.ticks(axis, quantity, height: 220), curves: curves, height: 220))

@@ -56,6 +56,15 @@ struct PageParts {
     }
   }
 
+  /// The stages of the downtime, for each scenario that has any.
+  var downtime: [PagePart] {
+    outcomes.enumerated().compactMap { index, outcome in
+      DowntimeSplit.table(of: ServiceFacts(outcome: outcome)).map {
+        .table($0.onPage(isOne ? "" : PageCharts.name(outcome, index, of: outcomes)))
+      }
+    }
+  }
+
   var failover: [PagePart] {
     let table = FailoverTable(outcomes: outcomes, frame: frame).table
     return table.map { [.table($0.onPage(isFolding: true))] } ?? []

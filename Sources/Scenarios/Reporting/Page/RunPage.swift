@@ -37,13 +37,15 @@ struct RunPage {
 
   private var title: String { outcome.title.isEmpty ? outcome.name : outcome.title }
 
-  private var answer: [String] {
-    RunAnswer(outcome, judgement).sentences() + FirstScreen.presets([outcome])
-  }
+  private var screen: FirstScreen { FirstScreen(outcome, judgement) }
+
+  private var answer: [String] { screen.paragraphs + FirstScreen.presets([outcome]) }
 
   private var usersTable: [PagePart] {
-    let table = RunTable(facts: ServiceFacts(outcome: outcome), frame: frame, room: 60).table
-    return table.map { [.table($0.onPage(isFolding: true))] } ?? []
+    let table = RunTable(facts: ServiceFacts(outcome: outcome), frame: frame, room: 60)
+    let parts: [PagePart] =
+      table.table.map { [.table($0.onPage(table.caption, isFolding: true))] } ?? []
+    return parts + screen.notes.map { .paragraph($0) }
   }
 
   var page: Page {
@@ -54,7 +56,7 @@ struct RunPage {
     let sections = [
       PageSection("", usersTable + parts.violations),
       PageSection("What happens when", parts.replays),
-      PageSection("Where the time goes", causes),
+      PageSection("Where the time goes", parts.downtime + causes),
       PageSection("How long the slowest take", [charts.percentiles([outcome])].compactMap(\.self)),
       PageSection(
         "How old reads are", [run.flatMap { charts.staleness(outcome, $0) }].compactMap(\.self)),

@@ -17,7 +17,12 @@ extension SweepNumbers {
       question: "What becomes of it as \(CompareAnswer.list(paths)) "
         + (paths.count == 1 ? "varies?" : "vary?"),
       answer: answer,
-      sections: [PageSection("", [curve.map { .lines($0) }, .table(table)].compactMap(\.self))],
+      sections: [
+        PageSection(
+          "",
+          [curve.map { .lines($0) }, .table(table)].compactMap(\.self)
+            + notes.map { .paragraph($0) })
+      ],
       footer: footer
     ).html()
   }

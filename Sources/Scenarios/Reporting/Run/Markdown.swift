@@ -9,9 +9,9 @@ struct Markdown {
   func run(_ outcome: Outcome, _ judgement: Judgement) -> String {
     var text = "## \(Self.escaped(outcome.title.isEmpty ? outcome.name : outcome.title))\n\n"
     if !outcome.question.isEmpty { text += Self.escaped(outcome.question) + "\n\n" }
-    text += Self.escaped(
-      RunAnswer(outcome.completeOrAll, judgement).sentences().joined(separator: " "))
-    text += "\n\n\(Self.escaped(outcome.summary)); \(outcome.seedsText), "
+    text += FirstScreen(outcome, judgement).markdown
+    let outcome = outcome.completeOrAll
+    text += "\(Self.escaped(outcome.summary)); \(outcome.seedsText), "
     text += "digest `\(outcome.digestText)`\n\n"
     let rows = Measure.rows(for: [outcome], options).compactMap { measure -> [String]? in
       if measure.poolsStages { return nil }
@@ -30,8 +30,7 @@ struct Markdown {
 
   /// The comparison table and the expectations.
   func compare(_ comparison: Comparison, _ judgements: [Judgement]) -> String {
-    let answer = CompareAnswer(comparison.outcomes).sentences().joined(separator: " ")
-    var text = Self.escaped(answer) + "\n\n"
+    var text = FirstScreen(comparing: comparison.outcomes).markdown
     for (index, outcome) in comparison.outcomes.enumerated() {
       text += "- \(letter(index)) **\(Self.escaped(outcome.name))** "
       text += Self.escaped(outcome.summary) + (index == 0 ? " (baseline)" : "") + "\n"
@@ -83,6 +82,15 @@ struct Markdown {
     let rule = titles.indices.map { right.contains($0) ? "--:" : "---" }
     return ([titles, rule] + rows.map { $0.map(escaped) })
       .map { "| " + $0.joined(separator: " | ") + " |\n" }.joined()
+  }
+
+  /// Escapes one of our own sentences, in which the name of a setting keeps its backticks.
+  static func prose(_ text: String) -> String {
+    text.split(separator: "`", omittingEmptySubsequences: false).enumerated().map { index, part in
+      let isSetting =
+        index % 2 == 1 && !part.isEmpty && part.allSatisfy { $0.isLetter || $0 == "." }
+      return isSetting ? "`\(part)`" : escaped(String(part))
+    }.joined()
   }
 
   static func escaped(_ text: String) -> String {

@@ -10,15 +10,15 @@ public enum RunReport {
   ) -> String {
     let frame = Frame(options)
     let shown = outcome.completeOrAll
-    let screen = FirstScreen(sentences: RunAnswer(shown, judgement).sentences(), frame: frame)
+    let screen = FirstScreen(outcome, judgement)
     let violations = ViolationLines(judgement: judgement, frame: frame).lines()
-    var blocks = [screen.answer + FirstScreen.presets([outcome], frame)]
+    var blocks = [screen.answerLines(frame)]
     let kinds = options.charts ?? (options.by == nil ? ChartKind.standard : [.summary])
     for kind in kinds {
-      let room = FirstScreen.rows - blocks[0].count - 6
+      let room = FirstScreen.rows - blocks[0].count - screen.noteLines(frame).count - 9
       blocks.append(chart(kind, shown, judgement, frame, room: room))
     }
-    blocks.append(violations)
+    blocks += [screen.noteLines(frame) + FirstScreen.presets([outcome], frame), violations]
     let used = joined(blocks).count + 3
     blocks.append(
       options.charts == nil
@@ -80,7 +80,7 @@ public enum RunReport {
 
   /// Returns the exit code of the judgements, unless a run was cut short.
   static func standard(_ outcomes: [Outcome], _ judgements: [Judgement]) -> ExitCode {
-    outcomes.allSatisfy { $0.runs.allSatisfy(\.isComplete) }
+    Caveats.interruption(of: outcomes) == nil
       ? ExitCode.combined(judgements.map(\.exitCode)) : .interrupted
   }
 

@@ -16,7 +16,7 @@ struct ScenarioTable {
     table.columns += [
       .init(title: "expectations", alignment: .left, gap: 2),
       .init(title: "write", gap: 2, priority: 1), .init(title: "read", gap: 2, priority: 2),
-      .init(title: "without service", gap: 2, priority: 3),
+      .init(title: "downtime", gap: 2, priority: 3),
     ]
     table.fills = false
     table.rows = zip(outcomes, judgements).map(cells)
@@ -26,7 +26,8 @@ struct ScenarioTable {
   private func cells(_ outcome: Outcome, _ judgement: Judgement) -> [Table.Cell] {
     let facts = ServiceFacts(outcome: outcome.completeOrAll)
     func median(_ kind: ServiceKind) -> String {
-      facts.usual(kind).map { PlainNumber.duration($0.median) } ?? "-"
+      Overload(ofRequestsIn: facts.outcome) != nil
+        ? "overloaded" : facts.range(of: kind).map(PlainNumber.span) ?? "-"
     }
     let gap = facts.gaps.first.map { PlainNumber.duration($0.time) }
     if outcome.complete.runs.isEmpty {
@@ -37,7 +38,7 @@ struct ScenarioTable {
     return [
       .init(outcome.name), .init((isBad ? "FAIL " : "") + count, isBad ? .bad : .plain),
       .init(median(.write)), .init(median(.read)),
-      .init(gap ?? (facts.users.isEmpty ? "-" : "nobody")),
+      .init(gap ?? (facts.users.isEmpty ? "-" : "none")),
     ]
   }
 
@@ -48,6 +49,10 @@ struct ScenarioTable {
     let failed = whole.filter { $1.exitCode != .done }.map(\.0.name)
     let warned = whole.filter { $1.exitCode == .done && $1.metCount < $1.judgedCount }
       .map(\.0.name)
+    if let notice = Caveats.interruption(of: outcomes) {
+      return notice
+        + (failed.isEmpty ? "" : " Expectations failed in: \(failed.joined(separator: ", ")).")
+    }
     return failed.isEmpty
       ? "All \(whole.count) scenarios meet their expectations"
         + (warned.isEmpty
@@ -62,7 +67,8 @@ extension RunReport {
   public static func text(
     _ outcomes: [Outcome], judgements: [Judgement], options: ReportOptions, exitCode: ExitCode
   ) -> String {
-    if options.charts == nil, outcomes.allSatisfy({ $0.published != nil }) {
+    if options.charts == nil, exitCode != .interrupted, outcomes.allSatisfy({ $0.published != nil })
+    {
       let table = ClaimTable(outcomes: outcomes, judgements: judgements, frame: Frame(options))
       let lines = joined([table.lines(), ending(outcomes, judgements, exitCode)])
       return Renderer(options: options).text(lines)

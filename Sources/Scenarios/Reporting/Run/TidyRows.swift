@@ -4,7 +4,7 @@ import Results
 enum TidyRows {
   static let header =
     "scenario,seed,metric,cluster,region,load,operation,from,to,kind,window_from_ns,window_to_ns,"
-    + "statistic,value,unit"
+    + "statistic,value,unit,display_value,display_unit"
 
   /// RFC 4180 with line feeds.
   static func csv(_ outcomes: [Outcome]) -> String {
@@ -26,7 +26,7 @@ enum TidyRows {
       .joined(separator: ",")
     func row(_ statistic: Statistic, _ value: Int64?) {
       let unit = statistic == .count ? Metric.Unit.count : record.metric.entry.unit
-      text += "\(start),\(statistic.rawValue),\(value.map { "\($0)" } ?? ""),\(unit.rawValue)\n"
+      text += "\(start),\(statistic.rawValue),\(cells(value, unit))\n"
     }
     switch record.value {
     case .scalar(let value): row(.value, value)
@@ -35,6 +35,19 @@ enum TidyRows {
         row(statistic, histogram.value(of: statistic))
       }
     }
+  }
+
+  /// Returns four cells: the exact value with its unit, and the same in a unit for spreadsheets.
+  static func cells(_ value: Int64?, _ unit: Metric.Unit) -> String {
+    let (name, size): (String, Int64) =
+      switch unit {
+      case .duration: ("ms", 1_000_000)
+      case .rate: ("1/s", 1_000)
+      case .ratio: ("percent", 10_000)
+      case .count, .bytes: (unit.rawValue, 1)
+      }
+    guard let value else { return ",\(unit.rawValue),,\(name)" }
+    return "\(value),\(unit.rawValue),\(size == 1 ? "\(value)" : decimal(value, per: size)),\(name)"
   }
 
   /// In quotes where a comma, a quote or a line feed makes it necessary.

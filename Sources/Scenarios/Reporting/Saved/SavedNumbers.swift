@@ -25,7 +25,8 @@ public struct SavedNumbers {
     default: return nil
     }
     let code = document["exitCode"]?.integer.flatMap(Int32.init(exactly:))
-    exitCode = code.flatMap(ExitCode.init(rawValue:)) ?? .done
+    let isInterrupted = document["interrupted"]?.value == .bool(true)
+    exitCode = code.flatMap(ExitCode.init(rawValue:)) ?? (isInterrupted ? .interrupted : .done)
   }
 
   public func text(_ options: ReportOptions) -> String {
@@ -73,11 +74,14 @@ extension SweepNumbers {
       guard let values = point["values"]?.strings, values.count == paths.count,
         let numbers = point["numbers"]?.elements, numbers.count == measures.count
       else { return nil }
-      return Row(values: values, numbers: numbers.map { $0["value"]?.integer })
+      return Row(
+        values: values, numbers: numbers.map { $0["value"]?.integer },
+        note: point["note"]?.string ?? "")
     }
     guard rows.count == points.count, measures.count == numbers.count else { return nil }
     self.init(
       title: document["title"]?.string ?? "A sweep", paths: paths, measures: measures, rows: rows,
-      found: document["answer"]?.strings ?? [], limit: document["limit"]?.integer)
+      found: document["answer"]?.strings ?? [], limit: document["limit"]?.integer,
+      notes: document["notes"]?.strings ?? [])
   }
 }

@@ -7,6 +7,8 @@ struct SweepNumbers {
     var values: [String]
     /// One for each measure; nil without data.
     var numbers: [Int64?]
+    /// "overloaded" or "etcd refuses"; usually empty.
+    var note: String = ""
   }
 
   /// Of the scenario.
@@ -18,6 +20,8 @@ struct SweepNumbers {
   var found: [String]
   /// Of the first number, where a search was about one.
   var limit: Int64?
+  /// Sentences on overload and on the measurement, shown after the answer.
+  var notes: [String] = []
 
   /// What was found; without a search where the first number is lowest and highest.
   var answer: [String] { found.isEmpty ? extremes : found }
@@ -25,14 +29,22 @@ struct SweepNumbers {
   func text(_ options: ReportOptions) -> String {
     let frame = Frame(options)
     let answer = self.answer.joined(separator: " ").wrapped(to: frame.width).map { Line($0) }
-    return Renderer(options: options).text(joined([answer, table(frame).lines(in: frame.width)]))
+    return Renderer(options: options).text(
+      joined([
+        answer, table(frame).lines(in: frame.width),
+        notes.flatMap { $0.wrapped(to: frame.width) }.map { Line($0) },
+      ]))
   }
 
   var markdown: String {
+    let hasNotes = rows.contains { !$0.note.isEmpty }
     let titles = paths + measures.map(\.title)
     return Markdown.escaped(answer.joined(separator: " ")) + "\n\n"
       + Markdown.table(
-        titles, rows.map { $0.values + texts($0) }, right: Set(paths.count..<titles.count))
+        titles + (hasNotes ? ["note"] : []),
+        rows.map { $0.values + texts($0) + (hasNotes ? [$0.note] : []) },
+        right: Set(paths.count..<titles.count))
+      + notes.map { "\n\(Markdown.prose($0))\n" }.joined()
   }
 
   private func texts(_ row: Row) -> [String] {
@@ -52,6 +64,11 @@ struct SweepNumbers {
     }
     table.fills = false
     table.rows = rows.map { row in (row.values + texts(row)).map { Table.Cell($0) } }
+    if rows.contains(where: { !$0.note.isEmpty }) {
+      table.columns.append(.init(title: "note", alignment: .left, gap: 2))
+      for (index, row) in rows.enumerated() { table.rows[index].append(.init(row.note, .bad)) }
+      return table
+    }
     guard frame.draws, let first = measures.first else { return table }
     let numbers = rows.map { $0.numbers.first.flatMap(\.self) }
     let present = numbers.compactMap { $0 }.filter { $0 > 0 }
@@ -77,7 +94,10 @@ struct SweepNumbers {
   /// "write p50 is lowest with heartbeat=100ms (2.4 ms) and highest with heartbeat=1s (9 ms)."
   private var extremes: [String] {
     guard let first = measures.first else { return ["Nothing was measured."] }
-    let found = rows.compactMap { row in
+    // A marked point is never called the best one.
+    let usable = rows.filter(\.note.isEmpty)
+    if usable.isEmpty { return ["Every point is overloaded or has values that etcd refuses."] }
+    let found = usable.compactMap { row in
       row.numbers.first.flatMap(\.self).map { (value: $0, row: row) }
     }
     guard let low = found.min(by: { $0.value < $1.value }),
@@ -88,8 +108,12 @@ struct SweepNumbers {
       return "\(settings) (\(first.quantity.scale(for: [one.value]).text(one.value)))"
     }
     if low.value == high.value {
-      return ["\(first.title) is \(first.quantity.scale(for: [low.value]).text(low.value)) at all."]
+      return [
+        "\(first.title) is \(first.quantity.scale(for: [low.value]).text(low.value)) at every "
+          + "\(usable.count < rows.count ? "unmarked " : "")point."
+      ]
     }
-    return ["\(first.title) is lowest with \(words(low)) and highest with \(words(high))."]
+    let scope = usable.count < rows.count ? "Among the unmarked points, " : ""
+    return ["\(scope)\(first.title) is lowest with \(words(low)) and highest with \(words(high))."]
   }
 }

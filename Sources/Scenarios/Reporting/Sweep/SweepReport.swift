@@ -7,11 +7,17 @@ public struct SweepPoint: Sendable {
   /// As a scenario writes them, in the order of the report's paths.
   public var values: [String]
   public var outcome: Outcome
+  /// Whether a real etcd would refuse to start with these values.
+  public var isRefusedByEtcd: Bool
 
-  public init(values: [String], outcome: Outcome) {
-    self.values = values
-    self.outcome = outcome
+  public init(values: [String], outcome: Outcome, isRefusedByEtcd: Bool = false) {
+    (self.values, self.outcome, self.isRefusedByEtcd) = (values, outcome, isRefusedByEtcd)
   }
+
+  var overload: Overload? { Overload(ofRequestsIn: outcome) ?? Overload(ofChangesIn: outcome) }
+
+  /// The reason why the numbers of this point must not be taken at face value; usually empty.
+  var note: String { isRefusedByEtcd ? "etcd refuses" : overload == nil ? "" : "overloaded" }
 }
 
 /// What becomes of a scenario when one or two of its values vary.
@@ -27,6 +33,7 @@ public struct SweepReport: Sendable {
   public var answer: [String]
   /// The rule that the search was about; its number comes first.
   public var rule: ExpectRule?
+  public private(set) var isInterrupted: Bool = false
 
   public init(
     paths: [String], points: [SweepPoint], answer: [String] = [], rule: ExpectRule? = nil
@@ -34,20 +41,34 @@ public struct SweepReport: Sendable {
     (self.paths, self.points, self.answer, self.rule) = (paths, points, answer, rule)
   }
 
+  /// Marks the report, and the outcome of each point, as interrupted.
+  public mutating func interrupt(leaving unfinished: Int, ofPoints total: Int) {
+    isInterrupted = true
+    for index in points.indices {
+      points[index].outcome = points[index].outcome.interrupted(leaving: unfinished)
+    }
+    answer = [
+      "Interrupted: \(points.count) of \(total) points finished with all seeds"
+        + (points.count < total ? ", and the others are left out" : "")
+        + (rule == nil ? "." : ". The search did not finish, so no limit is given.")
+    ]
+  }
+
   /// The answer, a table with a line for each point, and a bar for its first number.
   public func text(_ options: ReportOptions) -> String { numbers(options).text(options) }
 
   /// One number a row; without data its value is empty.
   public func csv(_ options: ReportOptions) -> String {
-    let head = paths.map(TidyRows.quoted) + ["metric", "statistic", "value", "unit"]
+    let head =
+      paths.map(TidyRows.quoted) + ["metric,statistic,value,unit,display_value,display_unit,note"]
     let measures = measures(options)
     let rows = points.flatMap { point in
-      zip(measures, Measure.values(of: point.outcome, measures)).map { measure, values in
-        point.values.map(TidyRows.quoted)
-          + [
-            measure.metric.rawValue, measure.statistic.rawValue,
-            values.merged.map { "\($0)" } ?? "", measure.metric.entry.unit.rawValue,
-          ]
+      let note = [isInterrupted ? "sweep interrupted" : "", point.note].filter { !$0.isEmpty }
+      return zip(measures, Measure.values(of: point.outcome, measures)).map { measure, values in
+        point.values.map(TidyRows.quoted) + [
+          measure.metric.rawValue, measure.statistic.rawValue,
+          TidyRows.cells(values.merged, measure.metric.entry.unit), note.joined(separator: "; "),
+        ]
       }
     }
     return ([head] + rows).map { $0.joined(separator: ",") + "\n" }.joined()
@@ -69,13 +90,14 @@ public struct SweepReport: Sendable {
       }
       return [
         "numbers": .array(numbers), "seeds": .numbers(point.outcome.runs.map(\.seed)),
-        "values": .strings(point.values),
+        "values": .strings(point.values), "note": .string(point.note),
       ]
     }
     let document: JSONNode = [
       "answer": .strings(shown.answer), "format": .string(Self.format),
       "limit": .number(shown.limit), "paths": .strings(paths), "points": .array(points),
-      "title": .string(shown.title),
+      "title": .string(shown.title), "interrupted": .bool(isInterrupted),
+      "notes": .strings(shown.notes),
     ]
     return document.text(.file) + "\n"
   }
@@ -125,12 +147,41 @@ public struct SweepReport: Sendable {
     let measures = measures(options)
     let rows = points.map { point in
       SweepNumbers.Row(
-        values: point.values, numbers: Measure.values(of: point.outcome, measures).map(\.merged))
+        values: point.values, numbers: Measure.values(of: point.outcome, measures).map(\.merged),
+        note: point.note)
     }
     var limit: Int64?
     if let rule, !rule.isRatio, rule.limit > 0, case .metric = rule.subject { limit = rule.limit }
     let title = points.first.map { $0.outcome.title.isEmpty ? $0.outcome.name : $0.outcome.title }
     return SweepNumbers(
-      title: title ?? "", paths: paths, measures: measures, rows: rows, found: answer, limit: limit)
+      title: title ?? "", paths: paths, measures: measures, rows: rows, found: answer, limit: limit,
+      notes: notes)
+  }
+
+  /// The first overload with its bottleneck, and warnings about the measurement.
+  private var notes: [String] {
+    var notes: [String] = []
+    if let point = points.first(where: { $0.overload != nil }), let overload = point.overload {
+      let settings = zip(paths, point.values).map { "\($0)=\($1)" }.joined(separator: ", ")
+      notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
+    }
+    let variesLoad = paths.contains { path in
+      ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
+    }
+    let capacity = points.lazy.compactMap {
+      Caveats.assumedCapacity(of: $0.outcome, isTested: variesLoad)
+    }.first
+    if points.contains(where: \.isRefusedByEtcd) {
+      notes.append(
+        "etcd would not start with the values marked \"etcd refuses\": it needs an election "
+          + "timeout of 5 heartbeats to 50 s."
+      )
+    }
+    let warnings = points.lazy.map { Caveats([$0.outcome]).firstElectionWarning }.first {
+      $0 != nil
+    }
+    let samples = points.filter { $0.note.isEmpty }.lazy.map { Caveats([$0.outcome]).sampleWarning }
+      .first { $0 != nil }
+    return notes + [capacity, warnings ?? nil, samples ?? nil].compactMap(\.self)
   }
 }

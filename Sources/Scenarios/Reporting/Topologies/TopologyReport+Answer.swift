@@ -1,78 +1,176 @@
+import Plans
 import Results
+import SimKernel
+import Text
+import Topologies
 
 extension TopologyReport {
-  /// The recommendation, what it gains over the next best of another kind, and what it costs.
+  /// The recommendation with its price and its best alternative, or what to relax; a paragraph
+  /// each.
   var answer: [String] {
-    guard let best = choice.best else {
-      return ["\(choice.obstacle)."]
+    guard let best = result.recommended else {
+      return
+        (["No layout meets all requirements. " + relaxations.joined(separator: " ")] + [baseline])
+        .compactMap(\.self)
     }
-    var first = "Run \(best.finding.title): a write takes \(range(best.writes))"
-    first += " and a read \(range(best.reads))"
-    if let rival = choice.rival,
-      let place = choice.shown.firstIndex(where: { $0.finding.name == rival.finding.name })
-    {
-      let kind = rival.finding.isFederated ? "federated clusters" : "one stretched cluster"
-      first += ", against \(range(rival.writes)) and \(range(rival.reads)) in \(kind)"
-      first += " (\(letter(place)))"
-    }
-    var second = "\(loss(of: best)): \(suffering(best))"
-    if let rival = choice.rival, rival.finding.isFederated != best.finding.isFederated,
-      let place = choice.shown.firstIndex(where: { $0.finding.name == rival.finding.name })
-    {
-      second += "; in \(letter(place)) \(suffering(rival, isBrief: true))"
-    }
-    return [first + ".", second + "."] + dropped(for: best)
+    let verb = best.topology.shape == .current ? "Keep" : "Run"
+    let first =
+      "\(verb) \(best.topology.title(for: request)) (A). It meets every requirement. "
+      + "\(latencies(of: best)) \(outage(of: best))"
+    let second = [alternative, baseline].compactMap(\.self).joined(separator: " ")
+    return [first, second].filter { !$0.isEmpty }
   }
 
-  private func loss(of facts: TopologyFacts) -> String {
-    let name = facts.finding.loss
-    return facts.finding.lostRegions.isEmpty
-      ? "While \(name) is lost" : "Losing \(name) is worst"
+  /// The layout that shows the main trade-off: the best one that loses no writes if the
+  /// recommendation does, and otherwise the fastest one that recovers, of the other kind if
+  /// possible.
+  var runnerUp: Assessment? {
+    let others = layouts.dropFirst()
+    guard let best = result.recommended else { return others.first }
+    if best.dataLoss != 0,
+      let safe = PlanResult.best(of: others.filter { $0.dataLoss == 0 && $0.failures.isEmpty })
+    {
+      return safe
+    }
+    let recovering = others.filter { $0.downtime != nil }
+    let rivals = recovering.filter { ($0.plan.groups.count > 1) != (best.plan.groups.count > 1) }
+    return PlanResult.best(of: rivals.isEmpty ? recovering : rivals)
   }
 
-  /// "its users wait until it is back, others notice nothing, and the last 125 ms of its writes are
-  /// at risk"; brief without those who notice nothing.
-  private func suffering(_ facts: TopologyFacts, isBrief: Bool = false) -> String {
-    func words(_ who: String, _ time: Int64?) -> String? {
-      time.flatMap { time in
-        isBrief && time == 0
-          ? nil
-          : time == 0
-            ? "\(who) notice nothing"
-            : isWhole(time)
-              ? "\(who) wait until it is back" : "\(who) wait for \(PlainNumber.duration(time))"
+  private func span(_ times: [Int64?]) -> String {
+    let known = times.compactMap(\.self)
+    return known.min().flatMap { low in known.max().map { PlainNumber.span(low...$0) } }
+      ?? "longer than the client timeout"
+  }
+
+  private func latencies(of layout: Assessment) -> String {
+    let read = request.needsLinearizableReads ? "linearizable" : "serializable"
+    return "A write takes \(span(layout.writes)) and a \(read) read \(span(layout.reads))."
+  }
+
+  /// Describes the worst outage of a layout that recovers: downtime, its cause, and data loss.
+  private func outage(of layout: Assessment) -> String {
+    let (impact, downtime) = (layout.worstImpact, layout.downtime ?? 0)
+    let waits = !layout.survives()
+    var text = waits ? "Users in a lost region wait until it is back, as you allowed. " : ""
+    text +=
+      downtime == 0
+      ? "\(waits ? "The other regions have" : "An outage causes") no downtime."
+      : "The worst outage is the loss of \(impact.outage.title): all \(waits ? "other " : "")users "
+        + "are served again within "
+        + "\(PlainNumber.duration(downtime))"
+        + "\(waits ? "" : cause(of: impact).map { ", most of it \($0)" } ?? "")."
+    guard let loss = layout.dataLoss else {
+      return text + " If the region never returns, everything since the last backup is lost."
+    }
+    guard loss > 0 else { return text + " No acknowledged write is lost." }
+    return text
+      + " Writes acknowledged in the last \(PlainNumber.duration(loss)) before an outage can be "
+      + "lost (RPO)"
+      + (request.users.count > 1 ? ", and reads of other regions' objects can be stale." : ".")
+  }
+
+  /// Returns the largest cause of the downtime, with the option of `plan` that controls it.
+  private func cause(of impact: Assessment.Impact) -> String? {
+    guard let cause = DowntimeSplit(worstOf: ServiceFacts(outcome: impact.outcome))?.cause else {
+      return nil
+    }
+    return cause.setting == "load.timeout"
+      ? "spent waiting for the clients' \(durationText(request.clientTimeout.nanoseconds)) timeout "
+        + "(--client-timeout)"
+      : "caused by \(cause.described(in: impact.outcome))"
+  }
+
+  private var alternative: String? {
+    guard let best = result.recommended, let other = runnerUp else { return nil }
+    let figures = "a write takes \(span(other.writes))"
+    if best.dataLoss != 0, other.dataLoss == 0, other.failures.isEmpty {
+      return
+        "If no acknowledged write may be lost (--rpo 0), choose \(label(other)), "
+        + "\(other.topology.title(for: request)): \(figures)."
+    }
+    guard !other.failures.isEmpty else {
+      return "The main alternative is \(label(other)) (\(other.name)), in which \(figures)."
+    }
+    return "In \(label(other)) (\(other.name)), \(figures), but it \(failureText(other))."
+  }
+
+  private var baseline: String? {
+    guard let today = layouts.first(where: { $0.topology.shape == .current }),
+      !isRecommended(today),
+      result.recommended == nil || runnerUp?.topology != today.topology
+    else { return nil }
+    return
+      "Today's layout (\(label(today))) "
+      + "\(today.failures.isEmpty ? "also meets every requirement" : failureText(today)); "
+      + "a write takes \(span(today.writes))."
+  }
+
+  private func failureText(_ layout: Assessment) -> String {
+    "fails " + CompareAnswer.list(layout.failures.map { "\"\(title(of: $0))\"" })
+  }
+
+  /// The smallest changes to the command line with which a layout would pass; at most three.
+  private var relaxations: [String] {
+    var found: [(requirements: [Assessment.Requirement], text: String)] = []
+    for layout in layouts.sorted(by: { $0.shortfall < $1.shortfall }) {
+      let (requirements, changes) = (
+        layout.failures.map(\.requirement), layout.failures.map { change(for: $0, of: layout) }
+      )
+      // A layout is left out if an earlier one needs only some of the same changes.
+      guard !changes.contains(nil),
+        !found.contains(where: { $0.requirements.allSatisfy(requirements.contains) })
+      else { continue }
+      found.append(
+        (
+          requirements,
+          "\(label(layout)) passes if you \(CompareAnswer.list(changes.compactMap(\.self)))."
+        ))
+    }
+    let slow = layouts.first { $0.failures.contains { $0.requirement == .rto && $0.value != nil } }
+    let hint = slow.flatMap { cause(of: $0.worstImpact) }.map { "Most of the downtime is \($0)." }
+    // More sites would allow a stretched cluster, which recovers no sooner than a federation.
+    let sites = found.contains { $0.requirements == [.rto] } ? nil : missingSites
+    return ([sites] + found.prefix(3).map(\.text) + [hint]).compactMap(\.self)
+  }
+
+  /// Explains why there is no stretched layout, if there is none.
+  private var missingSites: String? {
+    guard request.survives != .zone, !layouts.contains(where: { $0.topology.shape == .stretched })
+    else { return nil }
+    let domain = request.survives.rawValue
+    return
+      "A cluster keeps its quorum after losing a \(domain) only if its voters are in three "
+      + "\(domain)s that are "
+      + "at least 100 km apart. Add more to --regions."
+  }
+
+  /// Returns how to relax a requirement so that `layout` meets it; nil if no value would do.
+  private func change(for failure: Assessment.Verdict, of layout: Assessment) -> String? {
+    switch failure.requirement {
+    case .survive:
+      let helps = !request.allowsWaiting && layout.survives(ignoringLostUsers: true)
+      return helps ? "accept that a lost region's users wait (--allow-wait)" : nil
+    case .reads: return "accept stale reads (--reads stale)"
+    case .capacity: return "lower --rate"
+    case .budget:
+      return failure.value.map {
+        "raise --budget from \(Self.dollars(failure.limit ?? 0)) to \(Self.dollars($0))"
+      }
+    case .rto, .rpo, .maxWriteP99:
+      let option =
+        failure.requirement == .maxWriteP99 ? "max-write-p99" : failure.requirement.rawValue
+      return failure.value.map {
+        "raise --\(option) from \(failure.limit == 0 ? "0" : durationText(failure.limit ?? 0)) to "
+          + "\(durationText(Self.roundedUp($0)))"
       }
     }
-    let risk = facts.atRisk.map { risk in
-      risk == 0
-        ? "no write is lost" : "the last \(PlainNumber.duration(risk)) of its writes are at risk"
-    }
-    let others = facts.lostUsers == nil ? "users" : "others"
-    return CompareAnswer.list(
-      [words("its users", facts.lostUsers), words(others, facts.others), risk]
-        .compactMap(\.self))
   }
 
-  /// What would be better without the budget.
-  private func dropped(for best: TopologyFacts) -> [String] {
-    guard let budget = demands.budget, let better = choice.beyondBudget else { return [] }
-    let prices = "$\(Self.dollars(better.price)) a month, more than the $\(Self.dollars(budget))"
-    return [
-      "\(better.finding.title.capitalizedFirst) would be better, and costs \(prices) allowed."
-    ]
-  }
-
-  /// Where the answer rests on an assumption, how to ask without it.
-  var hint: String {
-    guard let best = choice.best, demands.mayReadOld, best.finding.isFederated else { return "" }
-    return "If no read may miss what another region has just written, ask with --reads fresh."
-  }
-
-  /// "2.5 ms", "93 to 314 ms".
-  private func range(_ times: [Int64?]) -> String {
-    let known = times.compactMap(\.self)
-    guard let low = known.min(), let high = known.max() else { return "an unknown time" }
-    return high * 10 <= low * 13
-      ? PlainNumber.duration(high) : PlainNumber.range(low, high)
+  /// Rounds up to two significant digits.
+  private static func roundedUp(_ value: Int64) -> Int64 {
+    var unit: Int64 = 1
+    while value / unit >= 100 { unit *= 10 }
+    return (value + unit - 1) / unit * unit
   }
 }

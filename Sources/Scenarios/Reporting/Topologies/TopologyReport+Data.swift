@@ -1,51 +1,97 @@
 import JSON
+import Plans
 import Results
+import Statistics
+import Topologies
 
 extension TopologyReport {
   public var json: String {
-    let topologies = choice.shown.map { facts -> JSONNode in
-      let users = zip(demands.users, zip(facts.writes, facts.reads)).map {
-        user, times -> JSONNode in
-        [
-          "region": .string(user.region), "weight": .number(user.weight),
-          "write": .number(times.0), "read": .number(times.1),
-        ]
-      }
-      return [
-        "name": .string(facts.finding.name), "title": .string(facts.finding.title),
-        "recommended": .bool(facts.finding.name == choice.best?.finding.name),
-        "survives": .bool(facts.finding.survives), "users": .array(users),
-        "lostRegions": .strings(facts.finding.lostRegions),
-        "unservedThere": .number(facts.lostUsers), "unservedElsewhere": .number(facts.others),
-        "writesAtRisk": .number(facts.atRisk), "syncLag": .number(facts.lag?.median),
-        "longestSyncLag": .number(facts.lag?.most), "staleReads": .number(facts.staleReads),
-        "wanBytesPerMonth": .number(facts.traffic),
-        "usdPerMonth": .verbatim(facts.price.decimalMillionths),
-        "members": .number(facts.finding.memberCount),
-        "clusters": .number(facts.finding.clusterCount),
-      ]
-    }
     let document: JSONNode = [
       "answer": .strings(answer), "format": .string(Self.format),
-      "topologies": .array(topologies),
+      "topologies": .array(layouts.map(encoded)),
+      "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
+      "etcdFlags": .strings(etcdFlags),
     ]
     return document.text(.file) + "\n"
   }
 
-  /// A line for each topology and region of users; times in nanoseconds.
+  private func encoded(_ layout: Assessment) -> JSONNode {
+    let users = request.users.enumerated().map { index, users -> JSONNode in
+      [
+        "region": .string(users.site.name), "weight": .number(users.weight),
+        "write": .number(layout.writes[index]), "read": .number(layout.reads[index]),
+      ]
+    }
+    let requirements = layout.verdicts.map { verdict -> JSONNode in
+      [
+        "name": .string(verdict.requirement.rawValue), "met": .bool(verdict.isMet),
+        "limit": .number(verdict.limit), "value": .number(verdict.value),
+      ]
+    }
+    let outages = layout.impacts.map { impact -> JSONNode in
+      ["lost": .string(impact.outage.title), "survives": .bool(layout.downtime(in: impact) != nil)]
+        + encoded(impact)
+    }
+    let lag = layout.impacts[0].steadyLag
+    let figures: JSONNode = [
+      "name": .string(layout.name), "title": .string(layout.topology.title(for: request)),
+      "recommended": .bool(isRecommended(layout)), "survives": .bool(layout.survives()),
+      "meetsRequirements": .bool(layout.failures.isEmpty), "requirements": .array(requirements),
+      "users": .array(users), "writeP99": .number(layout.writeP99),
+      "downtime": .number(layout.downtime),
+      "outages": .array(outages), "writesAtRisk": .number(layout.dataLoss),
+      "lostUpdates": .number(layout.lostUpdates),
+      "syncLag": .number(lag.value(of: .p50)), "longestSyncLag": .number(lag.value(of: .max)),
+      "staleReads": .number(staleShare(of: layout) ?? 0),
+      "wanBytesPerMonth": .number(layout.traffic),
+      "usdPerMonth": .verbatim(layout.price.decimalMillionths),
+      "members": .number(layout.memberCount),
+      "clusters": .number(layout.plan.groups.count),
+    ]
+    return figures + encoded(layout.impacts[0])
+  }
+
+  private func encoded(_ impact: Assessment.Impact) -> JSONNode {
+    [
+      "lostRegions": .strings(
+        impact.scenario.plan.sites.filter(impact.outage.destroys).map(\.name)),
+      "unservedThere": .number(downtime(in: impact, ofLostUsers: true)),
+      "unservedElsewhere": .number(downtime(in: impact, ofLostUsers: false)),
+    ]
+  }
+
+  /// Returns the longest downtime inside or outside the lost regions; nil if no users are there.
+  private func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
+    zip(request.users, impact.downtimes).filter { impact.outage.destroys($0.0.site) == ofLostUsers }
+      .map(\.1).max()
+  }
+
+  /// A line for each layout and region of users, with times in nanoseconds.
   public var csv: String {
     let head =
       "topology,region,weight,write,read,unserved_there,unserved_elsewhere,writes_at_risk,"
-      + "stale_reads_ppm,wan_bytes_per_month,usd_per_month,members\n"
+      + "stale_reads_ppm,wan_bytes_per_month,usd_per_month,members,lost,downtime,"
+      + "write_p99,survives,"
+      + "failed_requirements,recommended\n"
     func text(_ number: Int64?) -> String { number.map { "\($0)" } ?? "" }
-    let rows = choice.shown.flatMap { facts in
-      demands.users.indices.map { user in
-        [
-          facts.finding.name, demands.users[user].region, "\(demands.users[user].weight)",
-          text(facts.writes[user]), text(facts.reads[user]), text(facts.lostUsers),
-          text(facts.others), text(facts.atRisk), "\(facts.staleReads)", "\(facts.traffic)",
-          facts.price.decimalMillionths, "\(facts.finding.memberCount)",
-        ].joined(separator: ",") + "\n"
+    let rows = layouts.flatMap { layout -> [String] in
+      let impact = layout.impacts[0]
+      let shared: [String] = [
+        text(downtime(in: impact, ofLostUsers: true)),
+        text(downtime(in: impact, ofLostUsers: false)), text(layout.dataLoss),
+        text(staleShare(of: layout) ?? 0), text(layout.traffic), layout.price.decimalMillionths,
+        "\(layout.memberCount)",
+        TidyRows.quoted(impact.outage.title), text(layout.downtime), text(layout.writeP99),
+        "\(layout.survives())",
+        layout.failures.map(\.requirement.rawValue).joined(separator: " "),
+        "\(isRecommended(layout))",
+      ]
+      return request.users.enumerated().map { index, users in
+        let own = [
+          layout.name, TidyRows.quoted(users.site.name), "\(users.weight)",
+          text(layout.writes[index]), text(layout.reads[index]),
+        ]
+        return (own + shared).joined(separator: ",") + "\n"
       }
     }
     return head + rows.joined()

@@ -1,161 +1,213 @@
-import JSON
+import Plans
 import Results
+import SimKernel
+import Statistics
 import Text
+import Topologies
 
-/// The answer to "where do our members go?": a recommendation, and what the alternatives are worth.
+/// The report of `fedsim plan`: a recommendation, the layouts side by side, and the assumptions.
 public struct TopologyReport: Sendable {
-  /// Name and version of the JSON document.
-  public static let format = "fedsim.plan/1"
+  /// The name and version of the JSON document.
+  public static let format: String = "fedsim.plan/1"
 
-  let demands: TopologyDemands
-  let choice: TopologyChoice
+  let result: PlanResult
 
-  public init(_ findings: [TopologyFinding], _ demands: TopologyDemands) {
-    self.demands = demands
-    choice = TopologyChoice(findings, demands)
-  }
+  public init(_ result: PlanResult) { self.result = result }
 
-  /// The one of `findings`, a topology that loses one thing or another, in which users are longest
-  /// without service.
-  public static func worst(
-    of findings: [TopologyFinding], _ demands: TopologyDemands
-  ) -> TopologyFinding? {
-    var worst: (finding: TopologyFinding, time: Int64)?
-    for finding in findings {
-      let time = TopologyFacts(finding, demands).unserved
-      if worst.map({ time > $0.time }) ?? true { worst = (finding, time) }
-    }
-    return worst?.finding
-  }
+  var request: PlanningRequest { result.request }
+  var layouts: [Assessment] { result.layouts }
 
-  /// Whether a topology meets all demands.
-  public var hasAnswer: Bool { choice.best != nil }
-
-  /// The names of the two scenarios whose comparison says most.
-  public var rivals: [String] {
-    [choice.best, choice.rival].compactMap { $0?.finding.name }
-  }
-
-  /// The names of the scenarios to keep, the recommended one first.
-  public var names: [String] { choice.shown.map(\.finding.name) }
+  /// The names of the one or two layouts that are most worth a closer look.
+  public var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
 
   public func text(_ options: ReportOptions) -> String {
     let frame = Frame(options)
-    let answer = (answer + [hint]).filter { !$0.isEmpty }.joined(separator: " ")
-      .wrapped(to: frame.width).map { Line($0) }
-    return Renderer(options: options).text(
-      joined([
-        answer, legend(frame), latencies(frame).lines(in: frame.width),
-        losses(frame).lines(in: frame.width) + notes.wrapped(to: frame.width).map { Line($0) },
-      ]))
+    func folded(_ text: String, head: String = "") -> [Line] {
+      text.folded(to: frame.width, head: head, indent: head.count).map { Line($0) }
+    }
+    let legend = layouts.enumerated().flatMap { folded(legendEntry($1), head: "\(letter($0)) ") }
+    // The layouts are spread over as many tables as the width needs, so that no column is dropped.
+    var perTable = layouts.count
+    while perTable > 1, !tables(of: perTable).allSatisfy({ $0.naturalWidth <= frame.width }) {
+      perTable -= 1
+    }
+    let blocks =
+      answer.map { folded($0) } + [legend] + tables(of: perTable).map { $0.lines(in: frame.width) }
+      + sections.map { title, items in
+        [Line(title, .title)] + items.flatMap { folded($0, head: "- ") }
+      }
+    return Renderer(options: options).text(joined(blocks))
   }
 
   public func markdown(_ options: ReportOptions) -> String {
-    let frame = Frame(options)
-    let list = choice.shown.enumerated().map {
-      "- \(letter($0)) **\($1.finding.name)** \(Markdown.escaped($1.finding.title))\n"
-    }
-    let tables = [latencies(frame), losses(frame)].map { table in
-      Markdown.table(
-        table.columns.map(\.title), table.rows.map { $0.map(\.text) },
-        right: Set(1..<table.columns.count))
-    }
-    return Markdown.escaped(answer.joined(separator: " ")) + "\n\n" + list.joined() + "\n"
-      + tables.joined(separator: "\n")
+    let table = tables(of: layouts.count)[0]
+    var text = answer.map { Markdown.prose($0) + "\n\n" }.joined()
+    text +=
+      layouts.enumerated().map { "- **\(letter($0))** \(Markdown.escaped(legendEntry($1)))\n" }
+      .joined() + "\n"
+    text += Markdown.table(
+      table.columns.map(\.title), table.rows.map { $0.map(\.text) },
+      right: Set(1..<table.columns.count))
+    return text
+      + sections.map { title, items in
+        "\n### \(title)\n\n" + items.map { "- \(Markdown.prose($0))\n" }.joined()
+      }.joined()
   }
 
-  // MARK: - Parts
-
-  /// The heads of columns that do not say enough.
-  var notes: String {
-    "at risk: the last writes, which go with what is lost"
-      + (choice.shown.contains { $0.lag != nil }
-        ? "; copied in: until other clusters have a change" : "")
+  func legendEntry(_ layout: Assessment) -> String {
+    "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): "
+      + "\(layout.topology.title(for: request))"
   }
 
-  private func legend(_ frame: Frame) -> [Line] {
-    choice.shown.enumerated().flatMap { index, facts in
-      "\(facts.finding.name): \(facts.finding.title)".folded(
-        to: frame.width, head: "\(letter(index)) ", indent: 2
-      ).map { Line($0, .plain) }
+  func isRecommended(_ layout: Assessment) -> Bool {
+    layout.topology == result.recommended?.topology
+  }
+
+  func label(_ layout: Assessment) -> String {
+    letter(layouts.firstIndex { $0.topology == layout.topology } ?? 0)
+  }
+
+  /// Returns tables with a column for each layout, `count` of them in each.
+  func tables(of count: Int) -> [Table] {
+    let rows = requirementRows + latencyRows + outageRows + costRows
+    return stride(from: 0, to: layouts.count, by: count).map { first in
+      let indexes = first..<min(first + count, layouts.count)
+      var table = Table(columns: [.init(title: "", alignment: .left)], fills: false)
+      table.columns += indexes.map { .init(title: letter($0), gap: 2, style: .series($0)) }
+      table.rows = rows.map { title, cell in
+        [Table.Cell(title)]
+          + indexes.map { cell(layouts[$0]) }.map { Table.Cell($0, $0 == "FAIL" ? .bad : .plain) }
+      }
+      return table
     }
   }
 
-  func latencies(_ frame: Frame) -> Table {
-    var table = Table(columns: [.init(title: "write / read from", alignment: .left)])
-    table.fills = false
-    let order = demands.users.indices.sorted {
-      (-demands.users[$0].weight, $0) < (-demands.users[$1].weight, $1)
+  private typealias Row = (title: String, cell: (Assessment) -> String)
+
+  private func section(_ title: String, _ rows: [Row]) -> [Row] {
+    [(title, { _ in "" })] + rows.map { (" " + $0, $1) }
+  }
+
+  private var requirementRows: [Row] {
+    let verdicts = layouts.flatMap(\.verdicts)
+    let rows = Assessment.Requirement.allCases.compactMap { requirement -> Row? in
+      verdicts.first { $0.requirement == requirement }.map { verdict in
+        (
+          title(of: verdict),
+          { $0.failures.contains { $0.requirement == requirement } ? "FAIL" : "pass" }
+        )
+      }
     }
-    for (place, user) in order.enumerated() {
-      table.columns.append(
-        .init(title: shortName(demands.users[user].region), gap: 2, priority: place))
+    return section("Requirements", rows)
+  }
+
+  func title(of verdict: Assessment.Verdict) -> String {
+    let limit = verdict.limit ?? 0
+    return switch verdict.requirement {
+    case .survive:
+      request.allowsWaiting ? "other regions survive" : "survives a \(request.survives.rawValue)"
+    case .reads: "linearizable reads"
+    case .rto: "RTO <= \(durationText(limit))"
+    case .rpo: limit == 0 ? "RPO = 0" : "RPO <= \(durationText(limit))"
+    case .maxWriteP99: "write p99 <= \(durationText(limit))"
+    case .budget: "cost <= \(Self.dollars(limit))"
+    case .capacity: "handles the load"
     }
-    table.rows = choice.shown.enumerated().map { index, facts in
-      [label(index, facts)]
-        + order.map { user in
-          guard let write = facts.writes[user], let read = facts.reads[user] else {
-            return Table.Cell("-")
-          }
-          return Table.Cell(PlainNumber.pair(write, read))
+  }
+
+  private var latencyRows: [Row] {
+    let order = request.users.indices.sorted {
+      (-request.users[$0].weight, $0) < (-request.users[$1].weight, $1)
+    }
+    func medians(_ values: @escaping (Assessment) -> [Int64?]) -> [Row] {
+      order.map { user in
+        (
+          "from \(request.shortName(request.users[user].site))",
+          { values($0)[user].map(PlainNumber.duration) ?? "-" }
+        )
+      }
+    }
+    return section(
+      "Median write",
+      medians(\.writes) + [
+        ("p99, slowest region", { $0.writeP99.map(PlainNumber.duration) ?? "-" })
+      ])
+      + section(
+        "Median read",
+        medians(\.reads))
+  }
+
+  /// Every outage that hits any layout, the one that all scenario files show first.
+  var outages: [Outage] {
+    layouts.flatMap(\.impacts).map(\.outage).reduce(into: []) {
+      if !$0.contains($1) { $0.append($1) }
+    }
+  }
+
+  private var outageRows: [Row] {
+    func text(_ time: Int64?) -> String {
+      time.map { $0 == 0 ? "none" : PlainNumber.duration($0) }
+        ?? "all \(PlainNumber.duration(request.outage.nanoseconds))"
+    }
+    let rows = outages.map { outage -> Row in
+      (
+        outage.title,
+        { layout in
+          text(layout.impacts.first { $0.outage == outage }.map { layout.downtime(in: $0) } ?? 0)
         }
+      )
     }
-    return table
+    let others: Row = ("worst, other regions", { text($0.downtime) })
+    return section("Downtime after losing", rows + (request.allowsWaiting ? [others] : []))
   }
 
-  func losses(_ frame: Frame) -> Table {
-    let hasLostUsers = choice.shown.contains { $0.lostUsers != nil }
-    var columns: [(title: String, priority: Int, text: (TopologyFacts) -> String)] = []
-    if hasLostUsers { columns.append(("its users", 0, { gap($0.lostUsers) })) }
-    columns += [
-      (hasLostUsers ? "others" : "without service", 0, { gap($0.others) }),
-      ("at risk", 1, { risk($0.atRisk) }),
-      ("copied in", 3, { copies($0.lag) }),
-      (demands.prices.coversMembers ? "a month" : "traffic", 2, { "$" + Self.dollars($0.price) }),
-      ("members", 4, { "\($0.finding.memberCount)" }),
+  private var costRows: [Row] {
+    var rows: [Row] = [
+      (
+        "lost writes (RPO)",
+        { $0.dataLoss.map { $0 == 0 ? "none" : PlainNumber.duration($0) } ?? "unlimited" }
+      )
     ]
-    var table = Table(columns: [.init(title: "losing \(demands.loss)", alignment: .left)])
-    table.columns += columns.map { .init(title: $0.title, gap: 2, priority: $0.priority) }
-    table.fills = false
-    table.rows = choice.shown.enumerated().map { index, facts in
-      [Table.Cell(letter(index), .series(index))] + columns.map { Table.Cell($0.text(facts)) }
+    if layouts.contains(where: { $0.plan.federation?.conflicts != nil }) {
+      rows.append(
+        (
+          "updates overwritten",
+          { $0.plan.federation?.conflicts == nil ? "-" : "\($0.lostUpdates.grouped) seen" }
+        ))
     }
-    return table
+    if layouts.contains(where: { $0.plan.federation != nil }) {
+      rows.append(
+        (
+          "replication lag",
+          { $0.impacts[0].steadyLag.value(of: .p50).map(PlainNumber.duration) ?? "-" }
+        ))
+    }
+    rows += [
+      ("etcd members", { "\($0.memberCount)" }), ("cost per month", { Self.dollars($0.price) }),
+    ]
+    return section("Price", rows)
   }
 
-  private func label(_ index: Int, _ facts: TopologyFacts) -> Table.Cell {
-    Table.Cell("\(letter(index)) \(facts.finding.name)", .series(index))
+  /// Returns the share of the reads of other regions' objects that were stale in a federation, in
+  /// parts per million.
+  func staleShare(of layout: Assessment) -> Int64? {
+    layout.plan.federation == nil ? nil : Staleness(layout.impacts[0].outcome)?.share
   }
 
-  /// "4.1 s", or that it lasts as long as the loss.
-  func gap(_ time: Int64?) -> String {
-    guard let time else { return "-" }
-    if time == 0 { return "never" }
-    return isWhole(time) ? "until back" : PlainNumber.duration(time)
-  }
-
-  /// Whether somebody was without service until what was lost came back.
-  func isWhole(_ time: Int64) -> Bool { time * 10 >= demands.lossDuration * 9 }
-
-  private func risk(_ time: Int64?) -> String {
-    time.map { $0 == 0 ? "none" : PlainNumber.duration($0) } ?? "everything"
-  }
-
-  /// "110 ms", and how much longer it takes while something is lost.
-  private func copies(_ lag: (median: Int64, most: Int64)?) -> String {
-    guard let lag else { return "-" }
-    return lag.most < 1_000_000_000 || lag.most < lag.median * 4
-      ? PlainNumber.duration(lag.median) : PlainNumber.range(lag.median, lag.most)
-  }
-
+  /// Formats millionths of a dollar, rounded up: "$0.37", "$210".
   static func dollars(_ price: Int64) -> String {
-    let cents = price / 10_000
-    return price >= 100_000_000
-      ? "\(price / 1_000_000)" : "\(cents / 100).\(String(cents % 100 + 100).dropFirst())"
+    let cents = price / 10_000 + (price % 10_000 > 0 ? 1 : 0)
+    return cents >= 10_000
+      ? "$\((cents + 99) / 100)" : "$\(cents / 100).\(String(cents % 100 + 100).dropFirst())"
   }
+}
 
-  func shortName(_ region: String) -> String {
-    let prefix = PlaceNames.commonProvider(demands.users.map(\.region))
-    return region.hasPrefix(prefix) ? String(region.dropFirst(prefix.count)) : region
+extension Table {
+  /// The width at which no cell is cut.
+  fileprivate var naturalWidth: Int {
+    columns.indices.reduce(-(columns.first?.gap ?? 0)) { sum, index in
+      sum + columns[index].gap
+        + rows.reduce(columns[index].title.columns) { max($0, $1[index].text.columns) }
+    }
   }
 }

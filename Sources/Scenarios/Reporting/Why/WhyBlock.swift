@@ -8,7 +8,7 @@ struct WhyBlock {
 
   /// For one scenario: a column a client region, for the mean and for the slowest.
   func lines(_ outcome: Outcome) -> [Line] {
-    joined(Attribution.Operation.allCases.map { lines(outcome, $0) })
+    joined(downtime([outcome]) + Attribution.Operation.allCases.map { lines(outcome, $0) })
   }
 
   private func lines(_ outcome: Outcome, _ operation: Attribution.Operation) -> [Line] {
@@ -45,12 +45,23 @@ struct WhyBlock {
   private static func day(of outcomes: [Outcome]) -> String {
     outcomes.contains { outcome in
       outcome.runs.contains { run in run.phasedAttributions.contains { $0.phase == .normal } }
-    } ? " on a normal day" : ""
+    } ? " before the fault" : ""
   }
 
   /// For several scenarios: a column each, over all client regions, and a line a region.
   func lines(_ outcomes: [Outcome]) -> [Line] {
-    joined(Attribution.Operation.allCases.map { lines(outcomes, $0) })
+    joined(downtime(outcomes) + Attribution.Operation.allCases.map { lines(outcomes, $0) })
+  }
+
+  /// Returns the stages of the downtime for each outcome that has any.
+  private func downtime(_ outcomes: [Outcome]) -> [[Line]] {
+    outcomes.enumerated().compactMap { index, outcome in
+      DowntimeSplit.table(of: ServiceFacts(outcome: outcome)).map { table in
+        let caption =
+          "WHY  downtime" + (outcomes.count > 1 ? " in \(letter(index)) \(outcome.name)" : "")
+        return caption.wrapped(to: frame.width).map { Line($0) } + table.lines(in: frame.width)
+      }
+    }
   }
 
   private func lines(_ outcomes: [Outcome], _ operation: Attribution.Operation) -> [Line] {

@@ -1,3 +1,4 @@
+import JSON
 import Statistics
 
 /// Reads an outcome back from the document of its file.
@@ -22,6 +23,7 @@ struct ResultDecoder {
       faults: try scenario["faults"].list(Self.fault),
       rules: try document["expect"].list(Self.rule), warnings: try document["warnings"].strings,
       runs: try runs())
+    outcome.savedByVersion = try document.find("tool")?.find("version")?.string
     outcome.topology = try scenario.find("topology")?.string ?? ""
     outcome.clients = try scenario.find("clients")?.string ?? ""
     if let claim = try scenario.find("published") {
@@ -33,6 +35,11 @@ struct ResultDecoder {
       outcome.system = FederationSummary(
         preset: try system["preset"].string, center: try system["center"].string,
         failover: try system["failover"].choice(FederationSummary.Failover.self, "failover"))
+    }
+    if let settings = try scenario.find("settings") {
+      for key in settings.node.members?.map(\.key) ?? [] {
+        outcome.settings[key] = try settings[key].string
+      }
     }
     outcome.steps = try scenario.find("steps")?.list(Self.fault) ?? []
     return outcome

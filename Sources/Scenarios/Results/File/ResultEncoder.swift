@@ -10,7 +10,7 @@ struct ResultEncoder {
   init(outcome: Outcome, exitCode: ExitCode?) {
     self.outcome = outcome
     judgement = Judgement(outcome)
-    let isComplete = outcome.runs.allSatisfy(\.isComplete)
+    let isComplete = outcome.runs.allSatisfy(\.isComplete) && outcome.unfinishedRuns == 0
     self.exitCode = exitCode ?? (isComplete ? judgement.exitCode : .interrupted)
   }
 
@@ -93,6 +93,7 @@ struct ResultEncoder {
       "faults": .array(outcome.faults.map(\.encoded)),
       "steps": .array(outcome.steps.map(\.encoded)), "topology": .string(outcome.topology),
       "clients": .string(outcome.clients),
+      "settings": .object(outcome.settings.sorted { $0.key < $1.key }.map { ($0, .string($1)) }),
     ]
   }
 

@@ -8,7 +8,7 @@ public enum ResultFile {
   /// Name and version of the format. Adding keys keeps the version; anything else raises it.
   public static let format = "fedsim.result/1"
   /// The version of the tool, as the file names it.
-  public static let toolVersion = "0.1.0"
+  public static let toolVersion = "0.2.0"
 
   /// The bytes of `outcome`'s file: a pure function of it. `exitCode` is by default the
   /// judgement's, or `interrupted` when a run did not end.

@@ -72,16 +72,17 @@ struct ExpectContext {
     case .updateLatency, .conflicts:
       return operations.contains(.update) ? nil : "no load has update"
     case .keepAliveLatency, .leasesGranted, .leasesLost, .leaseKeysExpired,
-      .leaseExpiry:
+      .leaseExpiry, .leaseOverdue, .leasesPending:
       return operations.contains(.lease) ? nil : "no load has lease"
     case .watchDelay, .watchCommitDelay, .watchEvents, .watchRelists, .watchRelistTime,
-      .watchResumes, .watchProgress:
+      .watchResumes, .watchProgress, .watchEventsPending:
       return operations.contains(.watch) ? nil : "no load has watch"
     case .staleness, .staleReadRatio, .versionsBehind:
       let reads = operations.contains { $0.isLinearizableRead || $0.isSerializableRead }
       return reads || hasFederation ? nil : "no load reads, and there is no federation"
     case .syncLag, .failover, .doubleRun, .deletion, .backlog, .federationUnseen,
-      .federationResyncs:
+      .federationResyncs, .lagShare, .changesMade, .changesDelivered, .changesLost,
+      .changesPending, .deletionsPending:
       return hasFederation ? nil : federationOnly
     case .behindSession: return hasSession ? nil : "no load has a session"
     case .drift: return hasHandEdits ? nil : "no load changes copies by hand"

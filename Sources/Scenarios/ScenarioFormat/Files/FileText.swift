@@ -1,7 +1,7 @@
 /// The text of a file in UTF-8, whatever it was saved in.
-struct FileText {
+package struct FileText {
   /// UTF-8 without a byte order mark, or the file's own bytes where nothing tells what they are.
-  let bytes: [UInt8]
+  package let bytes: [UInt8]
 
   /// Files beyond this are refused anyway, by whoever reads them.
   private static let sizeLimit = 32 << 20
@@ -11,7 +11,7 @@ struct FileText {
   /// `mayBeLegacy` has text that is neither read as Windows-1252, if its letters can be such: a
   /// spreadsheet's "CSV" is in the code page of its machine. Numbers and signs are the same in all
   /// of them, and a name that came out wrong is no region's.
-  init(_ file: [UInt8], mayBeLegacy: Bool = false) {
+  package init(_ file: [UInt8], mayBeLegacy: Bool = false) {
     let text: [UInt8]
     if file.count > FileText.sizeLimit {
       text = file

@@ -72,33 +72,58 @@ extension Override {
     return JSONNode(value: .string(text), span: span)
   }
 
-  /// Puts the value in its place in `root`, or reports why there is none.
+  /// The segment that stands for every element of a list, or every key of an object.
+  static let wildcard: String = "*"
+
+  /// Puts the value in its places in `root`, or reports why there are none.
   func apply(to root: inout JSONNode, findings: inout Findings) {
-    put(at: path[...], in: &root, &findings)
+    if setsAllRoundTrips(in: root) { return setAllRoundTrips(in: &root) }
+    for override in expanded(in: root, findings: &findings) {
+      override.put(at: override.path[...], in: &root, ScenarioSchema.root, &findings)
+    }
   }
 
+  /// `object` is the schema of `node`, or of its elements; nil where the schema has none.
   private func put(
-    at path: ArraySlice<Segment>, in node: inout JSONNode, _ findings: inout Findings
+    at path: ArraySlice<Segment>, in node: inout JSONNode, _ object: SchemaObject?,
+    _ findings: inout Findings
   ) {
     guard let segment = path.first else {
       node = value
       return
     }
+    let isWildcard = segment.text == Self.wildcard
     switch node.value {
     case .object(var members):
       node.value = .null
-      if let index = index(of: segment.text, among: members.map(\.key)) {
-        put(at: path.dropFirst(), in: &members[index].value, &findings)
-      } else {
+      let inner = object?.field(segment.text)?.type.object
+      let indexes =
+        isWildcard
+        ? Array(members.indices)
+        : [index(of: segment.text, among: members.map(\.key))].compactMap(\.self)
+      for index in indexes {
+        put(at: path.dropFirst(), in: &members[index].value, inner, &findings)
+      }
+      if indexes.isEmpty, isWildcard {
+        findings.add(.badOverride, "\"*\" matches nothing here", at: segment.span)
+      } else if indexes.isEmpty {
         var added = JSONNode(value: .object([]), span: segment.span)
-        put(at: path.dropFirst(), in: &added, &findings)
+        put(at: path.dropFirst(), in: &added, inner, &findings)
         members.append(JSONMember(key: segment.text, keySpan: segment.span, value: added))
       }
       node.value = .object(members)
     case .array(var elements):
-      guard let index = index(of: segment, in: elements, &findings) else { return }
+      // A key of the elements, in the place of an index, applies to all of them.
+      let isKey =
+        object?.field(segment.text) != nil
+        && !elements.contains { Self.name(of: $0) == segment.text }
+      let rest = isKey ? path : path.dropFirst()
+      let indexes =
+        (isKey || isWildcard) && !elements.isEmpty
+        ? Self.elements(elements, of: object, taking: rest)
+        : [index(of: segment, in: elements, &findings)].compactMap(\.self)
       node.value = .null
-      put(at: path.dropFirst(), in: &elements[index], &findings)
+      for index in indexes { put(at: rest, in: &elements[index], object, &findings) }
       node.value = .array(elements)
     default:
       findings.add(
@@ -115,12 +140,14 @@ extension Override {
     return isRegion ? regionMeant(by: name, among: keys) : nil
   }
 
+  private static func name(of element: JSONNode) -> String? {
+    element.string ?? element["name"]?.string ?? element["id"]?.string
+  }
+
   private func index(
     of segment: Segment, in elements: [JSONNode], _ findings: inout Findings
   ) -> Int? {
-    func name(_ node: JSONNode) -> String? {
-      node.string ?? node["name"]?.string ?? node["id"]?.string
-    }
+    let name = Self.name
     if let index = elements.firstIndex(where: { name($0) == segment.text }) { return index }
     if let index = Int(segment.text), elements.indices ~= index { return index }
     let names = elements.compactMap(name)

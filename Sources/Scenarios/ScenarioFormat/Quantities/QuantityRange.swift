@@ -40,6 +40,26 @@ package struct QuantityRange: Hashable, Sendable {
     guard self.first < self.last else { return nil }
   }
 
+  private init(first: Int64, last: Int64, unit: Unit, step: Int64) {
+    (self.first, self.last, self.unit, self.step) = (first, last, unit, step)
+  }
+
+  /// Returns the multiples of `step` in this range that lie within `limits`, which may be a single
+  /// value; nil if there are none.
+  package func restricted(to limits: ClosedRange<Int64>, step: Int64) -> QuantityRange? {
+    let low = (max(first, limits.lowerBound) + step - 1) / step * step
+    let high = min(last, limits.upperBound) / step * step
+    return low <= high ? QuantityRange(first: low, last: high, unit: unit, step: step) : nil
+  }
+
+  /// Returns the nanoseconds of a duration as a scenario writes it; nil for any other text.
+  package static func duration(_ text: String) -> Int64? {
+    try? UnitTable.duration.reading(text).get()
+  }
+
+  /// Whether the values are durations.
+  package var isDuration: Bool { unit == .table(0) }
+
   /// `value` as a scenario writes it.
   package func text(_ value: Int64) -> String {
     switch unit {
@@ -76,6 +96,7 @@ package struct QuantityRange: Hashable, Sendable {
     if case .number = unit, (last - first) / step < 9 {
       return Array(stride(from: first, through: last, by: Int(step)))
     }
+    if first == last { return [first] }
     var points = [first, last]
     for _ in 0..<3 {
       points =

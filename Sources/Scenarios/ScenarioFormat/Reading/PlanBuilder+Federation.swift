@@ -329,7 +329,7 @@ extension PlanBuilder {
           .missingKey, "a share needs \"resource\" or \"namespace\"", at: share.node.span.opening,
           help: "else nothing at all would be everybody's")
       }
-      let groups = share.elements("with").compactMap { group($0) }
+      let groups = share.elements("with").flatMap { self.groups(selectedBy: $0) }
       if federation?.strategy == .broker, !groups.contains(federation?.hub ?? 0) {
         findings.add(
           .withoutEffect, "the broker may not have it, and so passes it on to nobody",

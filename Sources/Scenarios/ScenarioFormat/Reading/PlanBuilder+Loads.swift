@@ -19,6 +19,7 @@ extension PlanBuilder {
       let (request, endpointsIn) = readRequest(view, of: service)
       warnOfIdleKeys(view, mix)
       let isByHand = isByHand(view, mix)
+      let failsOver = failsOver(view, mix)
       let session = session(view, mix)
       let during = stretch(view, mix)
       let chain = chain(view, mix)
@@ -40,6 +41,7 @@ extension PlanBuilder {
             valueSize: view.integer("valueSize") ?? 256, timeout: view.duration("timeout"),
             service: service, member: member))
         loads[loads.count - 1].memberChoice = view.choice("members") ?? .nearest
+        loads[loads.count - 1].failsOver = failsOver
         loads[loads.count - 1].chain = chain
         loads[loads.count - 1].keepAlive = view.duration("keepAlive")
         loads[loads.count - 1].shape = shape
@@ -120,6 +122,32 @@ extension PlanBuilder {
         at: view.caret("byHand"), label: "not by \(quoted(other.operation.rawValue))")
     }
     return true
+  }
+
+  private mutating func failsOver(_ view: ObjectView, _ mix: [LoadPlan.Share]) -> Bool {
+    guard view.flag("failover") == true else { return false }
+    let supported: [LoadPlan.Operation] = [.put, .delete, .linearizableGet, .serializableGet]
+    var problem: (text: String, help: String)?
+    if federation?.conflicts == nil {
+      problem = (
+        "clients can fail over only if every cluster may write every object",
+        "add \"conflicts\": \"lastWriter\" to a federation without a hub"
+      )
+    } else if let other = mix.first(where: { !supported.contains($0.operation) }) {
+      problem = (
+        "\(quoted(other.operation.rawValue)) cannot fail over to another cluster",
+        "use \(supported.map(\.rawValue).joined(separator: ", "))"
+      )
+    } else if view.node("member") != nil || view.text("members") ?? "nearest" != "nearest" {
+      problem = (
+        "clients that fail over use the nearest member", "remove \"member\" or \"members\""
+      )
+    } else if Set(groups.map { $0.plan.members.first?.region }).count < groups.count {
+      problem = ("clients can fail over only between clusters in different regions", "")
+    }
+    guard let problem else { return true }
+    findings.add(.conflictingKeys, problem.text, at: view.caret("failover"), help: problem.help)
+    return false
   }
 
   private mutating func session(

@@ -32,9 +32,31 @@ extension PlanBuilder {
     if index[name] == nil, let region = regionIndex[name] {
       index[name] = index[regions[region].name]
     }
+    if index[name] == nil { index[name] = numberedClusters(in: name).first }
     return NameTable(
       noun: "group", code: .unknownGroup, index: index, names: names, declaration: nil
     ).find(name, at: span, &findings)
+  }
+
+  /// Returns the clusters that `"clusters": n` creates in the region called `name`. Where one
+  /// cluster is needed, the region's name stands for the first of them; in a list, it stands for
+  /// all.
+  private func numberedClusters(in name: String) -> [Int] {
+    guard let region = regionIndex[name], !groups.contains(where: { $0.plan.name == name }) else {
+      return []
+    }
+    let prefix = regions[region].name + "-"
+    return groups.indices.filter {
+      groups[$0].plan.name.hasPrefix(prefix)
+        && groups[$0].plan.name.dropFirst(prefix.count).allSatisfy(\.isNumber)
+        && groups[$0].plan.members.first?.region == region
+    }
+  }
+
+  /// Returns the groups that one element of a list selects.
+  mutating func groups(selectedBy node: JSONNode) -> [Int] {
+    let numbered = numberedClusters(in: node.string ?? "")
+    return numbered.isEmpty ? [group(node)].compactMap(\.self) : numbered
   }
 
   mutating func group(_ node: JSONNode?) -> Int? {
@@ -46,6 +68,7 @@ extension PlanBuilder {
   mutating func groupOrRegion(named name: String, at span: SourceSpan) -> Int? {
     if groups.contains(where: { $0.plan.name == name }) { return group(named: name, at: span) }
     guard let region = regionIndex[name] else { return group(named: name, at: span) }
+    if let first = numberedClusters(in: name).first { return first }
     let local = groups.indices.filter { number in
       groups[number].plan.members.allSatisfy { $0.region == region }
     }

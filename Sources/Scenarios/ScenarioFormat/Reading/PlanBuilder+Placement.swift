@@ -70,11 +70,11 @@ extension PlanBuilder {
     where view.node(key) != nil {
       placement[keyPath: path] = []
       for node in view.elements(key) {
-        guard let group = group(node) else { continue }
-        if group == hub {
+        let selected = groups(selectedBy: node)
+        if selected == [hub] {
           findings.add(.withoutEffect, "the hub has all objects anyway", at: node.span)
         }
-        placement[keyPath: path].append(group)
+        placement[keyPath: path] += selected.filter { $0 != hub || selected.count == 1 }
       }
     }
     if placement.allowed == [hub] {

@@ -107,8 +107,8 @@ extension PlanBuilder {
 
   /// etcd's own limits (server/embed/config.go, Validate).
   private mutating func warnOfRefusal(_ group: GroupDraft) {
-    let isShort = group.plan.electionTicks < 5
-    guard isShort || group.electionTimeout > 50_000_000_000 else { return }
+    let isShort = group.plan.electionTicks < EtcdTiming.leastElectionTicks
+    guard isShort || group.plan.electionTimeout > EtcdTiming.longestElectionTimeout else { return }
     findings.addOnce(
       .refusedByEtcd, "etcd would not start with this election timeout", at: group.electionSpan,
       label: isShort ? "under 5 heartbeats" : "over 50s")

@@ -31,6 +31,10 @@ extension ScenarioSchema {
         "member", .reference("a member"),
         "The one member that its clients ask, instead of `members`."),
       SchemaField(
+        "failover", .boolean, fallback: "false",
+        "Whether clients use the nearest other cluster while their own cannot serve them. It needs "
+          + "a federation with `conflicts`, in which every cluster may write every object."),
+      SchemaField(
         "arrivals", .object(arrivals), "Open loop: operations start whether or not others ended."),
       SchemaField(
         "clients", .integer(1...1_000_000),

@@ -128,7 +128,8 @@ extension Templates {
         },
         {
           "name": "ticks", "from": ["lab"], "to": "side", "member": "lab-a",
-          "arrivals": { "every": "250ms" }, "during": ["10s", "70s"]
+          "arrivals": { "every": "250ms" }, "during": ["10s", "70s"],
+          "failover": false  // true: use another cluster when this one fails; needs "conflicts"
         },
         // Closed loop: each client waits for its answer, then thinks.
         {

@@ -22,6 +22,10 @@ extension Templates {
     scenario(
       "service-failover", "Clients call a service whose nearest cluster is lost.",
       PackageResources.service_failover_json),
+    scenario(
+      "karmada-pull", "Karmada in pull mode loses a member cluster, then its hub.",
+      PackageResources.karmada_pull_json),
+    scenario("ocm", "Open Cluster Management under the same outages.", PackageResources.ocm_json),
   ]
 
   private static func scenario(_ name: String, _ summary: String, _ bytes: [UInt8]) -> Template {

@@ -24,7 +24,13 @@ extension Clients {
   mutating func leaveIfLost(_ m: MemberPlace, _ l: LoadPlace, _ engine: inout Engine) {
     guard loads[l].endpoints.members.contains(m) else { return }
     if isHoldingOn(to: m, l, &engine) { return }
-    if isLost(m, l, &engine) { loads[l].endpoints.failed(m, at: engine.now) }
+    guard isLost(m, l, &engine) else { return }
+    loads[l].endpoints.failed(m, at: engine.now)
+    // Clients that fail over address a cluster as a whole, as they would through its load balancer.
+    let peers = engine.groups[engine.runtimes[m].group].members
+    if loads[l].plan.failsOver, peers.allSatisfy({ isLost($0, l, &engine) }) {
+      for peer in peers { loads[l].endpoints.failed(peer, at: engine.now) }
+    }
   }
 
   private mutating func isLost(
@@ -37,10 +43,10 @@ extension Clients {
     }
   }
 
-  private mutating func canReach(
+  mutating func canReach(
     _ m: MemberPlace, _ l: LoadPlace, _ engine: inout Engine
   ) -> Bool {
-    let position = engine.groups[loads[l].group].position(of: m)
+    let position = loads[l].pathIndex(of: m)
     return engine.isServing(m) && !engine.network.isCut(loads[l].toMember[position])
       && !engine.network.isCut(loads[l].fromMember[position])
   }
@@ -76,15 +82,16 @@ extension Clients {
     _ kind: LoadPlan.Operation, _ l: LoadPlace, _ key: KeyID, _ value: Value, _ engine: inout Engine
   ) -> OperationID {
     engine.beginMeasuringIfDue()
-    var operation = Operation(
+    let operation = Operation(
       load: l, kind: kind, key: key, value: value, intended: engine.now, member: MemberPlace(0),
       requestsLeft: UInt16(loads[l].plan.chain - 1),
       isMeasured: engine.now >= engine.measuredFrom)
-    if operation.isMeasured {
-      operation.phase = engine.recorder.offered(l, isRead: kind.isRead, at: engine.now)
-    }
     let slot = operations.insert(operation)
     let id = OperationID(slot: slot, generation: operations.generation(of: slot))
+    if operation.isMeasured {
+      let phase = engine.recorder.offered(RequestSnapshot(id, operation), at: engine.now)
+      operations[slot]?.phase = phase
+    }
     loads[l].open.append(id, deadline: engine.now + loads[l].timeout)
     scheduleClientExpiry(l, &engine)
     return id
@@ -96,6 +103,9 @@ extension Clients {
   ) {
     let now = engine.now
     guard operations[id.slot]?.beginAttempt(at: m, now) != nil else { return }
+    if loads[l].plan.failsOver, let operation = operations[id.slot], operation.kind.isWrite {
+      operations[id.slot]?.key = engine.keys.key(operation.key, writtenIn: engine.runtimes[m].group)
+    }
     if loads[l].plan.session != nil, let key = operations[id.slot]?.key {
       operations[id.slot]?.seen = loads[l].session.place(of: key)
     }
@@ -110,7 +120,7 @@ extension Clients {
     engine.recorder.sent(
       .client, from: loads[l].plan.region, to: engine.runtimes[m].station.region, bytes: bytes,
       at: now)
-    let stream = loads[l].toMember[engine.groups[loads[l].group].position(of: m)]
+    let stream = loads[l].toMember[loads[l].pathIndex(of: m)]
     guard case .arrives(let arrival) = engine.network.send(on: stream, bytes: bytes, at: now) else {
       return
     }
@@ -175,7 +185,7 @@ extension Clients {
     _ event: Event, _ l: LoadPlace, from m: MemberPlace, bytes: Int, _ engine: inout Engine
   ) {
     let now = engine.now
-    let stream = loads[l].fromMember[engine.groups[loads[l].group].position(of: m)]
+    let stream = loads[l].fromMember[loads[l].pathIndex(of: m)]
     engine.recorder.sent(
       .client, from: engine.runtimes[m].station.region, to: loads[l].plan.region, bytes: bytes,
       at: now)

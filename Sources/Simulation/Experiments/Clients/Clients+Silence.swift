@@ -9,16 +9,16 @@ extension Clients {
   mutating func reviewSilence(_ engine: inout Engine) {
     for l in loads.indices {
       guard let patience = loads[l].plan.keepAlive else { continue }
-      for (position, m) in engine.groups[loads[l].group].members.enumerated() {
+      for (position, m) in loads[l].members.enumerated() {
         let isSilent =
           engine.runtimes[m].isPaused || engine.network.isCut(loads[l].toMember[position])
           || engine.network.isCut(loads[l].fromMember[position])
         guard isSilent else {
-          loads[l].silentSince[position] = nil
+          loads[l].silentSince[m] = nil
           continue
         }
-        guard loads[l].silentSince[position] == nil else { continue }
-        loads[l].silentSince[position] = engine.now
+        guard loads[l].silentSince[m] == nil else { continue }
+        loads[l].silentSince[m] = engine.now
         engine.agenda.schedule(
           .connectionSilent(load: l, member: m), at: engine.now + patience, .client,
           actor: engine.actors.clients(of: l))
@@ -29,7 +29,7 @@ extension Clients {
   /// Whether clients of load `l` still wait for a sign of member `m`, which is silent.
   mutating func isHoldingOn(to m: MemberPlace, _ l: LoadPlace, _ engine: inout Engine) -> Bool {
     guard let patience = loads[l].plan.keepAlive,
-      let since = loads[l].silentSince[engine.groups[loads[l].group].position(of: m)]
+      let since = loads[l].silentSince[m]
     else { return false }
     return engine.now - since < patience
   }
@@ -45,8 +45,7 @@ extension Clients {
 extension World {
   /// Clients of load `l` close their connection to member `m` if it has been silent all the time.
   mutating func loseConnection(of l: LoadPlace, to m: MemberPlace) {
-    let position = engine.groups[clients.loads[l].group].position(of: m)
-    guard clients.loads[l].silentSince[position] != nil,
+    guard clients.loads[l].silentSince[m] != nil,
       !clients.isHoldingOn(to: m, l, &engine)
     else { return }
     clients.loads[l].endpoints.failed(m, at: engine.now)

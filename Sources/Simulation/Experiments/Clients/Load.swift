@@ -14,9 +14,12 @@ struct Load: Sendable {
   /// Where clients outside of all clusters look names up, the nearest first; else empty.
   var nameServers: [NameServer] = []
   var endpoints: Endpoints<MemberPlace>
-  /// With `keepAlive`: since when nothing comes from a member, by position in the group.
-  var silentSince: [Int: SimTime] = [:]
-  /// Path to each member of the endpoints' list, and back; indexed by position in the group.
+  /// With `keepAlive`: the time since which each member has been unresponsive.
+  var silentSince: [MemberPlace: SimTime] = [:]
+  /// The members to which it has paths, in ascending order without gaps: those of its cluster, or
+  /// of all clusters if its clients can switch.
+  let members: [MemberPlace]
+  /// The path to each of `members`, and back.
   var toMember: [PathID]
   var fromMember: [PathID]
   /// Delays between wire and process: of requests at a member, and of answers at the client.
@@ -45,6 +48,9 @@ struct Load: Sendable {
 
   var caller: ServiceClient
   var session = ClientSession()
+
+  /// Returns the index of member `m` in `toMember` and `fromMember`.
+  func pathIndex(of m: MemberPlace) -> Int { m.number - members[0].number }
 
   mutating func nextValue() -> Value {
     written += 1

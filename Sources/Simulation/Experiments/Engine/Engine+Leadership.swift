@@ -16,6 +16,7 @@ extension Engine {
       note(.leaderLost, nominal, term)
     }
     guard leader != before else { return }
+    hasChangedState = true
     groups[g].leadership.changed(to: leader, at: now)
     if let leader {
       if !isElected { note(.leaderRegained, leader, term) }
@@ -27,17 +28,19 @@ extension Engine {
   mutating func reviewLeaderships() { for g in groups.indices { reviewLeadership(of: g) } }
 
   /// Whether a majority of the voters, as `leader` knows them, hear it and are heard.
-  private mutating func isReachable(_ leader: MemberPlace, in g: ClusterID) -> Bool {
+  mutating func isReachable(_ leader: MemberPlace, in g: ClusterID) -> Bool {
     guard members[leader].isUp, !runtimes[leader].isPaused else { return false }
-    let group = groups[g]
-    let own = group.position(of: leader)
-    let reached = group.members.enumerated().map { position, m in
-      m == leader
-        || members[m].isUp && !runtimes[m].isPaused
-          && !network.isCut(runtimes[leader].toPeer[position])
-          && !network.isCut(runtimes[m].toPeer[own])
-    }
+    let reached = groups[g].members.map { areConnected(leader, $0) }
     return members[leader].node.configuration.voters.result(of: Reached(members: reached)) == .won
+  }
+
+  /// Returns whether member `m` is running and can exchange messages with its peer `leader`.
+  mutating func areConnected(_ leader: MemberPlace, _ m: MemberPlace) -> Bool {
+    let g = runtimes[m].group
+    return m == leader
+      || members[m].isUp && !runtimes[m].isPaused
+        && !network.isCut(runtimes[leader].toPeer[groups[g].position(of: m)])
+        && !network.isCut(runtimes[m].toPeer[groups[g].position(of: leader)])
   }
 
   private struct Reached: CastVotes {

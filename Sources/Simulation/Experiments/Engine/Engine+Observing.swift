@@ -26,21 +26,25 @@ extension Engine {
     }
   }
 
-  /// Member `m` started, or is joined to its group again: it is timed until it has what the group
-  /// has now.
-  mutating func watchCatchUp(of m: MemberPlace) {
+  /// Starts timing member `m`, which has restarted or reconnected, until it has applied all that
+  /// its group has now. `startUp` is the time that it has already spent opening its database.
+  mutating func watchCatchUp(of m: MemberPlace, startUp: SimDuration = .zero) {
     let target = groups[runtimes[m].group].appliedHigh
     guard members[m].isUp, members[m].appliedIndex < target else { return }
-    runtimes[m].catchingUp = (target, now)
+    runtimes[m].catchingUp = (target, now - startUp)
   }
 
   mutating func noteCaughtUp(_ m: MemberPlace) {
-    guard let (target, since) = runtimes[m].catchingUp, members[m].appliedIndex >= target else {
-      return
-    }
+    guard let target = runtimes[m].catchingUp?.to, members[m].appliedIndex >= target else { return }
+    closeCatchUp(of: m, at: now)
+  }
+
+  /// Records the catch-up of member `m`, if one is in progress, as lasting until `end`.
+  mutating func closeCatchUp(of m: MemberPlace, at end: SimTime) {
+    guard let since = runtimes[m].catchingUp?.since, members[m].isUp else { return }
     runtimes[m].catchingUp = nil
     recorder.catchUps[runtimes[m].group][runtimes[m].station.region].record(
-      (now - since).nanoseconds)
+      (end - since).nanoseconds)
   }
 
   /// Gathers what happens to group `g` from now on.

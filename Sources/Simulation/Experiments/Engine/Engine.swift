@@ -45,6 +45,8 @@ struct Engine {
 
   // Observers.
   var recorder: Recorder
+  /// Whether a leader, a role or a fault has changed since downtime was last sampled.
+  var hasChangedState = false
   var elections = ElectionSafety()
   var probe: Probe?
   var story: StoryTeller?

@@ -12,6 +12,7 @@ struct Group: Sendable {
   var books: GroupBooks
   var watch = LeaderWatch()
   var leadership = LeadershipMeter()
+  var elections = ElectionTracker()
   /// Highest index any of its members applied: what was committed for all to see.
   var appliedHigh: LogIndex = 0
   /// Entries that some member applied, each counted once.

@@ -52,6 +52,8 @@ struct MemberRuntime: Sendable {
   /// When its process, which starts, will be ready to take part; and with which options.
   var startsAt: SimTime?
   var startsWith: MemberOptions?
+  /// The time at which its process last began to open its database.
+  var launchedAt = SimTime.zero
   /// It was told to stop and takes no more requests.
   var isDraining = false
   /// Events that wait until it is no longer paused.

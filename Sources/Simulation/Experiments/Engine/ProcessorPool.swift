@@ -6,6 +6,9 @@ struct ProcessorPool: Sendable {
 
   init(count: Int) { freeAt = Array(repeating: .zero, count: max(1, count)) }
 
+  /// Returns how long work that arrives at `now` has to wait for a processor.
+  func backlog(at now: SimTime) -> SimDuration { max(.zero, (freeAt.min() ?? now) - now) }
+
   /// Drops all work.
   mutating func reset() { for i in freeAt.indices { freeAt[i] = .zero } }
 

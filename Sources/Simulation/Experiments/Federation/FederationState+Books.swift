@@ -22,6 +22,7 @@ extension FederationState {
   /// Records the deletions that are still open when the run ends.
   mutating func closeDeletions(at end: SimTime, _ engine: inout Engine) {
     let waiting = terminating.sorted { $0.key.index < $1.key.index }
+    if setup.placement?.deletion == .foreground { lag.pendingDeletions = Int64(waiting.count) }
     for (_, since) in waiting where since >= engine.measuredFrom {
       engine.recorder.federation.deleted(after: end - since)
     }

@@ -19,6 +19,8 @@ extension FederationState {
     closeShared(&engine)
     checkRest(at: end, &engine)
     closeExports(&engine)
+    placeQueuedObjects(&engine)
+    countUndelivered(&engine)
     guard let ledger = engine.ledger else { return }
     let n = engine.plan.regions.count
     engine.recorder.federation.unseen = Array(repeating: 0, count: n * n)
@@ -40,6 +42,19 @@ extension FederationState {
       // Not yet converged counts as at least the time since the fault ended.
       engine.recorder.federation.convergence =
         max(ledger.convergence(of: last.mark) ?? end, lateUntil) - last.at
+    }
+  }
+
+  /// Expects the objects that are still queued at the hub in the clusters that would get them, so
+  /// that they count as missing there.
+  private mutating func placeQueuedObjects(_ engine: inout Engine) {
+    guard let hub = setup.authority else { return }
+    let now = engine.now
+    for object in engine.keys.catalogue.keys(ownedBy: hub)
+    where engine.ledger?.isThere(object) == true {
+      for cluster in planes[hub].intendedClusters(of: object, engine.keys.catalogue) {
+        engine.ledger?.place(object, at: ReplicaID(cluster), now: now)
+      }
     }
   }
 

@@ -53,8 +53,16 @@ extension FederationState {
     let workload = pods.services[mutation.key]
     if owner == g {
       changedAt = now
+      let awaitsPlacement =
+        g == setup.authority && engine.ledger?.isPlacedAnywhere(mutation.key) == false
+        && engine.ledger?.awaitsPlacement(mutation.key) == false
+        && !planes[g].intendedClusters(of: mutation.key, engine.keys.catalogue).isEmpty
       engine.ledger?.committed(
-        mutation.key, identity: mutation.identity, revision: revision, from: replica, at: now)
+        mutation.key, identity: mutation.identity, revision: revision, from: replica, at: now,
+        awaitsPlacement: awaitsPlacement)
+      if now >= engine.measuredFrom {
+        lag.changes[engine.groupRegion(g), default: .init()].made += 1
+      }
       if mutation.identity == nil { letGo(mutation.key, &engine) }
       return
     }
@@ -141,7 +149,8 @@ extension FederationState {
         }
         // What was deleted meanwhile comes and goes, and nobody is expected to show it.
         if engine.members[m].store.record(of: meaning.object) != nil {
-          engine.ledger?.place(meaning.object, at: ReplicaID(member))
+          engine.ledger?.place(meaning.object, at: ReplicaID(member), now: now)
+          finishPlacing(meaning.object, by: g, &engine)
         }
       } else if engine.members[m].store.record(of: meaning.object) != nil {
         checkKept(meaning.object, without: member, store: m, revision, &engine)
@@ -160,6 +169,16 @@ extension FederationState {
     case .binding, .status, .work: checkCause(&engine)
     default: break
     }
+  }
+
+  /// Tells the ledger when `hub` has created the `Work` of `object` for every cluster that it
+  /// chose.
+  private mutating func finishPlacing(_ object: KeyID, by hub: ClusterID, _ engine: inout Engine) {
+    guard engine.ledger?.awaitsPlacement(object) == true,
+      planes[hub].intendedClusters(of: object, engine.keys.catalogue).reversed()
+        .allSatisfy({ engine.ledger?.isPlaced(object, at: ReplicaID($0)) == true })
+    else { return }
+    engine.ledger?.finishPlacing(object)
   }
 
   /// Settles objects that were deleted before the clusters behind a broker heard of them: a cluster
@@ -242,8 +261,9 @@ extension FederationState {
 
   mutating func recordLag(_ sample: LagSample, _ engine: inout Engine) {
     guard sample.acknowledgedAt >= engine.measuredFrom else { return }
-    engine.recorder.synchronized(
+    engine.recorder.federation.synchronized(
       from: engine.groupRegion(ClusterID(Int(sample.source.index))),
-      to: engine.groupRegion(ClusterID(Int(sample.replica.index))), lag: sample.lag)
+      to: engine.groupRegion(ClusterID(Int(sample.replica.index))), lag: sample.lag,
+      acknowledgedAt: sample.acknowledgedAt)
   }
 }

@@ -40,6 +40,7 @@ struct FederationState: Sendable {
   var openCommits: PlaceTable<ClusterID, DeadlineQueue<CommitNumber>>
   var effects: [PlaneEffect] = []
   var failover = FailoverWatch()
+  var lag = LagMonitor()
   /// Copies that are not what their hub ordered; nil where nobody changes any by hand.
   var drifts: [Drift]?
   /// Convergence marks set when faults ended, with the instant.

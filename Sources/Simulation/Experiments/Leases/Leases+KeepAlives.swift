@@ -175,9 +175,7 @@ extension Leases {
     let g = engine.runtimes[m].group
     for (lease, count, index) in engine.output.revoked where index > engine.groups[g].appliedHigh {
       engine.recorder.keysExpired[g] += Int64(count)
-      if let age = watch.age(of: lease, at: engine.now) {
-        engine.recorder.leaseExpiry[g].record(age.nanoseconds)
-      }
+      recordExpiry(of: lease, in: g, at: engine.now, &engine)
       // Older releases are known for it (etcd-io/etcd issue 15247).
       if engine.groups[g].plan.version.confirmsBeforeRevoking,
         let text = watch.expired(lease, at: engine.now)

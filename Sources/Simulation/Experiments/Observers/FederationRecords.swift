@@ -10,6 +10,8 @@ struct FederationRecords: Sendable {
   private var staleness: [Histogram]
   private var behind: [Histogram]
   private var lag: [Histogram]
+  /// The same for the changes that were acknowledged in each window that an expectation names.
+  private var windowLags: [(window: ExpectRule.Window, lag: [Histogram])] = []
   /// By reading region.
   private var stale: [Int64]
   /// By region; nil where no client has a session.
@@ -67,6 +69,7 @@ struct FederationRecords: Sendable {
     stale = Array(repeating: 0, count: regionCount)
     lookups = Array(repeating: Lookups(), count: regionCount)
     calls = Array(repeating: Calls(), count: regionCount)
+    windowLags = plan.recordedWindows(of: .syncLag).map { ($0, lag) }
   }
 
   mutating func read(from: Int, to: Int, age: SimDuration, versionsBehind: Int) {
@@ -79,8 +82,11 @@ struct FederationRecords: Sendable {
 
   mutating func refused(region: Int, count: Int) { refusals[region]? += Int64(count) }
 
-  mutating func synchronized(from: Int, to: Int, lag: SimDuration) {
+  mutating func synchronized(from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime) {
     self.lag[from * regionCount + to].record(lag.nanoseconds)
+    for w in windowLags.indices where windowLags[w].window.contains(acknowledgedAt.nanoseconds) {
+      windowLags[w].lag[from * regionCount + to].record(lag.nanoseconds)
+    }
   }
 
   /// An answer named endpoints that had been gone for a while or, with nil, were all there.
@@ -173,6 +179,11 @@ struct FederationRecords: Sendable {
       result.append(
         MetricRecord(metric: metric, labels: labels, value: .distribution(histograms[cell])))
     }
+    for (window, lag) in windowLags where lag[cell].count > 0 {
+      result.append(
+        MetricRecord(
+          metric: .syncLag, labels: labels, window: window, value: .distribution(lag[cell])))
+    }
     guard !unseen.isEmpty, plan.federation != nil, from != to else { return }
     result.append(
       MetricRecord(metric: .federationUnseen, labels: labels, value: .scalar(unseen[cell])))
@@ -233,10 +244,6 @@ extension Recorder {
       steps.record(staleness: age, from: from, to: to, at: now)
     }
     federation.read(from: from, to: to, age: age, versionsBehind: versionsBehind)
-  }
-
-  mutating func synchronized(from: Int, to: Int, lag: SimDuration) {
-    federation.synchronized(from: from, to: to, lag: lag)
   }
 
   mutating func resolved(region: Int, isLocal: Bool, goneFor time: SimDuration?, at now: SimTime) {

@@ -4,7 +4,7 @@ import SimKernel
 /// No lease expires before its time to live has passed since it was granted or renewed (L1). It
 /// watches only.
 struct LeaseWatch: Sendable {
-  private struct Life: Sendable {
+  struct Life: Sendable {
     var ttl: SimDuration
     var renewed: SimTime
   }
@@ -16,9 +16,12 @@ struct LeaseWatch: Sendable {
     lives[lease] = Life(ttl: .seconds(ttl), renewed: now)
   }
 
-  /// The time since `lease` was last renewed.
-  func age(of lease: KeyLeaseID, at now: SimTime) -> SimDuration? {
-    lives[lease].map { now - $0.renewed }
+  /// Returns the TTL and the last renewal of `lease`; nil if it has ended.
+  func life(of lease: KeyLeaseID) -> Life? { lives[lease] }
+
+  /// Returns the leases whose TTL has passed at `now`, in ascending order.
+  func expiredLeases(at now: SimTime) -> [KeyLeaseID] {
+    lives.filter { $0.value.renewed + $0.value.ttl < now }.keys.sorted { $0.rawValue < $1.rawValue }
   }
 
   mutating func ended(_ lease: KeyLeaseID) { lives[lease] = nil }

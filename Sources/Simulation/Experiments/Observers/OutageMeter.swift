@@ -1,3 +1,4 @@
+import Results
 import SimKernel
 
 /// The periods in which requests were offered in a region and none succeeded.
@@ -13,14 +14,31 @@ struct OutageMeter: Sendable {
   private(set) var longest = SimDuration.zero
   /// The sum of all periods that were long for this service.
   private(set) var unserved = SimDuration.zero
+  /// The stages of `unserved`.
+  private(set) var stages = DowntimeTally()
+  /// The request that was offered last.
+  private(set) var newest: RequestSnapshot?
 
   init(from start: SimTime) { lastSuccess = start }
 
   /// The time without an answer that counts as an outage.
   var patience: SimDuration { max(Self.least, usual * 3) }
 
-  mutating func offered(at time: SimTime) {
+  /// The time since which clients have been waiting for a success; nil if they are not waiting.
+  var gapStart: SimTime? { firstOffer.map { max($0, lastSuccess) } }
+
+  mutating func offered(_ request: RequestSnapshot, at time: SimTime) {
     if firstOffer == nil { firstOffer = time }
+    newest = request
+  }
+
+  mutating func failed(_ id: OperationID, _ operation: Operation, call: ServiceCall?) {
+    if newest?.id == id { newest?.update(from: operation, call: call) }
+  }
+
+  /// Attributes the current gap to `wait` from `now` on.
+  mutating func enter(_ wait: DowntimeTally.Wait, at now: SimTime) {
+    if let gapStart { stages.enter(wait, at: now, gapStart: gapStart) }
   }
 
   mutating func succeeded(at time: SimTime, after latency: SimDuration) {
@@ -39,16 +57,20 @@ struct OutageMeter: Sendable {
   mutating func finish(at end: SimTime) { close(at: end) }
 
   private mutating func close(at time: SimTime) {
-    guard let offer = firstOffer else { return }
-    let stretch = time - max(offer, lastSuccess)
-    longest = max(longest, stretch)
-    if stretch >= patience { unserved += stretch }
+    guard let gapStart else { return }
+    let gap = time - gapStart
+    longest = max(longest, gap)
     firstOffer = nil
+    guard gap >= patience, let member = newest?.member else { return stages.discard() }
+    unserved += gap
+    stages.count(from: gapStart, to: time, fallback: .init(stage: .slowRequests, member: member))
   }
 }
 
 /// The outages of a region's clients: of reads, of writes, and of all that they ask for.
 struct RegionOutages: Sendable {
+  enum Scope: CaseIterable { case reads, writes, all }
+
   private(set) var reads: OutageMeter
   private(set) var writes: OutageMeter
   private(set) var all: OutageMeter
@@ -58,9 +80,31 @@ struct RegionOutages: Sendable {
     all = OutageMeter(from: start)
   }
 
-  mutating func offered(isRead: Bool, at time: SimTime) {
-    if isRead { reads.offered(at: time) } else { writes.offered(at: time) }
-    all.offered(at: time)
+  subscript(scope: Scope) -> OutageMeter {
+    _read {
+      switch scope {
+      case .reads: yield reads
+      case .writes: yield writes
+      case .all: yield all
+      }
+    }
+    _modify {
+      switch scope {
+      case .reads: yield &reads
+      case .writes: yield &writes
+      case .all: yield &all
+      }
+    }
+  }
+
+  mutating func offered(_ request: RequestSnapshot, at time: SimTime) {
+    self[request.kind.isRead ? .reads : .writes].offered(request, at: time)
+    all.offered(request, at: time)
+  }
+
+  mutating func failed(_ id: OperationID, _ operation: Operation, call: ServiceCall?) {
+    self[operation.kind.isRead ? .reads : .writes].failed(id, operation, call: call)
+    all.failed(id, operation, call: call)
   }
 
   mutating func succeeded(isRead: Bool, at time: SimTime, after latency: SimDuration) {

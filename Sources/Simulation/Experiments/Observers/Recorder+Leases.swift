@@ -22,15 +22,17 @@ extension Recorder {
     }
     for (g, group) in zip(keysExpired.indices, plan.groups)
     where holding.contains(where: { groupOfLoad[$0] == g }) {
-      result.append(
-        MetricRecord(
-          metric: .leaseKeysExpired, labels: Labels([.init(.cluster, group.name)]),
-          value: .scalar(keysExpired[g])))
-      guard leaseExpiry[g].count > 0 else { continue }
-      result.append(
-        MetricRecord(
-          metric: .leaseExpiry, labels: Labels([.init(.cluster, group.name)]),
-          value: .distribution(leaseExpiry[g])))
+      let cluster = Labels.Pair(.cluster, group.name)
+      func add(_ metric: Metric, _ value: MetricRecord.Value, _ more: [Labels.Pair] = []) {
+        result.append(MetricRecord(metric: metric, labels: Labels([cluster] + more), value: value))
+      }
+      add(.leaseKeysExpired, .scalar(keysExpired[g]))
+      add(.leasesPending, .scalar(leaseExpiry[g].pending))
+      if leaseExpiry[g].ages.count > 0 { add(.leaseExpiry, .distribution(leaseExpiry[g].ages)) }
+      for cause in LeaseDelay.allCases {
+        guard let times = leaseExpiry[g].overdue[cause] else { continue }
+        add(.leaseOverdue, .distribution(times), [.init(.kind, cause.rawValue)])
+      }
     }
   }
 }

@@ -6,18 +6,20 @@ import SimKernel
 import Statistics
 
 extension Recorder {
-  /// Returns the metric records of the run in ascending order.
-  func records(groups: PlaceTable<ClusterID, Group>, simulatedUntil end: SimTime) -> [MetricRecord]
-  {
-    var result: [MetricRecord] = []
+  /// Returns the metric records of the run, together with `others`, in ascending order.
+  func records(
+    groups: PlaceTable<ClusterID, Group>, simulatedUntil end: SimTime, adding others: [MetricRecord]
+  ) -> [MetricRecord] {
+    var result = others
+    let isOverloaded = others.contains(where: \.isRequestOverload)
     for w in 0...windows.count {
       let window = w == 0 ? nil : windows[w - 1]
       appendLatencies(window: w == 0 ? nil : w - 1, to: &result)
-      appendCounts(w, window, until: end, to: &result)
+      appendCounts(w, window, until: end, isOverloaded: isOverloaded, to: &result)
       appendErrors(w, window, to: &result)
       watches.append(w, window, self, to: &result)
     }
-    appendOutages(to: &result)
+    appendOutages(groups, to: &result)
     appendGroups(groups, to: &result)
     appendSteps(groups, to: &result)
     appendDisks(to: &result)
@@ -51,9 +53,11 @@ extension Recorder {
         let counts = own.map { phaseCounts[$0][phase.index] }
         let succeeded = counts.reduce(0) { $0 + $1.succeeded }
         let failed = counts.reduce(0) { $0 + $1.failed }
+        let pending = counts.reduce(0) { $0 + $1.pending }
         for (metric, value) in [
-          (Metric.operationsOffered, succeeded + failed), (.operationsSucceeded, succeeded),
-          (.operationsFailed, failed),
+          (Metric.operationsOffered, succeeded + failed + pending),
+          (.operationsSucceeded, succeeded),
+          (.operationsFailed, failed), (.operationsPending, pending),
         ] {
           result.append(
             MetricRecord(metric: metric, labels: labels, phase: phase, value: .scalar(value)))
@@ -93,7 +97,7 @@ extension Recorder {
   }
 
   private func appendCounts(
-    _ w: Int, _ window: ExpectRule.Window?, until end: SimTime,
+    _ w: Int, _ window: ExpectRule.Window?, until end: SimTime, isOverloaded: Bool,
     to result: inout [MetricRecord]
   ) {
     let from = max(window?.from ?? 0, measuredFrom.nanoseconds)
@@ -104,6 +108,7 @@ extension Recorder {
         sum.offered += counts[l][w].offered
         sum.succeeded += counts[l][w].succeeded
         sum.failed += counts[l][w].failed
+        sum.pending += counts[l][w].pending
         sum.completed += counts[l][w].completed
         sum.completedWrites += counts[l][w].completedWrites
       }
@@ -119,14 +124,23 @@ extension Recorder {
       add(.operationsOffered, sum.offered)
       add(.operationsSucceeded, sum.succeeded)
       add(.operationsFailed, sum.failed)
-      if sum.offered > 0 { add(.okRatio, sum.succeeded * 1_000_000 / sum.offered) }
+      add(.operationsPending, sum.pending)
+      let counted = sum.offered - (isOverloaded ? 0 : sum.pending)
+      if counted > 0 { add(.okRatio, sum.succeeded * 1_000_000 / counted) }
       if window == nil, let share = availability[region].unservedShare { add(.unavailable, share) }
       add(.okRate, rate(sum.completed))
       add(.writeRate, rate(sum.completedWrites))
     }
   }
 
-  private func appendOutages(to result: inout [MetricRecord]) {
+  private func appendOutages(
+    _ groups: PlaceTable<ClusterID, Group>, to result: inout [MetricRecord]
+  ) {
+    // Without any disturbance, the longest gap between successes is ordinary latency.
+    let isUndisturbed =
+      service.disturbances.isEmpty && counts.allSatisfy { $0[0].failed == 0 }
+      && groups.allSatisfy { $0.leadership.leaderless == .zero && $0.watch.elected <= 1 }
+    let members = plan.groups.flatMap { group in group.members.map { "\(group.name)/\($0.name)" } }
     for (g, group) in zip(outages.indices, plan.groups) {
       for region in plan.regions.indices
       where groupOfLoad.indices.contains(where: {
@@ -140,10 +154,17 @@ extension Recorder {
           result.append(
             MetricRecord(metric: metric, labels: labels, value: .scalar(time.nanoseconds)))
         }
-        add(.outage, labels, max(found.reads.longest, found.writes.longest))
-        add(.unserved, labels, found.all.unserved)
-        for (kind, meter) in [("read", found.reads), ("write", found.writes)] {
-          add(.unserved, Labels(labels.pairs + [.init(.operation, kind)]), meter.unserved)
+        let isHealthy = isUndisturbed && max(found.reads.unserved, found.writes.unserved) == .zero
+        add(.outage, labels, isHealthy ? .zero : max(found.reads.longest, found.writes.longest))
+        for (kind, meter) in [(nil, found.all), ("read", found.reads), ("write", found.writes)] {
+          let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
+          add(.unserved, Labels(pairs), meter.unserved)
+          for (wait, time) in meter.stages.total {
+            let stage: [Labels.Pair] = [
+              .init(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),
+            ]
+            add(.downtimeStage, Labels(pairs + stage), time)
+          }
         }
       }
     }
@@ -188,6 +209,7 @@ extension Recorder {
   private func appendDisks(to result: inout [MetricRecord]) {
     let tables: [(Metric, PlaceTable<ClusterID, [Histogram]>)] = [
       (.walFsync, fsync), (.backendCommit, backendCommits), (.catchUp, catchUps),
+      (.startUp, startUps),
     ]
     for (g, group) in zip(fsync.indices, plan.groups) {
       for (metric, table) in tables {

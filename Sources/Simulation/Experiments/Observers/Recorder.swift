@@ -62,6 +62,8 @@ struct Recorder: Sendable {
   var backendCommits: PlaceTable<ClusterID, [Histogram]>
   /// Times that members of each group and region needed to catch up.
   var catchUps: PlaceTable<ClusterID, [Histogram]>
+  /// Times that members of each group and region needed to open their databases.
+  var startUps: PlaceTable<ClusterID, [Histogram]>
   /// By kind, from * regions + to.
   var traffic: [[Traffic]]
   /// Bytes sent before the measured time, by from * regions + to.
@@ -76,8 +78,7 @@ struct Recorder: Sendable {
   var watches: WatchRecords
   var leases: PlaceTable<LoadPlace, (granted: Int64, lost: Int64)>
   var keysExpired: PlaceTable<ClusterID, Int64>
-  /// Ages that leases had when they were revoked.
-  var leaseExpiry: PlaceTable<ClusterID, Histogram>
+  var leaseExpiry: PlaceTable<ClusterID, LeaseExpiries>
   var events: [TimelineEvent] = []
   var violations: [Violation] = []
   var promises = PromiseCounts()
@@ -91,6 +92,7 @@ struct Recorder: Sendable {
   struct PhaseCounts: Sendable {
     var succeeded: Int64 = 0
     var failed: Int64 = 0
+    var pending: Int64 = 0
   }
   /// The latency parts of some operations, and the members that decided them.
   struct OperationWays: Sendable {
@@ -103,6 +105,7 @@ struct Recorder: Sendable {
     var offered: Int64 = 0
     var succeeded: Int64 = 0
     var failed: Int64 = 0
+    var pending: Int64 = 0
     /// Successes and successful writes by when they ended, for rates.
     var completed: Int64 = 0
     var completedWrites: Int64 = 0
@@ -115,8 +118,7 @@ struct Recorder: Sendable {
     self.plan = plan
     measuredFrom = plan.measuresOnceServing ? .distantFuture : .zero + plan.warmup
     end = .zero + plan.duration
-    let stretches = plan.rules.flatMap { [$0.window, $0.against?.window] }
-    windows = Array(Set(stretches.compactMap(\.self))).sorted()
+    windows = plan.recordedWindows(of: nil)
     steps = StepSeries(from: .zero, to: end, regions: plan.regions.map(\.name))
     let loads = plan.loads.count
     let regions = plan.regions.count
@@ -141,7 +143,8 @@ struct Recorder: Sendable {
     fsync = PlaceTable(repeating: perRegion, count: plan.groups.count)
     backendCommits = fsync
     catchUps = fsync
-    leaseExpiry = PlaceTable(repeating: Histogram(), count: plan.groups.count)
+    startUps = fsync
+    leaseExpiry = PlaceTable(repeating: LeaseExpiries(), count: plan.groups.count)
     leases = PlaceTable(repeating: (0, 0), count: loads)
     keysExpired = PlaceTable(repeating: 0, count: plan.groups.count)
     stepResults = Array(repeating: nil, count: plan.steps.count)
@@ -167,12 +170,13 @@ struct Recorder: Sendable {
   }
 
   /// An operation begins; the phase that it belongs to so far.
-  mutating func offered(_ load: LoadPlace, isRead: Bool, at intended: SimTime) -> RunPhase {
+  mutating func offered(_ request: RequestSnapshot, at intended: SimTime) -> RunPhase {
+    let load = request.load
     counts[load][0].offered += 1
     for (w, window) in windows.enumerated() where window.contains(intended.nanoseconds) {
       counts[load][w + 1].offered += 1
     }
-    outages[groupOfLoad[load]][plan.loads[load].region].offered(isRead: isRead, at: intended)
+    outages[groupOfLoad[load]][plan.loads[load].region].offered(request, at: intended)
     return service.offered(load, at: intended)
   }
 
@@ -228,25 +232,6 @@ struct Recorder: Sendable {
     return update.earlier
   }
 
-  /// An operation still open at the end: it failed.
-  mutating func leftOpen(_ operation: Operation, load: LoadPlace, at end: SimTime) {
-    guard operation.isMeasured else { return }
-    let age = end - operation.intended
-    guard age >= outages[groupOfLoad[load]][plan.loads[load].region].all.patience else {
-      retract(operation, load)
-      return
-    }
-    var operation = operation
-    operation.failure = .unanswered
-    _ = count(operation, load, age.nanoseconds, succeeded: false)
-  }
-
-  /// The clients of a region are lost with it: what they asked for counts for nothing.
-  mutating func abandoned(_ operations: [Operation], load: LoadPlace, at now: SimTime) {
-    for operation in operations where operation.isMeasured { retract(operation, load) }
-    outages[groupOfLoad[load]][plan.loads[load].region].abandon(at: now)
-  }
-
   /// Some clients of a region are lost with it, or back.
   mutating func clients(of region: Int, areGone: Bool, at now: SimTime) {
     if areGone {
@@ -271,16 +256,6 @@ struct Recorder: Sendable {
     }
   }
 
-  /// An operation cut short by the end of the run was never really offered.
-  private mutating func retract(_ operation: Operation, _ load: LoadPlace) {
-    service.withdrawn(load, intended: operation.intended, in: operation.phase)
-    counts[load][0].offered -= 1
-    for (w, window) in windows.enumerated()
-    where window.contains(operation.intended.nanoseconds) {
-      counts[load][w + 1].offered -= 1
-    }
-  }
-
   private mutating func note(
     _ latency: Int64, _ metric: Int, _ load: LoadPlace, _ intended: SimTime, _ phase: RunPhase
   ) {
@@ -301,7 +276,7 @@ struct Recorder: Sendable {
   }
 
   /// Counts an operation that ended, and says to which phase it belongs.
-  private mutating func count(
+  mutating func count(
     _ operation: Operation, _ load: LoadPlace, _ latency: Int64, succeeded: Bool
   ) -> RunPhase {
     let phase = service.ended(

@@ -101,6 +101,11 @@ struct ServiceWatch: Sendable {
     return .fault
   }
 
+  /// Returns the phase of an operation that was offered in `own` and has lasted until now.
+  func phase(ofOperationAt intended: SimTime, offeredIn own: RunPhase) -> RunPhase {
+    began.map { intended < $0 } == true ? .fault : own
+  }
+
   /// The phase of an operation that ends: its own, or that of a fault that began before its end.
   mutating func ended(
     _ load: LoadPlace, intended: SimTime, in own: RunPhase, latency: Int64, succeeded: Bool
@@ -118,7 +123,7 @@ struct ServiceWatch: Sendable {
     return .fault
   }
 
-  /// An operation is forgotten: its client is lost, or the run ends soon after its beginning.
+  /// An operation is forgotten because its client is lost.
   mutating func withdrawn(_ load: LoadPlace, intended: SimTime, in own: RunPhase) {
     let second = intended.nanoseconds / 1_000_000_000
     guard own == .fault, isJudged(second) else { return }

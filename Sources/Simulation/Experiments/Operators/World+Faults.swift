@@ -11,6 +11,7 @@ extension World {
   /// A fault begins or ends.
   mutating func strike(_ index: Int, begins: Bool) {
     let fault = engine.plan.faults[index]
+    engine.hasChangedState = true
     if begins {
       guard !engine.faults.hasBegun[index] else { return }
       engine.faults.hasBegun[index] = true

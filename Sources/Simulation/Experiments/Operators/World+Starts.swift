@@ -4,6 +4,8 @@ import RaftCore
 import RaftHost
 import Results
 import SimKernel
+import SimNetwork
+import Statistics
 
 // How the process of a member starts.
 extension World {
@@ -18,6 +20,7 @@ extension World {
     if engine.runtimes[m].isAwaited { return }
     let ready = engine.now + engine.members[m].openingTime
     engine.runtimes[m].startsAt = ready
+    engine.runtimes[m].launchedAt = engine.now
     if ready == engine.now { return takePart(m) }
     engine.agenda.schedule(.memberStarts(member: m), at: ready, .control, actor: ActorID(m))
   }
@@ -39,7 +42,10 @@ extension World {
     engine.note(.restart, m)
     engine.reviewLeadership(of: engine.runtimes[m].group)
     engine.runtimes[m].upSince = engine.now
-    engine.watchCatchUp(of: m)
+    let startUp = engine.now - engine.runtimes[m].launchedAt
+    engine.recorder.startUps[engine.runtimes[m].group][engine.runtimes[m].station.region].record(
+      startUp.nanoseconds)
+    engine.watchCatchUp(of: m, startUp: startUp)
     federation?.chooseReader(engine.runtimes[m].group, &engine)
     engine.runtimes[m].retryScheduled = nil
     drain(m)

@@ -271,7 +271,7 @@ extension Services {
   }
 
   /// The number of endpoints of `service` at `place` that really serve.
-  private mutating func readyEndpoints(
+  mutating func readyEndpoints(
     of service: ServiceID, at place: Int, _ federation: inout FederationState?,
     _ engine: inout Engine
   ) -> Int {

@@ -29,13 +29,14 @@ struct KeySpace: Sendable {
     var perRegion: Int
   }
 
-  /// `home` is the cluster that owns the objects of each region's clients.
-  init(loads: [LoadPlan], home: [ClusterID], clusterCount: Int) {
+  /// `home` is the cluster that owns the objects of each region's clients. `standbyRegions` get
+  /// keys even without clients, because clients from elsewhere may fail over to them.
+  init(loads: [LoadPlan], home: [ClusterID], clusterCount: Int, standbyRegions: [Int] = []) {
     catalogue = ObjectCatalogue(clusterCount: clusterCount)
     // Who asks for services needs no objects.
     let loads = loads.filter { load in !load.mix.allSatisfy(\.operation.namesService) }
     stretches = Array(repeating: nil, count: home.count)
-    let populated = Set(loads.map(\.region)).sorted()
+    let populated = Set(loads.map(\.region) + standbyRegions).sorted()
     for (place, region) in populated.enumerated() { stretches[region] = place }
     for shelf in Self.shelves(of: loads) {
       let users = loads.filter { Shelf(of: $0) == shelf }
@@ -154,6 +155,13 @@ struct KeySpace: Sendable {
       }
     }
     return [key]
+  }
+
+  /// Returns the key under which `cluster` writes the object of `key`, where all clusters write the
+  /// same objects.
+  func key(_ key: KeyID, writtenIn cluster: ClusterID) -> KeyID {
+    if catalogue.owner(of: key) == cluster { return key }
+    return sharing(key).first { catalogue.owner(of: $0) == cluster } ?? key
   }
 
   /// The first object that clients have.

@@ -42,7 +42,9 @@ extension World {
       loads: plan.loads,
       home: plan.federation?.owner.map { Array(repeating: $0, count: plan.regions.count) }
         ?? Self.homes(plan, runtimes),
-      clusterCount: max(1, groups.count))
+      clusterCount: max(1, groups.count),
+      standbyRegions: plan.loads.contains(where: \.failsOver)
+        ? plan.groups.map { $0.members[0].region } : [])
     var loads = PlaceTable<LoadPlace, Load>()
     for loadPlan in plan.loads {
       var load = Self.load(loadPlan, plan, groups, runtimes, keys, network: &network, seed: seed)
@@ -60,6 +62,7 @@ extension World {
     if plan.loads.contains(where: \.isByHand) { federation?.drifts = [] }
     var recorder = Recorder(plan: plan)
     recorder.groupOfLoad = PlaceTable(loads.map(\.group))
+    queues = QueueMonitor(clusterCount: groups.count, clusters: recorder.groupOfLoad)
     let actors = Actors(members: members.count, loads: loads.count, clusters: groups.count)
     engine = Engine(
       plan: plan, seed: seed, end: .zero + plan.duration, actors: actors,
@@ -203,12 +206,6 @@ extension World {
     let region = whole.regions[plan.region].name
     let key = nameKey("load", plan.name, region)
     let station = Station(region: plan.region, zone: 0, key: key)
-    func streams(_ g: ClusterID, _ network: inout Network) -> (to: [PathID], from: [PathID]) {
-      (
-        groups[g].members.map { network.open(from: station, to: runtimes[$0].station) },
-        groups[g].members.map { network.open(from: runtimes[$0].station, to: station) }
-      )
-    }
     func delay(_ m: MemberPlace) -> Int64 { whole.delay(from: station, to: runtimes[m].station) }
     var group = ClusterID(0)
     switch plan.target {
@@ -217,32 +214,34 @@ extension World {
       let nearest = runtimes.indices.min { (delay($0), $0) < (delay($1), $1) }
       group = nearest.map { runtimes[$0].group } ?? group
     }
-    let (to, from) = streams(group, &network)
+    func byDistance(_ members: [MemberPlace]) -> [MemberPlace] {
+      members.sorted { (delay($0), $0) < (delay($1), $1) }
+    }
+    let asksOtherServers =
+      plan.target == .nearest && plan.mix.contains { $0.operation.namesService }
+      && runtimes[groups[group].firstMember].station.region != plan.region
+    var usable = [group]
+    if asksOtherServers || plan.failsOver {
+      usable += groups.indices.filter { $0 != group }
+        .sorted { (delay(groups[$0].firstMember), $0) < (delay(groups[$1].firstMember), $1) }
+    }
+    let members = usable.sorted().flatMap { groups[$0].members }
+    let to = members.map { network.open(from: station, to: runtimes[$0].station) }
+    let from = members.map { network.open(from: runtimes[$0].station, to: station) }
     let nearestFirst =
       plan.member.map { [groups[group].member(at: $0)] }
-      ?? groups[group].members.sorted { (delay($0), $0) < (delay($1), $1) }
+      ?? (plan.failsOver ? usable : [group]).flatMap { byDistance(groups[$0].members) }
     let own = nearestFirst.first { !groups[group].joinsLater($0) }
-    var servers: [NameServer] = []
-    if plan.target == .nearest, plan.mix.contains(where: { $0.operation.namesService }),
-      runtimes[groups[group].firstMember].station.region != plan.region
-    {
-      let others = groups.indices.filter { $0 != group }
-        .sorted { (delay(groups[$0].firstMember), $0) < (delay(groups[$1].firstMember), $1) }
-      servers = ([group] + others).map { g in
-        let ways = g == group ? (to, from) : streams(g, &network)
-        let members = groups[g].members.sorted { (delay($0), $0) < (delay($1), $1) }
-        return NameServer(
-          group: g, endpoints: Endpoints(nearestFirst: members), toMember: ways.0,
-          fromMember: ways.1)
-      }
+    let servers = (asksOtherServers ? usable : []).map { g in
+      NameServer(group: g, endpoints: Endpoints(nearestFirst: byDistance(groups[g].members)))
     }
     var endpoints = Endpoints(
       nearestFirst: plan.memberChoice == .own ? own.map { [$0] } ?? nearestFirst : nearestFirst,
       inTurn: plan.memberChoice == .inTurn)
-    for m in groups[group].members where groups[group].joinsLater(m) { endpoints.disable(m) }
+    for m in members where groups[runtimes[m].group].joinsLater(m) { endpoints.disable(m) }
     return Load(
       plan: plan, name: plan.name, group: group, nameServers: servers, endpoints: endpoints,
-      toMember: to, fromMember: from, hopThere: .none, hopBack: .none,
+      members: members, toMember: to, fromMember: from, hopThere: .none, hopBack: .none,
       arrivals: ArrivalProcess(plan.arrivals, draws: Draws(seed: seed, .arrivals, key)),
       mix: WeightedChoice(
         plan.mix.map { ($0.operation, $0.weight) }, draws: Draws(seed: seed, .operations, key)),
@@ -264,7 +263,14 @@ extension World {
     case .own: return [load.region]
     case .any: return writers.isEmpty ? [load.region] : writers
     case .others:
-      let others = writers.filter { $0 != load.region }
+      // In a namespace, "others" are the regions that write there, if there are any.
+      let inNamespace = writers.filter { region in
+        region != load.region
+          && plan.loads.contains {
+            $0.region == region && $0.ownership == .own && $0.namespace == load.namespace
+          }
+      }
+      let others = inNamespace.isEmpty ? writers.filter { $0 != load.region } : inNamespace
       return others.isEmpty ? [load.region] : others
     }
   }

@@ -10,6 +10,8 @@ struct WatchRecords: Sendable {
   var relists: PlaceTable<LoadPlace, Int64>
   var resumes: PlaceTable<LoadPlace, Int64>
   var progress: PlaceTable<LoadPlace, Int64>
+  /// Events that had not been received when the run ended.
+  var pending: PlaceTable<LoadPlace, Int64>
   private var listing: PlaceTable<LoadPlace, Histogram>
   /// By load, writer's region, and 0 for the whole run or 1 + window; empty for other loads.
   private var delay: PlaceTable<LoadPlace, [[Histogram]]>
@@ -20,7 +22,7 @@ struct WatchRecords: Sendable {
   init(plan: Plan, windows: Int) {
     let count = plan.loads.count
     events = PlaceTable(repeating: 0, count: count)
-    (relists, resumes, progress) = (events, events, events)
+    (relists, resumes, progress, pending) = (events, events, events, events)
     listing = PlaceTable(repeating: Histogram(), count: count)
     let perRegion = Array(
       repeating: Array(repeating: Histogram(), count: windows + 1), count: plan.regions.count)
@@ -90,7 +92,7 @@ struct WatchRecords: Sendable {
     let place = Labels.Pair(.region, plan.regions[region].name)
     let rows: [(Metric, PlaceTable<LoadPlace, Int64>)] = [
       (.watchEvents, events), (.watchRelists, relists), (.watchResumes, resumes),
-      (.watchProgress, progress),
+      (.watchProgress, progress), (.watchEventsPending, pending),
     ]
     for (metric, counts) in rows {
       let sum = own.reduce(0) { $0 + counts[$1] }

@@ -36,4 +36,28 @@ extension Watches {
       leader: engine.groups[g].member(of: origin.commit.leader), member: m)
     engine.recorder.watches.routes[route, default: 0] += 1
   }
+
+  /// Counts the events that watchers have not received when the run ends. Each one adds its delay
+  /// so far, so that a watcher that has fallen behind does not look fast.
+  mutating func close(at end: SimTime, _ clients: inout Clients, _ engine: inout Engine) {
+    for watcher in watchers
+    where watcher.next > Revision(0) && !clients.areGone(watcher.load, &engine) {
+      guard let log = changes[clients.loads[watcher.load].group] else { continue }
+      for position in (log.history.start..<log.history.end).reversed() {
+        let change = log.history[position]
+        if change.revision < watcher.next { break }
+        guard watcher.range.contains(KeyID(UInt32(change.key))),
+          let origin = log.origin(of: change.revision), let author = origin.load,
+          origin.intended >= engine.measuredFrom
+        else { continue }
+        engine.recorder.watches.pending[watcher.load] += 1
+        // An event that has only just left says nothing about the delay yet.
+        guard end - origin.intended >= OutageMeter.least else { continue }
+        engine.recorder.watches.delivered(
+          watcher.load, writer: clients.loads[author].plan.region, intended: origin.intended,
+          delay: end - origin.intended, sinceCommit: end - min(origin.commit.committed, end),
+          windows: engine.recorder.windows)
+      }
+    }
+  }
 }

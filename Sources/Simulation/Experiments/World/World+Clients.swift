@@ -147,6 +147,11 @@ extension World {
 
   mutating func finish(_ id: OperationID, succeeded: Bool) {
     guard let operation = clients.operations.remove(id.slot) else { return }
+    if !succeeded {
+      let (load, call) = (operation.load, services.calls[id])
+      let (cluster, region) = (engine.recorder.groupOfLoad[load], clients.loads[load].plan.region)
+      engine.recorder.outages[cluster][region].failed(id, operation, call: call)
+    }
     if operation.kind == .call, let call = services.calls.removeValue(forKey: id),
       operation.isMeasured,
       call.place != nil

@@ -151,7 +151,9 @@ extension World {
 
   private mutating func noteRoles(_ m: MemberPlace) {
     let g = engine.runtimes[m].group
+    engine.hasChangedState = true
     for change in engine.output.roleChanges {
+      engine.trackElection(change, of: m)
       switch change {
       case .leader(let term):
         engine.runtimes[m].electedAt = engine.now

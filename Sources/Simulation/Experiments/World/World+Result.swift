@@ -34,6 +34,9 @@ extension World {
           engine.groups[g].databaseSize, engine.members[m].store.backendSize)
       }
     }
+    for m in engine.members.indices { engine.closeCatchUp(of: m, at: reached) }
+    leases.close(at: reached, &clients, &engine)
+    watches.close(at: reached, &clients, &engine)
     federation?.close(at: reached, &engine)
     checkAccounts(at: reached)
     engine.recorder.finish(at: reached)
@@ -44,7 +47,9 @@ extension World {
     var result = RunResult(
       seed: engine.seed, digest: engine.digest.description, isComplete: isComplete,
       events: engine.agenda.delivered, endTime: reached.nanoseconds,
-      records: engine.recorder.records(groups: engine.groups, simulatedUntil: reached),
+      records: engine.recorder.records(
+        groups: engine.groups, simulatedUntil: reached,
+        adding: queues.records(engine.plan) + (federation?.lag.records(engine.plan) ?? [])),
       attributions: attributor.attributions(), timeline: engine.recorder.events,
       series: engine.recorder.steps.records, violations: engine.recorder.violations)
     if federation != nil { result.untested = engine.recorder.promises.untested }

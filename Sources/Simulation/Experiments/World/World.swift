@@ -13,9 +13,31 @@ struct World {
   var services = Services()
   var operators: Operators
   var federation: FederationState?
+  var queues: QueueMonitor
+  /// The time from which queues and waiting clients are due to be sampled again.
+  var nextSample: SimTime = .zero
+
+  /// The interval between samples. They follow events and schedule none, so they cannot change the
+  /// course of a run.
+  static let sampleInterval: SimDuration = .milliseconds(100)
 
   /// Handles one event of the agenda.
   mutating func handle(_ event: Event) {
+    dispatch(event)
+    if engine.hasChangedState || engine.now >= nextSample { sample() }
+  }
+
+  private mutating func sample() {
+    engine.hasChangedState = false
+    guard engine.now >= engine.measuredFrom else { return }
+    sampleDowntime()
+    guard engine.now >= nextSample else { return }
+    nextSample = engine.now + Self.sampleInterval
+    queues.sample(&engine, isUnderMaintenance: operators.steps.contains { $0.phase == .running })
+    federation?.sampleLag(&engine)
+  }
+
+  private mutating func dispatch(_ event: Event) {
     engine.digest.combine(engine.now.nanoseconds)
     engine.digest.combine(event.kind << 32 | UInt64(engine.agenda.currentActor.index))
     switch event {

@@ -1,0 +1,56 @@
+import KeyValue
+import SimKernel
+
+/// The reason why a controller or an agent is not making progress on the work that it has.
+public enum Blocker: Sendable {
+  case writeLimit, callLimit, workers, retryBackoff, batchLimit, reconnectBackoff, listing, stopped
+  /// The watch stream has delivered nothing since this time.
+  case silence(since: SimTime)
+}
+
+// Read-only views of a control plane's queues, for observers that explain replication lag.
+extension ControlPlane {
+  /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
+  /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
+  public var hubBlocker: Blocker? {
+    guard let hub else { return nil }
+    if let calls, calls.waitingCount > hub.waitingCount { return calls.blocker }
+    if outbox.nextTurn < .distantFuture { return .writeLimit }
+    return hub.areWorkersBusy ? .workers : calls?.blocker
+  }
+
+  /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
+  public func mirrorBlocker(of source: ClusterID) -> Blocker? {
+    guard let i = mirror(of: source) else { return nil }
+    if mirrors[i].allowedAt < .distantFuture { return .writeLimit }
+    switch mirrors[i].phase {
+    case .stopped: return .stopped
+    case .backingOff: return .reconnectBackoff
+    case .fetching, .settling: return .listing
+    case .opening, .watching:
+      guard mirrors[i].inbox.first != nil else { return .silence(since: mirrors[i].lastHeard) }
+      // A transaction holds the copies and the cursor.
+      let copies = (mirrors[i].pending?.mutations.count ?? 0) - 1
+      return copies * 2 > mirrors[i].settings.batchLimit ? .batchLimit : nil
+    }
+  }
+
+  /// Returns whether the mirror of `source` has a connection that has not failed.
+  public func hasConnection(to source: ClusterID) -> Bool {
+    mirror(of: source).map { mirrors[$0].hasConnection } ?? false
+  }
+
+  /// Returns whether the mirror of `source` will never deliver the change at `revision`, which is
+  /// still missing: the mirror has stopped, or has already passed that revision.
+  public func hasDropped(_ revision: Revision, of source: ClusterID) -> Bool {
+    guard let i = mirror(of: source) else { return false }
+    return mirrors[i].phase == .stopped
+      || mirrors[i].cursor.reflected.map { $0 >= revision } == true
+  }
+
+  /// Returns the member clusters that this hub has chosen for `object`, or would choose now.
+  public func intendedClusters(of object: KeyID, _ catalogue: ObjectCatalogue) -> [ClusterID] {
+    guard let chosen = hub?.targets(of: object) else { return [] }
+    return chosen.isEmpty ? hub?.choice(for: object, current: [], catalogue) ?? [] : chosen
+  }
+}

@@ -1,0 +1,158 @@
+import Plans
+import Regions
+import Results
+import ScenarioFormat
+import SimKernel
+import Topologies
+
+// Reads the files that the options name, and resolves the names of sites.
+extension PlanningOptions {
+  /// The search takes time that grows with the cube of the number of candidates.
+  private static let mostCandidates: Int = 200
+
+  func request(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
+    var request = requirements
+    if let currentPath {
+      request.current = try ScenarioLoader(context: context, overrides: []).load([
+        ScenarioSource(currentPath)
+      ])[0]
+    }
+    request.map = SiteMap(scenario: request.current, matrix: try matrix(in: context))
+    if let current = request.current { request.adoptLoad(of: current) }
+    if let users {
+      let sites = try sites(named: users.map(\.name), for: "--users", in: request.map)
+      request.users = zip(sites, users).map { .init(site: $0, weight: $1.weight) }
+    }
+    guard (1...Self.mostUsers).contains(request.users.count) else {
+      throw CommandFailure(
+        .usage,
+        "The load of --current must come from 1 to \(Self.mostUsers) regions. Say where users are "
+          + "with --users."
+      )
+    }
+    request.needsLinearizableReads =
+      reads.map { $0 == .linearizable || $0 == .fresh } ?? request.needsLinearizableReads
+    (request.rate, request.clientTimeout) = (
+      rate ?? request.rate, clientTimeout ?? request.clientTimeout
+    )
+    guard request.outage >= request.clientTimeout * 2 else {
+      throw CommandFailure(
+        .usage,
+        "--outage must be at least twice the client timeout, or no client could recover during it.")
+    }
+    request.candidates = try candidates(for: request)
+    return request
+  }
+
+  private func matrix(in context: CommandContext) throws(CommandFailure) -> RoundTripMatrix? {
+    guard let matrixPath else { return nil }
+    let bytes = FileText(try InputFile.read(matrixPath, in: context.terminal), mayBeLegacy: true)
+      .bytes
+    do throws(RoundTripMatrixError) {
+      return try RoundTripMatrix(
+        csv: bytes, spelling: RegionSpelling(nearest: { nearestName(to: $0, among: $1) }))
+    } catch {
+      let problems = error.problems.map { "\n  \(matrixPath):\($0)" }.joined()
+      throw CommandFailure(.badInput, "'\(matrixPath)' is not a matrix of round trips:\(problems)")
+    }
+  }
+
+  /// Returns the sites for members. Their round trips to the users and to today's sites are known.
+  private func candidates(for request: PlanningRequest) throws(CommandFailure) -> [Site] {
+    let fixed = request.users.map(\.site) + (request.current?.sites ?? [])
+    func stranger(to site: Site) -> Site? {
+      fixed.first { $0 != site && request.map.roundTrip(between: site, and: $0) == nil }
+    }
+    var found = request.map.sites
+    if let candidates {
+      found = try sites(named: candidates, for: "--regions", in: request.map)
+    } else if matrixPath == nil {
+      let providers = fixed.map(\.cloud?.provider)
+      let published = RegionCatalogue.builtIn.regions.filter {
+        request.survives == .provider || providers.contains($0.provider)
+      }
+      found += published.map(Site.init).filter { !found.contains($0) }
+    }
+    for site in fixed + (candidates == nil ? [] : found) {
+      guard let other = stranger(to: site) else { continue }
+      throw CommandFailure(
+        .badInput,
+        "The round trip between '\(site.name)' and '\(other.name)' is unknown. Give it in a "
+          + "--matrix file."
+      )
+    }
+    found.removeAll { stranger(to: $0) != nil }
+    guard (1...Self.mostCandidates).contains(found.count) else {
+      throw CommandFailure(
+        .usage,
+        "There are \(found.count) candidate sites. Name 1 to \(Self.mostCandidates) with --regions."
+      )
+    }
+    return found
+  }
+
+  private func sites(named names: [String], for option: String, in map: SiteMap)
+    throws(CommandFailure) -> [Site]
+  {
+    var sites: [Site] = []
+    for name in names {
+      do throws(BadValue) {
+        let site = try Self.site(named: name, in: map)
+        if sites.contains(site) { throw BadValue("This region is named twice.") }
+        sites.append(site)
+      } catch {
+        throw CommandFailure(.usage, "'\(name)' is not valid in \(option). \(error.reason)")
+      }
+    }
+    return sites
+  }
+
+  /// Returns the user's site called `name`, or else the cloud region that it stands for.
+  private static func site(named name: String, in map: SiteMap) throws(BadValue) -> Site {
+    if let site = map.site(named: name) { return site }
+    let own = map.sites
+    let catalogue = RegionCatalogue.builtIn
+    switch catalogue.meaning(of: name) {
+    case .region(let region): return Site(region)
+    case .unclear(let regions):
+      let declared = regions.map(Site.init).filter(own.contains)
+      if declared.count == 1 { return declared[0] }
+      let prefixed = regions.map { "\($0.provider.rawValue):\(name)" }.first {
+        if case .region = catalogue.meaning(of: $0) { true } else { false }
+      }
+      throw BadValue(
+        "It can mean more than one region: "
+          + "\(regions.prefix(6).map(\.description).joined(separator: ", "))."
+          + (prefixed.map { " Add the provider, as in '\($0)'." } ?? ""))
+    case .unknown:
+      let guess = nearestName(
+        to: name, among: own.map(\.name) + catalogue.regions.map(\.description))
+      throw BadValue(
+        (guess.map { "Did you mean '\($0)'? " } ?? "")
+          + "'fedsim list regions' names the cloud regions. For your own sites, give their round "
+          + "trips with --matrix <file>."
+      )
+    }
+  }
+}
+
+extension PlanningRequest {
+  /// Takes the users, the request rate, the read consistency and the client timeout from `plan`.
+  fileprivate mutating func adoptLoad(of plan: Plan) {
+    let rates = plan.regions.indices.map { region in
+      plan.loads.filter { $0.region == region }.reduce(0.0) {
+        $0 + RunEstimate.rate(of: $1.arrivals)
+      }
+    }
+    let total = rates.reduce(0, +)
+    users = zip(plan.sites, rates).filter { $1 > 0 }.map {
+      Users(site: $0, weight: max(1, Int(($1 / total * 100).rounded())))
+    }
+    if total > 0 { rate = max(1, Int(min(total.rounded(), Double(PlanningOptions.mostRate)))) }
+    needsLinearizableReads = plan.loads.contains {
+      $0.mix.contains(where: \.operation.isLinearizableRead)
+    }
+    clientTimeout =
+      plan.loads.compactMap(\.timeout).max().map { min($0, .seconds(600)) } ?? clientTimeout
+  }
+}

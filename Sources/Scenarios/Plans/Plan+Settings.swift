@@ -1,0 +1,80 @@
+import Federation
+import SimKernel
+
+extension Plan {
+  /// The settings that a report may name as a cause, by the path that `--set` accepts.
+  var settings: [String: String] {
+    var settings: [String: String] = [:]
+    func add(_ key: String, _ values: [String]) {
+      guard let first = values.first else { return }
+      settings[key] = values.allSatisfy { $0 == first } ? first : ""
+    }
+    func add(_ key: String, _ times: [SimDuration]) {
+      add(key, times.map { durationText($0.nanoseconds) })
+    }
+    add("groups.electionTimeout", groups.map(\.electionTimeout))
+    add("groups.preset", groups.map(\.preset))
+    add("groups.processing.request", groups.map(\.machine.request))
+    add(
+      "load.timeout",
+      loads.flatMap { load in
+        load.timeout.map { [$0] } ?? groups.map { $0.requestTimeout + .seconds(2) }
+      })
+    add("load.keepAlive", loads.compactMap(\.keepAlive))
+    add(
+      "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
+    )
+    for fault in faults {
+      switch fault.kind {
+      case .linkLoss, .memberLoss: settings["faults.loss"] = ""
+      case .linkDelay: settings["faults.rtt"] = ""
+      default: break
+      }
+    }
+    add("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
+    for case .defragment(_, _, let takes) in steps.map(\.kind) {
+      settings["steps.takes"] = takes.map { durationText($0.nanoseconds) } ?? ""
+    }
+    guard let federation else { return settings }
+    let controllers = federation.controllers
+    add("federation.controllers.workers", ["\(controllers.workers)"])
+    add("federation.controllers.calls", controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
+    add(
+      "federation.controllers.writes", controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
+    )
+    add("federation.controllers.retry.max", [controllers.retry.longest])
+    add("federation.batchLimit", ["\(federation.watches.batchLimit)"])
+    add("federation.backoff.max", [federation.watches.backoff.upperBound])
+    add("federation.streamDeadAfter", [federation.watches.streamDeadAfter])
+    add("federation.listEvery", [federation.watches.listEvery])
+    if federation.strategy.hasHub || federation.strategy == .snapshotDiff && federation.hub != nil {
+      add("federation.hub", [groups[federation.hub ?? 0].name])
+    }
+    if federation.strategy.mirrorsPeers, federation.hub == nil, !loads.contains(where: \.failsOver)
+    {
+      settings["load.failover"] = "off"
+    }
+    if federation.services.contains(where: { $0.replicas != nil }) {
+      let time = federation.health.evictAfter.map { durationText($0.nanoseconds) }
+      settings["federation.evictAfter"] = time ?? "never"
+    }
+    let (key, value) = Self.endpointSetting(of: federation)
+    add(key, [value])
+    return settings
+  }
+
+  /// Returns the setting that decides how long clients keep calling endpoints that are gone.
+  private static func endpointSetting(of federation: FederationPlan) -> (key: String, value: String)
+  {
+    let services = federation.services
+    if services.contains(where: { !$0.outside.isEmpty }) {
+      return ("federation.endpointChoice", federation.endpointChoice.rawValue)
+    }
+    if federation.staleEndpoints == .keep { return ("federation.staleEndpoints", "keep") }
+    // The slower of the name cache and the failure detector decides.
+    let detection = federation.peerHealth == nil ? federation.watches.streamDeadAfter : .zero
+    return federation.nameTTL > detection
+      ? ("federation.nameTTL", durationText(federation.nameTTL.nanoseconds))
+      : ("federation.streamDeadAfter", durationText(detection.nanoseconds))
+  }
+}

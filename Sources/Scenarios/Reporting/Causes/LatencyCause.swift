@@ -1,0 +1,165 @@
+import Results
+import Statistics
+
+/// Finds the largest cause of high latency, from the split that `--chart why` shows.
+struct LatencyCause {
+  /// The median from which latency counts as high; a healthy cluster in one region stays below it.
+  static let highMedian: Int64 = 20_000_000
+  /// The p99 from which the tail counts as high even though the median is not.
+  static let highTail: Int64 = 500_000_000
+
+  let facts: ServiceFacts
+
+  private typealias Slowest = (
+    kind: ServiceKind, users: ServiceFacts.Users, latency: ServiceFacts.Latency
+  )
+
+  /// The kind of request and the region with the highest median, or else the highest p99, if that
+  /// is high. An earlier kind is preferred unless a later one is twice as slow.
+  private var slowest: (found: Slowest, isTail: Bool)? {
+    let users = facts.users
+    let all = facts.kinds.map { kind -> [Slowest] in
+      users.compactMap { users in facts.usual(kind, of: users).map { (kind, users, $0) } }
+    }
+    for (value, least) in [(\ServiceFacts.Latency.median, Self.highMedian), (\.p99, Self.highTail)]
+    {
+      let worst = all.compactMap {
+        $0.max { $0.latency[keyPath: value] < $1.latency[keyPath: value] }
+      }
+      let top = worst.map { $0.latency[keyPath: value] }.max() ?? 0
+      if let found = worst.first(where: { $0.latency[keyPath: value] >= max(least, top / 2) }) {
+        return (found, least == Self.highTail)
+      }
+    }
+    return nil
+  }
+
+  /// The cause of the latency before any fault; nil if that is not high.
+  var largest: Cause? { slowest.flatMap { cause(of: $0.found, isTail: $0.isTail)?.cause } }
+
+  var usualSentence: String? {
+    guard let (found, isTail) = slowest, let (cause, percent) = cause(of: found, isTail: isTail)
+    else { return nil }
+    let subject =
+      (isTail ? "the slowest \(found.kind.noun)s" : "a \(found.kind.noun)")
+      + facts.origin(found.users)
+    return
+      "The largest part of \(subject)\(percent.map { " (\($0)%)" } ?? "") is "
+      + "\(cause.described(in: facts.outcome))."
+  }
+
+  /// Explains the slowdown during or after a fault that the summary reports.
+  var changeSentence: String? {
+    guard let change = facts.latencyChange, change.now >= Self.highMedian / 2,
+      change.now > change.before,
+      let before = split(change.kind, change.users, .normal),
+      let now = split(change.kind, change.users, change.phase)
+    else { return nil }
+    let added = zip(now.mean, before.mean).map { $0 - $1 }
+    guard var (cause, _) = cause(of: added, in: now, duringFault: change.phase == .fault) else {
+      return nil
+    }
+    if now.floor.leader != before.floor.leader,
+      ["groups.leader", "groups.members"].contains(cause.setting),
+      now.floor.clientRoundTrip <= before.floor.clientRoundTrip + 2_000_000
+    {
+      let remedy =
+        change.phase == .after
+        ? "; etcd does not move it back, but a `transferLeader` step does" : ""
+      cause = Cause(
+        "the leader having moved from \(before.floor.leader) to \(now.floor.leader)\(remedy)", nil)
+    }
+    let time = change.phase == .after ? "after" : "during"
+    return "The slowdown \(time) the fault is caused by \(cause.described(in: facts.outcome))."
+  }
+
+  /// Explains watch events that usually take a second or more.
+  var watchSentence: String? {
+    guard facts.outcome.histogram(.watchDelay).value(of: .p50) ?? 0 >= 1_000_000_000,
+      let split = WhySplit.whole(of: facts.outcome, .watch),
+      var (cause, _) = cause(of: split.mean, in: split)
+    else { return nil }
+    if cause.setting == "groups.processing" { cause = Self.slowWatchers }
+    return "The largest part of the watch delay is \(cause.described(in: facts.outcome))."
+  }
+
+  private static let session = Cause(
+    "waiting for a version that the same clients have already seen", "load.session")
+  private static let slowWatchers = Cause(
+    "watchers that read events too slowly", "load.watch.processing")
+
+  private func split(_ kind: ServiceKind, _ users: ServiceFacts.Users, _ phase: RunPhase)
+    -> WhySplit?
+  {
+    guard let operation = kind.attributed else { return nil }
+    return WhySplit.all(of: facts.outcome, operation, phase).first {
+      $0.region == users.region && (users.cluster ?? $0.cluster) == $0.cluster
+    }
+  }
+
+  private func cause(of found: Slowest, isTail: Bool) -> (cause: Cause, percent: Int?)? {
+    guard let split = split(found.kind, found.users, .normal) else {
+      // These requests involve one member or endpoint only, so they either queue or travel.
+      let time = isTail ? found.latency.p99 : found.latency.median
+      let distance: Cause =
+        switch found.kind {
+        case .call:
+          Cause("the round trip to the service's endpoints", "federation.services.endpoints")
+        case .lookup: Cause("the round trip to the cluster that answers it", "rtt")
+        case _ where facts.outcome.settings["load.session"] != nil: Self.session
+        default: Cause("the round trip to the nearest member", "groups.members")
+        }
+      let queue = Bottleneck(in: facts.outcome, waitingAtLeast: time / 5) { $0 != .slowDisk }
+      return queue == nil && isTail ? nil : (queue?.cause ?? distance, nil)
+    }
+    let parts = isTail ? split.p99 : split.mean
+    return cause(of: parts, in: split).map {
+      ($0, Int(Int128($1) * 100 / Int128(max(1, parts.reduce(0, +)))))
+    }
+  }
+
+  /// Returns the cause of the largest share of `parts`, and its time in nanoseconds.
+  private func cause(of parts: [Int64], in split: WhySplit, duringFault: Bool = false) -> (
+    Cause, Int64
+  )? {
+    // Waiting for the previous ReadIndex round takes as long as a round, so it has the same cause.
+    let times = WhyCause.allCases.filter { $0 != .readBatch }.map { cause in
+      (cause: cause, time: cause.parts.reduce(0) { $0 + parts[$1.rawValue] })
+    }
+    guard let (cause, time) = times.max(by: { $0.time < $1.time }), time > 0 else { return nil }
+    let isDistance = [.replication, .leaderTrip, .clientTrip].contains(cause)
+    let isQueued = !isDistance || split.isHeldUp(cause, time)
+    let queue = Bottleneck(in: facts.outcome, waitingAtLeast: time / 5) {
+      duringFault || $0 != .slowDisk
+    }
+    if isQueued, let queue, cause != .noLeader, cause != .clientWait { return (queue.cause, time) }
+    let hub = facts.outcome.settings["federation.hub"]
+    let found: Cause =
+      switch cause {
+      case .clientTrip where hub != nil && hub != split.cluster:
+        Cause("the round trip to the cluster that owns the objects", "federation.hub")
+      case _ where isDistance && duringFault && facts.outcome.settings["faults.rtt"] != nil:
+        Cause("the delay that the fault adds to a link", "faults.rtt")
+      // No way takes longer than two round trips, so the rest is not distance.
+      case _
+      where isDistance && time > 2 * (facts.outcome.roundTrips.joined().max() ?? 0) + 1_000_000:
+        Cause("the time that members need to handle messages", "groups.processing")
+      case .apply where facts.outcome.settings["load.session"] != nil: Self.session
+      case .replication, .readBatch:
+        Cause(
+          "the round trip from the leader, \(split.floor.leader), to a quorum", "groups.members")
+      case .leaderTrip:
+        Cause("the round trip to the leader, \(split.floor.leader)", "groups.leader")
+      case .clientTrip: Cause("the round trip to the nearest member", "groups.members")
+      case .leaderDisk: Cause("the WAL fsync on the leader", "groups.disk")
+      case .followerDisk: Cause("the WAL fsync on the followers", "groups.disk")
+      case .memberDisk: Cause("the WAL fsync on the member that the clients use", "groups.disk")
+      case .noLeader: Cause("waiting for a leader", "groups.electionTimeout")
+      case .clientWait: Cause("earlier attempts and retries", nil)
+      case .serving: QueueKind.processor.cause(at: "")
+      case .apply: QueueKind.apply.cause(at: "")
+      case .fanOut: Self.slowWatchers
+      }
+    return (found, time)
+  }
+}

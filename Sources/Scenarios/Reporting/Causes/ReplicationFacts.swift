@@ -1,0 +1,114 @@
+import Results
+import Statistics
+import Text
+
+/// The replication lag of a federation, its causes, and the changes that have not arrived.
+struct ReplicationFacts {
+  /// The p99 from which replication lag counts as high.
+  static let highLag: Int64 = 1_000_000_000
+
+  let outcome: Outcome
+  /// The lowest and the highest median lag of any pair of regions.
+  let medians: ClosedRange<Int64>
+  /// The lag of all copies. Those that had not arrived at the end count with their age then.
+  let lag: Histogram
+
+  /// Fails if no change was replicated or waiting.
+  init?(_ outcome: Outcome) {
+    var pairs: [Labels: Histogram] = [:]
+    var lag = Histogram()
+    for record in outcome.runs.lazy.flatMap(\.records)
+    where record.metric == .syncLag && record.window == nil {
+      guard case .distribution(let samples) = record.value else { continue }
+      pairs[record.labels, default: Histogram()].merge(samples)
+      lag.merge(samples)
+    }
+    let medians = pairs.values.compactMap { $0.value(of: .p50) }.sorted()
+    guard let low = medians.first, let high = medians.last else { return nil }
+    (self.outcome, self.medians, self.lag) = (outcome, low...high, lag)
+  }
+
+  private var tail: Int64 { lag.count < 100 ? lag.max : lag.quantile(partsPerMillion: 990_000) }
+
+  /// Returns the sum of a count over all runs.
+  private func total(_ metric: Metric) -> Int64 {
+    outcome.value(metric, .value).present.reduce(0, +)
+  }
+
+  /// Whether the lag is high, or any change is lost.
+  var isPoor: Bool { tail >= Self.highLag || total(.changesLost) > 0 }
+
+  /// Whether so many changes were still waiting at the end that the lag is only a lower bound.
+  var isCutShort: Bool { tail >= Self.highLag && total(.changesPending) * 20 > total(.changesMade) }
+
+  /// The median lag as a table shows it: "35 to 105 ms", "at least 12 s".
+  var medianText: String { (isCutShort ? "at least " : "") + PlainNumber.span(medians) }
+
+  /// States the lag, and how many changes are missing if that affects it.
+  var sentence: String {
+    var text = "Median replication lag is \(medianText)"
+    if PlainNumber.differs(medians) { text += ", depending on the regions" }
+    if tail * 10 > medians.upperBound * 13 {
+      text += " (\(lag.count < 100 ? "maximum" : "p99") \(PlainNumber.duration(tail)))"
+    }
+    let (lost, made) = (total(.changesLost), counted(total(.changesMade), "change"))
+    if isCutShort {
+      text += "; \(total(.changesPending).grouped) of \(made) had not arrived when the run ended"
+    }
+    if lost > 0 { text += "; \(lost.grouped) of \(made) never arrive" }
+    return text + "."
+  }
+
+  /// Names the largest cause of high lag. If that is the fault itself, it also names the next one.
+  var causeSentence: String? {
+    guard isPoor, Overload(ofChangesIn: outcome) == nil else { return nil }
+    let shares = LagCause.allCases.compactMap { cause -> (cause: LagCause, share: Int64)? in
+      let shares = outcome.value(.lagShare, .value, filter: .kind(cause.rawValue)).present
+      return shares.isEmpty ? nil : (cause, shares.reduce(0, +) / Int64(outcome.runs.count))
+    }.sorted { $0.share > $1.share }
+    guard let first = shares.first else { return nil }
+    func text(_ part: (cause: LagCause, share: Int64)) -> String {
+      "\(PlainNumber.share(part.share)) "
+        + "\(part.cause == first.cause ? "of the replication lag is caused " : "")"
+        + "by \(part.cause.cause(in: outcome).described(in: outcome))"
+    }
+    let next = shares.dropFirst().first { first.cause == .outage && $0.share >= 100_000 }
+    return text(first).capitalizedFirst + (next.map { ", and \(text($0))" } ?? "") + "."
+  }
+}
+
+extension LagCause {
+  func cause(in outcome: Outcome) -> Cause {
+    switch self {
+    case .hubWriteLimit:
+      Cause("the rate limit on the hub's own writes", "federation.controllers.writes")
+    case .callLimit:
+      Cause("the rate limit on the hub's calls to a member cluster", "federation.controllers.calls")
+    case .copyWriteLimit:
+      Cause("the rate limit on the copies that an agent writes", "federation.controllers.writes")
+    case .workers: Cause("the hub's worker pool", "federation.controllers.workers")
+    case .batchLimit:
+      Cause("agents committing one batch of copies at a time", "federation.batchLimit")
+    case .link:
+      Bottleneck(in: outcome, waitingAtLeast: 0) {
+        [.bandwidth, .window, .packetLoss].contains($0)
+      }?.cause
+        ?? QueueKind.bandwidth.cause(at: "")
+    case .gossip: Cause("gossip, which carries only a few updates per round", "federation.strategy")
+    case .outage:
+      Cause("a cluster being down or cut off", outcome.faults.isEmpty ? nil : "faults.for")
+    case .lostCommit:
+      Cause("an agent waiting for a commit that was lost in an election", "groups.requestTimeout")
+    case .retryBackoff:
+      Cause("the hub's backoff after failed calls", "federation.controllers.retry.max")
+    case .reconnectBackoff: Cause("the backoff before a watch reconnects", "federation.backoff.max")
+    case .deadStream:
+      Cause("a dead watch stream that is not yet detected", "federation.streamDeadAfter")
+    case .relist: Cause("agents fetching full lists", "load.keys.count")
+    case .listInterval: Cause("the interval between full lists", "federation.listEvery")
+    case .rollout: Cause("the staged rollout", "federation.placement.soak")
+    case .mirrorStopped: Cause("a mirror that has stopped", "federation.strategy")
+    case .transit: Cause("round trips and commits on the way", "rtt")
+    }
+  }
+}

@@ -1,0 +1,132 @@
+import Plans
+import Results
+import SimKernel
+import Text
+import Topologies
+
+extension TopologyReport {
+  /// The lists that follow the table.
+  var sections: [(title: String, items: [String])] {
+    [
+      ("How to set up A", setup),
+      ("How A was chosen", result.recommended == nil ? [] : [PlanResult.rule]),
+      ("Assumptions", assumptions),
+    ]
+    .filter { !$0.1.isEmpty }
+  }
+
+  /// The etcd flags of the recommended layout; empty without one.
+  var etcdFlags: [String] {
+    guard let group = result.recommended?.plan.groups.first else { return [] }
+    return [
+      "--heartbeat-interval=\(group.heartbeat.nanoseconds / 1_000_000)",
+      "--election-timeout=\(group.electionTimeout.nanoseconds / 1_000_000)",
+      "--pre-vote=\(group.preVote)",
+    ]
+  }
+
+  private var setup: [String] {
+    guard let best = result.recommended else { return [] }
+    var items = ["etcd flags on every member: \(etcdFlags.joined(separator: " "))"]
+    let topology = best.topology
+    switch topology.shape {
+    case .stretched:
+      items.append(
+        "Keep the leader in \(request.shortName(topology.sites[0])). etcd has no setting for this, "
+          + "so run "
+          + "etcdctl move-leader after each election.")
+      if !topology.learners.isEmpty {
+        items.append(
+          "Add the learners with etcdctl member add --learner. Clients must send writes to a voter."
+        )
+      }
+    case .failover:
+      items.append(
+        "The clusters replicate asynchronously and accept writes to every object; the last writer "
+          + "wins. Clients "
+          + "must switch to the next cluster when theirs times out. Neither etcd nor Kubernetes "
+          + "does this by itself."
+      )
+    case .federated:
+      items.append("The clusters replicate asynchronously, and each object has one owner.")
+    case .zones, .current: break
+    }
+    return items
+  }
+
+  var assumptions: [String] {
+    let outcome = layouts[0].impacts[0].outcome
+    let timers = layouts.map { layout -> String? in
+      layout.plan.groups.first.map {
+        "\(durationText($0.heartbeat.nanoseconds)) / "
+          + "\(durationText($0.electionTimeout.nanoseconds))"
+      }
+    }
+    let leaders = layouts.map { layout -> String? in
+      guard layout.plan.groups.count == 1, layout.topology.sites.count > 1 else { return nil }
+      return layout.plan.groups[0].preferredLeaderRegion.map {
+        request.shortName(layout.plan.sites[$0])
+      } ?? "whichever member wins"
+    }
+    let rate = Overload.rate(Int64(request.rates.reduce(0, +)))
+    let remote =
+      request.users.count > 1 ? ", plus a fifth as many reads of another region's objects" : ""
+    let floor =
+      request.rates.contains(PlanningRequest.leastRate * 1_000)
+      ? " Each region sends at least \(PlanningRequest.leastRate) per second." : ""
+    let prices = request.prices
+    return [
+      request.needsLinearizableReads
+        ? "Reads are linearizable: every read is confirmed by a quorum."
+        : "Reads are serializable: the nearest member answers, possibly with stale data. For "
+          + "etcd's default, use --reads linearizable.",
+      leaders.contains { $0 != nil }
+        ? "The leader is \(CompareAnswer.each(leaders)); another leader changes the latencies."
+        : "Each cluster has its leader in its own region.",
+      "Heartbeat / election timeout: \(CompareAnswer.each(timers)).",
+      "Clients use the nearest member and time out after "
+        + "\(durationText(request.clientTimeout.nanoseconds)) (--client-timeout).",
+      "Load: \(rate) requests per second (--rate), \(PlanningRequest.writePercent)% of them writes "
+        + "of 256 bytes\(remote).\(floor) Disks are cloud SSDs.",
+      "Each outage lasts \(durationText(request.outage.nanoseconds)) (--outage). Users outlive "
+        + "their region. "
+        + "Downtime, p99 and RPO are the worst of \(counted(outcome.runs.count, "seed"))\(spread). "
+        + "RPO is the p99 replication lag to the nearest surviving cluster.",
+      "Prices: \(Self.dollars(prices.gigabyte)) per GB between regions, "
+        + "\(Self.dollars(prices.member)) per member and "
+        + "\(Self.dollars(prices.cluster)) per cluster per month of 30 days (--price-per-gb, "
+        + "--price-per-member, --price-per-cluster).",
+      estimatedRoundTrips,
+    ]
+  }
+
+  /// The range of the first layout's downtime over the seeds, in parentheses; empty if it has none.
+  private var spread: String {
+    let times = layouts[0].worstImpact.downtimeBySeed
+    guard times.count > 1, layouts[0].survives(), let low = times.min(), let high = times.max()
+    else { return "" }
+    return " (A's downtime is \(PlainNumber.range(low, high)))"
+  }
+
+  private var estimatedRoundTrips: String {
+    let pairs = layouts.map { layout -> [String] in
+      var sites = layout.topology.sites + layout.topology.learners
+      let count = sites.count
+      sites += request.users.map(\.site).filter { !sites.contains($0) }
+      return sites.prefix(count).enumerated().flatMap { index, a in
+        sites[(index + 1)...].filter {
+          request.map.roundTrip(between: a, and: $0)?.isEstimated == true
+        }
+        .map { "\(request.shortName(a)) to \(request.shortName($0))" }
+      }
+    }
+    let texts = pairs.indices.filter { !pairs[$0].isEmpty }.map { index in
+      let more = pairs[index].count > 3 ? " and \(pairs[index].count - 3) more" : ""
+      return "in \(letter(index)), \(pairs[index].prefix(3).joined(separator: ", "))\(more)"
+    }
+    return texts.isEmpty
+      ? "No round trip is estimated; all are published measurements or your own."
+      : "These round trips are estimated from distance, so measure them first (--matrix): "
+        + "\(texts.joined(separator: "; "))."
+  }
+}

@@ -1,0 +1,109 @@
+/// What clients were waiting for during a part of their downtime. These are the `kind` labels of
+/// `Metric.downtimeStage`, listed in the order in which an outage usually passes through them.
+public enum DowntimeStage: String, CaseIterable, Sendable {
+  /// Too few voters are running and connected to elect a leader.
+  case noQuorum
+  /// A member that the clients or the quorum need is opening its database.
+  case startUp
+  /// The cluster has not elected its first leader yet.
+  case firstElection
+  /// The leader is gone, and no follower has reached its election timeout yet.
+  case detection
+  /// Members are campaigning.
+  case election
+  /// A member without pre-vote came back with a higher term and deposed a working leader.
+  case forcedElection
+  /// A leader lost its office although a majority could still reach it.
+  case spuriousElection
+  /// Requests wait at an unresponsive member although another member could serve them.
+  case clientTimeout
+  /// The clients use only one member, and that member cannot serve them.
+  case pinnedMember
+  /// The clients cannot reach any member that could serve them.
+  case unreachable
+  /// The member that the clients use is still applying entries that it missed.
+  case catchUp
+  /// The member's backend is blocked, for example by defragmentation.
+  case backendBlocked
+  /// A request was lost with the old leader, and its client is waiting for the timeout.
+  case lostRequest
+  /// Calls go to service endpoints that are gone or unreachable.
+  case deadEndpoints
+  /// The service has no endpoint.
+  case noEndpoints
+  /// The cluster answers, but with an error such as an exceeded quota.
+  case rejected
+  /// The cluster works, and requests are waiting in queues or travelling.
+  case slowRequests
+}
+
+/// A resource for which work had to queue. These are the `kind` labels of `Metric.queueWait`.
+public enum QueueKind: String, CaseIterable, Sendable {
+  case processor
+  /// The processors that encode and copy large values.
+  case largeValues
+  case apply
+  case diskThroughput
+  /// A disk that a `slowDisk` fault slows down.
+  case slowDisk
+  case bandwidth
+  /// The TCP window of a connection.
+  case window
+  /// Retransmission after packet loss.
+  case packetLoss
+}
+
+/// What held up changes on their way to other clusters. These are the `kind` labels of
+/// `Metric.lagShare`.
+public enum LagCause: String, CaseIterable, Sendable {
+  /// The rate limit on the hub's writes to its own store.
+  case hubWriteLimit
+  /// The rate limit on the hub's calls to a member cluster.
+  case callLimit
+  /// The rate limit on the copies that an agent writes.
+  case copyWriteLimit
+  /// All workers of a controller are busy.
+  case workers
+  /// An agent commits one batch at a time, and more copies arrive than fit into a batch.
+  case batchLimit
+  /// The link between the clusters is congested or loses packets.
+  case link
+  /// Gossip carries only a few updates per round.
+  case gossip
+  /// A cluster is down or cut off.
+  case outage
+  /// An agent waits for a commit that was lost in an election to time out.
+  case lostCommit
+  /// A failed call waits for its next attempt.
+  case retryBackoff
+  /// A broken watch waits before it reconnects.
+  case reconnectBackoff
+  /// A watch stream is dead, and the agent has not noticed yet.
+  case deadStream
+  /// An agent is fetching a full list.
+  case relist
+  /// Changes travel in periodic full lists.
+  case listInterval
+  /// A staged rollout holds the change back.
+  case rollout
+  /// The mirror has stopped or has skipped the change.
+  case mirrorStopped
+  /// Nothing holds the change up; it is travelling or being committed.
+  case transit
+
+  /// Whether the cause limits throughput, so that too many changes overload it.
+  public var limitsThroughput: Bool {
+    switch self {
+    case .hubWriteLimit, .callLimit, .copyWriteLimit, .workers, .batchLimit, .link, .gossip: true
+    default: false
+    }
+  }
+}
+
+/// Why a lease outlived its TTL. These are the `kind` labels of `Metric.leaseOverdue`.
+public enum LeaseDelay: String, CaseIterable, Sendable {
+  /// The leader changed or was missing; a new leader restarts every TTL.
+  case leaderChange
+  /// The lease waited for its turn to be revoked.
+  case revocationQueue
+}

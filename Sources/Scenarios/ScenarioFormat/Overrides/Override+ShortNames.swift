@@ -1,0 +1,142 @@
+import JSON
+import Results
+
+// Lets `--set` and `--vary` take the last part of a path: `heartbeat` for `groups.*.heartbeat`.
+extension Override {
+  /// Returns the overrides with full paths that this one stands for in `root`; none after an error.
+  /// A name that the schema does not know is left for the schema check to report.
+  func expanded(in root: JSONNode, findings: inout Findings) -> [Override] {
+    let names = path.map(\.text)
+    if ScenarioSchema.root.field(names[0]) != nil || names[0].hasPrefix("x-") { return [self] }
+    if names == ["rate"] {
+      return ["poisson", "fixed"].filter { root.hasArrivals($0) }.map {
+        prefixed(["load", "arrivals"], $0)
+      }.ifEmpty([self])
+    }
+    if ScenarioSchema.network.field(names[0]) != nil {
+      // A link that has its own value would override the network's default.
+      let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
+      return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
+    }
+    let parents = Self.parents(of: names[0], in: root)
+    guard parents.count <= 1 else {
+      let paths = parents.map { ($0 + names).joined(separator: ".") }
+      findings.add(
+        .badOverride, "\(quoted(names[0])) is ambiguous", at: path[0].span,
+        help: "write \(alternatives(paths.map(quoted)))")
+      return []
+    }
+    return [parents.first.map { prefixed($0) } ?? self]
+  }
+
+  /// Returns the shortest paths to the objects that have a key `name`, in the parts of the scenario
+  /// that `root` has. Faults and steps count only if nothing else has such a key.
+  private static func parents(of name: String, in root: JSONNode) -> [[String]] {
+    for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
+      var level = sections.filter { root[$0] != nil }.compactMap { key in
+        ScenarioSchema.root.field(key)?.type.object.map { (path: [key], object: $0) }
+      }
+      while !level.isEmpty {
+        let found = level.filter { $0.object.field(name) != nil }
+        if !found.isEmpty { return found.map(\.path) }
+        level = level.flatMap { path, object in
+          object.fields.compactMap { field in field.type.object.map { (path + [field.key], $0) } }
+        }
+      }
+    }
+    return []
+  }
+
+  /// Returns this override below `parents`, with its first name replaced by `name` if there is one.
+  private func prefixed(_ parents: [String], _ name: String? = nil) -> Override {
+    let names = parents + [name ?? path[0].text]
+    return Override(
+      path: names.map { Segment(text: $0, span: path[0].span) } + path.dropFirst(), value: value)
+  }
+
+  /// Returns whether the override means the round trip between all regions.
+  func setsAllRoundTrips(in root: JSONNode) -> Bool {
+    let names = path.map(\.text).filter { $0 != Self.wildcard }
+    return names == ["rtt"]
+      || names == ["links", "rtt"] && root["links"]?.elements?.isEmpty != false
+  }
+
+  /// Gives every pair of regions the override's value as its round trip. Links take precedence over
+  /// the catalogue, the matrix and a region's own `rtt`.
+  func setAllRoundTrips(in root: inout JSONNode) {
+    let span = path[0].span
+    let regions = (root["regions"]?.elements ?? []).map { $0["name"] ?? $0 }
+    // Existing links keep their other properties.
+    var links = (root["links"]?.elements ?? []).map { $0.without("rtt").without("oneWay") }.filter {
+      link in
+      link.members?.contains { !["between", "from", "to"].contains($0.key) } != false
+    }
+    for (index, one) in regions.enumerated() {
+      for other in regions[(index + 1)...] {
+        let members = [
+          ("between", JSONNode(value: .array([one, other]), span: span)), ("rtt", value),
+        ]
+        links.append(
+          JSONNode(
+            value: .object(members.map { JSONMember(key: $0, keySpan: span, value: $1) }),
+            span: span))
+      }
+    }
+    guard let members = root.members else { return }
+    let list = JSONMember(
+      key: "links", keySpan: span, value: JSONNode(value: .array(links), span: span))
+    root.value = .object(members.filter { $0.key != "links" } + [list])
+  }
+
+  /// Keys that only some elements of a list can have, because they exclude others or belong to one
+  /// kind of operation.
+  private static let selectiveKeys: Set<String> = [
+    "arrivals", "poisson", "fixed", "every", "clients", "think", "lease", "watch", "txn", "range",
+    "for", "takes",
+  ]
+
+  /// Returns the indexes of the `elements` that the rest of a path applies to.
+  static func elements(
+    _ elements: [JSONNode], of object: SchemaObject?, taking path: ArraySlice<Segment>
+  ) -> [Int] {
+    var indexes = Array(elements.indices)
+    guard let key = path.first?.text else { return indexes }
+    if let object, let variants = object.variants {
+      let fitting = indexes.filter {
+        object.fields(variant: elements[$0][variants.key]?.string).contains { $0.key == key }
+      }
+      indexes = fitting.ifEmpty(indexes)
+    }
+    let selective = path.map(\.text).prefix(while: selectiveKeys.contains)
+    return indexes.filter { index in
+      selective.reduce(elements[index] as JSONNode?) { $0?[$1] } != nil
+    }.ifEmpty(indexes)
+  }
+}
+
+extension SchemaObject {
+  /// Returns the field called `key`, of any variant.
+  func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.key == key } }
+}
+
+extension SchemaType {
+  /// The object that values of this type, or their elements, can be.
+  var object: SchemaObject? {
+    switch self {
+    case .object(let object): object
+    case .list(let element, _): element.object
+    case .either(let types): types.lazy.compactMap(\.object).first
+    default: nil
+    }
+  }
+}
+
+extension JSONNode {
+  fileprivate func hasArrivals(_ kind: String) -> Bool {
+    self["load"]?.elements?.contains { $0["arrivals"]?[kind] != nil } == true
+  }
+}
+
+extension Array {
+  fileprivate func ifEmpty(_ fallback: [Element]) -> [Element] { isEmpty ? fallback : self }
+}

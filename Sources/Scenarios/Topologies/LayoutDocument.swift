@@ -1,0 +1,145 @@
+import JSON
+import Plans
+import Regions
+import SimKernel
+
+/// Writes the regions, links, clusters and load of a layout as the keys of a scenario. The result
+/// does not refer to the user's matrix or scenario file.
+struct LayoutDocument {
+  let topology: Topology
+  let request: PlanningRequest
+  /// The user's own scenario as JSON; an empty object without one.
+  private let current: JSONNode
+
+  init(topology: Topology, request: PlanningRequest) {
+    (self.topology, self.request) = (topology, request)
+    current =
+      request.current.flatMap { try? JSONParser.parseStrictly(Array($0.document.utf8)) } ?? [:]
+  }
+
+  /// Returns the keys. The `extra` sites are declared even if the layout does not use them.
+  func document(including extra: some Sequence<Site>) -> JSONNode {
+    var sites = request.current?.sites ?? []
+    for site in request.users.map(\.site) + topology.sites + topology.learners
+    where !sites.contains(site) {
+      sites.append(site)
+    }
+    sites += extra.filter { site in
+      !sites.contains(site)
+        && sites.allSatisfy { request.map.roundTrip(between: $0, and: site) != nil }
+    }
+    var document: JSONNode = ["regions": .array(sites.enumerated().map(region))]
+    if let network = current["network"] { document += ["network": network] }
+    let links = links(among: sites)
+    if !links.isEmpty { document += ["links": .array(links)] }
+    return document + clusters + ["load": .array(request.users.indices.flatMap(loads))]
+  }
+
+  private func region(_ index: Int, _ site: Site) -> JSONNode {
+    var keys: JSONNode = [:]
+    // The regions of the user's scenario come first, in their own order.
+    let declared = current["regions"]?.elements?.dropFirst(index).first
+    for key in ["zones", "intraZone"] { if let value = declared?[key] { keys += [key: value] } }
+    let published =
+      site.cloud.map { RegionCatalogue.builtIn.interZoneRoundTrip(in: $0).duration }
+      ?? .milliseconds(1)
+    if let time = request.map.givenRoundTrip(from: site, to: site), time != published {
+      keys += ["interZone": .time(time)]
+    }
+    return keys.members?.isEmpty == true ? .string(site.name) : ["name": .string(site.name)] + keys
+  }
+
+  /// Returns the delays that the catalogue does not have, and the other link properties of the
+  /// user's scenario.
+  private func links(among sites: [Site]) -> [JSONNode] {
+    var links = (current["links"]?.elements ?? []).map { $0.without("rtt").without("oneWay") }
+      .filter { link in
+        link.members?.contains { !["between", "from", "to"].contains($0.key) } == true
+      }
+    for (index, a) in sites.enumerated() {
+      for b in sites[(index + 1)...] {
+        guard let there = request.map.givenRoundTrip(from: a, to: b),
+          let back = request.map.givenRoundTrip(from: b, to: a),
+          there != back || there / 2 != SiteMap().roundTrip(between: a, and: b).map({ $0.time / 2 })
+        else { continue }
+        links +=
+          there == back
+          ? [["between": .strings([a.name, b.name]), "rtt": .time(there)]]
+          : [(a, b, there), (b, a, back)].map {
+            ["from": .string($0.name), "to": .string($1.name), "rtt": .time($2)]
+          }
+      }
+    }
+    return links
+  }
+
+  private var clusters: JSONNode {
+    let names = topology.sites.map(\.name)
+    switch topology.shape {
+    case .current:
+      // A group for every region must not spread to the regions that are added here.
+      let own = JSONNode.strings(request.current?.regions.map(\.name) ?? [])
+      let groups = (current["groups"]?.elements ?? []).map { group in
+        group["perRegion"] != nil && group["regions"] == nil ? group + ["regions": own] : group
+      }
+      return ["groups": .array(groups)] + (current["federation"].map { ["federation": $0] } ?? [:])
+    case .federated, .failover:
+      let conflicts: JSONNode = topology.shape == .failover ? ["conflicts": "lastWriter"] : [:]
+      return [
+        "groups": .array([["name": "local", "perRegion": .number(3), "regions": .strings(names)]]),
+        "federation": ["strategy": "peerWatch"] + conflicts,
+      ]
+    case .zones, .stretched:
+      var group: JSONNode = [
+        "name": "etcd",
+        "members": .object(names.map { ($0, .number(topology.shape == .zones ? 3 : 1)) }),
+        "leader": .string(names[0]),
+      ]
+      if !topology.learners.isEmpty {
+        group += ["learners": .object(topology.learners.map { ($0.name, .number(1)) })]
+      }
+      let roundTrips = topology.sites.flatMap { a in
+        topology.sites.compactMap {
+          $0 == a ? nil : request.map.roundTrip(between: a, and: $0)?.time.nanoseconds
+        }
+      }
+      let heartbeat = Topology.heartbeat(forRoundTrip: roundTrips.max() ?? 0)
+      let timers: JSONNode = [
+        "heartbeat": .time(heartbeat),
+        "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
+      ]
+      return ["groups": .array([group + timers])]
+    }
+  }
+
+  /// Returns the requests of one entry of `users` for its own objects, and a fifth as many reads of
+  /// the next region's. Each region has its own namespace, so writes conflict only after a
+  /// failover.
+  private func loads(of index: Int) -> [JSONNode] {
+    let site = request.users[index].site
+    let read = request.needsLinearizableReads ? "linearizableGet" : "serializableGet"
+    let failsOver =
+      topology.shape == .failover
+      || topology.shape == .current && request.current?.loads.contains(where: \.failsOver) == true
+    func load(_ suffix: String, _ thousandths: Int, namespace: Int, _ more: JSONNode) -> JSONNode {
+      let rate = "\(thousandths / 1_000).\(String(thousandths % 1_000 + 1_000).dropFirst())/s"
+      let keys: JSONNode = [
+        "name": .string("users-\(index + 1)\(suffix)"), "from": .string(site.name),
+        "arrivals": ["poisson": .string(rate)],
+        "namespace": .string("team-\(namespace + 1)"), "keys": ["count": .number(200)],
+        "timeout": .time(request.clientTimeout),
+      ]
+      return keys + more + (failsOver ? ["failover": .bool(true)] : [:])
+    }
+    let (rate, writes) = (request.rates[index], PlanningRequest.writePercent)
+    let own = load(
+      "", rate, namespace: index, ["mix": ["put": .number(writes), read: .number(100 - writes)]])
+    guard request.users.count > 1 else { return [own] }
+    let next = (index + 1) % request.users.count
+    return [
+      own,
+      load(
+        "-remote", rate / 5, namespace: next, ["operation": .string(read), "objects": "others"]),
+    ]
+  }
+}

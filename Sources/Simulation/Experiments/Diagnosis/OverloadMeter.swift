@@ -1,0 +1,48 @@
+import Results
+import SimKernel
+
+/// Detects overload: a second or more in which a resource is saturated and work is offered faster
+/// than it is completed. The rates cover the time in which the backlog grew, so a burst that is
+/// worked off later is still reported.
+struct OverloadMeter: Sendable {
+  /// Running totals of work at one instant.
+  struct Totals: Sendable {
+    var time: SimTime
+    var offered: Int64
+    var completed: Int64
+
+    var backlog: Int64 { offered - completed }
+  }
+
+  /// The totals at the last sample that found no resource saturated.
+  private var start: Totals?
+  /// The growth of the totals during the worst overload so far, and its bottleneck.
+  private var worst: (length: SimDuration, offered: Int64, completed: Int64, bottleneck: String)?
+
+  /// Takes a sample. `bottleneck` names the saturated resource, and is nil if there is none.
+  mutating func sample(_ totals: Totals, bottleneck: String?) {
+    guard let bottleneck, let start else {
+      start = totals
+      return
+    }
+    let length = totals.time - start.time
+    let offered = totals.offered - start.offered
+    let growth = totals.backlog - start.backlog
+    // The backlog must be more than noise: ten items, 2% of the load and 250 ms worth of work.
+    guard length >= .seconds(1), growth >= 10, growth * 50 >= offered,
+      Int128(growth) * Int128(length.nanoseconds) >= Int128(offered) * 250_000_000,
+      growth > worst.map({ $0.offered - $0.completed }) ?? 0
+    else { return }
+    worst = (length, offered, max(0, offered - growth), bottleneck)
+  }
+
+  /// Returns the offered and achieved rates of the worst overload; nothing if there was none.
+  func records(cluster: String) -> [MetricRecord] {
+    guard let worst else { return [] }
+    let labels = Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)])
+    return [(Metric.overloadOffered, worst.offered), (.overloadAchieved, worst.completed)].map {
+      let rate = Int128($1) * 1_000_000_000_000 / Int128(worst.length.nanoseconds)
+      return MetricRecord(metric: $0, labels: labels, value: .scalar(Int64(clamping: rate)))
+    }
+  }
+}

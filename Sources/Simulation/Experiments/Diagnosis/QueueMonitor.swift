@@ -1,0 +1,119 @@
+import Federation
+import Plans
+import RaftCore
+import RaftHost
+import Results
+import SimKernel
+import SimNetwork
+import Statistics
+
+/// Samples the queues of members and links, and detects clusters that cannot keep up.
+struct QueueMonitor: Sendable {
+  /// A queue of one kind: on a link, or at the members of a region if `from` equals `to`.
+  private struct Queue: Hashable, Comparable, Sendable {
+    var kind: QueueKind
+    var from: Int
+    var to: Int
+
+    static func < (a: Queue, b: Queue) -> Bool {
+      (a.kind.rawValue, a.from, a.to) < (b.kind.rawValue, b.from, b.to)
+    }
+  }
+
+  /// The wait from which a resource counts as saturated.
+  static let saturated: SimDuration = .milliseconds(100)
+
+  private var waits: [Queue: Histogram] = [:]
+  private var overloads: PlaceTable<ClusterID, OverloadMeter>
+  /// The loads of each cluster that has any.
+  private let clients: [(cluster: ClusterID, loads: [LoadPlace])]
+
+  /// `clusters` gives the cluster that each load uses.
+  init(clusterCount: Int, clusters: PlaceTable<LoadPlace, ClusterID>) {
+    overloads = PlaceTable(repeating: OverloadMeter(), count: clusterCount)
+    clients = Dictionary(grouping: clusters.indices) { clusters[$0] }.sorted { $0.key < $1.key }
+      .map { ($0.key, $0.value) }
+  }
+
+  /// Records the longest queues of the clusters that have clients, and of all links. While
+  /// `isUnderMaintenance`, a busy disk is the operator's doing and does not count as an overload.
+  mutating func sample(_ engine: inout Engine, isUnderMaintenance: Bool) {
+    let links = Self.linkQueues(&engine)
+    for (queue, wait) in links { waits[queue, default: Histogram()].record(wait.nanoseconds) }
+    for (cluster, loads) in clients {
+      // A federation with one owner executes all writes in the owner's cluster.
+      let owner = engine.plan.federation?.owner ?? cluster
+      var queues = Self.memberQueues(of: cluster, &engine)
+      if owner != cluster { queues += Self.memberQueues(of: owner, &engine) }
+      for (queue, wait) in queues { waits[queue, default: Histogram()].record(wait.nanoseconds) }
+      if !links.isEmpty, engine.groups[cluster].leadership.leader != nil {
+        let regions = engine.plan.groups[cluster].members.map(\.region)
+        queues += links.filter { regions.contains($0.queue.from) || regions.contains($0.queue.to) }
+      }
+      var totals = OverloadMeter.Totals(time: engine.now, offered: 0, completed: 0)
+      for load in loads {
+        totals.offered += engine.recorder.counts[load][0].offered
+        totals.completed += engine.recorder.counts[load][0].completed
+      }
+      // Slow disks and packet loss delay requests at any rate, so they are not an overload.
+      let longest = queues.filter {
+        $0.wait >= Self.saturated && $0.queue.kind != .slowDisk && $0.queue.kind != .packetLoss
+          && !(isUnderMaintenance && $0.queue.kind == .diskThroughput)
+      }.max { $0.wait < $1.wait }
+      overloads[cluster].sample(totals, bottleneck: longest?.queue.kind.rawValue)
+    }
+  }
+
+  /// Returns the queues of a millisecond or more at the running members of `cluster`.
+  private static func memberQueues(
+    of cluster: ClusterID, _ engine: inout Engine
+  ) -> [(queue: Queue, wait: SimDuration)] {
+    var queues: [(queue: Queue, wait: SimDuration)] = []
+    let (now, applyCost) = (engine.now, engine.plan.groups[cluster].machine.apply)
+    for m in engine.groups[cluster].members where engine.members[m].isUp {
+      let region = engine.runtimes[m].station.region
+      func add(_ kind: QueueKind, _ wait: SimDuration) {
+        if wait >= .milliseconds(1) {
+          queues.append((Queue(kind: kind, from: region, to: region), wait))
+        }
+      }
+      add(.processor, engine.runtimes[m].processor.backlog(at: now))
+      add(.largeValues, engine.runtimes[m].copying.backlog(at: now))
+      add(.diskThroughput, engine.members[m].disk.backlog(at: now))
+      add(.slowDisk, engine.members[m].disk.extra)
+      let unapplied =
+        Int64(engine.members[m].committedIndex.rawValue)
+        - Int64(engine.members[m].appliedIndex.rawValue)
+      add(.apply, applyCost * unapplied)
+    }
+    return queues
+  }
+
+  /// Returns the queues of a millisecond or more on all links.
+  private static func linkQueues(_ engine: inout Engine) -> [(queue: Queue, wait: SimDuration)] {
+    let (now, count) = (engine.now, engine.network.regionCount)
+    guard now < engine.network.congestion.end else { return [] }
+    let kinds: [(Congestion.Cause, QueueKind)] = [
+      (.bandwidth, .bandwidth), (.window, .window), (.loss, .packetLoss),
+    ]
+    var queues: [(queue: Queue, wait: SimDuration)] = []
+    for link in 0..<count * count {
+      for (cause, kind) in kinds {
+        let wait = engine.network.congestion.backlog(by: cause, on: link, at: now)
+        guard wait >= .milliseconds(1) else { continue }
+        queues.append((Queue(kind: kind, from: link / count, to: link % count), wait))
+      }
+    }
+    return queues
+  }
+
+  func records(_ plan: Plan) -> [MetricRecord] {
+    waits.sorted { $0.key < $1.key }.map { queue, histogram in
+      let labels = Labels([
+        .init(.kind, queue.kind.rawValue), .init(.from, plan.regions[queue.from].name),
+        .init(.to, plan.regions[queue.to].name),
+      ])
+      return MetricRecord(metric: .queueWait, labels: labels, value: .distribution(histogram))
+    } + clients.flatMap { overloads[$0.cluster].records(cluster: plan.groups[$0.cluster].name) }
+  }
+}

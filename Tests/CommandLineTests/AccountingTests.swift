@@ -1,0 +1,124 @@
+import Federation
+import KeyValue
+import Plans
+import RaftHost
+import Results
+import ScenarioFormat
+import SimKernel
+import TestSupport
+import XCTest
+
+@testable import Experiments
+@testable import Reporting
+
+/// Every request and every change is counted, also under overload and when a run ends mid-fault.
+final class AccountingTests: XCTestCase {
+  private static let regions: [String] = ["aws:us-east-1", "aws:eu-west-1", "aws:us-west-2"]
+
+  /// Returns a random scenario of writes, and whether its capacity is far below its load.
+  private func scenario(_ draws: inout Draws) -> (text: String, isOverloaded: Bool) {
+    let isOverloaded = draws.oneIn(3)
+    let strategy = draws.pick([nil, nil, "hubPush", "hubPull", "peerWatch", "snapshotDiff"])
+    var layout = #""groups": [{ "name": "local", "perRegion": 1 }], "#
+    if let strategy, strategy.hasPrefix("hub") {
+      layout += """
+        "federation": { "strategy": "\(strategy)", "hub": "aws:us-east-1",
+          "controllers": { "writes": "\(isOverloaded ? 3 : 900)/s", "calls": "900/s" } }
+        """
+    } else if let strategy, !isOverloaded {
+      layout += #""federation": { "strategy": "\#(strategy)" }"#
+    } else {
+      layout = """
+        "groups": [{ "name": "etcd", "processing": { "request": "\(isOverloaded ? 900 : 1)ms" },
+          "members": { \(Self.regions.map { "\"\($0)\": 1" }.joined(separator: ", ")) } }]
+        """
+    }
+    let region = draws.pick(Self.regions)
+    let fault = draws.pick([
+      #""kind": "partition", "isolate": "\#(region)""#, #""kind": "crash", "target": "\#(region)""#,
+    ])
+    // A fault of 60 s outlasts the run.
+    let faults =
+      #"{ "at": "\#(draws.int(in: 10...16))s", "for": "\#(draws.pick([2, 60]))s", \#(fault) }"#
+    let text = """
+      { "duration": "20s", "warmup": "4s", "regions": \(Self.regions), \(layout),
+        "load": [{ "from": "everywhere", "arrivals": { "poisson": "10/s" }, "operation": "put",
+          "during": ["4s", "20s"], "keys": { "count": \(draws.pick([20, 2_000])) } }],
+        "faults": [\(draws.oneIn(4) ? "" : faults)] }
+      """
+    return (text, isOverloaded)
+  }
+
+  func testRequestsAndChangesAddUpAndAgreeWithTheEvents() throws {
+    try forEverySeed(count: 24) { draws in
+      let (text, isOverloaded) = scenario(&draws)
+      let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
+      let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
+      var world = try World(plan: plan, seed: draws.next())
+      world.engine.probe = Probe(loadCount: plan.loads.count)
+      world.start()
+      var arrivals: Int64 = 0
+      while let event = world.engine.agenda.next(by: world.engine.end) {
+        if case .arrival = event { arrivals += 1 }
+        world.handle(event)
+      }
+      let finished = try XCTUnwrap(world.engine.probe).finished
+      let answered = Int64(finished.count(where: \.succeeded))
+      let outdated = outdatedObjects(in: &world)
+      let outcome = plan.outcome(of: [world.result(isComplete: true)])
+      let report = RunReport.text(
+        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120))
+      let (screen, story) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
+      func count(_ metric: Metric) -> Int64 { outcome.value(metric, .value).merged ?? 0 }
+
+      let (failed, pending) = (count(.operationsFailed), count(.operationsPending))
+      XCTAssertEqual(count(.operationsOffered), arrivals, story)
+      XCTAssertEqual(count(.operationsSucceeded), answered, story)
+      XCTAssertEqual(answered + failed + pending, arrivals, story)
+      XCTAssertGreaterThanOrEqual(failed, Int64(finished.count) - answered, story)
+      if failed > 0 || pending * 20 > arrivals {
+        let sum = "\(arrivals) offered = \(answered) answered + \(failed) failed"
+        XCTAssertTrue(screen.contains(sum), story)
+      }
+      XCTAssertEqual(screen.contains("is overloaded"), isOverloaded, story)
+      if plan.faults.isEmpty, !isOverloaded { XCTAssertEqual(count(.outage), 0, story) }
+      try checkStages(of: outcome, story)
+
+      guard plan.federation != nil else { return }
+      let (made, missing) = (count(.changesMade), count(.changesLost) + count(.changesPending))
+      XCTAssertEqual(count(.changesDelivered) + missing, made, story)
+      // A write that failed or is still in flight may have been committed.
+      XCTAssertTrue((answered...arrivals).contains(made), story)
+      if let outdated {
+        XCTAssertGreaterThanOrEqual(missing, outdated, story)
+        XCTAssertEqual(missing == 0, outdated == 0, story)
+      }
+      if isOverloaded {
+        XCTAssertTrue(screen.contains("\(missing) of \(made) changes had not arrived"), story)
+      }
+    }
+  }
+
+  /// Counts the objects of which some cluster has another version than the owner, by comparing the
+  /// stores. Returns nil if a member is down, or if there is no federation.
+  private func outdatedObjects(in world: inout World) -> Int64? {
+    let engine = world.engine
+    let members = engine.groups.indices.map { engine.groups[$0].members[0] }
+    guard world.federation != nil, members.allSatisfy({ engine.members[$0].isUp }) else {
+      return nil
+    }
+    let objects = engine.groups.indices.flatMap { engine.keys.catalogue.keys(ownedBy: $0) }
+    return Int64(
+      objects.count { object in
+        Set(members.map { engine.members[$0].store.record(of: object)?.value.identity }).count > 1
+      })
+  }
+
+  private func checkStages(of outcome: Outcome, _ story: String) throws {
+    let facts = ServiceFacts(outcome: outcome)
+    for gap in facts.gaps {
+      let split = try XCTUnwrap(DowntimeSplit(gap, of: facts), story)
+      XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, story)
+    }
+  }
+}

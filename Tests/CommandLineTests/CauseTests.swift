@@ -1,0 +1,143 @@
+import Experiments
+import Results
+import ScenarioFormat
+import XCTest
+
+@testable import Reporting
+
+/// The first screen names the setting behind a bad number, and changing it improves the number.
+final class CauseTests: XCTestCase {
+  private static let base: String = """
+    { "duration": "20s", "warmup": "5s",
+      "regions": ["aws:us-east-1", "aws:us-east-2", "aws:ap-southeast-1"],
+      "groups": [{ "name": "etcd", "members": { "aws:us-east-1": 3 } }],
+      "load": [{ "from": "aws:us-east-1", "arrivals": { "poisson": "20/s" }, "operation": "put" }] }
+    """
+  private let stretched: String =
+    #"groups.0.members={ "aws:us-east-1": 1, "aws:us-east-2": 1, "aws:ap-southeast-1": 1 }"#
+  private let local: String = #"groups=[{ "name": "local", "perRegion": 1 }]"#
+
+  private func outcome(_ overrides: [String]) throws -> Outcome {
+    let read = ScenarioReader.read(bytes: Array(Self.base.utf8), name: "a", overrides: overrides)
+    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
+    return experiment.outcome(of: [try experiment.run(seed: 1)])
+  }
+
+  /// Checks that the scenario's summary names `setting`, and that `--set setting=value` at least
+  /// halves the metric.
+  private func check(
+    _ overrides: [String], names setting: String, cure value: String, _ metric: Metric,
+    _ statistic: Statistic = .value, line: UInt = #line
+  ) throws {
+    let (bad, cured) = (try outcome(overrides), try outcome(overrides + ["\(setting)=\(value)"]))
+    let summary = FirstScreen(bad, Judgement(bad)).paragraphs.joined(separator: " ")
+    XCTAssertTrue(summary.contains("(`\(setting)`"), summary, line: line)
+    let before = try XCTUnwrap(bad.value(metric, statistic).merged, summary, line: line)
+    let after = cured.value(metric, statistic).merged ?? 0
+    XCTAssertLessThan(after * 2, before, summary, line: line)
+  }
+
+  private func fault(_ fields: String, for length: String = "12s") -> String {
+    #"faults=[{ "at": "6s", "for": "\#(length)", \#(fields) }]"#
+  }
+
+  private func hub(_ controllers: String) -> [String] {
+    let federation = #""strategy": "hubPush", "hub": "aws:us-east-1""#
+    return [local, #"federation={ \#(federation), "controllers": { \#(controllers) } }"#]
+  }
+
+  func testALeaderInTheWrongRegion() throws {
+    try check(
+      [stretched, "groups.0.leader=aws:ap-southeast-1"], names: "groups.leader",
+      cure: "aws:us-east-1", .writeLatency, .p50)
+  }
+
+  func testADistantQuorum() throws {
+    let members = #"groups.0.members={ "aws:us-east-1": 1, "aws:ap-southeast-1": 2 }"#
+    try check(
+      [members, "groups.0.leader=aws:us-east-1"], names: "groups.members",
+      cure: #"{ "aws:us-east-1": 3 }"#, .writeLatency, .p50)
+  }
+
+  func testADisk() throws {
+    try check(
+      ["groups.0.disk=40ms"], names: "groups.disk", cure: "local-nvme", .writeLatency, .p50)
+    try check(
+      ["groups.0.diskThroughput=1700kB/s", "load.0.valueSize=100kB"],
+      names: "groups.diskThroughput",
+      cure: "100MB/s", .writeLatency, .p50)
+  }
+
+  func testTheProcessor() throws {
+    try check(
+      ["groups.0.processing.request=70ms"], names: "groups.processing.request", cure: "1ms",
+      .writeLatency, .p50)
+  }
+
+  func testRateLimitsAndTheWorkerPool() throws {
+    let rows: [(controllers: String, setting: String, cure: String)] = [
+      (#""calls": "5/s", "workers": 50"#, "calls", "500/s"),
+      (#""calls": "500/s", "workers": 50, "writes": "10/s""#, "writes", "500/s"),
+      (#""calls": "500/s", "workers": 1"#, "workers", "50"),
+    ]
+    for row in rows {
+      try check(
+        hub(row.controllers), names: "federation.controllers.\(row.setting)", cure: row.cure,
+        .syncLag, .p50)
+    }
+  }
+
+  func testTheIntervalBetweenLists() throws {
+    try check(
+      [local, #"federation={ "strategy": "snapshotDiff", "listEvery": "5s" }"#],
+      names: "federation.listEvery", cure: "1s", .syncLag, .p50)
+  }
+
+  func testClientTimeoutsOnADeadMember() throws {
+    try check(
+      [fault(#""kind": "partition", "isolate": "us-east-1a""#)], names: "load.timeout", cure: "2s",
+      .unserved)
+  }
+
+  func testFailureDetection() throws {
+    let crash = fault(#""kind": "crash", "target": "leader""#)
+    try check(
+      [crash, "groups.0.electionTimeout=4s", "warmup=5500ms", "load.0.timeout=500ms"],
+      names: "groups.electionTimeout", cure: "500ms", .unserved)
+  }
+
+  func testAnElectionForcedByAReturningMember() throws {
+    let cut = fault(#""kind": "partition", "isolate": "aws:ap-southeast-1""#, for: "8s")
+    try check(
+      [stretched, "groups.0.leader=aws:us-east-1", "groups.0.preVote=false", cut],
+      names: "groups.preVote", cure: "true", .unserved)
+  }
+
+  func testLeaseExpiry() throws {
+    let holders = #"load=[{ "from": "aws:us-east-2", "clients": 5, "operation": "lease" }]"#
+    let cut = fault(#""kind": "partition", "isolate": "aws:us-east-2""#, for: "6s")
+    try check(
+      [holders, "load.0.lease.ttl=3s", cut], names: "load.lease.ttl", cure: "30s", .leasesLost)
+  }
+
+  func testDeadEndpoints() throws {
+    let shop = #"{ "name": "shop", "endpoints": { "aws:us-east-2": 1, "aws:ap-southeast-1": 1 } }"#
+    let scenario = [
+      local, #"federation={ "strategy": "peerWatch", "services": [\#(shop)] }"#,
+      "federation.nameTTL=1s", "federation.streamDeadAfter=2s", "load.0.operation=call",
+      "load.0.timeout=1s", fault(#""kind": "regionLoss", "region": "aws:us-east-2""#),
+    ]
+    try check(scenario, names: "federation.staleEndpoints", cure: "withdraw", .unserved)
+    try check(
+      scenario + ["federation.staleEndpoints=withdraw", "federation.streamDeadAfter=30s"],
+      names: "federation.streamDeadAfter", cure: "2s", .unserved)
+  }
+
+  func testClientsThatDoNotFailOver() throws {
+    try check(
+      [
+        local, #"federation={ "strategy": "peerWatch", "conflicts": "lastWriter" }"#,
+        "load.0.timeout=1s", fault(#""kind": "regionLoss", "region": "aws:us-east-1""#),
+      ], names: "load.failover", cure: "true", .unserved)
+  }
+}
