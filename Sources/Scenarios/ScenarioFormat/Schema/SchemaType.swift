@@ -108,11 +108,18 @@ public struct SchemaField: Sendable {
   public let fallback: String
   /// One sentence.
   public let summary: String
+  /// The matching flag of etcd or of a federation product, such as "etcd --heartbeat-interval";
+  /// empty if there is none.
+  public let flag: String
+  /// Earlier names of the key, which are still accepted.
+  public let formerKeys: [String]
 
   init(
     _ key: String, _ type: SchemaType, required: Bool = false, fallback: String = "",
-    _ summary: String
+    flag: String = "", formerly formerKeys: [String] = [], _ summary: String
   ) {
+    self.flag = flag
+    self.formerKeys = formerKeys
     self.key = key
     self.type = type
     self.isRequired = required
