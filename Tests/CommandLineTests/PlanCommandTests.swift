@@ -61,7 +61,7 @@ final class PlanCommandTests: XCTestCase {
       try write(",dc1,dc2,dc3\ndc1,0,4,20\ndc2,4,0,22\ndc3,20,22,0\n", to: "\(folder)/rtt.csv")
       let today = """
         { "duration": "20s", "regions": [{ "name": "dc1" }],
-          "groups": [{ "name": "etcd", "members": { "dc1": 3 } }],
+          "groups": [{ "name": "etcd", "members": { "dc1": 3 }, "disk": "aws-gp3" }],
           "load": [{ "from": "dc1", "arrivals": { "poisson": "9/s" }, "operation": "put" }] }
         """
       try write(today, to: "\(folder)/today.json")
@@ -73,6 +73,7 @@ final class PlanCommandTests: XCTestCase {
         "--heartbeat-interval=100 --election-timeout=1000", "The leader is dc1",
         "time out after 2s", "Each outage lasts 20s", "per month", "lowest mean latency wins",
       ]
+      XCTAssertTrue(try read("\(folder)/plan/stretched-3.json").contains("aws-gp3"))
       for part in parts { XCTAssertTrue(report.contains(part), "\(part)\n\(report)") }
     }
   }

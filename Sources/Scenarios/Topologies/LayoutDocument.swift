@@ -73,6 +73,16 @@ struct LayoutDocument {
     return links
   }
 
+  /// The hardware and the etcd version of today's first cluster, which every layout gets too.
+  private var machines: JSONNode {
+    let keys = [
+      "preset", "version", "disk", "diskThroughput", "logDisk", "processing", "sharedProcessors",
+      "snapshotEvery", "snapshotKeep", "compactEvery", "quota",
+    ]
+    let group = current["groups"]?.elements?.first
+    return .object(keys.compactMap { key in group?[key].map { (key, $0) } })
+  }
+
   private var clusters: JSONNode {
     let names = topology.sites.map(\.name)
     switch topology.shape {
@@ -86,7 +96,9 @@ struct LayoutDocument {
     case .federated, .failover:
       let conflicts: JSONNode = topology.shape == .failover ? ["conflicts": "lastWriter"] : [:]
       return [
-        "groups": .array([["name": "local", "perRegion": .number(3), "regions": .strings(names)]]),
+        "groups": .array([
+          ["name": "local", "perRegion": .number(3), "regions": .strings(names)] + machines
+        ]),
         "federation": ["strategy": "peerWatch"] + conflicts,
       ]
     case .zones, .stretched:
@@ -108,7 +120,7 @@ struct LayoutDocument {
         "heartbeat": .time(heartbeat),
         "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
       ]
-      return ["groups": .array([group + timers])]
+      return ["groups": .array([group + timers + machines])]
     }
   }
 
@@ -129,7 +141,8 @@ struct LayoutDocument {
         "namespace": .string("team-\(namespace + 1)"), "keys": ["count": .number(200)],
         "timeout": .time(request.clientTimeout),
       ]
-      return keys + more + (failsOver ? ["failover": .bool(true)] : [:])
+      let keepAlive: JSONNode = request.keepAlive.map { ["keepAlive": .time($0)] } ?? [:]
+      return keys + keepAlive + more + (failsOver ? ["failover": .bool(true)] : [:])
     }
     let (rate, writes) = (request.rates[index], PlanningRequest.writePercent)
     let own = load(

@@ -7,6 +7,8 @@ public struct PlanResult: Sendable {
   public let request: PlanningRequest
   /// The recommended layout first, then those that fail the fewest requirements, the fastest first.
   public let layouts: [Assessment]
+  /// The layouts that were simulated but are not shown.
+  public let others: [Assessment]
 
   /// The recommended layout; nil if none meets all requirements.
   public var recommended: Assessment? { layouts.first.flatMap { $0.failures.isEmpty ? $0 : nil } }
@@ -32,7 +34,9 @@ public struct PlanResult: Sendable {
     keep({ $0.downtime }, within: { max(1_000_000_000, $0 / 10) })
     keep({ $0.dataLoss }, within: { $0 / 4 })
     keep({ $0.price }, within: { $0 / 10 })
-    return left.min { ($0.latency, $0.price) < ($1.latency, $1.price) }
+    // A change that gains nothing is not worth making.
+    return left.first { $0.topology.shape == .current }
+      ?? left.min { ($0.latency, $0.price) < ($1.latency, $1.price) }
   }
 }
 
@@ -96,10 +100,14 @@ public struct Planner: Sendable {
       let own = tried.filter { $0.kind == kind }.compactMap { assessment($0.topology) }
       guard own.contains(where: canImprove) else { return [] }
       let failed = own.flatMap(\.failures).filter { $0.limit != 0 }.map(\.requirement)
-      return objectives.filter { failed.contains($0.requirement) }
-        .compactMap { search.best(kind, within: recovering, by: $0.value) }.map {
-          (kind, $0.topology)
+      return objectives.filter { failed.contains($0.requirement) }.flatMap { _, value in
+        // First with the other requirements in force, then without them.
+        var others = initialLimits
+        others[keyPath: value] = .max
+        return [others, recovering].compactMap { limits in
+          search.best(kind, within: limits) { $0[keyPath: value] }.map { (kind, $0.topology) }
         }
+      }
     }
     try assess(extremes.map(\.topology))
     let groups = kinds.map { kind in
@@ -122,7 +130,10 @@ public struct Planner: Sendable {
         $1.topology == winner ? -1 : $1.failures.count, $1.latency
       )
     }
-    return PlanResult(request: request, layouts: shown)
+    return PlanResult(
+      request: request, layouts: shown,
+      others: groups.joined().filter { layout in !shown.contains { $0.topology == layout.topology }
+      })
   }
 
   private var currentTopology: Topology? {
@@ -161,8 +172,10 @@ public struct Planner: Sendable {
   }
 
   /// The estimate to minimize for each requirement that depends on the choice of sites.
-  private var objectives: [(requirement: Assessment.Requirement, value: TopologySearch.Objective)] {
-    [(.maxWriteP99, { $0.slowestWrite }), (.rpo, { $0.lag }), (.budget, { $0.price })]
+  private var objectives:
+    [(requirement: Assessment.Requirement, value: any WritableKeyPath<Estimate, Int64> & Sendable)]
+  {
+    [(.maxWriteP99, \.slowestWrite), (.rpo, \.lag), (.budget, \.price)]
   }
 
   /// Returns whether other sites could mend the failures of `layout`.

@@ -63,7 +63,12 @@ public struct PlanningRequest: Sendable {
   /// mistaken for downtime.
   public static let leastRate: Int = 10
 
-  public var outage: SimDuration { givenOutage ?? max(.seconds(30), clientTimeout * 5) }
+  public var outage: SimDuration {
+    givenOutage ?? max(.seconds(30), clientTimeout * 5, (keepAlive ?? .zero) * 3)
+  }
+
+  /// How long today's clients keep a silent connection; nil if they leave it after one timeout.
+  public var keepAlive: SimDuration? { current?.loads.compactMap(\.keepAlive).max() }
 
   /// The requests per second that each entry of `users` makes for its own objects, in thousandths.
   public var rates: [Int] {

@@ -291,7 +291,17 @@ struct TopologySearch: Sendable {
     sets += subsets.filter { $0.count > 1 && lag(of: $0) == nil }.flatMap { set in
       candidates.filter { !set.contains($0) }.map { set + [$0] }
     }
-    for count in 2...homes.count + 1 {
+    // A standby near each cluster shortens the replication lag, if a limit calls for that.
+    sets += subsets.filter { $0.count > 1 && lag(of: $0) ?? 0 > best.limits.lag }.map { set in
+      set.reduce(set) { set, site in
+        let peers = candidates.filter { lag(of: [site, $0]) != nil }
+        let isCovered =
+          peers.isEmpty || set.contains { lag(of: [site, $0]) ?? .max <= best.limits.lag }
+        return isCovered || set.contains(nearest(to: site, of: peers))
+          ? set : set + [nearest(to: site, of: peers)]
+      }
+    }
+    for count in 2...2 * homes.count {
       for set in sets where set.count == count {
         guard let estimate = estimate(clusters: set) else { continue }
         best.offer(estimate) { topology(shape, set) }

@@ -16,7 +16,7 @@ extension TopologyReport {
     let verb = best.topology.shape == .current ? "Keep" : "Run"
     let first =
       "\(verb) \(best.topology.title(for: request)) (A). It meets every requirement. "
-      + "\(latencies(of: best)) \(outage(of: best))"
+      + "\(latencies(of: best)) \(outage(of: best))\(margin(of: best))"
     let second = [alternative, baseline].compactMap(\.self).joined(separator: " ")
     return [first, second].filter { !$0.isEmpty }
   }
@@ -70,6 +70,17 @@ extension TopologyReport {
       + (request.users.count > 1 ? ", and reads of other regions' objects can be stale." : ".")
   }
 
+  /// Warns if an election that needs a second round, which few seeds show, would break the RTO.
+  private func margin(of layout: Assessment) -> String {
+    // A round takes up to two election timeouts.
+    guard let rto = request.rto, layout.topology.shape != .failover, layout.downtime != 0,
+      let twoRounds = layout.plan.groups.map({ $0.electionTimeout * 4 }).max(), twoRounds > rto
+    else { return "" }
+    return
+      " Warning: the margin to --rto is too small to rely on. After a split vote, the election "
+      + "alone can take \(PlainNumber.duration(twoRounds.nanoseconds))."
+  }
+
   /// Returns the largest cause of the downtime, with the option of `plan` that controls it.
   private func cause(of impact: Assessment.Impact) -> String? {
     guard let cause = DowntimeSplit(worstOf: ServiceFacts(outcome: impact.outcome))?.cause else {
@@ -113,7 +124,7 @@ extension TopologyReport {
   /// The smallest changes to the command line with which a layout would pass; at most three.
   private var relaxations: [String] {
     var found: [(requirements: [Assessment.Requirement], text: String)] = []
-    for layout in layouts.sorted(by: { $0.shortfall < $1.shortfall }) {
+    for layout in (layouts + result.others).sorted(by: { $0.shortfall < $1.shortfall }) {
       let (requirements, changes) = (
         layout.failures.map(\.requirement), layout.failures.map { change(for: $0, of: layout) }
       )
@@ -124,14 +135,20 @@ extension TopologyReport {
       found.append(
         (
           requirements,
-          "\(label(layout)) passes if you \(CompareAnswer.list(changes.compactMap(\.self)))."
+          (layouts.contains { $0.topology == layout.topology } ? label(layout) : "Another layout")
+            + " passes if you \(CompareAnswer.list(changes.compactMap(\.self)))."
         ))
     }
     let slow = layouts.first { $0.failures.contains { $0.requirement == .rto && $0.value != nil } }
     let hint = slow.flatMap { cause(of: $0.worstImpact) }.map { "Most of the downtime is \($0)." }
     // More sites would allow a stretched cluster, which recovers no sooner than a federation.
     let sites = found.contains { $0.requirements == [.rto] } ? nil : missingSites
-    return ([sites] + found.prefix(3).map(\.text) + [hint]).compactMap(\.self)
+    let isTooFar = layouts.contains { $0.writes.contains(nil) }
+    let timeout =
+      "Some writes take longer than the clients' timeout and never succeed, so try a longer "
+      + "--client-timeout first."
+    return ([isTooFar ? timeout : nil, sites] + found.prefix(3).map(\.text) + [hint]).compactMap(
+      \.self)
   }
 
   /// Explains why there is no stretched layout, if there is none.

@@ -85,9 +85,16 @@ extension TopologyReport {
         : "Each cluster has its leader in its own region.",
       "Heartbeat / election timeout: \(CompareAnswer.each(timers)).",
       "Clients use the nearest member and time out after "
-        + "\(durationText(request.clientTimeout.nanoseconds)) (--client-timeout).",
+        + "\(durationText(request.clientTimeout.nanoseconds)) (--client-timeout)."
+        + (request.keepAlive.map {
+          " Like today's, they keep a silent connection for \(durationText($0.nanoseconds))."
+        } ?? ""),
       "Load: \(rate) requests per second (--rate), \(PlanningRequest.writePercent)% of them writes "
-        + "of 256 bytes\(remote).\(floor) Disks are cloud SSDs.",
+        + "of 256 bytes\(remote).\(floor)",
+      request.current == nil
+        ? "Disks are cloud SSDs."
+        : "All layouts have today's disks, machines and etcd version. Today's layout gets the load "
+          + "above instead of its own.",
       "Each outage lasts \(durationText(request.outage.nanoseconds)) (--outage). Users outlive "
         + "their region. "
         + "Downtime, p99 and RPO are the worst of \(counted(outcome.runs.count, "seed"))\(spread). "
