@@ -38,8 +38,10 @@ extension Clients {
   ) -> Bool {
     if !canReach(m, l, &engine) || engine.runtimes[m].isPaused { return true }
     guard engine.members[m].knownLeader == .none else { return false }
+    // A learner never campaigns, so it keeps naming a leader that is gone.
     return loads[l].endpoints.members.contains { other in
       canReach(other, l, &engine) && engine.members[other].knownLeader != .none
+        && !engine.members[other].node.isLearner
     }
   }
 
