@@ -67,7 +67,11 @@ final class AccountingTests: XCTestCase {
       let outdated = outdatedObjects(in: &world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
       let report = RunReport.text(
-        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120))
+        outcome, judgement: Judgement(outcome),
+        options: ReportOptions(width: 120, charts: [.answer]))
+      let first = RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions())
+      XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)
+      XCTAssertEqual(first.contains("(log scale"), answered > 0 || plan.federation != nil, first)
       let (screen, story) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
       func count(_ metric: Metric) -> Int64 { outcome.value(metric, .value).merged ?? 0 }
 

@@ -53,7 +53,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 3 } }],
         "load": [{ "from": "a", "arrivals": { "fixed": "20/s" }, "operation": "put" }],
         "faults": [{ "at": "30s", "for": "5s", "kind": "crash", "target": "leader" }]
-        """, says: ["It never comes to it in this run that the leader crashes."],
+        """, says: ["The run ends before the leader crashes."],
       never: ["no downtime"]),
     // Who takes an alarm back has not caused it.
     Case(

@@ -99,6 +99,17 @@ final class CauseTests: XCTestCase {
       .unserved)
   }
 
+  /// A learner keeps naming a dead leader, which must not draw clients away from the voters.
+  func testALearnerDoesNotProlongAnElection() throws {
+    let layout = [
+      "regions.2=aws:eu-west-1", stretched.replacing("ap-southeast-1", with: "eu-west-1"),
+      "groups.0.leader=aws:us-east-1", #"groups.0.learners={ "aws:us-east-2": 1 }"#,
+      "load.0.from=everywhere", "load.0.timeout=500ms",
+      fault(#""kind": "regionLoss", "region": "aws:us-east-1""#),
+    ]
+    XCTAssertLessThan(try outcome(layout).value(.outage, .value).merged ?? .max, 6_000_000_000)
+  }
+
   func testFailureDetection() throws {
     let crash = fault(#""kind": "crash", "target": "leader""#)
     try check(

@@ -116,7 +116,7 @@ final class CompareCommandTests: XCTestCase {
       XCTAssertEqual(comparison.exitCode, code, line: line)
       let text = comparison.rendered(as: .text, ReportOptions())
       XCTAssertEqual(
-        text.matches(of: /(?m)^exit (\d+)$/).map { String($0.1) },
+        text.matches(of: /(?m)^Exit code (\d+)\.$/).map { String($0.1) },
         code == .done ? [] : ["\(code.rawValue)"], text, line: line)
       let json = comparison.rendered(as: .json, ReportOptions())
       let document = try JSONSerialization.jsonObject(with: Data(json.utf8))

@@ -26,14 +26,16 @@ final class FederationAnswerTests: XCTestCase {
   }
 
   private func report(of outcome: Outcome) -> String {
-    RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions(width: 80))
-      .split(separator: "\n").joined(separator: " ")
+    RunReport.text(
+      outcome, judgement: Judgement(outcome), options: ReportOptions(width: 80, charts: [.answer])
+    )
+    .split(separator: "\n").joined(separator: " ")
   }
 
   func testARunTellsOfItsPresetItsFailoverAndOfCallsThatFailOnAndOff() throws {
     let moving = try outcome(#""evictAfter": "10s","#)
     let text = report(of: moving)
-    for words in ["Preset karmada-pull with evictAfter 10s.", "given up after", "with gaps of"] {
+    for words in ["Preset karmada-pull with evictAfter 10s.", "evicted after", "with gaps of"] {
       XCTAssertTrue(text.contains(words), text)
     }
     XCTAssertFalse(text.contains("nobody is served"), text)
@@ -41,8 +43,8 @@ final class FederationAnswerTests: XCTestCase {
 
   func testTheGalleryAnswersWhatOperatorsAskOfReturnsAndRestarts() throws {
     for (name, words) in [
-      ("deleted-on-return", "it deletes one object that no other runs"),
-      ("restart-while-remote-is-away", "those of one that it cannot reach are missing for"),
+      ("deleted-on-return", "it deletes one object that no other cluster runs"),
+      ("restart-while-remote-is-away", "an unreachable cluster stay missing for"),
     ] {
       let file = try Repository.text(of: "scenarios/\(name).json")
       let read = ScenarioReader.read(bytes: Array(file.utf8), name: name)
@@ -78,12 +80,12 @@ final class FederationAnswerTests: XCTestCase {
   func testOneTableTellsAMembersLossFromTheHubs() throws {
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
-    var options = ReportOptions(width: 80)
+    var options = ReportOptions(width: 120, charts: [.answer])
     options.pricePerGigabyte = 20_000
     let text = CompareReport.text(all, judgements: Judgement.comparing(all), options: options)
     let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     for start in [
-      "given up by its hub failover off", "pod ready elsewhere", "traffic cost per m",
+      "workloads evicted after failover off", "new pod ready after", "traffic cost per month $",
     ] {
       XCTAssertTrue(lines.contains { $0.hasPrefix(start) }, text)
     }

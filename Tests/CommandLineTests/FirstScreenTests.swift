@@ -91,8 +91,8 @@ final class FirstScreenTests: XCTestCase {
     let medians = outcomes.map { ServiceFacts(outcome: $0).usual(.write)?.median ?? 0 }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
     XCTAssertTrue(answer[0].contains("ms in B (one cluster over three regions)"), story)
-    XCTAssertTrue(answer[1].contains("in A all clients are down for 31 s"), story)
-    XCTAssertTrue(answer[1].contains("in B clients in eu-central-1 are down for"), story)
+    XCTAssertTrue(answer[1].contains("In A, all clients are down for 31 s"), story)
+    XCTAssertTrue(answer[1].contains("In B, clients in eu-central-1 are down for"), story)
   }
 
   private func check(_ screen: String, _ met: [Met], _ story: String) throws {

@@ -38,8 +38,8 @@ final class MistakeTests: XCTestCase {
       (
         "run --chart sumary x",
         "The value 'sumary' is invalid for '--chart <list>'. Did you mean 'summary'? One of: "
-          + "answer, summary, percentiles, timeline, heatmap, leaders, staleness, traffic, "
-          + "failover, why, setup, all, none.",
+          + "answer, summary, percentiles, cdf, histogram, timeline, heatmap, leaders, "
+          + "staleness, traffic, failover, why, setup, all, none.",
         "run", #line
       ),
       (

@@ -61,8 +61,8 @@ final class ReportCommandTests: XCTestCase {
       XCTAssertEqual(Stage().run(compare + calm), .done)
       let third = Stage()
       XCTAssertEqual(third.run("report", saved, "--html", page), .done)
-      XCTAssertTrue(third.printed.contains("failed operations"), third.printed)
-      XCTAssertTrue(try read(page).contains("failed operations"))
+      XCTAssertTrue(third.printed.contains("failed requests"), third.printed)
+      XCTAssertTrue(try read(page).contains("failed requests"))
       XCTAssertEqual(Stage().run("report", saved, "--format", "csv"), .usage)
     }
   }

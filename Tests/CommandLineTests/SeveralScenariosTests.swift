@@ -33,14 +33,14 @@ final class SeveralScenariosTests: XCTestCase {
       let rule = ["--expect", "client.failed > 3"]
       XCTAssertEqual(failing.run(["run", folder] + calm + rule), .expectationFailed)
       XCTAssertTrue(failing.printed.contains("2 of 2 scenarios do not meet"), failing.printed)
-      XCTAssertTrue(failing.printed.hasSuffix("exit 1\n"), failing.printed)
+      XCTAssertTrue(failing.printed.hasSuffix("Exit code 1.\n"), failing.printed)
 
       let doubted = Stage()
       let warning = """
         expect=[{"metric": "client.failed", "atLeast": 3, "level": "warn"}]
         """
       XCTAssertEqual(doubted.run(["run", folder, "--set", warning]), .done, doubted.complained)
-      XCTAssertTrue(doubted.printed.contains("but for some that only warn: a, b."), doubted.printed)
+      XCTAssertTrue(doubted.printed.contains("These have warnings: a, b."), doubted.printed)
     }
   }
 
@@ -98,7 +98,7 @@ final class SeveralScenariosTests: XCTestCase {
       let some = Stage()
       XCTAssertEqual(some.run(words), .done, some.complained)
       XCTAssertTrue(some.complained.contains("1 of 4 runs did not come to their end"))
-      XCTAssertTrue(some.printed.contains("3 runs of"), some.printed)
+      XCTAssertTrue(some.printed.contains("3 seeds of"), some.printed)
       try cut(4)
       let none = Stage()
       XCTAssertEqual(none.run(words), .badInput)

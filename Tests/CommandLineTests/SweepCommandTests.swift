@@ -86,7 +86,7 @@ final class SweepCommandTests: XCTestCase {
     XCTAssertEqual(stage.run(scenario + words), .done)
     XCTAssertTrue(
       stage.printed.hasPrefix(
-        "failed operations is lowest with duration=20s (30) and highest with duration=40s\n(50)."),
+        "The failed requests value is lowest with duration=20s (30) and highest with"),
       stage.printed)
   }
 
@@ -223,7 +223,7 @@ final class SweepCommandTests: XCTestCase {
     let stage = Stage(simulator: simulator())
     let words = ["--vary", "duration=20s,30s", "--metric", "client.failed", "--progress", "plain"]
     XCTAssertEqual(stage.run(scenario + words), .done)
-    for line in ["duration=20s: failed operations 30", "duration=30s: failed operations 40"] {
+    for line in ["duration=20s: failed requests 30", "duration=30s: failed requests 40"] {
       XCTAssertTrue(stage.complained.contains(line + "\n"), stage.complained)
     }
   }

@@ -70,7 +70,7 @@ final class ToolFormatTests: XCTestCase {
 
   func testExpectationsAreTestCases() throws {
     let text = try document(.junit)
-    XCTAssertTrue(text.contains("<failure message=\"it is "), text)
+    XCTAssertTrue(text.contains("<failure message=\"the actual value is "), text)
     let cases = try python(
       "junitparser", .junit,
       """

@@ -26,16 +26,16 @@ final class ClaimTableTests: XCTestCase {
     XCTAssertEqual(
       text([outcome(8_000_000), outcome(5_000_000)]),
       """
-      1 of 2 published figures come out within their tolerance.
+      1 of 2 published figures are reproduced within their tolerance.
 
       agrees   A write over the ocean
-        claimed    a write takes 8 ms
+        published  a write takes 8 ms
         simulated  max write latency of far 7.00 ms
         source     example issue 1
 
       DIFFERS  A write over the ocean
-        claimed    a write takes 8 ms
-        simulated  max write latency of far 7.00 ms (wanted <= 5 ms)
+        published  a write takes 8 ms
+        simulated  max write latency of far 7.00 ms (expected <= 5 ms)
         source     example issue 1
         note       On another disk.
 

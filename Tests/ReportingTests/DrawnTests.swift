@@ -39,7 +39,7 @@ final class DrawnTests: XCTestCase {
       tinyOutcome("moving", seeds: [[stage("detected", 79), stage("shown", 290)]]),
     ]
     let lines = rows(outcomes, width: 80).map { $0.split(separator: " ").joined(separator: " ") }
-    for start in ["lost cluster noticed 42.0 s 79.0 s", "others have the order - 290 s"] {
+    for start in ["failure detected after 42.0 s 79.0 s", "Work delivered after - 290 s"] {
       XCTAssertTrue(lines.contains { $0.hasPrefix(start) }, "\(start): \(lines)")
     }
     XCTAssertFalse(lines.contains { $0.hasPrefix("failover") }, "\(lines)")
@@ -54,7 +54,7 @@ final class DrawnTests: XCTestCase {
         "metric                        A median    B median  B vs A  95% CI       verdict"))
     XCTAssertTrue(
       lines.contains(
-        "convergence after a cut         156 ms     3.17 ms   ÷49.3  [48.4, 50.0] better"),
+        "time to converge                156 ms     3.17 ms   ÷49.3  [48.4, 50.0] better"),
       "\(lines)")
 
     do {
@@ -64,7 +64,7 @@ final class DrawnTests: XCTestCase {
           subject: .metric(.convergence, .value), comparison: .below, limit: 1_000_000_000)
       ]
       let lines = rows(outcomes, width: 120)
-      let row = lines.first { $0.hasPrefix("convergence") } ?? ""
+      let row = lines.first { $0.hasPrefix("time to converge") } ?? ""
       XCTAssertTrue(row.hasSuffix("÷49.3  [48.4, 50.0] better  ok"), "\(row)")
       XCTAssertTrue(row.contains("156 ms [153, 159]"), "\(row)")
       XCTAssertTrue(lines.contains { $0.hasSuffix("B vs A  [95% CI]     verdict expect") })
@@ -72,62 +72,13 @@ final class DrawnTests: XCTestCase {
 
     do {
       let lines = rows(pair(base, base), width: 80)
-      let row = lines.first { $0.hasPrefix("convergence") } ?? ""
+      let row = lines.first { $0.hasPrefix("time to converge") } ?? ""
       XCTAssertTrue(row.hasSuffix("~  [1.00, 1.00] same"), "\(row)")
     }
 
     do {
       let lines = rows(pair(Array(base.prefix(3)), Array(other.prefix(3))), width: 80)
-      XCTAssertTrue(lines.contains { $0.contains("range, n<6") }, "\(lines)")
-    }
-  }
-
-  func testAxesFitEachWidth() {
-    let histogram = { (low: Int64, high: Int64) -> MetricRecord in
-      var histogram = Histogram()
-      histogram.record(low, times: 144_000)
-      histogram.record(high, times: 144_000)
-      return MetricRecord(
-        metric: .writeLatency, labels: .none, value: .distribution(histogram))
-    }
-    let outcomes = [
-      tinyOutcome("stretched", seeds: [[histogram(100_000_000, 2_690_000_000)]]),
-      tinyOutcome("federated", seeds: [[histogram(1_000_000, 266_000_000)]]),
-    ]
-    let lines = CompareReport.text(
-      outcomes, judgements: Judgement.comparing(outcomes),
-      options: ReportOptions(charset: .braille, charts: [.percentiles])
-    ).split(separator: "\n")
-    XCTAssertTrue(
-      lines.contains("        └┴────┴─────────┴──────────────┴───────────────┴──────────────┴"))
-    XCTAssertTrue(
-      lines.contains("         0%  50%       90%            99%            99.9%         99.99%"))
-    XCTAssertTrue(lines.contains { $0.hasPrefix("   10 s ┤") })
-    XCTAssertTrue(lines.contains { $0.hasSuffix(" A 2.69 s") && $0.count == 80 })
-    XCTAssertTrue(lines.contains { $0.hasSuffix(" B 266 ms") && $0.count == 80 })
-    XCTAssertTrue(lines.contains("A ── stretched (solid)   B ─ ─ federated (dashed)"))
-
-    do {
-      let outcome = SampleOutcome.stretched(seeds: 1..<2)
-      func lines(_ width: Int) -> [Substring] {
-        RunReport.text(
-          outcome, judgement: Judgement(outcome),
-          options: ReportOptions(width: width, charset: .braille, charts: [.timeline])
-        ).split(separator: "\n")
-      }
-      XCTAssertTrue(
-        lines(80).contains(
-          "         └┴──────┴───────┴──────┴───────┴──────┴───────┴──────┴───────┴──────┴"))
-      XCTAssertTrue(
-        lines(80).contains(
-          "          0 s   10      20     30      40     50      60     70      80     90"))
-      XCTAssertTrue(
-        lines(120).contains(
-          "         └┴───────────┴───────────┴───────────┴───────────┴──────────┴───────────┴"
-            + "───────────┴───────────┴───────────┴"))
-      XCTAssertTrue(
-        lines(80).contains(
-          "[=..=] fault span   X down   R restart   ? no leader   ▲ leader change (term)"))
+      XCTAssertTrue(lines.contains { $0.contains("seed range") }, "\(lines)")
     }
   }
 }

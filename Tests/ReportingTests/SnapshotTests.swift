@@ -63,7 +63,8 @@ final class SnapshotTests: XCTestCase {
       for charset in Self.charsets {
         let options = ReportOptions(
           width: width, charset: charset,
-          charts: [.summary, .percentiles, .timeline, .leaders, .heatmap, .why], by: .region)
+          charts: [.summary, .percentiles, .cdf, .histogram, .timeline, .leaders, .heatmap, .why],
+          by: .region)
         try check(
           RunReport.text(outcome, judgement: judgement, options: options),
           "run-\(width)-\(charset)", width: width)

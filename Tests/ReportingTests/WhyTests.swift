@@ -14,8 +14,8 @@ final class WhyTests: XCTestCase {
         rules += 1
         continue
       }
-      let fields = line.dropFirst(20).split(separator: " ")
-        .filter { !$0.hasSuffix("%") }
+      let fields = line.dropFirst(19).split(separator: " ")
+        .filter { $0.last?.isNumber == true }
       guard rules > 0, column < fields.count else { continue }
       let digits = fields[column].filter { $0.isNumber }
       if rules == 1 { parts.append(Int(digits) ?? -1) }
@@ -30,7 +30,7 @@ final class WhyTests: XCTestCase {
       let columns = (0..<(1 + random.below(4))).map { number in
         let limit = [2_000_000, 90_000_000, 3_000_000_000][random.below(3)]
         return WhyTable.Column(
-          titles: ["c\(number)"],
+          title: "c\(number)",
           parts: LatencyPart.allCases.map { _ in
             random.below(3) == 0 ? 0 : Int64(random.below(limit))
           })
@@ -70,7 +70,7 @@ final class WhyTests: XCTestCase {
     let text = RunReport.text(
       outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
     XCTAssertFalse(text.contains("no leader known"))
-    XCTAssertTrue(text.contains("forwarding"))
+    XCTAssertTrue(text.contains("forward to leader"))
     outcome.runs[0].attributions[0].meanParts[LatencyPart.noLeader.rawValue] = 5_000_000
     let other = RunReport.text(
       outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
@@ -97,24 +97,27 @@ final class WhyTests: XCTestCase {
     let rows: [(part: LatencyPart, operation: Attribution.Operation, says: [String])] = [
       (
         .replication, .write,
-        ["the deciding member us-east-2", "a quorum nearer to the leader removes it"]
+        ["to us-east-2", "a quorum closer to the leader"]
       ),
-      (.replication, .read, ["to prove that it still leads"]),
-      (.forwarding, .write, ["the way to the leader us-east-1", "leader nearer to eu-west"]),
-      (.commitNotice, .write, ["the way to the leader us-east-1"]),
-      (.clientLink, .write, ["between the client and its member"]),
+      (.replication, .read, ["the ReadIndex round trip"]),
+      (
+        .forwarding, .write,
+        ["the round trip to the leader, us-east-1", "leader closer to eu-west"]
+      ),
+      (.commitNotice, .write, ["the round trip to the leader, us-east-1"]),
+      (.clientLink, .write, ["between clients and members"]),
       (.leaderQueueAndDisk, .write, ["in the leader's queue", "less load or a faster disk"]),
-      (.followerDisk, .write, ["the disk of the deciding member us-east-2"]),
-      (.noLeader, .write, ["while no leader was known", "fewer or shorter elections"]),
-      (.clientWait, .write, ["earlier attempts", "outages"]),
-      (.serving, .write, ["processor"]),
-      (.readBatch, .read, ["a read round before it that was stuck", "shorter outages"]),
-      (.apply, .write, ["to be applied"]),
-      (.fanOut, .watch, ["at the watcher's member", "reads faster"]),
-      (.eventLink, .watch, ["between the clients and their members"]),
-      (.forwarding, .watch, ["the way over the leader us-east-1"]),
-      (.noLeader, .keepAlive, ["while no leader was known"]),
-      (.replication, .update, ["an update", "a quorum nearer to the leader removes it"]),
+      (.followerDisk, .write, ["the WAL fsync on us-east-2"]),
+      (.noLeader, .write, ["waiting for a leader", "fewer or shorter elections"]),
+      (.clientWait, .write, ["failed attempts", "outages"]),
+      (.serving, .write, ["CPU time", "less load"]),
+      (.readBatch, .read, ["an earlier ReadIndex round that stalled", "shorter outages"]),
+      (.apply, .write, ["apply queue"]),
+      (.fanOut, .watch, ["sent to the watcher", "reads faster"]),
+      (.eventLink, .watch, ["between clients and members"]),
+      (.forwarding, .watch, ["through the leader, us-east-1"]),
+      (.noLeader, .keepAlive, ["waiting for a leader"]),
+      (.replication, .update, ["an update", "a quorum closer to the leader"]),
     ]
     for (part, operation, says) in rows {
       var found = distant()
@@ -124,7 +127,7 @@ final class WhyTests: XCTestCase {
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, operation).first)
       let sentence = split.sentence(operation, from: "eu-west")
-      for phrase in says + ["from eu-west", "floor"] {
+      for phrase in says + [" eu-west is ", "To reduce it"] {
         XCTAssertTrue(sentence.contains(phrase), "\(part): \(sentence)")
       }
       XCTAssertTrue(sentence.first?.isNumber ?? false, sentence)
@@ -134,11 +137,11 @@ final class WhyTests: XCTestCase {
   func testWhoDecidesIsNamed() throws {
     // Members that share the deciding are all named.
     let table: [(shares: [Int64], says: String, line: UInt)] = [
-      ([1_000_000], "the deciding member m0:", #line),
-      ([900_000, 100_000], "the deciding member m0:", #line),
-      ([600_000, 400_000], "the deciding member (m0 60%, m1 40%):", #line),
+      ([1_000_000], "to m0, which", #line),
+      ([900_000, 100_000], "to m0, which", #line),
+      ([600_000, 400_000], "to m0 (60%) or m1 (40%),", #line),
       (
-        [300_000, 300_000, 250_000, 150_000], "the deciding member (m0 30%, m1 30%, m2 25%):",
+        [300_000, 300_000, 250_000, 150_000], "to m0 (30%) or m1 (30%) or m2 (25%),",
         #line
       ),
     ]
@@ -156,7 +159,7 @@ final class WhyTests: XCTestCase {
     }
 
     // A leader that changed is called the usual one.
-    for (changes, says) in [(Int64(0), "the leader us-east-1 and"), (1, "mostly us-east-1, and")] {
+    for (changes, says) in [(Int64(0), "the leader, us-east-1."), (1, "mostly us-east-1.")] {
       var found = distant()
       found.meanParts = LatencyPart.allCases.map { $0 == .forwarding ? 83_000_000 : 1_000_000 }
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
@@ -175,8 +178,9 @@ final class WhyTests: XCTestCase {
   func testDistanceAndUsualRoundsAreNotBlamed() throws {
     // More than distance takes is no reason to move a member.
     for (part, way) in [
-      (LatencyPart.replication, "the way to the quorum"), (.forwarding, "the way to the leader"),
-      (.clientLink, "the way to the member"),
+      (LatencyPart.replication, "the round trip to the quorum"),
+      (.forwarding, "the round trip to the leader"),
+      (.clientLink, "the round trip to the member"),
     ] {
       var found = distant()
       found.meanParts = LatencyPart.allCases.map { $0 == part ? 830_000_000 : 1_000_000 }
@@ -184,7 +188,7 @@ final class WhyTests: XCTestCase {
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
       let sentence = split.sentence(.write, from: "eu-west")
-      XCTAssertTrue(sentence.contains("busy processors or slow disks on \(way)"), sentence)
+      XCTAssertTrue(sentence.contains("busy CPUs or slow disks during \(way)"), sentence)
       XCTAssertFalse(sentence.contains("nearer"), sentence)
     }
 
@@ -195,7 +199,7 @@ final class WhyTests: XCTestCase {
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = [found]
     let split = try XCTUnwrap(WhySplit.all(of: outcome, .read).first)
-    XCTAssertTrue(split.sentence(.read, from: "eu-west").contains("rounds go one at a time"))
+    XCTAssertTrue(split.sentence(.read, from: "eu-west").contains("etcd runs one at a time"))
   }
 
   /// An operation from a place that is 83 ms from its member, its leader and their quorum.

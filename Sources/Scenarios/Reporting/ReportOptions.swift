@@ -15,6 +15,8 @@ public struct ReportOptions: Hashable, Sendable {
   public var width: Int {
     didSet { width = Self.held(width) }
   }
+  /// The rows of the terminal; nil for a pipe or a file.
+  public var height: Int?
   public var charset: Charset
   /// Whether SGR codes are written; without, no escape byte is.
   public var color: Bool

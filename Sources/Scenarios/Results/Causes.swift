@@ -33,6 +33,8 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case noEndpoints
   /// The cluster answers, but with an error such as an exceeded quota.
   case rejected
+  /// The cluster works again, but the clients have not sent their next request yet.
+  case clientPause
   /// The cluster works, and requests are waiting in queues or travelling.
   case slowRequests
 }

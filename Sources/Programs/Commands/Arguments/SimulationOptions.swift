@@ -24,16 +24,15 @@ package struct SimulationOptions: Sendable {
   package static let defaultJobs = ProcessInfo.processInfo.activeProcessorCount
   package static let by = ValueOption<LabelName>(
     oneOf: "--by <label>",
-    "Split rows by \(LabelName.allCases.map(\.rawValue).joined(separator: ", ")).")
+    "Split tables and charts by \(LabelName.allCases.map(\.rawValue).joined(separator: ", ")).")
 
   /// The option `--chart` of a command that can draw `kinds`.
-  package static func chart(_ kinds: [ChartKind], standard: [ChartKind]) -> ValueOption<[ChartKind]>
-  {
+  package static func chart(_ kinds: [ChartKind]) -> ValueOption<[ChartKind]> {
     let names = kinds.map(\.rawValue)
     return ValueOption<[ChartKind]>(
       "--chart <list>",
       "\(names.joined(separator: ", ")), all or none. "
-        + "(default: \(standard.map(\.rawValue).joined(separator: ",")))",
+        + "(default: the summary with the percentiles, or with the timeline if there is a fault)",
       words: names + ["all", "none"]
     ) { text throws(BadValue) in
       if text == "all" { return kinds }

@@ -20,7 +20,7 @@ struct CompareOptions: Sendable {
     try readList(text, MetricReference.readMetric)
   }
   static let chart = SimulationOptions.chart(
-    ChartKind.allCases.filter { $0 != .summary }, standard: ChartKind.standard)
+    ChartKind.allCases.filter { $0 != .summary })
   static let noise = ValueOption<Int>(
     "--noise <percent>", "Call smaller changes 'same'. (default: 0)"
   ) { text throws(BadValue) in

@@ -14,7 +14,7 @@ package struct RunCommand: Command {
     "--expect <rule>", "Add 'client.write.latency p99 < 250ms', or 'none'. (repeatable)",
     read: readExpect)
   package static let chart = SimulationOptions.chart(
-    ChartKind.allCases.filter { $0 != .table }, standard: ChartKind.standard)
+    ChartKind.allCases.filter { $0 != .table })
   package static let save = ValueOption<String>(
     "--save <file>", "Save the whole result, for 'fedsim compare'.")
   package static let failFast = Flag("--fail-fast", "Stop at the first seed that fails.")

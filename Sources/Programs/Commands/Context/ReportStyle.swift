@@ -8,11 +8,13 @@ extension CommandContext {
     let color = TerminalColor.decide(
       isFile && options.color == .auto ? .never : options.color, theme: options.theme,
       for: stream, in: surroundings)
-    return ReportOptions(
+    var report = ReportOptions(
       width: width(isFile: isFile),
       charset: ReportOptions.Charset.decide(options.charset, for: stream, in: surroundings),
       color: color != .none, has256Colors: color != .sixteen,
       theme: options.theme, timeUnit: options.timeUnit,
       accessible: options.isAccessible)
+    report.height = stream.rows
+    return report
   }
 }

@@ -60,7 +60,7 @@ struct Comparison: Sendable {
     let failed = findings.count { $0.exitCode == .expectationFailed }
     let head =
       "FAIL-ON  \(failed) of \(findings.count) \(findings.count == 1 ? "rule" : "rules") failed\n"
-    let ending = exitCode == .done ? "" : "exit \(exitCode.rawValue)\n"
+    let ending = exitCode == .done ? "" : "Exit code \(exitCode.rawValue).\n"
     return "\n" + head + findings.map { "  \($0.line)\n" }.joined() + ending
   }
 

@@ -6,6 +6,8 @@ package struct Surroundings: Sendable {
     package var isTerminal: Bool
     /// Columns of the terminal's window; nil when unknown.
     package var columns: Int?
+    /// Rows of the terminal's window; nil when unknown.
+    package var rows: Int? = nil
 
     package static let pipe = Stream(isTerminal: false, columns: nil)
   }

@@ -16,7 +16,9 @@ extension Terminal {
     guard isatty(descriptor) == 1 else { return .pipe }
     var window = winsize()
     let isKnown = unsafe ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0 && window.ws_col > 0
-    return Surroundings.Stream(isTerminal: true, columns: isKnown ? Int(window.ws_col) : nil)
+    return Surroundings.Stream(
+      isTerminal: true, columns: isKnown ? Int(window.ws_col) : nil,
+      rows: isKnown ? Int(window.ws_row) : nil)
   }
 
   /// Writes all bytes, however many calls that takes.

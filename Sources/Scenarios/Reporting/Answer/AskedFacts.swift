@@ -64,7 +64,8 @@ struct AskedFacts {
           "A deletion takes "
           + "\(time)\(isCutShort ? "; some were unfinished when the run ended" : "")."
       }
-    case .drift: spread(.drift).map { "A manual edit of a copy persists for \($0)." }
+    case .drift:
+      spread(.drift).map { "A manual edit of a replicated object is reverted after \($0)." }
     case .convergence:
       time(.convergence).map { "The clusters converge \($0) after the last fault ends." }
     case .lostUpdates, .lostUpdateRatio:
@@ -110,7 +111,9 @@ struct AskedFacts {
         "\($0) to be retried after a conflict."
       }
     case .elections, .leaderChanges:
-      count(.elections, "election follows", "elections follow").map { "\($0) the first one." }
+      count(.elections, "leader election happens", "leader elections happen").map {
+        "\($0) after start-up."
+      }
     case .leaderless:
       time(.leaderless).map { "The time without a reachable leader is \($0)." }
     case .lostWrites, .lostSpan:

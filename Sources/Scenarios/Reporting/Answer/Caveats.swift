@@ -24,10 +24,9 @@ struct Caveats {
         : "The numbers cover only the finished runs.")
   }
 
-  /// The spread over seeds, followed by the warnings.
-  var sentences: [String] {
+  var warnings: [String] {
     let capacity = facts.lazy.compactMap { Self.assumedCapacity(of: $0.outcome) }.first
-    return [spread, firstElectionWarning, sampleWarning, capacity].compactMap(\.self)
+    return [firstElectionWarning, capacity, sampleWarning].compactMap(\.self)
   }
 
   var firstElectionWarning: String? { warning(facts.map(firstElection)) }
@@ -53,7 +52,7 @@ struct Caveats {
   }
 
   /// The lowest and highest value that any seed gives for each headline number.
-  private var spread: String? {
+  var spread: String? {
     guard let seeds = facts.map(\.outcome.runs.count).max(), seeds > 1 else { return nil }
     func part(_ title: String, _ values: (ServiceFacts) -> [Int64]) -> String? {
       let texts = facts.map { facts -> String? in

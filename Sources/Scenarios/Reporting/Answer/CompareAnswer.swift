@@ -5,8 +5,12 @@ import Text
 /// The differences between outcomes: usual latency, the effect of faults, and the trade-off.
 struct CompareAnswer {
   let facts: [ServiceFacts]
+  /// Whether to leave out the details that the table or `--chart why` also shows.
+  let isBrief: Bool
 
-  init(_ outcomes: [Outcome]) { facts = outcomes.map { ServiceFacts(outcome: $0) } }
+  init(_ outcomes: [Outcome], isBrief: Bool = false) {
+    (facts, self.isBrief) = (outcomes.map { ServiceFacts(outcome: $0) }, isBrief)
+  }
 
   func sentences() -> [String] {
     let overloads = facts.enumerated().flatMap { index, facts in
@@ -21,7 +25,7 @@ struct CompareAnswer {
 
   /// The cause of the worst number of each outcome. Outcomes with the same cause share a sentence.
   var causes: [String] {
-    let firsts = facts.map { Diagnosis(facts: $0).sentences.first }
+    let firsts = facts.map { Diagnosis(facts: $0, isBrief: isBrief).sentences.first }
     return firsts.indices.compactMap { index in
       guard let text = firsts[index], firsts.firstIndex(of: text) == index else { return nil }
       return "\(Self.list(firsts.indices.filter { firsts[$0] == text }.map(letter))): \(text)"
@@ -38,7 +42,7 @@ struct CompareAnswer {
   }
 
   private func name(_ index: Int) -> String {
-    "\(letter(index)) (\(facts[index].outcome.name.cut(to: 24)))"
+    "\(letter(index)) (\(facts[index].outcome.name.cut(to: 40)))"
   }
 
   // MARK: Usual latency
@@ -87,16 +91,15 @@ struct CompareAnswer {
     if facts.count > 2 { return longestGaps(isShared ? conditions[0] : nil) }
     let texts = facts.map { facts in
       let words = ServiceWords(facts: facts)
-      return words.briefTrouble + words.slower
+      return words.briefTrouble + (isBrief ? "" : words.slower)
     }
     if let shared = conditions.first, isShared {
-      let joined = Self.joined(texts)
-      return (shared.map { "\($0), \(joined)" } ?? joined.capitalizedFirst) + "."
+      return (shared.map { "Then \($0.dropFirst("When ".count)). " } ?? "") + Self.sentences(texts)
     }
     let each = zip(conditions, texts).map { condition, text in
       condition.map { "\(text) \($0.uncapitalizedFirst)" } ?? text
     }
-    return "\(Self.joined(each)).".capitalizedFirst
+    return Self.sentences(each)
   }
 
   /// Of several outcomes the longest time alone; the table has the places.
@@ -118,15 +121,12 @@ struct CompareAnswer {
       })
   }
 
-  /// "in A and B this; in C that".
-  private static func joined(_ texts: [String?]) -> String {
-    var distinct: [String] = []
-    for text in texts.compactMap(\.self) where !distinct.contains(text) { distinct.append(text) }
-    return distinct.map { text in
-      let letters = texts.indices.filter { texts[$0] == text }.map(letter)
-      let all = texts.count == 2 ? "both" : "all of them"
-      return "in \(letters.count < texts.count ? list(letters) : all) \(text)"
-    }.joined(separator: "; ")
+  /// Returns one sentence for each distinct text, with the letters of the scenarios that have it.
+  private static func sentences(_ texts: [String]) -> String {
+    texts.indices.filter { texts.firstIndex(of: texts[$0]) == $0 }.map { index in
+      let letters = texts.indices.filter { texts[$0] == texts[index] }.map(letter)
+      return "In \(letters.count < texts.count ? list(letters) : "both"), \(texts[index])."
+    }.joined(separator: " ")
   }
 
   // MARK: The price

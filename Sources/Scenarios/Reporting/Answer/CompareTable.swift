@@ -8,16 +8,16 @@ struct CompareTable {
   let frame: Frame
   let decision: Decision?
 
-  init(_ outcomes: [Outcome], _ frame: Frame) {
+  /// Whether to leave out the rows that matter least.
+  private let isBrief: Bool
+
+  init(_ outcomes: [Outcome], _ frame: Frame, isBrief: Bool = false) {
     facts = outcomes.map { ServiceFacts(outcome: $0) }
-    self.frame = frame
-    decision = Decision(outcomes)
+    (self.frame, self.isBrief, decision) = (frame, isBrief, Decision(outcomes))
   }
 
   func lines() -> [Line] {
-    if frame.isNarrow { return narrowLines() }
-    guard !table.rows.isEmpty else { return [] }
-    return table.lines(in: frame.width) + (caption?.wrapped(to: frame.width).map { Line($0) } ?? [])
+    table.rows.isEmpty ? [] : table.lines(in: frame.options.width)
   }
 
   /// Says which part of the run the latencies are from, if there are faults.
@@ -27,70 +27,30 @@ struct CompareTable {
   }
 
   var table: Table {
-    if facts.count > 2, decision == nil { return lineEach }
-    var table = Table(columns: [.init(title: "", alignment: .left, preferred: 26)])
-    let isTight = facts.count > 3 && !frame.isWide
-    let names = names(
-      in: isTight ? (frame.width - 24) / 4 - 2 : (frame.width - 26) / max(1, facts.count) - 4)
-    for index in facts.indices {
-      table.columns.append(
-        .init(
-          title: isTight ? letter(index) : "\(letter(index)) \(names[index])", gap: 2,
-          style: .series(index)))
+    var table = Table(columns: [.init(title: "", alignment: .left, preferred: 26)], fills: false)
+    table.columns += facts.enumerated().map {
+      .init(title: "\(letter($0)) \($1.outcome.name)", gap: 2, style: .series($0))
     }
-    table.fills = false
-    if isTight { table.rows.append([.init("")] + names.map { .init($0) }) }
-    for row in rows() where row.cells.contains(where: { $0 != nil }) {
-      table.rows.append([.init(row.title)] + row.cells.map { .init($0 ?? "-") })
-    }
+    table.rows = rows().filter { row in
+      row.cells.contains { $0 != nil } && (row.isEssential || !isBrief)
+    }.map { row in [.init(row.title)] + row.cells.map { .init($0 ?? "-") } }
     return table
-  }
-
-  /// More than two have a line each.
-  private var lineEach: Table {
-    let names = names(in: 22)
-    var table = Table(columns: [.init(title: "", alignment: .left, preferred: 24)])
-    let rows = rows().filter { row in row.cells.contains { $0 != nil } && row.head != nil }
-    table.columns += rows.enumerated().map { index, row in
-      .init(title: row.head ?? "", gap: 2, priority: index < 2 ? 0 : index)
-    }
-    table.fills = false
-    table.rows = facts.indices.map { index in
-      [Table.Cell("\(letter(index)) \(names[index])", .series(index))]
-        + rows.map { .init($0.cells[index] ?? "-") }
-    }
-    return table
-  }
-
-  /// A line each number, where columns have no room.
-  private func narrowLines() -> [Line] {
-    rows().filter { row in row.cells.contains { $0 != nil } }.flatMap { row in
-      [Line(row.title)]
-        + row.cells.enumerated().filter { $1 != "" }.map { index, cell in
-          var line = Line()
-          line.append("  \(letter(index)) ", .series(index))
-          line.append(cell ?? "-")
-          return line
-        }
-    }
-  }
-
-  private func names(in room: Int) -> [String] {
-    let names = facts.map(\.outcome.name)
-    return frame.cutsNames ? names.cutApart(to: room) : names
   }
 
   struct Row {
     var title: String
-    /// Over a column, where outcomes have a line each; nil where it has none.
-    var head: String?
+    /// Whether the short form of the table has it too.
+    var isEssential: Bool = false
     var cells: [String?]
   }
 
   private func rows() -> [Row] {
     guard let decision else { return usualRows() }
     let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
-    return decision.rows + [Row(title: "Whole run", cells: facts.map { _ in "" })]
+    // The short form has room for the effects of the faults, or for the rest, but not for both.
+    let effects = isBrief && decision.sentences.isEmpty ? [] : decision.rows
+    guard !effects.isEmpty else { return rest }
+    return effects + [Row(title: "Overall", cells: facts.map { _ in "" })]
       + rest.map { Row(title: " " + $0.title, cells: $0.cells) }
   }
 
@@ -98,34 +58,38 @@ struct CompareTable {
     let kinds = ServiceKind.allCases.filter { kind in
       facts.contains { $0.outcome.hasData(kind.metric) }
     }.prefix(3)
+    let phase = caption == nil ? "" : " (no fault)"
     var rows = kinds.enumerated().flatMap { index, kind in
       [
         Row(
-          title: "\(kind.noun), median", head: index < 2 ? "median \(kind.noun)" : nil,
+          title: "\(kind.noun), median\(phase)", isEssential: index < 2,
           cells: facts.map { $0.range(of: kind).map(PlainNumber.span) }),
         Row(
-          title: "\(kind.noun), p99",
+          title: "\(kind.noun), p99\(phase)",
           cells: facts.map { $0.range(of: kind, \.p99).map(PlainNumber.span) }),
       ].prefix(index == 0 ? 2 : 1)
     }
     if decision == nil, facts.contains(where: \.hasFaults), let kind = kinds.first {
-      rows.append(Row(title: "median during the fault", cells: facts.map { duringFault(kind, $0) }))
+      rows.append(
+        Row(
+          title: "\(kind.noun), median (in fault)", isEssential: true,
+          cells: facts.map { duringFault(kind, $0) }))
     }
-    rows.append(Row(title: "downtime", head: "downtime", cells: facts.map(gap)))
-    rows.append(Row(title: "failed requests", head: "failed", cells: facts.map(failures)))
+    rows.append(Row(title: "downtime", isEssential: true, cells: facts.map(gap)))
+    rows.append(Row(title: "failed requests", isEssential: true, cells: facts.map(failures)))
     let overloads = facts.map { Overload(ofRequestsIn: $0.outcome) }
     rows.append(
       Row(
-        title: "overload, answered/s", head: "overload",
+        title: "answered of offered, per s", isEssential: true,
         cells: overloads.map {
           $0.map { "\(Overload.rate($0.achieved)) of \(Overload.rate($0.offered))" }
         }))
     let isOfOthers = facts.contains { Staleness($0.outcome)?.isOfOthers == true }
     let stale = isOfOthers ? "stale remote reads" : "stale reads"
-    rows.append(Row(title: stale, head: stale, cells: facts.map(staleness)))
+    rows.append(Row(title: stale, isEssential: true, cells: facts.map(staleness)))
     rows.append(
       Row(
-        title: "replication lag, median",
+        title: "replication lag, median", isEssential: true,
         cells: facts.map { ReplicationFacts($0.outcome)?.medianText }))
     let traffic = Measure.traffic
     rows.append(
@@ -137,7 +101,7 @@ struct CompareTable {
     if let price = frame.options.pricePerGigabyte {
       rows.append(
         Row(
-          title: "traffic cost per month", head: "cost per month",
+          title: "traffic cost per month", isEssential: true,
           cells: facts.map { cost($0.outcome, price) }))
     }
     return rows
@@ -151,9 +115,9 @@ struct CompareTable {
     if worst.missing == .writes { time += " (writes)" }
     if worst.missing == .reads { time += " (reads)" }
     if facts.count > 2 || decision != nil { return time }
-    if service.everybodyWaited { return "all regions, \(time)" }
+    if service.everybodyWaited { return "\(time) everywhere" }
     return gaps.count == 1
-      ? "\(service.plain(worst.users.name)), \(time)" : "\(gaps.count) regions, up to \(time)"
+      ? "\(time) in \(service.plain(worst.users.name))" : "up to \(time) in \(gaps.count) regions"
   }
 
   private func failures(_ facts: ServiceFacts) -> String? {

@@ -5,6 +5,8 @@ import Text
 struct Decision {
   typealias Row = CompareTable.Row
 
+  private static let evicted: String = "healthy clusters evicted"
+
   private let members: [Loss]
   private let hubs: [Loss]
 
@@ -23,11 +25,11 @@ struct Decision {
     let progress = stages.filter { stage in
       stages.prefix(2).contains(stage) || members.contains { $0.time(until: stage) != nil }
     }.map { stage in row(stage.title, members) { cell(stage, $0) } }
-    let givenUp = row("members given up", hubs) {
+    let givenUp = row(Self.evicted, hubs) {
       $0.outcome.system?.failover == .noHub ? "no hub" : number($0.count(FailoverStage.evicted))
     }
-    return section("Fault at a member", members, progress)
-      + section("Fault at the hub", hubs, [givenUp])
+    return section("Member cluster fault", members, progress)
+      + section("Hub fault", hubs, [givenUp])
   }
 
   private func section(_ title: String, _ losses: [Loss], _ first: [Row]) -> [Row] {
@@ -38,21 +40,26 @@ struct Decision {
     func times(_ title: String, _ harm: Harm) -> Row {
       row(title, losses) { $0.longest(harm).map(PlainNumber.duration) ?? "never" }
     }
-    var rows = [Row(title: title, cells: losses.map { _ in "" })] + first
+    var rows = [Row(title: title, isEssential: true, cells: losses.map { _ in "" })] + first
     if has(.callLatency) || has(.resolveLatency) {
-      rows += [counts("dead endpoints named", .wrongAnswer), times("pods missing for", .lostRun)]
+      rows += [counts("stale lookups", .wrongAnswer), times("pods missing for", .lostRun)]
     }
-    rows.append(times("run twice for", .doubleRun))
+    rows.append(times("duplicate pods for", .doubleRun))
     if has(.callLatency) {
-      rows += [counts("failed calls", .failedCall), times("the last of them after", .failedCall)]
+      rows += [counts("failed calls", .failedCall), times("last failed call after", .failedCall)]
     }
-    return rows + [counts("failed reads, writes", .failedRequest)]
+    return rows + [counts("failed etcd requests", .failedRequest)]
   }
 
   private func has(_ metric: Metric) -> Bool { members.contains { $0.outcome.hasData(metric) } }
 
   private func row(_ title: String, _ losses: [Loss], _ cell: (Loss) -> String?) -> Row {
-    Row(title: " " + title, cells: losses.map { $0.regions.isEmpty ? "no fault" : cell($0) })
+    let essential = [
+      FailoverStage.detected.title, FailoverStage.started.title, "failed calls", Self.evicted,
+    ]
+    return Row(
+      title: " " + title, isEssential: essential.contains(title),
+      cells: losses.map { $0.regions.isEmpty ? "no fault" : cell($0) })
   }
 
   private func number(_ count: Int64) -> String { count == 0 ? "none" : count.grouped }
@@ -69,11 +76,11 @@ struct Decision {
   /// Empty where nobody calls a service.
   var sentences: [String] {
     guard has(.callLatency) else { return [] }
-    return [("a member", members, moves), ("the hub", hubs, mistakes)].compactMap {
+    return [("a member cluster", members, moves), ("the hub", hubs, mistakes)].compactMap {
       place, losses, rest in
       let counts = losses.map { $0.regions.isEmpty ? nil : number($0.count(Harm.failedCall)) }
       guard counts.contains(where: { $0 != nil }) else { return nil }
-      return "After a fault at \(place), \(failures(counts))\(rest)"
+      return "When \(place) fails, \(failures(counts))\(rest)"
     }
   }
 
@@ -93,18 +100,21 @@ struct Decision {
     let noticed = members.map { $0.time(until: .detected).map(PlainNumber.duration) }
     let start =
       noticed.contains { $0 != nil }
-      ? ". It is noticed after \(CompareAnswer.each(noticed))" : ""
+      ? ". The failure is detected after \(CompareAnswer.each(noticed))" : ""
     let times = members.map {
       ($0.time(until: .started) ?? $0.time(until: .shown)).map(PlainNumber.duration)
     }
-    guard times.contains(where: { $0 != nil }) else { return start + "; nothing moves elsewhere." }
-    return start + "; others take over after \(CompareAnswer.each(times))"
-      + (times.contains(nil) ? ", and never in the rest." : ".")
+    guard times.contains(where: { $0 != nil }) else { return start + "; no workload fails over." }
+    return start + "; workloads fail over after \(CompareAnswer.each(times))"
+      + (times.contains(nil)
+        ? ", and never in "
+          + "\(CompareAnswer.list(times.indices.filter { times[$0] == nil }.map(letter)))."
+        : ".")
   }
 
   private var mistakes: String {
     let letters = hubs.indices.filter { hubs[$0].count(FailoverStage.evicted) > 0 }.map(letter)
     return letters.isEmpty
-      ? "." : "; in \(CompareAnswer.list(letters)) the hub gives up healthy members."
+      ? "." : "; in \(CompareAnswer.list(letters)) the hub evicts healthy member clusters."
   }
 }

@@ -13,9 +13,9 @@ struct EventWords {
     for clause in clauses where !distinct.contains(clause) { distinct.append(clause) }
     if events.count == 1 { return "When \(distinct[0])\(lasting(first))\(took(first))" }
     switch distinct.count {
-    case 1: return "When \(distinct[0]), \(events.count) times"
+    case 1: return "When \(distinct[0]) (\(events.count) times)"
     case 2: return "When \(distinct[0]) and \(distinct[1])"
-    default: return "When \(distinct[0]), and with the \(events.count - 1) events after it"
+    default: return "When \(distinct[0]) and \(events.count - 1) more events follow"
     }
   }
 
@@ -24,7 +24,7 @@ struct EventWords {
     guard happened.isEmpty, unfinished.isEmpty,
       let first = (outcome.faults + outcome.steps).first
     else { return nil }
-    return "It never comes to it in this run that \(clause(first))."
+    return "The run ends before \(clause(first))."
   }
 
   private func clause(_ event: Outcome.FaultSummary) -> String {
@@ -38,18 +38,19 @@ struct EventWords {
       ? " for the rest of the run" : " for \(PlainNumber.duration(end - start))"
   }
 
-  /// " (done after 96 s)" for a step that took a while.
+  /// " (which takes 96 s)" for a step that took a while.
   private func took(_ event: Outcome.FaultSummary) -> String {
     guard outcome.steps.contains(event), let run = outcome.runs.first,
       let start = run.timeline.first(where: { $0.kind == .stepStarted && $0.text == event.text }),
       let end = run.timeline.first(where: { $0.kind == .stepEnded && $0.text == event.text }),
       end.time - start.time >= 1_000_000_000
     else { return "" }
-    return " (done after \(PlainNumber.duration(end.time - start.time)))"
+    return " (which takes \(PlainNumber.duration(end.time - start.time)))"
   }
 
-  /// "; not done: promote b (etcdserver: unhealthy cluster)" for steps that came to nothing, and
-  /// "; not over: add b" for those under way at the end; most often empty.
+  /// "; these steps failed: promote b (etcdserver: unhealthy cluster)" for steps that came to
+  /// nothing, and "; these steps did not finish: add b" for those in progress at the end; most
+  /// often empty.
   var unfinished: String {
     var given: [(text: String, reason: String)] = []
     var open: [String] = []
@@ -64,8 +65,8 @@ struct EventWords {
       }
     }
     let failed = given.map { "\($0.text) (\($0.reason))" }.joined(separator: ", ")
-    return (failed.isEmpty ? "" : "; not done: " + failed)
-      + (open.isEmpty ? "" : "; not over: " + open.joined(separator: ", "))
+    return (failed.isEmpty ? "" : "; these steps failed: " + failed)
+      + (open.isEmpty ? "" : "; these steps did not finish: " + open.joined(separator: ", "))
   }
 
   private func count(

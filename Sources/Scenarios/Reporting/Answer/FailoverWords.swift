@@ -18,23 +18,23 @@ struct FailoverWords {
   /// The verdict, the last stage that was reached, and when all was as before.
   private var progress: String? {
     guard let noticed = time(.detected) else { return nil }
-    var text = "A lost cluster is noticed \(noticed) after the fault"
+    var text = "The failed cluster is detected \(noticed) after the fault"
     if let time = time(.evicted) {
-      text += " and given up " + (time == noticed ? "at once" : "after \(time)")
+      text += " and its workloads are evicted " + (time == noticed ? "at once" : "after \(time)")
     }
     let stages: [(FailoverStage, String)] = [
-      (.reached, "clients reach what it ran elsewhere"),
-      (.started, "what it ran is started elsewhere"), (.shown, "what it held is elsewhere"),
+      (.reached, "clients reach the replacement pods"),
+      (.started, "replacement pods are ready"), (.shown, "its objects reach another cluster"),
     ]
     for (stage, words) in stages {
       guard let median = stage.time(in: outcome) else { continue }
       text += "; \(words) after \(PlainNumber.duration(median))"
       let last = outcome.histogram(.failover, filter: stage.filter).max
-      if last - median > median / 3 { text += " (the last after \(PlainNumber.duration(last)))" }
+      if last - median > median / 3 { text += " (the slowest after \(PlainNumber.duration(last)))" }
       break
     }
     guard deletions == nil, let returned = time(.returned) else { return text + "." }
-    return text + ", and it runs in its old place again after \(returned)."
+    return text + ". Failback completes after \(returned)."
   }
 
   private var deletions: String? {
@@ -42,8 +42,9 @@ struct FailoverWords {
     guard count > 0 else { return nil }
     let (what, verb) =
       count == 1 ? ("one object", "it is") : ("\(count.grouped) objects", "they are")
-    return "Once a cluster hears its hub again, it deletes \(what) that no other runs"
-      + (time(.returned).map { "; \(verb) created anew \($0) after the fault." } ?? ".")
+    return
+      "When a member cluster reconnects to the hub, it deletes \(what) that no other cluster runs"
+      + (time(.returned).map { "; \(verb) recreated \($0) after the fault." } ?? ".")
   }
 
   private var forgotten: String? {
@@ -51,11 +52,12 @@ struct FailoverWords {
     guard let first = loss.shortest(.forgotten), let last = loss.longest(.forgotten) else {
       return nil
     }
-    return "A cluster that restarts has forgotten the services of the others, and finds them again "
-      + "after \(PlainNumber.duration(first))"
+    return "A restarted cluster loses its cache of remote services and rediscovers them after "
+      + PlainNumber.duration(first)
       + (last - first < 1_000_000_000
         ? "."
-        : "; those of one that it cannot reach are missing for \(PlainNumber.duration(last)).")
+        : "; the services of an unreachable cluster stay missing for "
+          + "\(PlainNumber.duration(last)).")
   }
 
   private var mistake: String? {
@@ -63,8 +65,8 @@ struct FailoverWords {
     let loss = Loss(outcome) { $0 == outcome.system?.center }
     let count = loss.count(FailoverStage.evicted)
     let missing = loss.longest(.lostRun).map(PlainNumber.duration)
-    guard count > 0 else { return "Its hub takes clusters for lost that are there." }
-    return "Its hub takes clusters for lost that are there, and gives up \(count.grouped)"
-      + (missing.map { ": pods are missing for \($0)." } ?? ".")
+    guard count > 0 else { return "The hub wrongly marks healthy clusters NotReady." }
+    return "The hub wrongly marks healthy clusters NotReady and evicts \(count.grouped) of them"
+      + (missing.map { ", so pods are missing for \($0)." } ?? ".")
   }
 }

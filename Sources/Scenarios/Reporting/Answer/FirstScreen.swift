@@ -1,86 +1,60 @@
 import Results
-import Text
 
-/// The default report: a summary, its causes, a table, and the results of expectations.
+/// The sentences that open every report: a summary, its causes, and what to know about its numbers.
 struct FirstScreen {
-  /// The number of lines that it aims to fit into.
-  static let rows = 40
+  private let interruption: String?
+  private(set) var summary: [String]
+  private(set) var causes: [String]
+  /// What became of all requests and changes; empty in a comparison.
+  let accounts: [String]
+  /// Whether `accounts` says more than the summary does, because much work was left or lost.
+  let hasUnfinishedWork: Bool
+  /// The range of the headline numbers over the seeds; nil for one seed.
+  let spread: String?
+  let warnings: [String]
+
+  /// With `isBrief`, it leaves out the details that a table or `--chart why` also shows.
+  init(_ outcome: Outcome, _ judgement: Judgement, isBrief: Bool = false) {
+    let answer = RunAnswer(outcome.completeOrAll, judgement)
+    let (facts, caveats) = (answer.facts, Caveats([answer.facts.outcome]))
+    interruption = Caveats.interruption(of: [outcome])
+    (summary, causes) = (answer.sentences(), Diagnosis(facts: facts, isBrief: isBrief).sentences)
+    (accounts, spread, warnings) = (facts.accounts, caveats.spread, caveats.warnings)
+    hasUnfinishedWork =
+      facts.count(.operationsPending) > facts.count(.operationsOffered) / 20
+      || facts.count(.changesPending) > facts.count(.changesMade) / 20
+      || [.changesLost, .leasesPending].contains { facts.count($0) > 0 }
+  }
+
+  init(comparing outcomes: [Outcome], isBrief: Bool = false) {
+    let shown = outcomes.map(\.completeOrAll)
+    let (answer, caveats) = (CompareAnswer(shown, isBrief: isBrief), Caveats(shown))
+    interruption = Caveats.interruption(of: outcomes)
+    (summary, causes) = (answer.sentences(), answer.causes)
+    (accounts, hasUnfinishedWork) = ([], false)
+    (spread, warnings) = (caveats.spread, caveats.warnings)
+  }
+
+  /// Keeps `count` sentences of the summary and one cause fewer.
+  mutating func shorten(to count: Int) {
+    (summary, causes) = (Array(summary.prefix(count)), Array(causes.prefix(count - 1)))
+  }
 
   /// The summary, led by a notice if the command was interrupted, and then the causes.
-  let paragraphs: [String]
-  /// The accounting of requests and changes, the spread over seeds, and warnings.
-  let notes: [String]
-
-  init(_ outcome: Outcome, _ judgement: Judgement) {
-    let answer = RunAnswer(outcome.completeOrAll, judgement)
-    paragraphs = Self.paragraphs([outcome], answer.sentences(), answer.causes)
-    notes = answer.facts.accounts + Caveats([answer.facts.outcome]).sentences
+  var paragraphs: [String] {
+    [interruption ?? "", summary.joined(separator: " "), causes.joined(separator: " ")]
+      .filter { !$0.isEmpty }
   }
 
-  init(comparing outcomes: [Outcome]) {
-    let shown = outcomes.map(\.completeOrAll)
-    let answer = CompareAnswer(shown)
-    paragraphs = Self.paragraphs(outcomes, answer.sentences(), answer.causes)
-    notes = Caveats(shown).sentences
-  }
-
-  private static func paragraphs(_ outcomes: [Outcome], _ summary: [String], _ causes: [String])
-    -> [String]
-  {
-    [
-      Caveats.interruption(of: outcomes) ?? "", summary.joined(separator: " "),
-      causes.joined(separator: " "),
-    ]
-    .filter { !$0.isEmpty }
-  }
-
-  func answerLines(_ frame: Frame) -> [Line] {
-    joined(paragraphs.map { $0.wrapped(to: frame.width).map { Line($0) } })
-  }
-
-  func noteLines(_ frame: Frame) -> [Line] {
-    notes.flatMap { $0.wrapped(to: frame.width) }.map { Line($0) }
-  }
+  var notes: [String] { accounts + [spread].compactMap(\.self) + warnings }
 
   var markdown: String { (paragraphs + notes).map { Markdown.prose($0) + "\n\n" }.joined() }
 
-  /// What the outcomes with a preset rest on.
+  /// Returns the federation preset of each outcome that has one, with the settings that it changes.
   static func presets(_ outcomes: [Outcome]) -> [String] {
     outcomes.enumerated().compactMap { index, outcome in
       guard let text = outcome.system?.preset, !text.isEmpty else { return nil }
       return outcomes.count > 1 ? "\(letter(index)): \(text)" : text
     }
-  }
-
-  static func presets(_ outcomes: [Outcome], _ frame: Frame) -> [Line] {
-    presets(outcomes).flatMap { $0.wrapped(to: frame.width) }.map { Line($0) }
-  }
-
-  /// Returns lines that say what was simulated, and how to see more.
-  static func footer(_ outcomes: [Outcome], _ frame: Frame) -> [Line] {
-    let each = outcomes.first?.completeOrAll.runs.count ?? 0
-    let durations = Set(outcomes.map(\.duration))
-    var text = each == 1 ? "One run" : "\(each) runs"
-    if let duration = durations.first, durations.count == 1 {
-      text += " of \(PlainNumber.duration(duration))" + (each == 1 ? "" : " each")
-    }
-    let clients = Set(outcomes.map(\.clients))
-    if let habit = clients.first, clients.count == 1, !habit.isEmpty { text += "; \(habit)" }
-    if each == 1 { text += ". Spread over seeds: --seeds 1..4" }
-    return "\(text). Breakdown: --chart why. All charts: --chart all."
-      .wrapped(to: frame.width).map { Line($0) }
-  }
-
-  /// All expectations where there is room, else those that were not met and a count of the others.
-  static func expectations(
-    _ outcomes: [Outcome], _ judgements: [Judgement], _ frame: Frame, room: Int
-  ) -> [Line] {
-    let tables = zip(outcomes, judgements).map { outcome, judgement in
-      ExpectTable(
-        outcome: outcome, judgement: judgement, frame: frame,
-        name: outcomes.count > 1 ? outcome.name : nil)
-    }
-    let whole = tables.flatMap { $0.lines() }
-    return whole.count <= room ? whole : tables.flatMap { $0.briefLines() }
   }
 }

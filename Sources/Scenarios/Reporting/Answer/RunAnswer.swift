@@ -28,9 +28,6 @@ struct RunAnswer {
     return found.isEmpty ? [withoutAnswers] : found
   }
 
-  /// The causes of the bad numbers, a sentence each.
-  var causes: [String] { Diagnosis(facts: facts).sentences }
-
   private var withoutAnswers: String {
     let offered = facts.count(.operationsOffered)
     return offered == 0

@@ -11,13 +11,13 @@ struct RunTable {
   func lines() -> [Line] {
     guard let table else { return [] }
     let left = facts.users.count - table.rows.count
-    return caption.wrapped(to: frame.width).map { Line($0) } + table.lines(in: frame.width)
-      + (left > 0 ? [Line("and \(left) more; all of them: --chart summary --by region")] : [])
+    return caption.wrapped(to: frame.width).map { Line($0) } + table.lines(in: frame.options.width)
+      + (left > 0 ? [Line("For the other \(counted(left, "region")), add --chart answer.")] : [])
   }
 
   /// Says which statistics and which part of the run the latencies are.
   var caption: String {
-    "Latency as median / p99\(facts.isBeforeFaults ? ", before the fault" : ""):"
+    "Median / p99 latency\(facts.isBeforeFaults ? " before the fault" : ""):"
   }
 
   /// nil where nobody asks for anything.

@@ -33,7 +33,7 @@ enum ServiceKind: CaseIterable {
     case .write: "write"
     case .read: "read"
     case .staleRead: "serializable read"
-    case .update: "guarded update"
+    case .update: "read-modify-write"
     case .call: "call"
     case .lookup: "lookup"
     case .keepAlive: "lease keepalive"

@@ -19,7 +19,7 @@ struct ServiceWords {
     guard !gaps.isEmpty else {
       return facts.count(.operationsFailed) == 0
         ? "there is no downtime"
-        : "no outage lasts a second, but \(failures) fail"
+        : "\(failures) fail, but no client is down for a whole second"
     }
     return [outage(gaps.filter { !$0.isScattered }), flicker(gaps.filter(\.isScattered))]
       .compactMap(\.self).joined(separator: ", and ")

@@ -7,9 +7,10 @@ struct Bottleneck {
   let cause: Cause
 
   /// Finds the queue with the largest total wait among those whose mean wait is `least` nanoseconds
-  /// or more. `isWanted` can restrict the kinds.
+  /// or more, and that existed for `lasting` nanoseconds per run. `isWanted` can restrict the
+  /// kinds.
   init?(
-    in outcome: Outcome, waitingAtLeast least: Int64,
+    in outcome: Outcome, waitingAtLeast least: Int64, lasting: Int64 = 500_000_000,
     where isWanted: (QueueKind) -> Bool = { _ in true }
   ) {
     var waits: [Labels: Histogram] = [:]
@@ -19,7 +20,9 @@ struct Bottleneck {
       }
     }
     let longest = waits.sorted { $0.key < $1.key }.filter { labels, samples in
-      samples.mean >= least && labels[.kind].flatMap(QueueKind.init).map(isWanted) == true
+      // Queues are sampled every 100 ms.
+      samples.count >= lasting / 100_000_000 * Int64(outcome.runs.count) && samples.mean >= least
+        && labels[.kind].flatMap(QueueKind.init).map(isWanted) == true
     }.max { $0.value.sum < $1.value.sum }
     guard let labels = longest?.key, let kind = labels[.kind].flatMap(QueueKind.init) else {
       return nil
@@ -69,7 +72,8 @@ struct Overload {
     guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
     else { return nil }
     let queue = QueueKind(rawValue: kind).map { queue in
-      Bottleneck(in: outcome, waitingAtLeast: 0) { $0 == queue }?.cause ?? queue.cause(at: "")
+      Bottleneck(in: outcome, waitingAtLeast: 0, lasting: 0) { $0 == queue }?.cause
+        ?? queue.cause(at: "")
     }
     guard let cause = queue ?? LagCause(rawValue: kind)?.cause(in: outcome) else { return nil }
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
@@ -79,14 +83,16 @@ struct Overload {
       : outcome.clusters.count == 1 ? "The cluster" : "Cluster \(median.labels[.cluster] ?? "")"
     let runs =
       found.count < outcome.runs.count ? " in \(found.count) of \(outcome.runs.count) runs" : ""
-    // Requests from the warm-up can fill the whole measured time.
-    let isAllEarlier =
-      ofRequests && outcome.value(.operationsSucceeded, .value).present.allSatisfy { $0 == 0 }
+    // The backlog of the warm-up is served first, and the totals of a report leave it out.
+    let counted =
+      outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
+    let expected = Int128(achieved) * Int128(outcome.duration - outcome.warmup) / 1_000_000_000_000
+    let isEarlier = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
     sentence =
       "\(subject) is overloaded\(runs): \(Self.rate(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
       + " and \(Self.rate(achieved)) are \(ofRequests ? "answered" : "delivered")"
-      + (isAllEarlier && achieved > 0 ? ", all of them left over from the warm-up. " : ". ")
+      + (isEarlier ? ", including the backlog from the warm-up. " : ". ")
       + "The bottleneck is \(cause.described(in: outcome))."
   }
 

@@ -22,6 +22,8 @@ struct Cause: Equatable {
 /// The explanations that the first screen gives for one scenario.
 struct Diagnosis {
   let facts: ServiceFacts
+  /// Whether to name only the longest stage of the downtime.
+  var isBrief: Bool = false
 
   /// One sentence for each number that is bad, the most serious first.
   var sentences: [String] {
@@ -32,7 +34,8 @@ struct Diagnosis {
       isOverloaded && !facts.hasFaults
       ? []
       : [
-        DowntimeSplit(worstOf: facts)?.sentence ?? failures, latency.usualSentence,
+        DowntimeSplit(worstOf: facts)?.sentence(isBrief: isBrief) ?? failures,
+        latency.usualSentence,
         latency.changeSentence,
       ]
     return
@@ -45,7 +48,7 @@ struct Diagnosis {
     let failed = facts.count(.operationsFailed)
     guard failed > 0 else { return nil }
     let cause: Cause
-    if facts.count(.callsToDead) * 2 > failed {
+    if facts.count(.callsToDead) > failed / 2 {
       cause = DowntimeStage.deadEndpoints.cause(in: facts, members: [])
     } else if let error = facts.mainError {
       let isTimeout = ["timed out", "deadline exceeded", "unanswered"].contains(
@@ -85,7 +88,10 @@ struct Diagnosis {
     let cause =
       delay == .leaderChange
       ? Cause("a leader change, because a new leader restarts every TTL", "load.lease.ttl")
-      : Cause("the revocation queue: etcd revokes at most 1,000 leases per second", "load.clients")
+      : Cause(
+        "the revocation queue: etcd revokes 16 leases per commit and at most 1,000 per second, so "
+          + "it depends on the disk (`groups.disk`) and on the number of leases",
+        "load.clients")
     let pending = outcome.value(.leasesPending, .value).merged ?? 0
     return "\(counted(count, "lease")) outlived the TTL by up to \(PlainNumber.duration(times.max))"
       + (pending > 0 ? ", and \(pending.grouped) still existed at the end" : "")

@@ -38,11 +38,16 @@ struct DowntimeSplit {
     return longest.stage.cause(in: facts, members: longest.members)
   }
 
-  /// Names the longest stage with its setting, and lists the others.
-  var sentence: String {
+  /// Names the longest stage with its setting, and lists the others unless `isBrief`.
+  func sentence(isBrief: Bool) -> String {
     let ranked = stages.sorted { $0.time > $1.time }
     let cause = cause.described(in: facts.outcome)
     guard ranked[0].time * 100 < gap.time * 98 else { return "The downtime is caused by \(cause)." }
+    guard !isBrief else {
+      return
+        "\(ranked[0].time * 2 > gap.time ? "Most" : "The largest part") of the downtime is caused "
+        + "by \(cause)."
+    }
     // Stages under 1% are summed up, so that the list stays short and still adds up.
     let others = stages.filter { $0.stage != ranked[0].stage && $0.time * 100 >= gap.time }
     var parts = others.map { "\($0.stage.title) (\(PlainNumber.duration($0.time)))" }
@@ -57,7 +62,7 @@ struct DowntimeSplit {
 
   /// Returns a table with a row for each stage and a column for each of up to four regions, the
   /// longest downtime first. The rounded rows add up to the total. Returns nil without downtime.
-  static func table(of facts: ServiceFacts) -> Table? {
+  static func table(of facts: ServiceFacts, in frame: Frame) -> Table? {
     let splits = facts.gaps.prefix(4).compactMap { DowntimeSplit($0, of: facts) }
     guard !splits.isEmpty else { return nil }
     let stages = DowntimeStage.allCases.filter { stage in splits.contains { $0.time(of: stage) > 0 }
@@ -68,14 +73,15 @@ struct DowntimeSplit {
         NumberText.fixed($0, per: 100, decimals: 2)
       }
     }
-    var table = Table(
-      columns: [.init(title: "downtime by stage, s", alignment: .left)], fills: false)
-    table.columns += splits.enumerated().map {
-      .init(title: facts.plain($1.gap.users.name), gap: 2, priority: $0)
-    }
-    table.rows = (stages.map(\.title) + ["total"]).enumerated().map { row, title in
-      [Table.Cell(title)] + columns.map { Table.Cell($0[row]) }
-    }
+    var table = Table.bars(
+      labels: stages.map(\.title) + ["total"],
+      zip(splits, columns).map { split, texts in
+        (
+          facts.plain(split.gap.users.name), .plain, texts.map { $0.paddedLeft(to: texts.width) },
+          stages.map(split.time)
+        )
+      }, frame)
+    table.totalRow = stages.count
     return table
   }
 }
@@ -90,7 +96,7 @@ extension DowntimeStage {
     case .detection: "failure detection"
     case .election: "leader election"
     case .forcedElection: "a forced election"
-    case .spuriousElection: "a needless election"
+    case .spuriousElection: "a spurious election"
     case .clientTimeout: "client timeouts"
     case .pinnedMember: "a pinned member"
     case .unreachable: "an unreachable cluster"
@@ -100,6 +106,7 @@ extension DowntimeStage {
     case .deadEndpoints: "dead endpoints"
     case .noEndpoints: "missing endpoints"
     case .rejected: "rejected requests"
+    case .clientPause: "clients not yet retrying"
     case .slowRequests: "request latency"
     }
   }
@@ -160,9 +167,15 @@ extension DowntimeStage {
         "calls to dead endpoints that clients still know",
         keys.map { "federation.\($0)" }.first { settings[$0] != nil })
     case .rejected: return facts.cause(ofError: facts.mainError ?? "various")
+    case .clientPause:
+      return Cause(
+        "the pause until the clients' next request",
+        settings["load.lease.ttl"] == nil ? nil : "load.lease.ttl")
     case .slowRequests:
-      return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000)?.cause
-        ?? LatencyCause(facts: facts).largest
+      let lasting = (facts.gaps.first?.time ?? 0) / 4
+      let isTimeout = facts.mainError == "context deadline exceeded"
+      return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: lasting)?.cause
+        ?? (isTimeout ? nil : LatencyCause(facts: facts).largest)
         ?? Cause("requests that take longer than the clients wait", "load.timeout")
     }
   }

@@ -80,7 +80,19 @@ struct LatencyCause {
       var (cause, _) = cause(of: split.mean, in: split)
     else { return nil }
     if cause.setting == "groups.processing" { cause = Self.slowWatchers }
-    return "The largest part of the watch delay is \(cause.described(in: facts.outcome))."
+    let (events, pending) = (
+      facts.outcome.histogram(.watchDelay).count, facts.count(.watchEventsPending)
+    )
+    let time =
+      Int128(facts.outcome.duration - facts.outcome.warmup) * Int128(facts.outcome.runs.count)
+    let rates = [events, events - pending].map {
+      Overload.rate(Int64(clamping: Int128($0) * 1_000_000_000_000 / max(1, time)))
+    }
+    let overload =
+      "The watches are overloaded: \(rates[0]) events per second are due and \(rates[1]) are "
+      + "delivered. "
+    return (cause == Self.slowWatchers && pending > events / 10 ? overload : "")
+      + "The largest part of the watch delay is \(cause.described(in: facts.outcome))."
   }
 
   private static let session = Cause(

@@ -39,7 +39,7 @@ struct ReplicationFacts {
   var isPoor: Bool { tail >= Self.highLag || total(.changesLost) > 0 }
 
   /// Whether so many changes were still waiting at the end that the lag is only a lower bound.
-  var isCutShort: Bool { tail >= Self.highLag && total(.changesPending) * 20 > total(.changesMade) }
+  var isCutShort: Bool { tail >= Self.highLag && total(.changesPending) > total(.changesMade) / 20 }
 
   /// The median lag as a table shows it: "35 to 105 ms", "at least 12 s".
   var medianText: String { (isCutShort ? "at least " : "") + PlainNumber.span(medians) }

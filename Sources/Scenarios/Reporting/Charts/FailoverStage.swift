@@ -12,35 +12,35 @@ enum FailoverStage: String, CaseIterable {
     outcome.value(.failover, .p50, filter: filter).interval?.median
   }
 
-  /// What has happened by then, after "from the fault until".
+  /// What has happened by then, as it continues "time from the fault until".
   var meaning: String {
     switch self {
-    case .detected: "its hub finds a cluster gone"
-    case .evicted: "and gives it up"
-    case .placed: "it orders others to take over"
-    case .shown: "they have the order"
-    case .started: "a pod is ready there"
-    case .published: "other clusters know of it"
-    case .found: "a client's lookup names it"
-    case .reached: "a client's call is answered"
-    case .returned: "it runs in its old place again"
-    case .mistaken: "a hub finds clusters gone that are there"
+    case .detected: "the hub marks the cluster NotReady"
+    case .evicted: "the hub evicts its workloads"
+    case .placed: "the hub reschedules them"
+    case .shown: "the new cluster has the Work object"
+    case .started: "a pod is ready in the new cluster"
+    case .published: "other clusters know the new endpoint"
+    case .found: "a lookup returns the new endpoint"
+    case .reached: "a call to the new endpoint succeeds"
+    case .returned: "the workload has failed back"
+    case .mistaken: "the hub marks a healthy cluster NotReady"
     }
   }
 
-  /// The same as the title of a row.
+  /// The title of a row that holds the time until then.
   var title: String {
     switch self {
-    case .detected: "lost cluster noticed"
-    case .evicted: "given up by its hub"
-    case .placed: "others told to run it"
-    case .shown: "others have the order"
-    case .started: "pod ready elsewhere"
-    case .published: "known to the others"
-    case .found: "named by lookups"
-    case .reached: "first call there"
-    case .returned: "back in its old place"
-    case .mistaken: "healthy found lost"
+    case .detected: "failure detected after"
+    case .evicted: "workloads evicted after"
+    case .placed: "rescheduled after"
+    case .shown: "Work delivered after"
+    case .started: "new pod ready after"
+    case .published: "endpoint published after"
+    case .found: "endpoint resolved after"
+    case .reached: "first call served after"
+    case .returned: "failback after"
+    case .mistaken: "false detection after"
     }
   }
 }

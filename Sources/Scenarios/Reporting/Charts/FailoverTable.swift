@@ -12,12 +12,12 @@ struct FailoverTable {
     guard outcomes.contains(where: { $0.hasData(.failover) }) else { return nil }
     let isAlone = outcomes.count == 1
     let statistics: [Statistic] = isAlone ? [.p50, .max] : [.p50]
-    var table = Table(columns: [Table.Column(title: "from the fault until", alignment: .left)])
+    var table = Table(columns: [Table.Column(title: "time from the fault until", alignment: .left)])
     for i in outcomes.indices {
       table.columns += statistics.map {
         Table.Column(
-          title: !isAlone ? letter(i) : $0 == .max ? "last" : "median", preferred: 10,
-          style: .series(i))
+          title: !isAlone ? letter(i) : $0 == .max ? "slowest" : "median", preferred: 10,
+          style: isAlone ? .plain : .series(i))
       }
     }
     table.fills = false

@@ -1,106 +1,73 @@
 import Results
 import Text
 
-/// Faults against time: spans as "[=cut eu-west==]", crashes as "X" until "R".
+/// Faults and operator steps over time. Each is a span with its name: "[====] lose us-east-1".
 struct FaultLanes {
   let axis: TimeAxis
   let events: [TimelineEvent]
-  /// Whether crashes say whose; not where each member has a row of its own.
-  var namesCrashes = true
 
-  /// Something drawn from a column on; `last` is the right end of what it needs.
-  private struct Item {
-    var first: Int
-    var last: Int
-    var text: String
-  }
-
-  /// At most four lanes; what does not fit on one goes to the next.
-  func lanes() -> [String] {
-    var lanes: [[Character]] = []
-    for item in items() {
-      let room = item.first...max(item.first, item.last)
-      var place = lanes.firstIndex { lane in room.allSatisfy { lane[$0] == "·" } }
-      if place == nil, lanes.count < 4 {
-        lanes.append([Character](repeating: "·", count: axis.columns))
-        place = lanes.count - 1
+  /// Returns up to `count` lanes. A span that finds no room for its name is drawn without it.
+  func lanes(atMost count: Int = 4) -> [String] {
+    var lanes: [[Character?]] = []
+    var named: [String] = []
+    let starts = events.filter { $0.kind == .faultStarted || $0.kind == .stepStarted }
+    let spans = starts.map(span)
+    for (start, span) in zip(starts, spans) {
+      let name = named.contains(start.text) ? "" : Self.singleWidth(start.text)
+      named.append(start.text)
+      let bare = (first: span.first, text: Array(span.text))
+      let forms = self.forms(of: span, name)
+      func place(_ form: (first: Int, text: [Character]), in lane: Int) -> Bool {
+        let cells = form.first..<form.first + form.text.count
+        guard lanes[lane][cells].allSatisfy({ $0 == nil }) else { return false }
+        lanes[lane].replaceSubrange(cells, with: form.text)
+        return true
       }
-      guard let place else { continue }
-      for (offset, character) in item.text.enumerated() where item.first + offset < axis.columns {
-        lanes[place][item.first + offset] = character
+      if lanes.indices.contains(where: { lane in forms.contains { place($0, in: lane) } }) {
+        continue
       }
-    }
-    if lanes.isEmpty { lanes.append([Character](repeating: "·", count: axis.columns)) }
-    return lanes.map { String($0) }
-  }
-
-  /// A fault that takes down one member is told by that member's marks, one that takes several by
-  /// its own span.
-  private func items() -> [Item] {
-    var items: [Item] = []
-    let crashTimes = events.filter { $0.kind == .crash }.map(\.time)
-    func isMass(_ crash: TimelineEvent) -> Bool {
-      crashTimes.count { $0 == crash.time } > 1
-        && events.contains { $0.kind == .faultStarted && $0.time == crash.time }
-    }
-    for event in events {
-      switch event.kind {
-      case .faultStarted where crashTimes.count { $0 == event.time } != 1:
-        items.append(span(event))
-      case .crash where !isMass(event):
-        let end = restart(of: event)
-        items.append(mark("X", event, word: "down", until: end?.time))
-        if let end { items.append(mark("R", end, word: "up", until: nil)) }
-      default: break
+      if lanes.count < count {
+        lanes.append(Array(repeating: nil, count: axis.columns))
+        _ = place(forms.first ?? bare, in: lanes.count - 1)
+      } else if !lanes.indices.contains(where: { place(bare, in: $0) }) {
+        for (offset, mark) in bare.text.enumerated()
+        where lanes[count - 1][bare.first + offset] == nil {
+          lanes[count - 1][bare.first + offset] = mark
+        }
       }
     }
-    return items.sorted { $0.first != $1.first ? $0.first < $1.first : $0.text < $1.text }
+    return lanes.map { String($0.map { $0 ?? " " }) }
   }
 
-  private func restart(of crash: TimelineEvent) -> TimelineEvent? {
-    events.first {
-      $0.kind == .restart && $0.subject == crash.subject && $0.cluster == crash.cluster
-        && $0.time >= crash.time
+  /// Returns "[====]", "[===>" for a span that does not end, or "!" for one that fits into a cell.
+  private func span(_ start: TimelineEvent) -> (first: Int, text: String) {
+    let end = events.first { event in
+      event.time >= start.time
+        && (start.kind == .faultStarted
+          ? event.kind == .faultEnded && event.fault == start.fault
+          : event.kind == .stepEnded && event.text.hasPrefix(start.text))
     }
+    let (first, last) = (axis.column(start.time), axis.column(end?.time ?? axis.duration))
+    guard last > first else { return (first, "!") }
+    return (first, "[" + String(repeating: "=", count: last - first - 1) + (end == nil ? ">" : "]"))
   }
 
-  /// "[=cut eu-west==]", or "[===]cut eu-west" where the name does not fit inside; an instant is
-  /// "!" and its name.
-  private func span(_ start: TimelineEvent) -> Item {
-    let end = events.first {
-      $0.kind == .faultEnded && $0.fault == start.fault && $0.time >= start.time
+  /// Returns the ways to draw a span with its name that fit on the axis: inside, after or before
+  /// it.
+  private func forms(of span: (first: Int, text: String), _ name: String)
+    -> [(first: Int, text: [Character])]
+  {
+    guard !name.isEmpty else { return [(span.first, Array(span.text))] }
+    var forms = [
+      (span.first, "\(span.text) \(name) "), (span.first - name.count - 2, " \(name) \(span.text)"),
+    ]
+    if name.count + 4 <= span.text.count {
+      forms.insert((span.first, "[ \(name) " + span.text.dropFirst(name.count + 3)), at: 0)
     }
-    let first = axis.column(start.time)
-    let name = Self.singleWidth(start.text)
-    if let end, end.time == start.time {
-      let text = String(("!" + name).prefix(axis.columns - first))
-      return Item(first: first, last: first + text.count - 1, text: text)
-    }
-    let last = end.map { axis.column($0.time) } ?? axis.columns - 1
-    let length = max(1, last - first + 1)
-    let close = end == nil ? ">" : "]"
-    if name.count + 3 <= length {
-      let filler = String(repeating: "=", count: length - 3 - name.count)
-      return Item(first: first, last: last, text: "[=\(name)\(filler)\(close)")
-    }
-    let bar = "[" + String(repeating: "=", count: max(0, length - 2)) + (length > 1 ? close : "")
-    let text = String((bar + name).prefix(axis.columns - first))
-    return Item(first: first, last: first + text.count - 1, text: text)
+    return forms.filter { $0 >= 0 && $0 + $1.count <= axis.columns }.map { ($0, Array($1)) }
   }
 
-  private func mark(
-    _ sign: String, _ event: TimelineEvent, word: String, until end: Int64?
-  ) -> Item {
-    let first = axis.column(event.time)
-    let limit = end.map { max(1, axis.column($0) - first) } ?? axis.columns - first
-    if !namesCrashes { return Item(first: first, last: first, text: sign) }
-    let short = sign + (sign == "X" ? Self.singleWidth(event.subject) : "")
-    let full = short + (sign == "X" ? " " : "") + word
-    let text = full.count <= limit ? full : String(short.prefix(max(1, limit)))
-    return Item(first: first, last: min(axis.columns - 1, first + text.count - 1), text: text)
-  }
-
-  /// Names are laid out by character here, so a wide one is replaced.
+  /// Replaces wide characters, because a lane is laid out one character to a cell.
   static func singleWidth(_ text: String) -> String {
     String(text.map { $0.columns == 1 ? $0 : "?" })
   }

@@ -1,46 +1,50 @@
 import Results
 import Text
 
-/// The state of every member against time: a row a member.
+/// The Raft role of every member over time, with all scenarios on one time axis.
 struct LeaderChart {
-  let outcome: Outcome
-  let run: RunResult
+  let outcomes: [Outcome]
+  /// The run that is shown for each outcome.
+  let runs: [RunResult]
   let frame: Frame
 
+  private static let mostMembers: Int = 24
+
   func lines() -> [Line] {
-    let members = outcome.clusters.flatMap { cluster in
-      cluster.members.map { (cluster: cluster.name, member: $0) }
+    guard runs.contains(where: { !$0.timeline.isEmpty }) else { return [] }
+    let plot = Plot(frame, left: outcomes.flatMap(\.clusters).flatMap(\.members), right: [""])
+    let axis = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+    var lines = frame.title(
+      "Raft leaders over time (seed \(seedText(Set(runs.map(\.seed)).sorted())))")
+    for (index, (outcome, run)) in zip(outcomes, runs).enumerated() {
+      if runs.count > 1 { lines.append(Line("\(letter(index)) \(outcome.name)", .series(index))) }
+      let roles = MemberRoles(outcome: outcome, run: run)
+      guard frame.draws else {
+        lines += roles.table.lines(in: frame.width)
+        continue
+      }
+      let members = outcome.clusters.flatMap { cluster in cluster.members.map { (cluster.name, $0) }
+      }
+      lines += members.prefix(Self.mostMembers).map { plot.lane($1, roles.row($0, $1, axis)) }
+      let rest = members.count - Self.mostMembers
+      if rest > 0 { lines.append(plot.lane("", "\(counted(rest, "more member")) not shown")) }
+      lines += FaultLanes(axis: axis, events: run.timeline).lanes().map { plot.lane("faults", $0) }
     }
-    guard !members.isEmpty, !run.timeline.isEmpty else { return [] }
-    let text = "LEADERS, \(outcome.name), seed \(run.seed), digest \(run.digest.prefix(16))"
-    let caption = text.wrapped(to: frame.width).map { Line($0) }
-    guard frame.draws else { return caption + table() }
-    let longest = members.map(\.member.columns).max() ?? 0
-    let labelWidth = min(max(7, longest + 1), 16)
-    let axis = TimeAxis(duration: outcome.duration, columns: frame.width - labelWidth - 1)
-    var lines = caption
-    for (cluster, member) in members.prefix(24) {
-      lines.append(
-        Line(
-          member.cut(to: labelWidth - 1).paddedRight(to: labelWidth) + "│"
-            + row(cluster, member, axis)))
-    }
-    if members.count > 24 { lines.append(Line("and \(members.count - 24) more members")) }
-    let lanes = FaultLanes(axis: axis, events: run.timeline, namesCrashes: false).lanes()
-    for (index, lane) in lanes.enumerated() {
-      lines.append(Line((index == 0 ? "faults" : "").paddedRight(to: labelWidth) + "│" + lane))
-    }
-    let margin = String(repeating: " ", count: labelWidth)
-    lines.append(Line(margin + "└" + axis.tickLine))
-    lines.append(Line(margin + " " + axis.labelLine))
     let legend = [
-      "█ leader (term)", "─ follower", "p pre-vote", "╌ cut off", "X crash", "R restart",
+      "█ leader (t = term)", "─ follower", "p pre-vote", "╌ cut off", "X crash", "R restart",
     ]
-    return lines + folded(legend, to: frame.width)
+    return lines
+      + (frame.draws ? plot.axis(axis.marks) + folded(legend, to: frame.options.width) : [])
   }
+}
+
+/// The roles of the members in one run.
+struct MemberRoles {
+  let outcome: Outcome
+  let run: RunResult
 
   /// One member's states, later ones over earlier ones.
-  private func row(_ cluster: String, _ member: String, _ axis: TimeAxis) -> String {
+  func row(_ cluster: String, _ member: String, _ axis: TimeAxis) -> String {
     var cells = [Character](repeating: "─", count: axis.columns)
     func fill(_ from: Int64, _ to: Int64, _ glyph: Character) {
       let first = axis.column(from)
@@ -93,7 +97,7 @@ struct LeaderChart {
   }
 
   /// The reigns as a table.
-  private func table() -> [Line] {
+  var table: Table {
     var table = Table(
       columns: [
         .init(title: "cluster", alignment: .left, preferred: 12),
@@ -109,6 +113,6 @@ struct LeaderChart {
         ])
       }
     }
-    return table.lines(in: frame.width)
+    return table
   }
 }

@@ -1,6 +1,6 @@
 import Results
 
-/// The leaders of a cluster against time, on one line: "─us-1 t2────? ▲us-2 t3────".
+/// The leaders of a cluster against time, on one line: "├ us-east-1a ────???├ eu-west-1a ────".
 struct LeaderLane {
   let axis: TimeAxis
   let events: [TimelineEvent]
@@ -30,27 +30,14 @@ struct LeaderLane {
   }
 
   func line() -> String {
-    var cells = [Character](repeating: " ", count: axis.columns)
     let reigns = Self.reigns(events, cluster: cluster)
-    for (index, reign) in reigns.enumerated() {
-      let first = axis.column(reign.start)
-      let next = index + 1 < reigns.count ? axis.column(reigns[index + 1].start) : axis.columns
-      guard first < next else { continue }
-      let isFirstReign = index <= 1
-      var text = ""
-      if let leader = reign.leader {
-        text = (isFirstReign ? "─" : "▲") + FaultLanes.singleWidth(leader) + " t\(reign.term)"
-      } else {
-        text = "?"
-      }
-      let filler: Character = reign.leader == nil ? " " : "─"
-      for column in first..<next { cells[column] = filler }
-      for (offset, character) in text.enumerated() where first + offset < next {
-        cells[first + offset] = character
-      }
-    }
-    return String(cells)
+    let starts = reigns.map { axis.column($0.start) } + [axis.columns]
+    return reigns.enumerated().map { index, reign in
+      let count = max(0, starts[index + 1] - starts[index])
+      guard let leader = reign.leader else { return String(repeating: "?", count: count) }
+      let named = "├ \(FaultLanes.singleWidth(leader)) "
+      let text = (named.count <= count ? named : "├") + String(repeating: "─", count: count)
+      return String(text.prefix(count))
+    }.joined()
   }
-
-  var changes: Int { events.count { $0.cluster == cluster && $0.kind == .leaderElected } }
 }

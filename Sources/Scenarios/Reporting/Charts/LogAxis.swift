@@ -24,13 +24,14 @@ struct LogAxis {
     span = Self.log2(high) - lowLog
   }
 
-  var decades: Int { Int(span / 3.3219280948873626 + 0.01) }
+  /// Returns the position of `value`: 0 at the low end, and 1 at the high end or beyond.
+  func position(_ value: Int64) -> Double {
+    Swift.min(Swift.max((Self.log2(Swift.max(value, 1)) - lowLog) / span, 0), 1)
+  }
 
-  /// Place of `value` among `count` rows of dots, 0 at the top; outside values go to the ends.
+  /// Returns the row of `value` among `count`, with 0 at the top.
   func row(_ value: Int64, of count: Int) -> Int {
-    let share = (Self.log2(Swift.max(value, 1)) - lowLog) / span
-    let held = Swift.min(Swift.max(share, 0), 1)
-    return Int((1 - held) * Double(count - 1) + 0.5)
+    Int((1 - position(value)) * Double(count - 1) + 0.5)
   }
 
   /// The ends and the powers of ten between, from the top.
@@ -94,14 +95,18 @@ extension LogAxis {
     ExpectTable.shortest(quantity.text(value))
   }
 
-  /// The row of `rows` cell rows for each tick with its label, the top one winning a tie.
-  func labels(rows: Int, _ quantity: Quantity) -> [Int: String] {
-    var labels: [Int: String] = [:]
-    let ends = [high, low]
-    for tick in ends + ticks.filter({ !ends.contains($0) }) {
-      let row = row(tick, of: rows)
-      if labels[row] == nil { labels[row] = Self.label(tick, quantity) }
+  /// All 1-2-5 steps on the axis: the ends first, then the powers of ten, then the others.
+  var steps: [Int64] {
+    var all = [low]
+    while let last = all.last, last < high { all.append(Self.step(atLeast: last + 1, [1, 2, 5])) }
+    let powers = ticks.dropFirst().dropLast()
+    return [high, low] + powers + all.dropFirst().dropLast().filter { !powers.contains($0) }
+  }
+
+  /// The ticks of an axis of durations: all steps if it is short, and else the powers of ten.
+  var marks: [Plot.Tick] {
+    steps.prefix(high / low <= 100 ? .max : ticks.count).map {
+      (position($0), Self.label($0, .duration))
     }
-    return labels
   }
 }

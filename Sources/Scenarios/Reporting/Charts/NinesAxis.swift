@@ -1,10 +1,15 @@
-import Text
+import Statistics
 
 /// The horizontal axis of percentiles.
 struct NinesAxis {
   /// The right end: 4 is 99.99%.
   let nines: Int
-  let columns: Int
+
+  /// Creates the axis that ends where at least ten samples of the largest histogram lie beyond.
+  init(for histograms: [Histogram]) {
+    let digits = String(histograms.map(\.count).max() ?? 0).count
+    nines = min(max(digits - 2, 2), 6)
+  }
 
   /// Percentiles that have a tick, with their places in nines.
   var marks: [(text: String, nines: Double)] {
@@ -15,16 +20,13 @@ struct NinesAxis {
     return all.filter { $0.1 <= Double(nines) }
   }
 
-  private func column(_ place: Double) -> Int {
-    // Halves go down.
-    Int(place / Double(nines) * Double(columns - 1) + 0.499_999)
-  }
+  var ticks: [Plot.Tick] { marks.reversed().map { ($0.nines / Double(nines), $0.text) } }
 
   var lastPartsPerMillion: Int64 { 1_000_000 - Self.beyond(Double(nines)) }
 
-  /// The rank at a dot column.
-  func partsPerMillion(atDot x: Int, of count: Int) -> Int64 {
-    1_000_000 - Self.beyond(Double(nines) * Double(x) / Double(Swift.max(1, count - 1)))
+  /// Returns the rank, in parts per million, at each of `count` evenly spaced points.
+  func ranks(_ count: Int) -> [Int64] {
+    (0..<count).map { 1_000_000 - Self.beyond(Double(nines * $0) / Double(max(1, count - 1))) }
   }
 
   /// 10^-place in parts per million, by multiplication only.
@@ -47,40 +49,5 @@ struct NinesAxis {
       }
     }
     return Int64(value + 0.5)
-  }
-
-  /// "┴────┴─────".
-  var ticks: String {
-    var cells = [Character](repeating: "─", count: columns)
-    for mark in marks { cells[column(mark.nines)] = "┴" }
-    return String(cells)
-  }
-
-  /// The percentiles under their ticks; one that would touch its neighbour is left out.
-  var labels: String {
-    var text = ""
-    for mark in marks {
-      let start = mark.nines == 0 ? 0 : column(mark.nines) - mark.text.count / 2
-      guard text.isEmpty || start > text.count else { continue }
-      text = text.paddedRight(to: start) + mark.text
-    }
-    return text
-  }
-}
-
-/// Labels at the right ends of curves, each on a row of its own.
-enum EndLabels {
-  /// The label of each row, for ends at the given places in rows; in the order of their places,
-  /// moved as little as can be.
-  static func placed(_ ends: [(index: Int, place: Double)], rows: Int) -> [Int: Int] {
-    let sorted = ends.sorted { $0.place != $1.place ? $0.place < $1.place : $0.index < $1.index }
-    var places = sorted.map { Swift.min(Int($0.place), rows - 1) }
-    // From the bottom up, each at least one row above the one below it.
-    for i in places.indices.reversed().dropFirst() where places[i] >= places[i + 1] {
-      places[i] = places[i + 1] - 1
-    }
-    // Those pushed over the top come down again.
-    for i in places.indices { places[i] = Swift.max(places[i], i == 0 ? 0 : places[i - 1] + 1) }
-    return Dictionary(uniqueKeysWithValues: zip(places, sorted.map(\.index)))
   }
 }

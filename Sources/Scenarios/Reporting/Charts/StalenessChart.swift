@@ -2,112 +2,98 @@ import Results
 import Statistics
 import Text
 
-/// Age of what a read in another cluster lacked, against time, with the limit it should keep.
+/// The staleness of reads over time: a shaded strip for each pair of writing and reading region.
 struct StalenessChart {
-  let outcome: Outcome
-  let run: RunResult
+  let outcomes: [Outcome]
+  /// The run that is shown for each outcome.
+  let runs: [RunResult]
   let frame: Frame
 
-  /// Columns left of the axis: those of the limit's label, if that is long.
-  private var labelWidth: Int {
-    Swift.max(8, limit.map { "SLO \(LogAxis.label($0, .duration))".columns } ?? 0)
-  }
+  /// The staleness at which each darker shade begins, in nanoseconds.
+  private static let breaks: [Int64] = [100_000_000, 1_000_000_000, 10_000_000_000]
+  private static let mostStrips: Int = 12
 
   func lines() -> [Line] {
-    let curves = self.curves
-    let text =
-      "FEDERATION STALENESS: age of the newest version applied where it is read, seed \(run.seed)"
-    let caption = text.wrapped(to: frame.width).map { Line($0) }
-    guard !curves.isEmpty || outcome.histogram(.staleness).count > 0 else { return [] }
-    guard frame.draws, !curves.isEmpty else { return caption + table() }
-    let axis = TimeAxis(duration: outcome.duration, columns: frame.width - labelWidth - 4)
-    let plot = SeriesPlot(
-      curves: curves, axis: axis, frame: frame, rows: 9, labelWidth: labelWidth,
-      limit: limit.map { ("SLO", $0) }, isPair: false)
-    let margin = String(repeating: " ", count: labelWidth + 1)
-    var lines = caption + plot.lines()
-    for (index, lane) in FaultLanes(axis: axis, events: run.timeline).lanes().enumerated() {
-      lines.append(Line((index == 0 ? "faults" : "").paddedLeft(to: labelWidth) + " │" + lane))
+    let shown = outcomes.indices.filter { outcomes[$0].histogram(.staleness).count > 0 }
+    guard !shown.isEmpty else { return [] }
+    let all = runs.map(Self.series)
+    guard frame.draws, !all.joined().isEmpty else {
+      return joined(
+        shown.map { frame.title("Staleness of reads\(scope($0))") + table(outcomes[$0]) })
     }
-    lines.append(Line(margin + "└" + axis.tickLine))
-    lines.append(Line(margin + " " + axis.labelLine))
-    return lines + legend(curves)
-  }
-
-  /// The four curves that rise highest, in order of their labels.
-  var curves: [SeriesRecord] {
-    let own = run.series.filter { $0.metric == .staleness && $0.values.contains { $0 != nil } }
-    let statistic = own.contains { $0.statistic == .max } ? Statistic.max : own.first?.statistic
-    let highest: [(series: SeriesRecord, most: Int64)] = own.filter { $0.statistic == statistic }
-      .map { ($0, $0.values.compactMap(\.self).max() ?? 0) }
-    let ranked = highest.sorted {
-      $0.most != $1.most ? $0.most > $1.most : $0.series.labels < $1.series.labels
-    }
-    return ranked.prefix(4).map(\.series).sorted { $0.labels < $1.labels }
-  }
-
-  /// The limit of the first rule on staleness.
-  var limit: Int64? {
-    for rule in outcome.rules where rule.versus == nil && rule.comparison.isUpperLimit {
-      if case .metric(.staleness, _) = rule.subject { return rule.limit }
-    }
-    return nil
-  }
-
-  /// A line a curve: who reads whom, percentiles, and how long it was beyond the limit.
-  private func legend(_ curves: [SeriesRecord]) -> [Line] {
-    let names = curves.map { Self.name($0.labels) }
-    let width = min(names.map(\.columns).max() ?? 0, 28)
-    let histograms = curves.map { outcome.histogram(.staleness, filter: $0.labels) }
-    let columns = [Statistic.p50, .p99, .max].map { statistic -> (String, [String]) in
-      let values = histograms.map { $0.value(of: statistic) ?? 0 }
-      let scale = Quantity.duration.scale(for: values, unit: frame.options.timeUnit)
-      return (statistic.rawValue, values.map { scale.text($0) })
-    }
-    return curves.indices.map { index in
-      var line = Line()
-      line.append(letter(index), .series(index))
-      line.append(" ")
-      line.spans += DotCanvas.sample(index, .curve(index), frame.glyphs)
-      line.append(" " + names[index].cut(to: width).paddedRight(to: width))
-      for (title, texts) in columns {
-        line.append("  \(title) " + texts[index].paddedLeft(to: 8))
+    let plot = Plot(
+      frame, left: zip(outcomes, all).flatMap { outcome, all in all.map { name($0, outcome) } },
+      right: all.joined().map(maximum))
+    let time = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+    var lines = frame.title("Staleness of reads over time (writing region → reading region)")
+    for index in shown {
+      let style = outcomes.count > 1 ? Style.series(index) : .plain
+      if outcomes.count > 1 {
+        lines.append(Line("\(letter(index)) \(outcomes[index].name)", style))
       }
-      if let limit {
-        let over = curves[index].values.count { $0 ?? 0 > limit }
-        let time = Int64(clamping: Int128(over) * Int128(curves[index].step))
-        let seconds = NumberText.fixed(time, per: 1_000_000_000, decimals: 1)
-        line.append("  over SLO \(seconds) s")
+      guard !all[index].isEmpty else {
+        lines.append(plot.lane("", "No read was stale."))
+        continue
       }
-      return line
+      for series in all[index].prefix(Self.mostStrips) {
+        let cells = time.maxima(of: series).map { value in
+          value.map { age in age == 0 ? "·" : shade(Self.breaks.count { age >= $0 }) } ?? " "
+        }
+        lines.append(
+          plot.lane(name(series, outcomes[index]), cells.joined(), maximum(series), style: style))
+      }
+      let rest = all[index].count - Self.mostStrips
+      if rest > 0 { lines.append(plot.lane("", "\(counted(rest, "fresher pair")) not shown")) }
+      lines += FaultLanes(axis: time, events: runs[index].timeline).lanes()
+        .map { plot.lane("faults", $0) }
+    }
+    let legend = ["under 100 ms", "under 1 s", "under 10 s", "10 s or more"].enumerated()
+      .map { "\(shade($0)) \($1)" }
+    return lines + plot.axis(time.marks) + folded(["· fresh"] + legend, to: frame.options.width)
+  }
+
+  /// Returns the series in which any read was stale, the stalest first.
+  static func series(of run: RunResult) -> [SeriesRecord] {
+    run.series.filter { $0.metric == .staleness && $0.highest > 0 }.sorted {
+      $0.highest > $1.highest
     }
   }
 
-  /// "us-east → eu-west".
-  static func name(_ labels: Labels) -> String {
-    guard let from = labels[.from], let to = labels[.to] else {
-      let text = labels.pairs.map(\.value).joined(separator: " ")
-      return text.isEmpty ? "all" : text
-    }
-    return "\(from) → \(to)"
+  private func shade(_ level: Int) -> String {
+    String(Array(frame.glyphs.charset == .ascii ? "-+*#" : "░▒▓█")[level])
   }
 
-  private func table() -> [Line] {
-    var table = Table(
-      columns: [
-        .init(title: "read in", alignment: .left, preferred: 20),
-        .init(title: "reads", preferred: 10, priority: 1), .init(title: "p50", preferred: 10),
-        .init(title: "p99", preferred: 10), .init(title: "max", preferred: 10),
-      ], fills: false)
-    for place in outcome.labelValues(.to, of: .staleness) {
-      let histogram = outcome.histogram(
-        .staleness, filter: Labels([.init(.to, place)]))
-      let values = [Statistic.p50, .p99, .max].map { histogram.value(of: $0) ?? 0 }
+  private func scope(_ index: Int) -> String {
+    outcomes.count > 1 ? " in \(letter(index)) \(outcomes[index].name)" : ""
+  }
+
+  private func name(_ series: SeriesRecord, _ outcome: Outcome) -> String {
+    let prefix = PlaceNames.commonProvider(outcome.regions)
+    return [series.labels[.from], series.labels[.to]].compactMap { $0?.dropFirst(prefix.count) }
+      .joined(separator: " → ")
+  }
+
+  private func maximum(_ series: SeriesRecord) -> String {
+    "max \(PlainNumber.duration(series.highest))"
+  }
+
+  private func table(_ outcome: Outcome) -> [Line] {
+    let statistics: [Statistic] = [.p50, .p99, .max]
+    var table = Table(columns: [.init(title: "reading region", alignment: .left)], fills: false)
+    table.columns += (["reads"] + statistics.map(\.rawValue)).map {
+      .init(title: $0, preferred: 10)
+    }
+    table.rows = outcome.labelValues(.to, of: .staleness).map { region in
+      let histogram = outcome.histogram(.staleness, filter: Labels([.init(.to, region)]))
+      let values = statistics.map { histogram.value(of: $0) ?? 0 }
       let scale = Quantity.duration.scale(for: values, unit: frame.options.timeUnit)
-      table.rows.append(
-        [.init(place), .init(histogram.count.grouped)]
-          + values.map { .init(scale.text($0)) })
+      return ([region, histogram.count.grouped] + values.map { scale.text($0) }).map { .init($0) }
     }
     return table.lines(in: frame.width)
   }
+}
+
+extension SeriesRecord {
+  /// The highest value; 0 if there is none.
+  var highest: Int64 { values.compactMap(\.self).max() ?? 0 }
 }

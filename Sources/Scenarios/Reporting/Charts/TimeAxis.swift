@@ -1,4 +1,4 @@
-import Text
+import Results
 
 /// The horizontal axis of simulated time, from 0 to the end of a run.
 struct TimeAxis {
@@ -21,14 +21,19 @@ struct TimeAxis {
     return Int(twice / (2 * Int128(duration)))
   }
 
-  /// The instant at dot `place` of `count`.
-  func time(atDot place: Int, of count: Int) -> Int64 {
-    Int64(Int128(duration) * Int128(place) / Int128(Swift.max(1, count - 1)))
+  /// Returns the highest value of `series` in each column; nil where it has none.
+  func maxima(of series: SeriesRecord) -> [Int64?] {
+    let (step, count) = (Int128(max(1, series.step)) * Int128(columns), series.values.count)
+    return (0..<Int128(columns)).map { column in
+      let first = min(count, Int(clamping: column * Int128(duration) / step))
+      let last = Int(clamping: ((column + 1) * Int128(duration) - 1) / step + 1)
+      return series.values[first..<max(first, min(count, last))].compactMap(\.self).max()
+    }
   }
 
   private static let second: Int64 = 1_000_000_000
 
-  /// Unit of the labels, and distance of the ticks: the least of at least six columns.
+  /// Unit of the labels, and distance of the ticks: the least of at least eight columns.
   var scale: (unit: Quantity.Scale, step: Int64) {
     let unit: Quantity.Scale =
       if duration > 100 * 3_600 * Self.second {
@@ -47,7 +52,7 @@ struct TimeAxis {
     search: while power < 1_000_000_000 {
       for digit in [1, 2, 5] as [Int64] {
         step = digit * power * unit.size
-        if Int128(step) * Int128(columns - 1) >= 6 * Int128(duration) { break search }
+        if Int128(step) * Int128(columns - 1) >= 8 * Int128(duration) { break search }
       }
       power *= 10
     }
@@ -58,22 +63,8 @@ struct TimeAxis {
     Array(stride(from: 0, through: duration, by: Int(scale.step))).map { Int64($0) }
   }
 
-  /// "┴──────┴───────".
-  var tickLine: String {
-    var cells = [Character](repeating: "─", count: columns)
-    for tick in ticks { cells[column(tick)] = "┴" }
-    return String(cells)
-  }
-
-  /// Labels that end under their ticks, the first with the unit.
-  var labelLine: String {
+  var marks: [Plot.Tick] {
     let unit = scale.unit
-    var text = "0 \(unit.name)"
-    for tick in ticks.dropFirst() {
-      let label = "\(tick / unit.size)"
-      let start = column(tick) - label.count + 1
-      if start > text.count { text = text.paddedRight(to: start) + label }
-    }
-    return text
+    return ticks.map { (Double($0) / Double(duration), "\($0 / unit.size) \(unit.name)") }
   }
 }

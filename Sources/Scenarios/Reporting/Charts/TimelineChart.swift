@@ -1,168 +1,188 @@
 import Results
 import Text
 
-/// Latency of one run against time, over throughput, faults and leaders.
+/// Latency over time on shared axes, above lanes for throughput, failures, faults and leaders.
 struct TimelineChart {
-  let outcome: Outcome
-  let run: RunResult
+  let metric: Metric
+  let outcomes: [Outcome]
+  /// The run that is shown for each outcome.
+  let runs: [RunResult]
   let frame: Frame
 
-  /// Columns left of the axis: as long as the names of the clusters, where there are several.
-  private var labelWidth: Int {
-    guard outcome.clusters.count > 1 else { return 8 }
-    return min(max(8, clusterNames.map(\.columns).max() ?? 0), 15)
-  }
+  private typealias Trace = (series: SeriesRecord, pen: Pen, label: String)
+  /// The label on the left, the cells for a time axis, and the name on the right.
+  private typealias Lane = (
+    label: String, cells: (TimeAxis) -> [String], name: String, style: Style
+  )
 
-  private var clusterNames: [String] {
-    let names = outcome.clusters.map(\.name)
-    let prefix = PlaceNames.commonProvider(names)
-    return names.map { String($0.dropFirst(prefix.count)) }
-  }
-
-  func lines() -> [Line] {
-    let curves = self.curves
-    guard let first = curves.first else {
-      guard run.wasAsked, !run.answered else { return [] }
-      return "TIME SERIES, \(outcome.name.cut(to: 24)), seed \(run.seed): no request was answered."
-        .wrapped(to: frame.width).map { Line($0) }
+  /// Returns the whole chart. With `rows`, returns only one plot of that height, the failures and
+  /// the faults.
+  func lines(rows: Int? = nil) -> [Line] {
+    var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
+    if !panels.flatMap(\.subjects).contains(where: { series(metric, .p50, of: $0) != nil }) {
+      panels = [ChartPanel.pooled(outcomes, metric)]
     }
-    let step = Quantity.duration.text(first.step)
-    var caption = "TIME SERIES, \(outcome.name.cut(to: 24)), seed \(run.seed), "
-    caption += "\(first.metric.entry.title) per \(ExpectTable.shortest(step)):"
-    var items = curves.enumerated().map { index, curve in
-      Span("\(letter(index)) \(frame.glyphs.pattern(index)) \(Self.name(curve))", .series(index))
+    let plots = panels.flatMap { self.plots(of: $0, isBrief: rows != nil || panels.count > 1) }
+    guard frame.draws else {
+      return joined(plots.map { frame.title($0.title + seeds) + table($0.curves) })
     }
-    let chart = frame.draws ? drawn(curves) : table(curves)
-    let legend = items.reduce(0) { $0 + $1.text.columns + 2 }
-    guard caption.columns - 1 + legend <= frame.width else {
-      let head = caption.wrapped(to: frame.width).map { Line($0) }
-      return head + folded(items, to: frame.width, gap: 2) + chart
+    let subjects =
+      panels.count == 1 ? panels[0].subjects : ChartPanel.pooled(outcomes, metric).subjects
+    let lanes = self.lanes(subjects, isBrief: rows != nil)
+    let plot = Plot(
+      frame, left: lanes.map(\.label),
+      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.name))
+    let time = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+    let values = plots.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
+    let axis = LogAxis(covering: values, isTight: true)
+    let below =
+      lanes.flatMap { lane in
+        lane.cells(time).map { plot.lane(lane.label, $0, lane.name, style: lane.style) }
+      } + plot.axis(time.marks) + (rows == nil ? legend(subjects) : [])
+    let height = rows ?? frame.plotRows(panels: plots.count, beside: below.count + plots.count)
+    let above = plots.flatMap { title, curves in
+      let drawn = curves.map { series, pen, label in
+        Plot.Curve(heights: heights(series, time, axis, plot.dotColumns), pen: pen, label: label)
+      }
+      return frame.title("\(title) (log scale\(seeds))")
+        + plot.lines(drawn, ticks: axis.marks, rows: height)
     }
-    items[0] = Span(caption + " " + items[0].text)
-    return folded(items, to: frame.width, gap: 2) + chart
+    return above.isEmpty ? [] : above + below
   }
 
-  /// The curves of writes, or of reads where nothing was written; all together before split ones.
-  var curves: [SeriesRecord] {
-    for metric in [Metric.writeLatency, .readLatency, .staleReadLatency, .resolveLatency] {
-      let own = run.series.filter { $0.metric == metric && !$0.values.isEmpty }
-      let whole = own.filter { $0.labels == .none }
-      let chosen = whole.isEmpty ? own : whole
-      if !chosen.isEmpty { return Array(chosen.prefix(4)) }
+  /// Names the seeds if there are others that the chart does not show.
+  private var seeds: String {
+    let shown = Set(runs.map(\.seed)).sorted()
+    return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
+  }
+
+  private func series(_ metric: Metric, _ statistic: Statistic, of subject: ChartPanel.Subject)
+    -> SeriesRecord?
+  {
+    runs[subject.scenario].series.first {
+      $0.metric == metric && $0.statistic == statistic && $0.labels == subject.filter
     }
-    return []
   }
 
-  static func name(_ series: SeriesRecord) -> String {
-    let labels = series.labels.pairs.map(\.value).joined(separator: " ")
-    return labels.isEmpty
-      ? series.statistic.rawValue : "\(labels) \(series.statistic.rawValue)"
-  }
-
-  private func drawn(_ curves: [SeriesRecord]) -> [Line] {
-    let axis = TimeAxis(duration: outcome.duration, columns: frame.width - labelWidth - 4)
-    let plot = SeriesPlot(
-      curves: curves, axis: axis, frame: frame, rows: frame.isWide ? 6 : 7,
-      labelWidth: labelWidth)
-    var lines = plot.lines()
-    if let rate = rateLane(axis) { lines.append(rate) }
-    lines += eventLanes(axis)
-    let margin = String(repeating: " ", count: labelWidth + 1)
-    lines.append(Line(margin + "└" + axis.tickLine))
-    lines.append(Line(margin + " " + axis.labelLine))
-    let legend = [
-      "[=..=] fault span", "X down", "R restart", "? no leader", "▲ leader change (term)",
+  /// Returns the median and the p99 in one plot if `panel` has one subject, and else a plot each.
+  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Trace])] {
+    func curve(_ statistic: Statistic, _ subject: ChartPanel.Subject, _ name: String, _ pen: Pen)
+      -> Trace?
+    {
+      series(metric, statistic, of: subject).map {
+        ($0, pen, frame.endLabel(name, pen: pen, of: 2))
+      }
+    }
+    let title = "\(metric.entry.title) over time\(panel.scope)"
+    var plots: [(title: String, curves: [Trace?])] = [
+      ("median", Statistic.p50), ("tail (p99)", .p99),
     ]
-    return lines + folded(legend, to: frame.width)
-  }
-
-  /// Acknowledged operations a second as bars, under a scale of 1-2-5.
-  private func rateLane(_ axis: TimeAxis) -> Line? {
-    guard
-      let series = run.series.first(where: { $0.metric == .okRate && $0.labels == .none }),
-      let most = series.values.compactMap({ $0 }).max(), most > 0
-    else { return nil }
-    let full = LogAxis(covering: [1, most], isTight: true).high
-    var bars = ""
-    for column in 0..<axis.columns {
-      let value = SeriesPlot.value(series, at: axis.time(atDot: column, of: axis.columns)) ?? 0
-      let eighths = Int((Int128(value) * 8 + Int128(full) / 2) / Int128(full))
-      bars.append(frame.glyphs.bar(value > 0 ? max(1, eighths) : 0))
+    .prefix(isBrief ? 1 : 2).map { name, statistic in
+      ("\(name) \(title)", panel.subjects.map { curve(statistic, $0, $0.name, $0.pen) })
     }
-    return Line("op/s \(Self.short(full / 1_000))".paddedLeft(to: labelWidth) + " ┤" + bars)
-  }
-
-  /// "2k", "500", "0.5".
-  private static func short(_ rate: Int64) -> String {
-    rate >= 1_000_000 ? "\(rate / 1_000_000)M" : rate >= 1_000 ? "\(rate / 1_000)k" : "\(rate)"
-  }
-
-  private func eventLanes(_ axis: TimeAxis) -> [Line] {
-    var lines: [Line] = []
-    for (index, cells) in FaultLanes(axis: axis, events: run.timeline).lanes().enumerated() {
-      lines.append(lane(index == 0 ? "faults" : "", cells))
+    if let only = panel.subjects.first, panel.subjects.count == 1 {
+      plots = [(title, [curve(.p50, only, "median", only.pen), curve(.p99, only, "p99", .tail)])]
     }
-    let names = clusterNames
-    let lanes = zip(outcome.clusters, names).map { cluster, name in
-      (
-        name: name,
-        lane: LeaderLane(axis: axis, events: run.timeline, cluster: cluster.name)
+    return plots.map { ($0, $1.compactMap(\.self)) }.filter { !$0.curves.isEmpty }
+  }
+
+  /// Returns the height at each dot column, with straight lines between the middles of the steps.
+  private func heights(_ series: SeriesRecord, _ time: TimeAxis, _ axis: LogAxis, _ count: Int)
+    -> [Double?]
+  {
+    var heights = [Double?](repeating: nil, count: count)
+    var previous: (x: Int, y: Double)?
+    for (index, value) in series.values.enumerated() {
+      let x = time.place(
+        Int64(clamping: Int128(series.step) * Int128(2 * index + 1) / 2), of: count)
+      defer { previous = value.map { (x, axis.position($0)) } }
+      guard let y = value.map(axis.position) else { continue }
+      heights[x] = max(y, heights[x] ?? y)
+      guard let previous, previous.x < x else { continue }
+      for between in previous.x + 1..<x {
+        heights[between] =
+          previous.y + (y - previous.y) * Double(between - previous.x) / Double(x - previous.x)
+      }
+    }
+    return heights
+  }
+
+  // MARK: Lanes
+
+  private func lanes(_ subjects: [ChartPanel.Subject], isBrief: Bool) -> [Lane] {
+    let scenarios = ChartPanel.pooled(outcomes, metric).subjects
+    let failures = subjects.compactMap { subject -> Lane? in
+      guard var series = series(.okRatio, .value, of: subject) else { return nil }
+      series.values = series.values.map { $0.map { 1_000_000 - $0 } }
+      guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
+      return ("% failed", { bars(series, full: 1_000_000, $0) }, subject.name, subject.pen.style)
+    }
+    let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
+    let faults = scenarios.prefix(isShared ? 1 : 4).map { subject -> Lane in
+      let events = runs[subject.scenario].timeline
+      let most = !isBrief ? 4 : isShared ? 2 : 1
+      return (
+        "faults", { FaultLanes(axis: $0, events: events).lanes(atMost: most) },
+        isShared ? "" : subject.name, .plain
       )
     }
-    // The ones with the most changes, in the scenario's order, where there is no room for all.
-    let least = lanes.map(\.lane.changes).sorted(by: >).dropFirst(3).first ?? 0
-    let shown =
-      lanes.count <= 4 ? lanes : Array(lanes.filter { $0.lane.changes >= least }.prefix(4))
-    for own in shown {
-      let name = names.count == 1 ? "leader" : own.name.cut(to: labelWidth)
-      lines.append(lane(name, own.lane.line()))
-    }
-    if lanes.count > shown.count {
-      lines.append(Line("         and \(lanes.count - shown.count) more clusters"))
-    }
-    return lines
-  }
-
-  private func lane(_ name: String, _ cells: String) -> Line {
-    Line(name.paddedLeft(to: labelWidth) + " │" + cells)
-  }
-
-  /// The worst of each tenth of the run, as a table.
-  private func table(_ curves: [SeriesRecord]) -> [Line] {
-    let values = curves.flatMap(\.values).compactMap { $0 }
-    let scale = Quantity.duration.scale(for: values, unit: frame.options.timeUnit)
-    var table = Table(
-      columns: [.init(title: "time", alignment: .left, preferred: 16)], fills: false)
-    table.columns += curves.enumerated().map {
-      .init(title: "\(letter($0)) \(Self.name($1)), max", preferred: 12)
-    }
-    for tenth in 0..<10 as Range<Int64> {
-      let from = outcome.duration / 10 * tenth
-      let to = outcome.duration / 10 * (tenth + 1)
-      let cells = curves.map { curve -> Table.Cell in
-        let first = Int(clamping: from / curve.step)
-        let end = Int(clamping: (to + curve.step - 1) / curve.step)
-        let range = min(first, curve.values.count)..<min(max(first, end), curve.values.count)
-        let most = curve.values[range].compactMap { $0 }.max()
-        return .init(most.map { scale.text($0) } ?? "-")
+    guard !isBrief else { return failures + faults }
+    let rates = scenarios.compactMap { subject -> Lane? in
+      series(.okRate, .value, of: subject).map { series in
+        let style = outcomes.count > 1 ? subject.pen.style : .plain
+        return ("ok/s", { bars(series, full: fullRate, $0) }, subject.name, style)
       }
-      let unit = Quantity.duration.scale(for: [outcome.duration])
-      let span = [from, to].map { ExpectTable.shortest(unit.number($0)) }
-      table.rows.append([.init("\(span[0]) to \(span[1]) \(unit.name)")] + cells)
+    }
+    return rates + failures + faults + scenarios.flatMap(leaderLanes)
+  }
+
+  /// The throughput that fills a lane, in thousandths per second.
+  private var fullRate: Int64 {
+    let rates = runs.flatMap(\.series).filter { $0.metric == .okRate }.flatMap(\.values)
+    return LogAxis(covering: [1_000] + rates.compactMap(\.self), isTight: true).high
+  }
+
+  private func bars(_ series: SeriesRecord, full: Int64, _ axis: TimeAxis) -> [String] {
+    let cells = axis.maxima(of: series).map { value in
+      frame.glyphs.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
+    }
+    return [String(cells)]
+  }
+
+  /// Returns a lane for a single cluster, or for each of up to four whose leader changed.
+  private func leaderLanes(of subject: ChartPanel.Subject) -> [Lane] {
+    let (clusters, events) = (subject.outcome.clusters.map(\.name), runs[subject.scenario].timeline)
+    let changed = clusters.filter {
+      clusters.count == 1 || LeaderLane.reigns(events, cluster: $0).count > 2
+    }
+    return changed.prefix(4).map { cluster in
+      (
+        "leader", { [LeaderLane(axis: $0, events: events, cluster: cluster).line()] }, subject.name,
+        .plain
+      )
+    }
+  }
+
+  private func legend(_ subjects: [ChartPanel.Subject]) -> [Line] {
+    let rate = ExpectTable.shortest(Quantity(.rate).text(fullRate))
+    let items = ["A full bar is \(rate) answered (ok/s) or 100% failed.", "? marks no leader."]
+    return frame.legend(outcomes) + folded(items, to: frame.options.width, gap: 1)
+  }
+
+  /// Returns the highest value of each curve in each tenth of the run.
+  private func table(_ curves: [Trace]) -> [Line] {
+    let duration = outcomes.map(\.duration).max() ?? 0
+    let maxima = curves.map { TimeAxis(duration: duration, columns: 10).maxima(of: $0.series) }
+    let scale = Quantity.duration.scale(
+      for: maxima.joined().compactMap(\.self), unit: frame.options.timeUnit)
+    var table = Table(columns: [.init(title: "maximum from", alignment: .left)], fills: false)
+    table.columns += curves.map {
+      .init(title: $0.label, preferred: 9, gap: 2, style: $0.pen.style)
+    }
+    table.rows = (0..<10).map { tenth in
+      [.init(PlainNumber.duration(duration / 10 * Int64(tenth)))]
+        + maxima.map { .init($0[tenth].map { scale.text($0) } ?? "-") }
     }
     return table.lines(in: frame.width)
-  }
-}
-
-extension RunResult {
-  /// Whether clients asked for anything, and whether anybody got an answer.
-  fileprivate var wasAsked: Bool { hasAny(.operationsOffered) }
-  fileprivate var answered: Bool { hasAny(.okRate) }
-
-  private func hasAny(_ metric: Metric) -> Bool {
-    records.contains { record in
-      guard record.metric == metric, case .scalar(let value) = record.value else { return false }
-      return value > 0
-    }
   }
 }

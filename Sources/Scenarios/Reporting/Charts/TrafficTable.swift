@@ -6,21 +6,21 @@ struct TrafficTable {
   let outcomes: [Outcome]
   let frame: Frame
 
-  static let title = "WAN bytes between regions by kind, a day of such load"
+  static let title = "Cross-region traffic per day at this load"
 
-  func lines() -> [Line] { table.map { [Line(Self.title)] + $0.lines(in: frame.width) } ?? [] }
+  func lines() -> [Line] { table.map { frame.title(Self.title) + $0.lines(in: frame.width) } ?? [] }
 
   /// nil where nothing passes between regions.
   var table: Table? {
     let kinds = kinds()
     guard !kinds.isEmpty else { return nil }
     var table = Table(
-      columns: [Table.Column(title: "kind", alignment: .left)]
+      columns: [Table.Column(title: "purpose", alignment: .left)]
         + outcomes.indices.flatMap { place in
           [
             Table.Column(
-              title: outcomes.count > 1 ? letter(place) : "a day", preferred: 12,
-              style: .series(place))
+              title: outcomes.count > 1 ? "\(letter(place)) bytes" : "bytes", preferred: 12,
+              style: outcomes.count > 1 ? .series(place) : .plain)
           ] + (countsMessages ? [Table.Column(title: "messages", preferred: 9)] : [])
         })
     table.fills = false
@@ -31,7 +31,7 @@ struct TrafficTable {
     table.rows.append(row("total", totals))
     if let price = frame.options.pricePerGigabyte {
       table.rows.append(
-        [Table.Cell("a month costs")]
+        [Table.Cell("cost per month")]
           + totals.flatMap { total in
             [Table.Cell("$" + Self.dollars(bytes: total.bytes * 30, price))]
               + (countsMessages ? [Table.Cell("")] : [])

@@ -16,7 +16,7 @@ struct CompareDocument {
     let document: JSONNode = [
       "format": .string(Self.format),
       "answer": .strings([interruption].compactMap(\.self) + answer.sentences() + answer.causes),
-      "notes": .strings(Caveats(comparison.outcomes).sentences),
+      "notes": .strings(FirstScreen(comparing: comparison.outcomes).notes),
       "interrupted": .bool(interruption != nil),
       "tool": ["name": "fedsim", "version": .string(ResultFile.toolVersion)],
       "pairedSeeds": .numbers(comparison.pairedSeeds),

@@ -27,7 +27,7 @@ struct CompareHead {
     }
     lines += seeds.wrapped(to: frame.width).map { Line($0) }
     if Set(outcomes.map(\.loadSignature)).count > 1 {
-      lines += "warning: the scenarios differ in load or duration; ratios are not of like things"
+      lines += "Warning: the scenarios differ in load or duration, so their ratios can mislead."
         .wrapped(to: frame.width).map { Line($0, .bad) }
     }
     return lines
@@ -36,7 +36,7 @@ struct CompareHead {
   private var seeds: String {
     let outcomes = comparison.outcomes
     let paired = comparison.pairedSeeds
-    var text = "seeds \(seedText(paired)) paired"
+    var text = "Paired seeds \(seedText(paired))"
     let durations = Set(outcomes.map(\.duration))
     if durations.count == 1, let duration = durations.first {
       text += ", \(Quantity.duration.text(duration)) simulated each"

@@ -63,6 +63,6 @@ struct Comparison {
 
   /// "95% CI", or what stands there when the seeds are too few for one.
   var intervalTitle: String {
-    pairedSeeds.count >= Interval.least ? "95% CI" : "range, n<6"
+    pairedSeeds.count >= Interval.least ? "95% CI" : "seed range"
   }
 }

@@ -1,5 +1,4 @@
 import Results
-import Statistics
 
 /// The comparison as a table: 80 columns show medians, ratios, their interval and a verdict; 120
 /// columns add the interval of each side and the expectation that a row serves.
@@ -11,9 +10,10 @@ struct ComparisonTable {
   private var rows: [Comparison.Row] { comparison.rows.filter { !$0.measure.poolsStages } }
   private var isPair: Bool { comparison.outcomes.count == 2 }
 
-  func lines() -> [Line] {
-    guard !rows.isEmpty else { return ["no metric has data"] }
-    return table.lines(in: frame.width) + folded(legend, to: frame.width)
+  func linesWithHead() -> [Line] {
+    guard !rows.isEmpty else { return ["No metric has data."] }
+    return CompareHead(comparison: comparison, frame: frame).lines() + table.lines(in: frame.width)
+      + folded(legend, to: frame.width)
   }
 
   var table: Table {
@@ -32,8 +32,9 @@ struct ComparisonTable {
       if frame.isWide {
         columns.append(
           Table.Column(
-            title: "[\(sideTitle)]", alignment: .left, preferred: isPair ? 14 : 0,
-            priority: isPair ? 5 : 8, note: "\(sideTitle) of each side"))
+            title: "[\(isPair ? "" : letter(index) + " ")\(sideTitle)]", alignment: .left,
+            preferred: isPair ? 14 : 0,
+            priority: isPair ? 5 : 8))
       }
       if index > 0 && !isPair { columns += changeColumns(index) }
     }
@@ -49,14 +50,14 @@ struct ComparisonTable {
   private var sideTitle: String { comparison.intervalTitle }
 
   private func changeColumns(_ index: Int) -> [Table.Column] {
-    [
+    let name = isPair ? "" : "\(letter(index)) "
+    return [
+      Table.Column(title: "\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3),
       Table.Column(
-        title: isPair ? "\(letter(index)) vs A" : "vs A", preferred: 7),
-      Table.Column(
-        title: isPair && !frame.isWide ? comparison.intervalTitle : "[\(comparison.intervalTitle)]",
+        title: isPair ? (frame.isWide ? "[\(sideTitle)]" : sideTitle) : "\(name)vs A, \(sideTitle)",
         alignment: .left, preferred: isPair ? 12 : 0, gap: isPair ? 2 : 1,
-        priority: isPair ? 6 : 7, note: "\(comparison.intervalTitle) of ratios"),
-      Table.Column(title: "verdict", alignment: .left, preferred: 7, priority: 3),
+        priority: isPair ? 6 : 3),
+      Table.Column(title: "\(name)verdict", alignment: .left, preferred: 7, priority: 3),
     ]
   }
 
@@ -97,9 +98,8 @@ struct ComparisonTable {
 
   var legend: [String] {
     let other = isPair ? "B" : "it"
-    let spread = comparison.pairedSeeds.count >= Interval.least ? "CI" : "range"
     return [
-      "÷n: \(other) is n times lower", "×n: n times higher", "~: \(spread) of the ratio contains 1",
+      "÷n: \(other) is n times lower", "×n: n times higher", "~: no clear difference",
     ]
   }
 }

@@ -63,7 +63,8 @@ enum JUnitReport {
         case .failed:
           found.element = item.isError ? "failure" : "system-out"
           found.text =
-            "\(item.isError ? "" : "warning: ")it is \(cells[1]), \(cells[2]) seeds meet it"
+            "\(item.isError ? "" : "warning: ")the actual value is \(cells[1]), and \(cells[2]) "
+            + "seeds meet the limit"
           if let worst = item.worstSeed { found.text += "; seed \(worst) is worst" }
         case .undecided:
           (found.element, found.text) = (item.isError ? "error" : "system-out", item.reason)

@@ -59,9 +59,9 @@ enum TraceEvents {
 
   private static func word(for kind: TimelineEvent.Kind) -> String? {
     switch kind {
-    case .preVote: "asks for votes"
+    case .preVote: "starts a pre-vote"
     case .crash: "crashes"
-    case .restart: "starts again"
+    case .restart: "restarts"
     default: nil
     }
   }

@@ -84,35 +84,37 @@ struct Measure {
     percentiles("write", .writeLatency, [.p50, .p90, .p99, .p999])
     + percentiles("read", .readLatency, [.p50, .p99])
     + percentiles("serializable read", .staleReadLatency, [.p50, .p99])
-    + percentiles("resolve", .resolveLatency, [.p50, .p99])
+    + percentiles("lookup", .resolveLatency, [.p50, .p99])
     + percentiles("call", .callLatency, [.p50, .p99])
     + percentiles("update", .updateLatency, [.p50, .p99])
     + percentiles("keepalive", .keepAliveLatency, [.p50, .p99])
     + percentiles("watch delay", .watchDelay, [.p50, .p99])
     + [
-      Measure("watch re-lists", .watchRelists), Measure("leases lost", .leasesLost),
-      Measure("ok rate", .okRate), Measure("ok share", .okRatio),
-      Measure("failed operations", .operationsFailed),
-      Measure("worst-region outage", .outage), Measure("unavailable seconds", .unavailable),
+      Measure("watch relists", .watchRelists), Measure("leases lost", .leasesLost),
+      Measure("throughput", .okRate), Measure("success ratio", .okRatio),
+      Measure("failed requests", .operationsFailed),
+      Measure("longest gap", .outage), Measure("degraded seconds", .unavailable),
       traffic,
       Measure("leader elections", .elections),
-      Measure("time without leader", .leaderless),
+      Measure("time without a leader", .leaderless),
     ]
     + percentiles("read staleness", .staleness, [.p50, .p99])
     + [
       Measure("stale reads, of all reads", .staleReadRatio),
-      Measure("reads behind their session", .behindSession),
+      Measure("non-monotonic reads", .behindSession),
     ]
-    + percentiles("sync lag", .syncLag, [.p99])
+    + percentiles("replication lag", .syncLag, [.p99])
     + percentiles("failover", .failover, [.p50, .p99])
     + [
       Measure("lost updates", .lostUpdates), Measure("conflicts reported", .updateConflicts),
-      Measure("convergence after a cut", .convergence),
+      Measure("time to converge", .convergence),
       Measure("copies missing at the end", .federationUnseen),
-      Measure("full re-lists", .federationResyncs),
-      Measure("wrong answers", .resolveWrong), Measure("wrong answers for", .resolveWrongFor),
-      Measure("local answers", .resolveLocalRatio), Measure("export conflicts", .exportConflicts),
-      Measure("calls to the dead", .callsToDead), Measure("dead still called for", .callsToDeadFor),
+      Measure("full relists", .federationResyncs),
+      Measure("stale lookups", .resolveWrong), Measure("stale lookups last for", .resolveWrongFor),
+      Measure("local lookup results", .resolveLocalRatio),
+      Measure("export conflicts", .exportConflicts),
+      Measure("calls to dead endpoints", .callsToDead),
+      Measure("dead endpoints called for", .callsToDeadFor),
     ]
 
   private static func percentiles(

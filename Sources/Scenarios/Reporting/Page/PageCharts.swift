@@ -36,10 +36,9 @@ struct PageCharts {
         outcomes.contains { $0.histogram(metric).count > 0 }
       })
     else { return nil }
-    let chart = PercentileChart(metric: metric, outcomes: outcomes, frame: frame)
     let histograms = outcomes.map { $0.histogram(metric) }
-    let ranks = NinesAxis(nines: chart.nines(histograms), columns: 1)
-    let places = (0...200).map { ranks.partsPerMillion(atDot: $0, of: 201) }
+    let ranks = NinesAxis(for: histograms)
+    let places = ranks.ranks(201)
     let values = histograms.map { $0.count > 0 ? $0.quantiles(partsPerMillion: places) : [] }
     let axis = LogAxis(covering: values.joined().map { max($0, 1) }, isTight: true)
     let quantity = Quantity(metric.entry.unit)
@@ -104,15 +103,15 @@ struct PageCharts {
   }
 
   func staleness(_ outcome: Outcome, _ run: RunResult) -> PagePart? {
-    let chart = StalenessChart(outcome: outcome, run: run, frame: frame)
-    let curves = chart.curves
+    let chart = PageSeries(outcome: outcome, run: run)
+    let curves = chart.staleness
     guard curves.contains(where: { $0.values.contains { $0 ?? 0 > 0 } }) else { return nil }
     let facts = ServiceFacts(outcome: outcome)
     return .lines(
       durations(
         "how old the oldest answer of each moment is, by where it was written and read", curves,
-        names: curves.map { facts.plain(StalenessChart.name($0.labels)) }, outcome,
-        limit: chart.limit, height: 180))
+        names: curves.map { facts.plain($0.name) }, outcome,
+        limit: chart.stalenessLimit, height: 180))
   }
 
   // MARK: - Reasons

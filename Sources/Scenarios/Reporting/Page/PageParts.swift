@@ -59,7 +59,7 @@ struct PageParts {
   /// The stages of the downtime, for each scenario that has any.
   var downtime: [PagePart] {
     outcomes.enumerated().compactMap { index, outcome in
-      DowntimeSplit.table(of: ServiceFacts(outcome: outcome)).map {
+      DowntimeSplit.table(of: ServiceFacts(outcome: outcome), in: frame).map {
         .table($0.onPage(isOne ? "" : PageCharts.name(outcome, index, of: outcomes)))
       }
     }

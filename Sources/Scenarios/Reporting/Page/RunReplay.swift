@@ -34,7 +34,7 @@ struct RunReplay {
 
   /// The middle of the run if anybody is served there, else when most are.
   private var busy: Double {
-    guard let rates, SeriesPlot.value(rates, at: duration / 2) ?? 0 == 0,
+    guard let rates, rates.value(at: duration / 2) ?? 0 == 0,
       let most = rates.values.indices.max(by: { rates.values[$0] ?? 0 < rates.values[$1] ?? 0 })
     else { return 0.5 }
     return min((Double(most) + 0.5) * share(rates.step), 1)
@@ -130,7 +130,7 @@ struct RunReplay {
   // MARK: - Curves
 
   private var curves: [SeriesRecord] {
-    TimelineChart(outcome: outcome, run: run, frame: frame).curves
+    PageSeries(outcome: outcome, run: run).latency
   }
 
   private var rates: SeriesRecord? {
@@ -164,14 +164,14 @@ struct RunReplay {
     switch series.statistic {
     case .p50 where series.labels == .none: "median"
     case .p99 where series.labels == .none: "p99: 1 in 100 takes longer"
-    default: TimelineChart.name(series)
+    default: series.name
     }
   }
 
   private var readings: [Replay.Reading] {
     let latencies = curves.map { curve in
       Replay.Reading(
-        "\(curve.metric.entry.title), \(TimelineChart.name(curve))",
+        "\(curve.metric.entry.title), \(curve.name)",
         values: curve.values.map { $0.map(PlainNumber.duration) ?? "none" })
     }
     return latencies

@@ -50,7 +50,7 @@ struct RunStage {
         .append((event.time, event.kind == .crash))
     }
     self.falls = falls
-    let chart = LeaderChart(outcome: outcome, run: run, frame: frame)
+    let chart = MemberRoles(outcome: outcome, run: run)
     cuts = Dictionary(
       members.map { ($0.name, chart.cuts(of: $0.name)) }, uniquingKeysWith: { first, _ in first })
     links = Self.links(outcome, run)

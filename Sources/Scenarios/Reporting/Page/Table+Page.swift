@@ -26,8 +26,6 @@ extension Frame {
   static func page(_ options: ReportOptions) -> Frame {
     var options = options
     (options.width, options.charset, options.accessible) = (120, .block, true)
-    var frame = Frame(options)
-    frame.cutsNames = false
-    return frame
+    return Frame(options)
   }
 }

@@ -16,8 +16,8 @@ struct ClaimTable {
     let count = judgements.count(where: Self.agrees)
     let all = count == judgements.count
     return all
-      ? "All \(count) published figures come out within their tolerance."
-      : "\(count) of \(judgements.count) published figures come out within their tolerance."
+      ? "All \(count) published figures are reproduced within their tolerance."
+      : "\(count) of \(judgements.count) published figures are reproduced within their tolerance."
   }
 
   /// Whether every expectation is met, also one that only warns.
@@ -37,7 +37,7 @@ struct ClaimTable {
         lines.append(Line((i == 0 ? "  " + word : "").paddedRight(to: 13) + part))
       }
     }
-    add("claimed", outcome.published?.text ?? "")
+    add("published", outcome.published?.text ?? "")
     add("simulated", simulated(outcome, judgement))
     add("source", outcome.published?.source ?? "")
     add("note", agrees ? "" : outcome.published?.note ?? "")
@@ -56,7 +56,7 @@ struct ClaimTable {
         texts[subject] = cells[1]
       }
       if item.verdict == .failed || item.verdict == .undecided {
-        texts[subject, default: ""] += " (wanted \(cells[0]))"
+        texts[subject, default: ""] += " (expected \(cells[0]))"
       }
     }
     return subjects.map { "\($0) \(texts[$0] ?? "")" }.joined(separator: "; ")
@@ -75,6 +75,6 @@ struct ClaimTable {
     let other =
       against.filter == rule.filter
       ? "before" : against.filter.pairs.map(\.value).joined(separator: ", ")
-    return text + (against.relation == .ratio ? " against " : " beyond ") + other
+    return text + (against.relation == .ratio ? " relative to " : " minus ") + other
   }
 }

@@ -28,16 +28,23 @@ struct ExpectTable {
   /// Named in the head when several scenarios are judged.
   var name: String?
 
+  static func title(met: Int, of count: Int) -> String { "Expectations: \(met) of \(count) met" }
+
+  private var title: String {
+    Self.title(met: judgement.metCount, of: judgement.judgedCount)
+      + (name.map { " in \($0)" } ?? "")
+  }
+
   func lines() -> [Line] {
     guard !judgement.items.isEmpty else { return [] }
     if frame.isNarrow { return narrowLines() }
     let rows = judgement.items.map(cells)
     let widths = Widths(rows, frame.width)
-    var title = "EXPECT   \(judgement.metCount) of \(judgement.judgedCount) met"
-    if let name { title += "   \(name)" }
-    var head = Line(title.cut(to: 9 + widths.subject).paddedRight(to: 9 + widths.subject))
-    head.append(widths.numbers(["limit", "actual", "seeds"]))
-    var lines = [head]
+    let titles = title.wrapped(to: 9 + widths.subject)
+    var lines = titles.map { Line($0) }
+    lines[lines.count - 1] = Line(
+      titles[titles.count - 1].paddedRight(to: 9 + widths.subject)
+        + widths.numbers(["limit", "actual", "seeds met"]))
     for (item, row) in zip(judgement.items, rows) {
       var line = Line("  ")
       line.append(item.word.paddedRight(to: 7), item.style)
@@ -56,17 +63,12 @@ struct ExpectTable {
     guard !judgement.items.isEmpty else { return [] }
     var open = self
     open.judgement.items.removeAll { $0.verdict == .met || $0.verdict == .notJudged }
-    let count = "EXPECT   \(judgement.metCount) of \(judgement.judgedCount) met"
-    guard !open.judgement.items.isEmpty else {
-      return [Line(count + (name.map { "   \($0)" } ?? ""))]
-    }
-    return [Line(count + (name.map { "   \($0)" } ?? ""))] + open.lines().dropFirst()
+    return [Line(title)] + open.lines().drop { $0.spans.first?.text != "  " }
   }
 
   /// Returns the narrow form: each rule takes a line for what it is about and one for figures.
   private func narrowLines() -> [Line] {
-    var lines = [Line("EXPECT   \(judgement.metCount) of \(judgement.judgedCount) met")]
-    if let name { lines.append(Line("         \(name)")) }
+    var lines = title.wrapped(to: frame.width).map { Line($0) }
     for item in judgement.items {
       let figures = cells(item)
       var line = Line("  ")
@@ -92,7 +94,7 @@ struct ExpectTable {
       func needed(_ column: Int) -> Int { rows.map { $0[column].columns }.max() ?? 0 }
       limit = max(needed(0), 7)
       actual = max(needed(1), 11)
-      seeds = max(needed(2), 9)
+      seeds = max(needed(2), 10)
       subject = max(4, width - 9 - (limit + actual + seeds + 3))
     }
 
@@ -128,7 +130,7 @@ struct ExpectTable {
     let seeds = item.verdict == .notJudged ? "-" : "\(item.metSeeds.count)/\(decided)"
     guard case .metric(let metric, let statistic) = item.rule.subject else {
       let count = item.actual ?? 0
-      return ["none", "\(count) \(count == 1 ? "breach" : "breaches")", seeds]
+      return ["none", counted(count, "violation"), seeds]
     }
     let sign = item.rule.comparison.sign
     if item.rule.isRatio {
@@ -187,7 +189,7 @@ extension ExpectRule.Operand {
         window.map { "\(Quantity.duration.text($0.from)) to \(Quantity.duration.text($0.to))" }
           ?? "the whole run")
     }
-    return (relation == .ratio ? ", against " : ", beyond ") + parts.joined(separator: ", ")
+    return (relation == .ratio ? ", divided by " : ", minus ") + parts.joined(separator: ", ")
   }
 }
 

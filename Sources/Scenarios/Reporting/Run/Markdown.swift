@@ -23,7 +23,7 @@ struct Markdown {
         interval.map { "[\(scale.number($0.low)), \(scale.number($0.high))]" } ?? "-"
       return [measure.title, scale.text(merged), outcome.runs.count > 1 ? spread : "-"]
     }
-    let title = outcome.runs.count >= 6 ? "95% CI" : "range, n<6"
+    let title = outcome.runs.count >= 6 ? "95% CI" : "seed range"
     text += Self.table(["metric", "value", title], rows, right: [1])
     return text + expectations([outcome], [judgement])
   }

@@ -9,14 +9,14 @@ struct SourceLines {
   func lines() -> [Line] {
     var lines: [Line] = []
     if outcome.sources.count > 1 || (outcome.sources.first?.columns ?? 0) >= frame.width - 13 {
-      lines.append("SOURCES of round trips")
+      lines.append("Sources of the round trips:")
       for source in outcome.sources {
         lines += source.wrapped(to: frame.width - 2).map { Line("  " + $0) }
       }
     }
     if !outcome.estimatedLinks.isEmpty {
       let list = RunHead.list(outcome.estimatedLinks, of: "links", upTo: 12)
-      lines += "estimated: \(list)".wrapped(to: frame.width).map { Line($0) }
+      lines += "Estimated round trips: \(list)".wrapped(to: frame.width).map { Line($0) }
     }
     return lines
   }
@@ -34,7 +34,7 @@ struct RunHead {
     lines += folded("\(outcome.name): \(outcome.summary)")
     lines += folded(runText)
     let faults = outcome.faults.map(Self.text)
-    if !faults.isEmpty { lines += folded("faults: " + faults.joined(separator: "; ")) }
+    if !faults.isEmpty { lines += folded("Faults: " + faults.joined(separator: "; ")) }
     if !outcome.sources.isEmpty || !outcome.estimatedLinks.isEmpty { lines += folded(origin) }
     return lines
   }
@@ -42,7 +42,7 @@ struct RunHead {
   /// The source of the round trips, in a line.
   private var origin: String {
     let estimated = outcome.estimatedLinks.count
-    var text = "round trips: "
+    var text = "Round trips: "
     if outcome.sources.isEmpty {
       text += "given by the scenario"
     } else if let only = outcome.sources.first, outcome.sources.count == 1,
@@ -67,7 +67,7 @@ struct RunHead {
     let seconds = { (time: Int64) in Quantity.duration.scale(for: [time]).text(time) }
     var text = "\(outcome.seedsText), \(seconds(outcome.duration)) simulated"
     if outcome.runs.count > 1 { text += " each" }
-    if outcome.warmup > 0 { text += ", the first \(seconds(outcome.warmup)) not measured" }
+    if outcome.warmup > 0 { text += ", including \(seconds(outcome.warmup)) of warm-up" }
     let unfinished = outcome.runs.count { !$0.isComplete }
     if unfinished > 0 { text += ", \(unfinished) interrupted" }
     return text + ", digest \(outcome.digestText)"
@@ -75,7 +75,7 @@ struct RunHead {
 
   /// "cut eu-west at 32.0 s for 14.0 s".
   static func text(_ fault: Outcome.FaultSummary) -> String {
-    guard let start = fault.start else { return "\(fault.text) by a trigger" }
+    guard let start = fault.start else { return "\(fault.text) when its trigger fires" }
     let begin = "\(fault.text) at \(Quantity.duration.text(start))"
     guard let end = fault.end, end > start else { return begin }
     return begin + " for \(Quantity.duration.text(end - start))"

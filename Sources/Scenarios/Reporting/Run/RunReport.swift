@@ -8,43 +8,11 @@ public enum RunReport {
   public static func text(
     _ outcome: Outcome, judgement: Judgement, options: ReportOptions, exitCode: ExitCode? = nil
   ) -> String {
-    let frame = Frame(options)
-    let shown = outcome.completeOrAll
-    let screen = FirstScreen(outcome, judgement)
-    let violations = ViolationLines(judgement: judgement, frame: frame).lines()
-    var blocks = [screen.answerLines(frame)]
-    let kinds = options.charts ?? (options.by == nil ? ChartKind.standard : [.summary])
-    for kind in kinds {
-      let room = FirstScreen.rows - blocks[0].count - screen.noteLines(frame).count - 9
-      blocks.append(chart(kind, shown, judgement, frame, room: room))
-    }
-    blocks += [screen.noteLines(frame) + FirstScreen.presets([outcome], frame), violations]
-    let used = joined(blocks).count + 3
-    blocks.append(
-      options.charts == nil
-        ? FirstScreen.expectations(
-          [outcome], [judgement], frame, room: FirstScreen.rows - used)
-        : FirstScreen.expectations([outcome], [judgement], frame, room: .max))
-    if options.charts == nil { blocks.append(FirstScreen.footer([outcome], frame)) }
-    blocks.append(ending([outcome], [judgement], exitCode))
-    return Renderer(options: options).text(joined(blocks))
-  }
-
-  private static func chart(
-    _ kind: ChartKind, _ outcome: Outcome, _ judgement: Judgement, _ frame: Frame, room: Int
-  ) -> [Line] {
-    switch kind {
-    case .answer:
-      RunTable(facts: ServiceFacts(outcome: outcome), frame: frame, room: room).lines()
-    case .table, .summary: SummaryTable(outcome: outcome, frame: frame).lines()
-    case .why: WhyBlock(frame: frame).lines(outcome)
-    case .setup: setup(outcome, frame)
-    default: Charts(frame: frame).lines(kind, [outcome], [judgement])
-    }
+    TextReport([outcome], [judgement], options, exitCode).text
   }
 
   /// Returns lines that say what was simulated, and on which figures it rests.
-  private static func setup(_ outcome: Outcome, _ frame: Frame) -> [Line] {
+  static func setup(_ outcome: Outcome, _ frame: Frame) -> [Line] {
     joined([
       RunHead(outcome: outcome, frame: frame).lines(),
       StepLines(outcome: outcome, frame: frame).lines(),
@@ -66,8 +34,10 @@ public enum RunReport {
       outcome.runs.allSatisfy { $0.untested.contains(name) }
     }
     guard !names.isEmpty else { return [] }
-    return ("not put to the test: " + names.joined(separator: ", ")).wrapped(to: frame.width)
-      .map { Line($0) }
+    return ("These invariants were not exercised: " + names.joined(separator: ", ")).wrapped(
+      to: frame.width
+    )
+    .map { Line($0) }
   }
 
   /// The exit code where it is not 0.
@@ -75,7 +45,7 @@ public enum RunReport {
     _ outcomes: [Outcome], _ judgements: [Judgement], _ exitCode: ExitCode?
   ) -> [Line] {
     let code = exitCode ?? standard(outcomes, judgements)
-    return code == .done ? [] : [Line("exit \(code.rawValue)", .bad)]
+    return code == .done ? [] : [Line("Exit code \(code.rawValue).", .bad)]
   }
 
   /// Returns the exit code of the judgements, unless a run was cut short.

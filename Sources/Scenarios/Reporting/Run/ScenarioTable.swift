@@ -15,7 +15,8 @@ struct ScenarioTable {
     var table = Table(columns: [.init(title: "scenario", alignment: .left, preferred: 28)])
     table.columns += [
       .init(title: "expectations", alignment: .left, gap: 2),
-      .init(title: "write", gap: 2, priority: 1), .init(title: "read", gap: 2, priority: 2),
+      .init(title: "median write", gap: 2, priority: 1),
+      .init(title: "median read", gap: 2, priority: 2),
       .init(title: "downtime", gap: 2, priority: 3),
     ]
     table.fills = false
@@ -37,7 +38,7 @@ struct ScenarioTable {
     let count = "\(judgement.metCount) of \(judgement.judgedCount) met"
     return [
       .init(outcome.name), .init((isBad ? "FAIL " : "") + count, isBad ? .bad : .plain),
-      .init(median(.write)), .init(median(.read)),
+      .init(median(.write)), .init(median(facts.kinds.contains(.read) ? .read : .staleRead)),
       .init(gap ?? (facts.users.isEmpty ? "-" : "none")),
     ]
   }
@@ -56,7 +57,7 @@ struct ScenarioTable {
     return failed.isEmpty
       ? "All \(whole.count) scenarios meet their expectations"
         + (warned.isEmpty
-          ? "." : ", but for some that only warn: \(warned.joined(separator: ", ")).")
+          ? "." : ". These have warnings: \(warned.joined(separator: ", ")).")
       : "\(failed.count) of \(whole.count) scenarios do not meet their expectations: "
         + failed.joined(separator: ", ") + "."
   }

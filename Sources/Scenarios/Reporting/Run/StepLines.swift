@@ -11,7 +11,9 @@ struct StepLines {
     let began = run.timeline.filter { $0.kind == .stepStarted }
     guard !began.isEmpty else { return [] }
     var ended = run.timeline.filter { $0.kind == .stepEnded }
-    var lines = [Line(outcome.runs.count > 1 ? "STEPS of seed \(run.seed)" : "STEPS")]
+    var lines = [
+      Line(outcome.runs.count > 1 ? "Operator steps (seed \(run.seed)):" : "Operator steps:")
+    ]
     for start in began {
       let match = ended.firstIndex {
         $0.text == start.text || $0.text.hasPrefix(start.text + ": ")
@@ -24,9 +26,9 @@ struct StepLines {
 
   private func text(_ start: TimelineEvent, _ end: TimelineEvent?) -> String {
     let begin = "\(Quantity.duration.text(start.time)): \(start.text)"
-    guard let end else { return begin + ", not done at the end" }
+    guard let end else { return begin + ", unfinished at the end" }
     let took = Quantity.duration.text(end.time - start.time)
-    if end.text == start.text { return end.time > start.time ? begin + ", \(took)" : begin }
-    return begin + ", given up after \(took): \(end.text.dropFirst(start.text.count + 2))"
+    if end.text == start.text { return end.time > start.time ? begin + ", took \(took)" : begin }
+    return begin + ", failed after \(took): \(end.text.dropFirst(start.text.count + 2))"
   }
 }

@@ -56,7 +56,7 @@ struct SummaryTable {
     if showsSeeds {
       table.columns.append(
         .init(
-          title: "p99 of a seed, \(spreadTitle)", alignment: .left, preferred: 22, gap: 2,
+          title: "p99 per seed, \(spreadTitle)", alignment: .left, preferred: 22, gap: 2,
           priority: 5))
     }
     for metric in metrics {
@@ -87,7 +87,7 @@ struct SummaryTable {
     let hasSpread = outcome.runs.count > 1
     var table = Table(
       columns: [
-        .init(title: "number", alignment: .left, preferred: 24),
+        .init(title: "metric", alignment: .left, preferred: 24),
         .init(title: hasSpread ? "median of seeds" : "value", preferred: 16),
       ], fills: false)
     if hasSpread {
@@ -111,7 +111,7 @@ struct SummaryTable {
   private var showsSeeds: Bool { frame.isWide && outcome.runs.count > 1 }
 
   private var spreadTitle: String {
-    outcome.runs.count >= Interval.least ? "95% CI" : "range, n<6"
+    outcome.runs.count >= Interval.least ? "95% CI" : "seed range"
   }
 
   private static func spread(_ interval: Interval?, _ scale: Quantity.Scale) -> String {

@@ -14,7 +14,7 @@ struct CompareNumbers {
   func text(_ options: ReportOptions) -> String {
     let frame = Frame(options)
     let answer = self.answer.joined(separator: " ").wrapped(to: frame.width).map { Line($0) }
-    let verdict = expectations.map { [Line("EXPECT   \($0.text) met")] } ?? []
+    let verdict = expectations.map { [Line("Expectations: \($0.text) met")] } ?? []
     let sides = heads.flatMap { $0.wrapped(to: frame.width) }.map { Line($0) }
     return Renderer(options: options).text(
       joined([answer, sides + table.lines(in: frame.width), verdict]))
@@ -43,8 +43,9 @@ struct CompareNumbers {
       table.columns.append(
         .init(title: "\(letter(index)) median", gap: 2, style: .series(index)))
       if index > 0 {
-        table.columns.append(.init(title: "vs A", gap: 2, priority: 2))
-        table.columns.append(.init(title: "verdict", alignment: .left, gap: 2, priority: 1))
+        table.columns.append(.init(title: "\(letter(index)) vs A", gap: 2, priority: 2))
+        table.columns.append(
+          .init(title: "\(letter(index)) verdict", alignment: .left, gap: 2, priority: 1))
       }
     }
     for row in rows {

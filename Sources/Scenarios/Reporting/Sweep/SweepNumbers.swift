@@ -78,15 +78,12 @@ struct SweepNumbers {
     table.columns.append(
       .init(
         title: axis == nil ? first.title : "log scale", alignment: .left, preferred: 20, gap: 2,
-        priority: 1, note: ""))
+        isOptional: true))
     for (row, number) in numbers.enumerated() {
       let value = max(0, number ?? 0)
-      let eighths =
-        axis.map { value == 0 ? 0 : 160 - $0.row(value, of: 160) }
-        ?? Int(Int128(value) * 160 / Int128(largest))
-      var bar = String(repeating: frame.glyphs.bar(8), count: eighths / 8)
-      if eighths % 8 > 0 { bar.append(frame.glyphs.bar(eighths % 8)) }
-      table.rows[row].append(.init(bar, .series(0)))
+      let share = axis?.position(value) ?? Double(value) / Double(largest)
+      let bar = frame.glyphs.horizontalBar(share, of: 20)
+      table.rows[row].append(.init(bar))
     }
     return table
   }
@@ -102,18 +99,21 @@ struct SweepNumbers {
     }
     guard let low = found.min(by: { $0.value < $1.value }),
       let high = found.max(by: { $0.value < $1.value })
-    else { return ["No point has a \(first.title)."] }
+    else { return ["No point has data for \(first.title)."] }
     func words(_ one: (value: Int64, row: Row)) -> String {
       let settings = zip(paths, one.row.values).map { "\($0)=\($1)" }.joined(separator: ", ")
       return "\(settings) (\(first.quantity.scale(for: [one.value]).text(one.value)))"
     }
     if low.value == high.value {
       return [
-        "\(first.title) is \(first.quantity.scale(for: [low.value]).text(low.value)) at every "
+        "The \(first.title) value is \(first.quantity.scale(for: [low.value]).text(low.value)) at "
+          + "every "
           + "\(usable.count < rows.count ? "unmarked " : "")point."
       ]
     }
-    let scope = usable.count < rows.count ? "Among the unmarked points, " : ""
-    return ["\(scope)\(first.title) is lowest with \(words(low)) and highest with \(words(high))."]
+    let scope = usable.count < rows.count ? "Among the unmarked points, the" : "The"
+    return [
+      "\(scope) \(first.title) value is lowest with \(words(low)) and highest with \(words(high))."
+    ]
   }
 }

@@ -165,6 +165,9 @@ public struct SweepReport: Sendable {
       let settings = zip(paths, point.values).map { "\($0)=\($1)" }.joined(separator: ", ")
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
+    if points.contains(where: { ServiceFacts(outcome: $0.outcome).users.count > 1 }) {
+      notes.append("Latencies are over all client regions and the whole run.")
+    }
     let variesLoad = paths.contains { path in
       ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
     }

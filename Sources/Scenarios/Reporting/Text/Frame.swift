@@ -1,7 +1,6 @@
-/// The room a report is laid out in. There are two drawings, for 80 and for 120 columns; between
-/// and beyond them the next smaller one is used.
+/// The room in which a report is laid out.
 struct Frame {
-  /// Columns used, at most those asked for.
+  /// The width of running text, which is at most 120. Charts take the whole width of the options.
   let width: Int
   /// Room for intervals, longer names and a finer time axis.
   let isWide: Bool
@@ -9,8 +8,6 @@ struct Frame {
   let isNarrow: Bool
   let glyphs: Glyphs
   let options: ReportOptions
-  /// Names are whole on a page, which folds them where it must.
-  var cutsNames = true
 
   init(_ options: ReportOptions) {
     isWide = options.width >= 100
@@ -20,7 +17,15 @@ struct Frame {
     self.options = options
   }
 
-  /// Whether charts are drawn, and not told as tables.
+  /// The rows of the terminal, within reason; 24 if there is none.
+  var height: Int { min(max(options.height ?? 24, 24), 80) }
+
+  /// Returns the height of each of several plots that share a screen with `lines` other lines.
+  func plotRows(panels: Int, beside lines: Int) -> Int {
+    min(max((height - 2 - lines) / max(1, panels), 6), height / 2)
+  }
+
+  /// Whether charts are drawn, and not shown as tables.
   var draws: Bool { !isNarrow && !options.accessible }
 }
 
@@ -37,17 +42,12 @@ struct Glyphs {
     return levels[min(max(eighths, 0), 8)]
   }
 
-  /// The mark of a curve where dots are too coarse for patterns.
-  func mark(_ series: Int) -> Character { Array("*+ox")[series % 4] }
-
-  /// The pattern of a curve, for legends.
-  func pattern(_ series: Int) -> String {
-    hasBraille ? ["──", "─ ─", "···", "─·─"][series % 4] : String(mark(series))
-  }
-
-  /// The name of the pattern, for legends.
-  func patternName(_ series: Int) -> String {
-    ["solid", "dashed", "dotted", "dash-dot"][series % 4]
+  /// Returns a bar that fills `share` of `width` cells.
+  func horizontalBar(_ share: Double, of width: Int) -> String {
+    let eighths = Int(share * Double(width * 8) + 0.5)
+    guard charset != .ascii else { return String(repeating: "#", count: (eighths + 4) / 8) }
+    let rest = eighths % 8 == 0 ? "" : String(Array("▏▎▍▌▋▊▉")[eighths % 8 - 1])
+    return String(repeating: "█", count: eighths / 8) + rest
   }
 
   /// Shades from light to dark.

@@ -1,20 +1,21 @@
 import Text
 
-/// Columns of text that share a width; columns leave by priority, and rows never wrap.
+/// Columns of text. Nothing is cut to make it fit: titles and row labels wrap, and columns that
+/// still have no room continue in a second table.
 package struct Table {
   struct Column {
     enum Alignment { case left, right }
     var title: String
     var alignment = Alignment.right
-    /// Columns it takes when there is room; more where its cells need it.
+    /// Its width when there is room; more where its cells need it.
     var preferred = 0
-    /// Columns between it and the one before.
+    /// The space between it and the column before.
     var gap = 1
-    /// 0 stays at any width; of the others the highest leave first, equals together.
+    /// Columns with the highest priority move to the second table first, equal ones together.
     var priority = 0
     var style = Style.plain
-    /// The name of the column in a note when it had to leave; its title otherwise.
-    var note: String?
+    /// Whether it only repeats another column, and so is left out when room is short.
+    var isOptional = false
   }
 
   struct Cell {
@@ -26,83 +27,110 @@ package struct Table {
     }
   }
 
-  /// The first column is the widest that fits, and is cut where nothing else helps.
+  /// The first column holds the row labels, and is repeated in a second table.
   var columns: [Column]
   var rows: [[Cell]] = []
   /// Whether the first column takes all the room that is left, or only its preferred width.
   var fills = true
+  /// The index of a row that has a rule above it.
+  var totalRow: Int?
 
-  /// Fewest columns that the first column is cut to before others leave.
-  private static let leastFirst = 14
+  /// The width to which row labels wrap before columns move.
+  private static let leastFirst: Int = 18
+  /// The most lines of a title or label. Only a user's name can be longer, and it is cut.
+  private static let mostLines: Int = 3
 
-  struct Layout {
-    var lines: [Line]
-    /// Titles of the columns that had to leave.
-    var dropped: [String]
-  }
-
-  /// The table in `width` columns, or fewer when it does not fill; a rule under the head.
-  func laidOut(in width: Int) -> Layout {
-    var kept = Array(columns.indices)
-    let needed = columns.indices.map { index in
-      rows.map { $0[index].text.columns }.reduce(columns[index].title.columns, Swift.max)
-    }
-    func total(_ widths: [Int]) -> Int {
-      kept.dropFirst().reduce(0) { $0 + widths[$1] + columns[$1].gap }
-    }
-    let roomy = columns.indices.map { Swift.max(needed[$0], columns[$0].preferred) }
-    var widths = roomy
-    let whole = needed.first ?? 0
-    while true {
-      if whole + total(roomy) <= width {
-        widths = roomy
-        break
-      }
-      widths = needed
-      if Swift.min(whole, Self.leastFirst) + total(needed) <= width { break }
-      let leaving = kept.map { columns[$0].priority }.max() ?? 0
-      guard leaving > 0 else { break }
-      kept.removeAll { columns[$0].priority == leaving }
-    }
-    if !widths.isEmpty {
-      let room = Swift.max(4, width - total(widths))
-      widths[0] = fills ? room : Swift.min(room, roomy[0])
-    }
-    let width = widths.isEmpty ? width : widths[0] + total(widths)
-    let head = kept.map { Cell(columns[$0].title, columns[$0].style) }
-    var lines = [line(head, kept, widths), .rule(width)]
-    for row in rows {
-      lines.append(line(kept.map { row[$0] }, kept, widths))
-    }
-    let dropped = columns.indices.filter { !kept.contains($0) }
-      .map { columns[$0].note ?? columns[$0].title }
-    return Layout(lines: lines, dropped: dropped)
-  }
-
-  /// The lines of the table, and one that names what had to leave.
   func lines(in width: Int) -> [Line] {
-    let layout = laidOut(in: width)
-    guard !layout.dropped.isEmpty else { return layout.lines }
-    let note = "not shown at this width: " + Self.distinct(layout.dropped).joined(separator: ", ")
-    return layout.lines + note.wrapped(to: width).map { Line($0) }
-  }
-
-  private static func distinct(_ names: [String]) -> [String] {
-    names.enumerated().filter { !names[..<$0].contains($1) }.map(\.element)
-  }
-
-  private func line(_ cells: [Cell], _ kept: [Int], _ widths: [Int]) -> Line {
-    var line = Line()
-    for (cell, index) in zip(cells, kept) {
-      if index != kept.first { line.append(String(repeating: " ", count: columns[index].gap)) }
-      let text = cell.text.cut(to: widths[index])
-      let isLeft = columns[index].alignment == .left
-      line.append(
-        isLeft ? text.paddedRight(to: widths[index]) : text.paddedLeft(to: widths[index]),
-        cell.style)
+    var shown = Array(columns.indices)
+    if widths(of: shown, in: width, mayWrap: false) == nil {
+      shown.removeAll { columns[$0].isOptional }
     }
-    return line
+    var blocks: [[Line]] = []
+    while !shown.isEmpty {
+      var kept = shown
+      while kept.count > 2, widths(of: kept, in: width) == nil {
+        let highest = kept.dropFirst().map { columns[$0].priority }.max()
+        let others = kept.dropFirst().filter { columns[$0].priority != highest }
+        kept = others.isEmpty ? kept.dropLast() : [0] + others
+      }
+      let forced = kept.map { $0 == 0 ? width / 2 : width - width / 2 - columns[$0].gap }
+      blocks.append(block(kept, widths(of: kept, in: width) ?? forced))
+      shown = kept.count == shown.count ? [] : [0] + shown.filter { !kept.contains($0) }
+    }
+    return joined(blocks)
   }
+
+  /// Returns the width of each of the `kept` columns; nil if they do not fit.
+  private func widths(of kept: [Int], in width: Int, mayWrap: Bool = true) -> [Int]? {
+    guard !kept.isEmpty else { return [] }
+    let cells = kept.map { index in rows.map { $0[index].text.columns }.max() ?? 0 }
+    let whole = zip(kept, cells).map { max(columns[$0].title.columns, $1) }
+    let roomy = zip(kept, whole).map { max(columns[$0].preferred, $1) }
+    let gaps = kept.dropFirst().reduce(0) { $0 + columns[$1].gap }
+    func fitted(_ widths: [Int], first: Int) -> [Int]? {
+      let room = width - gaps - widths.dropFirst().reduce(0, +)
+      return room < first ? nil : [fills ? room : min(room, roomy[0])] + widths.dropFirst()
+    }
+    if let found = fitted(roomy, first: whole[0]) ?? fitted(whole, first: whole[0]) { return found }
+    for first in mayWrap ? [whole[0], min(whole[0], Self.leastFirst)] : [] {
+      for limit in (8...max(8, min(40, whole.dropFirst().max() ?? 0))).reversed() {
+        let wrapped = zip(kept, cells).map { index, cell in
+          let title = Self.wrapped(columns[index].title, to: max(cell, limit))
+          return title.contains { $0.hasSuffix("~") } ? width : max(cell, title.width)
+        }
+        if let found = fitted(wrapped, first: first) { return found }
+      }
+    }
+    return nil
+  }
+
+  private func block(_ kept: [Int], _ widths: [Int]) -> [Line] {
+    let rule = Line.rule(kept.dropFirst().reduce(widths.reduce(0, +)) { $0 + columns[$1].gap })
+    func lines(_ cells: [Cell], isHead: Bool = false) -> [Line] {
+      let texts = zip(kept, widths).map { Self.wrapped(cells[$0].text, to: $1) }
+      let count = texts.map(\.count).max() ?? 0
+      return (0..<count).map { row in
+        var line = Line()
+        for (place, index) in kept.enumerated() {
+          let (column, width) = (columns[index], widths[place])
+          let own = isHead ? row - count + texts[place].count : row
+          let text = texts[place].indices.contains(own) ? texts[place][own] : ""
+          if place > 0 { line.append(String(repeating: " ", count: column.gap)) }
+          line.append(
+            column.alignment == .left ? text.paddedRight(to: width) : text.paddedLeft(to: width),
+            cells[index].style)
+        }
+        return line
+      }
+    }
+    return lines(columns.map { Cell($0.title, $0.style) }, isHead: true) + [rule]
+      + rows.enumerated().flatMap { ($0 == totalRow ? [rule] : []) + lines($1) }
+  }
+
+  /// Breaks `text` after spaces, hyphens, dots and colons, and keeps its indentation.
+  private static func wrapped(_ text: String, to width: Int) -> [String] {
+    guard text.columns > width else { return [text] }
+    let indent = String(text.prefix { $0 == " " })
+    var (lines, word) = ([indent], "")
+    for character in text.dropFirst(indent.count) + " " {
+      word.append(character)
+      guard " -.:".contains(character) else { continue }
+      let last = lines[lines.count - 1]
+      if last != indent, lines.count < mostLines,
+        (last + word).trimmingTrailingSpaces.columns > width
+      {
+        lines.append(indent)
+      }
+      lines[lines.count - 1] += word
+      word = ""
+    }
+    return lines.map { $0.trimmingTrailingSpaces.cut(to: width) }
+  }
+}
+
+extension [String] {
+  /// The width of the widest text.
+  var width: Int { map(\.columns).max() ?? 0 }
 }
 
 extension Table {

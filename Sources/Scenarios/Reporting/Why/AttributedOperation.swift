@@ -1,8 +1,11 @@
 import Results
 
 extension Attribution.Operation {
-  /// Whose regions the columns are.
+  /// The kind of region by which it is split.
   var place: String { self == .watch ? "watcher region" : "client region" }
+
+  /// What is measured of the operation: "write latency".
+  var quantity: String { self == .watch ? noun : "\(noun) latency" }
 
   /// The name of the operation in captions and sentences.
   var noun: String {

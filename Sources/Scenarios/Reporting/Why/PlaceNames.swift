@@ -23,15 +23,6 @@ struct PlaceNames {
 
   func region(_ split: WhySplit) -> String { String(split.region.dropFirst(prefix.count)) }
 
-  /// One or two lines over a column; a provider has a line of its own where they differ.
-  func titles(_ split: WhySplit) -> [String] {
-    if namesClusters { return [split.cluster, region(split)] }
-    guard let colon = split.region.firstIndex(of: ":"), prefix.isEmpty else {
-      return [region(split)]
-    }
-    return [String(split.region[...colon]), String(split.region[colon...].dropFirst())]
-  }
-
   func sentencePlace(_ split: WhySplit) -> String {
     namesClusters ? "\(region(split)) to \(split.cluster)" : region(split)
   }

@@ -17,14 +17,13 @@ struct WhyBlock {
     let names = PlaceNames(outcome, splits)
     let mean = WhyTable(
       columns: splits.map {
-        WhyTable.Column(titles: names.titles($0), parts: $0.mean, floor: $0.floor)
-      }, frame: frame, isOneWay: operation == .watch)
+        .init(title: names.sentencePlace($0), parts: $0.mean, floor: $0.floor)
+      },
+      frame: frame, isOneWay: operation == .watch)
     let slow = WhyTable(
-      columns: splits.map { WhyTable.Column(titles: names.titles($0), parts: $0.p99) },
-      frame: frame)
-    let word = operation.noun
-    let day = Self.day(of: [outcome])
-    var lines = mean.lines(caption: "WHY  mean \(word) by \(operation.place)\(day)")
+      columns: splits.map { .init(title: names.sentencePlace($0), parts: $0.p99) }, frame: frame)
+    let subject = operation.quantity + Self.day(of: [outcome])
+    var lines = mean.lines(caption: "Components of the mean \(subject)")
     let troubled = WhySplit.all(of: outcome, operation, .fault)
     for split in splits {
       let fault = troubled.first { $0.cluster == split.cluster && $0.region == split.region }
@@ -37,7 +36,7 @@ struct WhyBlock {
         .map { Line($0) }
     }
     lines.append(.blank)
-    lines += slow.lines(caption: "WHY  p99 \(word)\(day) (mean of p98.5 to p99.5)")
+    lines += slow.lines(caption: "Components of the p99 \(subject)")
     return lines
   }
 
@@ -56,10 +55,9 @@ struct WhyBlock {
   /// Returns the stages of the downtime for each outcome that has any.
   private func downtime(_ outcomes: [Outcome]) -> [[Line]] {
     outcomes.enumerated().compactMap { index, outcome in
-      DowntimeSplit.table(of: ServiceFacts(outcome: outcome)).map { table in
-        let caption =
-          "WHY  downtime" + (outcomes.count > 1 ? " in \(letter(index)) \(outcome.name)" : "")
-        return caption.wrapped(to: frame.width).map { Line($0) } + table.lines(in: frame.width)
+      DowntimeSplit.table(of: ServiceFacts(outcome: outcome), in: frame).map { table in
+        let scope = outcomes.count > 1 ? " in \(letter(index)) \(outcome.name)" : ""
+        return frame.title("Downtime by stage\(scope) (s)") + table.lines(in: frame.options.width)
       }
     }
   }
@@ -71,13 +69,13 @@ struct WhyBlock {
       guard let whole else { continue }
       columns.append(
         WhyTable.Column(
-          titles: ["\(letter(index)) \(outcomes[index].name)"], style: .series(index),
+          title: "\(letter(index)) \(outcomes[index].name)", style: .series(index),
           parts: whole.mean, floor: whole.floor))
     }
     guard !columns.isEmpty else { return [] }
-    let word = operation.noun
     let table = WhyTable(columns: columns, frame: frame, isOneWay: operation == .watch)
-    return table.lines(caption: "WHY  mean \(word) of all regions\(Self.day(of: outcomes))")
+    return table.lines(
+      caption: "Components of the mean \(operation.quantity)\(Self.day(of: outcomes)), all regions")
       + regions(outcomes, operation)
   }
 
@@ -93,8 +91,9 @@ struct WhyBlock {
       columns: [.init(title: "client region", alignment: .left, preferred: 20)], fills: false)
     for index in outcomes.indices {
       table.columns.append(
-        .init(title: "\(letter(index)) mean", preferred: 10, style: .series(index)))
-      table.columns.append(.init(title: "mostly", alignment: .left, priority: 1))
+        .init(title: "\(letter(index)) mean", preferred: 10, priority: index, style: .series(index))
+      )
+      table.columns.append(.init(title: "largest part", alignment: .left, gap: 2, priority: index))
     }
     table.rows = names.map { name in
       [Table.Cell(name)]

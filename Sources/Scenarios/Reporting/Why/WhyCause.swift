@@ -26,15 +26,15 @@ enum WhyCause: CaseIterable {
   var shortName: String {
     switch self {
     case .replication: "quorum"
-    case .leaderTrip: "way to leader"
-    case .clientTrip: "client link"
-    case .leaderDisk: "leader disk"
-    case .followerDisk: "follower disk"
+    case .leaderTrip: "trip to leader"
+    case .clientTrip: "trip to member"
+    case .leaderDisk: "leader fsync"
+    case .followerDisk: "follower fsync"
     case .noLeader: "no leader"
-    case .clientWait: "client wait"
-    case .serving: "serving"
-    case .memberDisk: "own disk"
-    case .readBatch: "read round"
+    case .clientWait: "retries"
+    case .serving: "member CPU"
+    case .memberDisk: "member disk"
+    case .readBatch: "ReadIndex wait"
     case .apply: "apply"
     case .fanOut: "watch fan-out"
     }
@@ -43,26 +43,26 @@ enum WhyCause: CaseIterable {
   /// The path on which its time passes that is not distance.
   fileprivate var way: String {
     switch self {
-    case .replication: "the way to the quorum and back"
-    case .clientTrip: "the way to the member and back"
-    default: "the way to the leader and back"
+    case .replication: "the round trip to the quorum"
+    case .clientTrip: "the round trip to the member"
+    default: "the round trip to the leader"
     }
   }
 
   /// The reason for the time that a fault adds.
   var addition: String {
     switch self {
-    case .replication: "a quorum that is further from the leader"
-    case .leaderTrip: "a longer way to the leader"
-    case .clientTrip: "a longer way to a member that is up"
+    case .replication: "a more distant quorum"
+    case .leaderTrip: "a more distant leader"
+    case .clientTrip: "clients using a more distant member"
     case .leaderDisk: "the leader's queue and disk"
-    case .followerDisk: "the disk of another deciding member"
-    case .noLeader: "waiting for a leader"
-    case .clientWait: "attempts that failed before"
-    case .serving: "the members' processors"
-    case .memberDisk: "the disk of the member that is asked"
-    case .readBatch: "read rounds that were stuck"
-    case .apply: "what waits to be applied"
+    case .followerDisk: "the disk of a different follower"
+    case .noLeader: "the time without a leader"
+    case .clientWait: "failed attempts and retries"
+    case .serving: "the members' CPUs"
+    case .memberDisk: "the disk of the clients' member"
+    case .readBatch: "stalled ReadIndex rounds"
+    case .apply: "the apply backlog"
     case .fanOut: "watchers that lag behind"
     }
   }
@@ -89,13 +89,15 @@ extension WhySplit {
     _ operation: Attribution.Operation, from place: String, near region: String? = nil
   ) -> String {
     guard let (cause, time) = WhyCause.dominating(self) else { return "" }
-    let verb = operation == .update ? "an \(operation.noun)" : "a \(operation.noun)"
-    let floor = "floor \(Quantity.duration.text(floor.total))"
-    let change =
+    let subject =
+      operation == .watch
+      ? "the watch delay in" : "\(operation == .update ? "an" : "a") \(operation.noun) from"
+    let (reason, remedy) =
       isHeldUp(cause, time) && operation != .watch
-      ? "waiting for busy processors or slow disks on \(cause.way): less load or faster machines "
-        + "shorten it" : remedy(cause, operation, region ?? place)
-    return "\(percent(time))% of \(verb) from \(place) is \(change) (\(floor))."
+      ? ("waiting for busy CPUs or slow disks during \(cause.way)", "less load or faster machines")
+      : explanation(of: cause, operation, region ?? place)
+    return
+      "\(percent(time))% of \(subject) \(place) is \(reason). To reduce it, you need \(remedy)."
   }
 
   /// Returns what a fault adds to a mean, and where; nil where it adds little.
@@ -106,8 +108,9 @@ extension WhySplit {
     let times = [fault.meanTotal, meanTotal, time].map { Quantity.duration.text($0) }
     let reason =
       fault.isHeldUp(cause, time)
-      ? "busy processors or slow disks on \(cause.way)" : cause.addition
-    return "During the fault it takes \(times[0]) instead of \(times[1]), mostly for \(reason) "
+      ? "busy CPUs or slow disks during \(cause.way)" : cause.addition
+    return
+      "During the fault it takes \(times[0]) instead of \(times[1]), mostly because of \(reason) "
       + "(\(times[2]) more)."
   }
 
@@ -132,63 +135,59 @@ extension WhySplit {
     [LatencyPart.forwarding, .replication, .commitNotice].reduce(0) { $0 + mean[$1.rawValue] }
   }
 
-  /// "the deciding member b", or who else decided and how often, where none decided nearly always.
+  /// The follower whose acknowledgement completes the quorum, or the most frequent ones.
   private var decider: String {
-    guard let first = deciders.first else { return "the deciding member \(floor.decider)" }
-    if first.shareInPartsPerMillion >= 900_000 { return "the deciding member \(first.member)" }
-    let shares = deciders.prefix(3).map { one in
-      "\(one.member) \((one.shareInPartsPerMillion + 5_000) / 10_000)%"
+    guard let first = deciders.first else { return floor.decider }
+    if first.shareInPartsPerMillion >= 900_000 { return first.member }
+    return deciders.prefix(3).map {
+      "\($0.member) (\(($0.shareInPartsPerMillion + 5_000) / 10_000)%)"
     }
-    return "the deciding member (\(shares.joined(separator: ", ")))"
+    .joined(separator: " or ")
   }
 
-  private func remedy(
-    _ cause: WhyCause, _ operation: Attribution.Operation, _ place: String
-  ) -> String {
+  /// Returns what the time of `cause` is spent on, and what would reduce it.
+  private func explanation(
+    of cause: WhyCause, _ operation: Attribution.Operation, _ place: String
+  ) -> (reason: String, remedy: String) {
     switch cause {
     case .replication where operation != .read:
-      return "the round trip from the leader to \(decider): "
-        + "only a quorum nearer to the leader removes it"
+      (
+        "the round trip from the leader to \(decider), which completes the quorum",
+        "a quorum closer to the leader"
+      )
     case .replication:
-      return "the leader's round trip to \(decider), to prove that it still "
-        + "leads: a nearer quorum, or a read that may be stale, removes it"
+      (
+        "the ReadIndex round trip from the leader to \(decider)",
+        "a quorum closer to the leader, or serializable reads"
+      )
     case .leaderTrip where operation == .watch:
-      return "the way over the leader \(floor.leader): "
-        + "only a leader nearer to writer and watcher shortens it"
-    case .clientTrip where operation == .watch:
-      return "the way between the clients and their members: only nearer members shorten it"
+      ("the path through the leader, \(floor.leader)", "a leader closer to writer and watcher")
     case .leaderTrip:
-      return "the way to the leader\(leaderChanged ? ", mostly" : "") \(floor.leader)"
-        + "\(leaderChanged ? "," : "") and back: "
-        + "only a leader nearer to \(place) removes it"
-    case .clientTrip:
-      return "the way between the client and its member: only a member nearer to it removes it"
+      (
+        "the round trip to the leader, \(leaderChanged ? "mostly " : "")\(floor.leader)",
+        "a leader closer to \(place)"
+      )
+    case .clientTrip: ("the distance between clients and members", "a member closer to the clients")
     case .leaderDisk where mean[LatencyPart.leaderQueueAndDisk.rawValue] > 3 * floor.disk:
-      return "waiting in the leader's queue and for its disk: "
-        + "less load or a faster disk shortens it"
-    case .leaderDisk: return "the leader's disk: only a faster disk shortens it"
-    case .followerDisk:
-      return "the disk of \(decider): only a faster disk shortens it"
-    case .noLeader:
-      return "waiting while no leader was known: "
-        + "fewer or shorter elections and losses of quorum remove it"
-    case .clientWait:
-      return "waiting before the request could leave, for earlier attempts and reconnecting: "
-        + "fewer or shorter outages remove it"
-    case .serving: return "the serving member's processor: less load or faster members shorten it"
-    case .memberDisk:
-      return "waiting for the disk of the member that its clients use: "
-        + "only a faster disk there shortens it"
+      ("waiting in the leader's queue and for its WAL fsync", "less load or a faster disk")
+    case .leaderDisk: ("the WAL fsync on the leader", "a faster disk")
+    case .followerDisk: ("the WAL fsync on \(decider), which completes the quorum", "a faster disk")
+    case .noLeader: ("waiting for a leader", "fewer or shorter elections and losses of quorum")
+    case .clientWait: ("failed attempts and reconnecting", "fewer or shorter outages")
+    case .serving: ("CPU time on the member that serves it", "less load or faster members")
+    case .memberDisk: ("waiting for the disk of the clients' member", "a faster disk there")
     case .readBatch where mean[LatencyPart.readBatch.rawValue] > 2 * readRound:
-      return "waiting for a read round before it that was stuck without a leader or its quorum: "
-        + "fewer or shorter outages remove it"
+      (
+        "waiting for an earlier ReadIndex round that stalled without a leader or a quorum",
+        "fewer or shorter outages"
+      )
     case .readBatch:
-      return "waiting for the read round before it, as rounds go one at a time: "
-        + "a quorum nearer to the leader shortens it"
-    case .fanOut:
-      return "waiting at the watcher's member, for its stream or its turn in the history: "
-        + "a watcher that reads faster shortens it"
-    case .apply: return "waiting to be applied: less load or a faster store shortens it"
+      (
+        "waiting for the previous ReadIndex round, because etcd runs one at a time",
+        "a quorum closer to the leader"
+      )
+    case .fanOut: ("waiting to be sent to the watcher", "a watcher that reads faster")
+    case .apply: ("waiting in the apply queue", "less load or a faster backend")
     }
   }
 }

@@ -119,21 +119,21 @@ extension LatencyPart {
   /// As a row of the table says it.
   var title: String {
     switch self {
-    case .clientWait: "client wait"
-    case .clientLink: "client link"
-    case .serving: "serving member"
+    case .clientWait: "retries, reconnects"
+    case .clientLink: "client to member"
+    case .serving: "member CPU"
     case .noLeader: "no leader known"
-    case .memberDisk: "member's own disk"
-    case .readBatch: "read round before"
-    case .forwarding: "forwarding"
-    case .leaderQueueAndDisk: "leader queue, disk"
+    case .memberDisk: "member disk"
+    case .readBatch: "previous ReadIndex"
+    case .forwarding: "forward to leader"
+    case .leaderQueueAndDisk: "leader queue, fsync"
     case .replication: "quorum round trip"
-    case .followerDisk: "follower disk"
-    case .commitNotice: "commit notice"
+    case .followerDisk: "follower fsync"
+    case .commitNotice: "commit notification"
     case .apply: "apply"
     case .fanOut: "watch fan-out"
-    case .eventLink: "link to watcher"
-    case .reply: "reply"
+    case .eventLink: "member to watcher"
+    case .reply: "response"
     }
   }
 }

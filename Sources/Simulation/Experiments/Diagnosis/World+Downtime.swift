@@ -78,7 +78,7 @@ extension World {
     {
       return .lostRequest
     }
-    return .slowRequests
+    return request.failure == nil ? .slowRequests : .clientPause
   }
 
   /// Returns whether `service` has a ready endpoint anywhere.

@@ -119,7 +119,9 @@ struct Recorder: Sendable {
     measuredFrom = plan.measuresOnceServing ? .distantFuture : .zero + plan.warmup
     end = .zero + plan.duration
     windows = plan.recordedWindows(of: nil)
-    steps = StepSeries(from: .zero, to: end, regions: plan.regions.map(\.name))
+    steps = StepSeries(
+      from: .zero, to: end, regions: plan.regions.map(\.name),
+      clientRegions: Set(plan.loads.map(\.region)).count)
     let loads = plan.loads.count
     let regions = plan.regions.count
     let phases = RunPhase.allCases.count
@@ -198,7 +200,8 @@ struct Recorder: Sendable {
     }
     let metric = Self.metricIndex(of: operation.kind)
     note(latency, metric, load, operation.intended, phase)
-    steps.record(operation, latency: latency, at: now)
+    steps.record(
+      latency: latency, metric: metric, of: operation, in: plan.loads[load].region, at: now)
     guard let o = Self.attribution(ofMetric: metric) else { return }
     let split = split(operation, server: server, update, finished: now)
     let p = phase.index
@@ -286,6 +289,7 @@ struct Recorder: Sendable {
       phaseCounts[load][phase.index].succeeded += 1
     } else {
       phaseCounts[load][phase.index].failed += 1
+      steps.recordFailure(of: operation, in: plan.loads[load].region)
     }
     availability[plan.loads[load].region].finished(operation.intended, succeeded: succeeded)
     for w in 0...windows.count

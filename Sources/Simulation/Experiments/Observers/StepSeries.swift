@@ -6,60 +6,87 @@ import Statistics
 /// Latency and throughput against time, in at most 120 steps of whole seconds.
 struct StepSeries: Sendable {
   let step: SimDuration
-  private var writes: [Histogram]
-  private var reads: [Histogram]
+  /// By region, then by the index of the latency metric, then by the step in which the request was
+  /// due. The innermost array is empty until its first sample.
+  private var latencies: [[[Histogram]]]
+  /// By region, then by the step in which the request was due.
+  private var failed: [[Int64]]
   private let regions: [String]
   /// The highest staleness in each step, by owning region * regions + reading region.
   private var staleness: [[Int64?]]
   private var succeeded: [Int64]
 
-  init(from start: SimTime, to end: SimTime, regions: [String]) {
+  /// The most client regions that get series of their own. Beyond it, only the total is kept.
+  private static let mostRegions: Int = 8
+  private let splitsRegions: Bool
+
+  init(from start: SimTime, to end: SimTime, regions: [String], clientRegions: Int) {
+    splitsRegions = (2...Self.mostRegions).contains(clientRegions)
     self.regions = regions
     let seconds = max(1, (end - start).nanoseconds / 1_000_000_000)
     step = .seconds((seconds + 119) / 120)
     let count = Int(((end - start).nanoseconds + step.nanoseconds - 1) / step.nanoseconds)
-    writes = Array(
-      repeating: Histogram(bucketsPerDoubling: 64), count: max(1, count))
-    reads = writes
-    staleness = Array(
-      repeating: Array(repeating: nil, count: writes.count), count: regions.count * regions.count)
+    let groups = splitsRegions ? regions.count : 1
     succeeded = Array(repeating: 0, count: max(1, count))
+    latencies = Array(repeating: Recorder.latencyMetrics.map { _ in [] }, count: groups)
+    failed = Array(repeating: succeeded, count: groups)
+    staleness = Array(repeating: succeeded.map { _ in nil }, count: regions.count * regions.count)
   }
 
-  /// An operation was answered.
-  mutating func record(_ operation: Operation, latency: Int64, at now: SimTime) {
-    let i = min(Int(operation.intended.nanoseconds / step.nanoseconds), writes.count - 1)
-    switch operation.kind {
-    case .put, .delete, .compareAndSwap, .txn, .deleteRange: writes[i].record(latency)
-    case .linearizableGet, .linearizableRange: reads[i].record(latency)
-    case .serializableGet, .serializableRange, .resolve, .update, .lease, .watch, .call:
-      break
+  /// Records a successful request. `metric` is an index into `Recorder.latencyMetrics`.
+  mutating func record(
+    latency: Int64, metric: Int, of operation: Operation, in region: Int, at now: SimTime
+  ) {
+    let group = splitsRegions ? region : 0
+    if latencies[group][metric].isEmpty {
+      latencies[group][metric] = succeeded.map { _ in Histogram(bucketsPerDoubling: 64) }
     }
-    succeeded[min(Int(now.nanoseconds / step.nanoseconds), writes.count - 1)] += 1
+    latencies[group][metric][index(operation.intended)].record(latency)
+    succeeded[index(now)] += 1
+  }
+
+  mutating func recordFailure(of operation: Operation, in region: Int) {
+    failed[splitsRegions ? region : 0][index(operation.intended)] += 1
+  }
+
+  private func index(_ time: SimTime) -> Int {
+    min(Int(time.nanoseconds / step.nanoseconds), succeeded.count - 1)
   }
 
   /// A read of an object of region `from` in region `to`, and how stale it was.
   mutating func record(staleness age: SimDuration, from: Int, to: Int, at now: SimTime) {
-    let i = min(Int(now.nanoseconds / step.nanoseconds), succeeded.count - 1)
-    let pair = from * regions.count + to
+    let (i, pair) = (index(now), from * regions.count + to)
     staleness[pair][i] = max(staleness[pair][i] ?? 0, age.nanoseconds)
   }
 
   /// The series that have data.
   var records: [SeriesRecord] {
+    let rates = succeeded.map { Optional($0 * 1_000_000_000_000 / step.nanoseconds) }
+    let byRegion = (splitsRegions ? regions.indices : 0..<0).flatMap {
+      records(of: [$0], Labels([.init(.region, regions[$0])]))
+    }
+    return records(of: Array(failed.indices), .none) + [series(.okRate, .value, .none, rates)]
+      + stalenessRecords + byRegion
+  }
+
+  /// Returns the latencies of `groups` together, and their success ratio if any request failed.
+  private func records(of groups: [Int], _ labels: Labels) -> [SeriesRecord] {
     var result: [SeriesRecord] = []
-    for (metric, cells) in [
-      (Metric.writeLatency, writes), (.readLatency, reads),
-    ]
-    where cells.contains(where: { $0.count > 0 }) {
-      for statistic in [Statistic.p50, .p99] {
-        result.append(
-          series(metric, statistic, cells.map { $0.value(of: statistic) }))
+    var answered = succeeded.map { _ in Int64(0) }
+    for (index, metric) in Recorder.latencyMetrics.enumerated() {
+      let parts = groups.map { latencies[$0][index] }.filter { !$0.isEmpty }
+      guard var merged = parts.first else { continue }
+      for i in merged.indices {
+        for part in parts.dropFirst() { merged[i].merge(part[i]) }
+        answered[i] += merged[i].count
+      }
+      result += [Statistic.p50, .p99].map { statistic in
+        series(metric, statistic, labels, merged.map { $0.value(of: statistic) })
       }
     }
-    let rates = succeeded.map { Optional($0 * 1_000_000_000_000 / step.nanoseconds) }
-    result.append(series(.okRate, .value, rates))
-    return result + stalenessRecords
+    let failures = answered.indices.map { i in groups.reduce(0) { $0 + failed[$1][i] } }
+    let ratios = zip(answered, failures).map { $0 + $1 == 0 ? nil : $0 * 1_000_000 / ($0 + $1) }
+    return result + (failures.contains { $0 > 0 } ? [series(.okRatio, .value, labels, ratios)] : [])
   }
 
   private var stalenessRecords: [SeriesRecord] {
@@ -74,10 +101,10 @@ struct StepSeries: Sendable {
   }
 
   private func series(
-    _ metric: Metric, _ statistic: Statistic, _ values: [Int64?]
+    _ metric: Metric, _ statistic: Statistic, _ labels: Labels, _ values: [Int64?]
   ) -> SeriesRecord {
     SeriesRecord(
-      metric: metric, labels: .none, statistic: statistic, step: step.nanoseconds,
+      metric: metric, labels: labels, statistic: statistic, step: step.nanoseconds,
       values: values)
   }
 }

@@ -1,0 +1,88 @@
+import Text
+
+/// The layout that all charts share: labels on the left, a drawing area, and names on the right.
+struct Plot {
+  /// A labeled position between 0 and 1 on an axis. Earlier ticks win where labels would collide.
+  typealias Tick = (position: Double, label: String)
+
+  struct Curve {
+    /// One height between 0 and 1 for each dot column; nil where there is no data.
+    var heights: [Double?]
+    var pen: Pen
+    /// The text at its right end.
+    var label: String
+  }
+
+  let frame: Frame
+  /// The width of the labels on the left, and of the drawing area.
+  private let left: Int
+  let columns: Int
+
+  /// Creates the widest plot that leaves room for the labels on both sides.
+  init(_ frame: Frame, left: [String] = [], right: [String]) {
+    let width = frame.options.width
+    (self.frame, self.left) = (frame, min(max(7, left.width), width * 2 / 5))
+    columns = width - self.left - 2 - min(right.width + 1, width / 3)
+  }
+
+  var dotColumns: Int { frame.glyphs.hasBraille ? 2 * columns : columns }
+
+  func lines(_ curves: [Curve], ticks: [Tick], rows: Int) -> [Line] {
+    var canvas = DotCanvas(columns: columns, rows: rows, frame: frame)
+    for curve in curves.reversed() { canvas.trace(curve.heights, with: curve.pen) }
+    var labels = [String?](repeating: nil, count: rows)
+    for tick in ticks {
+      let row = canvas.row(tick.position)
+      let near = rows < 9 ? row...row : max(0, row - 1)...min(rows - 1, row + 1)
+      if labels[near].allSatisfy({ $0 == nil }) { labels[row] = tick.label }
+    }
+    let ends = Self.endRows(curves.map { $0.heights.compactMap(\.self).last }, canvas)
+    return (0..<rows).map { row in
+      var line = start(labels[row] ?? "", isTick: labels[row] != nil)
+      line.spans += canvas.line(row)
+      if let index = ends.firstIndex(of: row) {
+        line.append(" " + curves[index].label, curves[index].pen.style)
+      }
+      return line
+    }
+  }
+
+  /// Returns a row of its own for the label of each curve, as near to the curve's end as possible.
+  private static func endRows(_ ends: [Double?], _ canvas: DotCanvas) -> [Int?] {
+    let order = ends.indices.filter { ends[$0] != nil }.sorted { ends[$0] ?? 0 > ends[$1] ?? 0 }
+    var (rows, next) = ([Int?](repeating: nil, count: ends.count), 0)
+    for (rank, index) in order.enumerated() {
+      let row = max(next, min(canvas.row(ends[index] ?? 0), canvas.rows - order.count + rank))
+      (rows[index], next) = (row, row + 1)
+    }
+    return rows
+  }
+
+  /// Returns one row of `cells` with a label on each side.
+  func lane(_ label: String, _ cells: String, _ name: String = "", style: Style = .plain) -> Line {
+    var line = start(label, isTick: false)
+    line.append(cells.paddedRight(to: columns) + " " + name, style)
+    return line
+  }
+
+  /// Returns the horizontal axis and its labels.
+  func axis(_ ticks: [Tick]) -> [Line] {
+    var rule = [Character](repeating: "─", count: columns)
+    var labels = [Character](repeating: " ", count: frame.options.width)
+    for tick in ticks {
+      let column = Int(tick.position * Double(columns - 1) + 0.499_999)
+      let count = tick.label.count
+      let first = min(left + 2 + column - (column == 0 ? 0 : count / 2), labels.count - count)
+      guard
+        labels[max(0, first - 2)..<min(labels.count, first + count + 2)].allSatisfy(\.isWhitespace)
+      else { continue }
+      rule[column] = "┴"
+      labels.replaceSubrange(first..<first + count, with: tick.label)
+    }
+    return [Line(String(repeating: " ", count: left + 1) + "└" + rule), Line(String(labels))]
+  }
+
+  private func start(_ label: String, isTick: Bool) -> Line {
+    Line(label.cut(to: left).paddedLeft(to: left) + (isTick ? " ┤" : " │"))
+  }
+}
