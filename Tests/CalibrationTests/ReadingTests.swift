@@ -34,19 +34,19 @@ final class ReadingTests: XCTestCase {
   func testMistakesAreNamedAtTheirPlaces() {
     let start = "{ \"members\": [\"a\", \"b\"],\n\"rtt_ms\": [[0, 1], [1, 0]],\n\"leader\": \"a\""
     let table: [(String, String)] = [
-      ("[]", "m.json:1:1: error: a measurement is an object [E113]"),
+      ("[]", "m.json:1:1: error: a measurement must be a JSON object [E113]"),
       ("{}", "m.json:1:1: error: a measurement needs \"members\" [E115]"),
       (
         "{ \"members\": [\"a\", \"a\"], \"rtt_ms\": [[0, 1], [1, 0]], \"leader\": \"a\" }",
-        "m.json:1:20: error: member \"a\" is named twice [E124]"
+        "m.json:1:20: error: member \"a\" is listed twice [E124]"
       ),
       (
         "{ \"members\": [\"a\", \"b\"], \"rtt_ms\": [[0, 1]], \"leader\": \"a\" }",
-        "m.json:1:36: error: rtt_ms has one row for each of the 2 members [E126]"
+        "m.json:1:36: error: \"rtt_ms\" must have one row for each of the 2 members [E126]"
       ),
       (
         start + ",\n\"format\": 2 }",
-        "m.json:4:11: error: this format is not known to this version of fedsim [E118]"
+        "m.json:4:11: error: this format is not supported by this version of fedsim [E118]"
       ),
       (
         start + ",\n\"latency_ms\": { \"c\": {} } }",
@@ -66,7 +66,7 @@ final class ReadingTests: XCTestCase {
       ),
       (
         start + ",\n\"wacth_ms\": {} }",
-        "m.json:4:1: warning: \"wacth_ms\" means nothing in a measurement [W208]"
+        "m.json:4:1: warning: unknown key \"wacth_ms\" in a measurement is ignored [W208]"
       ),
       (start, "m.json:3:13: error: "),
     ]

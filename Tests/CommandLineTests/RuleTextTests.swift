@@ -13,8 +13,8 @@ final class RuleTextTests: XCTestCase {
       XCTAssertEqual(try RunCommand.readExpect(text), text)
     }
     let table: [(String, part: String, line: Int)] = [
-      ("", "A rule needs one of <, <=, > and >=.", #line),
-      ("write p99 = 5ms", "Such as client.write.latency p99 < 250ms.", #line),
+      ("", "An expectation needs one of <, <=, > and >=.", #line),
+      ("write p99 = 5ms", "For example: client.write.latency p99 < 250ms.", #line),
       ("client.wirte.latency p99 < 5ms", "Did you mean", #line),
       ("write p99 < 250", "unit", #line),
       ("invariant raft.election-safty", "Did you mean \"raft.election-safety\"?", #line),

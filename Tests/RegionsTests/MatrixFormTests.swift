@@ -68,8 +68,8 @@ final class MatrixFormTests: XCTestCase {
     // A number that can be read in two ways is refused.
     do {
       let clear = "1024ms or 1024us"
-      let point = "\"1.024\" can be 1024 or a little over 1; \(clear)"
-      let comma = "\"1,024\" can be 1024 or a little over 1; \(clear)"
+      let point = "\"1.024\" is ambiguous: it could mean 1024 or 1.024; \(clear)"
+      let comma = "\"1,024\" is ambiguous: it could mean 1024 or 1.024; \(clear)"
       let rows: [(text: String, expected: String, line: UInt)] = [
         (";a;b\na;0;1.024\nb;;0\n", "2:5 " + point, #line),
         (";a;b\na;0;1,024\nb;;0\n", "2:5 " + comma, #line),
@@ -89,14 +89,14 @@ final class MatrixFormTests: XCTestCase {
     XCTAssertEqual(
       read("from,to,rtt\na,b,5\na,b,6\n"),
       [
-        "3:1 the round trip from \"a\" to \"b\" stands twice; "
+        "3:1 the round trip from \"a\" to \"b\" is listed twice; "
           + "one row for each pair, or one for each direction"
       ])
     XCTAssertEqual(
       read("from,to,rtt\na,b\n"),
       [
         "2:1 this row lacks a region or the round trip; "
-          + "two regions and a round trip, as the first row says"
+          + "two regions and a round-trip time, in the columns that the header names"
       ])
 
     // Rows are found by any spelling of their region.
@@ -111,7 +111,7 @@ final class MatrixFormTests: XCTestCase {
 
     XCTAssertEqual(
       read("PK\u{3}\u{4}..."),
-      ["1:1 this is a workbook, not text; the sheet, saved as \"CSV UTF-8\""])
+      ["1:1 this is a spreadsheet workbook, not a CSV file; the sheet, saved as \"CSV UTF-8\""])
   }
 
   func testAnyTextIsAMatrixOrHasAProblemInside() {

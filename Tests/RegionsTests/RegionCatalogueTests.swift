@@ -40,7 +40,7 @@ final class RegionCatalogueTests: XCTestCase {
       error("ibm:us-esat"),
       .unknownRegion("us-esat", of: .ibm, regions: catalogue.regions(of: .ibm).map(\.description)))
     XCTAssertEqual(error("ibm:us:east").map(\.message), "IBM Cloud has no region \"us:east\"")
-    XCTAssertEqual(error("AWS:us-east-1").map(\.message), "the catalogue has no provider \"AWS\"")
+    XCTAssertEqual(error("AWS:us-east-1").map(\.message), "unknown cloud provider \"AWS\"")
   }
 
   func testFiguresAreThoseKnownAndSayWhereTheyComeFrom() {

@@ -82,55 +82,51 @@ final class RoundTripMatrixTests: XCTestCase {
 
   func testEachMistakeIsSaidWithItsPlace() {
     let round = "a number of milliseconds (12.5) or a duration (800us; units: ns, us, ms, s)"
+    let invalid = "is not a valid round-trip time; expected \(round)"
     let forms =
-      "a table with the regions in its first row and column, or a list headed from,to,rtt"
+      "a table with the regions in its first row and column, or a list with the header from,to,rtt"
     let rows: [(text: String, expected: String, line: UInt)] = [
-      ("", "1:1: there is nothing in the text; expected a row of region names", #line),
-      (" \n\r\n", "1:1: there is nothing in the text; expected a row of region names", #line),
-      (
-        "a|b\n",
-        "1:1: the first row names no regions; expected \(forms)", #line
-      ),
+      ("", "1:1: the file is empty; expected a row of region names", #line),
+      (" \n\r\n", "1:1: the file is empty; expected a row of region names", #line),
+      ("a|b\n", "1:1: the first row names no regions; expected \(forms)", #line),
       (",a,,b\na,,2,1\n", "1:4: this column has no name; expected a region's name", #line),
-      (",a,b,a\n", "1:6: \"a\" heads two columns; expected each region once", #line),
-      (
-        ",a,b\na,,x\n", "2:4: \"x\" is not a round trip; expected \(round)", #line
-      ),
-      (",a,b\na,,1.2.3\n", "2:4: \"1.2.3\" is not a round trip; expected \(round)", #line),
-      (",a,b\na,,5.\n", "2:4: \"5.\" is not a round trip; expected \(round)", #line),
-      (",a,b\na,,nan\n", "2:4: \"nan\" is not a round trip; expected \(round)", #line),
+      (",a,b,a\n", "1:6: \"a\" is the header of two columns; expected each region once", #line),
+      (",a,b\na,,x\n", "2:4: \"x\" \(invalid)", #line),
+      (",a,b\na,,1.2.3\n", "2:4: \"1.2.3\" \(invalid)", #line),
+      (",a,b\na,,5.\n", "2:4: \"5.\" \(invalid)", #line),
+      (",a,b\na,,nan\n", "2:4: \"nan\" \(invalid)", #line),
       (",a,b\na,,-5\n", "2:4: \"-5\" is negative; expected \(round)", #line),
-      (
-        ",a,b\na,,5m\n", "2:4: \"5m\" has the unknown unit \"m\"; expected \(round)", #line
-      ),
+      (",a,b\na,,5m\n", "2:4: \"5m\" has the unknown unit \"m\"; expected \(round)", #line),
       (
         ",a,b\na,,61s\n", "2:4: \"61s\" is over a minute; expected a round trip of 60 s or less",
         #line
       ),
       (
-        ",a,b\na,,0\n", "2:4: a round trip of 0 between two regions; expected more than 0", #line
+        ",a,b\na,,0\n",
+        "2:4: the round-trip time between two different regions is 0; expected more than 0", #line
       ),
       (
         ",alfa,bravo\nalfa,,1\nbrvo,1,\n",
         "3:1: \"brvo\" is not in the first row; expected \(forms); did you mean \"bravo\"?", #line
       ),
       (
-        ",a,b\n ,1,2\na,,1\n", "2:2: this row has no name; expected a region of the first row",
+        ",a,b\n ,1,2\na,,1\n", "2:2: this row has no name; expected a region from the first row",
         #line
       ),
       (
         ",a,b\na,,1\na,,1\n",
-        "3:1: \"a\" has a row already, on line 2; "
+        "3:1: \"a\" already has a row, on line 2; "
           + "expected one row for each region", #line
       ),
       (
         ",a,b\na,,1,7\n",
-        "2:6: a value beyond the last column; "
-          + "expected 2 values, as many as the first row names regions", #line
+        "2:6: this value is beyond the last column; "
+          + "expected 2 values, one for each region in the first row", #line
       ),
       (
         ",a,b,c\na,,1,1\nb,,,\nc,,,\n",
-        "3:1: no round trip between \"b\" and \"c\"; expected one in either direction", #line
+        "3:1: there is no round-trip time between \"b\" and \"c\"; expected a value for at least "
+          + "one direction", #line
       ),
       (
         ",a,b,c\na,,1,\nb,,,\n",
@@ -142,17 +138,20 @@ final class RoundTripMatrixTests: XCTestCase {
       ),
       (
         ",a,b\na,,\"1\"2\n",
-        "2:7: text after the closing quote of a field; "
+        "2:7: there is text after the closing quote of a field; "
           + "expected the end of the field, or a doubled quote", #line
       ),
       (
         ",a,b\na,,1\"2\n",
-        "2:5: a quote inside a field that does not begin with one; "
-          + "expected the whole field in quotes, and quotes in it doubled", #line
+        "2:5: an unquoted field contains a quote; "
+          + "expected quotes around the whole field, with each inner quote doubled", #line
       ),
       // Columns count characters, not bytes.
-      (",são,b\nsão,,x\n", "2:6: \"x\" is not a round trip; expected \(round)", #line),
-      ("\u{FEFF},a,a\n", "1:4: \"a\" heads two columns; expected each region once", #line),
+      (",são,b\nsão,,x\n", "2:6: \"x\" \(invalid)", #line),
+      (
+        "\u{FEFF},a,a\n", "1:4: \"a\" is the header of two columns; expected each region once",
+        #line
+      ),
     ]
     for row in rows {
       XCTAssertEqual(
@@ -181,12 +180,14 @@ final class RoundTripMatrixTests: XCTestCase {
 
   func testRefusesWhatIsNoTextOrTooMuch() {
     let rows: [([UInt8], Int, Int, String, line: UInt)] = [
-      (Array(",a,b\na,,".utf8) + [0], 2, 4, "byte 0 is not text", #line),
+      (
+        Array(",a,b\na,,".utf8) + [0], 2, 4, "the file contains a control character (byte 0)", #line
+      ),
       (Array(",a,b\na".utf8) + [0xC3, 0x28], 2, 2, "this is not UTF-8", #line),
       (Array(",a,b\na,,1".utf8) + [0xE2, 0x82], 2, 5, "this is not UTF-8", #line),
-      ([0xFF, 0xFE, 0x2C, 0], 1, 1, "the text is in UTF-16", #line),
-      ([0xFE, 0xFF, 0, 0x2C], 1, 1, "the text is in UTF-16", #line),
-      ([0x1F, 0x8B, 8, 0], 1, 1, "byte 31 is not text", #line),
+      ([0xFF, 0xFE, 0x2C, 0], 1, 1, "the file is encoded in UTF-16", #line),
+      ([0xFE, 0xFF, 0, 0x2C], 1, 1, "the file is encoded in UTF-16", #line),
+      ([0x1F, 0x8B, 8, 0], 1, 1, "the file contains a control character (byte 31)", #line),
     ]
     for (bytes, line, column, message, row) in rows {
       let found = problems(bytes, line: row)
@@ -197,7 +198,7 @@ final class RoundTripMatrixTests: XCTestCase {
 
     func message(_ bytes: [UInt8]) -> [String] { problems(bytes).map(\.message) }
     let huge = [UInt8](repeating: UInt8(ascii: ","), count: 50_000_000)
-    XCTAssertEqual(message(huge), ["the text has 50000000 bytes"])
+    XCTAssertEqual(message(huge), ["the file has 50000000 bytes"])
     XCTAssertEqual(message(Array(huge[..<300_000])), ["the line has 300000 bytes"])
     let regions = (1...1025).map { ",r\($0)" }.joined()
     XCTAssertEqual(message(Array(regions.utf8)), ["the first row names 1025 regions"])

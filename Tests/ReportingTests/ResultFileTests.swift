@@ -86,9 +86,9 @@ final class ResultFileTests: XCTestCase {
       ("\"endNs\": 90000000000", "\"endNs\": 1.5", "runs[0].endNs: 1.5 is not a whole number"),
       ("\"endNs\": 90000000000", "\"endNs\": true", "a whole number is expected, not true or"),
       ("\"complete\": true", "\"completed\": true", "runs[0]: the key \"complete\" is missing"),
-      ("\"seeds\": [", "\"seeds\": [\"\\ud800\", ", "half of a surrogate pair"),
+      ("\"seeds\": [", "\"seeds\": [\"\\ud800\", ", "unpaired UTF-16 surrogate"),
       ("\"kind\": \"crash\"", "\"kind\": \"crush\"", "unknown kind of event \"crush\""),
-      ("\"scenario\": {", "\"scenario\": {\"a\": 1, \"a\": 2,", "stands here twice"),
+      ("\"scenario\": {", "\"scenario\": {\"a\": 1, \"a\": 2,", "duplicate key \"a\""),
     ]
     for (from, to, says) in rows {
       guard let place = whole.range(of: from) else {

@@ -53,7 +53,7 @@ final class DiagnosticFormTests: XCTestCase {
          --> eu-outage.json:13:26
        13 |       "electionTimeout": "150ms", "heartbeat": "50ms" }
           |                          ^^^^^^^ slowest voter RTT is 190.4 ms
-          = note: etcd advises at least 10 x RTT, which is 1904ms here
+          = note: etcd recommends at least 10 x RTT, which is 1904ms here
       eu-outage.json: 3 errors, 2 warnings; nothing was simulated
 
       """)

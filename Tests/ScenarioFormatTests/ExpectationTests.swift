@@ -120,9 +120,9 @@ final class ExpectationTests: XCTestCase {
   func testTheShortFormGivesTheSameRulesAndReasons() throws {
     // What nothing produces is an error with the reason.
     let rows: [(metric: String, load: String, reason: String, line: UInt)] = [
-      ("client.write.latency", "linearizableGet", "no load writes", #line),
-      ("client.read.latency", "put", "no load has linearizableGet", #line),
-      ("federation.staleness", "put", "no load reads, and there is no federation", #line),
+      ("client.write.latency", "linearizableGet", "no load has write operations", #line),
+      ("client.read.latency", "put", "no load has linearizable reads", #line),
+      ("federation.staleness", "put", "no load has reads, and there is no federation", #line),
       ("federation.syncLag", "put", "there is no federation", #line),
     ]
     for row in rows {
@@ -209,7 +209,7 @@ final class ExpectationTests: XCTestCase {
       }
       let found = ExpectationText.read("raft.elections = 2", for: plan).diagnostics
       XCTAssertEqual(
-        found.map(\.message), ["\"= 2\" is no limit; two rules do, with >= 2 and <= 2"])
+        found.map(\.message), ["\"= 2\" is not supported; use two expectations, >= 2 and <= 2"])
     }
   }
 

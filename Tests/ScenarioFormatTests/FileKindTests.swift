@@ -94,15 +94,16 @@ final class FileKindTests: XCTestCase {
     let rows: [(text: String, message: String, help: String, line: UInt)] = [
       (
         "{ \"members\": [\"a\"], \"rtt_ms\": [[0]], \"leader\": \"a\" }",
-        "this is a measurement of a cluster, no scenario", "fedsim calibrate f.json", #line
+        "this is a measurement of a cluster, not a scenario", "fedsim calibrate f.json", #line
       ),
       (
-        "{ \"format\": \"fedsim.result/3\", \"runs\": [] }", "this is a saved result, no scenario",
+        "{ \"format\": \"fedsim.result/3\", \"runs\": [] }",
+        "this is a saved result, not a scenario",
         "fedsim compare f.json OTHER", #line
       ),
       (
-        ";a;b\na;;90,5\n", "this is a matrix of round trips, no scenario",
-        "a scenario names it: \"matrix\": \"f.json\"", #line
+        ";a;b\na;;90,5\n", "this is a matrix of round-trip times, not a scenario",
+        "refer to it from a scenario: \"matrix\": \"f.json\"", #line
       ),
     ]
     for row in rows {
@@ -111,8 +112,11 @@ final class FileKindTests: XCTestCase {
       XCTAssertEqual(found.first?.message, row.message, line: row.line)
       XCTAssertEqual(found.first?.help, row.help, line: row.line)
     }
+    let yaml = read("duration: 60s\nregions: [a, b]\n", name: "f.yaml").diagnostics
+    XCTAssertEqual(yaml.map(\.message), ["this looks like YAML, but scenarios must be JSON"])
     let other = MeasurementReader.read(bytes: Array(scenario().utf8), name: "s.json")
-    XCTAssertEqual(other.diagnostics.map(\.message), ["this is a scenario"])
+    XCTAssertEqual(
+      other.diagnostics.map(\.message), ["this is a scenario, not a measurement of a cluster"])
     XCTAssertEqual(other.diagnostics.map(\.help), ["fedsim run s.json"])
   }
 }

@@ -39,7 +39,7 @@ final class ForesightTests: XCTestCase {
         "faults": """
         [{ "at": "\(time)", "for": "1s", "kind": "crash", "target": "etcd/west-b" }]
         """,
-      ]).filter { $0.contains("is not there yet") }
+      ]).filter { $0.contains("has not joined the cluster yet") }
       XCTAssertEqual(found.count, isWarned ? 1 : 0, "\(time): \(found)")
     }
   }
@@ -52,7 +52,7 @@ final class ForesightTests: XCTestCase {
         "load": "[{ \"from\": \"east\", \"clients\": 1, \"operation\": \"put\" }]",
         "expect":
           "[{ \"metric\": \"\(metric)\", \"during\": [\"1s\", \"3s\"], \"atMost\": \(limit) }]",
-      ]).filter { $0.contains("known for whole runs only") }
+      ]).filter { $0.contains("measured only over the whole run") }
       XCTAssertEqual(found.count, isWarned ? 1 : 0, metric)
     }
 
@@ -75,7 +75,7 @@ final class ForesightTests: XCTestCase {
           """,
         ]))
       XCTAssertEqual(result.plan != nil, isValid, "\(result.diagnostics)")
-      let isSaid = result.diagnostics.contains { $0.message.contains("cannot keep") }
+      let isSaid = result.diagnostics.contains { $0.message.contains("too many objects") }
       XCTAssertEqual(isSaid, !isValid)
     }
   }

@@ -66,12 +66,12 @@ final class JSONParserTests: XCTestCase {
   }
 
   func testEveryStructuralMistakeHasItsCodeAndPlace() {
-    let yaml = "E101 1:1 this looks like YAML; scenarios are JSON"
+    let yaml = "E101 1:1 this looks like YAML, but scenarios must be JSON"
     let rows: [(text: String, expected: [String], line: UInt)] = [
       ("", ["E101 1:1 the file is empty"], #line),
-      (" \n ", ["E101 2:1 the file holds no value"], #line),
+      (" \n ", ["E101 2:1 the file contains no JSON value"], #line),
       ("# what\nduration: 90s", [yaml], #line),
-      ("# A\n\nB is C.", ["E101 1:1 this is a text in Markdown, and no scenario"], #line),
+      ("# A\n\nB is C.", ["E101 1:1 this looks like Markdown, not a scenario"], #line),
       ("[1,, 2]", ["E101 1:4 expected a value"], #line),
       ("[,]", ["E101 1:2 expected a value"], #line),
       ("{,}", ["E101 1:2 expected a key in double quotes"], #line),
@@ -88,7 +88,7 @@ final class JSONParserTests: XCTestCase {
       ("{\"a\" = 1}", ["E101 1:2 expected ':' after this key"], #line),
       ("{a: 1}", ["E101 1:2 a key needs double quotes"], #line),
       ("{'a': 1}", ["E101 1:2 strings and keys need double quotes"], #line),
-      ("{\"a\": 1, \"a\": 2}", ["E103 1:10 key \"a\" stands twice in this object"], #line),
+      ("{\"a\": 1, \"a\": 2}", ["E103 1:10 key \"a\" appears twice in this object"], #line),
       ("[True]", ["E101 1:2 expected a value, found \"True\" without quotes"], #line),
       ("[1] x", ["E101 1:5 expected the end of the file after this value"], #line),
       ("{} }", ["E101 1:4 expected the end of the file after this value"], #line),
@@ -97,26 +97,30 @@ final class JSONParserTests: XCTestCase {
       ("[1] /* x", ["E105 1:5 this comment is not closed"], #line),
       ("\"a\": 1", ["E101 1:4 expected the end of the file after this value"], #line),
       (
-        "[NaN, -Infinity]", ["E101 1:2 NaN is no number", "E107 1:7 -Infinity is no number"], #line
+        "[NaN, -Infinity]",
+        [
+          "E101 1:2 NaN is not a valid JSON number",
+          "E107 1:7 -Infinity is not a valid JSON number",
+        ], #line
       ),
       ("duration: 90s\nregions:\n  - a\n", [yaml], #line), ("---\na: 1\n", [yaml], #line),
       ("# etcd\na: 1\n", [yaml], #line), ("- a\n- b\n", [yaml], #line),
-      ("duration = \"90s\"", ["E101 1:1 this looks like TOML; scenarios are JSON"], #line),
+      ("duration = \"90s\"", ["E101 1:1 this looks like TOML, but scenarios must be JSON"], #line),
       ("[\"漢字é\", tru]", ["E101 1:9 expected a value, found \"tru\" without quotes"], #line),
     ]
     for row in rows { XCTAssertEqual(findings(row.text), row.expected, line: row.line) }
   }
 
   func testEveryMistakeInAValueHasItsCodeAndPlace() {
-    let beyond = "E108 1:2 the number lies beyond 2^53, where digits are lost"
+    let beyond = "E108 1:2 the number exceeds 2^53 and would lose precision"
     let rows: [(text: String, expected: [String], line: UInt)] = [
-      ("[01]", ["E107 1:2 a number has no leading zeros"], #line),
-      ("[+1]", ["E107 1:2 a number starts with a digit or '-'"], #line),
-      ("[.5]", ["E107 1:2 a number starts with a digit or '-'"], #line),
+      ("[01]", ["E107 1:2 a number must not have leading zeros"], #line),
+      ("[+1]", ["E107 1:2 a number must start with a digit or '-'"], #line),
+      ("[.5]", ["E107 1:2 a number must start with a digit or '-'"], #line),
       ("[1.]", ["E107 1:2 \"1.\" is not a number"], #line),
-      ("[80ms]", ["E107 1:2 a quantity with a unit is a string"], #line),
+      ("[80ms]", ["E107 1:2 a quantity with a unit must be a string"], #line),
       ("[1e999]", ["E108 1:2 the number is too large"], #line),
-      ("[1e-999]", ["E108 1:2 the number is too small to differ from 0"], #line),
+      ("[1e-999]", ["E108 1:2 the number is too close to 0 to be represented"], #line),
       ("[9007199254740993]", [beyond], #line), ("[-1e17]", [beyond], #line),
       (
         "[0.123456789012345678]",
@@ -124,11 +128,11 @@ final class JSONParserTests: XCTestCase {
       ),
       ("\"abc", ["E105 1:1 this string is not closed on its line"], #line),
       ("[\"abc\n]", ["E105 1:2 this string is not closed on its line"], #line),
-      ("[\"\\x\"]", ["E106 1:3 \"\\x\" is no escape"], #line),
+      ("[\"\\x\"]", ["E106 1:3 \"\\x\" is not a valid escape sequence"], #line),
       ("[\"\\u12\"]", ["E106 1:3 \\u needs four hexadecimal digits"], #line),
-      ("[\"\\ud800\"]", ["E106 1:3 half a surrogate pair"], #line),
-      ("[\"\\udc00x\"]", ["E106 1:3 half a surrogate pair"], #line),
-      ("[\"\\ud800\\u0041\"]", ["E106 1:3 half a surrogate pair"], #line),
+      ("[\"\\ud800\"]", ["E106 1:3 unpaired UTF-16 surrogate"], #line),
+      ("[\"\\udc00x\"]", ["E106 1:3 unpaired UTF-16 surrogate"], #line),
+      ("[\"\\ud800\\u0041\"]", ["E106 1:3 unpaired UTF-16 surrogate"], #line),
       ("[\"a\tb\"]", ["E106 1:4 control character U+0009 in a string"], #line),
       ("[\"a\0b\"]", ["E106 1:4 control character U+0000 in a string"], #line),
     ]

@@ -28,7 +28,7 @@ final class PlausibilityTests: XCTestCase {
       """
     let near = "[{ \"between\": [\"aws:us-east-1\", \"aws:us-east-2\"], \"rtt\": \"4ms\" }]"
     let rows: [(parts: [String: String], codes: [String], help: String, line: UInt)] = [
-      (link("\"rtt\": \"90us\""), ["W210"], "90ms could be", #line),
+      (link("\"rtt\": \"90us\""), ["W210"], "did you mean 90ms?", #line),
       (link("\"oneWay\": \"30ms\""), ["W210"], "", #line),
       (link("\"rtt\": \"70ms\""), [], "", #line), (link("\"loss\": \"1%\""), [], "", #line),
       (["faults": fault], ["W210"], "", #line),
@@ -42,7 +42,7 @@ final class PlausibilityTests: XCTestCase {
         [
           "regions": ship,
           "links": "[{ \"between\": [\"ship\", \"aws:us-east-1\"], \"rtt\": \"0.1ms\" }]",
-        ], ["W210"], "100ms could be", #line
+        ], ["W210"], "did you mean 100ms?", #line
       ),
       // 480 km apart, but the catalogue knows the towns only.
       (["regions": "[\"aws:us-east-1\", \"aws:us-east-2\"]", "links": near], [], "", #line),
@@ -67,15 +67,16 @@ final class PlausibilityTests: XCTestCase {
     XCTAssertEqual(
       found.map(\.message),
       [
-        "90us between \"aws:eu-central-1\" and \"aws:us-east-1\" is faster than light, and 2 more"
+        "90us between \"aws:eu-central-1\" and \"aws:us-east-1\" is faster than light (and 2 more "
+          + "like it)"
       ])
-    XCTAssertEqual(found.first?.label, "a round trip in fibre takes at least 64.4ms")
+    XCTAssertEqual(found.first?.label, "a round trip in fiber takes at least 64.4ms")
 
     // A pair with two round trips is doubted.
     let parts = ["regions": "[\"a\", \"b\", \"c\"]", "matrix": "\"m.csv\""]
     for (back, codes) in [("91", []), ("190", ["W211"])] {
       let csv = ",a,b,c\na,,90,50\nb,\(back),,40\nc,50,40,\n"
-      let found = read(parts, csv: csv).diagnostics.filter { $0.message.contains("round trips") }
+      let found = read(parts, csv: csv).diagnostics.filter { $0.message.contains("conflicting") }
       XCTAssertEqual(found.map(\.code.rawValue), codes, back)
       XCTAssertTrue(found.allSatisfy { $0.label == "90ms and 190ms" }, "\(found)")
     }
@@ -87,14 +88,14 @@ final class PlausibilityTests: XCTestCase {
       (
         ",eu-central-1,aws:us-east1\neu-central-1,,300\n",
         [
-          "the matrix gives no round trip between \"aws:us-east-1\" and \"aws:eu-central-1\"; "
-            + "did you mean \"aws:us-east-1\" there?"
+          "the matrix has no round-trip time between \"aws:us-east-1\" and \"aws:eu-central-1\"; "
+            + "did you mean \"aws:us-east-1\" in the matrix?"
         ], #line
       ),
       ("from,to,rtt\nFrankfurt,N. Virginia,300\n", [], #line),
       (
         "from,to,rtt\naws:eu-central-1,tokyo,300\naws:us-east-1,tokyo,200\n",
-        ["the matrix gives no round trip between \"aws:us-east-1\" and \"aws:eu-central-1\"; "],
+        ["the matrix has no round-trip time between \"aws:us-east-1\" and \"aws:eu-central-1\"; "],
         #line
       ),
     ]
@@ -118,7 +119,7 @@ final class PlausibilityTests: XCTestCase {
     XCTAssertEqual(
       found.map(\.message),
       [
-        "the matrix gives no round trips of \"aws:us-east-2\", \"aws:us-west-1\", "
+        "the matrix lacks round-trip times for \"aws:us-east-2\", \"aws:us-west-1\", "
           + "\"aws:us-west-2\" and 1 more"
       ])
     let links = """

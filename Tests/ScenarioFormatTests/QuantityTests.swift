@@ -117,9 +117,15 @@ final class QuantityTests: XCTestCase {
       ("warmup=-5s", "\"warmup\" must be 0 to 1000h", "", #line),
       ("load.0.valueSize=20MB", "\"valueSize\" must be 1B to 16MB", "", #line),
       ("load.0.valueSize=0", "\"valueSize\" must be 1B to 16MB", "", #line),
-      ("duration=1,5s", "\"1,5s\" has a comma", "write \"1.5s\"", #line),
-      ("duration=1,500s", "\"1,500s\" has a comma", "write \"1.500s\" or \"1500s\"", #line),
-      ("duration=5M", "\"M\" is no unit of a duration", "units: ns, us, ms, s, m, h", #line),
+      ("duration=1,5s", "\"1,5s\" must not contain a comma", "write \"1.5s\"", #line),
+      (
+        "duration=1,500s", "\"1,500s\" must not contain a comma", "write \"1.500s\" or \"1500s\"",
+        #line
+      ),
+      (
+        "duration=5M", "\"M\" is not a valid unit for a duration", "units: ns, us, ms, s, m, h",
+        #line
+      ),
     ]
     for row in rows {
       let load = "[{ \"from\": \"east\", \"clients\": 1 }]"

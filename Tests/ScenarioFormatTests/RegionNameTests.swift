@@ -42,16 +42,18 @@ final class RegionNameTests: XCTestCase {
     XCTAssertEqual(
       names("[\"Frankfurt\", \"us-east-1\"]"),
       [
-        "E120 \"Frankfurt\" can be aws:eu-central-1, azure:germanywestcentral, gcp:europe-west3 or "
+        "E120 \"Frankfurt\" could mean aws:eu-central-1, azure:germanywestcentral, "
+          + "gcp:europe-west3 or "
           + "ibm:eu-de"
       ])
     XCTAssertEqual(
       names("[\"aws:us-east\", \"aws:eu-west-1\"]"),
-      ["E120 \"aws:us-east\" can be aws:us-east-1 or aws:us-east-2"])
+      ["E120 \"aws:us-east\" could mean aws:us-east-1 or aws:us-east-2"])
     XCTAssertEqual(
       names("[\"us-east-1\", { \"name\": \"lab\", \"near\": \"Singapore\", \"rtt\": \"2ms\" }]")
         .first,
-      "E120 \"Singapore\" can be aws:ap-southeast-1, azure:southeastasia or gcp:asia-southeast1")
+      "E120 \"Singapore\" could mean aws:ap-southeast-1, azure:southeastasia or gcp:asia-southeast1"
+    )
     let help = read(scenario("[\"Frankfurt\", \"Tokyo\"]")).diagnostics.first?.help ?? ""
     XCTAssertTrue(help.contains("fedsim list regions"), help)
 
@@ -59,7 +61,7 @@ final class RegionNameTests: XCTestCase {
     let groups = "[{ \"name\": \"etcd\", \"members\": { \"us-east-1\": 1, \"N. Virginia\": 2 } }]"
     XCTAssertEqual(
       names("[\"aws:us-east-1\"]", ["groups": groups]),
-      ["E124 region \"aws:us-east-1\" is named twice"])
+      ["E124 region \"aws:us-east-1\" is listed twice"])
     XCTAssertEqual(
       names("[\"aws:us-east-1\", \"N. Virginia\"]"),
       ["E124 region \"aws:us-east-1\" is declared twice"])

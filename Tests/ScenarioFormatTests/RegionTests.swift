@@ -107,7 +107,7 @@ final class RegionTests: XCTestCase {
       ("[\"aw:us-east-1\"]", ["E120"], "did you mean \"aws:us-east-1\"?", #line),
       ("[\"here\", \"us-est-1\"]", ["E125"], "did you mean \"aws:us-east-1\"?", #line),
       ("[\"here\", \"us-east-1\"]", ["E125"], "fedsim list regions", #line),
-      ("[\"here\", \"there\"]", ["E125"], "write a link", #line),
+      ("[\"here\", \"there\"]", ["E125"], "add a link", #line),
       ("[\"here\", \"here\"]", ["E124"], "", #line),
       ("[{ \"name\": \"a\", \"near\": \"aws:us-east-1\" }]", ["E115"], "such as", #line),
       ("[{ \"name\": \"a\", \"rtt\": \"4ms\" }]", ["E115"], "\"near\"", #line),

@@ -63,6 +63,8 @@ final class SchemaTests: XCTestCase {
           "faults": "[{ \"at\": \"1s\", \"kind\": \"pause\", \"target\": \"x\", \"loss\": \"1%\" }]"
         ], #line
       ),
+      (["accept": "[]", "suppressWarnings": "[]"], #line),
+      (["steps": #"[{ "at": "1s", "do": "loseForever" }]"#], #line),
       (["expect": "[{ \"metric\": \"write\", \"stat\": \"p98\", \"below\": \"1s\" }]"], #line),
     ]
     for row in rows {
@@ -76,7 +78,16 @@ final class SchemaTests: XCTestCase {
       "links": "",
       "groups": "[{ \"name\": \"my etcd\", \"members\": { \"eastus\": 1 }, \"quota\": \"1Gi\" }]",
     ]
-    for text in [scenario(), scenario(parts)] {
+    let formerNames = [
+      "accept": "[]", "load": #"[{ "from": "east", "clients": 1, "members": "inTurn" }]"#,
+      "steps": #"[{ "at": "1s", "do": "loseForever", "target": "west", "patience": "1s" }]"#,
+    ]
+    // A partition has a key of the same name with another type.
+    let delay = [
+      "faults":
+        #"[{ "at": "1s", "kind": "linkDelay", "from": "east", "to": "west", "oneWay": "1s" }]"#
+    ]
+    for text in [scenario(), scenario(parts), scenario(formerNames), scenario(delay)] {
       XCTAssertNotNil(read(text).plan)
       let right = try JSONSerialization.jsonObject(with: Data(text.utf8))
       XCTAssertEqual(checker.problems(right), [])
@@ -88,8 +99,8 @@ final class SchemaTests: XCTestCase {
     var objects = try XCTUnwrap(root["$defs"] as? [String: [String: Any]])
     objects["scenario"] = root
     return objects.keys.sorted().map { name in
-      let properties = objects[name]?["properties"] as? [String: Any]
-      return (name, (properties ?? [:]).keys.sorted())
+      let properties = objects[name]?["properties"] as? [String: [String: Any]] ?? [:]
+      return (name, properties.keys.sorted().filter { properties[$0]?["deprecated"] == nil })
     }
   }
 
@@ -99,14 +110,14 @@ final class SchemaTests: XCTestCase {
       (["Seed": "1"], "did you mean \"seed\"?", #line),
       (["clusters": "[]"], "clusters are declared in \"groups\"", #line),
       (["seeds": "\"1..4\""], "--seeds 1..16", #line),
-      (["zzz": "1"], "keys: accept, duration, expect", #line),
+      (["zzz": "1"], "keys: duration, expect", #line),
       (
         ["groups": "[{ \"name\": \"e\", \"members\": { \"east\": 1 }, \"hartbeat\": \"1s\" }]"],
         "did you mean \"heartbeat\"?", #line
       ),
       (
         ["groups": "[{ \"name\": \"e\", \"members\": { \"east\": 1 }, \"voters\": 3 }]"],
-        "voters are counted in \"members\"", #line
+        "set the number of voters in \"members\"", #line
       ),
       (
         [
@@ -142,7 +153,7 @@ final class SchemaTests: XCTestCase {
         "write { \"preset\": \"karmada-pull\" }", #line
       ),
       (
-        ["groups": "{}"], "\"groups\" must be a list of groups, not an object",
+        ["groups": "{}"], "\"groups\" must be a list of clusters, not an object",
         "write [{ ... }]", #line
       ),
       (
@@ -150,7 +161,7 @@ final class SchemaTests: XCTestCase {
         "write [\"east\"]", #line
       ),
       (
-        ["groups": "[\"etcd\"]"], "an element of \"groups\" must be a group, not a string", "",
+        ["groups": "[\"etcd\"]"], "an element of \"groups\" must be a cluster, not a string", "",
         #line
       ),
     ]

@@ -105,11 +105,11 @@ final class StepTests: XCTestCase {
     }
     XCTAssertEqual([new.allowed, [new.clusters ?? 0]], [[2], [1]], "the rest stays")
     let mistakes = [
-      (drain.replacingOccurrences(of: "one", with: "hub"), "hubPull", "the hub itself"),
-      (drain, "peerWatch", "without a hub"),
-      ("\"do\": \"changePlacement\"", "hubPull", "nothing changes"),
+      (drain.replacingOccurrences(of: "one", with: "hub"), "hubPull", "the hub cannot be drained"),
+      (drain, "peerWatch", "needs a federation with a hub"),
+      ("\"do\": \"changePlacement\"", "hubPull", "does not change the placement"),
       (
-        move.replacingOccurrences(of: "]", with: "], \"clusters\": 2"), "hubPull", "only 1 clusters"
+        move.replacingOccurrences(of: "]", with: "], \"clusters\": 2"), "hubPull", "allows only 1"
       ),
     ]
     for (step, strategy, text) in mistakes {
@@ -153,13 +153,13 @@ final class StepTests: XCTestCase {
          { "id": "b", "when": { "afterStep": "a" }, "do": "restart" }]
         """
       ]))
-    XCTAssertTrue(Diagnostic.render(result.diagnostics, of: "x").contains("in a circle"))
+    XCTAssertTrue(Diagnostic.render(result.diagnostics, of: "x").contains("form a cycle"))
   }
 
   func testMistakesAreToldAsForFaults() throws {
     let rows: [(step: String, code: DiagnosticCode, says: String, line: UInt)] = [
       ("\"at\": \"1s\", \"do\": \"replace\"", .unknownChoice, "replaceMember", #line),
-      ("\"at\": \"1s\", \"kind\": \"restart\"", .unknownKey, "is \"do\"", #line),
+      ("\"at\": \"1s\", \"kind\": \"restart\"", .unknownKey, "with \"do\"", #line),
       ("\"do\": \"restart\"", .missingKey, "needs \"at\" or \"when\"", #line),
       (
         "\"at\": \"1s\", \"when\": { \"leaderElected\": 1 }, \"do\": \"restart\"",
@@ -175,7 +175,7 @@ final class StepTests: XCTestCase {
       ),
       (
         "\"at\": \"1s\", \"do\": \"removeMember\", \"target\": \"west\"", .unknownMember,
-        "one member", #line
+        "a single member", #line
       ),
       (
         "\"at\": \"1s\", \"do\": \"addLearner\", \"region\": \"wset\"", .unknownRegion,

@@ -14,8 +14,8 @@ final class WarningTests: XCTestCase {
   func testEvenVotersAndShortElectionTimeoutsAreWarnedOf() {
     let rows: [(members: String, labels: [String], line: UInt)] = [
       ("{ \"east\": 1 }", [], #line), ("{ \"east\": 3 }", [], #line),
-      ("{ \"east\": 2 }", ["2 voters survive 0 failures, as 1 would"], #line),
-      ("{ \"east\": 2, \"west\": 2 }", ["4 voters survive 1 failure, as 3 would"], #line),
+      ("{ \"east\": 2 }", ["2 voters tolerate 0 failures, the same as 1"], #line),
+      ("{ \"east\": 2, \"west\": 2 }", ["4 voters tolerate 1 failure, the same as 3"], #line),
     ]
     for row in rows {
       XCTAssertEqual(
@@ -74,14 +74,15 @@ final class WarningTests: XCTestCase {
     let crash = "\"kind\": \"crash\", \"target\": \"etcd"
     let rows: [(faults: String, labels: [String], line: UInt)] = [
       ("{ \"at\": \"1s\", \(west) }", [], #line),
-      ("{ \"at\": \"1s\", \(east) }", ["1 of 3 voters left, a quorum is 2"], #line),
+      ("{ \"at\": \"1s\", \(east) }", ["1 of 3 voters available, but a quorum needs 2"], #line),
       (
-        "{ \"when\": { \"leaderElected\": 2 }, \(east) }", ["1 of 3 voters left, a quorum is 2"],
+        "{ \"when\": { \"leaderElected\": 2 }, \(east) }",
+        ["1 of 3 voters available, but a quorum needs 2"],
         #line
       ),
       (
         "{ \"at\": \"1s\", \(crash)/east-a\" }, { \"at\": \"2s\", \(crash)/west-a\" }",
-        ["1 of 3 voters left, a quorum is 2"], #line
+        ["1 of 3 voters available, but a quorum needs 2"], #line
       ),
       (
         """
@@ -92,14 +93,14 @@ final class WarningTests: XCTestCase {
       ("{ \"at\": \"1s\", \(crash)/leader\" }", [], #line),
       (
         "{ \"at\": \"1s\", \(crash)/leader\" }, { \"at\": \"2s\", \(west) }",
-        ["1 of 3 voters left, a quorum is 2"], #line
+        ["1 of 3 voters available, but a quorum needs 2"], #line
       ),
       ("{ \"at\": \"1s\", \"kind\": \"partition\", \"isolate\": \"west\" }", [], #line),
       (
         """
         { "at": "1s", "kind": "partition", "isolate": "west" },
         { "at": "1s", "kind": "partition", "from": "etcd/east-a", "to": "etcd/east-b" }
-        """, ["1 of 3 voters left, a quorum is 2"], #line
+        """, ["1 of 3 voters available, but a quorum needs 2"], #line
       ),
       ("{ \"at\": \"99s\", \(east) }", [], #line),
     ]
@@ -143,6 +144,7 @@ final class WarningTests: XCTestCase {
 
     let plan = try readPlan(group("\"members\": { \"east\": 2 }"))
     XCTAssertEqual(
-      plan.warnings, ["an even number of voters (2 voters survive 0 failures, as 1 would)"])
+      plan.warnings,
+      ["the cluster has an even number of voters (2 voters tolerate 0 failures, the same as 1)"])
   }
 }

@@ -41,11 +41,13 @@ extension JSONNumber {
     let bytes = Array(text.utf8)
     let numeral = JSONNumeral(bytes, from: 0)
     if numeral.fraction?.isEmpty == true { return .failure(malformed(text, numeral)) }
-    if isInfiniteOrNone(text) { return .failure(.malformed("\(text) is no number")) }
+    if isInfiniteOrNone(text) { return .failure(.malformed("\(text) is not a valid JSON number")) }
     if numeral.whole.isEmpty {
-      return .failure(.malformed("a number starts with a digit or '-'"))
+      return .failure(.malformed("a number must start with a digit or '-'"))
     }
-    if numeral.hasLeadingZero { return .failure(.malformed("a number has no leading zeros")) }
+    if numeral.hasLeadingZero {
+      return .failure(.malformed("a number must not have leading zeros"))
+    }
     if numeral.exponent?.isEmpty == true || numeral.end < bytes.count {
       return .failure(malformed(text, numeral))
     }
@@ -88,10 +90,10 @@ extension JSONNumber {
     if size == 0 { return .success(number) }
     if digits.count + exponent > 308 { return .failure(.tooLarge("the number is too large")) }
     if digits.count + exponent < -300 {
-      return .failure(.tooLarge("the number is too small to differ from 0"))
+      return .failure(.tooLarge("the number is too close to 0 to be represented"))
     }
     if digits.count + exponent > 16 || number.isBeyondExactIntegers {
-      return .failure(.tooLarge("the number lies beyond 2^53, where digits are lost"))
+      return .failure(.tooLarge("the number exceeds 2^53 and would lose precision"))
     }
     if digits.count > mostDigits {
       return .failure(.tooLarge("the number has more than \(mostDigits) significant digits"))

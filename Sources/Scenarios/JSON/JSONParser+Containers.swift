@@ -16,12 +16,12 @@ extension JSONParser {
       }
       let first = known[key]
       if isStrict, first != nil {
-        refuse("the key \"\(key)\" stands here twice", from: keySpan.start)
+        refuse("duplicate key \"\(key)\"", from: keySpan.start)
       }
       let value = try valueOfKey(keySpan)
       if let first {
         report(
-          .duplicateKey, "key \(quoted(key)) stands twice in this object",
+          .duplicateKey, "key \(quoted(key)) appears twice in this object",
           at: keySpan.start..<keySpan.end, related: [(members[first].keySpan, "first here")])
       } else {
         known[key] = members.count

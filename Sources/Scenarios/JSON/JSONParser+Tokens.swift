@@ -93,11 +93,12 @@ extension JSONParser {
       report(.numberTooLarge, why, at: start..<offset)
     case .failure(.quantity):
       report(
-        .badNumber, "a quantity with a unit is a string", at: start..<offset,
+        .badNumber, "a quantity with a unit must be a string", at: start..<offset,
         help: "write \(quoted(text)), with double quotes")
       return node(.string(text), from: start)
     case .failure(.malformed(let why)):
-      report(.badNumber, why, at: start..<offset, help: "JSON writes numbers like 12, -0.5 or 1e3")
+      report(
+        .badNumber, why, at: start..<offset, help: "valid JSON numbers look like 12, -0.5 or 1e3")
     }
     return node(.invalid, from: start)
   }
@@ -163,7 +164,7 @@ extension JSONParser {
     report(
       .unterminated, "this string is not closed on its line", at: start..<offset,
       help: "close it with a double quote; write a line break as \\n",
-      brief: isAtEnd ? "the text does not end" : "a text must end on its line",
+      brief: isAtEnd ? "unterminated string" : "line break or control character in a string",
       from: isAtEnd ? start : offset)
     return nil
   }
@@ -174,14 +175,15 @@ extension JSONParser {
     let hint = bytes[offset] == UInt8(ascii: "\t") ? "write \\t" : ""
     report(
       .badString, "control character \(describedByte) in a string", at: byteRange, help: hint,
-      brief: "a text must end on its line")
+      brief: "line break or control character in a string")
   }
 
   private mutating func escape(into content: inout [UInt8]) {
     let start = offset
     guard let byte = byte(after: offset), byte >= 0x20 else {
       if isStrict {
-        refuse(start + 1 < bytes.count ? "no such escape" : "the text does not end", from: start)
+        refuse(
+          start + 1 < bytes.count ? "invalid escape sequence" : "unterminated string", from: start)
       }
       offset += 1
       return
@@ -197,8 +199,10 @@ extension JSONParser {
     case UInt8(ascii: "u"): content += unicodeEscape(from: start)
     default:
       report(
-        .badString, "\(quoted("\\" + String(Character(Unicode.Scalar(byte))))) is no escape",
-        at: start..<offset, help: "a backslash itself is written \\\\", brief: "no such escape",
+        .badString,
+        "\(quoted("\\" + String(Character(Unicode.Scalar(byte))))) is not a valid escape sequence",
+        at: start..<offset, help: "write a literal backslash as \\\\",
+        brief: "invalid escape sequence",
         from: start)
     }
   }
@@ -211,7 +215,7 @@ extension JSONParser {
       return []
     }
     var value = UInt32(first)
-    var brief = "half of a surrogate pair"
+    var brief = "unpaired UTF-16 surrogate"
     if 0xD800..<0xDC00 ~= first, offset + 1 < bytes.count, bytes[offset] == UInt8(ascii: "\\"),
       bytes[offset + 1] == UInt8(ascii: "u")
     {
@@ -227,8 +231,8 @@ extension JSONParser {
     }
     guard let scalar = Unicode.Scalar(value) else {
       report(
-        .badString, "half a surrogate pair", at: start..<offset,
-        help: "characters beyond U+FFFF take two escapes, or are written as they are",
+        .badString, "unpaired UTF-16 surrogate", at: start..<offset,
+        help: "write a character above U+FFFF directly, or as a pair of \\u escapes",
         brief: brief, from: start)
       return [0xEF, 0xBF, 0xBD]
     }

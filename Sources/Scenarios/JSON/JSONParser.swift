@@ -86,7 +86,7 @@ package struct JSONParser {
       report(
         .notUTF8, "the file is not UTF-8 text", at: bad,
         label: "byte 0x" + String(bytes[bad.lowerBound], radix: 16, uppercase: true),
-        help: "save it again with the encoding UTF-8")
+        help: "save it with UTF-8 encoding")
       return false
     }
     return true
@@ -105,14 +105,14 @@ package struct JSONParser {
     try skipSpace()
     guard offset < bytes.count else {
       report(
-        .noValue, bytes.isEmpty ? "the file is empty" : "the file holds no value",
+        .noValue, bytes.isEmpty ? "the file is empty" : "the file contains no JSON value",
         at: offset..<offset, brief: "the file ends where a value is expected")
       throw Stop()
     }
     if !isStrict, let language = otherLanguage {
       // Markdown has no data to convert.
       if language == "Markdown" {
-        report(.noValue, "this is a text in Markdown, and no scenario", at: byteRange)
+        report(.noValue, "this looks like Markdown, not a scenario", at: byteRange)
       } else {
         report(.otherLanguage, "this looks like \(language)", at: byteRange)
       }
@@ -123,8 +123,8 @@ package struct JSONParser {
     if offset < bytes.count {
       fail(
         "expected the end of the file after this value", at: offset..<offset + 1,
-        help: bytes[offset] == UInt8(ascii: ":") ? "the whole file stands in braces: { ... }" : "",
-        brief: "nothing may follow the document")
+        help: bytes[offset] == UInt8(ascii: ":") ? "enclose the whole file in braces: { ... }" : "",
+        brief: "unexpected text after the JSON document")
     }
     return root
   }
@@ -151,7 +151,7 @@ package struct JSONParser {
   mutating func value() throws(Stop) -> JSONNode {
     valueCount += 1
     guard valueCount <= Self.valueLimit || isStrict else {
-      report(.inputTooLarge, "the file holds more than \(Self.valueLimit) values", at: byteRange)
+      report(.inputTooLarge, "the file contains more than \(Self.valueLimit) values", at: byteRange)
       throw Stop()
     }
     let start = offset
@@ -209,7 +209,7 @@ package struct JSONParser {
     let text = String(decoding: bytes[range], as: UTF8.self)
     if JSONNumber.isInfiniteOrNone(text) {
       report(
-        .syntax, "\(text) is no number", at: range, help: "a number is needed here",
+        .syntax, "\(text) is not a valid JSON number", at: range, help: "use a finite number",
         brief: "a value is expected", from: start)
       return node(.invalid, from: start)
     }

@@ -10,8 +10,8 @@ public enum RegionLookupError: Error, Sendable, Hashable {
   /// The problem, as a sentence without a full stop.
   public var message: String {
     switch self {
-    case .noProvider: "a catalogued region is written provider:name, such as aws:us-east-1"
-    case .unknownProvider(let name, _): "the catalogue has no provider \"\(name)\""
+    case .noProvider: "a catalog region has the form provider:name, such as aws:us-east-1"
+    case .unknownProvider(let name, _): "unknown cloud provider \"\(name)\""
     case .unknownRegion(let name, let provider, _): "\(provider.title) has no region \"\(name)\""
     }
   }

@@ -19,8 +19,9 @@ enum OtherFile {
         return nil
       }
     } else if first != UInt8(ascii: "{"), first != UInt8(ascii: "["),
-      (try? RoundTripMatrix(csv: bytes)) != nil
+      let matrix = try? RoundTripMatrix(csv: bytes), matrix.names.count > 1
     {
+      // Any line with one comma, such as YAML's "regions: [a, b]", is a matrix of one region.
       self = .matrix
     } else {
       return nil
@@ -32,14 +33,14 @@ enum OtherFile {
     let file = name == "-" ? "FILE" : harmless(name)
     let (message, help) =
       switch self {
-      case .scenario: ("this is a scenario", "fedsim run \(file)")
+      case .scenario: ("this is a scenario, not a measurement of a cluster", "fedsim run \(file)")
       case .measurement:
-        ("this is a measurement of a cluster, no scenario", "fedsim calibrate \(file)")
-      case .result: ("this is a saved result, no scenario", "fedsim compare \(file) OTHER")
+        ("this is a measurement of a cluster, not a scenario", "fedsim calibrate \(file)")
+      case .result: ("this is a saved result, not a scenario", "fedsim compare \(file) OTHER")
       case .matrix:
         (
-          "this is a matrix of round trips, no scenario",
-          "a scenario names it: \"matrix\": \(quoted(file))"
+          "this is a matrix of round-trip times, not a scenario",
+          "refer to it from a scenario: \"matrix\": \(quoted(file))"
         )
       }
     return Finding(

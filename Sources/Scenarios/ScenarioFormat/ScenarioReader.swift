@@ -99,7 +99,7 @@ private struct Reading {
     guard let node = root["format"], let format = node.string else { return true }
     if format == ScenarioSchema.format { return true }
     findings.add(
-      .unknownFormat, "format \(quoted(format)) is not known to this version of fedsim",
+      .unknownFormat, "format \(quoted(format)) is not supported by this version of fedsim",
       at: node.span, label: "this version reads \(quoted(ScenarioSchema.format))")
     return false
   }

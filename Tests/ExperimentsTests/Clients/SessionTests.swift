@@ -65,7 +65,7 @@ final class SessionTests: XCTestCase {
 
   func testMistakes() {
     for (load, says) in [
-      (#""operation": "put", "session": "wait""#, "these read nothing"),
+      (#""operation": "put", "session": "wait""#, "has no get operations"),
       (#""operation": "serializableGet", "session": "never""#, "askOwner"),
     ] {
       let text = """

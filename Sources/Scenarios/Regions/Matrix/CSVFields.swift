@@ -63,8 +63,8 @@ extension CSVText.Line {
         let end = bytes[first...].firstIndex(of: separator) ?? bytes.endIndex
         if let quote = bytes[first..<end].firstIndex(of: UInt8(ascii: "\"")) {
           throw StrayQuote(
-            index: quote, message: "a quote inside a field that does not begin with one",
-            expected: "the whole field in quotes, and quotes in it doubled")
+            index: quote, message: "an unquoted field contains a quote",
+            expected: "quotes around the whole field, with each inner quote doubled")
         }
         fields.append(Field(text: trimmed(bytes[first..<end]), index: first))
         next = end + 1
@@ -90,7 +90,7 @@ extension CSVText.Line {
       let end = skippingBlanks(from: next, before: separator)
       guard end == bytes.endIndex || bytes[end] == separator else {
         throw StrayQuote(
-          index: end, message: "text after the closing quote of a field",
+          index: end, message: "there is text after the closing quote of a field",
           expected: "the end of the field, or a doubled quote")
       }
       return (Field(text: trimmed(text[...]), index: first), end)

@@ -34,16 +34,20 @@ struct CSVText {
     self.start = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
     guard bytes.count <= CSVText.maximumSize else {
       let size = "\(bytes.count) bytes"
-      throw refusal(at: 0, "the text has \(size)", "at most \(CSVText.maximumSize) bytes")
+      throw refusal(at: 0, "the file has \(size)", "at most \(CSVText.maximumSize) bytes")
     }
     if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
-      throw refusal(at: 0, "the text is in UTF-16", "UTF-8, as \"CSV UTF-8\" saves it")
+      throw refusal(at: 0, "the file is encoded in UTF-16", "UTF-8 (save it as \"CSV UTF-8\")")
     }
     if bytes.starts(with: Array("PK\u{3}\u{4}".utf8)) {
-      throw refusal(at: 0, "this is a workbook, not text", "the sheet, saved as \"CSV UTF-8\"")
+      throw refusal(
+        at: 0, "this is a spreadsheet workbook, not a CSV file", "the sheet, saved as \"CSV UTF-8\""
+      )
     }
     if let index = bytes.firstIndex(where: CSVText.isControl) {
-      throw refusal(at: index, "byte \(bytes[index]) is not text", "comma-separated values")
+      throw refusal(
+        at: index, "the file contains a control character (byte \(bytes[index]))",
+        "comma-separated values")
     }
     do throws(UTF8.ValidationError) {
       _ = try UTF8Span(validating: bytes.span)

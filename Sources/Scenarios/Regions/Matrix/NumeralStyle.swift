@@ -28,7 +28,7 @@ struct NumeralStyle {
     if numeral.mayBeGrouped && !isTrusted(numeral.decimalSign) {
       let digits = String(plain.filter { $0 != "." })
       throw RoundTripCell.Refusal(
-        message: "\(quoted(text)) can be \(digits) or a little over \(plain.prefix { $0 != "." })",
+        message: "\(quoted(text)) is ambiguous: it could mean \(digits) or \(plain)",
         expected: "\(digits)ms or \(digits)us")
     }
     return plain + (numeral.unit.isEmpty ? unit : numeral.unit)

@@ -61,7 +61,7 @@ enum RoundTripCell {
     if text.hasPrefix("-"), (try? parse(String(text.dropFirst()))) != nil {
       return Refusal(message: "\(quoted(text)) is negative")
     }
-    return Refusal(message: "\(quoted(text)) is not a round trip")
+    return Refusal(message: "\(quoted(text)) is not a valid round-trip time")
   }
 }
 

@@ -13,7 +13,7 @@ struct RoundTripMatrixReader {
 
   /// The forms that would be right where a row is none.
   static let forms =
-    "a table with the regions in its first row and column, or a list headed from,to,rtt"
+    "a table with the regions in its first row and column, or a list with the header from,to,rtt"
 
   private let names: RegionSpelling
   private var problems: [RoundTripMatrixError.Problem] = []
@@ -53,7 +53,7 @@ struct RoundTripMatrixReader {
   private mutating func read(_ text: CSVText) {
     guard let layout = MatrixLayout(of: text, names) else {
       let empty = Line(number: 1, bytes: [])
-      return report(empty, 0, "there is nothing in the text", expected: "a row of region names")
+      return report(empty, 0, "the file is empty", expected: "a row of region names")
     }
     self.layout = layout
     let first = layout.header.number + 1
@@ -149,7 +149,7 @@ struct RoundTripMatrixReader {
       report(line, field.index, "this name is too long", expected: "at most 200 bytes")
     } else if index(of: field.text) != nil {
       report(
-        line, field.index, "\(quoted(field.text)) heads two columns",
+        line, field.index, "\(quoted(field.text)) is the header of two columns",
         expected: "each region once")
     } else {
       add(field.text)
@@ -172,8 +172,8 @@ struct RoundTripMatrixReader {
     for (column, field) in fields.dropFirst().enumerated() where !isFull && !field.isBlank {
       guard column < regions.count else {
         return report(
-          line, field.index, "a value beyond the last column",
-          expected: "\(regions.count) values, as many as the first row names regions")
+          line, field.index, "this value is beyond the last column",
+          expected: "\(regions.count) values, one for each region in the first row")
       }
       cells[row * regions.count + column] = cell(field, in: line, isDiagonal: row == column)
     }
@@ -187,7 +187,7 @@ struct RoundTripMatrixReader {
   /// The region whose row this is, if it has none yet.
   private mutating func row(named field: Line.Field, in line: Line) -> Int? {
     guard !field.text.isEmpty else {
-      report(line, field.index, "this row has no name", expected: "a region of the first row")
+      report(line, field.index, "this row has no name", expected: "a region from the first row")
       return nil
     }
     guard let row = index(of: field.text) else {
@@ -198,7 +198,7 @@ struct RoundTripMatrixReader {
     }
     if let earlier = rowLines[row] {
       report(
-        line, field.index, "\(quoted(field.text)) has a row already, on line \(earlier)",
+        line, field.index, "\(quoted(field.text)) already has a row, on line \(earlier)",
         expected: "one row for each region")
       return nil
     }
@@ -213,14 +213,14 @@ struct RoundTripMatrixReader {
     else {
       return report(
         line, line.bytes.startIndex, "this row lacks a region or the round trip",
-        expected: "two regions and a round trip, as the first row says")
+        expected: "two regions and a round-trip time, in the columns that the header names")
     }
     // Not measured, and so as good as not listed.
     if fields[columns.roundTrip].isBlank { return }
     if case .given = cells[from * regions.count + to] {
       return report(
         line, line.bytes.startIndex,
-        "the round trip from \(quoted(regions[from])) to \(quoted(regions[to])) stands twice",
+        "the round trip from \(quoted(regions[from])) to \(quoted(regions[to])) is listed twice",
         expected: "one row for each pair, or one for each direction")
     }
     cells[from * regions.count + to] = cell(
@@ -234,7 +234,9 @@ struct RoundTripMatrixReader {
       let duration = try RoundTripCell.parse(try numerals.plain(field.text))
       if duration > .zero { return .given(duration) }
       if isDiagonal { return .blank }
-      report(line, field.index, "a round trip of 0 between two regions", expected: "more than 0")
+      report(
+        line, field.index, "the round-trip time between two different regions is 0",
+        expected: "more than 0")
     } catch {
       report(line, field.index, error.message, expected: error.expected)
     }
@@ -270,8 +272,9 @@ struct RoundTripMatrixReader {
       for column in missing where column > row && rowLines[column] != nil && !isFull {
         report(
           Line(number: line, bytes: []), 0,
-          "no round trip between \(quoted(regions[row])) and \(quoted(regions[column]))",
-          expected: "one in either direction")
+          "there is no round-trip time between \(quoted(regions[row])) and "
+            + "\(quoted(regions[column]))",
+          expected: "a value for at least one direction")
       }
     }
   }

@@ -13,8 +13,8 @@ extension DiskProfile {
       (999_000, 15_800_000), (1_000_000, 40_000_000),
     ],
     basis: """
-      p50, p95, p99 and p99.9 of etcd's WAL fsync over the CI runs of OpenShift on three clouds, \
-      2025-11 (openshift/release#71239); the two ends are filled in
+      p50, p95, p99 and p99.9 are etcd's WAL fsync latency in OpenShift's CI runs on three clouds \
+      (2025-11, openshift/release#71239). The minimum and maximum are assumed.
       """)
 
   /// One SSD, with every quantile that fio printed.
@@ -27,17 +27,18 @@ extension DiskProfile {
       (1_000_000, 15_800_000),
     ],
     basis: """
-      a whole fio run of 2300-byte writes with fdatasync, published by IBM in 2019 (Using Fio to \
-      tell whether your storage is fast enough for etcd); the machine is not named
+      All percentiles come from one fio run of 2300-byte writes with fdatasync on an unnamed \
+      machine (IBM, 2019, "Using Fio to tell whether your storage is fast enough for etcd").
       """)
 
   /// A persistent SSD of Google Compute Engine.
   public static let gcePersistentSSD2017 = DiskProfile(
     "gce-pd-ssd-2017",
     fsync: [(0, 500_000), (500_000, 600_000), (990_000, 1_500_000), (1_000_000, 5_000_000)],
-    basis:
-      "only a typical 0.6 ms for 256 bytes is published (etcd-io/etcd#7156); the tail is assumed"
-  )
+    basis: """
+      The only published figure is a typical 0.6 ms for 256-byte writes (etcd-io/etcd#7156). The \
+      tail is assumed.
+      """)
 
   /// An SSD of AWS under etcd.
   public static let awsSSD2020 = DiskProfile(
@@ -47,8 +48,8 @@ extension DiskProfile {
       (1_000_000, 30_000_000),
     ],
     basis: """
-      published is only that most fsyncs and backend commits took 2 to 4 ms \
-      (etcd-io/etcd#12232); the rest is assumed
+      The only published figure is that most fsyncs and backend commits took 2 to 4 ms \
+      (etcd-io/etcd#12232). The rest of the distribution is assumed.
       """)
 
   /// The fastest network disk of AWS.
@@ -59,8 +60,9 @@ extension DiskProfile {
       (999_000, 2_000_000), (1_000_000, 10_000_000),
     ],
     basis: """
-      the EBS user guide (ebs-optimization) gives a mean under 0.5 ms at 16 KiB, and operations \
-      over 0.8 ms ten times rarer than on general-purpose disks; the shape is assumed
+      The EBS user guide (ebs-optimization) states a mean under 0.5 ms for 16 KiB operations, and \
+      a tenth as many operations over 0.8 ms as on general-purpose volumes. The distribution is \
+      assumed.
       """)
 
   /// The general-purpose network disk of AWS.
@@ -71,8 +73,8 @@ extension DiskProfile {
       (999_000, 15_000_000), (1_000_000, 60_000_000),
     ],
     basis: """
-      AWS gives single-digit milliseconds, and nine tenths of the provisioned rate for 99 % of \
-      the time; the shape is assumed, in keeping with cloud-ssd-fleet
+      AWS states single-digit millisecond latency, and at least 90% of the provisioned \
+      performance 99% of the time. The distribution is assumed to resemble cloud-ssd-fleet.
       """)
 
   /// A local SSD whose write cache survives a loss of power; without that, these are too short.
@@ -83,8 +85,8 @@ extension DiskProfile {
       (999_000, 2_000_000), (1_000_000, 10_000_000),
     ],
     basis: """
-      about 0.1 ms for a fast SSD (Raft thesis, chapter on performance); the tail is assumed, and \
-      the device must protect its cache against a loss of power
+      The Raft thesis (chapter on performance) gives about 0.1 ms for a fast SSD. The tail is \
+      assumed. These latencies require a device with power-loss protection.
       """)
 
   /// A rotating disk that other work shares.
@@ -95,8 +97,8 @@ extension DiskProfile {
       (999_900, 128_000_000), (1_000_000, 256_000_000),
     ],
     basis: """
-      the buckets of etcd_disk_wal_fsync_duration_seconds in etcd-io/etcd#10273: of 57,035 \
-      fsyncs 132 within 16 ms, 47,595 within 32, 56,418 within 64, 57,029 within 128, 57,033 \
-      within 256, and 2 between 4 and 8 s
+      Taken from the etcd_disk_wal_fsync_duration_seconds histogram in etcd-io/etcd#10273. Of \
+      57,035 fsyncs, 132 finished within 16 ms, 47,595 within 32 ms, 56,418 within 64 ms, 57,029 \
+      within 128 ms and 57,033 within 256 ms; 2 took 4 to 8 s.
       """)
 }

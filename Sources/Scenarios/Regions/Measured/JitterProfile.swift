@@ -17,8 +17,9 @@ public struct JitterProfile: Sendable, Hashable {
       (950_000, 1_132_000), (990_000, 1_356_000), (999_000, 2_660_000), (1_000_000, 4_300_000),
     ]),
     basis: """
-      5 % to 99.9 % from the pings of github.com/solarkennedy/cloud-zone-analysis, 2020-04 \
-      (samples over the median of their pair); the ends are rounded from the least and largest
+      Jitter between zones. p5 to p99.9 come from the pings in \
+      github.com/solarkennedy/cloud-zone-analysis (2020-04), each divided by the median of its \
+      zone pair. The minimum and maximum are rounded.
       """)
 
   /// Between regions: the spread of a month of round trips about its median.
@@ -29,9 +30,9 @@ public struct JitterProfile: Sendable, Hashable {
       (990_000, 1_153_000), (999_000, 1_360_000), (1_000_000, 1_500_000),
     ]),
     basis: """
-      a proposal put together from two published spreads, not itself published: P95 over P50 of a \
-      month on 102 pairs of Azure (2026-07), and the deviation of ping runs between regions of \
-      AWS (2020) and Google Cloud (2019)
+      Jitter between regions. This is an estimate that combines two published figures: the ratio \
+      of p95 to p50 over one month for 102 Azure region pairs (2026-07), and the deviation of \
+      pings between regions of AWS (2020) and Google Cloud (2019).
       """)
 
   /// Every profile, in order of name.

@@ -9,8 +9,8 @@ enum CrossCloudTable {
 
   static let estimatorProvenance = Provenance(
     source: """
-      4.0 ms and 1.8 times light in fibre over the great circle, fitted to the 96 measured pairs \
-      of Google Cloud and AWS
+      4.0 ms plus 1.8 times the round trip of light in fiber over the great-circle distance, \
+      fitted to 96 measured pairs of Google Cloud and AWS regions
       """,
     date: "2023")
 

@@ -8,10 +8,10 @@ extension ProviderTable {
     provider: .aws,
     provenance: Provenance(
       source: """
-        cloudping.co: TCP exchanges from a function in one region to an endpoint in the other; \
-        kept in github.com/oaustegard/oaustegard.github.io web-utilities/aws-ping-p50-1y.json
+        cloudping.co: TCP round trips from a function in one region to an endpoint in the other; \
+        archived in github.com/oaustegard/oaustegard.github.io web-utilities/aws-ping-p50-1y.json
         """,
-      date: "the year to 2025-05-29"),
+      date: "the year ending 2025-05-29"),
     interZoneProvenance: Provenance(
       source: "github.com/solarkennedy/cloud-zone-analysis: 50 pings per ordered pair of zones",
       date: "2020-04"),

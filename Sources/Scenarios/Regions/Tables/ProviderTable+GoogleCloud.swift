@@ -8,12 +8,12 @@ extension ProviderTable {
     provider: .gcp,
     provenance: Provenance(
       source: """
-        Google Cloud performance dashboard, median over all projects; kept in \
+        Google Cloud performance dashboard, median over all projects; archived in \
         github.com/ubc-cirrus-lab/caribou commit 84ed945b
         """,
       date: "4 hours on 2023-11-27"),
     interZoneProvenance: Provenance(
-      source: "the dashboard's median within the region, and 0.5 ms",
+      source: "the dashboard's median within the region, but at least 0.5 ms",
       date: "2023-11-27"),
     intraZone: IntraZone(
       range: 240...340,

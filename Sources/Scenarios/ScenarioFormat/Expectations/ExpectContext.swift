@@ -60,32 +60,34 @@ struct ExpectContext {
     let federationOnly = "there is no federation"
     switch metric {
     case .writeLatency, .writeRate:
-      return operations.contains(where: \.isWrite) ? nil : "no load writes"
+      return operations.contains(where: \.isWrite) ? nil : "no load has write operations"
     case .readLatency:
-      return operations.contains(where: \.isLinearizableRead) ? nil : "no load has linearizableGet"
+      return operations.contains(where: \.isLinearizableRead)
+        ? nil : "no load has linearizable reads"
     case .staleReadLatency:
-      return operations.contains(where: \.isSerializableRead) ? nil : "no load has serializableGet"
+      return operations.contains(where: \.isSerializableRead)
+        ? nil : "no load has serializable reads"
     case .resolveLatency, .resolveWrong, .resolveLocalRatio:
-      return operations.contains(.resolve) ? nil : "no load has resolve"
+      return operations.contains(.resolve) ? nil : "no load uses \"resolve\""
     case .callLatency, .callsToDead, .callsToDeadFor:
-      return operations.contains(.call) ? nil : "no load has call"
+      return operations.contains(.call) ? nil : "no load uses \"call\""
     case .updateLatency, .conflicts:
-      return operations.contains(.update) ? nil : "no load has update"
+      return operations.contains(.update) ? nil : "no load uses \"update\""
     case .keepAliveLatency, .leasesGranted, .leasesLost, .leaseKeysExpired,
       .leaseExpiry, .leaseOverdue, .leasesPending:
-      return operations.contains(.lease) ? nil : "no load has lease"
+      return operations.contains(.lease) ? nil : "no load uses \"lease\""
     case .watchDelay, .watchCommitDelay, .watchEvents, .watchRelists, .watchRelistTime,
       .watchResumes, .watchProgress, .watchEventsPending:
-      return operations.contains(.watch) ? nil : "no load has watch"
+      return operations.contains(.watch) ? nil : "no load uses \"watch\""
     case .staleness, .staleReadRatio, .versionsBehind:
       let reads = operations.contains { $0.isLinearizableRead || $0.isSerializableRead }
-      return reads || hasFederation ? nil : "no load reads, and there is no federation"
+      return reads || hasFederation ? nil : "no load has reads, and there is no federation"
     case .syncLag, .failover, .doubleRun, .deletion, .backlog, .federationUnseen,
       .federationResyncs, .lagShare, .changesMade, .changesDelivered, .changesLost,
       .changesPending, .deletionsPending:
       return hasFederation ? nil : federationOnly
-    case .behindSession: return hasSession ? nil : "no load has a session"
-    case .drift: return hasHandEdits ? nil : "no load changes copies by hand"
+    case .behindSession: return hasSession ? nil : "no load sets \"session\""
+    case .drift: return hasHandEdits ? nil : "no load sets \"manualEdit\""
     case .convergence:
       if !hasFederation { return federationOnly }
       return hasFault ? nil : "there is no fault to recover from"
@@ -93,7 +95,7 @@ struct ExpectContext {
       return steps.isEmpty ? "there are no steps" : nil
     case .lostWrites, .lostSpan, .downtime:
       return steps.contains(where: \.isRecovery)
-        ? nil : "no step is a restoreSnapshot or forceNewCluster"
+        ? nil : "there is no restoreSnapshot or forceNewCluster step"
     default:
       guard metric.rawValue.hasPrefix("client.") else { return nil }
       return hasLoad ? nil : "there is no load"

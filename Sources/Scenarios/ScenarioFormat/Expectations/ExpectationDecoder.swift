@@ -11,7 +11,7 @@ struct ExpectationDecoder {
   mutating func rule(_ view: ObjectView, line: Int, column: Int) -> ExpectRule? {
     let before = findings.errorCount
     let level: ExpectRule.Level = view.choice("level") ?? .error
-    let hold = hold(view.node("hold"))
+    let hold = hold(view.node("acrossSeeds"))
     let rule: ExpectRule?
     if let invariant = view.node("invariant") {
       rule = invariantRule(view, invariant)
@@ -27,23 +27,23 @@ struct ExpectationDecoder {
   }
 
   private mutating func invariantRule(_ view: ObjectView, _ node: JSONNode) -> ExpectRule? {
-    let kept = ["invariant", "level", "hold"]
+    let kept = ["invariant", "level", "acrossSeeds"]
     let excess = view.object.fields.first { !kept.contains($0.key) && view.node[$0.key] != nil }
     if let excess {
       findings.add(
-        .conflictingKeys, "\"\(excess.key)\" does not go with \"invariant\"",
-        at: view.caret(excess.key), related: [(node.caret, "a safety property")],
-        note: "an invariant is held or broken; it has no number")
+        .conflictingKeys, "\"\(excess.key)\" cannot be used with \"invariant\"",
+        at: view.caret(excess.key), related: [(node.caret, "\"invariant\" is given here")],
+        note: "an invariant either holds or is violated; it has no numeric value")
     }
     guard let name = node.string else { return nil }
     let known = ScenarioSchema.invariants.map(\.name)
     if !known.contains(name) {
       let near = nearestName(to: name, among: known)
       findings.add(
-        .withoutEffect, "no run watches an invariant called \(quoted(name))", at: node.span,
-        label: "never seen broken",
+        .withoutEffect, "unknown invariant \(quoted(name))", at: node.span,
+        label: "this expectation can never fail",
         help: near.map { "did you mean \(quoted($0))?" }
-          ?? "watched: \(known.joined(separator: ", "))")
+          ?? "invariants: \(known.joined(separator: ", "))")
     }
     return ExpectRule(subject: .invariant(name))
   }
@@ -96,8 +96,9 @@ struct ExpectationDecoder {
         found.statistic ?? (statistic.applies(to: found.metric.entry.kind) ? statistic : .value)
       if found.metric.entry.unit != metric.entry.unit {
         findings.add(
-          .badExpectation, "\(quoted(name)) is measured in another unit", at: node.span,
-          help: "set numbers of one kind against each other")
+          .badExpectation, "\(quoted(name)) has a different unit than the expectation's metric",
+          at: node.span,
+          help: "compare metrics that have the same unit")
       }
     }
     if view.node("stat") != nil {
@@ -109,8 +110,8 @@ struct ExpectationDecoder {
       operand.window == rule.window
     {
       findings.add(
-        .withoutEffect, "the number is set against itself", at: view.node.span.opening,
-        help: "\"against\" needs another \"where\", \"during\", \"stat\" or \"metric\"")
+        .withoutEffect, "the expectation compares a value with itself", at: view.node.span.opening,
+        help: "\"against\" needs a different \"where\", \"during\", \"stat\" or \"metric\"")
     }
     return operand
   }
@@ -123,8 +124,8 @@ struct ExpectationDecoder {
     if let found = MetricNames.find(name) { return found }
     let near = nearestName(to: name, among: MetricNames.all)
     findings.add(
-      .unknownMetric, "no metric is called \(quoted(name))", at: span,
-      help: near.map { "did you mean \(quoted($0))?" } ?? "\"fedsim list metrics\" lists them")
+      .unknownMetric, "unknown metric \(quoted(name))", at: span,
+      help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")
     return near.flatMap(MetricNames.find)
   }
 
@@ -135,20 +136,21 @@ struct ExpectationDecoder {
     let written = view.node("stat")
     if let tied, let written, written.string != tied.rawValue {
       findings.add(
-        .conflictingKeys, "the metric's name says \(tied.rawValue) already", at: written.caret)
+        .conflictingKeys, "the metric name already specifies the statistic \(tied.rawValue)",
+        at: written.caret)
     }
     let chosen: Statistic? = view.choice("stat") ?? tied
     guard let chosen else {
       if written != nil { return nil }
       if metric.entry.kind == .scalar { return .value }
       findings.add(
-        .missingKey, "\(quoted(metric.rawValue)) has many samples and needs \"stat\"",
+        .missingKey, "\(quoted(metric.rawValue)) is a distribution, so it needs \"stat\"",
         at: view.caret("metric"), help: "one of: \(names.joined(separator: ", "))")
       return nil
     }
     if chosen.applies(to: metric.entry.kind) { return chosen }
     findings.add(
-      .badStatistic, "\(quoted(metric.rawValue)) has no \(chosen.rawValue)",
+      .badStatistic, "\(quoted(metric.rawValue)) has no statistic \(quoted(chosen.rawValue))",
       at: written?.caret ?? view.caret("metric"), help: "one of: \(names.joined(separator: ", "))")
     return nil
   }
@@ -177,6 +179,12 @@ struct ExpectationDecoder {
   private mutating func labelValue(
     _ label: LabelName, _ value: String, at span: SourceSpan
   ) -> String? {
+    // Runs label a renamed step with its former name.
+    if label == .kind,
+      let step = ScenarioSchema.step.variants?.cases.first(where: { $0.value == value })
+    {
+      return step.formerValues.first ?? value
+    }
     guard context.isKnown else { return value }
     let known: [(name: String, full: String)]
     switch label {
@@ -191,7 +199,8 @@ struct ExpectationDecoder {
     let near = nearestName(to: value, among: known.map(\.name))
     let names = known.map(\.full).prefix(12).joined(separator: ", ")
     findings.add(
-      .badLabel, "no \(label.rawValue) is called \(quoted(value))", at: span, label: "unknown",
+      .badLabel, "the label \(quoted(label.rawValue)) has no value \(quoted(value))", at: span,
+      label: "unknown",
       help: near.map { "did you mean \(quoted($0))?" } ?? (names.isEmpty ? "" : "known: \(names)"))
     return nil
   }
@@ -210,8 +219,8 @@ struct ExpectationDecoder {
     let versus = view.node["versus"]
     if let versus, let against = view.node["against"] {
       findings.add(
-        .conflictingKeys, "either \"versus\" or \"against\"", at: against.caret,
-        related: [(versus.caret, "another scenario")])
+        .conflictingKeys, "use either \"versus\" or \"against\", not both", at: against.caret,
+        related: [(versus.caret, "\"versus\" is given here")])
       return nil
     }
     let isAgainst = view.node["against"] != nil
@@ -224,8 +233,10 @@ struct ExpectationDecoder {
       findings.add(
         .conflictingKeys,
         versus == nil
-          ? "\"\(key)\" needs \"versus\" or \"against\"" : "\"\(key)\" does not go with \"versus\"",
-        at: view.caret(key), help: versus == nil ? "" : "the ratio is judged: \"ratioBelow\": 0.5")
+          ? "\"\(key)\" needs \"versus\" or \"against\""
+          : "\"\(key)\" cannot be used with \"versus\"",
+        at: view.caret(key),
+        help: versus == nil ? "" : "use a ratio limit, such as \"ratioBelow\": 0.5")
       return nil
     }
     let written = keys.filter { view.node[$0.0] != nil }
@@ -233,7 +244,8 @@ struct ExpectationDecoder {
       let names = alternatives(keys.map { "\"\($0.0)\"" })
       findings.add(
         written.isEmpty ? .missingKey : .conflictingKeys,
-        written.isEmpty ? "an expectation needs a limit: \(names)" : "one limit an expectation",
+        written.isEmpty
+          ? "an expectation needs a limit: \(names)" : "an expectation can have only one limit",
         at: written.isEmpty ? view.node.span.opening : view.caret(written[1].0),
         help: written.isEmpty ? "" : "write a second expectation")
       return nil
@@ -255,9 +267,9 @@ struct ExpectationDecoder {
     if view.node("during") != nil, !metric.hasWindows {
       let some = Metric.allCases.filter(\.hasWindows).map(\.rawValue)
       findings.add(
-        .withoutEffect, "\(quoted(metric.rawValue)) is known for whole runs only",
-        at: view.caret("during"), label: "it will have no data",
-        help: "\"during\" goes with \(some.joined(separator: ", "))")
+        .withoutEffect, "\(quoted(metric.rawValue)) is measured only over the whole run",
+        at: view.caret("during"), label: "the expectation will have no data",
+        help: "\"during\" works with \(some.joined(separator: ", "))")
     }
     guard let node = view.node("during"), let values = node.elements, values.count == 2 else {
       return nil
@@ -267,12 +279,12 @@ struct ExpectationDecoder {
     else { return nil }
     guard from < to else {
       findings.add(
-        .badExpectation, "the stretch ends before it begins", at: values[1].span)
+        .badExpectation, "the end of the interval must be after its start", at: values[1].span)
       return nil
     }
     if let duration = context.duration, from >= duration {
       findings.add(
-        .outsideDuration, "the stretch begins after the end of the run", at: values[0].span,
+        .outsideDuration, "the interval begins after the end of the run", at: values[0].span,
         label: "the run ends at \(durationText(duration))")
     }
     return ExpectRule.Window(from: from, to: to)
@@ -292,7 +304,7 @@ struct ExpectationDecoder {
       return .percent(percent)
     }
     findings.add(
-      .badExpectation, "\"hold\" cannot be \(quoted(text))", at: node.span,
+      .badExpectation, "\"acrossSeeds\" cannot be \(quoted(text))", at: node.span,
       help: "write \"every seed\", \"median\" or \"90% of seeds\"")
     return .everySeed
   }

@@ -50,14 +50,15 @@ public enum ExpectationText {
     }
     guard let (position, sign) = sign(in: text) else {
       findings.add(
-        .badExpectation, "a rule needs one of <, <=, > and >=", at: whole,
-        help: "such as \(example)")
+        .badExpectation, "an expectation needs one of <, <=, > and >=", at: whole,
+        help: "for example: \(example)")
       return nil
     }
     let value = text[text.index(position, offsetBy: sign.sign.count)...]
     guard let limit = word(value, in: text) else {
       findings.add(
-        .badExpectation, "a limit is missing", at: whole.closing, help: "such as \(example)")
+        .badExpectation, "the expectation has no limit", at: whole.closing,
+        help: "for example: \(example)")
       return nil
     }
     var subject = text[..<position]
@@ -65,8 +66,9 @@ public enum ExpectationText {
       let value = limit.string ?? ""
       findings.add(
         .badExpectation,
-        "\(quoted("= " + value)) is no limit; two rules do, with >= \(value) and <= \(value)",
-        at: limit.span, help: "such as \(example)")
+        "\(quoted("= " + value)) is not supported; use two expectations, >= \(value) and <= "
+          + "\(value)",
+        at: limit.span, help: "for example: \(example)")
       return nil
     }
     var members = [member(comparison.rawValue, limit, number: true)]
@@ -88,8 +90,9 @@ public enum ExpectationText {
     let parts = subject.split(separator: " ")
     guard let name = parts.first, parts.count <= 2 else {
       findings.add(
-        .badExpectation, "a rule is a metric, a statistic, a sign and a limit", at: whole,
-        help: "such as \(example)")
+        .badExpectation, "an expectation must have the form METRIC [STATISTIC] OPERATOR LIMIT",
+        at: whole,
+        help: "for example: \(example)")
       return nil
     }
     members.append(member("metric", node(name, in: text)))
@@ -134,7 +137,7 @@ public enum ExpectationText {
         let value = word(pair[pair.index(after: equals)...], in: text)
       else {
         findings.add(
-          .badExpectation, "labels are written label=value",
+          .badExpectation, "a label must have the form label=value",
           at: span(pair.startIndex..<pair.endIndex, text))
         return nil
       }

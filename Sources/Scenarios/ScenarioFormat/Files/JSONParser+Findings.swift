@@ -25,10 +25,10 @@ extension Finding {
       code: DiagnosticCode(mistake.kind), message: mistake.message, span: mistake.span,
       label: mistake.label, related: mistake.related, help: mistake.help)
     switch mistake.kind {
-    case .noValue: help = "fedsim new three-regions writes a scenario to start from"
+    case .noValue: help = "run \"fedsim new three-regions\" to get a starter scenario"
     case .otherLanguage:
-      message += "; scenarios are JSON"
-      help = "yq -o json FILE writes it as JSON"
+      message += ", but scenarios must be JSON"
+      help = "convert it with: yq -o json FILE"
     default: break
     }
   }

@@ -61,14 +61,14 @@ struct MeasurementReading {
 
   mutating func measurement(_ root: JSONNode, name: String) -> ClusterMeasurement? {
     guard let keys = root.members else {
-      findings.add(.wrongType, "a measurement is an object", at: root.caret)
+      findings.add(.wrongType, "a measurement must be a JSON object", at: root.caret)
       return nil
     }
     checkKeys(keys)
     guard acceptsFormat(root["format"]) else { return nil }
     members = names(root)
     let leader = root["leader"].flatMap { member($0) }
-    if root["leader"] == nil { missing("leader", "the name of the member that leads", root) }
+    if root["leader"] == nil { missing("leader", "the name of the leader", root) }
     let trips = roundTrips(root)
     guard findings.errorCount == 0, let leader, let trips else { return nil }
     let heartbeat = milliseconds(root, "heartbeat_ms", in: 0.1...60_000) ?? 100
@@ -95,7 +95,8 @@ struct MeasurementReading {
     for key in keys where !Self.known.contains(key.key) && !Self.told.contains(key.key) {
       guard !key.key.hasPrefix("x-") else { continue }
       findings.add(
-        .withoutEffect, "\(quoted(key.key)) means nothing in a measurement", at: key.keySpan)
+        .withoutEffect, "unknown key \(quoted(key.key)) in a measurement is ignored",
+        at: key.keySpan)
     }
   }
 
@@ -103,7 +104,7 @@ struct MeasurementReading {
     guard let node else { return true }
     if node.number?.integer == 1 { return true }
     findings.add(
-      .unknownFormat, "this format is not known to this version of fedsim", at: node.caret,
+      .unknownFormat, "this format is not supported by this version of fedsim", at: node.caret,
       label: "this version reads format 1")
     return false
   }
@@ -122,18 +123,18 @@ struct MeasurementReading {
       elements.count <= MeasurementReader.memberLimit
     else {
       findings.add(
-        .wrongType, "members is a list of 1 to \(MeasurementReader.memberLimit) names",
+        .wrongType, "\"members\" must be a list of 1 to \(MeasurementReader.memberLimit) names",
         at: node.caret)
       return []
     }
     var names: [String] = []
     for element in elements {
       guard let name = element.string, !name.isEmpty else {
-        findings.add(.wrongType, "a member has a name", at: element.caret)
+        findings.add(.wrongType, "a member's name must be a non-empty string", at: element.caret)
         continue
       }
       if names.contains(name) {
-        findings.add(.duplicateName, "member \(quoted(name)) is named twice", at: element.span)
+        findings.add(.duplicateName, "member \(quoted(name)) is listed twice", at: element.span)
       }
       names.append(name)
     }
@@ -142,19 +143,21 @@ struct MeasurementReading {
 
   private mutating func roundTrips(_ root: JSONNode) -> [[Int64]]? {
     guard let node = root["rtt_ms"] else {
-      missing("rtt_ms", "a square matrix of round trips, in the members' order", root)
+      missing(
+        "rtt_ms", "a square matrix of round-trip times, in the same order as \"members\"", root)
       return nil
     }
     guard let rows = node.elements, rows.count == members.count else {
       findings.add(
-        .badMatrix, "rtt_ms has one row for each of the \(members.count) members", at: node.caret)
+        .badMatrix, "\"rtt_ms\" must have one row for each of the \(members.count) members",
+        at: node.caret)
       return nil
     }
     var trips: [[Int64]] = []
     for (i, row) in rows.enumerated() {
       guard let cells = row.elements, cells.count == members.count else {
         findings.add(
-          .badMatrix, "a row of rtt_ms has \(members.count) numbers", at: row.caret)
+          .badMatrix, "each row of \"rtt_ms\" must have \(members.count) numbers", at: row.caret)
         continue
       }
       var line: [Int64] = []
@@ -201,7 +204,7 @@ struct MeasurementReading {
     }
     guard range.contains(value) else {
       findings.add(
-        .outOfRange, "the number lies outside of \(range.lowerBound) to \(range.upperBound)",
+        .outOfRange, "the number must be in the range \(range.lowerBound) to \(range.upperBound)",
         at: node.span)
       return nil
     }

@@ -38,7 +38,8 @@ extension MeasurementReading {
       return nil
     }
     guard node.members != nil || node.elements != nil else {
-      findings.add(.wrongType, "\(key) is \(node.kindName)", at: node.caret)
+      findings.add(
+        .wrongType, "\"\(key)\" must be an object or a list, not \(node.kindName)", at: node.caret)
       return nil
     }
     return node
@@ -68,7 +69,7 @@ extension MeasurementReading {
       for entry in region.value.members ?? [] {
         guard let operation = ClusterMeasurement.Operation(name: entry.key) else {
           findings.add(
-            .unknownChoice, "there is no operation \(quoted(entry.key))", at: entry.keySpan,
+            .unknownChoice, "unknown operation \(quoted(entry.key))", at: entry.keySpan,
             help: ClusterMeasurement.Operation.allCases.map(\.rawValue).joined(separator: ", "))
           continue
         }
@@ -113,8 +114,8 @@ extension MeasurementReading {
       else { continue }
       guard let kind = operation.string.flatMap(ClusterMeasurement.Operation.init(name:)) else {
         findings.add(
-          .unknownChoice, "there is no such operation", at: operation.caret,
-          help: "put, lget or sget")
+          .unknownChoice, "unknown operation", at: operation.caret,
+          help: "use put, lget or sget")
         continue
       }
       guard let quantiles = quantiles(row) else { continue }

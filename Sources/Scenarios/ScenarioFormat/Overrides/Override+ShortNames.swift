@@ -101,10 +101,8 @@ extension Override {
   ) -> [Int] {
     var indexes = Array(elements.indices)
     guard let key = path.first?.text else { return indexes }
-    if let object, let variants = object.variants {
-      let fitting = indexes.filter {
-        object.fields(variant: elements[$0][variants.key]?.string).contains { $0.key == key }
-      }
+    if let object, object.variants != nil {
+      let fitting = indexes.filter { object.fields(of: elements[$0]).contains { $0.isNamed(key) } }
       indexes = fitting.ifEmpty(indexes)
     }
     let selective = path.map(\.text).prefix(while: selectiveKeys.contains)
@@ -115,8 +113,8 @@ extension Override {
 }
 
 extension SchemaObject {
-  /// Returns the field called `key`, of any variant.
-  func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.key == key } }
+  /// Returns the field called `key`, now or formerly, of any variant.
+  func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.isNamed(key) } }
 }
 
 extension SchemaType {

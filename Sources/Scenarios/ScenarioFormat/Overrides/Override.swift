@@ -21,7 +21,7 @@ extension Override {
     let whole = SourceSpan(range, in: .overrides)
     guard let equals = bytes[range].firstIndex(of: UInt8(ascii: "=")) else {
       findings.add(
-        .badOverride, "an override is written path=value", at: whole,
+        .badOverride, "an override must have the form path=value", at: whole,
         help: "for example --set duration=30s")
       return nil
     }
@@ -35,7 +35,7 @@ extension Override {
       }
     guard path.count <= JSONParser.depthLimit, !path.contains(where: \.text.isEmpty) else {
       findings.add(
-        .badOverride, "the path of an override holds an empty name, or too many", at: whole)
+        .badOverride, "the override's path has an empty segment or too many segments", at: whole)
       return nil
     }
     guard let value = value(equals + 1..<range.upperBound, of: bytes, &findings) else { return nil }
@@ -96,11 +96,12 @@ extension Override {
     switch node.value {
     case .object(var members):
       node.value = .null
-      let inner = object?.field(segment.text)?.type.object
+      let field = object?.field(segment.text)
+      let inner = field?.type.object
       let indexes =
         isWildcard
         ? Array(members.indices)
-        : [index(of: segment.text, among: members.map(\.key))].compactMap(\.self)
+        : [index(of: segment.text, field, among: members.map(\.key))].compactMap(\.self)
       for index in indexes {
         put(at: path.dropFirst(), in: &members[index].value, inner, &findings)
       }
@@ -127,15 +128,18 @@ extension Override {
       node.value = .array(elements)
     default:
       findings.add(
-        .badOverride, "there is nothing called \(quoted(segment.text)) here", at: segment.span,
-        label: "inside \(node.kindName)", related: [(node.caret, "in this value")])
+        .badOverride,
+        "cannot set \(quoted(segment.text)) inside a value that is not an object or list",
+        at: segment.span,
+        label: "its parent is \(node.kindName)", related: [(node.caret, "the parent value")])
     }
   }
 
-  /// The place of a key. A region may be called by another name there: of members in
-  /// aws:eu-central-1, `members.Frankfurt` is no second entry.
-  private func index(of name: String, among keys: [String]) -> Int? {
+  /// Returns the index of the key that `name` refers to. The file may use another name for the same
+  /// `field` or region: with members in aws:eu-central-1, `members.Frankfurt` is not a new entry.
+  private func index(of name: String, _ field: SchemaField?, among keys: [String]) -> Int? {
     if let index = keys.firstIndex(of: name) { return index }
+    if let field, let index = keys.firstIndex(where: field.isNamed) { return index }
     let isRegion = RegionCatalogue.builtIn.meaning(of: name) != .unknown
     return isRegion ? regionMeant(by: name, among: keys) : nil
   }
@@ -152,7 +156,7 @@ extension Override {
     if let index = Int(segment.text), elements.indices ~= index { return index }
     let names = elements.compactMap(name)
     let near = nearestName(to: segment.text, among: names)
-    let range = elements.isEmpty ? "the list is empty" : "numbers: 0 to \(elements.count - 1)"
+    let range = elements.isEmpty ? "the list is empty" : "indexes: 0 to \(elements.count - 1)"
     let list =
       names.isEmpty ? "" : "; names: \(names.prefix(8).map(harmless).joined(separator: ", "))"
     findings.add(

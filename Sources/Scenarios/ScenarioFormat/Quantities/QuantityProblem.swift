@@ -33,9 +33,9 @@ extension QuantityProblem {
       result.help = "write \(likely)   (\(names))"
       return result
     case .unknownUnit(let unit):
-      return finding(.badQuantity, "\(quoted(unit)) is no unit of \(units.noun)")
+      return finding(.badQuantity, "\(quoted(unit)) is not a valid unit for \(units.noun)")
     case .decimalComma:
-      var result = finding(.badQuantity, "\(quoted(written)) has a comma")
+      var result = finding(.badQuantity, "\(quoted(written)) must not contain a comma")
       let decimals = written.split(separator: ",").last?.prefix { $0.isNumber }.count
       let clear = [written.replacing(",", with: ".")]
       result.help =
@@ -46,7 +46,8 @@ extension QuantityProblem {
     case .notANumber:
       return finding(.badQuantity, "\(quoted(written)) is not \(units.noun)")
     case .tooFine:
-      return finding(.badQuantity, "\(quoted(written)) is finer than a \(units.grain)")
+      return finding(
+        .badQuantity, "\(quoted(written)) is too precise; the smallest step is one \(units.grain)")
     case .negative, .tooLarge:
       return finding(.outOfRange, "\(quoted(written)) is out of range")
     }

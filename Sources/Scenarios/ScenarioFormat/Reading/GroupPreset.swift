@@ -28,25 +28,25 @@ struct GroupPreset: Sendable {
   /// The first is the default. Times are etcd's (server/embed/config.go) unless said otherwise.
   static let all = [
     GroupPreset(
-      "etcd-3.6", "etcd 3.6 as it comes: 100 ms and 1 s, a snapshot every 10,000 entries"),
+      "etcd-3.6", "etcd 3.6 with default settings"),
     GroupPreset(
       "etcd-3.5", version: EtcdVersion(minor: 5, patch: 33),
-      "etcd 3.5 as it comes: 100 ms and 1 s, a snapshot every 100,000 entries"),
+      "etcd 3.5 with default settings"),
     GroupPreset(
       "etcd-3.5-small", version: EtcdVersion(minor: 5, patch: 1), machine: .small,
-      "etcd 3.5.1 on a small machine: a snapshot every 100,000 entries; measured"),
+      "etcd 3.5.1 as measured on 2 shared vCPUs"),
     GroupPreset(
       "cloud", machine: .cloud,
-      "etcd on 8 virtual cores of a cloud, after published benchmarks (etcd.io, performance)"),
+      "etcd on 8 vCPUs, fitted to the benchmarks on etcd.io"),
     GroupPreset(
       "openshift-slower", heartbeat: 500, electionTimeout: 2_500,
-      "OpenShift's Slower profile (openshift-docs, etcd-tuning-parameters)"),
+      "OpenShift's Slower tuning profile (openshift-docs, etcd-tuning-parameters)"),
     GroupPreset(
       "rancher", heartbeat: 500, electionTimeout: 5_000,
-      "what Rancher users report over wide areas (rancher/docs#1400)"),
+      "the WAN tuning that Rancher users report (rancher/docs#1400)"),
     GroupPreset(
       "cozystack", heartbeat: 1_000, electionTimeout: 10_000,
-      "Cozystack's stretched control plane (cozystack.io)"),
+      "the tuning of Cozystack's stretched control plane (cozystack.io)"),
   ]
 
   static func named(_ name: String) -> GroupPreset? { all.first { $0.name == name } }

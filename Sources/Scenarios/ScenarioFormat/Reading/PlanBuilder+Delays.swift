@@ -59,7 +59,7 @@ extension PlanBuilder {
     else { return nil }
     return DelayEntry(
       oneWay: roundTrip.nanoseconds / 2, isEstimated: false,
-      source: "The matrix file of the scenario.", span: root.node("matrix")?.span)
+      source: "The scenario's matrix file.", span: root.node("matrix")?.span)
   }
 
   private func catalogueDelay(_ one: CloudRegion, _ other: CloudRegion) -> DelayEntry {
@@ -117,6 +117,6 @@ extension PlanBuilder {
   private func neighbour(_ half: Int64, _ rest: DelayEntry?) -> DelayEntry {
     DelayEntry(
       oneWay: half + (rest?.oneWay ?? 0), isEstimated: rest?.isEstimated ?? false,
-      source: rest?.source ?? "A neighbour of the scenario.")
+      source: rest?.source ?? "Set in the scenario with \"near\".")
   }
 }

@@ -18,7 +18,8 @@ extension PlanBuilder {
       guard let oneWay else {
         if view.node["rtt"] == nil && view.node["oneWay"] == nil {
           findings.add(
-            .missingKey, "a linkDelay needs \"rtt\" or \"oneWay\"", at: view.node.span.opening)
+            .missingKey, "a linkDelay fault needs \"rtt\" or \"oneWay\"", at: view.node.span.opening
+          )
         }
         return nil
       }
@@ -34,7 +35,7 @@ extension PlanBuilder {
         from: ends.from, to: ends.to, partsPerMillion: loss, bothWays: ends.bothWays)
     case "transferLeader": return transfer(view)
     case "endpoints": return endpoints(view)
-    case "overreach": return overreach(view)
+    case "unauthorized": return overreach(view)
     default: return nil
     }
   }
@@ -48,8 +49,9 @@ extension PlanBuilder {
       if chosen != nil { return group(chosen).map { .leader(group: $0) } }
       if groups.count == 1 { return .leader(group: 0) }
       findings.add(
-        .missingKey, "\"leader\" of which group?", at: node.span,
-        help: "write \"GROUP/leader\", or add \"group\"")
+        .missingKey, "\"leader\" is ambiguous because the scenario has several clusters",
+        at: node.span,
+        help: "write \"CLUSTER/leader\", or add \"group\"")
       return nil
     }
     if let index = regionIndex[text] { return .region(index) }
@@ -77,7 +79,7 @@ extension PlanBuilder {
     if owners.count == 1 { return member("\(groups[owners[0]].plan.name)/\(text)", at: span) }
     if owners.count > 1 {
       findings.add(
-        .unknownMember, "several groups have a member \(quoted(text))", at: span,
+        .unknownMember, "several clusters have a member named \(quoted(text))", at: span,
         help: "write \(quoted(groups[owners[0]].plan.name + "/" + text)), for example")
       return nil
     }
@@ -102,7 +104,8 @@ extension PlanBuilder {
       guard let number = chosen == nil ? (groups.count == 1 ? 0 : nil) : group(chosen) else {
         if chosen == nil {
           findings.add(
-            .missingKey, "leadership of which group?", at: node.span, help: "add \"group\"")
+            .missingKey, "the scenario has several clusters, so the transfer must name one",
+            at: node.span, help: "add \"group\"")
         }
         return nil
       }
@@ -110,7 +113,7 @@ extension PlanBuilder {
       guard let first else {
         findings.add(
           .unknownMember,
-          "group \(quoted(groups[number].plan.name)) has no voter in \(quoted(text))",
+          "cluster \(quoted(groups[number].plan.name)) has no voter in \(quoted(text))",
           at: node.span)
         return nil
       }
@@ -120,7 +123,7 @@ extension PlanBuilder {
     }
     guard let found else { return nil }
     if groups[found.group].plan.members[found.member].isLearner {
-      findings.add(.unknownMember, "a learner cannot lead", at: node.span)
+      findings.add(.unknownMember, "a learner cannot become leader", at: node.span)
       return nil
     }
     return .transferLeader(group: found.group, member: found.member)
@@ -145,8 +148,10 @@ extension PlanBuilder {
     guard let group = group(view.node("group")) else { return nil }
     if federation?.shares.contains(where: { !$0.groups.contains(group) }) != true {
       findings.add(
-        .withoutEffect, "nothing is kept from \(quoted(groups[group].plan.name))",
-        at: view.caret("group"), help: "\"share\" in the federation says who may have what")
+        .withoutEffect,
+        "the fault has no effect, because no sharing rule excludes "
+          + "\(quoted(groups[group].plan.name))",
+        at: view.caret("group"), help: "restrict some objects with \"share\" in \"federation\"")
     }
     return .overreach(group: group)
   }
@@ -175,7 +180,7 @@ extension PlanBuilder {
     guard ends.count == 2, let loss = view.grains("loss") else {
       if ends.count != 2 {
         findings.add(
-          .missingKey, "a linkLoss needs \"between\", or \"from\" and \"to\"",
+          .missingKey, "a linkLoss fault needs \"between\", or \"from\" and \"to\"",
           at: view.node.span.opening)
       }
       return nil
@@ -194,7 +199,7 @@ extension PlanBuilder {
     if let isolated = view.node("isolate") {
       if let other = from ?? to {
         findings.add(
-          .conflictingKeys, "either \"isolate\", or \"from\" and \"to\"", at: other.caret,
+          .conflictingKeys, "use either \"isolate\", or \"from\" and \"to\"", at: other.caret,
           related: [(isolated.caret, "\"isolate\" is given here")])
         return nil
       }
@@ -203,7 +208,8 @@ extension PlanBuilder {
       let outside = complement(of: inside)
       if outside.isEmpty {
         findings.add(
-          .conflictingKeys, "nothing is left to be cut off from", at: isolated.caret)
+          .conflictingKeys, "\"isolate\" lists everything, so the partition has no other side",
+          at: isolated.caret)
       }
       return .partition(from: inside, to: outside, bothWays: bothWays)
     }
@@ -218,7 +224,7 @@ extension PlanBuilder {
     let sides = (places(from), places(to))
     if let both = sides.0.first(where: sides.1.contains) {
       findings.add(
-        .conflictingKeys, "\(text(of: both)) is on both sides", at: to.caret,
+        .conflictingKeys, "\(text(of: both)) is on both sides of the partition", at: to.caret,
         related: [(from.caret, "the first side")])
     }
     guard !sides.0.isEmpty, !sides.1.isEmpty else { return nil }

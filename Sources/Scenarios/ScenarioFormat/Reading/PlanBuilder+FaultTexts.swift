@@ -19,10 +19,10 @@ extension PlanBuilder {
       from.map(text(of:)).joined(separator: "+") + (bothWays ? " - " : " to ")
         + to.map(text(of:)).joined(separator: "+") + " loses \(UnitTable.percentage.text(loss))"
     case .transferLeader(let group, let member):
-      "lead by \(memberText(group, member))"
+      "move leader to \(memberText(group, member))"
     case .endpoints(let service, _, let ready):
       "\(ready) endpoints of \(federation?.services[service].name ?? "")"
-    case .overreach(let group): "\(groups[group].plan.name) overreaches"
+    case .overreach(let group): "unauthorized requests from \(groups[group].plan.name)"
     }
   }
 

@@ -54,7 +54,7 @@ extension PlanBuilder {
     let trigger = view.view("when", ScenarioSchema.trigger)
     if let at = view.node("at"), trigger != nil {
       findings.add(
-        .conflictingKeys, "either \"at\" or \"when\"", at: view.caret("when"),
+        .conflictingKeys, "use either \"at\" or \"when\", not both", at: view.caret("when"),
         related: [(at.caret, "\"at\" is given here")])
       return nil
     }
@@ -73,13 +73,13 @@ extension PlanBuilder {
     guard written.count == 1 else {
       findings.add(
         written.isEmpty ? .missingKey : .conflictingKeys,
-        "a trigger is one of \(alternatives(keys.map(quoted)))",
+        "a trigger takes exactly one of \(alternatives(keys.map(quoted)))",
         at: written.isEmpty ? view.node.span.opening : view.caret(written[1]))
       return nil
     }
     if !written[0].hasPrefix("after"), let delay = view.node("delay") {
       findings.add(
-        .conflictingKeys, "\"delay\" goes with \"afterFault\" or \"afterStep\"", at: delay.caret)
+        .conflictingKeys, "\"delay\" requires \"afterFault\" or \"afterStep\"", at: delay.caret)
     }
     let watched = group(view.node("group"))
     switch written[0] {
@@ -101,24 +101,24 @@ extension PlanBuilder {
   private mutating func repeatFault(_ view: ObjectView, _ plan: FaultPlan) {
     guard let every = view.duration("every") else {
       if let times = view.node("times") {
-        findings.add(.conflictingKeys, "\"times\" goes with \"every\"", at: times.caret)
+        findings.add(.conflictingKeys, "\"times\" requires \"every\"", at: times.caret)
       }
       return
     }
     guard case .at(let first) = plan.start, view.node("when") == nil else {
-      findings.add(.conflictingKeys, "\"every\" goes with \"at\"", at: view.caret("every"))
+      findings.add(.conflictingKeys, "\"every\" requires \"at\"", at: view.caret("every"))
       return
     }
     if let length = plan.duration, length > every {
       findings.add(
-        .conflictingKeys, "it would begin again before it ends", at: view.caret("every"),
+        .conflictingKeys, "the fault would repeat before it has ended", at: view.caret("every"),
         label: "it lasts \(durationText(length.nanoseconds))")
       return
     }
     if plan.duration == nil, !plan.kind.isInstant {
       findings.add(
-        .conflictingKeys, "a fault that comes again must end before", at: view.caret("every"),
-        help: "say how long it lasts with \"for\"")
+        .conflictingKeys, "a fault that repeats needs a duration", at: view.caret("every"),
+        help: "set how long it lasts with \"for\"")
       return
     }
     let draft = faults[faults.count - 1]
@@ -151,7 +151,8 @@ extension PlanBuilder {
       for _ in 0...chains.count where current != nil {
         if current == chain.fault {
           findings.add(
-            .conflictingKeys, "faults wait for one another in a circle", at: chain.span)
+            .conflictingKeys, "the \"afterFault\" references of these faults form a cycle",
+            at: chain.span)
           previous[chain.fault] = nil
           break
         }
@@ -168,7 +169,7 @@ extension PlanBuilder {
     if case .crash = kind, let restart = view.node("restartAfter") {
       if let node {
         findings.add(
-          .conflictingKeys, "either \"for\" or \"restartAfter\"", at: restart.caret,
+          .conflictingKeys, "use either \"for\" or \"restartAfter\", not both", at: restart.caret,
           related: [(node.caret, "\"for\" is given here")])
       }
       node = restart
@@ -176,8 +177,10 @@ extension PlanBuilder {
     }
     if kind.isInstant, let node {
       findings.add(
-        .withoutEffect, "\(quoted(view.text("kind") ?? "")) is over at once", at: node.caret,
-        label: "not counted")
+        .withoutEffect,
+        "\(quoted(view.text("kind") ?? "")) is instantaneous, so a duration has no effect",
+        at: node.caret,
+        label: "ignored")
       return (nil, nil)
     }
     return (duration, node?.caret)

@@ -46,8 +46,10 @@ extension PlanBuilder {
       federation?.system.forwardsLookups == true
     {
       findings.add(
-        .withoutEffect, "\(preset?.rawValue ?? "") asks one cluster after the other",
-        at: view.caret("endpointChoice"), help: "the nearest that has endpoints answers")
+        .withoutEffect,
+        "\"endpointChoice\" has no effect with the preset \(preset?.rawValue ?? "")",
+        at: view.caret("endpointChoice"),
+        help: "it queries clusters one at a time and uses the nearest that has endpoints")
     }
     readWatches(view, preset)
     federation?.nameTTL = view.duration("nameTTL") ?? preset?.nameTTL ?? .seconds(5)
@@ -61,8 +63,9 @@ extension PlanBuilder {
     readShares(view)
     if groups.count == 1 {
       findings.add(
-        .withoutEffect, "a federation of one group has nobody to mirror",
-        at: view.caret("strategy"), help: "\"perRegion\" in a group makes one in each region")
+        .withoutEffect, "the federation has only one cluster, so nothing is replicated",
+        at: view.caret("strategy"),
+        help: "use \"perRegion\" in \"groups\" to create a cluster in each region")
     }
   }
 
@@ -108,12 +111,13 @@ extension PlanBuilder {
       view.node("staleEndpoints") == nil
     else { return }
     findings.add(
-      .withoutEffect, "clients go on calling the pods of lost clusters, wherever new ones run",
+      .withoutEffect,
+      "clients will keep calling the pods of a failed cluster, even after a failover",
       at: view.caret("services"),
       help: federation.relaysServices
-        ? "so it is in this system: \"staleEndpoints\": \"keep\" accepts that; \"withdraw\" stands "
-          + "for a mesh beside it, whose services do not need the hub"
-        : "\"staleEndpoints\": \"withdraw\" leaves them out")
+        ? "the real system does this too; set \"staleEndpoints\" to \"keep\" to confirm it, or to "
+          + "\"withdraw\" to model a service mesh that bypasses the hub"
+        : "set \"staleEndpoints\": \"withdraw\" to remove their endpoints")
   }
 
   /// A member must be able to hear of its hub before it takes it for lost, and must have stopped
@@ -129,17 +133,17 @@ extension PlanBuilder {
       findings.add(
         .conflictingKeys,
         strategy == .hubPull
-          ? "by \"\(name)\" members are asked, and never know whether the hub heard them"
-          : "a hub that writes into its members has nobody there to stop anything",
+          ? "\"fenceAfter\" needs a lease-based health check, but \"\(name)\" uses probes"
+          : "\"fenceAfter\" needs an agent in each member cluster, and hubPush has none",
         at: view.caret("fenceAfter"),
-        help: "\"strategy\": \"hubPull\" with \"health\": \"karmadaPull\" will do")
+        help: "use \"strategy\": \"hubPull\" with \"health\": \"karmadaPull\"")
       return
     }
     if fence <= period {
       findings.add(
         .impossibleTiming,
-        "members would stop between two signs of life, which \"\(name)\" has "
-          + "\(durationText(period.nanoseconds)) apart",
+        "\"fenceAfter\" must be longer than the lease renewal interval of \"\(name)\", which is "
+          + "\(durationText(period.nanoseconds))",
         at: view.caret("fenceAfter"))
     }
     let skew = federation?.clocksAhead.map(\.by).max() ?? .zero
@@ -147,11 +151,14 @@ extension PlanBuilder {
       return
     }
     findings.add(
-      .impossibleTiming, "others would take over before the member has stopped",
+      .impossibleTiming,
+      "the hub could fail over before the member cluster has stopped its workloads",
       at: view.caret("fenceAfter"),
       label: "must be less than \(durationText(max(0, (least + evictAfter - skew).nanoseconds)))",
-      help: "\"\(name)\" takes at least \(durationText(least.nanoseconds)), then comes "
-        + "\"evictAfter\"")
+      help:
+        "\"\(name)\" can mark a cluster NotReady after \(durationText(least.nanoseconds)), and "
+        + "failover starts \"evictAfter\" later"
+    )
   }
 
   /// Reads the settings that only strategies with a hub or a broker have.
@@ -184,7 +191,7 @@ extension PlanBuilder {
       findings.add(
         .withoutEffect,
         key.hasSuffix("After") && strategy.hasHub
-          ? "without \"health\" nobody looks whether others are there"
+          ? "\"\(key)\" has no effect without \"health\""
           : "\"\(key)\" has no effect with the strategy \(strategy.rawValue)",
         at: view.caret(key))
     }
@@ -210,8 +217,11 @@ extension PlanBuilder {
     federation?.health = rule
     if isFenced, rule.failbackAfter != nil, let node = view.node("failbackAfter") {
       findings.add(
-        .conflictingKeys, "what returns runs in both places for a while", at: node.caret,
-        related: [(view.caret("fenceAfter"), "and nothing may run twice")])
+        .conflictingKeys,
+        "\"failbackAfter\" cannot be used with \"fenceAfter\": failback briefly runs a workload in "
+          + "two clusters",
+        at: node.caret,
+        related: [(view.caret("fenceAfter"), "fencing forbids that")])
     }
   }
 
@@ -229,8 +239,8 @@ extension PlanBuilder {
     let most = view?.duration("max") ?? max(usual.upperBound, least)
     if most < least, let view {
       findings.add(
-        .conflictingKeys, "the longest wait is shorter than the first", at: view.caret("max"),
-        label: "\(durationText(most.nanoseconds)) against \(durationText(least.nanoseconds))")
+        .conflictingKeys, "the backoff's \"max\" is less than its \"min\"", at: view.caret("max"),
+        label: "\(durationText(most.nanoseconds)) is less than \(durationText(least.nanoseconds))")
     }
     return least...max(least, most)
   }
@@ -242,7 +252,7 @@ extension PlanBuilder {
     if rate >= 1_000 { return CallLimit(rate: rate) }
     findings.add(
       .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
-      help: "\"unlimited\" takes the limit away")
+      help: "use \"unlimited\" to remove the limit")
     return usual
   }
 
@@ -258,16 +268,18 @@ extension PlanBuilder {
     controllers.reportEvery = view?.duration("reportEvery") ?? preset?.reportEvery
     let usual = preset?.retry ?? .fedsim
     let retry = waits(
-      view?.view("retry", ScenarioSchema.backoff), usual: usual.base...usual.longest)
+      view?.view("retry", ScenarioSchema.retry), usual: usual.base...usual.longest)
     controllers.retry = usual
     (controllers.retry.base, controllers.retry.longest) = (retry.lowerBound, retry.upperBound)
-    controllers.retry.resetsOnReconnect = view?.flag("forgetFailures") ?? usual.resetsOnReconnect
+    controllers.retry.resetsOnReconnect =
+      view?.flag("resetBackoffOnReconnect") ?? usual.resetsOnReconnect
     federation?.controllers = controllers
     guard let view, view.node("reportEvery") != nil, federation?.strategy == .hubPush else {
       return
     }
     findings.add(
-      .withoutEffect, "a hub that writes into its members sees what became of it",
+      .withoutEffect,
+      "\"reportEvery\" has no effect with the strategy hubPush, which has no agents",
       at: view.caret("reportEvery"))
   }
 
@@ -277,7 +289,9 @@ extension PlanBuilder {
     let isPrimary = strategy == .snapshotDiff && federation?.hub != nil
     if strategy.hasHub || isPrimary, let node = view.node("conflicts") {
       findings.add(
-        .conflictingKeys, "with a hub nobody else writes, and nothing conflicts", at: node.caret)
+        .conflictingKeys,
+        "\"conflicts\" cannot be used with a hub or primary, which is the only writer",
+        at: node.caret)
     }
     let ahead = byGroup(view, "clocksAhead", .duration(DurationRange.instant))
     federation?.clocksAhead = ahead.sorted { $0.key < $1.key }.map {
@@ -289,7 +303,8 @@ extension PlanBuilder {
     {
       findings.add(
         .withoutEffect,
-        "clocks count only for \"conflicts\", for \"health\", and for services with \"ports\"",
+        "\"clocksAhead\" has no effect without \"conflicts\", \"health\" or a service with "
+          + "\"ports\"",
         at: node.caret)
     }
   }
@@ -306,16 +321,17 @@ extension PlanBuilder {
     }
     if strategy != .peerWatch, view.node("watchers") != nil {
       findings.add(
-        .withoutEffect, "with \(strategy.rawValue) nodes do not watch other clusters",
+        .withoutEffect, "\"watchers\" has no effect with the strategy \(strategy.rawValue)",
         at: view.caret("watchers"))
     }
     if strategy != .snapshotDiff, view.node("listEvery") != nil {
       findings.add(
-        .withoutEffect, "only snapshotDiff fetches whole lists", at: view.caret("listEvery"))
+        .withoutEffect, "\"listEvery\" has no effect with the strategy \(strategy.rawValue)",
+        at: view.caret("listEvery"))
     }
     if !isPossible, view.node("compareEvery") != nil {
       findings.add(
-        .withoutEffect, "\(strategy.rawValue) compares copies in a way of its own, or not",
+        .withoutEffect, "\"compareEvery\" has no effect with the strategy \(strategy.rawValue)",
         at: view.caret("compareEvery"))
     }
   }
@@ -326,13 +342,15 @@ extension PlanBuilder {
       let namespace = share.text("namespace")
       if share.node["resource"] == nil, share.node["namespace"] == nil {
         findings.add(
-          .missingKey, "a share needs \"resource\" or \"namespace\"", at: share.node.span.opening,
-          help: "else nothing at all would be everybody's")
+          .missingKey, "a sharing rule needs \"resource\" or \"namespace\"",
+          at: share.node.span.opening,
+          help: "without either, the rule would restrict every object")
       }
       let groups = share.elements("with").flatMap { self.groups(selectedBy: $0) }
       if federation?.strategy == .broker, !groups.contains(federation?.hub ?? 0) {
         findings.add(
-          .withoutEffect, "the broker may not have it, and so passes it on to nobody",
+          .withoutEffect,
+          "the broker is not listed, so it cannot relay these objects to any cluster",
           at: share.caret("with"))
       }
       if let namespace { sharedNamespaces.append((namespace, share.caret("namespace"))) }

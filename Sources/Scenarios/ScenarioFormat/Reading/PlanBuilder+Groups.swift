@@ -22,27 +22,30 @@ extension PlanBuilder {
     guard let node = view.node("members") else {
       if view.node["members"] == nil {
         findings.add(
-          .missingKey, "a group needs \"members\" or \"perRegion\"", at: view.node.span.opening,
-          help: "\"members\": { REGION: 3 } is one group, \"perRegion\": 3 one group a region")
+          .missingKey, "a cluster needs \"members\" or \"perRegion\"", at: view.node.span.opening,
+          help:
+            "use \"members\": { REGION: 3 } for one cluster, or \"perRegion\": 3 for a cluster in "
+            + "each region"
+        )
       }
       return
     }
     for key in ["regions", "clusters"] {
       guard let other = view.node(key) else { continue }
-      findings.add(.conflictingKeys, "\"\(key)\" goes with \"perRegion\"", at: other.caret)
+      findings.add(.conflictingKeys, "\"\(key)\" requires \"perRegion\"", at: other.caret)
     }
     let errorsBefore = findings.errorCount
     let voters = seats(node)
     let learners = view.node("learners").map { seats($0, areLearners: true) } ?? []
     if voters.isEmpty {
       if findings.errorCount == errorsBefore && node.members?.isEmpty == true {
-        findings.add(.outOfRange, "the group has no members", at: node.caret)
+        findings.add(.outOfRange, "the cluster has no members", at: node.caret)
       }
       return
     }
     if learners.count > 1, let node = view.node("learners") {
       findings.add(
-        .refusedByEtcd, "etcd has one learner at a time, unless --max-learners allows more",
+        .refusedByEtcd, "etcd allows only one learner unless --max-learners is raised",
         at: node.caret, label: "\(learners.count) learners")
     }
     addGroup(name, view, voters + learners, at: view.nameSpan)
@@ -52,8 +55,8 @@ extension PlanBuilder {
     for key in ["members", "leader", "learners"] {
       guard let other = view.node(key) else { continue }
       findings.add(
-        .conflictingKeys, "\"\(key)\" does not go with \"perRegion\"", at: other.caret,
-        related: [(each.span, "one group a region")])
+        .conflictingKeys, "\"\(key)\" cannot be used with \"perRegion\"", at: other.caret,
+        related: [(each.span, "\"perRegion\" is given here")])
     }
     guard let count = view.integer("perRegion") else { return }
     var chosen = Array(regions.indices)
@@ -106,14 +109,14 @@ extension PlanBuilder {
   ) {
     if let twin = groupSpans[name] {
       findings.add(
-        .duplicateName, "group \(quoted(name)) is declared twice", at: span,
+        .duplicateName, "cluster \(quoted(name)) is declared twice", at: span,
         related: [(twin, "first here")])
       return
     }
     let membersSpan = view.caret(view.node("members") == nil ? "perRegion" : "members")
     guard seats.count <= Self.memberLimit else {
       findings.add(
-        .outOfRange, "group \(quoted(name)) has \(seats.count) members", at: membersSpan,
+        .outOfRange, "cluster \(quoted(name)) has \(seats.count) members", at: membersSpan,
         label: "at most \(Self.memberLimit)")
       return
     }
@@ -127,7 +130,7 @@ extension PlanBuilder {
       preVote: view.flag("preVote") ?? version.preVote,
       checkQuorum: view.flag("checkQuorum") ?? true,
       snapshotEvery: view.integer("snapshotEvery") ?? version.snapshotEvery,
-      snapshotKeep: view.integer("snapshotKeep") ?? preset.snapshotKeep,
+      snapshotKeep: view.integer("snapshotCatchUpEntries") ?? preset.snapshotKeep,
       compactEvery: compaction(view),
       machine: machine(view, preset.machine),
       requestTimeout: requestTimeout(view, timing), preset: preset.name,
@@ -153,8 +156,9 @@ extension PlanBuilder {
     guard let text = view.text("version") else { return nil }
     if let version = EtcdVersion(text) { return version }
     findings.add(
-      .outOfRange, "no version of etcd that is known here: \(quoted(text))",
-      at: view.caret("version"), help: "one from 3.4.0 to \(EtcdVersion.newest), or \"3.5\"")
+      .outOfRange, "unsupported etcd version \(quoted(text))",
+      at: view.caret("version"),
+      help: "use a version from 3.4.0 to \(EtcdVersion.newest), or a minor version such as \"3.5\"")
     return nil
   }
 
@@ -176,7 +180,7 @@ extension PlanBuilder {
       let profile = DiskProfile.named(member.disk.name)
       member.diskThroughput =
         view.grains("diskThroughput") ?? profile?.throughput ?? MemberPlan.usualThroughput
-      member.hasLogDisk = view.flag("logDisk") ?? false
+      member.hasLogDisk = view.flag("dedicatedWalDisk") ?? false
       member.electionTicks = seat.electionTimeout.map {
         max(2, Int($0.nanoseconds / max(1, heartbeat)))
       }
@@ -198,7 +202,8 @@ extension PlanBuilder {
     guard let index = region(node) else { return nil }
     if seats.contains(where: { $0.region == index && !$0.isLearner }) { return index }
     findings.add(
-      .unknownMember, "the group has no voter in \(quoted(regions[index].name)) to lead it",
+      .unknownMember,
+      "the leader cannot be in \(quoted(regions[index].name)), where the cluster has no voter",
       at: node.span, related: [(view.caret("members"), "its members")])
     return nil
   }
@@ -220,15 +225,15 @@ extension PlanBuilder {
     if ticks < 2 {
       findings.add(
         .impossibleTiming, "the election timeout is shorter than two heartbeats", at: span,
-        label: "\(durationText(election)) against a heartbeat of \(durationText(heartbeat))",
-        help: "etcd asks for at least 5 heartbeats")
+        label: "\(durationText(election)), with a heartbeat of \(durationText(heartbeat))",
+        help: "etcd requires at least 5 heartbeats")
       return Timing(heartbeat: heartbeat, ticks: 2, isDoubtful: true)
     }
     guard election % heartbeat != 0 else { return Timing(heartbeat: heartbeat, ticks: Int(ticks)) }
     findings.add(
-      .withoutEffect, "electionTimeout is no multiple of heartbeat", at: span,
-      label: "\(ticks) ticks, thus \(durationText(ticks * heartbeat))",
-      note: "etcd counts whole heartbeats and drops the rest")
+      .withoutEffect, "electionTimeout is not a multiple of heartbeat", at: span,
+      label: "rounded down to \(durationText(ticks * heartbeat)) (\(ticks) ticks)",
+      note: "etcd measures the election timeout in whole heartbeat intervals")
     return Timing(heartbeat: heartbeat, ticks: Int(ticks))
   }
 

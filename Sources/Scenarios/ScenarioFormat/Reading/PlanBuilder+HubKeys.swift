@@ -18,9 +18,9 @@ extension PlanBuilder {
     let most = Self.keyLimit / (Self.keysOfAnObject + 2 * clusters) - clusters
     guard objects > most else { return }
     findings.add(
-      .outOfRange, "the hub cannot keep that many objects for \(clusters) clusters",
+      .outOfRange, "there are too many objects to simulate a hub with \(clusters) clusters",
       at: root.caret("federation"), label: "\(objects) objects, at most \(most)",
-      help: "fewer \"keys\" in the loads, or fewer clusters")
+      help: "reduce \"keys\" in the loads, or the number of clusters")
   }
 
   /// Objects of all loads: those of one kind in one namespace are shared.

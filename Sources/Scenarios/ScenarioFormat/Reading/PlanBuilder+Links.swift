@@ -80,7 +80,7 @@ extension PlanBuilder {
       !findings.hasError(inside: view.node.span)
     else { return }
     findings.add(
-      .withoutEffect, "the link changes nothing", at: view.node.span.opening,
+      .withoutEffect, "the link has no settings, so it has no effect", at: view.node.span.opening,
       help: "give it one of: \(keys.joined(separator: ", "))")
   }
 
@@ -90,7 +90,7 @@ extension PlanBuilder {
     let (from, to) = (view.node("from"), view.node("to"))
     if let pair, let other = from ?? to {
       findings.add(
-        .conflictingKeys, "either \"between\", or \"from\" and \"to\"", at: other.span,
+        .conflictingKeys, "use either \"between\", or \"from\" and \"to\"", at: other.span,
         related: [(pair.caret, "\"between\" is given here")])
       return nil
     }
@@ -108,8 +108,8 @@ extension PlanBuilder {
     guard let first = ends.0, let second = ends.1 else { return nil }
     guard first != second else {
       findings.add(
-        .conflictingKeys, "a link joins two different regions", at: names[1].span,
-        help: "inside a region the round trips are its \"interZone\" and \"intraZone\"")
+        .conflictingKeys, "a link must connect two different regions", at: names[1].span,
+        help: "use the region's \"interZone\" and \"intraZone\" for round trips within it")
       return nil
     }
     return LinkEnds(from: first, to: second, bothWays: pair != nil)
@@ -119,7 +119,7 @@ extension PlanBuilder {
   mutating func oneWay(of view: ObjectView) -> Int64? {
     if let roundTrip = view.node("rtt"), let single = view.node("oneWay") {
       findings.add(
-        .conflictingKeys, "either \"rtt\" or \"oneWay\"", at: single.caret,
+        .conflictingKeys, "use either \"rtt\" or \"oneWay\", not both", at: single.caret,
         related: [(roundTrip.caret, "\"rtt\" is given here")])
     }
     return view.grains("oneWay") ?? view.grains("rtt").map { $0 / 2 }
@@ -157,8 +157,9 @@ extension PlanBuilder {
       points: points.map { (partsPerMillion: $0.partsPerMillion, value: $0.value) })
     if table == nil && points.count >= 2 {
       findings.add(
-        .outOfRange, "these points describe no distribution", at: node.span.opening,
-        help: "start at probability 0, end at 1, and let neither column fall")
+        .outOfRange, "these points are not a valid cumulative distribution", at: node.span.opening,
+        help:
+          "probabilities must run from 0 to 1, and neither probabilities nor values may decrease")
     }
     return table == nil ? nil : points
   }
@@ -217,9 +218,9 @@ extension PlanBuilder {
     findings.add(
       .missingRoundTrip,
       "no round trip is known between \(quoted(name)) and \(names.joined(separator: ", "))\(more)",
-      at: regions[region].span, related: [(regions[others[0]].span, "the other")],
-      help: guess + "write a link: { \"between\": [\(quoted(name)), \(names[0])], "
-        + "\"rtt\": \"80ms\" }; \"fedsim list regions\" has the names that are known")
+      at: regions[region].span, related: [(regions[others[0]].span, "the other region")],
+      help: guess + "add a link: { \"between\": [\(quoted(name)), \(names[0])], "
+        + "\"rtt\": \"80ms\" }; \"fedsim list regions\" lists the built-in regions")
   }
 }
 

@@ -27,8 +27,9 @@ extension PlanBuilder {
       shape.leaseKeys = lease.integer("keys") ?? 1
       if shape.ttl.nanoseconds % 1_000_000_000 != 0 {
         findings.add(
-          .outOfRange, "a lease lives for whole seconds", at: lease.caret("ttl"),
-          label: "etcd counts its TTL in seconds")
+          .outOfRange, "the TTL of a lease must be a whole number of seconds",
+          at: lease.caret("ttl"),
+          label: "etcd does not support fractions")
       }
     }
     if let watch = shapeNode(view, "watch", for: [.watch], operations)?
@@ -58,8 +59,9 @@ extension PlanBuilder {
   ) -> ObjectView? {
     guard let node = view.node(key) else { return nil }
     if !operations.contains(where: users.contains) {
-      let names = users.map { quoted($0.rawValue) }.joined(separator: ", ")
-      findings.add(.withoutEffect, "\"\(key)\" counts only for \(names)", at: node.caret)
+      let names = alternatives(users.map { quoted($0.rawValue) })
+      findings.add(
+        .withoutEffect, "\"\(key)\" has no effect unless the load uses \(names)", at: node.caret)
     }
     return view
   }
@@ -70,16 +72,18 @@ extension PlanBuilder {
     if operations.count > 1 {
       findings.add(
         .conflictingKeys, "\(quoted(held.rawValue)) cannot be mixed with other operations",
-        at: view.caret("mix"), help: "give it a load of its own")
+        at: view.caret("mix"), help: "move it to a separate load")
     }
     if let arrivals = view.node("arrivals") {
       findings.add(
-        .conflictingKeys, "\(quoted(held.rawValue)) is held, and does not arrive",
-        at: arrivals.caret, help: "say by how many: \"clients\": 10")
+        .conflictingKeys,
+        "a \(held.rawValue) stays open for the whole run, so it cannot have \"arrivals\"",
+        at: arrivals.caret, help: "set the number of clients instead: \"clients\": 10")
     }
     if let think = view.node("think") {
       findings.add(
-        .withoutEffect, "a client that holds a \(held.rawValue) does not think", at: think.caret)
+        .withoutEffect, "\"think\" has no effect on a \(quoted(held.rawValue)) load",
+        at: think.caret)
     }
   }
 }

@@ -28,7 +28,7 @@ extension PlanBuilder {
         findings.add(
           .unknownReference, "\"resolve\" and \"call\" need a service",
           at: view.caret(view.node("mix") == nil ? "operation" : "mix"),
-          help: "declare it in \"services\" of a \"federation\" with a strategy")
+          help: "add a service to \"services\" in a \"federation\" that has a strategy")
       }
       for (position, region) in clients.enumerated() {
         loads.append(
@@ -68,29 +68,34 @@ extension PlanBuilder {
       })
     {
       findings.add(
-        .conflictingKeys, "only \"put\" and \"delete\" change objects that all clusters write",
+        .conflictingKeys,
+        "\"put\" and \"delete\" are the only writes supported in a federation with \"conflicts\"",
         at: view.node(view.node("mix") == nil ? "operation" : "mix")?.span ?? view.nameSpan,
-        label: other.operation.rawValue, help: "\"conflicts\" in the federation makes them so")
+        label: other.operation.rawValue, help: "use one of those, or remove \"conflicts\"")
     }
-    for key in ["service", "request", "in"]
+    for key in ["service", "request", "endpointCluster"]
     where !mix.contains(where: { $0.operation.namesService }) {
       guard let node = view.node(key) else { continue }
       findings.add(
-        .withoutEffect, "\"\(key)\" counts only for \"resolve\" and \"call\"", at: node.caret)
+        .withoutEffect, "\"\(key)\" has no effect unless the load uses \"resolve\" or \"call\"",
+        at: node.caret)
     }
     let staysAnywhere = federation?.services.contains { $0.affinity != nil } == true
     if let node = view.node("addresses"),
       !staysAnywhere || !mix.contains(where: { $0.operation == .call })
     {
       findings.add(
-        .withoutEffect, "\"addresses\" counts only for calls of services with \"affinity\"",
+        .withoutEffect,
+        "\"addresses\" has no effect unless the load calls a service with \"affinity\"",
         at: node.caret)
     }
     let exist = view.view("keys", ScenarioSchema.keys)?.flag("exist") ?? false
     if let node = view.node("valueSize"), !exist,
       !mix.contains(where: { $0.operation.writesValue })
     {
-      findings.add(.withoutEffect, "nothing is written, so no value has a size", at: node.caret)
+      findings.add(
+        .withoutEffect, "\"valueSize\" has no effect because the load writes no values",
+        at: node.caret)
     }
   }
 
@@ -102,24 +107,30 @@ extension PlanBuilder {
       })
     else { return }
     findings.add(
-      .withoutEffect, "these Secrets are shared with nobody, and stay where they are",
-      at: view.caret("resource"), help: "\"share\" in the federation says who may have them")
+      .withoutEffect, "these Secrets are not replicated, because no sharing rule covers them",
+      at: view.caret("resource"),
+      help: "list the clusters that may receive them under \"share\" in \"federation\"")
   }
 
   private mutating func isByHand(_ view: ObjectView, _ mix: [LoadPlan.Share]) -> Bool {
-    guard view.flag("byHand") == true else { return false }
+    guard view.flag("manualEdit") == true else { return false }
     if federation == nil || federation?.conflicts != nil {
       findings.add(
-        .withoutEffect, "there are no copies to be changed by hand", at: view.caret("byHand"))
+        .withoutEffect,
+        "\"manualEdit\" has no effect without a federation in which each object has one owner",
+        at: view.caret("manualEdit"))
     } else if federation?.strategy.hasHub == false, view.text("objects") != "others" {
       findings.add(
-        .withoutEffect, "without a hub the objects of a region are no copies there",
-        at: view.caret("byHand"), help: "\"objects\": \"others\" are")
+        .withoutEffect,
+        "\"manualEdit\" has no effect on a region's own objects, which are originals unless there "
+          + "is a hub",
+        at: view.caret("manualEdit"),
+        help: "use \"objects\": \"others\" to edit the copies of other regions' objects")
     }
     if let other = mix.first(where: { $0.operation != .put && $0.operation != .delete }) {
       findings.add(
-        .conflictingKeys, "by hand copies are changed by \"put\" and \"delete\"",
-        at: view.caret("byHand"), label: "not by \(quoted(other.operation.rawValue))")
+        .conflictingKeys, "\"manualEdit\" supports only \"put\" and \"delete\"",
+        at: view.caret("manualEdit"), label: "the load uses \(quoted(other.operation.rawValue))")
     }
     return true
   }
@@ -140,7 +151,7 @@ extension PlanBuilder {
       )
     } else if view.node("member") != nil || view.text("members") ?? "nearest" != "nearest" {
       problem = (
-        "clients that fail over use the nearest member", "remove \"member\" or \"members\""
+        "clients that fail over must use the nearest member", "remove \"member\" or \"members\""
       )
     } else if Set(groups.map { $0.plan.members.first?.region }).count < groups.count {
       problem = ("clients can fail over only between clusters in different regions", "")
@@ -157,23 +168,25 @@ extension PlanBuilder {
     let gets: [LoadPlan.Operation] = [.linearizableGet, .serializableGet]
     if !mix.contains(where: { gets.contains($0.operation) }) {
       findings.add(
-        .withoutEffect, "a session is about what its clients read, and these read nothing",
+        .withoutEffect, "\"session\" has no effect because the load has no get operations",
         at: view.caret("session"), help: "add \"serializableGet\" to the \"mix\"")
     }
     if federation?.conflicts != nil {
       findings.add(
-        .conflictingKeys, "in a session each object has one owner", at: view.caret("session"),
-        label: "not with \"conflicts\" in the federation")
+        .conflictingKeys, "\"session\" requires each object to have a single owner",
+        at: view.caret("session"),
+        label: "the federation sets \"conflicts\"")
     }
     return session
   }
 
   private mutating func chain(_ view: ObjectView, _ mix: [LoadPlan.Share]) -> Int {
-    guard let chain = view.integer("chain"), chain > 1 else { return 1 }
+    guard let chain = view.integer("sequentialRequests"), chain > 1 else { return 1 }
     if let other = mix.first(where: { $0.operation.isHeld || $0.operation.isSeveralRequests }) {
       findings.add(
-        .conflictingKeys, "\(quoted(other.operation.rawValue)) is no single request",
-        at: view.caret("chain"))
+        .conflictingKeys,
+        "\"sequentialRequests\" cannot be used with \(quoted(other.operation.rawValue))",
+        at: view.caret("sequentialRequests"))
     }
     return chain
   }
@@ -186,11 +199,13 @@ extension PlanBuilder {
       let start = type.grainsAssumingUnit(ends[0]), let end = type.grainsAssumingUnit(ends[1])
     else { return nil }
     if start >= end {
-      findings.add(.outOfRange, "the stretch ends before it begins", at: ends[1].span)
+      findings.add(.outOfRange, "the end of the interval must be after its start", at: ends[1].span)
     }
     if mix.contains(where: { $0.operation.isHeld }) {
       findings.add(
-        .conflictingKeys, "a lease or a watch is held all the time", at: view.caret("during"))
+        .conflictingKeys,
+        "\"during\" cannot be used with a lease or watch, which stays open for the whole run",
+        at: view.caret("during"))
     }
     return LoadPlan.Stretch(
       start: SimDuration(nanoseconds: start), end: SimDuration(nanoseconds: end))
@@ -221,7 +236,7 @@ extension PlanBuilder {
       guard let index = region(name) else { continue }
       if found.contains(index) {
         findings.add(
-          .duplicateName, "region \(quoted(regions[index].name)) is named twice", at: name.span)
+          .duplicateName, "region \(quoted(regions[index].name)) is listed twice", at: name.span)
       } else {
         found.append(index)
       }
@@ -240,23 +255,27 @@ extension PlanBuilder {
     guard let node = view.node("member"), let name = node.string else { return nil }
     if view.node("members") != nil {
       findings.add(
-        .conflictingKeys, "either \"member\" or \"members\"", at: view.caret("members"),
-        related: [(node.caret, "the one that is asked")])
+        .conflictingKeys, "use either \"member\" or \"members\", not both",
+        at: view.caret("members"),
+        related: [(node.caret, "\"member\" is given here")])
     }
     var path = name
     if case .group(let group) = target, !name.contains("/") {
       path = "\(groups[group].plan.name)/\(name)"
     } else if groups.count > 1, !name.contains("/") {
       findings.add(
-        .unknownReference, "there are several groups, and \"to\" names none", at: node.span,
-        help: "write \(quoted("\(groups[0].plan.name)/\(name)")), say")
+        .unknownReference, "the member name is ambiguous because the scenario has several clusters",
+        at: node.span,
+        help:
+          "set \"to\", or write CLUSTER/MEMBER, such as \(quoted("\(groups[0].plan.name)/\(name)"))"
+      )
       return nil
     }
     guard let found = member(path, at: node.span) else { return nil }
     if case .group(let group) = target, group != found.group {
       findings.add(
-        .conflictingKeys, "\(quoted(name)) is no member of \(quoted(groups[group].plan.name))",
-        at: node.span, related: [(view.caret("to"), "the group asked")])
+        .conflictingKeys, "\(quoted(name)) is not a member of \(quoted(groups[group].plan.name))",
+        at: node.span, related: [(view.caret("to"), "the load's cluster")])
     }
     target = .group(found.group)
     return found.member
@@ -269,7 +288,7 @@ extension PlanBuilder {
     }
     if view.node("operation") != nil {
       findings.add(
-        .conflictingKeys, "either \"operation\" or \"mix\"", at: node.caret,
+        .conflictingKeys, "use either \"operation\" or \"mix\", not both", at: node.caret,
         related: [(view.caret("operation"), "\"operation\" is given here")])
     }
     let names = LoadPlan.Operation.allCases.map(\.rawValue)
@@ -283,11 +302,11 @@ extension PlanBuilder {
       let near = nearestName(to: entry.key, among: names)
       let list = "operations: \(names.joined(separator: ", "))"
       findings.add(
-        .unknownChoice, "no operation is called \(quoted(entry.key))", at: entry.keySpan,
+        .unknownChoice, "unknown operation \(quoted(entry.key))", at: entry.keySpan,
         help: near.map { "did you mean \(quoted($0))? (\(list))" } ?? list)
     }
     if shares.isEmpty && node.members?.isEmpty == true {
-      findings.add(.outOfRange, "\"mix\" names no operation", at: node.caret)
+      findings.add(.outOfRange, "\"mix\" must list at least one operation", at: node.caret)
     }
     return shares.isEmpty ? [LoadPlan.Share(operation: .put, weight: 1)] : Self.ordered(shares)
   }
@@ -308,8 +327,8 @@ extension PlanBuilder {
       for key in ["clients", "think"] {
         guard let other = view.node(key) else { continue }
         findings.add(
-          .conflictingKeys, "either \"arrivals\" or \"\(key)\"", at: other.caret,
-          related: [(node.caret, "an open loop")])
+          .conflictingKeys, "use either \"arrivals\" or \"\(key)\", not both", at: other.caret,
+          related: [(node.caret, "\"arrivals\" is given here")])
       }
       guard let view = view.view("arrivals", ScenarioSchema.arrivals) else { return nil }
       return openLoop(view, parts: splits ? count : 1)
@@ -343,7 +362,7 @@ extension PlanBuilder {
     guard written.count == 1 else {
       findings.add(
         written.isEmpty ? .missingKey : .conflictingKeys,
-        "arrivals take exactly one of \"poisson\", \"fixed\" and \"every\"",
+        "\"arrivals\" takes exactly one of \"poisson\", \"fixed\" and \"every\"",
         at: written.isEmpty ? view.node.span.opening : view.caret(written[1]))
       return nil
     }
@@ -352,7 +371,7 @@ extension PlanBuilder {
     let share = gap * Int128(max(1, parts))
     guard share >= 1, let nanoseconds = Int64(exactly: share), nanoseconds < Self.longestGap else {
       findings.add(
-        .outOfRange, "the gap between two operations is out of range",
+        .outOfRange, "the interval between two operations is out of range",
         at: view.caret(written[0]), label: "must be 1ns to \(durationText(Self.longestGap))")
       return nil
     }

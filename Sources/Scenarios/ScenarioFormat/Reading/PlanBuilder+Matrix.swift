@@ -20,7 +20,7 @@ extension PlanBuilder {
     case .failure(let problem):
       findings.add(
         .badMatrix, "cannot read the matrix \(quoted(path))", at: node.span,
-        label: harmless(problem.message), help: "the path is relative to the scenario's folder")
+        label: harmless(problem.message), help: "the path is relative to the scenario file")
       return nil
     }
   }
@@ -44,8 +44,10 @@ extension PlanBuilder {
       self.matrix = MatrixEntry(matrix: matrix, path: path, rows: rows)
       if !regions.isEmpty && rows.allSatisfy({ $0 == nil }) {
         findings.add(
-          .badMatrix, "the matrix names none of the scenario's regions", at: node.span,
-          help: "its names: \(matrix.names.prefix(8).map(harmless).joined(separator: ", "))")
+          .badMatrix, "the matrix contains none of the scenario's regions", at: node.span,
+          help:
+            "regions in the matrix: \(matrix.names.prefix(8).map(harmless).joined(separator: ", "))"
+        )
       }
     } catch {
       let text = SourceText(name: path, bytes: Array(bytes.prefix(JSONParser.sizeLimit)))
@@ -54,7 +56,8 @@ extension PlanBuilder {
         let start = text.offset(line: problem.line, column: problem.column)
         findings.add(
           .badMatrix, problem.message, at: SourceSpan(start..<start + 1, in: .matrix),
-          related: [(node.span, "read from here")], note: "expected \(problem.expected)",
+          related: [(node.span, "the matrix is referenced here")],
+          note: "expected \(problem.expected)",
           help: problem.suggestion.map { "did you mean \(quoted($0))?" } ?? "")
       }
     }

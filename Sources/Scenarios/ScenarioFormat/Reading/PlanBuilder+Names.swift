@@ -16,7 +16,7 @@ extension PlanBuilder {
       // After a mistyped name two may mean the same only because one was a guess.
       if findings.errorCount == 0, let first = found.first(where: { $0.region == region }) {
         findings.add(
-          .duplicateName, "region \(quoted(regions[region].name)) is named twice",
+          .duplicateName, "region \(quoted(regions[region].name)) is listed twice",
           at: member.keySpan, related: [(first.member.keySpan, "first here")])
       }
       found.append((region, member))
@@ -34,7 +34,7 @@ extension PlanBuilder {
     }
     if index[name] == nil { index[name] = numberedClusters(in: name).first }
     return NameTable(
-      noun: "group", code: .unknownGroup, index: index, names: names, declaration: nil
+      noun: "cluster", code: .unknownGroup, index: index, names: names, declaration: nil
     ).find(name, at: span, &findings)
   }
 
@@ -81,8 +81,8 @@ extension PlanBuilder {
     findings.add(
       .unknownGroup,
       found.isEmpty
-        ? "no group has a member in \(quoted(name))"
-        : "several groups are in \(quoted(name))", at: span,
+        ? "no cluster has a member in \(quoted(name))"
+        : "there are several clusters in \(quoted(name))", at: span,
       help: found.isEmpty ? "" : "name one: \(alternatives(names))")
     return nil
   }

@@ -14,7 +14,7 @@ extension PlanBuilder {
     placement.correctsDrift = view.flag("correctDrift") ?? true
     placement.division = view.choice("division") ?? placement.division
     placement.weights = byGroup(view, "weights", .integer(0...1_000_000))
-    placement.room = byGroup(view, "room", .integer(0...255))
+    placement.room = byGroup(view, "capacity", .integer(0...255))
     for (key, other, isUsed) in [
       ("soak", "\"wave\"", view.node("wave") != nil),
       ("deletionGrace", "\"deletion\": \"foreground\"", placement.deletion == .foreground),
@@ -34,8 +34,8 @@ extension PlanBuilder {
     readPlaces(view, of: &placement, hub: federation.hub ?? 0)
     if placement == federation.placement {
       findings.add(
-        .withoutEffect, "nothing changes", at: view.caret("do"),
-        help: "\"only\", \"prefer\", \"clusters\" and others say where objects go")
+        .withoutEffect, "this step does not change the placement", at: view.caret("do"),
+        help: "set a new value for a key such as \"only\", \"prefer\" or \"clusters\"")
     }
     return placement
   }
@@ -47,16 +47,16 @@ extension PlanBuilder {
     }
     guard group == federation.hub ?? 0 else { return group }
     findings.add(
-      .conflictingKeys, "the hub itself has all objects", at: view.caret("group"),
-      help: "one of its members can be drained")
+      .conflictingKeys, "the hub cannot be drained or uncordoned", at: view.caret("group"),
+      help: "name a member cluster instead")
     return nil
   }
 
   private mutating func federationWithHub(_ view: ObjectView) -> FederationPlan? {
     if let federation, federation.strategy.hasHub { return federation }
     findings.add(
-      .conflictingKeys, "without a hub nobody places objects", at: view.caret("do"),
-      help: "\"federation\": { \"strategy\": \"hubPull\" } has one")
+      .conflictingKeys, "this step needs a federation with a hub", at: view.caret("do"),
+      help: "for example: \"federation\": { \"strategy\": \"hubPull\" }")
     return nil
   }
 
@@ -72,14 +72,16 @@ extension PlanBuilder {
       for node in view.elements(key) {
         let selected = groups(selectedBy: node)
         if selected == [hub] {
-          findings.add(.withoutEffect, "the hub has all objects anyway", at: node.span)
+          findings.add(
+            .withoutEffect, "listing the hub has no effect, because it already stores all objects",
+            at: node.span)
         }
         placement[keyPath: path] += selected.filter { $0 != hub || selected.count == 1 }
       }
     }
     if placement.allowed == [hub] {
       findings.add(
-        .conflictingKeys, "only members of the hub can be taken, and none is named",
+        .conflictingKeys, "\"only\" must list at least one member cluster other than the hub",
         at: view.caret("only"))
     }
     readLabels(view, of: &placement, hub: hub)
@@ -100,8 +102,8 @@ extension PlanBuilder {
     }
     guard placement.allowed.isEmpty else { return }
     findings.add(
-      .unknownReference, "no cluster has these labels", at: view.caret("labels"),
-      help: "groups have \"labels\" of their own")
+      .unknownReference, "no eligible member cluster has these labels", at: view.caret("labels"),
+      help: "set \"labels\" on a cluster in \"groups\"")
   }
 
   /// Whether placement asks for what there can be.
@@ -113,13 +115,13 @@ extension PlanBuilder {
       findings.add(
         .outOfRange,
         placement.allowed.isEmpty
-          ? "there are only \(room) clusters beside the hub"
-          : "only \(room) clusters may be taken, and \(count) are asked for",
+          ? "the placement needs \(count) member clusters, but the hub has only \(room)"
+          : "the placement needs \(count) member clusters, but allows only \(room)",
         at: view.caret(view.node("clusters") == nil ? "only" : "clusters"))
     }
     if let regions = placement.regions, let count = placement.clusters, regions > count {
       findings.add(
-        .conflictingKeys, "\(count) clusters cannot be in \(regions) regions",
+        .conflictingKeys, "\(counted(count, "cluster")) cannot be spread across \(regions) regions",
         at: view.caret(view.node("regions") == nil ? "clusters" : "regions"))
     }
   }
@@ -131,9 +133,11 @@ extension PlanBuilder {
       for node in override.elements("clusters") {
         guard let group = group(node) else { continue }
         if group == hub {
-          findings.add(.withoutEffect, "the hub has the object itself", at: node.span)
+          findings.add(
+            .withoutEffect,
+            "an override has no effect on the hub, which stores the original object", at: node.span)
         }
-        added[group, default: 0] += override.integer("adds") ?? 0
+        added[group, default: 0] += override.integer("extraBytes") ?? 0
       }
     }
     return added
@@ -147,7 +151,7 @@ extension PlanBuilder {
         let group = groupOrRegion(named: entry.key, at: entry.keySpan)
       else { continue }
       if numbers[group] != nil {
-        findings.add(.duplicateName, "one group is named twice", at: entry.keySpan)
+        findings.add(.duplicateName, "the same cluster is listed twice", at: entry.keySpan)
       }
       numbers[group] = Int(number)
     }

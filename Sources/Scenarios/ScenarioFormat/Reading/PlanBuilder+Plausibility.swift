@@ -63,12 +63,13 @@ extension PlanBuilder {
         .fasterThanLight,
         "\(durationText(trip.time)) between \(quoted(regions[trip.from].name)) and "
           + "\(quoted(regions[trip.to].name)) is faster than light"
-          + (others > 0 ? ", and \(others) more" : ""),
+          + (others > 0 ? " (and \(others) more like it)" : ""),
         at: trip.span,
-        label: "a round trip in fibre takes at least \(durationText(least / 100_000 * 100_000))",
+        label: "a round trip in fiber takes at least \(durationText(least / 100_000 * 100_000))",
         help: isSlip
-          ? "\(durationText(longer)) could be: seconds taken for milliseconds are a thousand times "
-            + "too short, as is 1024 saved as 1.024" : "")
+          ? "did you mean \(durationText(longer))? Check the unit, and whether a thousands "
+            + "separator was read as a decimal point"
+          : "")
     }
   }
 
@@ -95,11 +96,11 @@ extension PlanBuilder {
     guard let (one, back) = pairs.first else { return }
     findings.add(
       .contradictoryRoundTrips,
-      "the matrix has two round trips between \(quoted(regions[one.from].name)) and "
+      "the matrix has conflicting round-trip times between \(quoted(regions[one.from].name)) and "
         + quoted(regions[one.to].name)
         + (pairs.count > 1 ? ", and \(pairs.count - 1) more pairs" : ""),
       at: matrix, label: "\(durationText(one.time)) and \(durationText(back.time))",
-      help: "half of each is taken for its way")
+      help: "each direction uses half of its own value as the one-way delay")
   }
 
   // MARK: - Missing in the matrix
@@ -119,8 +120,9 @@ extension PlanBuilder {
     let lacking = regions.indices.filter { !missing[$0].isEmpty }
     guard lacking.count <= Self.adviceLimit else {
       findings.add(
-        .matrixGap, "the matrix gives no round trips of \(list(lacking))", at: node.span,
-        label: "taken from the catalogue", help: "its regions: \(list(of: matrix.matrix.names))")
+        .matrixGap, "the matrix lacks round-trip times for \(list(lacking))", at: node.span,
+        label: "the built-in catalog is used instead",
+        help: "regions in the matrix: \(list(of: matrix.matrix.names))")
       return
     }
     let strangers = matrix.matrix.names.indices.filter { !matrix.rows.contains($0) }
@@ -132,10 +134,10 @@ extension PlanBuilder {
         ?? nearestName(to: regions[region].shortName, among: strangers)
       findings.add(
         .matrixGap,
-        "the matrix gives no round trip between \(quoted(name)) and \(list(missing[region]))",
-        at: regions[region].span, label: "taken from the catalogue",
-        related: [(node.span, near.map { "has \(quoted($0))" } ?? "the matrix")],
-        help: near == nil ? "" : "did you mean \(quoted(name)) there?")
+        "the matrix has no round-trip time between \(quoted(name)) and \(list(missing[region]))",
+        at: regions[region].span, label: "the built-in catalog is used instead",
+        related: [(node.span, near.map { "the matrix contains \(quoted($0))" } ?? "the matrix")],
+        help: near == nil ? "" : "did you mean \(quoted(name)) in the matrix?")
     }
   }
 

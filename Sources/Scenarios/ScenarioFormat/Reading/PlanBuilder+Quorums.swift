@@ -30,10 +30,12 @@ extension PlanBuilder {
       let group = groups[first.group]
       let more = lost.count > 1 ? " and \(lost.count - 1) more" : ""
       findings.addOnce(
-        .quorumLost, "the fault takes the quorum of group \(quoted(group.plan.name))\(more)",
+        .quorumLost, "the fault causes quorum loss in cluster \(quoted(group.plan.name))\(more)",
         at: faults[number].span,
-        label: "\(first.left) of \(counted(group.voters.count, "voter")) left, "
-          + "a quorum is \(group.quorum)")
+        label:
+          "\(first.left) of \(counted(group.voters.count, "voter")) available, but a quorum needs "
+          + "\(group.quorum)"
+      )
     }
   }
 

@@ -76,9 +76,11 @@ extension PlanBuilder {
     let names = regions.prefix(8).map(\.description)
     let list = regions.count > 8 ? names.joined(separator: ", ") + ", ..." : alternatives(names)
     findings.add(
-      .unknownRegion, "\(quoted(name)) can be \(list)", at: span, label: "which one?",
-      help: "write one of these names (\"fedsim list regions\" has all); a place of your own needs "
-        + "\"near\" and \"rtt\", or links")
+      .unknownRegion, "\(quoted(name)) could mean \(list)", at: span, label: "ambiguous",
+      help:
+        "use a full name from \"fedsim list regions\", or define a custom region with \"near\" and "
+        + "\"rtt\", or with \"links\""
+    )
   }
 
   private mutating func nameRegions() {
@@ -111,8 +113,8 @@ extension PlanBuilder {
       }
       guard other != index else {
         findings.add(
-          .conflictingKeys, "a region has no round trip to itself", at: entry.keySpan,
-          help: "inside a region it is \"interZone\" and \"intraZone\"")
+          .conflictingKeys, "\"rtt\" cannot list the region itself", at: entry.keySpan,
+          help: "use \"interZone\" and \"intraZone\" for round trips within a region")
         continue
       }
       regions[index].roundTrips.append((other, roundTrip, entry.value.span))
@@ -134,11 +136,12 @@ extension PlanBuilder {
     let places = ["near", "latitude"].compactMap { key in view.node(key).map { (key, $0) } }
     if let (key, node) = places.first, regions[index].catalogued != nil {
       findings.add(
-        .conflictingKeys, "\(quoted(regions[index].name)) is in the catalogue already",
-        at: node.caret, help: "remove \"\(key)\", or give the region a name of your own")
+        .conflictingKeys,
+        "\(quoted(regions[index].name)) is a catalog region, so its location is already known",
+        at: node.caret, help: "remove \"\(key)\", or give the region a custom name")
     } else if places.count == 2 {
       findings.add(
-        .conflictingKeys, "a region is either \"near\" another or at coordinates",
+        .conflictingKeys, "a region cannot have both \"near\" and coordinates",
         at: places[1].1.caret, related: [(places[0].1.caret, "\"near\" is given here")])
     }
   }
@@ -159,7 +162,7 @@ extension PlanBuilder {
       if view.node("rtt")?.members != nil || view.node("rtt") == nil {
         findings.add(
           .missingKey, "\"near\" needs \"rtt\"", at: node.span,
-          help: "the round trip to \(quoted(node.string ?? "")), such as \"rtt\": \"4ms\"")
+          help: "add the round-trip time to \(quoted(node.string ?? "")), such as \"rtt\": \"4ms\"")
       }
       return
     }
@@ -189,8 +192,9 @@ extension PlanBuilder {
         guard case .declared(let next)? = regions[current].near?.place else { break }
         if next == start {
           findings.add(
-            .conflictingKeys, "regions are \"near\" one another in a circle",
-            at: regions[start].span, related: [(regions[current].span, "near the first")])
+            .conflictingKeys, "the \"near\" references of these regions form a cycle",
+            at: regions[start].span,
+            related: [(regions[current].span, "this region closes the cycle")])
           regions[start].near = nil
           break
         }
@@ -210,10 +214,13 @@ extension RegionLookupError {
       let tail = name.split(separator: ":").last.map(String.init) ?? name
       return (
         providers.map { "\($0):\(tail)" },
-        "providers: \(providers.joined(separator: ", ")); a region of your own has no colon"
+        "providers: \(providers.joined(separator: ", ")); a custom region's name must not contain "
+          + "a colon"
       )
     case .unknownRegion(_, _, let regions):
-      return (regions, "see \"fedsim list regions\", or give it a place with \"near\" and \"rtt\"")
+      return (
+        regions, "see \"fedsim list regions\", or define a custom region with \"near\" and \"rtt\""
+      )
     }
   }
 }

@@ -16,13 +16,13 @@ extension PlanBuilder {
           at: service.nameSpan)
         continue
       }
-      let kinds = ["endpoints", "replicas", "outside", "externalName"].filter {
+      let kinds = ["endpoints", "replicas", "externalEndpoints", "externalName"].filter {
         service.node($0) != nil
       }
       if kinds.count != 1 {
         findings.add(
           kinds.isEmpty ? .missingKey : .conflictingKeys,
-          "a service takes exactly one of \"endpoints\", \"replicas\", \"outside\" and "
+          "a service takes exactly one of \"endpoints\", \"replicas\", \"externalEndpoints\" and "
             + "\"externalName\"",
           at: kinds.isEmpty ? service.node.span.opening : service.caret(kinds[1]))
       }
@@ -31,7 +31,9 @@ extension PlanBuilder {
         ServicePlan.Backend(group: $0.key, endpoints: $0.value)
       }
       services.append(ServicePlan(name: name, namespace: namespace, backends: backends))
-      services[services.count - 1].outside = service.elements("outside").compactMap { region($0) }
+      services[services.count - 1].outside = service.elements("externalEndpoints").compactMap {
+        region($0)
+      }
       services[services.count - 1].replicas = service.integer("replicas")
       services[services.count - 1].startTime = service.duration("startTime") ?? .seconds(5)
       services[services.count - 1].hasVolumes = service.flag("volumes") ?? false
@@ -53,7 +55,8 @@ extension PlanBuilder {
       for group in named where !service.backends.contains(where: { $0.group == group }) {
         findings.add(
           .withoutEffect,
-          "\(quoted(groups[group].plan.name)) has no endpoints of \(quoted(service.name))",
+          "\"\(key)\" has no effect for \(quoted(groups[group].plan.name)), which has no endpoints "
+            + "of \(quoted(service.name))",
           at: view.caret(key))
       }
     }
@@ -78,20 +81,20 @@ extension PlanBuilder {
   private mutating func readRoutes(of number: Int, _ view: ObjectView) {
     if let node = view.node("routes"), view.node("endpoints") == nil {
       findings.add(
-        .missingKey, "an ingress needs \"endpoints\"", at: node.caret,
-        help: "say in which clusters its controllers run")
+        .missingKey, "an Ingress needs \"endpoints\"", at: node.caret,
+        help: "list the clusters in which its ingress controllers run")
     }
     for route in view.views("routes", ScenarioSchema.route) {
       let path = route.text("path") ?? "/"
       if !path.hasPrefix("/") {
         findings.add(
-          .outOfRange, "a path begins with \"/\"", at: route.caret("path"),
-          help: quoted("/" + path))
+          .outOfRange, "a path must begin with \"/\"", at: route.caret("path"),
+          help: "write \(quoted("/" + path))")
       }
       guard let service = service(route.node("service")) else { continue }
       if service == number || federation?.services[service].routes.isEmpty == false {
         findings.add(
-          .conflictingKeys, "an ingress passes on to services, not to an ingress",
+          .conflictingKeys, "an Ingress cannot route to an Ingress",
           at: route.caret("service"))
         continue
       }
@@ -108,17 +111,17 @@ extension PlanBuilder {
       if ingress.route(of: request ?? "/") == nil {
         findings.add(
           .unknownReference,
-          "no route of \(quoted(ingress.name)) takes \(quoted(request ?? "/"))",
+          "no route of \(quoted(ingress.name)) matches \(quoted(request ?? "/"))",
           at: view.caret(request == nil ? "service" : "request"),
           help: "its routes: "
             + ingress.routes.map { ($0.host ?? "") + $0.path }.joined(separator: ", "))
       }
     } else if final != nil, request != nil {
       findings.add(
-        .withoutEffect, "\"request\" counts only for a service with \"routes\"",
+        .withoutEffect, "\"request\" has no effect unless the service has \"routes\"",
         at: view.caret("request"))
     }
-    return (request, group(view.node("in")))
+    return (request, group(view.node("endpointCluster")))
   }
 
   /// Whether somebody runs what a service wants run.
@@ -127,9 +130,10 @@ extension PlanBuilder {
   ) {
     if service.replicas != nil, !strategy.hasHub {
       findings.add(
-        .conflictingKeys, "nobody places pods with the strategy \(strategy.rawValue)",
+        .conflictingKeys,
+        "\"replicas\" needs a hub to schedule pods, and the strategy \(strategy.rawValue) has none",
         at: view.caret("replicas"),
-        help: "say which clusters have \"endpoints\", or take a strategy with a hub")
+        help: "use \"endpoints\" instead, or the strategy hubPull or hubPush")
     }
     if service.replicas == nil, view.node("startTime") != nil {
       findings.add(
@@ -144,7 +148,7 @@ extension PlanBuilder {
     let hub = federation?.hub ?? 0
     if strategy.hasHub, service.backends.contains(where: { $0.group == hub }) {
       findings.add(
-        .withoutEffect, "members of a hub do not hear of endpoints in the hub itself",
+        .withoutEffect, "endpoints in the hub cluster are not visible to member clusters",
         at: view.caret("endpoints"))
     }
   }
@@ -160,7 +164,8 @@ extension PlanBuilder {
     let room = rooms.prefix(placement.clusters ?? rooms.count).reduce(0, +)
     guard room < replicas else { return }
     findings.add(
-      .withoutEffect, "there is room for \(room) of \(replicas) pods", at: view.caret("replicas"))
+      .withoutEffect, "the clusters have capacity for only \(room) of \(replicas) pods",
+      at: view.caret("replicas"))
   }
 
   /// Follows ExternalNames to their ends.
@@ -180,10 +185,15 @@ extension PlanBuilder {
       }
       let names = chain.map { federation?.services[$0].name ?? "" }.joined(separator: " -> ")
       if chain.dropLast().contains(chain[chain.count - 1]) {
-        findings.add(.conflictingKeys, "the names lead in a circle", at: node.span, label: names)
+        findings.add(
+          .conflictingKeys, "the \"externalName\" references form a cycle", at: node.span,
+          label: names)
       } else if chain.count > Self.longestChain {
         findings.add(
-          .outOfRange, "a name may lead over \(Self.longestChain) others at most", at: node.span)
+          .outOfRange,
+          "a chain of \"externalName\" references may contain at most \(Self.longestChain) "
+            + "services",
+          at: node.span)
       } else if chain.count > 1 {
         federation?.services[number].alias = chain[chain.count - 1]
       }
@@ -199,8 +209,8 @@ extension PlanBuilder {
     let services = federation?.services ?? []
     if services.isEmpty {
       findings.add(
-        .unknownReference, "no service is declared", at: node.span,
-        help: "declare it in \"services\" of a \"federation\" with a strategy")
+        .unknownReference, "the scenario declares no services", at: node.span,
+        help: "add the service to \"services\" in a \"federation\" that has a strategy")
       return nil
     }
     var index: [String: Int] = [:]

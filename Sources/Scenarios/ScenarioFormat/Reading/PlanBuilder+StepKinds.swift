@@ -57,7 +57,7 @@ extension PlanBuilder {
     case "promoteMember":
       return stepMember(view).map { .promoteMember(group: $0.group, member: $0.member) }
     case "removeMember": return stepTarget(view).map { .removeMember($0) }
-    case "loseForever": return stepTarget(view, regions: true).map { .loseForever($0) }
+    case "destroy": return stepTarget(view, regions: true).map { .loseForever($0) }
     case "transferLeader":
       guard case .transferLeader(let group, let member)? = transfer(view) else { return nil }
       return .transferLeader(group: group, member: member)
@@ -106,7 +106,8 @@ extension PlanBuilder {
       if change == StepPlan.MemberChange(), view.node["version"] == nil {
         findings.add(
           .missingKey, "an upgrade needs \"version\", \"preset\" or \"preVote\"",
-          at: view.node.span.opening, help: "without any it is a \"restart\"")
+          at: view.node.span.opening,
+          help: "to restart members without changing them, use \"restart\"")
         return nil
       }
     }
@@ -123,7 +124,8 @@ extension PlanBuilder {
     versions[group] = version
     guard !(0...1 ~= version.minor - before.minor) else { return }
     findings.add(
-      .refusedByEtcd, "etcd goes up by one minor version at a time", at: view.node.span.opening,
+      .refusedByEtcd, "etcd can only be upgraded, and only by one minor version at a time",
+      at: view.node.span.opening,
       label: "\(before) to \(version)")
   }
 
@@ -134,7 +136,8 @@ extension PlanBuilder {
     if groups.count == 1 { return 0 }
     if view.node["group"] == nil, !groups.isEmpty {
       findings.add(
-        .missingKey, "which group?", at: view.node.span.opening, help: "add \"group\"")
+        .missingKey, "the scenario has several clusters, so this step must name one",
+        at: view.node.span.opening, help: "add \"group\"")
     }
     return nil
   }
@@ -162,8 +165,8 @@ extension PlanBuilder {
     guard let found = target(view) else { return nil }
     if case .region = found, !allowsRegions {
       findings.add(
-        .unknownMember, "a step is about one member here", at: view.caret("target"),
-        label: "a region")
+        .unknownMember, "the target of this step must be a single member", at: view.caret("target"),
+        label: "this is a region")
       return nil
     }
     return found
@@ -178,20 +181,20 @@ extension PlanBuilder {
     case .promoteMember(let group, let member): "promote \(memberText(group, member))"
     case .removeMember(let target): "remove \(text(of: target))"
     case .replaceMember(let group, let old, let new):
-      "replace \(memberText(group, old)) by \(groups[group].plan.members[new].name)"
-    case .transferLeader(let group, let member): "lead by \(memberText(group, member))"
+      "replace \(memberText(group, old)) with \(groups[group].plan.members[new].name)"
+    case .transferLeader(let group, let member): "move leader to \(memberText(group, member))"
     case .restart(let group, let members, _, _):
       "\(step.word) \(restartText(group, members))"
     case .defragment(let group, let members, _): "defragment \(restartText(group, members))"
     case .saveSnapshot(let group, let members): "snapshot of \(restartText(group, members))"
-    case .disarmAlarm(let group): "disarm \(groups[group].plan.name)"
-    case .loseForever(let target): "lose \(text(of: target)) for good"
+    case .disarmAlarm(let group): "disarm alarm in \(groups[group].plan.name)"
+    case .loseForever(let target): "destroy \(text(of: target))"
     case .restoreSnapshot(let group, _, _, _): "restore \(groups[group].plan.name)"
     case .forceNewCluster(let group, let member, _):
-      "new cluster of \(memberText(group, member))"
+      "force new cluster from \(memberText(group, member))"
     case .drainCluster(let group): "drain \(groups[group].plan.name)"
     case .uncordonCluster(let group): "uncordon \(groups[group].plan.name)"
-    case .changePlacement: "place anew"
+    case .changePlacement: "change placement"
     }
   }
 

@@ -27,7 +27,7 @@ extension PlanBuilder {
       }
       var plan = StepPlan(kind: kind, start: start.plain, text: "")
       plan.text = id ?? stepText(plan)
-      if let patience = view.duration("patience") { plan.patience = patience }
+      if let patience = view.duration("timeout") { plan.patience = patience }
       plan.startsAfter = view.duration("startsAfter") ?? .zero
       steps.append(
         StepDraft(
@@ -42,7 +42,7 @@ extension PlanBuilder {
     for (fault, name, delay, span) in faultsAfterSteps {
       guard let step = table.find(name, at: span, &findings) else { continue }
       if case .event(.afterFault(fault, _)) = steps[step].plan.start {
-        findings.add(.conflictingKeys, "fault and step wait for one another", at: span)
+        findings.add(.conflictingKeys, "the fault and the step wait for each other", at: span)
       }
       faults[fault].plan.start = .afterStep(step, delay: delay)
     }
@@ -51,8 +51,9 @@ extension PlanBuilder {
   private mutating func refuseInFederation(_ plan: StepPlan, at span: SourceSpan) {
     guard plan.isRecovery, root.node("federation") != nil else { return }
     findings.add(
-      .conflictingKeys, "a cluster of a federation cannot begin anew", at: span,
-      help: "its mirrors would meet revisions that go backwards, which is not modelled")
+      .conflictingKeys, "restoreSnapshot and forceNewCluster cannot be used in a federation",
+      at: span,
+      help: "other clusters would see its revisions go backward, which fedsim does not model")
   }
 
   // MARK: - When
@@ -77,7 +78,7 @@ extension PlanBuilder {
     }
     if let at = view.node("at") {
       findings.add(
-        .conflictingKeys, "either \"at\" or \"when\"", at: view.caret("when"),
+        .conflictingKeys, "use either \"at\" or \"when\", not both", at: view.caret("when"),
         related: [(at.caret, "\"at\" is given here")])
       return nil
     }
@@ -90,14 +91,14 @@ extension PlanBuilder {
     guard written.count == 1 else {
       findings.add(
         written.isEmpty ? .missingKey : .conflictingKeys,
-        "a step's trigger is one of \(alternatives(keys.map(quoted)))",
+        "a step's trigger takes exactly one of \(alternatives(keys.map(quoted)))",
         at: written.isEmpty ? view.node.span.opening : view.caret(written[1]))
       return nil
     }
     let delay = view.duration("delay") ?? .zero
     if !written[0].hasPrefix("after"), let node = view.node("delay") {
       findings.add(
-        .conflictingKeys, "\"delay\" goes with \"afterStep\" or \"afterFault\"", at: node.caret)
+        .conflictingKeys, "\"delay\" requires \"afterStep\" or \"afterFault\"", at: node.caret)
     }
     let watched = group(view.node("group"))
     switch written[0] {
@@ -139,7 +140,9 @@ extension PlanBuilder {
       var current: Int? = other
       for _ in 0...chains.count where current != nil {
         if current == chain.step {
-          findings.add(.conflictingKeys, "steps wait for one another in a circle", at: chain.span)
+          findings.add(
+            .conflictingKeys, "the \"afterStep\" references of these steps form a cycle",
+            at: chain.span)
           previous[chain.step] = nil
           break
         }

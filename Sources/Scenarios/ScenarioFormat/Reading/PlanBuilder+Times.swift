@@ -34,11 +34,11 @@ extension PlanBuilder {
     let end = start.addingReportingOverflow(lasts.nanoseconds)
     guard end.overflow || end.partialValue >= duration else { return }
     findings.addOnce(
-      .outsideDuration, "the fault outlasts the run, so what comes after it is not simulated",
+      .outsideDuration, "the fault outlasts the run, so the recovery is not simulated",
       at: fault.endSpan,
       label: "the run ends at \(durationText(duration))"
         + (end.overflow ? "" : ", the fault at \(durationText(end.partialValue))"),
-      help: "a longer \"duration\" shows the recovery")
+      help: "increase \"duration\" to see the recovery")
   }
 
   /// Returns the time at which a fault begins, in nanoseconds; nil where only the run can tell.
@@ -66,7 +66,8 @@ extension PlanBuilder {
     else { return }
     let name = groups[group].plan.members[member].name
     findings.addOnce(
-      .withoutEffect, "\(quoted(name)) is not there yet when the fault strikes", at: fault.span,
+      .withoutEffect, "\(quoted(name)) has not joined the cluster yet when the fault starts",
+      at: fault.span,
       label: "it joins at \(durationText(joins)) at the earliest")
   }
 

@@ -15,7 +15,8 @@ extension PlanBuilder {
     let used = loads.map(\.namespace) + (federation?.services.map(\.namespace) ?? [])
     for shared in sharedNamespaces where !used.contains(shared.name) {
       findings.add(
-        .withoutEffect, "nothing is in the namespace \(quoted(shared.name))", at: shared.span,
+        .withoutEffect, "no load or service uses the namespace \(quoted(shared.name))",
+        at: shared.span,
         help: nearestName(to: shared.name, among: used).map { "did you mean \(quoted($0))?" } ?? "")
     }
     warnOfLostQuorums()
@@ -32,9 +33,10 @@ extension PlanBuilder {
         !writers.contains(where: { $0.region == load.region })
       else { continue }
       findings.addOnce(
-        .withoutEffect, "these watches see nothing: nobody writes the objects of their region",
+        .withoutEffect,
+        "these watches receive no events, because no load writes the objects of their region",
         at: root.caret("load"), label: "\(load.name) in \(regions[load.region].name)",
-        help: "\"objects\": \"any\" watches everybody's")
+        help: "use \"objects\": \"any\" to watch the objects of all regions")
     }
   }
 
@@ -43,8 +45,8 @@ extension PlanBuilder {
     guard count > 0 && count % 2 == 0 else { return }
     let survived = count - group.quorum
     findings.addOnce(
-      .evenVoters, "an even number of voters", at: group.membersSpan,
-      label: "\(count) voters survive \(counted(survived, "failure")), as \(count - 1) would")
+      .evenVoters, "the cluster has an even number of voters", at: group.membersSpan,
+      label: "\(count) voters tolerate \(counted(survived, "failure")), the same as \(count - 1)")
   }
 
   // MARK: - Times
@@ -87,10 +89,10 @@ extension PlanBuilder {
         .shortElectionTimeout,
         "electionTimeout is shorter than 10 times the slowest round trip",
         at: group.electionSpan, label: label,
-        note: "etcd advises at least 10 x RTT, which is \(milliseconds(10 * roundTrip))ms here")
+        note: "etcd recommends at least 10 x RTT, which is \(milliseconds(10 * roundTrip))ms here")
       return
     }
-    let advice = "etcd advises 0.5 to 1.5 x RTT, which is \(milliseconds(roundTrip / 2)) to "
+    let advice = "etcd recommends 0.5 to 1.5 x RTT, which is \(milliseconds(roundTrip / 2)) to "
     let note = advice + "\(milliseconds(roundTrip * 3 / 2))ms here"
     if 2 * heartbeat < roundTrip {
       findings.addOnce(
@@ -137,9 +139,9 @@ extension PlanBuilder {
       let rate = needed[index]
       let shown = rate < 1_000_000 ? rate : Int64(clamping: (Int128(rate) + 500) / 1_000 * 1_000)
       findings.addOnce(
-        .linkOverload, "the load needs more than the bandwidth of a link", at: span,
+        .linkOverload, "the load exceeds the bandwidth of a link", at: span,
         label: "\(UnitTable.bandwidth.text(shown)) from \(from) to \(to)",
-        note: "counted: values written, without headers")
+        note: "this estimate counts only written values, without headers")
     }
   }
 

@@ -67,7 +67,7 @@ struct PlanBuilder {
     readSteps()
     readExpectations()
     warn()
-    let accepted = root.node("accept")?.elements?.compactMap(\.string) ?? []
+    let accepted = root.node("suppressWarnings")?.elements?.compactMap(\.string) ?? []
     findings.accept(accepted.compactMap(DiagnosticCode.init))
     var plan = Plan(
       name: baseName(name), title: root.text("title") ?? baseName(name),
@@ -95,8 +95,8 @@ struct PlanBuilder {
       return
     }
     findings.add(
-      .warmupTooLong, "the warm-up takes the whole run", at: root.caret("warmup"),
-      related: [(root.caret("duration"), "the run")],
+      .warmupTooLong, "the warm-up covers the whole run", at: root.caret("warmup"),
+      related: [(root.caret("duration"), "the duration of the run")],
       help: "nothing would be measured: shorten \"warmup\" or lengthen \"duration\"")
     warmup = 0
   }
@@ -126,7 +126,7 @@ struct NameTable {
     if let found = index[name] { return found }
     let near = nearestName(to: name, among: names)
     let list = names.prefix(12).joined(separator: ", ") + (names.count > 12 ? ", ..." : "")
-    let declared = names.isEmpty ? "none is declared" : "\(noun)s: \(list)"
+    let declared = names.isEmpty ? "the scenario declares no \(noun)s" : "\(noun)s: \(list)"
     findings.add(
       code, "\(noun) \(quoted(name)) is not declared", at: span, label: "unknown",
       related: declaration.map { [($0, "declared here")] } ?? [],
@@ -153,7 +153,7 @@ extension PlanBuilder {
     if case .region = RegionCatalogue.builtIn.meaning(of: name) {
       findings.add(
         .unknownRegion, "region \(quoted(name)) is not declared", at: span,
-        label: "known, but unused",
+        label: "in the catalog, but not in this scenario",
         related: root.node("regions").map { [($0.span, "declared here")] } ?? [],
         help: "add it to \"regions\"")
       return nil

@@ -19,42 +19,75 @@ struct JSONSchemaText {
 
   private mutating func schema(of object: SchemaObject) -> JSONNode {
     let all = object.fields(variant: nil)
-    var properties: JSONNode = ["$schema": ["type": "string"]]
-    for field in all { properties += [field.key: property(field)] }
+    // Variants may use one key with different types, so each variant's rule describes its own keys.
+    let ofVariants = all.dropFirst(object.fields.count).flatMap { [$0.key] + $0.formerKeys }
     var schema: JSONNode = [
-      "description": .string(object.summary), "type": "object", "properties": properties,
+      "description": .string(object.summary), "type": "object",
+      "properties": ["$schema": ["type": "string"]] + properties(object.fields)
+        + .object(ofVariants.map { ($0, [:]) }),
       "patternProperties": ["^x-": [:]], "additionalProperties": .bool(false),
     ]
     let required = all.filter(\.isRequired).map(\.key)
     if !required.isEmpty { schema += ["required": .strings(required)] }
+    var rules = all.flatMap(exclusions)
     if let variants = object.variants {
-      schema += ["allOf": .array(variants.cases.map { rule(for: $0, of: object, variants.key) })]
+      rules += variants.cases.map { rule(for: $0, of: object, variants.key) }
     }
+    if !rules.isEmpty { schema += ["allOf": .array(rules)] }
     return schema
   }
 
   /// Returns the rule for one value of the deciding key: what it asks for, and what it rules out.
-  private func rule(
+  private mutating func rule(
     for choice: SchemaObject.Case, of object: SchemaObject, _ key: String
   ) -> JSONNode {
     let kept = object.fields(variant: choice.value).map(\.key)
-    let excluded = object.fields(variant: nil).map(\.key).filter { !kept.contains($0) }
+    let excluded = object.fields(variant: nil).filter { !kept.contains($0.key) }
+      .flatMap { [$0.key] + $0.formerKeys }
     let required = choice.fields.filter(\.isRequired).map(\.key)
     var consequence: JSONNode = ["description": .string(choice.summary)]
     if !required.isEmpty { consequence += ["required": .strings(required)] }
-    if !excluded.isEmpty {
-      consequence += ["properties": .object(excluded.map { ($0, .bool(false)) })]
-    }
+    consequence += [
+      "properties": properties(choice.fields) + .object(excluded.map { ($0, .bool(false)) })
+    ]
     let condition: JSONNode = [
-      "properties": [key: ["const": .string(choice.value)]], "required": .strings([key]),
+      "properties": [key: ["enum": .strings([choice.value] + choice.formerValues)]],
+      "required": .strings([key]),
     ]
     return ["if": condition, "then": consequence]
   }
 
-  private mutating func property(_ field: SchemaField) -> JSONNode {
-    var description = field.summary
-    if !field.fallback.isEmpty { description += " Default: \(field.fallback)." }
-    return ["description": .string(description)] + schema(of: field.type)
+  /// Returns the rules that forbid the key of `field` next to one of its former names.
+  private func exclusions(of field: SchemaField) -> [JSONNode] {
+    field.formerKeys.map { former in
+      ["if": ["required": .strings([former])], "then": ["properties": [field.key: .bool(false)]]]
+    }
+  }
+
+  /// Returns one property for the key of each field, and a deprecated one for each former key.
+  private mutating func properties(_ fields: [SchemaField]) -> JSONNode {
+    var properties: JSONNode = [:]
+    for field in fields {
+      var description = field.summary
+      if !field.fallback.isEmpty { description += " Default: \(field.fallback)." }
+      if !field.flag.isEmpty { description += " Corresponds to \(field.flag)." }
+      var values = schema(of: field.type)
+      if !field.formerValues.isEmpty {
+        let formers = field.formerValues.map {
+          deprecation(inFavorOf: $0.currentName) + ["const": .string($0.name)]
+        }
+        values = ["anyOf": .array([values] + formers)]
+      }
+      properties += [field.key: ["description": .string(description)] + values]
+      for former in field.formerKeys {
+        properties += [former: deprecation(inFavorOf: field.key) + values]
+      }
+    }
+    return properties
+  }
+
+  private func deprecation(inFavorOf name: String) -> JSONNode {
+    ["description": .string("The former name of `\(name)`."), "deprecated": .bool(true)]
   }
 
   private mutating func schema(of type: SchemaType) -> JSONNode {

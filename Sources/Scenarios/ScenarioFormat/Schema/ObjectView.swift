@@ -3,35 +3,35 @@ import Plans
 import SimKernel
 
 /// An object of the file read by its table of keys. It gives what fits and is silent about the
-/// rest, which `SchemaChecker` reports.
+/// rest, which `SchemaChecker` reports. Former names of keys and values read as the current ones.
 struct ObjectView {
   let node: JSONNode
   let object: SchemaObject
   private let fields: [SchemaField]
 
   init(_ node: JSONNode, _ object: SchemaObject) {
-    self.node = node
+    fields = object.fields(of: node)
+    self.node = node.withCurrentNames(of: fields)
     self.object = object
-    fields = object.fields(variant: object.variants.flatMap { node[$0.key]?.string })
   }
 
-  /// The type of `key`, which must be in the table.
-  private func type(_ key: String) -> SchemaType {
+  /// The field of `key`, which must be in the table.
+  private func field(_ key: String) -> SchemaField {
     guard let field = fields.first(where: { $0.key == key }) else {
       preconditionFailure("\(object.name) has no key \(key)")
     }
-    return field.type
+    return field
   }
 
   /// The value of `key`, unless it is absent or unreadable.
   func node(_ key: String) -> JSONNode? {
-    _ = type(key)
+    _ = field(key)
     return node[key].flatMap { $0.isInvalid ? nil : $0 }
   }
 
   /// The number behind `key`: nanoseconds, bytes, parts per million or a count.
   func grains(_ key: String) -> Int64? {
-    node[key].flatMap { type(key).grainsAssumingUnit($0) }
+    node[key].flatMap { field(key).type.grainsAssumingUnit($0) }
   }
 
   func duration(_ key: String) -> SimDuration? {
@@ -46,8 +46,12 @@ struct ObjectView {
     if case .bool(let flag)? = node(key)?.value { flag } else { nil }
   }
 
+  /// Returns the case that `key` names. Raw values are part of digests and saved results, so the
+  /// raw value of a renamed case is its former name.
   func choice<Choice: RawRepresentable<String>>(_ key: String) -> Choice? {
-    text(key).flatMap(Choice.init(rawValue:))
+    guard let name = text(key) else { return nil }
+    let former = field(key).formerValues.first { $0.currentName == name }
+    return Choice(rawValue: former?.name ?? name)
   }
 
   func elements(_ key: String) -> [JSONNode] { node(key)?.elements ?? [] }

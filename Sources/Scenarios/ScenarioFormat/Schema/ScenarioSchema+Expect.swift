@@ -11,49 +11,98 @@ extension ScenarioSchema {
   private static let labels = SchemaType.map(keys: "labels", .reference("a label's value"))
 
   static let operand = SchemaObject(
-    "operand", "another number", "A number of the same run; what is left out is the rule's own.",
+    "operand", "a reference value",
+    "A second value from the same run, which an expectation compares its own value with.",
     [
-      SchemaField("metric", .reference("a metric"), "Its metric."),
-      SchemaField("stat", .choice(Statistic.allCases.map(\.rawValue)), "The number taken from it."),
-      SchemaField("where", labels, "Only samples so labelled."),
-      SchemaField("during", stretch, "Only operations meant to start in this stretch."),
+      SchemaField(
+        "metric", .reference("a metric"), fallback: inherited,
+        "The metric of the reference value. It must have the same unit as the expectation's metric."
+      ),
+      SchemaField(
+        "stat", .choice(Statistic.allCases.map(\.rawValue)), fallback: inherited,
+        "The statistic of the reference value."),
+      SchemaField(
+        "where", labels, fallback: inherited,
+        "Restricts the reference value to samples with these labels."),
+      SchemaField(
+        "during", stretch, fallback: inherited,
+        "Restricts the reference value to operations scheduled to start in this [start, end] "
+          + "interval."
+      ),
     ])
+
+  private static let inherited: String = "the same as in the expectation"
 
   static let expectation = SchemaObject(
     "expectation", "an expectation",
-    "What the author expects of the result; judged after the run.",
+    "A condition that is checked after the run: either one limit on a metric, or an invariant.",
     [
-      SchemaField("metric", .reference("a metric"), "The metric judged, by name or short form."),
+      SchemaField(
+        "metric", .reference("a metric"),
+        "The name or alias of the metric to check, from `fedsim list metrics`. Either this or "
+          + "`invariant` is required."
+      ),
       SchemaField(
         "stat", .choice(Statistic.allCases.map(\.rawValue)),
-        fallback: "\"value\" where a run gives one number", "The number taken from it."),
-      SchemaField("where", labels, "Only samples so labelled."),
-      SchemaField("below", limit, "Less than this."),
-      SchemaField("above", limit, "More than this."),
-      SchemaField("atMost", limit, "This or less."),
-      SchemaField("atLeast", limit, "This or more."),
+        fallback: "\"value\" for a metric with one value per run",
+        "The statistic of the metric to check. It is required for distributions such as "
+          + "latencies."),
       SchemaField(
-        "during", stretch, fallback: "the run after its warm-up",
-        "Only operations meant to start in this stretch."),
+        "where", labels, fallback: "all samples",
+        "Restricts the metric to samples with these labels, such as { \"region\": "
+          + "\"aws:us-east-1\" }."
+      ),
+      limitField("below", "less than"), limitField("above", "greater than"),
+      limitField("atMost", "at most"), limitField("atLeast", "at least"),
       SchemaField(
-        "minSamples", .integer(1...1_000_000_000_000), fallback: "1",
-        "Fewer samples leave it undecided."),
+        "during", stretch, fallback: "the whole run after the warm-up",
+        "Restricts the metric to operations scheduled to start in this [start, end] interval. Only "
+          + "replication lag and some client metrics support it."
+      ),
+      SchemaField(
+        "minSamples", .integer(1...1_000_000_000_000),
+        fallback: "1, or 0 for the statistic \"count\"",
+        "The minimum number of samples needed to evaluate the expectation. With fewer, it is "
+          + "undecided."
+      ),
       SchemaField(
         "level", .choice(ExpectRule.Level.allCases.map(\.rawValue)), fallback: "\"error\"",
-        "Whether a miss fails the run or only warns."),
+        "Whether an unmet expectation fails the run (`error`) or only produces a warning "
+          + "(`warn`)."),
       SchemaField(
-        "hold", .reference("\"every seed\", \"median\" or \"90% of seeds\""),
-        fallback: "\"every seed\"", "In how many seeds it must hold."),
-      SchemaField("invariant", .name, "A safety property that must not be violated."),
+        "acrossSeeds", .reference("\"every seed\", \"median\" or \"90% of seeds\""),
+        fallback: "\"every seed\"", formerly: ["hold"],
+        "How the expectation is evaluated when several seeds are run. It must be met by \"every "
+          + "seed\", by the \"median\" of the seeds, or by a percentage such as \"90% of seeds\"."
+      ),
       SchemaField(
-        "versus", .name, "The scenario to divide by; judged by `fedsim compare` only."),
+        "invariant", .name,
+        "The name of an invariant that must not be violated, from `fedsim list invariants`. Use it "
+          + "instead of `metric`."
+      ),
+      SchemaField(
+        "versus", .name,
+        "The name of another scenario. The limit then applies to this scenario's value divided by "
+          + "that scenario's value. Only `fedsim compare` evaluates it."
+      ),
       SchemaField(
         "against", .object(operand),
-        "Another number of this run: `ratioBelow` and the like judge the quotient, `below` and the "
-          + "like the difference."),
-      SchemaField("ratioBelow", ratio, "With `versus` or `against`: ratio less than this."),
-      SchemaField("ratioAbove", ratio, "With `versus` or `against`: ratio more than this."),
-      SchemaField("ratioAtMost", ratio, "With `versus` or `against`: this or less."),
-      SchemaField("ratioAtLeast", ratio, "With `versus` or `against`: this or more."),
+        "A reference value from the same run. Ratio limits such as `ratioBelow` then apply to the "
+          + "value divided by the reference value, and limits such as `below` to the value minus "
+          + "the reference value."
+      ),
+      ratioField("ratioBelow", "less than"), ratioField("ratioAbove", "greater than"),
+      ratioField("ratioAtMost", "at most"), ratioField("ratioAtLeast", "at least"),
     ])
+
+  private static func limitField(_ key: String, _ relation: String) -> SchemaField {
+    SchemaField(
+      key, limit, "Expects the value to be \(relation) this limit, written in the metric's unit.")
+  }
+
+  private static func ratioField(_ key: String, _ relation: String) -> SchemaField {
+    SchemaField(
+      key, ratio,
+      "Expects the value divided by the `versus` or `against` value to be \(relation) this ratio.")
+  }
 }

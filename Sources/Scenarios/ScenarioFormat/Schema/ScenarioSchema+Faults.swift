@@ -5,113 +5,185 @@ extension ScenarioSchema {
     "\"leader\", a member such as \"etcd/us-east-1a\", or a region")
   private static let place = SchemaType.reference("a region or a member")
   private static let places = SchemaType.either([place, .list(place, 1...256)])
-  private static let groupOfLeader = SchemaField(
-    "group", .reference("a group"), "The group meant by \"leader\", when there are several.")
+  private static let groupOfTarget = SchemaField(
+    "group", .reference("a cluster"), fallback: "the only cluster",
+    "The cluster that `target` refers to, if the scenario has several and `target` does not name "
+      + "one."
+  )
 
   static let fault = SchemaObject(
-    "fault", "a fault", "Something that goes wrong, once.",
+    "fault", "a fault", "A failure that is injected into the run.",
     refusals: [
-      "duration": "how long a fault lasts is \"for\"",
-      "start": "when a fault begins is \"at\" or \"when\"",
+      "duration": "set the duration of a fault with \"for\"",
+      "start": "set the start of a fault with \"at\" or \"when\"",
     ],
     variants: SchemaObject.Variants(key: "kind", cases: kindsOfFault),
     [
       SchemaField(
-        "kind", .choice(kindsOfFault.map(\.value)), required: true, "What goes wrong."),
-      SchemaField("id", .name, "A name for `afterFault` and for charts."),
-      SchemaField("at", .duration(DurationRange.instant), "When it begins."),
-      SchemaField("when", .object(trigger), "The event that it begins with, instead of `at`."),
+        "kind", selecting: kindsOfFault,
+        "The kind of fault, which determines the other keys that it takes. `fedsim list faults` "
+          + "lists the kinds."
+      ),
       SchemaField(
-        "for", .duration(DurationRange.wait), fallback: "the rest of the run", "How long."),
+        "id", .name,
+        "A name for the fault, which appears in charts and which `afterFault` can refer to."),
       SchemaField(
-        "every", .duration(DurationRange.wait),
-        "With `at`: it comes again and again, this long after it began."),
+        "at", .duration(DurationRange.instant),
+        "The time at which the fault starts, measured from the start of the run. Either this or "
+          + "`when` is required."
+      ),
+      SchemaField(
+        "when", .object(trigger), "The event that starts the fault, as an alternative to `at`."),
+      SchemaField(
+        "for", .duration(DurationRange.wait), fallback: "the rest of the run",
+        "How long the fault lasts."),
+      SchemaField(
+        "every", .duration(DurationRange.wait), fallback: "the fault does not repeat",
+        "The interval at which the fault repeats, from one start to the next. Requires `at`."),
       SchemaField(
         "times", .integer(2...10_000), fallback: "until the end of the run",
-        "With `every`: how often in all."),
+        "The total number of occurrences of a fault that repeats. Requires `every`."),
     ])
 
   static let trigger = SchemaObject(
-    "trigger", "a trigger", "An event of the run; one of the first four keys.",
+    "trigger", "a trigger",
+    "The event that starts a fault or step. It takes exactly one of `leaderElected`, "
+      + "`commitReached`, `afterFault` and `afterStep`.",
     [
-      SchemaField("leaderElected", .integer(1...1_000_000), "The n-th leader of a group."),
-      SchemaField("commitReached", .integer(1...1_000_000_000_000), "A log index committed."),
-      SchemaField("afterFault", .reference("a fault's id"), "Another fault has begun."),
-      SchemaField("afterStep", .reference("a step's id"), "An operator's step has ended."),
+      SchemaField(
+        "leaderElected", .integer(1...1_000_000),
+        "Triggers when a cluster elects its nth leader. The initial leader is number 1."),
+      SchemaField(
+        "commitReached", .integer(1...1_000_000_000_000),
+        "Triggers when a cluster commits the log entry with this index."),
+      SchemaField(
+        "afterFault", .reference("a fault's id"), "Triggers when the fault with this `id` starts."),
+      SchemaField(
+        "afterStep", .reference("a step's id"), "Triggers when the step with this `id` ends."),
       SchemaField(
         "delay", .duration(DurationRange.instant), fallback: "\"0s\"",
-        "With `afterFault` or `afterStep`: this long after it."),
-      SchemaField("group", .reference("a group"), fallback: "any", "The group watched."),
+        "The time to wait after the `afterFault` or `afterStep` event."),
+      SchemaField(
+        "group", .reference("a cluster"), fallback: "any cluster",
+        "The cluster that `leaderElected` or `commitReached` refers to."),
     ])
 
-  private static let linkEnds: [SchemaField] = [
-    SchemaField("between", .list(region, 2...2), "Two regions, both directions."),
-    SchemaField("from", region, "One direction only, with `to`."),
-    SchemaField("to", region, "One direction only, with `from`."),
-  ]
+  /// The summary and the target of `transferLeader`, which is both a fault and a step.
+  static let transferSummary: String =
+    "Transfers leadership to another member, like etcdctl move-leader."
+  static let newLeader = SchemaField(
+    "target", .reference("a member such as \"etcd/us-east-1a\", or a region"), required: true,
+    "The member that becomes leader. A region means the cluster's first voter in that region.")
+
+  private static func faultTarget(_ subject: String) -> SchemaField {
+    SchemaField(
+      "target", target, required: true,
+      "\(subject): \"leader\", a member such as \"etcd/us-east-1a\", or a region for all of its "
+        + "members."
+    )
+  }
 
   private static let kindsOfFault: [SchemaObject.Case] = [
     SchemaObject.Case(
-      "crash", "A process dies, losing unsynced writes, and restarts at the end of the fault.",
+      "crash",
+      "Kills a member's process, which loses unsynced writes. The member restarts when the fault "
+        + "ends.",
       [
-        SchemaField("target", target, required: true, "Who dies."), groupOfLeader,
-        SchemaField("restartAfter", .duration(DurationRange.wait), "The same as `for`."),
+        faultTarget("The member to crash"), groupOfTarget,
+        SchemaField(
+          "restartAfter", .duration(DurationRange.wait), fallback: "the value of `for`",
+          "The time until the crashed member restarts, as an alternative to `for`."),
       ]),
     SchemaObject.Case(
-      "regionLoss", "Everything in a region is gone until the end of the fault.",
-      [SchemaField("region", region, required: true, "The region that is lost.")]),
+      "regionLoss", "Takes down all members and pods in a region until the fault ends.",
+      [SchemaField("region", region, required: true, "The region that goes down.")]),
     SchemaObject.Case(
-      "partition", "No packet passes between two sides.",
+      "partition", "Drops all packets between two sets of regions or members.",
       [
-        SchemaField("isolate", places, "Regions or members cut off from all others."),
-        SchemaField("from", places, "One side, with `to`."),
-        SchemaField("to", places, "The other side."),
         SchemaField(
-          "oneWay", .boolean, fallback: "false", "Whether packets still pass the other way."),
+          "isolate", places,
+          "The regions or members to partition from everything else. Use either this or `from` and "
+            + "`to`."
+        ),
+        SchemaField(
+          "from", places, "The regions or members on one side of the partition. Requires `to`."),
+        SchemaField(
+          "to", places,
+          "The regions or members on the other side of the partition. Requires `from`."),
+        SchemaField(
+          "oneWay", .boolean, fallback: "false",
+          "Whether the partition drops only the packets sent by the `from` or `isolate` side."),
         SchemaField(
           "refuse", .boolean, fallback: "false",
-          "Whether connections between clusters are refused, and not swallowed: who tries hears of "
-            + "it after a round trip."),
+          "Whether connections between federated clusters are refused instead of silently dropped, "
+            + "so that the caller gets an error after one round trip."
+        ),
       ]),
     SchemaObject.Case(
-      "linkDelay", "A link's median delay becomes another.",
+      "linkDelay", "Changes the latency of the link between two regions.",
       linkEnds + [
-        SchemaField("rtt", roundTrip, "The new round trip; half of it is the delay one way."),
-        SchemaField("oneWay", .duration(DurationRange.roundTrip), "The new delay one way."),
+        SchemaField(
+          "rtt", roundTrip,
+          "The median round-trip time of the link during the fault. Either this or `oneWay` is "
+            + "required."
+        ),
+        SchemaField(
+          "oneWay", .duration(DurationRange.roundTrip),
+          "The median one-way delay of the link during the fault, as an alternative to `rtt`."),
       ]),
     SchemaObject.Case(
-      "linkLoss", "A link loses packets; or what passes between single members is lost.",
-      [
-        SchemaField("between", .list(place, 2...2), "Two places, both directions."),
-        SchemaField("from", place, "One direction only, with `to`."),
-        SchemaField("to", place, "One direction only, with `from`."),
-        SchemaField("loss", .percentage, required: true, "How many."),
-      ]),
-    SchemaObject.Case(
-      "pause", "A process handles nothing for a while, then all that piled up.",
-      [SchemaField("target", target, required: true, "Who stops."), groupOfLeader]),
-    SchemaObject.Case(
-      "slowDisk", "Each fsync takes longer.",
-      [
-        SchemaField("target", target, required: true, "Whose disk."), groupOfLeader,
-        SchemaField("extra", .duration(DurationRange.disk), required: true, "How much longer."),
-      ]),
-    SchemaObject.Case(
-      "transferLeader", "Leadership is handed over (etcdctl move-leader).",
+      "linkLoss", "Drops a percentage of the packets between two regions or members.",
       [
         SchemaField(
-          "target", .reference("a member such as \"etcd/us-east-1a\", or a region"),
-          required: true, "To whom; of a region, its first voter."), groupOfLeader,
+          "between", .list(place, 2...2),
+          "The two regions or members between which packets are lost in both directions. Use "
+            + "either this or `from` and `to`."
+        ),
+        SchemaField(
+          "from", place,
+          "The sending region or member, for packet loss in one direction. Requires `to`."),
+        SchemaField(
+          "to", place,
+          "The receiving region or member, for packet loss in one direction. Requires `from`."),
+        SchemaField(
+          "loss", .percentage, required: true,
+          "The percentage of packets that are lost during the fault."),
       ]),
     SchemaObject.Case(
-      "endpoints", "A service's endpoints in one cluster change in number.",
+      "pause",
+      "Freezes a member's process, like SIGSTOP. The member handles its backlog when the fault "
+        + "ends.",
+      [faultTarget("The member to pause"), groupOfTarget]),
+    SchemaObject.Case(
+      "slowDisk", "Adds latency to each fsync of a member.",
       [
-        SchemaField("service", .reference("a service"), required: true, "The service."),
-        SchemaField("group", .reference("a group"), required: true, "In which group or region."),
-        SchemaField("ready", .integer(0...100_000), required: true, "How many stay ready."),
+        faultTarget("The member whose disk is slow"), groupOfTarget,
+        SchemaField(
+          "extra", .duration(DurationRange.disk), required: true,
+          "The latency added to each fsync during the fault."),
+      ]),
+    SchemaObject.Case("transferLeader", transferSummary, [newLeader, groupOfTarget]),
+    SchemaObject.Case(
+      "endpoints", "Changes the number of ready endpoints that a service has in one cluster.",
+      [
+        SchemaField(
+          "service", .reference("a service"), required: true,
+          "The service whose endpoints "
+            + "change."),
+        SchemaField(
+          "group", .reference("a cluster"), required: true,
+          "The cluster in which the endpoints change, by its name or its region."),
+        SchemaField(
+          "ready", .integer(0...100_000), required: true,
+          "The number of ready endpoints during the fault."),
       ]),
     SchemaObject.Case(
-      "overreach", "A cluster asks all others for what is not shared with it.",
-      [SchemaField("group", .reference("a group"), required: true, "The group.")]),
+      "unauthorized", formerly: ["overreach"],
+      "Makes a compromised cluster request objects that `federation.share` withholds from it.",
+      [
+        SchemaField(
+          "group", .reference("a cluster"), required: true,
+          "The cluster that sends the unauthorized requests.")
+      ]),
   ]
 }

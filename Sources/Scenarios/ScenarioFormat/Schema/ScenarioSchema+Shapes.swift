@@ -2,47 +2,62 @@ import Plans
 
 extension ScenarioSchema {
   static let txn = SchemaObject(
-    "txn", "a transaction", "A transaction that puts several keys.",
+    "txn", "a transaction", "The transaction that each `txn` operation of a load sends.",
     [
       SchemaField(
         "puts", .integer(1...1_000), fallback: "1",
-        "Keys it puts, the chosen one and those after it; etcd refuses more than 128.")
+        "The number of consecutive keys that each transaction writes. Like etcd, the simulated "
+          + "cluster rejects more than 128."
+      )
     ])
 
   static let range = SchemaObject(
-    "range", "a range", "The keys from the chosen one on.",
+    "range", "a range",
+    "The key range of a range read, `deleteRange` or `watch`. It starts at the key chosen for the "
+      + "operation.",
     [
       SchemaField(
-        "keys", .integer(1...10_000_000), fallback: "all",
-        "How many keys it spans, those that exist or not."),
+        "keys", .integer(1...10_000_000), fallback: "all keys",
+        "The number of consecutive keys in the range, whether or not they exist."),
       SchemaField(
-        "limit", .integer(0...10_000_000), fallback: "0", "Most records returned; 0 for all."),
+        "limit", .integer(0...10_000_000), fallback: "0", flag: "etcd clientv3.WithLimit",
+        "The maximum number of keys that a range read returns; 0 means no limit."),
     ])
 
   static let lease = SchemaObject(
-    "lease", "a lease", "A lease that each client holds and keeps alive each third of its TTL.",
+    "lease", "a lease",
+    "The lease that each client of a `lease` load holds. The client sends a keepalive every third "
+      + "of the TTL.",
     [
       SchemaField(
         "ttl", .duration(1_000_000_000...86_400_000_000_000), fallback: "\"10s\"",
-        "Its time to live, in whole seconds; etcd grants no less than 1.5 election timeouts."),
+        "The time to live of the lease, in whole seconds. etcd raises it to at least 1.5 election "
+          + "timeouts."
+      ),
       SchemaField(
-        "keys", .integer(0...100_000), fallback: "1", "Keys of its own that hang on each lease."),
+        "keys", .integer(0...100_000), fallback: "1", "The number of keys attached to each lease."),
     ])
 
   static let watch = SchemaObject(
-    "watch", "a watch", plural: "watches", "A watch that each client holds.",
+    "watch", "a watch", plural: "watches",
+    "The watch that each client of a `watch` load keeps open.",
     [
       SchemaField(
         "processing", .duration(DurationRange.instant), fallback: "\"0s\"",
-        "What a client takes for each event before it reads on."),
+        "The time that a client spends on each watch event before it reads the next one."),
       SchemaField(
-        "progressEvery", .duration(DurationRange.wait), fallback: "never",
-        "How often it hears of progress when nothing happens; etcd's members do each 10 m."),
+        "progressEvery", .duration(DurationRange.wait), fallback: "no progress notifications",
+        flag: "etcd --watch-progress-notify-interval",
+        "The interval between progress notifications on an idle watch. etcd uses 10 minutes for "
+          + "clients that request them."
+      ),
       SchemaField(
-        "requireLeader", .boolean, fallback: "true",
-        "Whether a member without a leader ends it, as an API server asks."),
+        "requireLeader", .boolean, fallback: "true", flag: "etcd clientv3.WithRequireLeader",
+        "Whether a member cancels the watch when it has no leader. The Kubernetes API server "
+          + "requests this."
+      ),
       SchemaField(
-        "previousValue", .boolean, fallback: "false",
-        "Whether events bring what the key held before."),
+        "previousValue", .boolean, fallback: "false", flag: "etcd clientv3.WithPrevKV",
+        "Whether each watch event includes the previous value of the key."),
     ])
 }

@@ -5,138 +5,188 @@ extension ScenarioSchema {
   private static let memberOrLeader = SchemaType.reference(
     "\"leader\", or a member such as \"etcd/us-east-1a\"")
   private static let ofGroup = SchemaField(
-    "group", .reference("a group"), fallback: "the only one", "The group meant.")
+    "group", .reference("a cluster"), fallback: "the cluster of `target`, or the only cluster",
+    "The cluster that the step applies to.")
   private static let newMember: [SchemaField] = [
-    SchemaField("region", region, required: true, "Where the new member runs."), ofGroup,
-    startsAfter,
+    SchemaField("region", region, required: true, "The region in which the new member runs."),
+    ofGroup, startsAfter,
   ]
   private static let startsAfter = SchemaField(
-    "startsAfter", .duration(DurationRange.wait), fallback: "at once",
-    "How long after it is counted as a member its process starts.")
+    "startsAfter", .duration(DurationRange.wait), fallback: "no delay",
+    "The delay between adding the new member to the cluster and starting its process.")
   private static let takes = SchemaField(
     "takes", .duration(DurationRange.wait), fallback: "\"30s\"",
-    "From the decision until the first process starts.")
+    "The time from the start of the recovery until the first process of the new cluster starts.")
   private static let oneByOne: [SchemaField] = [
     SchemaField(
-      "target", memberOrLeader, fallback: "all, one after the other",
-      "The member; without it the whole group, which waits for each."),
+      "target", memberOrLeader, fallback: "all members, one at a time",
+      "The member that the step applies to, or \"leader\"."),
     ofGroup,
   ]
   private static let rolling: [SchemaField] =
     oneByOne + [
       SchemaField(
-        "downFor", .duration(DurationRange.wait), fallback: "\"2s\"", "How long each is down.")
+        "downFor", .duration(DurationRange.wait), fallback: "\"2s\"",
+        "How long each member stays down before it is started again.")
     ]
 
   static let step = SchemaObject(
-    "step", "a step", "Something that an operator does, once.",
+    "step", "a step", "An action that an operator performs during the run.",
     refusals: [
-      "kind": "what a step does is \"do\"",
-      "for": "how long an operator tries is \"patience\"",
+      "kind": "set the action of a step with \"do\"",
+      "for": "set the time limit of a step with \"timeout\"",
     ],
     variants: SchemaObject.Variants(key: "do", cases: kindsOfStep),
     [
-      SchemaField("do", .choice(kindsOfStep.map(\.value)), required: true, "What is done."),
-      SchemaField("id", .name, "A name for `afterStep` and for charts."),
-      SchemaField("at", .duration(DurationRange.instant), "When it begins."),
       SchemaField(
-        "when", .object(stepTrigger), "The event that it begins with, instead of `at`."),
+        "do", selecting: kindsOfStep,
+        "The action to perform, which determines the other keys that the step takes."),
       SchemaField(
-        "patience", .duration(DurationRange.wait), fallback: "\"5m\"",
-        "How long it is tried before it counts as failed."),
+        "id", .name,
+        "A name for the step, which appears in charts and which `afterStep` can refer to."),
+      SchemaField(
+        "at", .duration(DurationRange.instant),
+        "The time at which the step starts, measured from the start of the run. Either this or "
+          + "`when` is required."
+      ),
+      SchemaField(
+        "when", .object(stepTrigger), "The event that starts the step, as an alternative to `at`."),
+      SchemaField(
+        "timeout", .duration(DurationRange.wait), fallback: "\"5m\"", formerly: ["patience"],
+        "The time after which an unfinished step fails. Until then, requests that etcd temporarily "
+          + "rejects are retried every second."
+      ),
     ])
 
-  static let stepTrigger = SchemaObject(
-    "stepTrigger", "a trigger", "An event of the run; one of the first four keys.",
-    trigger.fields)
+  static let stepTrigger = SchemaObject("stepTrigger", "a trigger", trigger.summary, trigger.fields)
 
   private static let kindsOfStep: [SchemaObject.Case] = [
     SchemaObject.Case(
-      "addLearner", "A new member without a vote joins and catches up.", newMember),
+      "addLearner", "Adds a non-voting member, like etcdctl member add --learner.", newMember),
     SchemaObject.Case(
-      "addMember", "A new voter joins, and catches up while it counts already.", newMember),
+      "addMember",
+      "Adds a voting member, like etcdctl member add. It counts toward the quorum before it has "
+        + "caught up.",
+      newMember),
     SchemaObject.Case(
-      "promoteMember", "A learner gets a vote, as soon as it has nine tenths of the log.",
-      [SchemaField("target", oneMember, required: true, "The member."), ofGroup]),
+      "promoteMember",
+      "Promotes a learner to a voter once it has 90% of the leader's log, like etcdctl member "
+        + "promote.",
+      [SchemaField("target", oneMember, required: true, "The learner to promote."), ofGroup]),
     SchemaObject.Case(
-      "removeMember", "A member leaves for ever.",
+      "removeMember", "Removes a member from the cluster, like etcdctl member remove.",
       [
-        SchemaField("target", memberOrLeader, required: true, "The member, or \"leader\"."),
+        SchemaField(
+          "target", memberOrLeader, required: true, "The member to remove, or \"leader\"."),
         ofGroup,
       ]),
     SchemaObject.Case(
-      "replaceMember", "A member leaves; a new one joins as a learner and is promoted.",
+      "replaceMember", "Removes a member, adds a new one as a learner, and promotes it.",
       [
-        SchemaField("target", oneMember, required: true, "Who leaves."), ofGroup,
+        SchemaField("target", oneMember, required: true, "The member to replace."), ofGroup,
         SchemaField(
-          "region", region, fallback: "that of `target`", "Where the new member runs."),
+          "region", region, fallback: "the region of `target`",
+          "The region in which the new member runs."),
         startsAfter,
       ]),
+    SchemaObject.Case("transferLeader", transferSummary, [newLeader, ofGroup]),
     SchemaObject.Case(
-      "transferLeader", "Leadership is handed over (etcdctl move-leader).",
-      [
-        SchemaField(
-          "target", .reference("a member such as \"etcd/us-east-1a\", or a region"),
-          required: true, "To whom; of a region, its first voter."), ofGroup,
-      ]),
-    SchemaObject.Case("restart", "Members are stopped and started again.", rolling),
+      "restart", "Restarts members one at a time, and waits for each to become healthy.", rolling),
     SchemaObject.Case(
-      "upgrade", "The same, and they come back with other options.",
+      "upgrade",
+      "Restarts members one at a time with a new etcd version or pre-vote setting. Requires "
+        + "`version`, `preset` or `preVote`.",
       rolling + [
         SchemaField(
-          "preset", .choice(GroupPreset.all.map(\.name)), fallback: "as before",
-          "The etcd they are from then on; times and processing stay."),
-        version(fallback: "as before"),
-        SchemaField("preVote", .boolean, fallback: "as before", "Ask before entering a term."),
+          "preset", .choice(GroupPreset.all.map(\.name)), fallback: "unchanged",
+          "The preset whose etcd version the members are upgraded to. Their timeouts and "
+            + "processing times do not change."
+        ),
+        SchemaField(
+          "version", .text, fallback: "the version of `preset`, or unchanged",
+          "The etcd release that the members are upgraded to, such as \"3.6.4\", or \"3.6\" for "
+            + "the latest known patch release."
+        ),
+        SchemaField(
+          "preVote", .boolean, fallback: "unchanged", flag: "etcd --pre-vote",
+          "Whether the upgraded members use Raft pre-vote."),
       ]),
     SchemaObject.Case(
       "defragment",
-      "Members give the space of old versions back; each neither applies nor reads "
-        + "meanwhile, while Raft goes on.",
+      "Defragments members one at a time, like etcdctl defrag. Meanwhile, the member takes part in "
+        + "Raft but does not apply entries or serve reads.",
       oneByOne + [
         SchemaField(
-          "takes", .duration(DurationRange.wait), fallback: "what its disk takes for its size",
-          "How long each copies its database: 15 to 20 s were seen for 4 to 8 GB.")
+          "takes", .duration(DurationRange.wait),
+          fallback: "computed from the database size and the disk throughput",
+          "How long the defragmentation of each member takes. Times of 15 to 20 s have been "
+            + "reported for databases of 4 to 8 GB."
+        )
       ]),
     SchemaObject.Case(
       "saveSnapshot",
-      "Members copy their databases to disks that are busy with it (etcdctl snapshot save).",
+      "Copies each member's database to its own disk, like etcdctl snapshot save. The copy "
+        + "competes with etcd for disk throughput.",
       oneByOne),
     SchemaObject.Case(
-      "disarmAlarm", "A group that was over its quota takes writes again, if it has space.",
+      "disarmAlarm",
+      "Clears the NOSPACE alarm, like etcdctl alarm disarm. The cluster accepts writes again if it "
+        + "is below its quota.",
       [ofGroup]),
     SchemaObject.Case(
-      "loseForever", "A member, or a whole region, is lost with its disks.",
+      "destroy", formerly: ["loseForever"],
+      "Permanently destroys a member, or all members in a region, including their disks.",
       [
         SchemaField(
           "target",
           .reference("\"leader\", a member such as \"etcd/us-east-1a\", or a region"),
-          required: true, "Who is lost."), ofGroup,
+          required: true, "The member or region to destroy, or \"leader\"."), ofGroup,
       ]),
     SchemaObject.Case(
-      "restoreSnapshot", "A new cluster begins with the last snapshot saved.",
+      "restoreSnapshot",
+      "Starts a new cluster from the latest backup, like etcdctl snapshot restore. It cannot be "
+        + "used in a federation.",
       [
         ofGroup,
         SchemaField(
-          "members", .map(keys: "regions", .integer(1...51)), fallback: "those not lost",
-          "New members by region; they take the place of all others."),
+          "members", .map(keys: "regions", .integer(1...51)),
+          fallback: "the members that have not been destroyed",
+          "The number of members of the restored cluster in each region. They replace all existing "
+            + "members."
+        ),
         SchemaField(
           "savedEvery", .duration(DurationRange.wait), fallback: "\"5m\"",
-          "How often a snapshot is saved from the start of the run on."), takes,
+          "The interval between backups, counted from the start of the run. Writes after the "
+            + "latest backup are lost."
+        ),
+        takes,
       ]),
     SchemaObject.Case(
-      "forceNewCluster", "One member goes on alone with what it has.",
-      [SchemaField("target", oneMember, required: true, "The member."), ofGroup, takes]),
+      "forceNewCluster",
+      "Restarts one member as a single-member cluster with its existing data, like etcd "
+        + "--force-new-cluster. It cannot be used in a federation.",
+      [
+        SchemaField("target", oneMember, required: true, "The member that forms the new cluster."),
+        ofGroup, takes,
+      ]),
     SchemaObject.Case(
-      "drainCluster", "A hub has others run what this cluster runs for it, and then empties it.",
-      [SchemaField("group", .reference("a group"), required: true, "The group.")]),
+      "drainCluster",
+      "Makes the hub move all workloads from a member cluster to the other member clusters.",
+      [
+        SchemaField(
+          "group", .reference("a cluster"), required: true, "The member cluster to drain.")
+      ]),
     SchemaObject.Case(
-      "uncordonCluster", "A drained cluster can be taken again.",
-      [SchemaField("group", .reference("a group"), required: true, "The group.")]),
+      "uncordonCluster", "Allows the hub to place workloads in a drained member cluster again.",
+      [
+        SchemaField(
+          "group", .reference("a cluster"), required: true, "The member cluster to uncordon.")
+      ]),
     SchemaObject.Case(
-      "changePlacement", "A hub's objects go elsewhere from then on; what is not named stays.",
+      "changePlacement",
+      "Changes the hub's placement policy, which moves objects between clusters.",
       placement.fields.filter { changeable.contains($0.key) }.map { field in
-        SchemaField(field.key, field.type, fallback: "as before", field.summary)
+        field.optional(fallback: "the value of `federation.placement.\(field.key)`")
       }),
   ]
 

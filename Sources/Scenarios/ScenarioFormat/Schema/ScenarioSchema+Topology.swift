@@ -20,28 +20,43 @@ extension ScenarioSchema {
 
   static let regionObject = SchemaObject(
     "region", "a region",
-    "A place: in the catalogue, near another place, at coordinates, or known by its round trips.",
+    "A cloud region from the built-in catalog, or a custom region that is defined by a nearby "
+      + "region, by coordinates or by its round-trip times.",
     [
       SchemaField(
         "name", .name, required: true,
-        "A catalogued region (provider:name), or a name of your own."),
-      SchemaField("near", region, "The region whose round trips it shares, plus `rtt`."),
+        "The name of a region in the catalog, such as \"aws:us-east-1\", or a name for a custom "
+          + "region."
+      ),
+      SchemaField(
+        "near", region,
+        "A region that this custom region is close to. Its round-trip time to any other region is "
+          + "that of the nearby region plus `rtt`."
+      ),
       SchemaField(
         "rtt", .either([.duration(DurationRange.roundTrip), .map(keys: "regions", roundTrip)]),
-        "Round trip to `near`, or round trips to other regions by name."),
+        "The round-trip time to the region named in `near`, or an object that maps other regions "
+          + "to their round-trip times from this one."
+      ),
       SchemaField(
         "latitude", .decimal(-90_000_000...90_000_000),
-        "Degrees north; round trips are then estimated from distance."),
-      SchemaField("longitude", .decimal(-180_000_000...180_000_000), "Degrees east."),
+        "The latitude of a custom region in degrees north. With `longitude`, it is used to "
+          + "estimate round-trip times from distance."
+      ),
+      SchemaField(
+        "longitude", .decimal(-180_000_000...180_000_000),
+        "The longitude of a custom region in degrees east. Requires `latitude`."),
       SchemaField(
         "zones", .integer(1...26), fallback: "3",
-        "Zones that members of a group spread over."),
+        "The number of availability zones in the region. A cluster's members are spread evenly "
+          + "across them."
+      ),
       SchemaField(
-        "interZone", roundTrip, fallback: "the catalogue's, else \"1ms\"",
-        "Round trip between two zones."),
+        "interZone", roundTrip, fallback: "from the catalog, or \"1ms\" for a custom region",
+        "The round-trip time between two zones of the region."),
       SchemaField(
-        "intraZone", roundTrip, fallback: "the catalogue's, else \"0.2ms\"",
-        "Round trip inside a zone."),
+        "intraZone", roundTrip, fallback: "from the catalog, or \"0.2ms\" for a custom region",
+        "The round-trip time within one zone of the region."),
     ])
 
   static let roundTrip = SchemaType.duration(DurationRange.roundTrip)
@@ -55,32 +70,49 @@ extension ScenarioSchema {
   private static let quality: [SchemaField] = [
     SchemaField(
       "jitter", jitter, fallback: "\"cloud-wan\"",
-      "Spread of the delay: a profile, or points of [probability, multiple of the median]."),
-    SchemaField("loss", .percentage, fallback: "\"0%\"", "Packets lost."),
-    SchemaField("bandwidth", .bandwidth, "Most that a direction carries; no limit by default."),
+      "The variation in packet delay: \"none\", a profile from `fedsim list jitters`, or a list of "
+        + "[cumulative probability, multiple of the median delay] points."
+    ),
+    SchemaField(
+      "loss", .percentage, fallback: "\"0%\"", "The percentage of packets that are lost."),
+    SchemaField(
+      "bandwidth", .bandwidth, fallback: "unlimited", "The bandwidth of a link in each direction."),
     SchemaField(
       "window", .size(1_024...1_000_000_000_000), fallback: "\"4MiB\"",
-      "Bytes that one connection has under way at most, and so gets across in a round trip."),
+      "The TCP window: the maximum number of bytes in flight on one connection, and so the most "
+        + "that it transfers per round trip."
+    ),
     SchemaField(
       "mode", .choice(["tcp", "datagram"]), fallback: "\"tcp\"",
-      "tcp: order is kept and a loss is a delay; datagram: neither."),
+      "The transport. With `tcp`, messages arrive in order and packet loss delays them. With "
+        + "`datagram`, messages can be reordered or lost."
+    ),
   ]
 
   static let network = SchemaObject(
-    "network", "the network", plural: "networks", "Defaults of all links between regions.",
-    quality)
+    "network", "the network settings", plural: "networks",
+    "The default properties of all network links.", quality)
+
+  /// The keys with which a link, or a fault on a link, names its regions.
+  static let linkEnds: [SchemaField] = [
+    SchemaField(
+      "between", .list(region, 2...2),
+      "The two regions of a link, for both directions. Use either this or `from` and `to`."),
+    SchemaField("from", region, "The sending region, for one direction of a link. Requires `to`."),
+    SchemaField(
+      "to", region, "The receiving region, for one direction of a link. Requires `from`."),
+  ]
 
   static let link = SchemaObject(
-    "link", "a link", "What is different between two regions.",
-    [
+    "link", "a link", "The network properties between two regions.",
+    linkEnds + [
       SchemaField(
-        "between", .list(region, 2...2), "Two regions, both directions."),
-      SchemaField("from", region, "One direction only, with `to`."),
-      SchemaField("to", region, "One direction only, with `from`."),
-      SchemaField("rtt", roundTrip, "Median round trip; half of it is the delay one way."),
+        "rtt", roundTrip, fallback: "from the regions, the matrix or the catalog",
+        "The median round-trip time of the link. The one-way delay is half of it."),
       SchemaField(
-        "oneWay", .duration(DurationRange.roundTrip), "Median delay one way, each way."),
-    ] + quality)
+        "oneWay", .duration(DurationRange.roundTrip), fallback: "half the round-trip time",
+        "The median one-way delay of the link, as an alternative to `rtt`."),
+    ] + quality.map { $0.optional(fallback: "the value of `network.\($0.key)`") })
 
   static let probability = SchemaType.either([.decimal(0...1_000_000), .percentage])
 
@@ -92,125 +124,211 @@ extension ScenarioSchema {
     diskOfOne + [.map(keys: "regions", .either(diskOfOne))])
 
   static let group = SchemaObject(
-    "group", "a group", "One Raft group: the etcd of one cluster.",
+    "group", "a cluster", plural: "clusters",
+    "An etcd cluster, or with `perRegion` a set of identical clusters.",
     refusals: [
-      "voters": "voters are counted in \"members\"",
-      "snapshotCount": "etcd's --snapshot-count is \"snapshotEvery\"",
-      "zones": "zones are a key of a region",
+      "voters": "set the number of voters in \"members\"",
+      "snapshotCount": "etcd's --snapshot-count is called \"snapshotEvery\" here",
+      "zones": "set \"zones\" on a region, in \"regions\"",
     ],
     [
-      SchemaField("name", .name, required: true, "Unique among groups."),
+      SchemaField(
+        "name", .name, required: true,
+        "The unique name of the cluster. Clusters created by `perRegion` are named after their "
+          + "regions instead."
+      ),
       SchemaField(
         "members",
         .either([
           .map(keys: "regions", .integer(1...51)),
           .list(.either([region, .object(member)]), 1...51),
-        ]), "Voters by region, or one by one."),
+        ]),
+        "The voting members: an object that maps regions to member counts, or a list with one "
+          + "region or object per member. Either this or `perRegion` is required."
+      ),
       SchemaField(
         "perRegion", .integer(1...51),
-        "Instead of `members`: one group of so many voters in each region, named after it."),
+        "Creates a separate cluster with this many voters in each region, named after the region. "
+          + "Use it instead of `members`."
+      ),
       SchemaField(
         "clusters", .integer(1...10_000), fallback: "1",
-        "With `perRegion`: so many such groups in each region, numbered from 1."),
+        "The number of clusters that `perRegion` creates in each region. They are named REGION-1, "
+          + "REGION-2 and so on."
+      ),
       SchemaField(
-        "regions", .list(region, 1...256), fallback: "all",
-        "With `perRegion`: the regions that get a group."),
+        "regions", .list(region, 1...256), fallback: "all regions",
+        "The regions in which `perRegion` creates clusters."),
       SchemaField(
         "labels", .map(keys: "names", .text),
-        "What a `placement` can choose it by: { \"tier\": \"production\" }, say."),
+        "Labels by which `federation.placement.labels` can select the cluster, such as { \"tier\": "
+          + "\"production\" }."
+      ),
       SchemaField(
         "learners",
         .either([.map(keys: "regions", .integer(1...51)), .list(region, 1...51)]),
-        "Members without a vote."),
+        "The learners (non-voting members): an object that maps regions to counts, or a list with "
+          + "one region per learner."
+      ),
       SchemaField(
-        "leader", region, "The region that leads at the start; by default whoever wins."),
+        "leader", region, fallback: "decided by the first election",
+        "The region of the initial leader. Leadership can still move later in the run."),
       SchemaField(
         "preset", .choice(GroupPreset.all.map(\.name)), fallback: "\"etcd-3.6\"",
-        "The etcd that the group's defaults are taken from."),
-      version(fallback: "the preset's"),
+        "A set of defaults for the cluster's etcd version, timeouts and processing times. "
+          + GroupPreset.all.map { "`\($0.name)` is \($0.summary)." }.joined(separator: " ")),
       SchemaField(
-        "heartbeat", .duration(1_000_000...10_000_000_000), fallback: "\"100ms\"",
-        "One tick (etcd --heartbeat-interval)."),
+        "version", .text, fallback: fromPreset,
+        "The etcd release that the members run, which determines defaults and known bugs. Write a "
+          + "full version from 3.4.0 on, such as \"3.5.12\", or \"3.5\" for the latest known patch "
+          + "release."
+      ),
       SchemaField(
-        "electionTimeout", .duration(2_000_000...100_000_000_000), fallback: "\"1s\"",
-        "Least time without a leader before a campaign (etcd --election-timeout)."),
+        "heartbeat", .duration(1_000_000...10_000_000_000), fallback: orPreset("\"100ms\""),
+        flag: "etcd --heartbeat-interval",
+        "The interval between the leader's heartbeats, which is also one Raft tick."),
       SchemaField(
-        "preVote", .boolean, fallback: "true; of etcd 3.4 false",
-        "Ask before entering a term (thesis §9.6)."),
+        "electionTimeout", .duration(2_000_000...100_000_000_000), fallback: orPreset("\"1s\""),
+        flag: "etcd --election-timeout",
+        "The minimum time without a message from the leader before a follower starts an election. "
+          + "It is rounded down to a multiple of `heartbeat`."
+      ),
       SchemaField(
-        "readRetryReusesContext", .boolean, fallback: "the preset's",
-        "Whether a read asked again after 500 ms is the same to Raft, as before 3.5.28 and 3.6.9."),
+        "preVote", .boolean, fallback: "true, or false for etcd 3.4", flag: "etcd --pre-vote",
+        "Whether a member checks that it could win an election before it increments its term (Raft "
+          + "pre-vote)."
+      ),
       SchemaField(
-        "checkQuorum", .boolean, fallback: "true", "A leader that hears no quorum steps down."),
+        "readRetryReusesContext", .boolean,
+        fallback: "true for etcd releases before 3.4.42, 3.5.28 and 3.6.9, otherwise false",
+        "Whether a ReadIndex request that is retried after 500 ms reuses its request ID, as in "
+          + "older etcd releases. A response to the first attempt can then confirm a linearizable "
+          + "read too early."
+      ),
+      SchemaField(
+        "checkQuorum", .boolean, fallback: "true",
+        "Whether a leader steps down when it has had no contact with a quorum for an election "
+          + "timeout."
+      ),
       SchemaField(
         "disk", disk, fallback: "\"cloud-ssd-fleet\"",
-        "Duration of a WAL fsync: a profile, a fixed duration, points, or one of these by region."),
+        "The latency of a WAL fsync: a profile from `fedsim list disks`, a fixed duration, or a "
+          + "list of [cumulative probability, duration] points. An object maps regions, or "
+          + "\"default\", to any of these."
+      ),
       SchemaField(
-        "diskThroughput", .bandwidth, fallback: "\"200MB/s\", \"1GB/s\" of \"local-nvme\"",
-        "Most that a member's disk writes: its log, its backend and snapshots."),
+        "diskThroughput", .bandwidth,
+        fallback: "\"200MB/s\", or \"1GB/s\" for the \"local-nvme\" disk",
+        "The write throughput of each member's disk, which the WAL, the backend database and "
+          + "snapshots share."
+      ),
       SchemaField(
-        "logDisk", .boolean, fallback: "false",
-        "Whether each member's log has a disk of its own (etcd --wal-dir)."),
-      SchemaField("processing", .object(processing), "What handling costs a member."),
+        "dedicatedWalDisk", .boolean, fallback: "false", flag: "etcd --wal-dir",
+        formerly: ["logDisk"],
+        "Whether each member writes its WAL to a separate disk, where the backend database and "
+          + "snapshots cannot delay it."
+      ),
       SchemaField(
-        "sharedProcessors", .integer(1...1_024), fallback: "each member has its own",
-        "Processors that all members share, as on one machine."),
+        "processing", .object(processing), fallback: fromPreset,
+        "The time that a member spends on requests and messages, apart from network delay and "
+          + "fsync."
+      ),
       SchemaField(
-        "snapshotEvery", .integer(1...100_000_000), fallback: "10000; before 3.6 100000",
-        "Entries applied between snapshots (etcd --snapshot-count)."),
+        "sharedProcessors", .integer(1...1_024), fallback: "each member has its own machine",
+        "The number of CPU cores that all members of the cluster share, to model a cluster that "
+          + "runs on one machine."
+      ),
       SchemaField(
-        "snapshotKeep", .integer(0...100_000_000), fallback: "5000",
-        "Entries kept behind a snapshot for slow followers."),
+        "snapshotEvery", .integer(1...100_000_000),
+        fallback: "10000, or 100000 before etcd 3.6", flag: "etcd --snapshot-count",
+        "The number of log entries that a member applies between two Raft snapshots."),
+      SchemaField(
+        "snapshotCatchUpEntries", .integer(0...100_000_000), fallback: "5000",
+        flag: "etcd --snapshot-catchup-entries", formerly: ["snapshotKeep"],
+        "The number of log entries that a member retains when it truncates its log, so that a slow "
+          + "follower can catch up without a snapshot."
+      ),
       SchemaField(
         "compactEvery", .either([.duration(DurationRange.wait), .choice(["never"])]),
-        fallback: "\"5m\"", "How often old revisions are dropped, as an API server asks."),
+        fallback: "\"5m\"", flag: "kube-apiserver --etcd-compaction-interval",
+        "The interval between compactions, which discard old revisions of keys."),
       SchemaField(
         "quota", .size(1...1_000_000_000_000), fallback: "\"2GiB\"",
-        "Size of a member's backend from which writes are refused."),
+        flag: "etcd --quota-backend-bytes",
+        "The size of a member's backend database above which the cluster raises the NOSPACE alarm "
+          + "and rejects writes."
+      ),
       SchemaField(
         "requestTimeout", .duration(DurationRange.wait),
-        fallback: "5 s and twice the election timeout",
-        "Longest that a member works on a request."),
+        fallback: "5 s plus twice the election timeout",
+        "The server-side timeout after which a member fails a client request."),
     ])
 
-  static func version(fallback: String) -> SchemaField {
-    SchemaField(
-      "version", .text, fallback: fallback,
-      "The release of etcd that its members are, from 3.4.0 on: \"3.5.12\", or \"3.5\" for the "
-        + "newest of it.")
-  }
+  /// The default of a key that the object's preset always sets.
+  static let fromPreset: String = "set by the preset"
+
+  /// Returns the default of a key that some presets change from `value`.
+  static func orPreset(_ value: String) -> String { "\(value), unless the preset changes it" }
 
   static let member = SchemaObject(
-    "member", "a member", "One voter.",
+    "member", "a member", "One voting member of an etcd cluster.",
     [
-      SchemaField("region", region, required: true, "Where it runs."),
-      SchemaField("zone", .integer(0...25), fallback: "the next", "Zone of the region, from 0."),
+      SchemaField("region", region, required: true, "The region in which the member runs."),
       SchemaField(
-        "electionTimeout", .duration(2_000_000...100_000_000_000), fallback: "the group's",
-        "Its own: longer for a member that is not to lead."),
+        "zone", .integer(0...25), fallback: "assigned round robin",
+        "The availability zone in which the member runs, numbered from 0."),
+      SchemaField(
+        "electionTimeout", .duration(2_000_000...100_000_000_000),
+        fallback: "the cluster's election timeout", flag: "etcd --election-timeout",
+        "The election timeout of this member alone. A longer timeout makes the member less likely "
+          + "to become leader."
+      ),
     ])
 
   static let processing = SchemaObject(
-    "processing", "processing costs", plural: "costs",
-    "Time of a member's machine beside its disk; what is left out is the preset's.",
+    "processing", "the processing times", plural: "processing times",
+    "The time that a member spends on requests and messages, apart from network delay and fsync.",
     [
-      cost("request", "Processor time of each client request."),
-      cost("message", "Processor time of each peer message."),
-      cost("clientHop", "Median delay of a hop to or from a client: gRPC and network stack."),
-      cost("peerHop", "Median delay of a hop between members."),
+      cost("request", "The CPU time that a member spends on each client request."),
+      cost("message", "The CPU time that a member spends on each message from a peer."),
+      cost(
+        "clientHop",
+        "The median delay that gRPC and the network stack add to each message between a client and "
+          + "a member."
+      ),
+      cost(
+        "peerHop",
+        "The median delay that the transport and the network stack add to each message between "
+          + "members."
+      ),
       SchemaField(
         "hopSpread", .list(.pair(probability, .decimal(0...100_000_000)), 2...64),
-        fallback: "the preset's", "Multipliers of both hops, as points of their distribution."),
-      cost("walWrite", "Writing a batch to the WAL, before its fsync."),
-      cost("wakeUp", "Waking an idle processor."),
-      cost("idleAfter", "How long a processor does nothing until it must be woken."),
-      cost("backendCommit", "How long a commit of the backend holds up writes."),
-      cost("apply", "Applying one entry, beside the processor."),
-      cost("requestMegabyte", "Each megabyte of values in a request or an answer."),
-      cost("messageMegabyte", "Each megabyte of values in a peer message."),
+        fallback: fromPreset,
+        "The variation of `clientHop` and `peerHop`, as a list of [cumulative probability, "
+          + "multiple of the median] points."
+      ),
+      cost("walWrite", "The time to write a batch of entries to the WAL, excluding the fsync."),
+      cost("wakeUp", "The time that a CPU needs to wake up after being idle for `idleAfter`."),
+      cost(
+        "idleAfter",
+        "The idle time after which a CPU sleeps, so that its next task is delayed by `wakeUp`."),
+      cost(
+        "backendCommit",
+        "The time for which each commit of the backend database blocks writes from being applied. "
+          + "etcd commits every 100 ms or 10,000 writes."
+      ),
+      cost("apply", "The time to apply one committed entry. It does not delay other CPU work."),
+      cost(
+        "requestMegabyte", fallback: "\"8ms\"",
+        "The additional time per megabyte of values in a client request or response."),
+      cost(
+        "messageMegabyte", fallback: "\"2ms\"",
+        "The additional time per megabyte of values in a message from a peer."),
     ])
 
-  private static func cost(_ key: String, _ summary: String) -> SchemaField {
-    SchemaField(key, .duration(DurationRange.cost), fallback: "the preset's", summary)
+  private static func cost(
+    _ key: String, fallback: String = fromPreset, _ summary: String
+  ) -> SchemaField {
+    SchemaField(key, .duration(DurationRange.cost), fallback: fallback, summary)
   }
 }

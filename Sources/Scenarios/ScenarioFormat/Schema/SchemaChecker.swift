@@ -12,17 +12,23 @@ struct SchemaChecker {
     guard let members = node.members else {
       return refuse(node, .object(object), subject: "the file")
     }
-    let variant = object.variants.flatMap { node[$0.key]?.string }
-    let fields = object.fields(variant: variant)
+    let fields = object.fields(of: node)
     for member in members where !isPrivate(member.key) {
-      if let field = fields.first(where: { $0.key == member.key }) {
-        check(member.value, field.type, subject: quoted(member.key))
-      } else {
+      guard let field = fields.first(where: { $0.isNamed(member.key) }) else {
         reportUnknown(member, object, fields)
+        continue
+      }
+      check(field.withCurrentName(member.value), field.type, subject: quoted(member.key))
+      if member.key != field.key, let current = members.first(where: { $0.key == field.key }) {
+        findings.add(
+          .conflictingKeys, "\(quoted(member.key)) is the former name of \(quoted(field.key))",
+          at: member.keySpan, related: [(current.keySpan, "also set here")],
+          help: "keep only \(quoted(field.key))")
       }
     }
     guard demandsKeys else { return }
-    for field in fields where field.isRequired && node[field.key] == nil {
+    for field in fields
+    where field.isRequired && !members.contains(where: { field.isNamed($0.key) }) {
       findings.add(
         .missingKey, "\(object.phrase) needs \(quoted(field.key))", at: node.span.opening,
         help: "\(quoted(field.key)): \(field.summary)")
@@ -43,15 +49,17 @@ struct SchemaChecker {
         "\(quoted(member.key)) does not say whether it is a round trip or one way",
         at: member.keySpan,
         help: keys.contains("oneWay")
-          ? "write \"rtt\" for there and back, or \"oneWay\"" : "write \"rtt\" for there and back")
+          ? "use \"rtt\" for a round trip, or \"oneWay\"" : "use \"rtt\" for a round trip")
       return
     }
     let list = "keys: \(keys.joined(separator: ", "))"
     var help = list
     if let advice = object.refusals[member.key] {
       help = "\(advice) (\(list))"
-    } else if let near = nearestName(to: member.key, among: keys) {
-      help = "did you mean \(quoted(near))? (\(list))"
+    } else if let near = nearestName(to: member.key, among: keys + fields.flatMap(\.formerKeys)),
+      let field = fields.first(where: { $0.isNamed(near) })
+    {
+      help = "did you mean \(quoted(field.key))? (\(list))"
     }
     findings.add(
       .unknownKey, "unknown key \(quoted(member.key)) in \(object.phrase)", at: member.keySpan,
@@ -126,7 +134,7 @@ struct SchemaChecker {
     case .choice(let names):
       guard !names.contains(text) else { return }
       let near = nearestName(to: text, among: names)
-      let list = "names: \(names.joined(separator: ", "))"
+      let list = "allowed values: \(names.joined(separator: ", "))"
       findings.add(
         .unknownChoice, "\(subject) cannot be \(quoted(text))", at: node.span,
         help: near.map { "did you mean \(quoted($0))? (\(list))" } ?? list)
@@ -145,9 +153,9 @@ struct SchemaChecker {
       (!character.isWhitespace || character == " ") && character != "/" && character != "\""
         && visible(character, controls: { _ in "" }) == String(character)
     }
-    if !isPlain { return "holds a slash, a quote or a control character" }
+    if !isPlain { return "must not contain a slash, a quote or a control character" }
     let words = text.split(separator: " ", omittingEmptySubsequences: false)
-    return words.contains("") ? "has a blank too many" : nil
+    return words.contains("") ? "has a leading, trailing or repeated space" : nil
   }
 
   private mutating func refuse(_ node: JSONNode, _ type: SchemaType, subject: String) {
@@ -155,7 +163,7 @@ struct SchemaChecker {
     let form = (type.form(around: node) ?? type.number(in: node)).map { "write \($0)" } ?? ""
     findings.add(
       .wrongType, "\(subject) must be \(type.described), not \(node.kindName)", at: node.caret,
-      help: node.value == .null ? "leave the key out for its default" : form)
+      help: node.value == .null ? "remove the key to use its default" : form)
   }
 
   private mutating func report(

@@ -65,7 +65,7 @@ public indirect enum SchemaType: Sendable {
   /// A description of the type, for messages: `a duration such as "80ms"`.
   var described: String {
     switch self {
-    case .text: "a text"
+    case .text: "a string"
     case .name: "a name"
     case .boolean: "true or false"
     case .integer: "a whole number"
@@ -75,11 +75,12 @@ public indirect enum SchemaType: Sendable {
     case .percentage: "a percentage such as \"0.1%\""
     case .size: "a size such as 256 or \"4KiB\""
     case .bandwidth: "a bandwidth such as \"100Mbit/s\""
-    case .choice(let names): names.count > 4 ? "one of its names" : alternatives(names.map(quoted))
+    case .choice(let names):
+      names.count > 4 ? "the name of an allowed value" : alternatives(names.map(quoted))
     case .reference(let word): word
     case .list(let element, _): "a list of \(element.plural)"
     case .pair(let first, let second): "a pair of \(first.described) and \(second.described)"
-    case .map(let keys, let value): "an object from \(keys) to \(value.described)"
+    case .map(let keys, let value): "an object that maps \(keys) to \(value.described)"
     case .object(let object):
       object.phrase.hasPrefix("a") && object.phrase.contains(" ") ? object.phrase : "an object"
     case .either(let types): alternatives(types.map(\.described))
@@ -104,27 +105,54 @@ public struct SchemaField: Sendable {
   public let key: String
   public let type: SchemaType
   public let isRequired: Bool
-  /// The default when the key is left out, as it would be written; empty when there is none.
+  /// The default, as JSON where it is a fixed value and otherwise in words; empty for a required
+  /// key.
   public let fallback: String
-  /// One sentence.
+  /// What the key controls and when it applies, in sentences that can be read on their own.
   public let summary: String
   /// The matching flag of etcd or of a federation product, such as "etcd --heartbeat-interval";
   /// empty if there is none.
   public let flag: String
   /// Earlier names of the key, which are still accepted.
   public let formerKeys: [String]
+  /// Earlier names of the values of a `choice`. The `type` lists only the current names.
+  public let formerValues: [FormerValue]
 
+  /// An optional key without a `fallback` has the default "none". A `choice` may list a value by
+  /// its former name, as the raw values of an enumeration in `Plans` do.
   init(
-    _ key: String, _ type: SchemaType, required: Bool = false, fallback: String = "",
-    flag: String = "", formerly formerKeys: [String] = [], _ summary: String
+    _ key: String, _ type: SchemaType, required: Bool = false, fallback: String = "none",
+    flag: String = "", formerly formerKeys: [String] = [], formerValues: [FormerValue] = [],
+    _ summary: String
   ) {
     self.flag = flag
     self.formerKeys = formerKeys
+    self.formerValues = formerValues
     self.key = key
-    self.type = type
+    if case .choice(let names) = type {
+      self.type = .choice(
+        names.map { name in formerValues.first { $0.name == name }?.currentName ?? name })
+    } else {
+      self.type = type
+    }
     self.isRequired = required
-    self.fallback = fallback
+    self.fallback = required ? "" : fallback
     self.summary = summary
+  }
+
+  /// Creates the required key whose value selects one of `cases`.
+  init(_ key: String, selecting cases: [SchemaObject.Case], _ summary: String) {
+    let formerValues = cases.flatMap { variant in
+      variant.formerValues.map { FormerValue(name: $0, currentName: variant.value) }
+    }
+    self.init(key, .choice(cases.map(\.value)), required: true, formerValues: formerValues, summary)
+  }
+
+  /// Returns this field as an optional key with the default `fallback`.
+  func optional(fallback: String) -> SchemaField {
+    SchemaField(
+      key, type, fallback: fallback, flag: flag, formerly: formerKeys, formerValues: formerValues,
+      summary)
   }
 }
 
@@ -151,9 +179,15 @@ public struct SchemaObject: Sendable {
     public let value: String
     public let summary: String
     public let fields: [SchemaField]
+    /// Earlier names of `value`, which are still accepted.
+    public let formerValues: [String]
 
-    init(_ value: String, _ summary: String, _ fields: [SchemaField] = []) {
+    init(
+      _ value: String, formerly formerValues: [String] = [], _ summary: String,
+      _ fields: [SchemaField] = []
+    ) {
       self.value = value
+      self.formerValues = formerValues
       self.summary = summary
       self.fields = fields
     }
@@ -176,12 +210,12 @@ public struct SchemaObject: Sendable {
   /// only those needed that every case needs.
   public func fields(variant: String?) -> [SchemaField] {
     guard let variants else { return fields }
-    let chosen = variants.cases.filter { $0.value == variant }
+    let chosen = variants.cases.filter { $0.isNamed(variant ?? "") }
     var result = fields
     if chosen.isEmpty {
       for field in variants.cases.flatMap(\.fields)
       where !result.contains(where: { $0.key == field.key }) {
-        result.append(SchemaField(field.key, field.type, field.summary))
+        result.append(field.isRequired ? field.optional(fallback: "none") : field)
       }
       return result
     }

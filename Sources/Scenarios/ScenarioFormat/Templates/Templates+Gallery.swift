@@ -2,30 +2,34 @@ extension Templates {
   /// Scenarios of the gallery, from the folder `Gallery`, which links to their files.
   static let gallery: [Template] = [
     scenario(
-      "stretched-three-regions", "One etcd over three regions, beside federated-three-regions.",
+      "stretched-three-regions",
+      "One cluster over three regions, to compare with federated-three-regions.",
       PackageResources.stretched_three_regions_json),
     scenario(
-      "federated-three-regions", "The same clients with a cluster in each region, federated.",
+      "federated-three-regions",
+      "A federated cluster per region, with the load of stretched-three-regions.",
       PackageResources.federated_three_regions_json),
     scenario(
-      "region-outage-stretched", "What one stretched etcd feels when a region is gone for 15 s.",
+      "region-outage-stretched", "A 15 s region outage in a stretched cluster.",
       PackageResources.region_outage_stretched_json),
     scenario(
-      "region-outage-federated", "What federated clusters feel of the same.",
+      "region-outage-federated", "A 15 s region outage in a federation.",
       PackageResources.region_outage_federated_json),
     scenario(
-      "wrong-leader", "A leader moves to where the fewer members are.",
+      "wrong-leader", "Leadership moves to the data center with the minority of members.",
       PackageResources.wrong_leader_json),
     scenario(
-      "workload-failover", "A hub starts a lost cluster's pods elsewhere.",
+      "workload-failover", "A hub reschedules the pods of a failed member cluster.",
       PackageResources.workload_failover_json),
     scenario(
-      "service-failover", "Clients call a service whose nearest cluster is lost.",
+      "service-failover", "Clients call a service while its nearest cluster is down.",
       PackageResources.service_failover_json),
     scenario(
-      "karmada-pull", "Karmada in pull mode loses a member cluster, then its hub.",
+      "karmada-pull", "Karmada in pull mode during a member cluster outage, then a hub outage.",
       PackageResources.karmada_pull_json),
-    scenario("ocm", "Open Cluster Management under the same outages.", PackageResources.ocm_json),
+    scenario(
+      "ocm", "Open Cluster Management during a member cluster outage, then a hub outage.",
+      PackageResources.ocm_json),
   ]
 
   private static func scenario(_ name: String, _ summary: String, _ bytes: [UInt8]) -> Template {

@@ -5,7 +5,7 @@ extension Templates {
     {
       "format": "fedsim.scenario/1",
       "title": "One cluster over three continents",
-      "question": "What does a write cost when the quorum must cross an ocean?",
+      "question": "What is the write latency when the quorum spans continents?",
       "duration": "60s",
       "warmup": "10s",
       "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:ap-northeast-1"],
@@ -40,7 +40,7 @@ extension Templates {
     {
       "format": "fedsim.scenario/1",
       "title": "One cluster over three zones",
-      "question": "What does a write cost when every member is near?",
+      "question": "How fast are writes in one region, and how long does a leader failover take?",
       "duration": "60s",
       "warmup": "5s",
       "regions": ["aws:eu-west-1"],
@@ -72,7 +72,7 @@ extension Templates {
     {
       "format": "fedsim.scenario/1",
       "title": "Three local clusters, federated",
-      "question": "What do local writes gain, and how old are the copies elsewhere?",
+      "question": "How fast are local writes, and how stale are the copies in other regions?",
       "duration": "60s",
       "warmup": "10s",
       "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:ap-northeast-1"],
@@ -121,8 +121,8 @@ extension Templates {
   static let regionOutage = """
     {
       "format": "fedsim.scenario/1",
-      "title": "The leader's region is cut off",
-      "question": "How long do writes stand still until the other regions have a leader?",
+      "title": "The leader's region is partitioned",
+      "question": "How long are writes unavailable until the other regions elect a new leader?",
       "duration": "90s",
       "warmup": "10s",
       "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:eu-central-1"],
@@ -162,8 +162,8 @@ extension Templates {
   static let ownNetwork = """
     {
       "format": "fedsim.scenario/1",
-      "title": "Two data centres and a witness",
-      "question": "What happens when the link between the data centres slows down?",
+      "title": "Two data centers and a tiebreaker site",
+      "question": "What happens when the link between the data centers slows down?",
       "duration": "60s",
       "warmup": "5s",
       "regions": ["north", "south", { "name": "witness", "zones": 1 }],

@@ -15,25 +15,25 @@ public enum Templates {
 
   private static let starters: [Template] = [
     Template(
-      name: "three-regions", summary: "One etcd stretched over three regions of three continents.",
+      name: "three-regions", summary: "One etcd cluster stretched over three continents.",
       fileExtension: "json", text: threeRegions),
     Template(
-      name: "three-zones", summary: "One etcd over three zones of a region, as most clusters run.",
+      name: "three-zones", summary: "One etcd cluster across three zones of a single region.",
       fileExtension: "json", text: threeZones),
     Template(
       name: "federation",
-      summary: "A local cluster in each of three regions, mirrored to the others.",
+      summary: "A cluster in each of three regions, replicating to the others.",
       fileExtension: "json", text: federation),
     Template(
       name: "region-outage",
-      summary: "The leader's region of a stretched etcd is cut off and heals.",
+      summary: "A stretched cluster whose leader's region is partitioned for 30 s.",
       fileExtension: "json", text: regionOutage),
     Template(
       name: "own-network",
-      summary: "Regions and round trips of your own, and a link that degrades.",
+      summary: "Custom regions and round-trip times, with a link that slows down.",
       fileExtension: "json", text: ownNetwork),
     Template(
-      name: "annotated", summary: "Every key of a scenario, explained where it stands.",
+      name: "annotated", summary: "An example of every scenario key, with comments.",
       fileExtension: "jsonc", text: annotated),
   ]
 
