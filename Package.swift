@@ -140,7 +140,7 @@ let package = Package(
       needs: [
         "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Regions", "Statistics",
         "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON",
-        "Conformance", "Topologies",
+        "Conformance", "Topologies", "Promises",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(

@@ -14,6 +14,12 @@ public enum Repository {
     return found.filter { $0.hasSuffix("." + fileExtension) }.map { folder + "/" + $0 }.sorted()
   }
 
+  /// The Markdown pages, as paths relative to the root.
+  public static var pages: [String] {
+    ["README.md"]
+      + ["Sources", "Benchmarks", "scenarios"].flatMap { files(below: $0, withExtension: "md") }
+  }
+
   /// The text of a file named by its path relative to the root.
   public static func text(of path: String) throws -> String {
     try String(contentsOf: root.appending(path: path), encoding: .utf8)

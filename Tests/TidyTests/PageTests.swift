@@ -4,14 +4,9 @@ import XCTest
 
 /// The pages of the manual lead somewhere, and show code that is tested.
 final class PageTests: XCTestCase {
-  private let pages = [
-    "README.md", "Sources/README.md", "Sources/Testing/README.md",
-    "Sources/Testing/Guide/README.md", "Benchmarks/README.md", "scenarios/README.md",
-  ]
-
   func testEveryLinkLeadsToAFileAndAHeading() throws {
     var count = 0
-    for page in pages {
+    for page in Repository.pages {
       let text = try Repository.text(of: page)
       let folder = page.split(separator: "/").dropLast().map(String.init)
       for part in text.components(separatedBy: "](").dropFirst() {
@@ -40,7 +35,10 @@ final class PageTests: XCTestCase {
 
     let lines = try Repository.text(of: "README.md").split(
       separator: "\n", omittingEmptySubsequences: false)
-    XCTAssertLessThanOrEqual(lines.count, 131)
+    XCTAssertLessThan(lines.count, 130)
+    for page in Repository.pages where page != "README.md" {
+      XCTAssertTrue(lines.contains { $0.hasPrefix("|") && $0.contains("(\(page))") }, page)
+    }
   }
 
   /// Every piece of Swift in the guide stands in a test, whatever its indentation.

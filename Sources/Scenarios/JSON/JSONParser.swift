@@ -9,7 +9,7 @@ package struct JSONParser {
   package static let sizeLimit = 4 << 20
   package static let depthLimit = 64
   /// Most values in one text, unless it is strict.
-  private static let valueLimit = 100_000
+  package static let valueLimit = 100_000
   /// Mistakes kept at most, so that hostile input stays cheap.
   private static let capacity = 2_000
 

@@ -76,7 +76,8 @@ struct LayoutDocument {
   /// The hardware and the etcd version of today's first cluster, which every layout gets too.
   private var machines: JSONNode {
     let keys = [
-      "preset", "version", "disk", "diskThroughput", "logDisk", "processing", "sharedProcessors",
+      "preset", "version", "disk", "diskThroughput", "logDisk", "dedicatedWalDisk",
+      "snapshotCatchUpEntries", "processing", "sharedProcessors",
       "snapshotEvery", "snapshotKeep", "compactEvery", "quota",
     ]
     let group = current["groups"]?.elements?.first

@@ -49,7 +49,7 @@ public struct TopologyScenario: Sendable {
     let whole =
       body + [
         "faults": .array(outage.faults(in: healthy).map { times + $0 }), "expect": .array(rules),
-        "accept": .strings(["W202"]),
+        "suppressWarnings": .strings(["W202"]),
       ]
     document = whole.text(.document) + "\n"
     plan = try Self.read(document, topology)

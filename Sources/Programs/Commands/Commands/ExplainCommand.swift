@@ -1,13 +1,15 @@
+import Foundation
+import Reporting
 import Results
 import SimKernel
 
-/// `fedsim explain`: what happened in a failing trial, step by step, or to one object of a
-/// federation.
+/// `fedsim explain`: a reference entry, the history of one object of a federation, or the steps of
+/// a failing trial.
 package struct ExplainCommand: Command {
   /// Nodes of a trial at most.
   package static let mostNodes = 64
   package static let node = ValueOption<Int>(
-    "--node <n>", "Only what node n does, such as 3 or n3. (repeatable)"
+    "--node <n>", "For a trial, show only this node, such as 3 or n3. (repeatable)"
   ) { text throws(BadValue) in
     let digits = text.hasPrefix("n") ? text.dropFirst() : text[...]
     guard let number = Int(digits), (1...Self.mostNodes).contains(number) else {
@@ -16,7 +18,8 @@ package struct ExplainCommand: Command {
     return number
   }
   package static let around = ValueOption<SimTime>(
-    "--around <time>", "The steps around this time, such as 4.1s. (default: the failure)"
+    "--around <time>",
+    "For a trial, show the steps around this time, such as 4.1s. (default: the violation)"
   ) { text throws(BadValue) in
     guard let time = TimeOption.read(text) else {
       throw BadValue("It must be a time, such as 4.1s or 4100ms.")
@@ -24,7 +27,7 @@ package struct ExplainCommand: Command {
     return time
   }
   package static let limit = ValueOption<Int>(
-    "--limit <n>", "Steps that are listed at most, 1 to 100000. (default: 40)"
+    "--limit <n>", "The most steps to list, 1 to 100000. (default: 40)"
   ) { text throws(BadValue) in
     guard let count = Int(text), (1...100_000).contains(count) else {
       throw BadValue("It must be a whole number from 1 to 100000.")
@@ -34,25 +37,33 @@ package struct ExplainCommand: Command {
 
   package static let object = ValueOption<String>(
     "--object <name>",
-    "Of a scenario: the object, as us-east-1/17, or a service. (default: the one read stalest)")
+    "For a scenario, the object or service to follow, such as us-east-1/17. (default: the one with "
+      + "the stalest read)"
+  )
 
   package static let spec = CommandSpec(
     name: "explain", purpose: .insight,
-    summary: "Tell what happened in a failing trial, or to an object.",
-    overview: "Run the trial of a file that 'fedsim check --save' wrote, and tell what promise "
-      + "was broken, how it came to it, and each step around it. Or run a scenario with a "
-      + "federation, and tell what becomes of one object: written, spread, shown, read stale.",
-    usage: "[<options>] <file>",
+    summary: "Look up a key, metric or code, or trace an object or a failing trial.",
+    overview:
+      "Print the reference entry of a scenario key, a metric, a diagnostic code or an invariant. "
+      + "Given a scenario with a federation instead, follow one object through writes, "
+      + "replication and reads. Given a failing trial from 'fedsim check --save', show the "
+      + "violated invariant and the steps that led to it.",
+    usage: "[<options>] <name or file>",
     arguments: [
-      .init("<file>", "A failing trial (fedsim.failure/1) or a scenario, or '-' for stdin.")
+      .init(
+        "<name or file>",
+        "A name to look up ('scenario' lists the top-level keys), a scenario, a failing trial, or "
+          + "'-' for stdin."
+      )
     ],
     count: 1...1,
     options: [
       node.spec, around.spec, limit.spec, object.spec, RunCommand.seed.spec, SharedOptions.set.spec,
     ],
     examples: [
-      "fedsim explain two-leaders.json --node 2 --around 1.2s",
-      "fedsim explain scenarios/federated-three-regions.json",
+      "fedsim explain groups.electionTimeout", "fedsim explain client.write.latency",
+      "fedsim explain scenarios/workload-failover.json",
     ])
   package static let formats: [GlobalOptions.Format] = [.text]
 
@@ -71,6 +82,10 @@ package struct ExplainCommand: Command {
   }
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
+    let isFile =
+      path == "-" || path.contains { "/:".contains($0) } || path.hasSuffix(".json")
+      || FileManager.default.fileExists(atPath: path) && Reference.entries(named: path).isEmpty
+    guard isFile else { return try lookUp(in: context) }
     let source = ScenarioSource(path)
     var isTrial = path == "-" && object == nil
     if path != "-" { isTrial = SavedTrial.isOne(try source.bytes(in: context.terminal)) }
@@ -83,6 +98,25 @@ package struct ExplainCommand: Command {
     return try ObjectExplanation(
       source: source, overrides: overrides, object: object, seed: seed ?? 1, limit: limit
     ).run(in: context)
+  }
+
+  private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {
+    let entries = Reference.entries(named: path)
+    guard !entries.isEmpty else {
+      let names = Reference.all.map(\.name)
+      let lastParts = names.compactMap { $0.split(separator: ".").last.map(String.init) }
+      let hint = nearestName(to: path, among: names + lastParts).map { "Did you mean '\($0)'?" }
+      throw CommandFailure(
+        .noInput,
+        "No file, scenario key, metric or code is called '\(path)'. "
+          + (hint ?? "'fedsim explain scenario' lists the keys."))
+    }
+    let width = min(100, context.reportOptions(isFile: false).width)
+    try context.deliver(
+      entries.count > 3
+        ? "'\(path)' matches several entries:\n\n" + Table.list(entries.map { [$0.name, $0.summary] }, in: width)
+        : entries.map { $0.text(width: width) }.joined(separator: "\n"))
+    return .done
   }
 }
 

@@ -32,7 +32,7 @@ package enum InputFile {
   }
 
   /// More is taken for a mistake, such as a device that never ends.
-  private static let mostBytes = 1 << 30
+  static let mostBytes = 1 << 30
 
   /// All that can be read, from a pipe too.
   package static func bytes(from descriptor: Int32) -> Result<[UInt8], CommandFailure> {

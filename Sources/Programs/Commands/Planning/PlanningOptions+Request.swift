@@ -8,7 +8,7 @@ import Topologies
 // Reads the files that the options name, and resolves the names of sites.
 extension PlanningOptions {
   /// The search takes time that grows with the cube of the number of candidates.
-  private static let mostCandidates: Int = 200
+  static let mostCandidates: Int = 200
 
   func request(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
     var request = requirements

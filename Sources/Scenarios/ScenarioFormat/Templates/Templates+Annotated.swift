@@ -3,7 +3,7 @@ import Plans
 extension Templates {
   static let annotated = """
     // A scenario that shows every key. Keys that conflict with this example appear in comments.
-    // `fedsim schema scenario` gives the type, default and meaning of each key.
+    // `fedsim explain <key>` gives the type, default and meaning of each key.
     {
       "$schema": "fedsim-scenario.schema.json",  // for completion in your editor
       "format": "fedsim.scenario/1",  // optional
