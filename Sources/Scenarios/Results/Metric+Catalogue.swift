@@ -8,371 +8,213 @@ extension Metric {
   public var entry: Entry {
     switch self {
     case .writeLatency:
-      latency(
-        "write latency", "From a write's intended start to its acknowledgement.", ["write"])
+      distribution(
+        "write latency", .duration, .lower, [.cluster, .load, .region], aliases: "write")
     case .readLatency:
-      latency("read latency", "The same for linearizable reads.", ["read"])
+      distribution("read latency", .duration, .lower, [.cluster, .load, .region], aliases: "read")
     case .staleReadLatency:
-      latency("serializable read latency", "Reads served by one member alone.", ["staleRead"])
+      distribution(
+        "serializable read latency", .duration, .lower, [.cluster, .load, .region],
+        aliases: "staleRead", "client.serializableRead.latency")
     case .resolveLatency:
-      latency("resolve latency", "Lookup of a clusterset.local name.", ["resolve"])
+      distribution(
+        "service lookup latency", .duration, .lower, [.cluster, .load, .region], aliases: "resolve")
     case .callLatency:
-      latency(
-        "call latency", "A call of a service by its name: the lookup, if any, and the answer.",
-        ["call"])
+      distribution(
+        "service call latency", .duration, .lower, [.cluster, .load, .region], aliases: "call")
     case .updateLatency:
-      latency(
-        "update latency", "A guarded update: its read, and transactions until one succeeds.",
-        ["update"])
+      distribution(
+        "update latency", .duration, .lower, [.cluster, .load, .region], aliases: "update")
     case .keepAliveLatency:
-      latency(
-        "keepalive latency", "From a lease's keepalive to its answer.", ["keepAlive"])
+      distribution(
+        "keepalive latency", .duration, .lower, [.cluster, .load, .region], aliases: "keepAlive")
     case .watchDelay:
-      watch(
-        "watch delay", "From the intended start of a write to its event at a watcher.", ["watch"])
+      distribution("watch delay", .duration, .lower, [.cluster, .from, .to], aliases: "watch")
     case .watchCommitDelay:
-      watch(
-        "watch delay after commit", "From a write's commit at the leader to its event there.",
-        ["watchCommit"])
+      distribution(
+        "watch delay after commit", .duration, .lower, [.cluster, .from, .to],
+        aliases: "watchCommit")
     case .watchRelistTime:
-      Entry(
-        title: "watch re-list", meaning: "From a watch found compacted until its list was read.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["relistTime"],
-        labels: [.cluster, .region])
+      distribution(
+        "watch relist time", .duration, .lower, [.cluster, .region], aliases: "relistTime")
     case .operationsOffered:
-      scalar("offered", "Operations whose intended start lies in the window.", .count, .neither)
+      scalar("requests offered", .count, .neither, [.region], aliases: "offered")
     case .operationsSucceeded:
-      scalar("ok", "Offered operations that were acknowledged.", .count, .higher)
-    case .operationsFailed:
-      scalar(
-        "failed", "Offered operations that were refused, timed out, or overdue when the run ended.",
-        .count, .lower)
-    case .errors:
-      scalar(
-        "errors", "Failed operations by what the client was told.", .count, .lower,
-        [.region, .kind])
-    case .conflicts:
-      scalar(
-        "conflicts", "Transactions of updates that found the key changed.", .count, .lower)
-    case .okRatio:
-      scalar(
-        "ok share",
-        "Acknowledged share of the offered operations. Pending ones count only under overload.",
-        .ratio, .higher)
-    case .okRate:
-      scalar("ok rate", "Acknowledged operations a second.", .rate, .higher)
-    case .writeRate:
-      scalar("write rate", "Acknowledged writes a second.", .rate, .higher)
+      scalar("successful requests", .count, .higher, [.region], aliases: "ok")
+    case .operationsFailed: scalar("failed requests", .count, .lower, [.region], aliases: "failed")
+    case .operationsPending:
+      scalar("pending requests", .count, .neither, [.region], aliases: "pending")
+    case .errors: scalar("errors", .count, .lower, [.region, .kind], aliases: "errors")
+    case .conflicts: scalar("update conflicts", .count, .lower, [.region], aliases: "conflicts")
+    case .okRatio: scalar("success rate", .ratio, .higher, [.region], aliases: "okRatio")
+    case .okRate: scalar("throughput", .rate, .higher, [.region], aliases: "okRate")
+    case .writeRate: scalar("write throughput", .rate, .higher, [.region], aliases: "rate")
     case .outage:
       scalar(
-        "worst-region outage",
-        "Longest gap between successful reads, or writes, from a region. It is 0 in a run without "
-          + "faults, elections, failed requests or downtime.",
-        .duration, .lower, [.cluster, .region])
+        "longest gap", .duration, .lower, [.cluster, .region], aliases: "outage",
+        "client.longestGap")
     case .unserved:
       scalar(
-        "time without service",
-        "Time in which nothing that a region asked for succeeded, in stretches of a second or "
-          + "more; with operation=read or write, of those alone.", .duration, .lower,
-        [.cluster, .region, .operation])
-    case .absent:
-      scalar(
-        "clients gone", "Time that clients were lost with their region, and asked for nothing.",
-        .duration, .lower)
-    case .unavailable:
-      scalar(
-        "unavailable",
-        "Share of seconds in which less than half of a region's operations succeeded.",
-        .ratio, .lower)
-    case .resolveWrong:
-      scalar("wrong answers", "Lookups answered with an endpoint already gone.", .count, .lower)
-    case .resolveWrongFor:
-      scalar(
-        "wrong answers for", "Longest time that an endpoint had been gone which a lookup named.",
-        .duration, .lower)
-    case .resolveLocalRatio:
-      scalar("local answers", "Share of lookups answered with a local endpoint.", .ratio, .higher)
-    case .callsToDead:
-      scalar("calls to the dead", "Calls sent to an endpoint already gone.", .count, .lower)
-    case .callsToDeadFor:
-      scalar(
-        "dead still called for",
-        "Longest time after the beginning of a fault that an endpoint lost with it was called.",
-        .duration, .lower)
-    case .leasesGranted:
-      scalar("leases granted", "Leases that clients were granted.", .count, .neither)
-    case .leasesLost:
-      scalar("leases lost", "Leases that ended while their clients held them.", .count, .lower)
-    case .leaseKeysExpired:
-      scalar(
-        "keys expired", "Keys deleted because their lease was revoked.", .count, .lower,
-        [.cluster])
-    case .leaseExpiry:
-      Entry(
-        title: "leases ended after",
-        meaning: "From the last renewal of a lease that ran out until its keys were deleted.",
-        kind: .distribution, unit: .duration, better: .neither, aliases: ["expiry"],
-        labels: [.cluster])
-    case .watchEvents:
-      scalar("watch events", "Events that watchers read.", .count, .neither)
-    case .watchRelists:
-      scalar(
-        "watch re-lists", "Times a watcher's revision was compacted and it listed anew.", .count,
-        .lower)
-    case .watchResumes:
-      scalar(
-        "watch resumptions", "Watches taken up again from the last event read.", .count, .lower)
-    case .watchProgress:
-      scalar("watch progress notices", "Progress notices that watchers read.", .count, .neither)
-    case .commits:
-      scalar(
-        "Raft commits", "Entries that a group committed and applied.", .count, .neither, [.cluster])
-    case .elections:
-      scalar(
-        "leader elections", "Leaders elected after the first, per cluster or in sum.", .count,
-        .lower, [.cluster])
-    case .leaderChanges:
-      scalar(
-        "leader changes", "Times the leader was another member than before.", .count, .lower,
-        [.cluster])
-    case .leaderless:
-      scalar(
-        "time without leader", "Time in which no reachable leader served, summed.", .duration,
-        .lower, [.cluster])
-    case .preVotes:
-      scalar("pre-votes", "Pre-candidacies begun.", .count, .lower, [.cluster])
-    case .candidacies:
-      scalar("candidacies", "Terms entered by a candidate.", .count, .lower, [.cluster])
-    case .term:
-      scalar("term", "The highest term that a member reached.", .count, .lower, [.cluster])
-    case .led:
-      scalar(
-        "time led", "Time in which a region's members led.", .duration, .neither,
-        [.cluster, .region])
-    case .catchUp:
-      Entry(
-        title: "catching up",
-        meaning: "Time from the start of a member's process, or the end of a partition, until the "
-          + "member has caught up or the run ends. It includes opening the database.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["catchUp"],
-        labels: [.cluster, .region])
-    case .databaseSize:
-      scalar(
-        "database size", "Size of the largest member's database at the end.", .bytes, .lower,
-        [.cluster])
-    case .stepTime:
-      Entry(
-        title: "operator's steps", meaning: "From the beginning of a step until it was done.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["step"],
-        labels: [.cluster, .kind])
-    case .stepsFailed:
-      scalar(
-        "steps failed", "Steps that were refused for good, or given up.", .count, .lower,
-        [.cluster, .kind])
-    case .lostWrites:
-      scalar(
-        "acknowledged writes lost", "Those that a cluster lacked when it began anew (RPO).",
-        .count, .lower, [.cluster])
-    case .lostSpan:
-      scalar(
-        "span of lost writes",
-        "From the oldest lost acknowledgement to the last one before the new beginning (RPO).",
-        .duration, .lower, [.cluster])
-    case .downtime:
-      scalar(
-        "time until recovery",
-        "From the last acknowledged write before a new beginning to the first after it (RTO).",
-        .duration, .lower, [.cluster])
-    case .walFsync:
-      Entry(
-        title: "WAL fsync", meaning: "Duration of each WAL fsync of a member, queue excluded.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["fsync"],
-        labels: [.cluster, .region])
-    case .backendCommit:
-      Entry(
-        title: "backend commit",
-        meaning: "Duration of each commit of a member's backend: two fsyncs and its bytes.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["commit"],
-        labels: [.cluster, .region])
-    case .wanBytes:
-      scalar(
-        "cross-region bytes", "Bytes sent between regions.", .bytes, .lower, [.from, .to, .kind])
-    case .wanMessages:
-      scalar(
-        "cross-region messages", "Messages sent between regions.", .count, .lower,
-        [.from, .to, .kind])
-    case .syncLag:
-      Entry(
-        title: "sync lag",
-        meaning: "From a write's commit at its origin until another cluster serves it, or the end "
-          + "of the run.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["syncLag"],
-        labels: [.from, .to])
-    case .failover:
-      Entry(
-        title: "failover",
-        meaning: "From a fault until a hub found the member gone (detected), gave it up (evicted), "
-          + "and each of its objects was placed elsewhere (placed), was there (shown), and came "
-          + "back (returned). Also until it found one gone that is there (mistaken).",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["failover"],
-        labels: [.kind])
-    case .aftermath:
-      Entry(
-        title: "after a fault",
-        meaning: "By the region that a fault struck last (struck): the time until each stage of a "
-          + "failover, each failedCall, other failedRequest, wrongAnswer of discovery and "
-          + "lastCopyDeleted; and how long a service lacked pods (lostRun), an object ran twice "
-          + "(doubleRun), or a cluster that restarted had forgotten another one's services.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: [], labels: [.region, .kind])
-    case .doubleRun:
-      Entry(
-        title: "run twice for",
-        meaning: "Time that an object was in a cluster whose place another had taken.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["doubleRun"], labels: [])
-    case .deletion:
-      Entry(
-        title: "deletions took",
-        meaning: "With `foreground`, from the order to delete an object until its copies are gone "
-          + "and it is, too, or the end of the run.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["deletion"], labels: [])
-    case .backlog:
-      scalar(
-        "most waiting at the hub",
-        "Most objects at a time that waited for a worker of the hub's controllers, or for its "
-          + "leave to call a member.", .count, .lower, [])
-    case .drift:
-      Entry(
-        title: "drifted for",
-        meaning: "From a change of a copy by hand until it is again what the hub ordered, or the "
-          + "end of the run.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["drift"],
-        labels: [.region])
-    case .sharedUpdates:
-      scalar(
-        "shared updates", "Acknowledged updates of objects that every cluster writes.", .count,
-        .neither, [.region])
-    case .lostUpdates:
-      scalar(
-        "lost updates",
-        "Acknowledged updates that what shows in the end never saw, without a word to anybody.",
-        .count, .lower, [.region])
-    case .lostUpdateRatio:
-      scalar("updates lost", "Their share of all updates.", .ratio, .lower, [.region])
-    case .updateConflicts:
-      scalar(
-        "conflicts reported", "Updates that met another which had not seen them.", .count, .lower,
-        [.region])
-    case .exportConflicts:
-      scalar(
-        "export conflicts",
-        "Services whose exports contradict each other in the end, by who sees it.",
-        .count, .lower)
-    case .staleness:
-      Entry(
-        title: "staleness",
-        meaning: "Age of the oldest acknowledged version a read lacked, 0 when it lacked none.",
-        kind: .distribution, unit: .duration, better: .lower, aliases: ["staleness"],
-        labels: [.from, .to])
-    case .staleReadRatio:
-      scalar(
-        "stale reads, of all reads", "Share of all reads that were stale.", .ratio, .lower, [.to])
-    case .behindSession:
-      scalar(
-        "reads behind their session",
-        "Reads that found less than the same clients had seen or written.", .count, .lower,
-        [.region])
-    case .refused:
-      scalar(
-        "refused", "Objects that a cluster asked for which are not shared with it.", .count,
-        .neither)
-    case .versionsBehind:
-      Entry(
-        title: "versions behind", meaning: "Acknowledged versions a read lacked.",
-        kind: .distribution, unit: .count, better: .lower, aliases: [], labels: [.from, .to])
-    case .convergence:
-      scalar(
-        "convergence after a cut",
-        "From the end of the last fault until what was written before is everywhere, and what is "
-          + "new comes within 2 s.",
-        .duration, .lower)
-    case .federationUnseen:
-      scalar(
-        "copies missing at the end", "Copies of changes that had not arrived when the run ended.",
-        .count,
-        .lower, [.from, .to])
-    case .federationResyncs:
-      scalar(
-        "full re-lists", "Times a mirror had to list its source anew.", .count, .lower,
-        [.from, .to])
-    case .operationsPending:
-      scalar(
-        "pending", "Offered operations that were in flight, and not overdue, when the run ended.",
-        .count, .neither)
+        "downtime", .duration, .lower, [.cluster, .region, .operation], aliases: "unserved",
+        "client.downtime")
     case .downtimeStage:
       scalar(
-        "downtime by stage",
-        "The parts of client.unserved, by what clients waited for (kind) at which member (to).",
-        .duration, .lower, [.cluster, .region, .operation, .kind, .to])
+        "downtime by stage", .duration, .lower, [.cluster, .region, .operation, .kind, .to],
+        aliases: "unservedStage", "client.downtimeStage")
+    case .absent:
+      scalar(
+        "time clients were offline", .duration, .lower, [.region], aliases: "absent",
+        "client.offlineTime")
+    case .unavailable:
+      scalar(
+        "degraded seconds", .ratio, .lower, [.region], aliases: "unavailable",
+        "client.degradedRatio")
+    case .resolveWrong:
+      scalar(
+        "lookups with dead endpoints", .count, .lower, [.region], aliases: "wrong",
+        "client.resolve.deadEndpoints")
+    case .resolveWrongFor:
+      scalar(
+        "dead endpoint returned for", .duration, .lower, [.region], aliases: "wrongFor",
+        "client.resolve.deadEndpointAge")
+    case .resolveLocalRatio:
+      scalar("lookups with local endpoint", .ratio, .higher, [.region], aliases: "localRatio")
+    case .callsToDead:
+      scalar(
+        "calls to dead endpoints", .count, .lower, [.region], aliases: "dead",
+        "client.call.deadEndpoints")
+    case .callsToDeadFor:
+      scalar(
+        "dead endpoint called for", .duration, .lower, [.region], aliases: "deadFor",
+        "client.call.deadEndpointAge")
+    case .leasesGranted: scalar("leases granted", .count, .neither, [.region], aliases: "granted")
+    case .leasesLost: scalar("leases lost", .count, .lower, [.region], aliases: "lost")
+    case .leaseKeysExpired:
+      scalar("keys expired", .count, .lower, [.cluster], aliases: "expiredKeys")
+    case .leaseExpiry:
+      distribution("lease expiry time", .duration, .neither, [.cluster], aliases: "expiry")
     case .leaseOverdue:
-      durations(
-        "lease overdue",
-        "Time from the end of a lease's TTL until its revocation or the end of "
-          + "the run, by cause.", [.cluster, .kind])
-    case .leasesPending:
+      distribution("lease revocation delay", .duration, .lower, [.cluster, .kind])
+    case .leasesPending: scalar("expired leases pending", .count, .lower, [.cluster])
+    case .watchEventsPending: scalar("watch events pending", .count, .neither, [.region])
+    case .watchEvents: scalar("watch events", .count, .neither, [.region], aliases: "events")
+    case .watchRelists: scalar("watch relists", .count, .lower, [.region], aliases: "relists")
+    case .watchResumes: scalar("resumed watches", .count, .lower, [.region], aliases: "resumes")
+    case .watchProgress:
+      scalar("watch progress notices", .count, .neither, [.region], aliases: "progress")
+    case .commits: scalar("Raft commits", .count, .neither, [.cluster], aliases: "commits")
+    case .elections: scalar("leader elections", .count, .lower, [.cluster], aliases: "elections")
+    case .leaderChanges:
+      scalar("leader changes", .count, .lower, [.cluster], aliases: "leaderChanges")
+    case .leaderless:
+      scalar("time without a leader", .duration, .lower, [.cluster], aliases: "leaderless")
+    case .preVotes: scalar("pre-votes", .count, .lower, [.cluster], aliases: "preVotes")
+    case .candidacies: scalar("candidacies", .count, .lower, [.cluster], aliases: "candidacies")
+    case .term: scalar("highest term", .count, .lower, [.cluster], aliases: "term")
+    case .led:
       scalar(
-        "expired leases pending", "Expired leases that were not yet revoked when the run ended.",
-        .count, .lower, [.cluster])
-    case .watchEventsPending:
-      scalar(
-        "watch events pending", "Events that watchers had not received when the run ended.", .count,
-        .neither)
-    case .startUp:
-      durations(
-        "member start-up", "Time that a restarted member needed to open its database.",
-        [.cluster, .region])
-    case .queueWait:
-      durations(
-        "queue wait",
-        "Wait in the longest queue of each kind, sampled every 100 ms while work "
-          + "is queued.", [.kind, .from, .to])
+        "time as leader", .duration, .neither, [.cluster, .region], aliases: "led",
+        "raft.timeAsLeader")
+    case .catchUp:
+      distribution("catch-up time", .duration, .lower, [.cluster, .region], aliases: "catchUp")
+    case .startUp: distribution("member startup time", .duration, .lower, [.cluster, .region])
+    case .queueWait: distribution("queue wait", .duration, .lower, [.kind, .from, .to])
     case .overloadOffered:
       scalar(
-        "offered under overload",
-        "Requests or changes offered per second while a backlog grew, by bottleneck.", .rate,
-        .neither, [.cluster, .kind])
+        "offered rate in overload", .rate, .neither, [.cluster, .kind], aliases: "offeredRate")
     case .overloadAchieved:
       scalar(
-        "achieved under overload", "Requests or changes completed per second during that time.",
-        .rate, .higher, [.cluster, .kind])
+        "achieved rate in overload", .rate, .higher, [.cluster, .kind], aliases: "achievedRate")
+    case .databaseSize: scalar("database size", .bytes, .lower, [.cluster], aliases: "size")
+    case .stepTime:
+      distribution("operator step duration", .duration, .lower, [.cluster, .kind], aliases: "step")
+    case .stepsFailed: scalar("failed operator steps", .count, .lower, [.cluster, .kind])
+    case .lostWrites:
+      scalar("acknowledged writes lost", .count, .lower, [.cluster], aliases: "lostWrites")
+    case .lostSpan:
+      scalar(
+        "data loss window (RPO)", .duration, .lower, [.cluster], aliases: "lostSpan", "recovery.rpo"
+      )
+    case .downtime:
+      scalar(
+        "recovery time (RTO)", .duration, .lower, [.cluster], aliases: "downtime", "recovery.rto")
+    case .walFsync:
+      distribution("WAL fsync", .duration, .lower, [.cluster, .region], aliases: "fsync")
+    case .backendCommit:
+      distribution("backend commit", .duration, .lower, [.cluster, .region], aliases: "commit")
+    case .wanBytes:
+      scalar("cross-region bytes", .bytes, .lower, [.from, .to, .kind], aliases: "wanBytes")
+    case .wanMessages:
+      scalar("cross-region messages", .count, .lower, [.from, .to, .kind], aliases: "wanMessages")
+    case .syncLag:
+      distribution(
+        "replication lag", .duration, .lower, [.from, .to], aliases: "syncLag",
+        "federation.replicationLag", "replicationLag")
     case .lagShare:
-      scalar(
-        "share of replication lag", "Share of all replication lag that each cause accounts for.",
-        .ratio, .neither, [.kind])
-    case .changesMade:
-      scalar(
-        "changes made", "Acknowledged changes; the sum of delivered, lost and pending ones.",
-        .count, .neither, [.from])
+      scalar("share of replication lag", .ratio, .neither, [.kind], aliases: "lagShare")
+    case .changesMade: scalar("changes made", .count, .neither, [.from], aliases: "changes")
     case .changesDelivered:
+      scalar("changes delivered", .count, .higher, [.from], aliases: "delivered")
+    case .changesLost: scalar("changes lost", .count, .lower, [.from])
+    case .changesPending: scalar("changes pending", .count, .lower, [.from])
+    case .deletionsPending: scalar("deletions pending", .count, .lower, [])
+    case .failover: distribution("failover time", .duration, .lower, [.kind], aliases: "failover")
+    case .aftermath:
+      distribution(
+        "fault impact", .duration, .lower, [.region, .kind], aliases: "federation.faultImpact")
+    case .doubleRun:
+      distribution(
+        "duplicate run time", .duration, .lower, [], aliases: "doubleRun",
+        "federation.duplicateRunTime")
+    case .deletion: distribution("deletion time", .duration, .lower, [], aliases: "deletion")
+    case .backlog: scalar("peak hub backlog", .count, .lower, [], aliases: "backlog")
+    case .drift: distribution("drift duration", .duration, .lower, [.region], aliases: "drift")
+    case .sharedUpdates: scalar("shared updates", .count, .neither, [.region], aliases: "updates")
+    case .lostUpdates: scalar("lost updates", .count, .lower, [.region], aliases: "lostUpdates")
+    case .lostUpdateRatio:
+      scalar("share of updates lost", .ratio, .lower, [.region], aliases: "lostUpdateRatio")
+    case .updateConflicts: scalar("conflicts reported", .count, .lower, [.region])
+    case .exportConflicts:
+      scalar("export conflicts", .count, .lower, [.region], aliases: "exportConflicts")
+    case .staleness:
+      distribution("staleness", .duration, .lower, [.from, .to], aliases: "staleness")
+    case .behindSession:
       scalar(
-        "changes delivered", "Changes that reached every cluster that should have them.", .count,
-        .higher, [.from])
-    case .changesLost:
+        "stale reads in a session", .count, .lower, [.region], aliases: "behindSession",
+        "federation.sessionStaleReads")
+    case .refused:
       scalar(
-        "changes lost",
-        "Changes that will never arrive, because their origin was destroyed or a "
-          + "mirror dropped them.", .count, .lower, [.from])
-    case .changesPending:
+        "denied object requests", .count, .neither, [.region], aliases: "refused",
+        "federation.deniedObjects")
+    case .staleReadRatio:
+      scalar("share of stale reads", .ratio, .lower, [.to], aliases: "staleReadRatio")
+    case .versionsBehind: distribution("versions behind", .count, .lower, [.from, .to])
+    case .convergence:
+      scalar("convergence time", .duration, .lower, [.region], aliases: "convergence")
+    case .federationUnseen:
       scalar(
-        "changes pending", "Changes that were queued or in flight when the run ended.", .count,
-        .lower, [.from])
-    case .deletionsPending:
+        "copies missing at the end", .count, .lower, [.from, .to], aliases: "unseen",
+        "federation.missingCopies")
+    case .federationResyncs:
       scalar(
-        "deletions pending", "Foreground deletions that were unfinished when the run ended.",
-        .count, .lower, [])
-    case .unfinishedRuns:
-      scalar(
-        "unfinished runs", "Runs that an interrupted command did not finish; otherwise absent.",
-        .count, .lower, [])
+        "full relists", .count, .lower, [.from, .to], aliases: "resyncs", "federation.relists")
+    case .unfinishedRuns: scalar("unfinished runs", .count, .lower, [], aliases: "unfinished")
     }
+  }
+
+  private func distribution(
+    _ title: String, _ unit: Unit, _ better: Better, _ labels: [LabelName], aliases: String...
+  ) -> Entry {
+    Entry(
+      metric: self, title: title, kind: .distribution, unit: unit, better: better,
+      aliases: aliases, labels: labels)
+  }
+
+  private func scalar(
+    _ title: String, _ unit: Unit, _ better: Better, _ labels: [LabelName], aliases: String...
+  ) -> Entry {
+    Entry(
+      metric: self, title: title, kind: .scalar, unit: unit, better: better, aliases: aliases,
+      labels: labels)
   }
 }

@@ -112,12 +112,13 @@ public enum Metric: String, CaseIterable, Sendable {
 
   /// The description of a metric for its readers.
   public struct Entry: Sendable {
+    let metric: Metric
+    /// A name for table rows, shorter than 28 characters.
     public let title: String
-    public let meaning: String
     public let kind: Kind
     public let unit: Unit
     public let better: Better
-    /// Short forms accepted on the command line and in `expect`.
+    /// Other names that are accepted on the command line and in `expect`. No two metrics share one.
     public let aliases: [String]
     /// Labels a sample can carry, in order.
     public let labels: [LabelName]
