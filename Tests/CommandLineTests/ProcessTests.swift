@@ -47,6 +47,30 @@ final class ProcessTests: XCTestCase {
     XCTAssertEqual(try shell("\"$1\" list >/dev/full 2>/dev/null").status, 74)
   }
 
+  func testHelpNeverBuildsTheSecondProgram() throws {
+    try withFolder { folder in
+      // This copy has no second program beside it, and without a PATH a build would fail.
+      XCTAssertEqual(try shell("cp \"$1\" \(folder)/fedsim").status, 0)
+      for words in ["check --help", "help check", "--color never check --runs 1 -h"] {
+        let result = try shell("PATH=\(folder) \(folder)/fedsim \(words) 2>&1")
+        XCTAssertEqual(result.status, 0, result.output)
+        XCTAssertTrue(result.output.hasPrefix("OVERVIEW: "), result.output)
+        XCTAssertTrue(result.output.contains("USAGE: fedsim check"), result.output)
+      }
+      let version = try shell("PATH=\(folder) \(folder)/fedsim check --version 2>&1")
+      XCTAssertEqual(version.output, Tool.version + "\n")
+    }
+  }
+
+  func testAFolderCanBeASymbolicLink() throws {
+    try withFolder { folder in
+      let result = try shell(
+        "cd \(folder) && mkdir real && ln -s real link && \"$1\" new three-zones > real/a.json "
+          + "&& \"$1\" validate link")
+      XCTAssertEqual(result.output, "link/a.json: valid\n")
+    }
+  }
+
   func testAnInterruptedFitPrintsTheBestSoFarAndEndsWith130() throws {
     try withFolder { folder in
       try Data(CalibrateFitTests.measurement.utf8).write(

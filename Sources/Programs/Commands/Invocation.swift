@@ -20,13 +20,15 @@ package struct Invocation: Sendable {
 
   package static let root = CommandSpec(
     name: "", summary: "",
-    overview: "Deterministic simulator of etcd-style Raft across regions, with a "
-      + "Kubernetes-like federation layer on top.",
+    overview:
+      "fedsim is a deterministic simulator that compares one etcd cluster stretched over several "
+      + "regions with a federation of local clusters.",
     usage: "<subcommand>",
     examples: [
-      "fedsim new three-regions > eu.json         write a starter scenario",
-      "fedsim run eu.json --seeds 1..32           simulate it under 32 seeds",
-      "fedsim compare stretched.json federated.json",
+      "fedsim run builtin:three-regions",
+      "fedsim new region-outage-stretched > stretched.json",
+      "fedsim new region-outage-federated > federated.json",
+      "fedsim compare stretched.json federated.json --seeds 1..2",
     ])
 
   package static var rootHelp: String { HelpText.rootPage(for: root, commands: specs) }
@@ -58,18 +60,20 @@ package struct Invocation: Sendable {
       if words.isEmpty { return answer(Self.rootHelp) }
       throw Self.missingSubcommand
     }
+    let arguments = rest.dropFirst()
+    let wantsHelp = Self.asksForHelp(arguments)
+    if !wantsHelp, specs.contains(where: { $0.name == name }),
+      arguments.prefix(while: { $0 != "--" }).contains("--version")
+    {
+      return answer(Tool.version + "\n")
+    }
     guard let command = commands.first(where: { $0.spec.name == name }) else {
       guard EvidenceProgram.commands.contains(where: { $0.name == name }) else {
         throw Self.unknownSubcommand(name)
       }
-      return evidence.run(words, terminal)
+      return evidence.run(wantsHelp ? [name, "--help"] : words, terminal)
     }
-    let arguments = rest.dropFirst()
-    let options = arguments.prefix { $0 != "--" }
-    if options.contains("--help") || options.contains("-h") {
-      return answer(HelpText.page(for: command.spec))
-    }
-    if options.contains("--version") { return answer(Tool.version + "\n") }
+    if wantsHelp { return answer(HelpText.page(for: command.spec)) }
     var parser = ArgumentParser(arguments, for: command.spec, known: known, others: specs)
     return try perform(command, parser.parseAll(), words)
   }
@@ -96,7 +100,15 @@ package struct Invocation: Sendable {
     }
   }
 
-  private func answer(_ text: String) -> ExitCode {
+  /// Whether `arguments` contain the help option before any `--`.
+  static func asksForHelp(_ arguments: ArraySlice<String>) -> Bool {
+    arguments.prefix { $0 != "--" }.contains(where: GlobalOptions.help.spec.names.contains)
+  }
+
+  private func answer(_ text: String) -> ExitCode { Self.print(text, to: terminal) }
+
+  /// Writes `text` to standard output, and returns the exit code of doing so.
+  static func print(_ text: String, to terminal: Terminal) -> ExitCode {
     switch terminal.writeOutput(Array(text.utf8)) {
     case .written: .done
     case .closed: .pipeClosed

@@ -62,13 +62,15 @@ package enum InputFile {
   package static func files(in folder: String, extensions: [String]) throws(CommandFailure)
     -> [String]
   {
-    let all = FileManager.default.enumerator(atPath: folder)?.compactMap { $0 as? String } ?? []
+    // The enumerator does not enter a folder that is itself a symbolic link.
+    let target = URL(fileURLWithPath: folder).resolvingSymlinksInPath().path
+    let all = FileManager.default.enumerator(atPath: target)?.compactMap { $0 as? String } ?? []
     let root = folder.hasSuffix("/") ? folder : folder + "/"
     let found = all.filter { extensions.contains(($0 as NSString).pathExtension) }
       .map { root + $0 }.filter { !isFolder($0) }
     guard !found.isEmpty else {
       let kinds = extensions.map { ".\($0)" }.joined(separator: " or ")
-      throw CommandFailure(.noInput, "The folder '\(folder)' holds no \(kinds) file.")
+      throw CommandFailure(.noInput, "The folder '\(folder)' contains no \(kinds) file.")
     }
     return found.sorted()
   }

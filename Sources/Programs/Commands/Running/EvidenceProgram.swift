@@ -10,7 +10,7 @@ package struct EvidenceProgram: Sendable {
   /// the manual; their texts are in its own help.
   package static let commands: [CommandSpec] = [
     outside(
-      "check", .protocolTest, "Hunt for safety and liveness violations over seeds.",
+      "check", .protocolTest, "Search randomized trials for invariant violations.",
       [
         "--federation <strategy>", "--runs <n>", "--campaign <n>", "--seed <n>", "--budget <what>",
         "--mutant <name>", "--mutants", "--campaigns <n>", "--shrink <n>", "--save <file>",
@@ -18,28 +18,28 @@ package struct EvidenceProgram: Sendable {
       ]),
     outside(
       "replay", .protocolTest,
-      "Run a failing trial again, and tell whether it goes the same way.", [], argument: "<file>"),
+      "Rerun a saved trial and check that it reproduces.", [], argument: "<file>"),
     outside(
-      "explore", .protocolTest, "Visit every history of a small group of the Raft core.",
+      "explore", .protocolTest, "Model-check Raft exhaustively on a small group.",
       [
         "--members <n>", "--proposals <n>", "--max-term <n>", "--duplicates <n>", "--crashes <n>",
         "--in-flight <n>", "--states <n>", "--mutant <name>",
       ]),
     outside(
-      "calibrate", .evidence, "Hold simulations against measurements of a real etcd.",
+      "calibrate", .evidence, "Compare simulations with measurements of a real etcd.",
       [
         "--trials <n>", "--seed <n>", "--preset <name>", "--set <name=time>", "--fit",
         "--evaluations <n>", "--threads <n>",
       ], argument: "<measurement> ..."),
     outside(
-      "conformance", .evidence, "Run etcd-io/raft's data-driven files on the Raft core.",
+      "conformance", .evidence, "Run etcd-io/raft's data-driven tests on fedsim's Raft.",
       ["--rewrite"], argument: "<file or folder> ..."),
     outside(
-      "validate-elections", .evidence, "Hold the Raft core's elections against published ones.",
+      "validate-elections", .evidence, "Compare simulated elections with published results.",
       ["--elections <n>", "--seed <n>", "--custom <setup>"]),
     outside(
       "validate-federation", .evidence,
-      "Hold health checks, gossip and conflict rules against known figures.",
+      "Compare the federation models with known figures.",
       ["--samples <n>", "--seed <n>"]),
   ]
 
@@ -57,15 +57,30 @@ package struct EvidenceProgram: Sendable {
   /// Does what a command line says, and gives its exit status.
   package var run: @Sendable (_ words: [String], Terminal) -> ExitCode
 
-  /// Takes the place of this process.
+  /// Replaces this process with the program, which is built first unless only help is wanted.
   package static let system = EvidenceProgram { words, terminal in
     do throws(CommandFailure) {
+      let command = commands.first { $0.name == words.first }
       let build = SiblingBuild(name, forWhom: words.first ?? "")
+      if let command, Invocation.asksForHelp(words[...]) {
+        guard let path = build.existingExecutable() else {
+          return Invocation.print(shortHelp(for: command, build), to: terminal)
+        }
+        return try Self.become(path, words)
+      }
       return try Self.become(try build.executable(terminal), words)
     } catch {
       _ = terminal.writeError(Array("Error: \(error.message)\n".utf8))
       return error.status
     }
+  }
+
+  /// Returns the help page of `command` for when the program that has the full page is missing.
+  static func shortHelp(for command: CommandSpec, _ build: SiblingBuild) -> String {
+    [
+      HelpText.fold("OVERVIEW: \(command.summary)"), "USAGE: \(command.usageLine)\n",
+      HelpText.fold(build.installationAdvice),
+    ].joined(separator: "\n")
   }
 
   /// The same process goes on as `path`, so that signals and streams reach it.

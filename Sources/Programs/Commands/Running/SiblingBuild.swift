@@ -7,24 +7,36 @@ struct SiblingBuild {
   let name: String
   /// The subcommand that needs it, for people.
   let purpose: String
+  /// The path of the running program.
+  private let own: String = Bundle.main.executablePath ?? CommandLine.arguments[0]
+
+  private var folder: String { (own as NSString).resolvingSymlinksInPath.folderName }
+  private var beside: String { "\(folder)/\(name)" }
 
   init(_ name: String, forWhom purpose: String) { (self.name, self.purpose) = (name, purpose) }
 
+  /// Says that the program is missing, and how to get it.
+  var installationAdvice: String {
+    "'fedsim \(purpose)' needs the program \(name), which is not installed. To build it, run "
+      + "'swift build -c release --product \(name)' in fedsim's source folder. To install it, copy "
+      + ".build/release/\(name) into the folder that contains fedsim."
+  }
+
+  /// Returns the path of the program if it exists, however old it is. Never builds it.
+  func existingExecutable() -> String? {
+    let built = package(above: folder).map { "\($0)/.build/release/\(name)" }
+    return [beside, built].compactMap(\.self).first(where: FileManager.default.isExecutableFile)
+  }
+
   /// The path of the program, which is built first if it is not there or older than its sources.
   func executable(_ terminal: Terminal) throws(CommandFailure) -> String {
-    let own = (Bundle.main.executablePath ?? CommandLine.arguments[0]) as NSString
-    let folder = (own.resolvingSymlinksInPath).folderName
-    let beside = "\(folder)/\(name)"
     guard let package = package(above: folder) else {
       if FileManager.default.isExecutableFile(atPath: beside) { return beside }
-      throw CommandFailure(
-        .noInput,
-        "'fedsim \(purpose)' is done by the program \(name), which is not beside this one. "
-          + "'swift build -c release --product \(name)' in fedsim's folder builds it.")
+      throw CommandFailure(.noInput, installationAdvice)
     }
     let isInstalled = !folder.contains("/.build/") && !isBuildFolder(folder)
     let target = isInstalled ? "\(package)/.build/release/\(name)" : beside
-    if isCurrent(target, own as String, package) { return target }
+    if isCurrent(target, package) { return target }
     try build(in: package, isInstalled ? nil : folder, terminal)
     return target
   }
@@ -49,7 +61,7 @@ struct SiblingBuild {
   }
 
   /// Whether the program is there, and this one was built from no source that it lacks.
-  private func isCurrent(_ path: String, _ own: String, _ package: String) -> Bool {
+  private func isCurrent(_ path: String, _ package: String) -> Bool {
     guard let built = date(of: path), let ownBuilt = date(of: own) else { return false }
     guard built < ownBuilt else { return true }
     let files =
@@ -70,7 +82,7 @@ struct SiblingBuild {
     in package: String, _ folder: String?, _ terminal: Terminal
   ) throws(CommandFailure) {
     let note =
-      "note: building \(name), which does 'fedsim \(purpose)'; the first time takes some minutes\n"
+      "note: building \(name) for 'fedsim \(purpose)'; the first build takes several minutes\n"
     _ = terminal.writeError(Array(note.utf8))
     var words = ["swift", "build", "--package-path", package, "--product", name]
     if let folder {
@@ -89,7 +101,7 @@ struct SiblingBuild {
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
       throw CommandFailure(
-        .noInput, "\(name) could not be built: '\(words.joined(separator: " "))'.")
+        .noInput, "\(name) could not be built: '\(words.joined(separator: " "))' failed.")
     }
   }
 }
