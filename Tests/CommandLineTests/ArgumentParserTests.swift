@@ -61,7 +61,7 @@ final class ArgumentParserTests: XCTestCase {
         (
           "--level x", "The value 'x' is invalid for '--level <n>'. It must be a number.", #line
         ),
-        ("--name=", "The value '' is invalid for '--name <text>'. It is empty.", #line),
+        ("--name=", "The value '' is invalid for '--name <text>'. It must not be empty.", #line),
         ("a b c d", "Unexpected argument 'd'.", #line),
         ("a b c d e", "Unexpected arguments: 'd', 'e'.", #line),
       ]

@@ -34,7 +34,9 @@ final class CompareCommandTests: XCTestCase {
       XCTAssertEqual(stage.printed, "")
       let allowed = Stage()
       XCTAssertEqual(allowed.run(words + ["--allow-mismatch"]), .done)
-      XCTAssertTrue(allowed.complained.contains("warning: the loads differ"), allowed.complained)
+      XCTAssertTrue(
+        allowed.complained.contains("warning: the scenarios have different loads"),
+        allowed.complained)
     }
   }
 
@@ -69,7 +71,7 @@ final class CompareCommandTests: XCTestCase {
       (outcome("y", "duration 9s", "load a"), ["only in x: load a"], #line),
       (
         outcome("y", "duration 9s", "load a", "load a", "b", "c", "d", "e"),
-        ["only in y: b", "only in y: c", "only in y: d", "and 1 more of y"], #line
+        ["only in y: b", "only in y: c", "only in y: d", "and 1 more only in y"], #line
       ),
     ]
     for (other, expected, line) in table {

@@ -58,7 +58,7 @@ final class FederationAnswerTests: XCTestCase {
     let stage = Stage()
     XCTAssertEqual(
       stage.run("compare", Repository.root.appending(path: "scenarios/published").path), .usage)
-    XCTAssertTrue(stage.complained.contains("2 to 4 scenarios can be compared"), stage.complained)
+    XCTAssertTrue(stage.complained.contains("needs 2 to 4 scenarios, but"), stage.complained)
   }
 
   func testAMistypedFolderIsNamed() {
@@ -90,6 +90,7 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertEqual(
       lines.filter { $0.hasPrefix("pods missing") }.map { $0.contains("never") }, [false, true],
       text)
-    XCTAssertTrue(text.contains("D: Preset karmada-pull as it comes; failover is off"), text)
+    XCTAssertTrue(
+      text.contains("D: Preset karmada-pull with default settings; failover is off"), text)
   }
 }

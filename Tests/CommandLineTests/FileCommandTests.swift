@@ -31,7 +31,7 @@ final class FileCommandTests: XCTestCase {
       try write("mine", to: path)
       let stage = Stage()
       XCTAssertEqual(stage.run("new", "three-regions", "-o", path), .cannotCreateOutput)
-      XCTAssertTrue(stage.complained.contains("--force overwrites it"), stage.complained)
+      XCTAssertTrue(stage.complained.contains("use --force to overwrite it"), stage.complained)
       XCTAssertEqual(try read(path), "mine")
       XCTAssertEqual(Stage().run("new", "three-regions", "-o", path, "--force"), .done)
       XCTAssertEqual(try read(path), text)

@@ -6,8 +6,10 @@ import XCTest
 
 /// Command lines and files that are wrong, as people get them wrong.
 final class MistakeTests: XCTestCase {
+  private typealias Mistake = (words: String, message: String, usage: String, line: Int)
+
   func testBadCommandLinesSayErrorUsageAndWhereToLook() {
-    let table: [(String, message: String, usage: String, line: Int)] = [
+    let table: [Mistake] = [
       ("rnu x.json", "Unknown subcommand 'rnu'. Did you mean 'run'?", "", #line),
       ("x.json", "Unknown subcommand 'x.json'. Did you mean 'fedsim run x.json'?", "", #line),
       ("simulate x.json", "Unknown subcommand 'simulate'.", "", #line),
@@ -15,9 +17,10 @@ final class MistakeTests: XCTestCase {
       ("--sede 3 run", "Unknown option '--sede'.", "", #line),
       (
         "--seed 3 run x.json",
-        "Unknown option '--seed'. It belongs to 'run', 'explain', 'trace', 'check', "
-          + "'calibrate', 'validate-elections' and 'validate-federation': write it after the "
-          + "subcommand, 'fedsim run --seed ...'.", "", #line
+        "Unknown option '--seed'. It is an option of 'run', 'explain', 'trace', 'check', "
+          + "'calibrate', 'validate-elections' and 'validate-federation'. Put it after the "
+          + "subcommand: 'fedsim run --seed ...'.",
+        "", #line
       ),
       ("run", "Missing expected argument '<scenario>'.", "run", #line),
       ("compare a.json", "Missing expected argument '<other>'.", "compare", #line),
@@ -26,28 +29,38 @@ final class MistakeTests: XCTestCase {
         "run --sedes 1..3 x.json", "Unknown option '--sedes'. Did you mean '--seeds'?", "run", #line
       ),
       (
-        "run --fail-on x x.json", "Unknown option '--fail-on'. It belongs to 'compare'.", "run",
+        "run --fail-on x x.json", "Unknown option '--fail-on'. It is an option of 'compare'.",
+        "run",
         #line
       ),
-      ("run --seed 1 --seeds 1..2 x", "'--seed' and '--seeds' exclude each other.", "run", #line),
+      (
+        "run --seed 1 --seeds 1..2 x", "'--seed' and '--seeds' cannot be used together.", "run",
+        #line
+      ),
       (
         "run --seeds 5..1 x",
-        "The value '5..1' is invalid for '--seeds <a..b>'. The first seed is above the last; "
-          + "did you mean '1..5'?", "run", #line
+        "The value '5..1' is invalid for '--seeds <a..b>'. The first seed is greater than the "
+          + "last; did you mean '1..5'?", "run", #line
       ),
       (
         "run --chart sumary x",
-        "The value 'sumary' is invalid for '--chart <list>'. Did you mean 'summary'? One of: "
+        "The value 'sumary' is invalid for '--chart <list>'. Did you mean 'summary'? Valid values: "
           + "answer, summary, percentiles, timeline, heatmap, leaders, staleness, traffic, "
           + "failover, why, setup, all, none.",
         "run", #line
       ),
       (
         "run --export yaml=x.yml x",
-        "The value 'yaml=x.yml' is invalid for '--export <fmt=file>'. One of: json, csv, "
+        "The value 'yaml=x.yml' is invalid for '--export <fmt=file>'. Valid values: json, csv, "
           + "markdown, ndjson, openmetrics, junit, hgrm, hlog, perfetto.",
         "run", #line
       ),
+    ]
+    assertUsageErrors(table)
+  }
+
+  func testBadValuesSayErrorUsageAndWhereToLook() {
+    let table: [Mistake] = [
       (
         "run --jobs 0 x",
         "The value '0' is invalid for '--jobs <n>'. It must be a whole number from 1 to 256.",
@@ -55,21 +68,21 @@ final class MistakeTests: XCTestCase {
       ),
       (
         "run --set duration x",
-        "The value 'duration' is invalid for '--set <path=value>'. It must be a path, '=' and a "
-          + "value, such as duration=30s.",
+        "The value 'duration' is invalid for '--set <path=value>'. It must have the form "
+          + "<path>=<value>, such as duration=30s.",
         "run", #line
       ),
       ("run - -", "Standard input ('-') can be read only once.", "run", #line),
-      ("run x -o x", "The output 'x' would overwrite an input.", "run", #line),
+      ("run x -o x", "The output 'x' would overwrite an input file.", "run", #line),
       ("run x -o y --save y", "Two outputs would be written to 'y'.", "run", #line),
       (
         "run x y --save z",
-        "--save takes one scenario; --format json gives a list of several.", "run", #line
+        "--save works with only one scenario. For several, use --format json.", "run", #line
       ),
-      ("run -qv x", "'--quiet' and '--verbose' exclude each other.", "run", #line),
+      ("run -qv x", "'--quiet' and '--verbose' cannot be used together.", "run", #line),
       (
         "list metrix",
-        "The value 'metrix' is invalid for '<topic>'. Did you mean 'metrics'? One of: "
+        "The value 'metrix' is invalid for '<topic>'. Did you mean 'metrics'? Valid values: "
           + "\(ListTopic.allCases.map(\.rawValue).joined(separator: ", ")).",
         "list", #line
       ),
@@ -77,24 +90,30 @@ final class MistakeTests: XCTestCase {
       (
         "list regions asw",
         "The value 'asw' is invalid for '<name>'. Did you mean 'aws'? "
-          + "One of: aws, azure, gcp, ibm.",
+          + "Valid values: aws, azure, gcp, ibm.",
         "list", #line
       ),
       (
         "schema scenarios",
         "The value 'scenarios' is invalid for '<scenario|result|sweep|plan>'. Did you mean "
-          + "'scenario'? One of: scenario, result, sweep, plan.",
+          + "'scenario'? Valid values: scenario, result, sweep, plan.",
         "schema", #line
       ),
       (
         "schema scenario --format csv",
-        "The value 'csv' is invalid for '--format <format>'. One of: text, json.", "schema", #line
+        "The value 'csv' is invalid for '--format <format>'. Valid values: text, json.", "schema",
+        #line
       ),
       (
         "help exit-codez",
-        "No subcommand or topic is called 'exit-codez'. Did you mean 'exit-codes'?", "help", #line
+        "There is no subcommand or topic named 'exit-codez'. Did you mean 'exit-codes'?", "help",
+        #line
       ),
     ]
+    assertUsageErrors(table)
+  }
+
+  private func assertUsageErrors(_ table: [Mistake]) {
     for (words, message, usage, line) in table {
       let stage = Stage()
       let code = stage.run(words.split(separator: " ").map(String.init))
@@ -117,9 +136,9 @@ final class MistakeTests: XCTestCase {
       let table: [([String], part: String, line: Int)] = [
         (["run", folder + "/none.json"], "there is no such file", #line),
         (["run", folder + "/eurpoe.json"], "Did you mean '\(folder)/europe.json'?", #line),
-        (["run", folder + "/empty"], "holds no .json or .jsonc file", #line),
-        (["run", "builtin:nosuch"], "No template is called 'nosuch'", #line),
-        (["conformance", folder], "holds no .txt file", #line),
+        (["run", folder + "/empty"], "contains no .json or .jsonc file", #line),
+        (["run", "builtin:nosuch"], "There is no template named 'nosuch'", #line),
+        (["conformance", folder], "contains no .txt file", #line),
         (["validate", folder + "/none.json"], "there is no such file", #line),
       ]
       for (words, part, line) in table {

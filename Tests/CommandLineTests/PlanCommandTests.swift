@@ -8,21 +8,21 @@ import XCTest
 final class PlanCommandTests: XCTestCase {
   func testMistakesAreExplained() {
     let rows: [(words: [String], reason: String, line: UInt)] = [
-      ([], "Say where users are", #line),
+      ([], "Specify the users' regions", #line),
       (["--users", "aws:us-est-1"], "Did you mean 'aws:us-east-1'?", #line),
       (["--users", "lab"], "with --matrix <file>", #line),
       (["--users", "aws:us-east-1=0"], "from 1 to", #line),
       (["--users", "aws:us-east-1=many"], "from 1 to", #line),
-      (["--users", "aws:us-east-1,aws:us-east-1"], "named twice", #line),
-      (["--users", "aws:us-east-1", "--survive", "planet"], "One of: zone, region", #line),
-      (["--users", "aws:us-east-1", "--reads", "blue"], "One of: linearizable", #line),
+      (["--users", "aws:us-east-1,aws:us-east-1"], "listed twice", #line),
+      (["--users", "aws:us-east-1", "--survive", "planet"], "Valid values: zone, region", #line),
+      (["--users", "aws:us-east-1", "--reads", "blue"], "Valid values: linearizable", #line),
       (["--users", "aws:us-east-1", "--rate", "0"], "from 1 to 10000", #line),
       (["--users", "frankfurt"], "Add the provider, as in 'aws:frankfurt'", #line),
       (
         ["--users", "aws:us-east-1", "--outage", "20s", "--client-timeout", "15s"],
         "twice the client timeout", #line
       ),
-      (["--users", "aws:us-east-1", "--budget", "much"], "an amount of dollars", #line),
+      (["--users", "aws:us-east-1", "--budget", "much"], "an amount in US dollars", #line),
     ]
     for row in rows {
       let stage = Stage()

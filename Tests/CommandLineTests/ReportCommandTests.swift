@@ -89,7 +89,7 @@ final class ReportCommandTests: XCTestCase {
       try write("{}", to: folder + "/a.json")
       try write("{ \"format\": \"fedsim.result/1\" }", to: folder + "/b.json")
       let table = [
-        ("a.json", ExitCode.badInput, "is no saved result"),
+        ("a.json", ExitCode.badInput, "is not a saved result"),
         ("b.json", .badInput, "the key \"scenario\" is missing"),
         ("c.json", .noInput, "there is no such file"),
       ]

@@ -41,6 +41,13 @@ final class RuleTextTests: XCTestCase {
     }
   }
 
+  func testEveryAliasNamesItsOwnMetricAndEveryTitleFitsATable() {
+    for metric in Metric.allCases {
+      for alias in metric.entry.aliases { XCTAssertEqual(Metric.named(alias), metric, alias) }
+      XCTAssertLessThan(metric.entry.title.count, 28, metric.rawValue)
+    }
+  }
+
   func testMetricsAreNamedInFullOrShort() throws {
     let table: [(String, Metric, Statistic, line: Int)] = [
       ("client.write.latency p99", .writeLatency, .p99, #line),
@@ -48,6 +55,9 @@ final class RuleTextTests: XCTestCase {
       ("client.write.latency.p50", .writeLatency, .p50, #line),
       ("outage", .outage, .value, #line),
       ("client.outage max", .outage, .max, #line),
+      ("client.downtime", .unserved, .value, #line),
+      ("downtime", .downtime, .value, #line),
+      ("federation.replicationLag.p99", .syncLag, .p99, #line),
     ]
     for (text, metric, statistic, line) in table {
       XCTAssertEqual(
@@ -57,12 +67,12 @@ final class RuleTextTests: XCTestCase {
     let mistakes: [(String, part: String, line: Int)] = [
       ("write", "'write' needs a statistic", #line),
       ("write p98", "Did you mean 'p90'?", #line),
-      ("write value", "has no value", #line),
-      ("elections p99", "has no p99", #line),
+      ("write value", "has no statistic 'value'", #line),
+      ("elections p99", "has no statistic 'p99'", #line),
       ("client.wirte.latency p99", "Did you mean 'client.write.latency'?", #line),
-      ("write.p98", "names no statistic of client.write.latency", #line),
-      ("nonsense", "No metric is called 'nonsense'", #line),
-      ("write p99 more", "is not a metric and a statistic", #line),
+      ("write.p98", "does not end in a statistic of client.write.latency", #line),
+      ("nonsense", "There is no metric named 'nonsense'", #line),
+      ("write p99 more", "is not a metric followed by a statistic", #line),
     ]
     for (text, part, line) in mistakes {
       XCTAssertThrowsError(try MetricReference.read(text), "line \(line)") {
@@ -87,11 +97,11 @@ final class RuleTextTests: XCTestCase {
     for text in ["1-3", "1...3", "1:3", "1,3"] {
       XCTAssertThrowsError(try SeedRange.read(text), text) {
         let reason = ($0 as? BadValue)?.reason ?? ""
-        XCTAssertTrue(reason.hasSuffix("A range is written '1..3'."), reason)
+        XCTAssertTrue(reason.hasSuffix("Write a range as '1..3'."), reason)
       }
     }
     XCTAssertThrowsError(try SeedRange.readSeed("1..3")) {
-      XCTAssertTrue(($0 as? BadValue)?.reason.hasSuffix("with '--seeds'.") == true)
+      XCTAssertTrue(($0 as? BadValue)?.reason.hasSuffix("use '--seeds'.") == true)
     }
   }
 

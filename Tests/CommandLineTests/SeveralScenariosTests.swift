@@ -69,7 +69,7 @@ final class SeveralScenariosTests: XCTestCase {
       let refused = Stage()
       XCTAssertEqual(
         refused.run(["run", folder + "/a.json", "--save", scenario] + calm), .cannotCreateOutput)
-      XCTAssertTrue(refused.complained.contains("is no saved result"), refused.complained)
+      XCTAssertTrue(refused.complained.contains("is not a saved result"), refused.complained)
       XCTAssertEqual(try read(scenario), text)
       for _ in 0..<2 {
         let stage = Stage()
@@ -97,12 +97,12 @@ final class SeveralScenariosTests: XCTestCase {
       try cut(1)
       let some = Stage()
       XCTAssertEqual(some.run(words), .done, some.complained)
-      XCTAssertTrue(some.complained.contains("1 of 4 runs did not come to their end"))
+      XCTAssertTrue(some.complained.contains("1 of 4 runs did not finish"))
       XCTAssertTrue(some.printed.contains("3 runs of"), some.printed)
       try cut(4)
       let none = Stage()
       XCTAssertEqual(none.run(words), .badInput)
-      XCTAssertTrue(none.complained.contains("none of its runs came to its end"), none.complained)
+      XCTAssertTrue(none.complained.contains("none of its runs finished"), none.complained)
     }
   }
 

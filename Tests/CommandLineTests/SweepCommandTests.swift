@@ -186,11 +186,11 @@ final class SweepCommandTests: XCTestCase {
 
   func testMistakesAreExplained() {
     let rows: [(words: [String], status: ExitCode, reason: String, line: UInt)] = [
-      ([], .usage, "Say what to vary", #line),
-      (["--vary", "duration"], .usage, "a path, '=' and values", #line),
+      ([], .usage, "Specify a setting to vary", #line),
+      (["--vary", "duration"], .usage, "the form <path>=<values>", #line),
       (["--vary", "duration=9s..2s"], .usage, "did you mean 'duration=2s..9s'?", #line),
-      (["--vary", "duration=9s..2MB"], .usage, "a larger one of its kind", #line),
-      (["--vary", "duration=9s"], .usage, "two different values", #line),
+      (["--vary", "duration=9s..2MB"], .usage, "with compatible units", #line),
+      (["--vary", "duration=9s"], .usage, "at least two values", #line),
       (["--vary", "duration=9s,8s", "--find", "client.failed < 3"], .usage, "one range", #line),
       (
         ["--vary", "duration=9s,8s", "--vary", "duration=7s,8s"], .usage, "is varied twice", #line
@@ -214,7 +214,7 @@ final class SweepCommandTests: XCTestCase {
       let stage = Stage(simulator: simulator())
       stage.run(scenario + ["--vary", "duration=\(duration)", "--jobs", "1", "--seeds", "1..9"])
       XCTAssertEqual(
-        stage.complained.contains("these 18 runs take about"), isLong, stage.complained)
+        stage.complained.contains("these 18 runs will take about"), isLong, stage.complained)
     }
   }
 

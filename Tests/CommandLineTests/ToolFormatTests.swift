@@ -153,6 +153,6 @@ final class ToolFormatTests: XCTestCase {
     XCTAssertTrue(compare.printed.contains("<testsuite name=\"three-zones\""), compare.complained)
     let run = Stage()
     XCTAssertEqual(run.run(["run"] + pair + ["--format", "hgrm"]), .usage)
-    XCTAssertTrue(run.complained.contains("hlog holds the same of several"), run.complained)
+    XCTAssertTrue(run.complained.contains("For several, use hlog"), run.complained)
   }
 }

@@ -173,12 +173,12 @@ final class TraceCommandTests: XCTestCase {
       try write("before", to: output)
       let several = Stage()
       XCTAssertEqual(several.run("trace", input, "--to", "datadriven", "-o", output), .badInput)
-      XCTAssertTrue(several.complained.contains("at 0s at member "), several.complained)
+      XCTAssertTrue(several.complained.contains("but the scenario has 2."), several.complained)
       XCTAssertTrue(several.complained.contains("--group: a, b."), several.complained)
       let words = ["trace", input, "--to", "datadriven", "--group", "b", "-o", output]
       let stage = Stage()
       XCTAssertEqual(stage.run(words), .badInput)
-      let pattern = /at ([\d.]+m?s) at member (\S+): a write of the federation.*'--until (\S+)'/
+      let pattern = /at ([\d.]+m?s) on member (\S+): a federation controller.*'--until (\S+)'/
       let match = try XCTUnwrap(stage.complained.firstMatch(of: pattern), stage.complained)
       XCTAssertTrue(match.2.hasPrefix("b"), String(match.2))
       XCTAssertEqual(stage.printed, "")
@@ -205,7 +205,7 @@ final class TraceCommandTests: XCTestCase {
         """)
     let stage = Stage(input: text)
     XCTAssertEqual(stage.run("trace", "-", "--to", "datadriven"), .badInput)
-    XCTAssertTrue(stage.complained.contains("begins anew. '--until "), stage.complained)
+    XCTAssertTrue(stage.complained.contains("--force-new-cluster. Use '--until "), stage.complained)
     XCTAssertEqual(stage.printed, "")
   }
 
@@ -217,8 +217,8 @@ final class TraceCommandTests: XCTestCase {
       let table: [(words: [String], code: ExitCode, says: String, line: UInt)] = [
         ([path], .usage, "--to <format>", #line),
         ([path, "--to", "datadrive"], .usage, "datadriven", #line),
-        ([path, "--until", "3"] + to, .usage, "with its unit", #line),
-        ([path, "--until", "0s"] + to, .usage, "with its unit", #line),
+        ([path, "--until", "3"] + to, .usage, "with a unit", #line),
+        ([path, "--until", "0s"] + to, .usage, "with a unit", #line),
         ([path, "--format", "json"] + to, .usage, "text", #line),
         ([path, "-o", path] + to, .usage, "overwrite an input", #line),
         ([path, "--group", "etdc"] + to, .badInput, "Did you mean 'etcd'?", #line),

@@ -254,7 +254,7 @@ final class StepRunTests: XCTestCase {
     let result = try run([
       .restoreSnapshot(group: 0, members: [], savedEvery: .seconds(300), takes: .seconds(5))
     ])
-    XCTAssertEqual(ends(result), ["step 0: no snapshot was saved before"])
+    XCTAssertEqual(ends(result), ["step 0: no snapshot had been saved yet"])
   }
 
   func testTheSameStepsGiveTheSameDigest() throws {

@@ -54,7 +54,7 @@ final class JudgementTests: XCTestCase {
     XCTAssertEqual(Judgement(missing).items.first?.reason, "no data")
     let few = outcome([1, 2], [rule(.atLeast, 0, minSamples: 2)])
     XCTAssertEqual(Judgement(few).items.first?.verdict, .undecided)
-    XCTAssertEqual(Judgement(few).items.first?.reason, "1 samples of 2 asked for")
+    XCTAssertEqual(Judgement(few).items.first?.reason, "only 1 of the required 2 samples")
     let none = outcome([], [rule(.atLeast, 0), rule(hold: .median), rule(hold: .percent(0))])
     XCTAssertEqual(Judgement(none).items.map(\.verdict), [.undecided, .undecided, .undecided])
     var stopped = outcome([1], [rule()])
@@ -90,7 +90,7 @@ final class JudgementTests: XCTestCase {
     let item = Judgement(quiet).items[0]
     XCTAssertEqual(item.verdict, .undecided)
     XCTAssertEqual(item.undecidedSeeds, [2])
-    XCTAssertTrue(item.reason.contains("put it to the test"), item.reason)
+    XCTAssertTrue(item.reason.contains("exercised this invariant"), item.reason)
   }
 
   func testExitCodesAndPairedSeeds() {

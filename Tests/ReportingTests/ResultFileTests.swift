@@ -71,7 +71,7 @@ final class ResultFileTests: XCTestCase {
     XCTAssertThrowsError(try ResultFile.decode(bytes)) { error in
       XCTAssertEqual(
         "\(error)",
-        "2:13: format: format \"fedsim.result/2\" is not known; "
+        "2:13: format: format \"fedsim.result/2\" is not supported; "
           + "this version reads \"fedsim.result/1\"")
     }
   }
@@ -84,7 +84,7 @@ final class ResultFileTests: XCTestCase {
       ("{", "{,", "1:2: a key in quotes is expected"),
       ("\"exitCode\": 0", "\"exitCode\": 01", "a number cannot begin with 0"),
       ("\"endNs\": 90000000000", "\"endNs\": 1.5", "runs[0].endNs: 1.5 is not a whole number"),
-      ("\"endNs\": 90000000000", "\"endNs\": true", "a whole number is expected, not true or"),
+      ("\"endNs\": 90000000000", "\"endNs\": true", "expected a whole number, found true or"),
       ("\"complete\": true", "\"completed\": true", "runs[0]: the key \"complete\" is missing"),
       ("\"seeds\": [", "\"seeds\": [\"\\ud800\", ", "half of a surrogate pair"),
       ("\"kind\": \"crash\"", "\"kind\": \"crush\"", "unknown kind of event \"crush\""),
@@ -114,7 +114,7 @@ final class ResultFileTests: XCTestCase {
       let own = try XCTUnwrap(whole.range(of: from, options: .backwards))
       let broken = whole.replacingCharacters(in: own, with: to)
       XCTAssertThrowsError(try ResultFile.decode(Array(broken.utf8))) { error in
-        XCTAssertTrue("\(error)".contains("do not fit together"), "\(error)")
+        XCTAssertTrue("\(error)".contains("are inconsistent"), "\(error)")
       }
     }
 

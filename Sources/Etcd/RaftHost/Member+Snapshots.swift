@@ -97,7 +97,7 @@ extension Member {
   /// before that does not lose it (etcd backend.go, recoverSnapshotBackend).
   mutating func acceptState(of snapshot: Snapshot, at now: SimTime, output: inout MemberOutput) {
     guard let state = incomingStates.first(where: { $0.applied == snapshot.index }) else {
-      return fail("has no state for a snapshot")
+      return fail("has no stored state to build a snapshot from")
     }
     incomingStates.removeAll { $0.applied <= snapshot.index }
     durableState = state

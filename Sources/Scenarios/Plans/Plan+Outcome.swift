@@ -61,10 +61,13 @@ extension Plan {
       federation.strategy, federation.health, federation.system.changes
     )
     let moves = health.preset != .none && health.evictAfter != nil
-    var notes = changes.isEmpty ? " as it comes" : " with " + changes.joined(separator: ", ")
-    if strategy.hasHub, !moves, !faults.isEmpty { notes += "; failover is off without evictAfter" }
+    var notes =
+      changes.isEmpty ? " with default settings" : " with " + changes.joined(separator: ", ")
+    if strategy.hasHub, !moves, !faults.isEmpty {
+      notes += "; failover is off because evictAfter is not set"
+    }
     if strategy.hasHub, !federation.services.isEmpty, !federation.relaysServices {
-      notes += "; services are assumed to travel past the hub"
+      notes += "; service discovery is assumed to bypass the hub"
     }
     let center =
       strategy.hasCenter ? federation.hub ?? 0 : strategy == .snapshotDiff ? federation.hub : nil
@@ -111,8 +114,9 @@ extension Plan {
       guard case .regionLoss(let region) = fault.kind,
         loads.contains(where: { $0.region == region && $0.isLostWithRegion })
       else { return nil }
-      return "clients that run in \(regions[region].name) are lost with it: while it is gone "
-        + "they ask for nothing, and nothing of it counts as failed"
+      return
+        "clients in \(regions[region].name) go down with their region: they send no requests "
+        + "during the outage, so none count as failed"
     }
   }
 

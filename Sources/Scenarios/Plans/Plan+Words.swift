@@ -19,16 +19,16 @@ extension Plan {
     return isEven ? "\(count) in \(places)" : "\(count) over \(places)"
   }
 
-  /// "clients ask the nearest member"; empty where loads differ in it, or nobody has a choice.
+  /// "clients use the nearest member"; empty where loads differ in it, or nobody has a choice.
   var clientsText: String {
     guard groups.contains(where: { $0.members.count > 1 }) else { return "" }
     let choices = Set(loads.map { $0.member == nil ? $0.memberChoice : nil })
     guard choices.count == 1, let choice = choices.first else { return "" }
     return switch choice {
-    case .nearest: "clients ask the nearest member"
-    case .inTurn: "clients ask all members in turn"
-    case .own: "clients ask only the member beside them"
-    case .leader: "clients ask the leader"
+    case .nearest: "clients use the nearest member"
+    case .inTurn: "clients use all members in turn"
+    case .own: "clients use only the nearest member"
+    case .leader: "clients use the leader"
     case nil: ""
     }
   }
@@ -54,7 +54,10 @@ extension Plan {
     case .partition(let from, let to, let bothWays): return cut(from, to, bothWays: bothWays)
     case .linkDelay(let from, let to, let oneWay, let bothWays):
       let time = oneWay.nanoseconds * (bothWays ? 2 : 1) / 1_000_000
-      return "the way between \(regions[from].name) and \(regions[to].name) takes \(time) ms"
+      let (one, other) = (regions[from].name, regions[to].name)
+      return bothWays
+        ? "the round-trip time between \(one) and \(other) is \(time) ms"
+        : "the one-way delay from \(one) to \(other) is \(time) ms"
     case .linkLoss(let from, let to, let loss, _):
       let percent = "\(loss / 10_000)" + (loss % 10_000 == 0 ? "" : ".\(loss % 10_000 / 1_000)")
       return
@@ -63,12 +66,14 @@ extension Plan {
       let percent = "\(loss / 10_000)" + (loss % 10_000 == 0 ? "" : ".\(loss % 10_000 / 1_000)")
       return "\(percent)% of the packets between \(names(of: from)) and \(names(of: to)) are lost"
     case .transferLeader(let group, let member):
-      return "\(groups[group].members[member].name) takes the lead"
+      return "leadership moves to \(groups[group].members[member].name)"
     case .endpoints(let service, let group, let ready):
       let name = federation?.services[service].name ?? ""
-      return "\(groups[group].name) is left with \(ready) endpoints of \(name)"
+      return
+        "\(groups[group].name) is left with \(ready) \(ready == 1 ? "endpoint" : "endpoints") of "
+        + "\(name)"
     case .overreach(let group):
-      return "\(groups[group].name) asks for what it may not have"
+      return "\(groups[group].name) requests objects that are not shared with it"
     }
   }
 
@@ -76,7 +81,7 @@ extension Plan {
     _ from: [FaultPlan.Endpoint], _ to: [FaultPlan.Endpoint], bothWays: Bool
   ) -> String {
     let (one, other) = (names(of: from), names(of: to))
-    if from.count + to.count >= regions.count {
+    if bothWays, from.count + to.count >= regions.count {
       return "\(one) \(from.count == 1 ? "is" : "are") cut off"
     }
     return bothWays ? "\(one) and \(other) cannot reach each other" : "\(one) cannot reach \(other)"
@@ -105,35 +110,39 @@ extension Plan {
     switch step.kind {
     case .addMember(let group, let member, _): "\(groups[group].members[member].name) joins"
     case .promoteMember(let group, let member):
-      "\(groups[group].members[member].name) gets a vote"
+      "\(groups[group].members[member].name) is promoted to voter"
     case .removeMember(let target): "\(name(of: target)) is removed"
     case .replaceMember(let group, let old, let new):
       "\(groups[group].members[old].name) is replaced by \(groups[group].members[new].name)"
     case .transferLeader(let group, let member):
-      "\(groups[group].members[member].name) takes the lead"
+      "leadership moves to \(groups[group].members[member].name)"
     case .restart(let group, let members, _, _):
-      (members.count == 1
-        ? groups[group].members[members[0]].name
-        : members.isEmpty ? "the leader" : "\(groups[group].name), member by member,")
-        + " is \(step.word == "upgrade" ? "upgraded" : "restarted")"
+      clause(step.word == "upgrade" ? "upgraded" : "restarted", members: members, of: group)
     case .defragment(let group, let members, _):
-      (members.count == 1
-        ? groups[group].members[members[0]].name
-        : members.isEmpty ? "the leader" : "\(groups[group].name), member by member,")
-        + " is defragmented"
+      clause("defragmented", members: members, of: group)
     case .saveSnapshot(let group, let members):
       "a snapshot of "
         + (members.count == 1
           ? groups[group].members[members[0]].name
           : members.isEmpty ? "the leader" : "each member of \(groups[group].name)") + " is saved"
-    case .disarmAlarm(let group): "the alarms of \(groups[group].name) are taken back"
-    case .loseForever(let target): "\(name(of: target)) is lost for good"
+    case .disarmAlarm(let group): "the alarms of \(groups[group].name) are disarmed"
+    case .loseForever(let target): "\(name(of: target)) is permanently lost"
     case .restoreSnapshot(let group, _, _, _): "\(groups[group].name) is restored from a snapshot"
     case .forceNewCluster(let group, let member, _):
-      "\(groups[group].members[member].name) goes on alone"
-    case .drainCluster(let group): "\(groups[group].name) is emptied"
-    case .uncordonCluster(let group): "\(groups[group].name) is taken again"
-    case .changePlacement: "objects are placed anew"
+      "\(groups[group].members[member].name) is restarted with --force-new-cluster"
+    case .drainCluster(let group): "\(groups[group].name) is drained"
+    case .uncordonCluster(let group): "\(groups[group].name) is uncordoned"
+    case .changePlacement: "the placement policy changes"
+    }
+  }
+
+  /// Returns a clause such as "etcd is restarted member by member". No `members` means the leader.
+  private func clause(_ participle: String, members: [Int], of group: Int) -> String {
+    switch members.count {
+    case 0: "the leader is \(participle)"
+    case 1: "\(groups[group].members[members[0]].name) is \(participle)"
+    // Reports recognize a rolling operation by the last three words, also in saved results.
+    default: "\(groups[group].name) is \(participle) member by member"
     }
   }
 }

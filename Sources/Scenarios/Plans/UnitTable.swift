@@ -75,7 +75,7 @@ package struct UnitTable: Sendable {
     ],
     or: [
       ("bps", 1), ("kbps", 1_000), ("Kbps", 1_000), ("Mbps", 1_000_000), ("Gbps", 1_000_000_000),
-    ], usual: ["Mbit/s"], grain: "byte a second", divisor: 8)
+    ], usual: ["Mbit/s"], grain: "byte per second", divisor: 8)
 
   /// Operations in 3,600,000 seconds, so that "/s" in thousandths and "/h" are whole.
   package static let rate = UnitTable(
@@ -84,7 +84,7 @@ package struct UnitTable: Sendable {
       ("k/s", 3_600_000_000), ("/sec", 3_600_000), ("/second", 3_600_000), ("rps", 3_600_000),
       ("qps", 3_600_000), ("req/s", 3_600_000), ("ops/s", 3_600_000), ("/min", 60_000),
       ("/minute", 60_000), ("rpm", 60_000), ("/hour", 1_000),
-    ], usual: ["/s"], grain: "thousandth an hour")
+    ], usual: ["/s"], grain: "thousandth per hour")
 
   package var unitNames: [String] { units.map(\.name) }
 }

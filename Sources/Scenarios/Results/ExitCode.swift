@@ -17,19 +17,19 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
   /// One line for `fedsim help exit-codes`.
   public var meaning: String {
     switch self {
-    case .done: "done; every error-level expectation met"
+    case .done: "success; every error-level expectation was met"
     case .expectationFailed: "an expectation or a --fail-on rule failed"
-    case .violation: "a safety invariant was violated (beats 1, 3, 4)"
-    case .replayDiffered: "replay differed: determinism broken"
-    case .undecided: "undecided: budget spent, or no data for an expectation"
-    case .usage: "bad command line"
-    case .badInput: "bad scenario or result file"
-    case .noInput: "cannot read input"
-    case .simulatorBug: "bug in the simulator"
-    case .cannotCreateOutput: "cannot create output"
-    case .cannotWrite: "cannot write"
+    case .violation: "an invariant was violated"
+    case .replayDiffered: "a replay differed from the recorded run"
+    case .undecided: "undecided: a search limit was reached, or an expectation had no data"
+    case .usage: "invalid command line"
+    case .badInput: "invalid scenario or result file"
+    case .noInput: "an input could not be read"
+    case .simulatorBug: "internal error in fedsim"
+    case .cannotCreateOutput: "an output file could not be created"
+    case .cannotWrite: "writing the output failed"
     case .interrupted: "interrupted; results are partial"
-    case .pipeClosed: "pipe closed"
+    case .pipeClosed: "the output pipe was closed"
     }
   }
 

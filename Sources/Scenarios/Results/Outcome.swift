@@ -32,7 +32,7 @@ public struct Outcome: Sendable {
   public var runs: [RunResult]
   /// "one cluster over three regions"; empty in results of old versions.
   public var topology = ""
-  /// "clients ask the nearest member"; empty where they differ, and in results of old versions.
+  /// "clients use the nearest member"; empty where they differ, and in results of old versions.
   public var clients = ""
   /// The steps of operators.
   public var steps: [FaultSummary] = []

@@ -44,7 +44,7 @@ struct RuleJudge {
       item.reason =
         outcome.runs.isEmpty
         ? "no runs"
-        : isUntested ? "nothing in the run put it to the test" : "the run was interrupted"
+        : isUntested ? "no event in the run exercised this invariant" : "the run was interrupted"
     } else {
       item.verdict = .met
     }
@@ -61,7 +61,7 @@ struct RuleJudge {
     if let name = rule.versus {
       guard let other = others.first(where: { $0.name == name }) else {
         item.verdict = .notJudged
-        item.reason = "judged by compare, with \(name)"
+        item.reason = "needs 'fedsim compare' with \(name)"
         return item
       }
       let theirs = other.votes(
@@ -75,7 +75,7 @@ struct RuleJudge {
         of: against.statistic, atLeast: rule.minSamples)
       votes =
         against.relation == .ratio
-        ? Self.ratios(votes, theirs, "what it is set against")
+        ? Self.ratios(votes, theirs, "the reference metric")
         : zip(votes, theirs).map(Self.difference)
     }
     decide(votes, into: &item)
@@ -94,7 +94,7 @@ struct RuleJudge {
       if b == 0 {
         return a == 0
           ? Vote(seed: vote.seed, value: 1_000_000)
-          : Vote(seed: vote.seed, reason: "0 in \(name)")
+          : Vote(seed: vote.seed, reason: "cannot divide by \(name), whose value is 0")
       }
       let ratio = (Int128(a) * 1_000_000 + Int128(b) / 2) / Int128(b)
       return Vote(seed: vote.seed, value: Int64(clamping: ratio))
@@ -104,7 +104,7 @@ struct RuleJudge {
   private static func difference(_ mine: Vote, _ theirs: Vote) -> Vote {
     guard let a = mine.value else { return mine }
     guard let b = theirs.value else {
-      return Vote(seed: mine.seed, reason: "what it is set against: \(theirs.reason)")
+      return Vote(seed: mine.seed, reason: "the reference metric: \(theirs.reason)")
     }
     return Vote(seed: mine.seed, value: a - b)
   }
@@ -132,7 +132,9 @@ struct RuleJudge {
     let undecided = votes.first { $0.value == nil }?.reason
     item.actual = rule.hold.deciding(best, of: votes.count, isUpperLimit)
     item.verdict = rule.hold.verdict(rule, best, seeds: votes.count)
-    if item.verdict == .undecided { item.reason = undecided ?? "no seed in common" }
+    if item.verdict == .undecided {
+      item.reason = undecided ?? "the scenarios have no seed in common"
+    }
   }
 }
 
@@ -164,7 +166,7 @@ extension Outcome {
       }
       if own.samples < minSamples {
         return Vote(
-          seed: run.seed, reason: "\(own.samples) samples of \(minSamples) asked for")
+          seed: run.seed, reason: "only \(own.samples) of the required \(minSamples) samples")
       }
       return Vote(seed: run.seed, value: value)
     }

@@ -15,8 +15,8 @@ public struct PlanResult: Sendable {
   public static let rule: String =
     "Of the layouts that meet every requirement, the one with the lowest mean latency wins (40% "
     + "writes, weighted by users). "
-    + "Within 1 ms or 2%, fewer members decide, then shorter downtime, less data loss and lower "
-    + "cost."
+    + "Ties within 1 ms or 2% are broken by fewer members, then shorter downtime, less data loss "
+    + "and lower cost."
 
   /// Returns the best of `layouts`, whether or not they meet the requirements. Each step keeps
   /// every layout that is at least as good as one it keeps, so no other beats the winner on all

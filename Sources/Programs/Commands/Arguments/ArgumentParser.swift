@@ -132,9 +132,9 @@ package struct ArgumentParser {
         ? names[0] : names.dropLast().joined(separator: ", ") + " and " + names[names.count - 1]
       let advice =
         spec.name.isEmpty
-        ? "It belongs to \(list): write it after the subcommand, "
+        ? "It is an option of \(list). Put it after the subcommand: "
           + "'fedsim \(first.name) \(name) ...'."
-        : "It belongs to \(list)."
+        : "It is an option of \(list)."
       return parsed.error("Unknown option '\(name)'. \(advice)")
     }
     let known = (spec.options + GlobalOptions.all).flatMap(\.names).filter { $0.hasPrefix("--") }

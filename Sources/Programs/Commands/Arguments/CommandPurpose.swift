@@ -5,11 +5,11 @@ package enum CommandPurpose: CaseIterable, Sendable {
   /// The heading in the help.
   package var title: String {
     switch self {
-    case .decision: "DECIDE"
-    case .insight: "LOOK CLOSER"
-    case .protocolTest: "TEST A PROTOCOL"
-    case .evidence: "EVIDENCE"
-    case .program: "THE PROGRAM ITSELF"
+    case .decision: "SIMULATION COMMANDS"
+    case .insight: "INSPECTION COMMANDS"
+    case .protocolTest: "PROTOCOL TESTING COMMANDS"
+    case .evidence: "MODEL VALIDATION COMMANDS"
+    case .program: "OTHER COMMANDS"
     }
   }
 }

@@ -9,19 +9,23 @@ package struct GlobalOptions: Sendable {
 
   package static let format = ValueOption<FormatChoice>(
     "--format <format>",
-    "text, json, csv or markdown on stdout; of runs also \(tools.joined(separator: ", ")), for "
-      + "other tools. (default: text)",
+    "Output format: text, json, csv or markdown. Simulation results can also be written as "
+      + "\(tools.joined(separator: ", ")). (default: text)",
     words: Format.allCases.map(\.rawValue) + tools, read: FormatChoice.read)
   package static let output = ValueOption<String>(
-    "-o, --output <file>", "Put that document in a file; stdout gets the text.")
+    "-o, --output <file>",
+    "Write the output to a file, in the format that --format selects. A report is also printed to "
+      + "stdout as text."
+  )
   package static let color = ValueOption<When>(
-    oneOf: "--color <when>", "auto, always or never. (default: auto)")
+    oneOf: "--color <when>", "When to use color: auto, always or never. (default: auto)")
   package static let theme = ValueOption<ReportOptions.Theme>(
-    oneOf: "--theme <theme>", "dark, light or mono. (default: dark)")
+    oneOf: "--theme <theme>", "Color theme: dark, light or mono. (default: dark)")
   package static let charset = ValueOption<CharsetChoice>(
-    oneOf: "--charset <set>", "auto, braille, block or ascii. (default: auto)")
+    oneOf: "--charset <set>",
+    "Characters used in charts: auto, braille, block or ascii. (default: auto)")
   package static let width = ValueOption<Int>(
-    "--width <columns>", "40 to 200. (default: the terminal's, else 80)"
+    "--width <columns>", "Output width, 40 to 200. (default: the terminal's width, or 80)"
   ) { text throws(BadValue) in
     guard let columns = Int(text), TerminalWidth.range.contains(columns) else {
       throw BadValue("It must be a whole number from 40 to 200.")
@@ -29,13 +33,16 @@ package struct GlobalOptions: Sendable {
     return columns
   }
   package static let timeUnit = ValueOption<ReportOptions.TimeUnit>(
-    oneOf: "--time-unit <unit>", "auto, us, ms or s. (default: auto)")
+    oneOf: "--time-unit <unit>", "Unit for durations in reports: auto, us, ms or s. (default: auto)"
+  )
   package static let progress = ValueOption<ProgressChoice>(
-    oneOf: "--progress <when>", "auto, never, plain or json. (default: auto)")
+    oneOf: "--progress <when>",
+    "Progress display on stderr: auto, never, plain or json. (default: auto)")
   package static let accessible = Flag(
-    "--accessible", "No redraw, no drawings: every chart as a table.")
-  package static let quiet = Flag("-q, --quiet", "Errors and exit code only.")
-  package static let verbose = Flag("-v, --verbose", "Say on stderr what is being done and why.")
+    "--accessible", "For screen readers: print charts as tables, and never redraw a line.")
+  package static let quiet = Flag(
+    "-q, --quiet", "Print no reports, notes or warnings; only errors.")
+  package static let verbose = Flag("-v, --verbose", "Log each step to stderr.")
   package static let version = Flag("--version", "Show the version.")
   package static let help = Flag("-h, --help", "Show help information.")
 
@@ -76,7 +83,7 @@ package struct GlobalOptions: Sendable {
     isQuiet = arguments.isOn(Self.quiet)
     isVerbose = arguments.isOn(Self.verbose)
     if isQuiet && isVerbose {
-      throw arguments.error("'--quiet' and '--verbose' exclude each other.")
+      throw arguments.error("'--quiet' and '--verbose' cannot be used together.")
     }
   }
 }

@@ -25,8 +25,7 @@ package enum HelpText {
     if !spec.note.isEmpty { sections.append(fold(spec.note)) }
     sections.append(
       fold(
-        "The global options (--format, --output, --color, --width, ...) are listed by "
-          + "'fedsim --help'."))
+        "See 'fedsim --help' for the global options (--format, --output, --color, ...)."))
     return sections.joined(separator: "\n")
   }
 
@@ -43,7 +42,7 @@ package enum HelpText {
         block("EXAMPLES", root.examples),
       ] + groups + [
         block("GLOBAL OPTIONS", GlobalOptions.all.map { row($0.label, $0.help) }),
-        fold("See 'fedsim help <subcommand>' for the options of one of them."),
+        fold("See 'fedsim help <subcommand>' for the options of a subcommand."),
       ]).joined(separator: "\n")
   }
 

@@ -28,7 +28,7 @@ package enum ManualPage {
     let isOutside = EvidenceProgram.commands.contains { $0.name == spec.name }
     if isOutside {
       lines.append(".PP")
-      lines += paragraph("'fedsim help \(spec.name)' says more. Its options:")
+      lines += paragraph("See 'fedsim help \(spec.name)' for details. The options are:")
     }
     for argument in spec.arguments where !argument.help.isEmpty {
       lines += item(".I \"\(escaped(argument.label))\"", argument.help)

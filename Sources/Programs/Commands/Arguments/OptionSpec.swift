@@ -50,7 +50,7 @@ package struct BadValue: Error, Equatable {
   /// A word that is none of `choices`.
   package init(_ word: String, noneOf choices: [String]) {
     let guess = nearestName(to: word, among: choices).map { "Did you mean '\($0)'? " } ?? ""
-    reason = "\(guess)One of: \(choices.joined(separator: ", "))."
+    reason = "\(guess)Valid values: \(choices.joined(separator: ", "))."
   }
 }
 
@@ -91,7 +91,7 @@ extension ValueOption where Value == String {
   /// An option that takes any text but the empty one.
   package init(_ label: String, _ help: String) {
     self.init(label, help) { text throws(BadValue) in
-      if text.isEmpty { throw BadValue("It is empty.") }
+      if text.isEmpty { throw BadValue("It must not be empty.") }
       return text
     }
   }
@@ -124,7 +124,7 @@ package func readList<Part>(
   for part in text.split(separator: ",", omittingEmptySubsequences: false) {
     let word = part.trimmingPrefix(while: \.isWhitespace)
     let end = word.lastIndex { !$0.isWhitespace }.map(word.index(after:)) ?? word.startIndex
-    guard end > word.startIndex else { throw BadValue("A part of the list is empty.") }
+    guard end > word.startIndex else { throw BadValue("The list contains an empty item.") }
     do throws(BadValue) {
       parts.append(try read(String(word[..<end])))
     } catch {

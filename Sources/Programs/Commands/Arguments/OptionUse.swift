@@ -11,11 +11,11 @@ package enum OptionUse: CaseIterable, Sendable {
   /// The heading in the help.
   package var title: String {
     switch self {
-    case .simulation: "WHAT TO SIMULATE"
-    case .judgement: "WHAT TO DEMAND"
-    case .report: "WHAT TO SHOW"
-    case .files: "FILES"
-    case .effort: "EFFORT"
+    case .simulation: "SIMULATION OPTIONS"
+    case .judgement: "THRESHOLDS"
+    case .report: "REPORT OPTIONS"
+    case .files: "FILE OPTIONS"
+    case .effort: "EXECUTION OPTIONS"
     case .other: "OTHER OPTIONS"
     }
   }

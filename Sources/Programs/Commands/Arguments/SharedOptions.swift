@@ -2,11 +2,12 @@
 package enum SharedOptions {
   package static let set = ValueOption<String>(
     "--set <path=value>",
-    "Override a value: 'duration=30s', 'load.*.timeout=1s' or just 'rtt=80ms'. (repeatable)"
+    "Override a scenario setting, such as 'duration=30s', 'load.*.timeout=1s' or 'rtt=80ms'. "
+      + "(repeatable)"
   ) { text throws(BadValue) in
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[0].isEmpty else {
-      throw BadValue("It must be a path, '=' and a value, such as duration=30s.")
+      throw BadValue("It must have the form <path>=<value>, such as duration=30s.")
     }
     return text
   }

@@ -5,16 +5,21 @@ import Results
 /// The options that `run` and `compare` have in common.
 package struct SimulationOptions: Sendable {
   package static let export = ValueOption<Export>(
-    "--export <fmt=file>", "Also write any format but text: --export csv=out.csv (repeatable)",
+    "--export <fmt=file>",
+    "Also write the results to a file in any format except text, such as csv=out.csv. (repeatable)",
     read: Export.read)
   package static let html = ValueOption<String>(
-    "--html <file>", "Also write the report as one web page to send round."
+    "--html <file>", "Also write the report as a self-contained web page."
   ) { text throws(BadValue) in
-    if text.isEmpty || text == "-" { throw BadValue("It must be a file, such as report.html.") }
+    if text.isEmpty || text == "-" {
+      throw BadValue("It must be a file name, such as report.html.")
+    }
     return text
   }
   package static let jobs = ValueOption<Int>(
-    "--jobs <n>", "Seeds run in parallel; output never changes. (default: the processors)"
+    "--jobs <n>",
+    "Number of simulations to run in parallel; it does not affect the results. (default: the "
+      + "number of CPUs)"
   ) { text throws(BadValue) in
     guard let jobs = Int(text), (1...256).contains(jobs) else {
       throw BadValue("It must be a whole number from 1 to 256.")

@@ -7,12 +7,15 @@ import ScenarioFormat
 struct CompareCommand: Command {
   static let spec = CommandSpec(
     name: "compare",
-    summary: "Put scenarios or saved results side by side.",
-    overview: "Put scenarios or saved results side by side; first is the baseline.",
+    summary: "Compare scenarios or saved results.",
+    overview: "Compare two to four scenarios or saved results. The first one is the baseline.",
     usage: "[<options>] <baseline> <other> ...",
     arguments: [
       .init(
-        "<baseline> <other>", "Scenario files, saved results, or a mix; 2 to 4, or their folder.")
+        "<baseline> <other>",
+        "Two to four scenario files, 'builtin:<name>' templates or saved results, or one folder "
+          + "that contains the scenarios."
+      )
     ],
     count: 1...4,
     options: [
@@ -22,6 +25,11 @@ struct CompareCommand: Command {
       CompareOptions.allowMismatch.spec,
       CompareOptions.save.spec, SimulationOptions.html.spec, SimulationOptions.export.spec,
       SimulationOptions.jobs.spec,
+    ],
+    examples: [
+      "fedsim new region-outage-stretched -o stretched.json",
+      "fedsim new region-outage-federated -o federated.json",
+      "fedsim compare stretched.json federated.json --seeds 1..2",
     ])
 
   static let toolFormats = ToolFormat.severalRuns
@@ -51,7 +59,8 @@ struct CompareCommand: Command {
     let found = (try? ScenarioSource.all(given)) ?? []
     guard (2...4).contains(found.count) else {
       throw parsed.error(
-        "2 to 4 scenarios can be compared; the folder '\(given[0])' holds \(found.count).")
+        "A comparison needs 2 to 4 scenarios, but the folder '\(given[0])' contains \(found.count)."
+      )
     }
     return found
   }
@@ -85,7 +94,7 @@ struct CompareCommand: Command {
         ?? all.firstIndex(where: { $0.argument == wanted })
     else {
       let problem = BadValue(wanted, noneOf: all.map(\.name))
-      throw CommandFailure(.usage, "No scenario is called '\(wanted)'. \(problem.reason)")
+      throw CommandFailure(.usage, "There is no scenario named '\(wanted)'. \(problem.reason)")
     }
     var others = all
     return [others.remove(at: place)] + others
@@ -99,14 +108,15 @@ struct CompareCommand: Command {
     if sentences.isEmpty { return }
     let advice =
       Set(heads.map { Set($0.regions) }).count > 1
-      ? "\n  Clients stand in all regions that a file declares: declare the same in each;"
-        + "\n  members may stand in some of them." : ""
+      ? "\n  The scenarios declare different regions. Declare the same regions in each;"
+        + "\n  a region does not need to have etcd members." : ""
     let list = sentences.map { "\n  \($0)" }.joined() + advice
     if own.allowsMismatch {
-      context.warn("the loads differ:\(list)")
+      context.warn("the scenarios have different loads:\(list)")
     } else {
       throw CommandFailure(
-        .badInput, "The loads differ; --allow-mismatch compares them all the same.\(list)")
+        .badInput,
+        "The scenarios have different loads. Use --allow-mismatch to compare them anyway.\(list)")
     }
   }
 

@@ -8,13 +8,15 @@ struct CompareOptions: Sendable {
   static let defaultSeeds = SeedRange(1, 8)
 
   static let baseline = ValueOption<String>(
-    "--baseline <name>", "Use another one as the baseline.")
+    "--baseline <name>", "Name of the scenario to use as the baseline. (default: the first)")
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>",
-    "Seeds for the scenario files. (default: a saved result's, else \(defaultSeeds.text))",
+    "Seeds to simulate each scenario with. (default: the seeds of the first saved result, or "
+      + "\(defaultSeeds.text))",
     read: SeedRange.read)
   static let metric = ValueOption<[Metric]>(
-    "--metric <list>", "Rows to show. (default: those that have something to say)",
+    "--metric <list>",
+    "Comma-separated metrics to show. (default: the main metrics that have data)",
     words: Metric.allCases.map(\.rawValue)
   ) { text throws(BadValue) in
     try readList(text, MetricReference.readMetric)
@@ -22,27 +24,30 @@ struct CompareOptions: Sendable {
   static let chart = SimulationOptions.chart(
     ChartKind.allCases.filter { $0 != .summary }, standard: ChartKind.standard)
   static let noise = ValueOption<Int>(
-    "--noise <percent>", "Call smaller changes 'same'. (default: 0)"
+    "--noise <percent>", "Report differences below this percentage as 'same'. (default: 0)"
   ) { text throws(BadValue) in
     let number = text.hasSuffix("%") ? String(text.dropLast()) : text
     guard let percent = Int(number), (0...1_000).contains(percent) else {
-      throw BadValue("It must be a whole number of per cent, 0 to 1000.")
+      throw BadValue("It must be a whole percentage from 0 to 1000.")
     }
     return percent
   }
   static let price = ValueOption<Int64>(
-    "--price-per-gb <usd>", "Say what the bytes between regions cost, such as 0.02."
+    "--price-per-gb <usd>",
+    "Price of cross-region traffic in US dollars per GB, such as 0.02, to show its cost."
   ) { text throws(BadValue) in
     guard let match = text.wholeMatch(of: /(\d{1,6})(?:\.(\d{1,6}))?/), let whole = Int64(match.1)
-    else { throw BadValue("It must be an amount of dollars, such as 0.02.") }
+    else { throw BadValue("It must be an amount in US dollars, such as 0.02.") }
     let decimals = String((String(match.2 ?? "") + "000000").prefix(6))
     return whole * 1_000_000 + (Int64(decimals) ?? 0)
   }
   static let failOn = ValueOption<FailOnRule>(
-    "--fail-on <rule>", "Exit 1 when a rule holds: 'write.p99 worse 5%' (repeatable)",
+    "--fail-on <rule>",
+    "Exit with code 1 if a metric is worse than the baseline by more than a percentage, such as "
+      + "'write.p99 worse 5%'. (repeatable)",
     read: FailOnRule.read)
   static let allowMismatch = Flag(
-    "--allow-mismatch", "Compare although load or duration differ.")
+    "--allow-mismatch", "Compare scenarios even if their loads or durations differ.")
   static let save = ValueOption<String>(
     "--save <folder>", "Save each simulated result as <folder>/<name>.result.json.")
 

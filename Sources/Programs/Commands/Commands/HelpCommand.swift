@@ -7,7 +7,7 @@ struct HelpCommand: Command {
     ("exit-codes", exitCodes)
   ]
 
-  static let man = Flag("--man", "Print the manual, for 'man': all commands on one page.")
+  static let man = Flag("--man", "Print a man page that covers all commands.")
 
   static let spec = CommandSpec(
     name: "help", purpose: .program,
@@ -15,13 +15,15 @@ struct HelpCommand: Command {
     overview: "Show help for a subcommand or topic.",
     usage: "[--man] [<subcommand or topic>]",
     arguments: [
-      .init("<subcommand or topic>", "Name of a subcommand, or exit-codes. (default: all)")
+      .init(
+        "<subcommand or topic>",
+        "Name of a subcommand, or exit-codes. (default: the list of subcommands)")
     ],
     count: 0...1,
     options: [man.spec],
     examples: [
       "fedsim help run",
-      "fedsim help --man > /usr/local/share/man/man1/fedsim.1",
+      "fedsim help --man > fedsim.1",
     ])
   static let formats: [GlobalOptions.Format] = [.text]
 
@@ -32,7 +34,10 @@ struct HelpCommand: Command {
   init(_ arguments: ParsedArguments) throws(UsageError) {
     let name = arguments.positional.first
     if arguments.isOn(Self.man) {
-      if let name { throw arguments.error("'--man' is the manual of all; leave out '\(name)'.") }
+      if let name {
+        throw arguments.error(
+          "'--man' covers all commands and takes no argument; remove '\(name)'.")
+      }
       (page, other) = (ManualPage.text(for: Invocation.root, commands: Invocation.specs), nil)
       return
     }
@@ -48,7 +53,7 @@ struct HelpCommand: Command {
     } else {
       let names = Invocation.specs.map(\.name) + Self.topics.map(\.name)
       let hint = nearestName(to: name, among: names).map { " Did you mean '\($0)'?" } ?? ""
-      throw arguments.error("No subcommand or topic is called '\(name)'.\(hint)")
+      throw arguments.error("There is no subcommand or topic named '\(name)'.\(hint)")
     }
   }
 
@@ -64,6 +69,10 @@ struct HelpCommand: Command {
         let label = String(status.rawValue).paddedLeft(to: 3)
         return HelpText.fold(status.meaning, head: "  \(label)  ", indent: 7)
       }.joined()
-      + "\nA failing conformance case counts as 1. Several verdicts: 2 beats 1, 1 beats 4.\n"
+      + "\n"
+      + HelpText.fold(
+        "A failing conformance case gives exit code 1. If several codes apply, the order of "
+          + "precedence is 2, 1, 3, 4."
+      )
   }
 }

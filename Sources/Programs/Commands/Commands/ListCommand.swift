@@ -8,17 +8,18 @@ package struct ListCommand: Command {
 
   package static let spec = CommandSpec(
     name: "list", purpose: .insight,
-    summary: "List \(topics).",
-    overview: "List the names that scenarios and options can use.",
+    summary: "List templates, metrics, faults, regions and more.",
+    overview: "List the names that you can use in scenarios and options.",
     usage: "[<topic>] [<name>]",
     arguments: [
       .init(
-        "<topic>", "\(topics). (default: the topics)", words: ListTopic.allCases.map(\.rawValue)),
+        "<topic>", "One of \(topics). (default: list the topics)",
+        words: ListTopic.allCases.map(\.rawValue)),
       .init(
         "<name>",
-        "With regions a provider: "
-          + "\(CloudProvider.allCases.map(\.rawValue).joined(separator: ", ")); with federations a "
-          + "preset, whose constants are shown with their sources. (default: all)",
+        "For 'regions', a cloud provider: "
+          + "\(CloudProvider.allCases.map(\.rawValue).joined(separator: ", ")). For 'federations', "
+          + "a preset, to show its settings and their sources.",
         words: CloudProvider.allCases.map(\.rawValue) + FederationPreset.allCases.map(\.rawValue)),
     ],
     count: 0...2,

@@ -4,23 +4,25 @@ import ScenarioFormat
 
 /// `fedsim new`: a starter scenario, on standard output or in a new file.
 struct NewCommand: Command {
-  static let force = Flag("--force", "Overwrite the file of --output if it exists.")
+  static let force = Flag("--force", "Overwrite the --output file if it exists.")
 
   static let spec = CommandSpec(
     name: "new",
-    summary: "Write a starter scenario.",
-    overview: "Write a starter scenario to standard output, or with -o to a new file.",
+    summary: "Create a scenario from a template.",
+    overview:
+      "Create a scenario from a template. It is written to standard output, or to a new file with "
+      + "-o.",
     usage: "[<options>] <template>",
     arguments: [
       .init(
-        "<template>", "Name of a template; 'fedsim list templates' shows all.",
+        "<template>", "Name of a template; see 'fedsim list templates'.",
         words: Templates.all.map(\.name))
     ],
     count: 1...1,
     options: [force.spec],
     examples: [
-      "fedsim new three-regions > eu.json",
-      "fedsim new three-regions -o eu.json",
+      "fedsim new three-regions > stretched.json",
+      "fedsim new federation -o federated.json",
     ])
   static let formats: [GlobalOptions.Format] = [.text, .json]
 
@@ -32,7 +34,7 @@ struct NewCommand: Command {
     guard let template = Templates.named(name) else {
       let guess = nearestName(to: name, among: Templates.all.map(\.name))
       let hint = guess.map { "Did you mean '\($0)'?" } ?? "See 'fedsim list templates'."
-      throw arguments.error("No template is called '\(name)'. \(hint)")
+      throw arguments.error("There is no template named '\(name)'. \(hint)")
     }
     self.template = template
     mayOverwrite = arguments.isOn(Self.force)

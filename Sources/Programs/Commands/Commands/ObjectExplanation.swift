@@ -34,22 +34,23 @@ struct ObjectExplanation {
     let isOther = all.contains { $0.name == object }
     let others =
       isOther
-      ? " Of services only those with \"endpoints\" or \"replicas\" can be followed." : ""
+      ? " Only services with \"endpoints\" or \"replicas\" can be traced." : ""
     return switch problem {
     case .noFederation:
       CommandFailure(
         .badInput,
-        "'\(source.argument)' has no federation, in which an object could be followed from one "
-          + "cluster to another; \"federation\": { \"strategy\": \"peerWatch\" } makes one.")
+        "'\(source.argument)' has no federation, so there are no objects to trace between "
+          + "clusters. To add one, set \"federation\": { \"strategy\": \"peerWatch\" }."
+      )
     case .unknownObject(let count):
       CommandFailure(
         .badInput,
-        "No object is called '\(object ?? "")'. "
+        "There is no object named '\(object ?? "")'. "
           + (count == 0
-            ? "There are none but services"
-            : "Objects are named by the region of their clients and a number from 1 to \(count), "
+            ? "The scenario's clients use no objects"
+            : "An object's name is the region of its clients and a number from 1 to \(count), "
               + "such as '\(plan.loads.first.map { plan.regions[$0.region].name } ?? "")/1'")
-          + (services.isEmpty ? "." : "; or by a service: \(services).") + others)
+          + (services.isEmpty ? "." : ". You can name a service instead: \(services).") + others)
     case .failed(let error):
       SimulatorBug(scenario: plan.name, seed: seed, reason: "\(error)").failure
     }
@@ -60,7 +61,9 @@ struct ObjectExplanation {
       "\(plan.name), seed \(seed): \(story.kind) \(story.object)",
       "",
     ]
-    if plan.federation?.conflicts != nil { lines.insert("Every cluster writes it.", at: 1) }
+    if plan.federation?.conflicts != nil {
+      lines.insert("Every cluster writes this object.", at: 1)
+    }
     let width = story.entries.prefix(limit).map(\.cluster.count).max() ?? 0
     var last: Int64?
     for entry in story.entries.prefix(limit) {
@@ -72,47 +75,47 @@ struct ObjectExplanation {
         "  " + time.paddedLeft(to: 11) + since.paddedLeft(to: 10) + "  " + entry.cluster + blanks
           + "  " + sentence(entry.event, in: entry.cluster))
     }
-    if story.entries.isEmpty { lines.append("  nobody writes or reads it") }
+    if story.entries.isEmpty { lines.append("  no client writes or reads this object") }
     if story.entries.count > limit {
-      lines.append("  ... \(story.entries.count - limit) more; --limit shows them")
+      lines.append("  ... \(story.entries.count - limit) more events; raise --limit to see them")
     }
     return lines.joined(separator: "\n") + "\n"
   }
 
   private static func sentence(_ event: ObjectStory.Event, in cluster: String) -> String {
     switch event {
-    case .written(let version, let bytes): "is written: version \(version), \(bytes) bytes"
-    case .deleted(let version): "is deleted: version \(version)"
-    case .bound: "the hub notes that it is to be placed"
-    case .scheduled: "the hub knows where it goes"
-    case .ordered(let cluster): "the hub orders a copy for \(cluster)"
-    case .terminating: "a client deletes it; it stays until its copies are gone"
-    case .withdrawn(let cluster): "the hub wants no copy in \(cluster) any more"
-    case .shown(let lag): "shows it, \(duration(lag)) after it was written"
-    case .drifted: "somebody changes its copy by hand"
-    case .corrected(let time): "has what the hub ordered again, after \(duration(time))"
-    case .reported(let cluster): "the hub hears that \(cluster) has it"
-    case .missed(let cluster): "the hub does not hear \(cluster) any more"
-    case .givenUp(let cluster): "the hub gives \(cluster) up"
-    case .drained(let cluster): "the hub is to empty \(cluster)"
-    case .uncordoned(let cluster): "the hub may take \(cluster) again"
-    case .rearranged: "the hub is to place its objects otherwise"
+    case .written(let version, let bytes): "version \(version) is written (\(bytes) bytes)"
+    case .deleted(let version): "the object is deleted (version \(version))"
+    case .bound: "the hub creates a binding for the object"
+    case .scheduled: "the hub selects the target clusters"
+    case .ordered(let cluster): "the hub writes the Work for \(cluster)"
+    case .terminating: "deletion is requested; the object remains until its copies are gone"
+    case .withdrawn(let cluster): "the hub deletes the Work for \(cluster)"
+    case .shown(let lag): "the change is visible here, \(duration(lag)) after the write"
+    case .drifted: "the local copy is edited manually"
+    case .corrected(let time): "the manual edit is reverted after \(duration(time))"
+    case .reported(let cluster): "\(cluster) reports that it applied the Work"
+    case .missed(let cluster): "the hub marks \(cluster) NotReady"
+    case .givenUp(let cluster): "the hub evicts \(cluster)"
+    case .drained(let cluster): "an operator drains \(cluster)"
+    case .uncordoned(let cluster): "an operator uncordons \(cluster)"
+    case .rearranged: "an operator changes the placement policy"
     case .running(let pods):
       pods == 0 ? "no pod is ready" : pods == 1 ? "1 pod is ready" : "\(pods) pods are ready"
-    case .removed(let cluster): "the hub hears that \(cluster) has it no more"
-    case .cut: "is cut off"
-    case .joined: "is connected again"
-    case .stopped: "does not hear the hub, and stops its pods"
-    case .lost: "is lost with its region"
-    case .back: "is back"
-    case .leftOut: "has not heard of it for long, and sends nobody there"
-    case .named: "sends clients there again"
-    case .published(let place): "knows that there are pods in \(place)"
-    case .found(let region): "a client from \(region) learns of its pods"
-    case .reached(let region): "its pods answer a client from \(region)"
-    case .converged: "all clusters show the newest version"
+    case .removed(let cluster): "\(cluster) reports that it deleted its copy"
+    case .cut: "the cluster is cut off"
+    case .joined: "the cluster is reachable again"
+    case .stopped: "the cluster cannot reach the hub and stops its pods"
+    case .lost: "the cluster goes down with its region"
+    case .back: "the cluster is back up"
+    case .leftOut: "lookups here exclude the endpoints of the unresponsive cluster"
+    case .named: "lookups here include those endpoints again"
+    case .published(let place): "the endpoints in \(place) become visible here"
+    case .found(let region): "a lookup from \(region) returns the pods here"
+    case .reached(let region): "the pods here serve a call from \(region)"
+    case .converged: "all target clusters have the latest version"
     case .readStale(let region, let age, let behind):
-      "a client \(region == cluster ? "" : "from \(region) ")reads an old one: "
+      "a client \(region == cluster ? "" : "from \(region) ")gets a stale read: "
         + "\(duration(age)) stale, \(behind) "
         + (behind == 1 ? "version" : "versions") + " behind"
     }

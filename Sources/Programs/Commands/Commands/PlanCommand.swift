@@ -7,27 +7,29 @@ import Topologies
 /// `fedsim plan`: finds the layout that best meets the user's requirements.
 struct PlanCommand: Command {
   static let seeds = ValueOption<SeedRange>(
-    "--seeds <a..b>", "Seeds of each simulation. (default: 1..4)", read: SeedRange.read)
+    "--seeds <a..b>", "Seeds to simulate each layout with. (default: 1..4)", read: SeedRange.read)
   static let save = ValueOption<String>(
     "--save <folder>",
-    "Folder for the scenario files. Files that you edited are kept. (default: plan)")
+    "Folder for the generated scenario files. Files that you have edited are not overwritten. "
+      + "(default: plan)"
+  )
 
   static let spec = CommandSpec(
     name: "plan",
-    summary: "Find out where to put members, and whether to federate.",
+    summary: "Recommend a cluster layout for your requirements.",
     overview:
-      "Say where your users are and what you require. fedsim simulates the most promising layouts "
-      + "under the "
-      + "same outages, recommends one, and saves a scenario file for each. The exit code is 1 if "
-      + "none meets the requirements.",
+      "Recommend where to run etcd members and whether to federate, given your users' regions and "
+      + "your requirements. fedsim simulates the most promising layouts under the same outages, "
+      + "recommends one, and saves a scenario file for each. The exit code is 1 if no layout "
+      + "meets the requirements.",
     usage: "--users <list> [<options>]",
     count: 0...0,
     options: PlanningOptions.specs + [
       save.spec, SimulationOptions.html.spec, seeds.spec, SimulationOptions.jobs.spec,
     ],
     examples: [
-      "fedsim plan --users aws:us-east-1=3,aws:eu-central-1=2 --rto 15s --rpo 0",
-      "fedsim plan --current builtin:three-zones --reads linearizable",
+      "fedsim plan --users aws:us-east-1=3,aws:eu-central-1=2 --rto 15s --seeds 1",
+      "fedsim plan --current builtin:three-zones --rate 20 --rpo 0 --seeds 1",
     ])
 
   private let options: PlanningOptions
@@ -86,7 +88,7 @@ struct PlanCommand: Command {
     var estimate = RunEstimate()
     for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
     if let time = estimate.text(threads: jobs) {
-      context.note("this takes \(time); a smaller --rate or fewer --seeds are quicker")
+      context.note("this will take \(time); lower --rate or use fewer --seeds to speed it up")
     }
     let runs = SimulationRuns(plans, seeds: seeds.seeds)
     let (results, _) = try runs.simulate(label: "plan", noun: "runs", threads: jobs, in: context)

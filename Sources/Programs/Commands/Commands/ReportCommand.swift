@@ -5,13 +5,12 @@ import Results
 struct ReportCommand: Command {
   static let spec = CommandSpec(
     name: "report",
-    summary: "Draw a saved result anew, as text or as a web page.",
-    overview: "Draw a saved result anew without simulating: as text, or as a web page to send "
-      + "round.",
+    summary: "Render a saved result as text or as a web page.",
+    overview: "Render a saved result as text or as a web page, without simulating it again.",
     usage: "[<options>] <result>",
     arguments: [
       .init(
-        "<result>", "A file of --save, or what --format json gave; '-' for stdin.")
+        "<result>", "A file written by --save or --format json, or '-' for stdin.")
     ],
     count: 1...1,
     options: [
@@ -19,10 +18,10 @@ struct ReportCommand: Command {
       SimulationOptions.export.spec,
     ],
     examples: [
-      "fedsim run eu.json --save eu.result.json",
-      "fedsim report eu.result.json --html eu.html",
+      "fedsim run builtin:three-regions --save result.json",
+      "fedsim report result.json --html report.html",
     ],
-    note: "Two saved results are set side by side by 'fedsim compare'.")
+    note: "To compare saved results, use 'fedsim compare'.")
 
   private let source: String
   private let shared: SimulationOptions
@@ -55,11 +54,14 @@ struct ReportCommand: Command {
     guard let saved = SavedNumbers(bytes) else {
       throw CommandFailure(
         .badInput,
-        "'\(source)' is no saved result; 'fedsim run <scenario> --save <file>' makes one.")
+        "'\(source)' is not a saved result. Create one with 'fedsim run <scenario> --save <file>'.")
     }
     guard context.options.format == .text, shared.exports.isEmpty, shared.charts == nil else {
       throw CommandFailure(
-        .usage, "'\(source)' holds no runs: it can be drawn as text and with --html alone.")
+        .usage,
+        "'\(source)' contains only summary figures, so it can be rendered only as text or with "
+          + "--html."
+      )
     }
     if let path = shared.pagePath {
       try OutputFile(path).write(saved.page(context.reportOptions(isFile: true)))

@@ -6,33 +6,42 @@ import ScenarioFormat
 /// `fedsim run`: simulates scenarios, reports, and judges their expectations.
 package struct RunCommand: Command {
   package static let seed = ValueOption<UInt64>(
-    "--seed <n>", "One seed, 0 to 2^53-1. (default: the file's, else 1)",
+    "--seed <n>", "Random seed, 0 to 2^53-1. (default: the scenario's seed, or 1)",
     read: SeedRange.readSeed)
   package static let seeds = ValueOption<SeedRange>(
-    "--seeds <a..b>", "Several seeds, merged, with 95% intervals.", read: SeedRange.read)
+    "--seeds <a..b>",
+    "Simulate a range of seeds and merge the results, with 95% confidence intervals.",
+    read: SeedRange.read)
   package static let expect = ValueOption<String>(
-    "--expect <rule>", "Add 'client.write.latency p99 < 250ms', or 'none'. (repeatable)",
+    "--expect <rule>",
+    "Add an expectation, such as 'client.write.latency p99 < 250ms'. 'none' removes the scenario's "
+      + "own expectations. (repeatable)",
     read: readExpect)
   package static let chart = SimulationOptions.chart(
     ChartKind.allCases.filter { $0 != .table }, standard: ChartKind.standard)
   package static let save = ValueOption<String>(
-    "--save <file>", "Save the whole result, for 'fedsim compare'.")
+    "--save <file>", "Save the full result, for 'fedsim report' and 'fedsim compare'.")
   package static let failFast = Flag("--fail-fast", "Stop at the first seed that fails.")
 
   package static let spec = CommandSpec(
     name: "run",
-    summary: "Simulate scenarios, print a report, judge 'expect'.",
-    overview: "Simulate scenarios, print a report and judge their expectations.",
+    summary: "Simulate scenarios and check their expectations.",
+    overview: "Simulate scenarios, print a report and check their expectations.",
     usage: "[<options>] <scenario> ...",
     arguments: [
       .init(
-        "<scenario>", "A JSON file, a folder of them, '-' for stdin, or 'builtin:<name>'.")
+        "<scenario>",
+        "A scenario file, a folder of scenario files, '-' for stdin, or 'builtin:<name>'.")
     ],
     count: 1...1_000,
     options: [
       seed.spec, seeds.spec, SharedOptions.set.spec, expect.spec, chart.spec,
       SimulationOptions.by.spec, save.spec, SimulationOptions.html.spec,
       SimulationOptions.export.spec, SimulationOptions.jobs.spec, failFast.spec,
+    ],
+    examples: [
+      "fedsim run builtin:three-regions",
+      "fedsim run builtin:region-outage --seeds 1..2 --html report.html",
     ])
 
   package static let toolFormats = ToolFormat.allCases
@@ -52,7 +61,7 @@ package struct RunCommand: Command {
     let single = try parsed.last(Self.seed)
     let several = try parsed.last(Self.seeds)
     if single != nil, several != nil {
-      throw parsed.error("'--seed' and '--seeds' exclude each other.")
+      throw parsed.error("'--seed' and '--seeds' cannot be used together.")
     }
     severalSeeds = several
     seeds = several ?? single.map { SeedRange($0, $0) }
@@ -68,7 +77,8 @@ package struct RunCommand: Command {
     if arguments.count > 1, savePath != nil { throw parsed.error(Self.savesOne) }
   }
 
-  private static let savesOne = "--save takes one scenario; --format json gives a list of several."
+  private static let savesOne =
+    "--save works with only one scenario. For several, use --format json."
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
@@ -148,7 +158,7 @@ package struct RunCommand: Command {
       let complete = results.joined().count(where: \.isComplete)
       context.note(
         "interrupted: \(complete) of \(wanted) \(noun) are complete"
-          + (done > complete ? ", \(done - complete) in part" : ""))
+          + (done > complete ? ", \(done - complete) partial" : ""))
     } else if done < wanted, let place = results.lastIndex(where: { !$0.isEmpty }),
       let run = results[place].last
     {

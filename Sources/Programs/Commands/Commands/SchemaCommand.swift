@@ -8,12 +8,15 @@ struct SchemaCommand: Command {
 
   static let spec = CommandSpec(
     name: "schema", purpose: .insight,
-    summary: "Print the JSON Schema of scenarios or results.",
-    overview: "Print the JSON Schema of scenarios or results, for editors and checkers.",
+    summary: "Print the JSON Schema of a file format.",
+    overview:
+      "Print the JSON Schema of scenario files or of fedsim's JSON output, for editors and "
+      + "validators.",
     usage: "<scenario|result|sweep|plan>",
     arguments: [
       .init(
-        "<scenario|result|sweep|plan>", "Which format.", words: Subject.allCases.map(\.rawValue))
+        "<scenario|result|sweep|plan>", "The file format to describe.",
+        words: Subject.allCases.map(\.rawValue))
     ],
     count: 1...1,
     examples: ["fedsim schema scenario > fedsim-scenario.schema.json"])

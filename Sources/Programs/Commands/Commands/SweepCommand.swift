@@ -6,31 +6,36 @@ import ScenarioFormat
 /// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.
 struct SweepCommand: Command {
   static let vary = ValueOption<Variation>(
-    "--vary <path=values>", "Vary a value: 'heartbeat=50ms,100ms' or 'rtt=1ms..300ms' (up to 2)",
+    "--vary <path=values>",
+    "A setting and its values: a list, such as 'heartbeat=50ms,100ms', or a range, such as "
+      + "'rtt=1ms..300ms'. Use it once or twice.",
     read: Variation.read)
   static let find = ValueOption<String>(
-    "--find <rule>", "Search how far 'client.write.latency p99 < 100ms' holds along a range.",
+    "--find <rule>",
+    "Search the --vary range for the limit at which an expectation stops being met, such as "
+      + "'client.write.latency p99 < 100ms'.",
     read: RunCommand.readExpect)
   static let seeds = ValueOption<SeedRange>(
-    "--seeds <a..b>", "Seeds, the same at each value. (default: 1..3)", read: SeedRange.read)
+    "--seeds <a..b>", "Seeds to simulate each value with. (default: 1..3)", read: SeedRange.read)
   static let keep = ValueOption<String>(
     "--keep <folder>", "Cache finished runs here and resume from them.")
 
   static let spec = CommandSpec(
     name: "sweep",
-    summary: "Vary values of a scenario, or search a limit.",
-    overview: "Simulate a scenario with one or two of its values varied, and search how far a rule "
-      + "holds.",
+    summary: "Simulate a scenario over a range of settings.",
+    overview:
+      "Simulate a scenario with different values of one or two settings. With --find, search for "
+      + "the value at which an expectation stops being met.",
     usage: "--vary <path=values> [<options>] <scenario>",
-    arguments: [.init("<scenario>", "A JSON file, '-' for stdin, or 'builtin:<name>'.")],
+    arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
     count: 1...1,
     options: [
       vary.spec, find.spec, seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
       keep.spec, SimulationOptions.html.spec, SimulationOptions.jobs.spec,
     ],
     examples: [
-      "fedsim sweep builtin:three-regions --vary rtt=1ms..300ms",
-      "fedsim sweep builtin:three-zones --vary electionTimeout=500ms,1s,2s",
+      "fedsim sweep builtin:three-regions --vary rtt=20ms,200ms --seeds 1",
+      "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
     ])
 
   /// More would outlast anybody's patience.
@@ -66,23 +71,26 @@ struct SweepCommand: Command {
     guard 1...2 ~= variations.count else {
       throw parsed.error(
         variations.isEmpty
-          ? "Say what to vary, such as --vary 'heartbeat=50ms,100ms,500ms'."
-          : "At most two values can be varied at once.")
+          ? "Specify a setting to vary, such as --vary 'heartbeat=50ms,100ms,500ms'."
+          : "At most two settings can be varied at once.")
     }
     if Set(variations.map(\.path)).count < variations.count {
       throw parsed.error("'\(variations[0].path)' is varied twice.")
     }
-    if rule == RunCommand.noExpectations { throw parsed.error("'--find' needs a rule.") }
+    if rule == RunCommand.noExpectations { throw parsed.error("'--find' needs an expectation.") }
     let ranges = variations.count { if case .range = $0.values { true } else { false } }
     if rule != nil, ranges != 1 {
       throw parsed.error(
-        "'--find' searches along one range, such as --vary 'heartbeat=50ms..5s'; another value is "
-          + "varied as a list.")
+        "'--find' needs exactly one range, such as --vary 'heartbeat=50ms..5s'. A second --vary "
+          + "must be a list."
+      )
     }
     let runs = variations.reduce(seeds.seeds.count) { $0 * $1.points.count }
     if runs > Self.mostRuns {
       throw parsed.error(
-        "These are \(runs) runs, more than \(Self.mostRuns); take fewer values or seeds.")
+        "This sweep needs \(runs) runs, but the limit is \(Self.mostRuns). Use fewer values or "
+          + "seeds."
+      )
     }
   }
 
@@ -103,7 +111,7 @@ struct SweepCommand: Command {
     for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
     if let time = estimate.text(threads: jobs) {
       context.note(
-        "these \(grid.count * seeds.seeds.count) runs take \(time)"
+        "these \(grid.count * seeds.seeds.count) runs will take \(time)"
           + (folder == nil ? "; --keep <folder> lets you resume after an interruption" : ""))
     }
     let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)

@@ -10,36 +10,42 @@ struct TraceCommand: Command {
 
   static let to = ValueOption<Form>(
     oneOf: "--to <format>",
-    "datadriven: a script of directives as etcd-io/raft's tests have them, for 'fedsim "
-      + "conformance'. mermaid: a sequence diagram of the messages.")
+    "Export format: datadriven (a test script in the format of etcd-io/raft, which 'fedsim "
+      + "conformance' runs) or mermaid (a sequence diagram of the Raft messages)."
+  )
   static let group = ValueOption<String>(
-    "--group <name>", "Whose story it is. (default: the only group)")
+    "--group <name>",
+    "Name of the etcd cluster to trace. Required if the scenario has more than one.")
   static let until = ValueOption<Int64>(
-    "--until <time>", "Where it ends, such as 3.2s. (default: the scenario's end)"
+    "--until <time>",
+    "Simulated time at which the trace ends, such as 3.2s. (default: the end of the scenario)"
   ) { text throws(BadValue) in
     guard let duration = DurationText.read(text), duration > 0 else {
-      throw BadValue("It must be a time with its unit, such as 3.2s or 150ms.")
+      throw BadValue("It must be a duration with a unit, such as 3.2s or 150ms.")
     }
     return duration
   }
 
   static let spec = CommandSpec(
     name: "trace", purpose: .insight,
-    summary: "Write a simulation in another tool's format.",
-    overview: "Simulate a scenario from its start and write what happens to a Raft group in "
-      + "another tool's format.",
+    summary: "Export Raft messages as a test script or a diagram.",
+    overview:
+      "Simulate a scenario and export the Raft messages of one etcd cluster as a test script or a "
+      + "sequence diagram.",
     usage: "[<options>] --to <format> <scenario>",
-    arguments: [.init("<scenario>", "A JSON file, '-' for stdin, or 'builtin:<name>'.")],
+    arguments: [.init("<scenario>", "A scenario file, '-' for stdin, or 'builtin:<name>'.")],
     count: 1...1,
     options: [to.spec, group.spec, until.spec, RunCommand.seed.spec, SharedOptions.set.spec],
     examples: [
-      "fedsim trace eu.json --to datadriven --until 2s -o eu.txt",
-      "fedsim conformance eu.txt",
-      "fedsim trace eu.json --to mermaid --until 2s -o eu.mmd",
+      "fedsim trace builtin:three-regions --to datadriven --until 400ms -o raft.txt",
+      "fedsim conformance raft.txt",
+      "fedsim trace builtin:three-regions --to mermaid --until 400ms -o raft.mmd",
     ],
-    note: "The script does what the group does in the simulation, message by message, and passes. "
-      + "Where something happens that scripts cannot say, nothing is written; the error names it "
-      + "and its time.")
+    note:
+      "A datadriven script reproduces the simulation message by message. If an event cannot be "
+      + "expressed in that format, no script is written, and the error gives the event and its "
+      + "time."
+  )
   static let formats: [GlobalOptions.Format] = [.text]
 
   private let form: Form
@@ -95,19 +101,18 @@ struct TraceCommand: Command {
     guard let groupName else {
       if names.count == 1 { return 0 }
       guard names.count > 1 else {
-        throw CommandFailure(.badInput, "'\(source.argument)' has no Raft group.")
+        throw CommandFailure(.badInput, "'\(source.argument)' has no etcd cluster.")
       }
-      let second = plan.groups[1].members.first.map { " at member \($0.name)" } ?? ""
       throw CommandFailure(
         .badInput,
-        "A script cannot say what happens at 0s\(second): a second Raft group starts. "
+        "A trace covers one etcd cluster, but the scenario has \(names.count). "
           + "Choose one with --group: \(names.joined(separator: ", ")).")
     }
     if let place = names.firstIndex(of: groupName) { return place }
     let guess = nearestName(to: groupName, among: names).map { "Did you mean '\($0)'? " } ?? ""
     throw CommandFailure(
       .badInput,
-      "No Raft group of '\(source.argument)' is called '\(groupName)'. \(guess)There are: "
+      "'\(source.argument)' has no etcd cluster named '\(groupName)'. \(guess)Its clusters are: "
         + "\(names.joined(separator: ", ")).")
   }
 }

@@ -5,21 +5,25 @@ import ScenarioFormat
 
 /// `fedsim validate`: everything that is wrong with scenario files, without simulating them.
 struct ValidateCommand: Command {
-  static let strict = Flag("--strict", "Let warnings fail too.")
+  static let strict = Flag("--strict", "Treat warnings as errors.")
   static let diagnostics = ValueOption<Diagnostic.Form>(
     oneOf: "--diagnostics <form>",
-    "How stderr shows them: text, short ('file:line:column: error: ...') or json. (default: text)")
+    "Format of errors and warnings on stderr: text, short ('file:line:column: error: ...') or "
+      + "json. (default: text)"
+  )
   static let printResolved = Flag(
-    "--print-resolved", "Print each scenario as it would be run, defaults filled in.")
+    "--print-resolved", "Print each scenario as it would be simulated, with all defaults filled in."
+  )
 
   static let spec = CommandSpec(
     name: "validate", purpose: .insight,
-    summary: "Check scenario files without simulating.",
-    overview: "Check scenario files without simulating.",
+    summary: "Check scenario files without simulating them.",
+    overview: "Check scenario files without simulating them.",
     usage: "[<options>] <scenario> ...",
     arguments: [
       .init(
-        "<scenario>", "A JSON file, a folder of them, '-' for stdin, or 'builtin:<name>'.")
+        "<scenario>",
+        "A scenario file, a folder of scenario files, '-' for stdin, or 'builtin:<name>'.")
     ],
     count: 1...10_000,
     options: [

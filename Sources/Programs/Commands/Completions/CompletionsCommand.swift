@@ -5,20 +5,24 @@ import Text
 struct CompletionsCommand: Command {
   static let spec = CommandSpec(
     name: "completions", purpose: .program,
-    summary: "Print what makes bash, zsh or fish complete command lines.",
-    overview: "Print a script that makes a shell complete fedsim's commands, options, files, "
+    summary: "Generate shell completions for bash, zsh or fish.",
+    overview: "Print a shell completion script for fedsim's commands, options, files, "
       + "regions, metrics and '--set' paths.",
     usage: "<shell>",
     arguments: [.init("<shell>", "bash, zsh or fish.", words: Shell.allCases.map(\.rawValue))],
     count: 1...10_000,
     examples: [
-      "fedsim completions bash > ~/.local/share/bash-completion/completions/fedsim",
-      "fedsim completions zsh > /usr/local/share/zsh/site-functions/_fedsim",
-      "fedsim completions fish > ~/.config/fish/completions/fedsim.fish",
+      "fedsim completions bash > fedsim.bash",
+      "fedsim completions zsh > _fedsim",
+      "fedsim completions fish > fedsim.fish",
     ],
-    note: "For this session alone: source <(fedsim completions bash). The scripts ask fedsim "
-      + "itself: 'fedsim completions bash -- run --ch' prints what can stand at the end of that "
-      + "line, each with its meaning behind a tab.")
+    note:
+      "To install the script, move it to ~/.local/share/bash-completion/completions for bash, a "
+      + "folder in $fpath for zsh, or ~/.config/fish/completions for fish. To enable it in the "
+      + "current bash session only, run 'source <(fedsim completions bash)'. The script gets its "
+      + "suggestions from fedsim: for example, 'fedsim completions bash -- run --ch' prints each "
+      + "completion of that line, a tab and a description."
+  )
   static let formats: [GlobalOptions.Format] = [.text]
 
   private let shell: Shell

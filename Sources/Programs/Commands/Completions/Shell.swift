@@ -14,7 +14,7 @@ enum Shell: String, CaseIterable, Sendable {
   /// Bash breaks words at `:` and `=` too, and replaces only what follows the last of these: the
   /// words are put together again, and the answers cut. It runs with bash 3.2, as macOS has it.
   private static let bashScript = #"""
-    # Completions of fedsim for bash.
+    # fedsim completions for bash.
     _fedsim() {
       local rest=${COMP_LINE:0:COMP_POINT} part word i
       local -a words=()
@@ -52,7 +52,7 @@ enum Shell: String, CaseIterable, Sendable {
 
   private static let zshScript = #"""
     #compdef fedsim
-    # Completions of fedsim for zsh.
+    # fedsim completions for zsh.
     _fedsim() {
       local word meaning
       local -a whole open whole_shown open_shown
@@ -74,7 +74,7 @@ enum Shell: String, CaseIterable, Sendable {
     """#
 
   private static let fishScript = #"""
-    # Completions of fedsim for fish.
+    # fedsim completions for fish.
     function __fedsim_complete
       set -l words (commandline -opc)
       set -l program $words[1]

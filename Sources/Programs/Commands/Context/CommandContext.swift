@@ -90,7 +90,7 @@ package struct CommandContext: Sendable {
     for case let format? in formats
     where scenarios > 1 && !ToolFormat.severalRuns.contains(format) {
       throw CommandFailure(
-        .usage, "\(format.rawValue) holds one scenario; hlog holds the same of several.")
+        .usage, "The \(format.rawValue) format supports only one scenario. For several, use hlog.")
     }
   }
 

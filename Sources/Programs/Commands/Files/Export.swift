@@ -11,10 +11,10 @@ package struct Export: Sendable, Hashable {
   package static func read(_ text: String) throws(BadValue) -> Export {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[1].isEmpty else {
-      throw BadValue("It must be a format, '=' and a file, such as csv=result.csv.")
+      throw BadValue("It must have the form <format>=<file>, such as csv=result.csv.")
     }
     guard parts[1] != "-" else {
-      throw BadValue("It must be a file; --format writes to the terminal.")
+      throw BadValue("It must name a file. To write to stdout, use --format.")
     }
     let word = String(parts[0])
     guard formats.contains(word) else { throw BadValue(word, noneOf: formats) }
@@ -36,7 +36,7 @@ package struct OutputPlan: Sendable {
       let file = OutputFile(path).resolved
       if file.hasPrefix("/dev/") { continue }
       if taken.contains(file) {
-        throw parsed.error("The output '\(path)' would overwrite an input.")
+        throw parsed.error("The output '\(path)' would overwrite an input file.")
       }
       if seen.contains(file) {
         throw parsed.error("Two outputs would be written to '\(path)'.")

@@ -28,7 +28,7 @@ package struct OutputFile: Sendable {
   package func checkAbsent() throws(CommandFailure) {
     let target = resolved
     if isSpecial(target) || !FileManager.default.fileExists(atPath: target) { return }
-    throw failure(.cannotCreateOutput, "it exists; --force overwrites it")
+    throw failure(.cannotCreateOutput, "it already exists; use --force to overwrite it")
   }
 
   /// Replaces the file's content, or leaves the file as it was.
@@ -125,7 +125,8 @@ package struct OutputFolder: Sendable {
         atPath: path, withIntermediateDirectories: false)
     } catch {
       let exists = FileManager.default.fileExists(atPath: path)
-      let reason = exists ? "a file of that name exists" : "the folder above it does not take it"
+      let reason =
+        exists ? "a file of that name exists" : "its parent folder is missing or not writable"
       throw CommandFailure(.cannotCreateOutput, "Cannot create the folder '\(path)': \(reason).")
     }
   }

@@ -28,7 +28,7 @@ package enum SavedResult {
       case .success(let bytes) = InputFile.bytes(of: path), !bytes.isEmpty, !isOne(bytes)
     else { return }
     throw CommandFailure(
-      .cannotCreateOutput, "Cannot write '\(path)': it exists, and is no saved result.")
+      .cannotCreateOutput, "Cannot write '\(path)': it already exists and is not a saved result.")
   }
 
   /// The outcome in the file.

@@ -45,7 +45,7 @@ package struct ScenarioSource: Sendable, Hashable {
       let hint =
         guess.map { "Did you mean '\(Self.builtinPrefix)\($0)'?" }
         ?? "See 'fedsim list templates'."
-      throw CommandFailure(.noInput, "No template is called '\(name)'. \(hint)")
+      throw CommandFailure(.noInput, "There is no template named '\(name)'. \(hint)")
     }
     return Array(template.text.utf8)
   }

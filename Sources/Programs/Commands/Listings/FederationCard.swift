@@ -10,7 +10,7 @@ struct FederationCard {
 
   var listing: Listing {
     let (system, files) = preset.sources
-    let head = ["system", system, system, files.isEmpty ? unsourced : "the version read"]
+    let head = ["system", system, system, files.isEmpty ? unsourced : "modeled version"]
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
@@ -38,7 +38,7 @@ struct FederationCard {
       (.bookmarkEvery, polls || !hears ? nil : time(watches.bookmarkEvery)),
       (.listEvery, polls ? time(watches.listEvery) : nil),
       (.compareEvery, watches.compareEvery.map(time)),
-      (.copyRetry, watches.copyRetry.map { "\($0.giveUpAfter ?? 0) times" }),
+      (.copyRetry, watches.copyRetry.map { "\($0.giveUpAfter ?? 0)" }),
       (.writes, plan.strategy.hasHub ? nil : watches.writes.map { limit($0) }),
     ]
     if plan.health.preset != .none { rows += detector(plan.health.preset) }
@@ -51,11 +51,15 @@ struct FederationCard {
     if plan.strategy.hasHub { rows += hub }
     rows += [
       (.endpointChoice, plan.endpointChoice.rawValue),
-      (.balance, system.takesClustersAlike ? "by cluster, alike (round robin)" : nil),
+      (.balance, system.takesClustersAlike ? "round robin over clusters" : nil),
       (.staleEndpoints, plan.staleEndpoints.rawValue),
-      (.services, plan.strategy.hasHub ? (system.relaysServices ? "by the hub" : "direct") : nil),
-      (.forgets, system.forgetsServices ? "forgotten until listed" : nil),
-      (.lookups, system.forwardsLookups ? "forwarded to their servers" : "answered locally"),
+      (
+        .services,
+        plan.strategy.hasHub
+          ? (system.relaysServices ? "through the hub" : "directly between clusters") : nil
+      ),
+      (.forgets, system.forgetsServices ? "unknown until relisted" : nil),
+      (.lookups, system.forwardsLookups ? "forwarded to that cluster" : "answered locally"),
       (.nameTTL, time(plan.nameTTL)),
     ]
     return rows.compactMap { constant, value in value.map { (constant, $0) } }
@@ -63,19 +67,19 @@ struct FederationCard {
 
   private var relisting: String {
     let habits = plan.watches.habits
-    if plan.strategy == .snapshotDiff { return "whenever something changed" }
-    if habits.contains(.startsAfresh) { return "on each connection" }
+    if plan.strategy == .snapshotDiff { return "after any change" }
+    if habits.contains(.startsAfresh) { return "on every connection" }
     return habits.contains(.listsAfterSilence)
-      ? "after silence and at the start" : "when history is gone"
+      ? "at startup and after a timeout" : "after a compaction"
   }
 
   private func forgetting(_ span: SimDuration) -> String {
-    span == PeerWatchSettings.endless.lowerBound ? "never" : "after \(time(span)) without one"
+    span == PeerWatchSettings.endless.lowerBound ? "never" : "after \(time(span)) without a retry"
   }
 
-  /// "3s and up to 10 % more".
+  /// "3s plus up to 10% jitter".
   private func jittered(_ period: SimDuration, _ perMille: Int64) -> String {
-    time(period) + (perMille > 0 ? " and up to \(perMille / 10) % more" : "")
+    time(period) + (perMille > 0 ? " plus up to \(perMille / 10)% jitter" : "")
   }
 
   private var lifetime: String {
@@ -85,7 +89,7 @@ struct FederationCard {
 
   private func swim(_ rule: SwimRule) -> [(FederationConstant, String?)] {
     [
-      (.probeEvery, "\(time(rule.probeInterval)), one other"),
+      (.probeEvery, "\(time(rule.probeInterval)), one peer at a time"),
       (.helpers, "\(rule.helpers), after \(time(rule.probeTimeout))"),
       (.probeTimeout, time(rule.probeInterval)),
       (.suspicion, "at least \(time(rule.leastSuspicion(members: 3)))"),
@@ -94,7 +98,7 @@ struct FederationCard {
 
   private func gossip(_ rule: GossipRule) -> [(FederationConstant, String?)] {
     [
-      (.gossip, "\(rule.fanOut) others each \(time(rule.interval))"),
+      (.gossip, "\(rule.fanOut) peers every \(time(rule.interval))"),
       (.exchange, time(rule.exchangePeriod)),
     ]
   }
@@ -105,16 +109,17 @@ struct FederationCard {
       let rule = detector.rule
       let threshold =
         switch rule.threshold {
-        case .failures(let count): "\(count) in a row"
-        case .standing(let count): "one, after \(count) probes alike"
-        case .lasting(let span): "for \(time(span))"
+        case .failures(let count): "\(count) failures in a row"
+        case .standing(let count): "1 failure, if up for \(count) probes"
+        case .lasting(let span): "\(time(span)) of failures"
         }
-      let successes: String? = if case .lasting = rule.threshold { threshold } else { nil }
+      let successes: String? =
+        if case .lasting(let span) = rule.threshold { "\(time(span)) of successes" } else { nil }
       return [
         (
           .probeEvery,
           jittered(rule.period, rule.jitterPerMille)
-            + (rule.pace == .pauses ? " after the last" : "")
+            + (rule.pace == .pauses ? " after the last probe ends" : "")
         ),
         (.probeTimeout, time(rule.timeout)), (.probeFailures, threshold),
         (.probeSuccesses, successes),
@@ -127,12 +132,17 @@ struct FederationCard {
         (.silence, time(rule.grace)), (.lookEvery, rule.checkPeriod.map(time)),
         (
           .silenceFrom,
-          rule.basis == .sending ? "the time in the hub's store" : "what the running hub saw"
+          rule.basis == .sending ? "the renewal's timestamp" : "when the hub saw the renewal"
         ),
-        (.probeSuccesses, preset.statusLasts.flatMap { $0 > .zero ? "for \(time($0))" : nil }),
+        (
+          .probeSuccesses,
+          preset.statusLasts.flatMap { $0 > .zero ? "\(time($0)) of successes" : nil }
+        ),
         (
           .ownStatus,
-          preset.statusLasts.map { $0 > .zero ? "after \(time($0))" : "with the next sign of life" }
+          preset.statusLasts.map {
+            $0 > .zero ? "after \(time($0))" : "with the next lease renewal"
+          }
         ),
       ]
     case .none: return []
@@ -142,30 +152,31 @@ struct FederationCard {
   private var hub: [(FederationConstant, String?)] {
     let (system, controllers, health) = (plan.system, plan.controllers, plan.health)
     let retry = controllers.retry
-    let driftDelay = system.driftDelay > .zero ? "after \(time(system.driftDelay))" : "at once"
+    let driftDelay = system.driftDelay > .zero ? "after \(time(system.driftDelay))" : "immediately"
     return [
       (.evictAfter, health.evictAfter.map(time) ?? "never"),
       (.evictUnreadyAfter, health.evictUnreadyAfter.map(time)),
-      (.moves, system.keepsPlaces ? "only replicas that are divided" : "all objects"),
+      (.moves, system.keepsPlaces ? "divided replicas only" : "all objects"),
       (
         .evictions,
-        system.evictions.map { "\($0.workers) objects each \(time($0.pause))" } ?? "at once"
+        system.evictions.map { "\($0.workers) objects every \(time($0.pause))" } ?? "unlimited"
       ),
-      (.lastCopy, system.emptiesAfter.map { "goes after \(time($0))" } ?? "stays"),
-      (.evictionLasts, system.evictionLasts.map { "after \(time($0))" } ?? "never"),
+      (.lastCopy, system.emptiesAfter.map { "deleted after \(time($0))" } ?? "kept"),
+      (.evictionLasts, system.evictionLasts.map(time) ?? "none"),
       (.failbackAfter, health.failbackAfter.map(time) ?? "never"),
       (.fenceAfter, health.fenceAfter.map(time) ?? "never"),
       (.calls, limit(controllers.limit)), (.writes, limit(controllers.ownWrites)),
-      (.workers, "\(controllers.workers) at once"), (.retry, range(retry.base...retry.longest)),
+      (.workers, "\(controllers.workers)"), (.retry, range(retry.base...retry.longest)),
       (.callTimeout, time(controllers.callTimeout)), (.retryOverall, limit(retry.overall)),
       (.retryOnReturn, retry.resetsOnReconnect ? "after \(time(retry.reconnectAfter))" : "no"),
       (
         .reportEvery,
-        controllers.reportEvery.map { jittered($0, ControllerSettings.reportJitter) } ?? "at once"
+        controllers.reportEvery.map { jittered($0, ControllerSettings.reportJitter) }
+          ?? "immediately"
       ),
-      (.drift, system.driftLooks.map { "each \(range($0))" } ?? driftDelay),
-      (.ties, system.choosesByName ? "the first by name" : "drawn object by object"),
-      (.replicaTies, system.drawsReplicaTies ? "drawn object by object" : "to the first"),
+      (.drift, system.driftLooks.map { "every \(range($0))" } ?? driftDelay),
+      (.ties, system.choosesByName ? "first by name" : "random for each object"),
+      (.replicaTies, system.drawsReplicaTies ? "random for each object" : "first cluster"),
       (.division, plan.placement.division.rawValue), (.deletion, plan.placement.deletion.rawValue),
     ]
   }

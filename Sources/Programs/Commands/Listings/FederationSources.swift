@@ -2,44 +2,49 @@ import ScenarioFormat
 
 /// A constant of a federated system, by the words of its card.
 enum FederationConstant: String {
-  case strategy, backoff, streamDeadAfter, watchLifetime, lists, listEvery, compareEvery
-  case bookmarkEvery
-  case backoffLasts = "waits begin anew"
-  case listsAfter = "silence that costs a list"
-  case pageSize = "page of a list"
-  case callTimeout = "call fails after"
-  case forgets = "services after a restart"
-  case keepalive = "sign of life asked for after"
-  case copyRetry = "copies tried again"
-  case helpers = "others asked to probe"
-  case suspicion = "suspected for"
-  case gossip = "news told to"
-  case exchange = "all compared each"
-  case publishEvery = "shown each"
-  case ownStatus = "lost API server told"
-  case evictionLasts = "eviction ends unfinished"
-  case probeEvery = "probe each"
-  case probeTimeout = "probe fails after"
-  case probeFailures = "failures until gone"
-  case renewEvery = "sign of life each"
-  case silence = "silence until gone"
-  case lookEvery = "looked at each"
-  case evictAfter, evictions, failbackAfter, fenceAfter, calls, writes, workers, retry
-  case lastCopy = "last copy of a lost cluster"
-  case retryOverall = "retries of all objects"
-  case retryOnReturn = "retry on return"
+  case strategy, backoff, streamDeadAfter, listEvery, compareEvery, bookmarkEvery
+  case watchLifetime = "watch lifetime"
+  case lists = "relists"
+  case backoffLasts = "backoff resets"
+  case listsAfter = "relist after no contact for"
+  case pageSize = "list page size"
+  case callTimeout = "call timeout"
+  case forgets = "remote services after restart"
+  case keepalive = "keepalive ping after"
+  case copyRetry = "retries of a failed copy"
+  case helpers = "indirect probes"
+  case suspicion = "suspicion timeout"
+  case gossip = "gossip fan-out"
+  case exchange = "full state sync interval"
+  case publishEvery = "health publishing interval"
+  case ownStatus = "API server failure reported"
+  case evictionLasts = "graceful eviction timeout"
+  case probeEvery = "probe interval"
+  case probeTimeout = "probe timeout"
+  case probeFailures = "marked unhealthy after"
+  case renewEvery = "lease renewal interval"
+  case silence = "lease grace period"
+  case lookEvery = "lease check interval"
+  case evictAfter, failbackAfter, fenceAfter, workers
+  case evictions = "eviction rate"
+  case calls = "rate limit per member cluster"
+  case writes = "rate limit on local writes"
+  case retry = "retry backoff"
+  case lastCopy = "last copy in a lost cluster"
+  case retryOverall = "rate limit on all retries"
+  case retryOnReturn = "retry when a cluster returns"
   case reportEvery
-  case probeSuccesses = "answers until back"
-  case silenceFrom = "silence counts from"
-  case evictUnreadyAfter = "evictAfter, if not ready"
-  case moves = "evicted are"
-  case replicaTies = "replica left over"
-  case balance = "calls are shared"
-  case drift = "drift corrected"
-  case ties = "equal clusters"
+  case probeSuccesses = "marked healthy after"
+  case silenceFrom = "grace period starts at"
+  case evictUnreadyAfter = "evictAfter if API server down"
+  case moves = "eviction applies to"
+  case replicaTies = "tie-break for extra replica"
+  case balance = "load balancing"
+  case drift = "manual edits reverted"
+  case ties = "tie-break between clusters"
   case division, deletion, endpointChoice, staleEndpoints
-  case services = "services travel"
-  case lookups = "lookups for other clusters"
+  case services = "endpoints are replicated"
+  case lookups = "lookups of remote services"
   case nameTTL
 }
 
@@ -131,7 +136,7 @@ extension FederationPreset {
         ]
       )
     case .federationV1:
-      ("Kubernetes Federation v1", [.nameTTL: "dns.go of the federation's service controller"])
+      ("Kubernetes Federation v1", [.nameTTL: "dns.go in the federation service controller"])
     case .fedsim: ("fedsim", [:])
     }
   }

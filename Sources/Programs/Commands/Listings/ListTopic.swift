@@ -13,20 +13,21 @@ package enum ListTopic: String, CaseIterable, Sendable {
 
   package var summary: String {
     switch self {
-    case .templates: "Starter scenarios, for 'fedsim new' and as 'builtin:<name>'."
-    case .metrics: "What a run measures, for 'expect', --metric and --fail-on."
-    case .faults: "What can go wrong in a scenario, with the keys each takes."
-    case .charts: "What --chart draws."
-    case .invariants: "Safety properties that every run watches."
-    case .codes: "Every diagnostic of a scenario file, by its code."
-    case .regions: "Cloud regions with measured round trips, of all providers or of one."
-    case .disks: "Disks with measured fsync times, for a group's 'disk'."
-    case .jitters: "How packet delays spread, for a link's 'jitter'."
-    case .presets: "Defaults of a group, by the etcd they are taken from."
-    case .federations: "Presets of a federation, by the systems whose defaults they are."
-    case .mutants: "Faults that 'fedsim check --mutant' plants in our Raft."
-    case .weaknesses: "What Raft as etcd has it does not promise, and what 'fedsim check' does."
-    case .promises: "What consensus and federations promise, by the names of reports."
+    case .templates: "Built-in scenarios, for 'fedsim new' or as 'builtin:<name>'."
+    case .metrics: "Metrics that you can use in 'expect', --metric and --fail-on."
+    case .faults: "Faults that a scenario can inject, with their keys."
+    case .charts: "Charts and tables that --chart can show."
+    case .invariants: "Invariants that are checked during every simulation."
+    case .codes: "Error and warning codes for scenario files."
+    case .regions: "Cloud regions with measured round-trip times."
+    case .disks: "Disk profiles and their fsync latencies, for the 'disk' key."
+    case .jitters: "Distributions of packet delay, for a link's 'jitter' key."
+    case .presets: "Presets for an etcd cluster's settings, for its 'preset' key."
+    case .federations: "Federation presets that model the defaults of real systems."
+    case .mutants:
+      "Deliberate bugs that 'fedsim check --mutant' injects into fedsim's Raft implementation."
+    case .weaknesses: "Known limitations of etcd's Raft, and how 'fedsim check' handles them."
+    case .promises: "Consensus and federation invariants, by the codes that failure reports use."
     }
   }
 
@@ -65,7 +66,14 @@ package enum ListTopic: String, CaseIterable, Sendable {
           entry.labels.map(\.rawValue).joined(separator: " "), entry.meaning,
         ]
       },
-      textColumns: [0, 1, 2, 6])
+      textRows: Metric.allCases.map { [$0.rawValue, description(of: $0.entry)] })
+  }
+
+  /// Returns the meaning of a metric, followed by its aliases.
+  private static func description(of entry: Metric.Entry) -> String {
+    guard !entry.aliases.isEmpty else { return entry.meaning }
+    return "\(entry.meaning) (\(entry.aliases.count == 1 ? "alias" : "aliases"): "
+      + "\(entry.aliases.joined(separator: ", ")))"
   }
 
   private static func word(for unit: Metric.Unit) -> String {

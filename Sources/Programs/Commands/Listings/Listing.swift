@@ -6,8 +6,8 @@ import Reporting
 package struct Listing: Sendable {
   package let columns: [String]
   package let rows: [[String]]
-  /// The columns that plain text shows; the other forms have all.
-  package let textColumns: [Int]
+  /// The rows that plain text shows, including the heading if it has one.
+  private let textRows: [[String]]
   /// Cells that plain text shows as numbered notes below the table; looked up only.
   private let notes: Set<String>
 
@@ -15,7 +15,13 @@ package struct Listing: Sendable {
     _ columns: [String], _ rows: [[String]], textColumns: [Int]? = nil, notes: Set<String> = []
   ) {
     (self.columns, self.rows, self.notes) = (columns, rows, notes)
-    self.textColumns = textColumns ?? Array(columns.indices)
+    let shown = textColumns ?? Array(columns.indices)
+    textRows = ((shown.count > 2 ? [columns] : []) + rows).map { row in shown.map { row[$0] } }
+  }
+
+  /// Creates a listing whose plain text has rows of its own, because its columns would not fit.
+  package init(_ columns: [String], _ rows: [[String]], textRows: [[String]]) {
+    (self.columns, self.rows, self.textRows, notes) = (columns, rows, textRows, [])
   }
 
   package func rendered(as format: GlobalOptions.Format, width: Int) -> String {
@@ -27,16 +33,14 @@ package struct Listing: Sendable {
     }
   }
 
-  /// Columns side by side, the last one folded at the width; with a head when there are several.
+  /// Columns side by side, the last one folded at the width.
   private func text(width: Int) -> String {
-    let hasHead = textColumns.count > 2
-    let shown = ((hasHead ? [columns] : []) + rows).map { row in textColumns.map { row[$0] } }
     var noted: [String] = []
-    for cell in shown.joined() where notes.contains(cell) && !noted.contains(cell) {
+    for cell in textRows.joined() where notes.contains(cell) && !noted.contains(cell) {
       noted.append(cell)
     }
     func mark(_ cell: String) -> String { noted.firstIndex(of: cell).map { "[\($0 + 1)]" } ?? cell }
-    return Table.list(shown.map { $0.map(mark) }, in: width)
+    return Table.list(textRows.map { $0.map(mark) }, in: width)
       + (noted.isEmpty ? "" : "\n" + Table.list(noted.map { [mark($0), $0] }, in: width))
   }
 

@@ -30,7 +30,9 @@ struct PlanFolder {
         number += 1
         path = "\(folder)/\(file.name)-\(number).json"
       }
-      if path != wanted { warn("'\(wanted)' is yours and was kept; the new scenario is '\(path)'") }
+      if path != wanted {
+        warn("'\(wanted)' is an input or was edited, so it was kept; the new scenario is '\(path)'")
+      }
       try OutputFile(path).write(text)
       paths.append(path)
     }

@@ -26,8 +26,8 @@ extension PlanningOptions {
     guard (1...Self.mostUsers).contains(request.users.count) else {
       throw CommandFailure(
         .usage,
-        "The load of --current must come from 1 to \(Self.mostUsers) regions. Say where users are "
-          + "with --users."
+        "The --current scenario must have clients in 1 to \(Self.mostUsers) regions. Otherwise, "
+          + "specify the users' regions with --users."
       )
     }
     request.needsLinearizableReads =
@@ -53,7 +53,8 @@ extension PlanningOptions {
         csv: bytes, spelling: RegionSpelling(nearest: { nearestName(to: $0, among: $1) }))
     } catch {
       let problems = error.problems.map { "\n  \(matrixPath):\($0)" }.joined()
-      throw CommandFailure(.badInput, "'\(matrixPath)' is not a matrix of round trips:\(problems)")
+      throw CommandFailure(
+        .badInput, "'\(matrixPath)' is not a valid matrix of round-trip times:\(problems)")
     }
   }
 
@@ -77,7 +78,7 @@ extension PlanningOptions {
       guard let other = stranger(to: site) else { continue }
       throw CommandFailure(
         .badInput,
-        "The round trip between '\(site.name)' and '\(other.name)' is unknown. Give it in a "
+        "The round-trip time between '\(site.name)' and '\(other.name)' is unknown. Give it in a "
           + "--matrix file."
       )
     }
@@ -85,7 +86,8 @@ extension PlanningOptions {
     guard (1...Self.mostCandidates).contains(found.count) else {
       throw CommandFailure(
         .usage,
-        "There are \(found.count) candidate sites. Name 1 to \(Self.mostCandidates) with --regions."
+        "There are \(found.count) candidate sites. Select 1 to \(Self.mostCandidates) with "
+          + "--regions."
       )
     }
     return found
@@ -98,7 +100,7 @@ extension PlanningOptions {
     for name in names {
       do throws(BadValue) {
         let site = try Self.site(named: name, in: map)
-        if sites.contains(site) { throw BadValue("This region is named twice.") }
+        if sites.contains(site) { throw BadValue("This region is listed twice.") }
         sites.append(site)
       } catch {
         throw CommandFailure(.usage, "'\(name)' is not valid in \(option). \(error.reason)")
@@ -121,7 +123,7 @@ extension PlanningOptions {
         if case .region = catalogue.meaning(of: $0) { true } else { false }
       }
       throw BadValue(
-        "It can mean more than one region: "
+        "It matches more than one region: "
           + "\(regions.prefix(6).map(\.description).joined(separator: ", "))."
           + (prefixed.map { " Add the provider, as in '\($0)'." } ?? ""))
     case .unknown:
@@ -129,8 +131,8 @@ extension PlanningOptions {
         to: name, among: own.map(\.name) + catalogue.regions.map(\.description))
       throw BadValue(
         (guess.map { "Did you mean '\($0)'? " } ?? "")
-          + "'fedsim list regions' names the cloud regions. For your own sites, give their round "
-          + "trips with --matrix <file>."
+          + "See 'fedsim list regions' for the cloud regions. For your own sites, give their "
+          + "round-trip times with --matrix <file>."
       )
     }
   }

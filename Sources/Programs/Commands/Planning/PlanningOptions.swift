@@ -10,7 +10,8 @@ struct PlanningOptions: Sendable {
   typealias NamedUsers = (name: String, weight: Int)
 
   static let users = ValueOption<[NamedUsers]>(
-    "--users <list>", "Where users are, with optional weights: 'aws:us-east-1=3,aws:eu-west-1'.",
+    "--users <list>",
+    "Regions of your users, with optional weights, such as 'aws:us-east-1=3,aws:eu-west-1'.",
     read: readUsers)
   static let candidates = ValueOption<[String]>(
     "--regions <list>",
@@ -18,32 +19,42 @@ struct PlanningOptions: Sendable {
       + "providers)"
   ) { text throws(BadValue) in try readList(text) { $0 } }
   static let matrix = ValueOption<String>(
-    "--matrix <file>", "A CSV file of round trips between your own sites, in ms.")
+    "--matrix <file>", "A CSV file of round-trip times between your own sites, in ms.")
   static let current = ValueOption<String>(
     "--current <scenario>",
-    "Today's cluster, shown as a baseline. Its sites and load supply the defaults of other options."
+    "A scenario of your current layout, shown as a baseline. Its sites and load supply the "
+      + "defaults of the other options."
   )
   static let survive = ValueOption<PlanningRequest.FailureDomain>(
     oneOf: "--survive <what>",
-    "All users must be served during the loss of a zone, region or provider. (default: region)")
+    "Outage during which all users must still be served: zone, region or provider. (default: "
+      + "region)"
+  )
   static let allowWait = Flag(
-    "--allow-wait", "Accept that users in a lost region wait until it is back.")
+    "--allow-wait", "Allow users in a lost region to have downtime until that region recovers.")
   static let reads = ValueOption<Reads>(
-    oneOf: "--reads <kind>", "linearizable or stale; fresh and old mean the same. (default: stale)")
-  static let rto = duration("--rto <time>", "Longest downtime for any user, such as 15s.")
+    oneOf: "--reads <kind>",
+    "Required read consistency: linearizable (alias: fresh) or stale (alias: old). (default: stale)"
+  )
+  static let rto = duration(
+    "--rto <time>",
+    "Recovery time objective: the longest acceptable downtime for any user, such as 15s.")
   static let rpo = duration(
-    "--rpo <time>", "Longest window of acknowledged writes that may be lost; 0 for none.")
+    "--rpo <time>",
+    "Recovery point objective: the longest window of acknowledged writes that may be lost; 0 for "
+      + "none."
+  )
   static let maxWriteP99 = duration(
-    "--max-write-p99 <time>", "Highest p99 write latency in any region, such as 100ms.")
+    "--max-write-p99 <time>", "Highest acceptable p99 write latency in any region, such as 100ms.")
   static let clientTimeout = duration(
-    "--client-timeout <time>", "How long clients wait for an answer, 100ms to 10m. (default: 9s)",
+    "--client-timeout <time>", "How long clients wait for a response, 100ms to 10m. (default: 9s)",
     .milliseconds(100)...(.seconds(600)))
   static let outage = duration(
     "--outage <time>",
     "Length of each simulated outage, 20s to 1h. (default: five client timeouts, at least 30s)",
     .seconds(20)...(.seconds(3_600)))
   static let rate = ValueOption<Int>(
-    "--rate <n>", "Requests per second of all users, 1 to 10000. (default: 20)"
+    "--rate <n>", "Total requests per second from all users, 1 to 10000. (default: 20)"
   ) { text throws(BadValue) in
     let number = text.hasSuffix("/s") ? String(text.dropLast(2)) : text
     guard let rate = Int(number), (1...mostRate).contains(rate) else {
@@ -54,7 +65,7 @@ struct PlanningOptions: Sendable {
   /// The default is what AWS charges for traffic between its regions in the US and the EU (EC2
   /// on-demand pricing, data transfer). Other routes cost up to seven times as much.
   static let gigabyte = ValueOption<Int64>(
-    "--price-per-gb <usd>", "Price of traffic between regions. (default: 0.02)",
+    "--price-per-gb <usd>", "Price of cross-region traffic, per GB. (default: 0.02)",
     read: CompareOptions.price.read)
   static let member = ValueOption<Int64>(
     "--price-per-member <usd>", "Monthly price of an etcd member. (default: 0)",
@@ -93,7 +104,8 @@ struct PlanningOptions: Sendable {
     (users, candidates) = (try parsed.last(Self.users), try parsed.last(Self.candidates))
     (matrixPath, currentPath) = (try parsed.last(Self.matrix), try parsed.last(Self.current))
     if users == nil, currentPath == nil {
-      throw parsed.error("Say where users are, such as --users aws:us-east-1=3,aws:eu-west-1.")
+      throw parsed.error(
+        "Specify the users' regions, such as --users aws:us-east-1=3,aws:eu-west-1.")
     }
     (reads, rate) = (try parsed.last(Self.reads), try parsed.last(Self.rate))
     clientTimeout = try parsed.last(Self.clientTimeout)
@@ -131,10 +143,10 @@ struct PlanningOptions: Sendable {
     let found = try readList(text) { part throws(BadValue) -> NamedUsers in
       let parts = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard let weight = parts.count == 1 ? 1 : Int(parts[1]), (1...1_000_000).contains(weight)
-      else { throw BadValue("A weight is a whole number from 1 to 1000000.") }
+      else { throw BadValue("A weight must be a whole number from 1 to 1000000.") }
       return (String(parts[0]), weight)
     }
-    if found.count > mostUsers { throw BadValue("Name at most \(mostUsers) regions.") }
+    if found.count > mostUsers { throw BadValue("List at most \(mostUsers) regions.") }
     return found
   }
 }

@@ -18,20 +18,24 @@ enum DecisionSchemas {
     let point = Parts.object(
       [
         "values": Parts.described(
-          Parts.list(Parts.string), "As a scenario writes them, in the order of the paths."),
+          Parts.list(Parts.string),
+          "The values of the varied settings in scenario syntax, in the order of \"paths\"."),
         "seeds": Parts.list(Parts.seed), "numbers": Parts.list(number),
       ],
       optional: [
         "note": Parts.described(Parts.string, "\"overloaded\", \"etcd refuses\" or empty.")
       ])
     return text(
-      "sweep", "A fedsim sweep", "What became of a scenario with other values.",
+      "sweep", "A fedsim sweep", "The results of a scenario at each value of the varied settings.",
       Parts.object(
         [
           "format": ["const": .string(SweepReport.format)], "title": Parts.string,
           "answer": Parts.list(Parts.string),
           "limit": Parts.described(
-            Parts.optional(Parts.integer), "Of the first number, where a limit was searched."),
+            Parts.optional(Parts.integer),
+            "With --find, the threshold of the expectation, which applies to the first entry of "
+              + "\"numbers\"; otherwise null."
+          ),
           "paths": Parts.list(Parts.string), "points": Parts.list(point),
         ],
         optional: [
@@ -48,16 +52,20 @@ enum DecisionSchemas {
     let outage: JSONNode = [
       "lostRegions": Parts.list(Parts.string),
       "unservedThere": Parts.described(
-        time, "Downtime in the lost regions, in nanoseconds; null without users there."),
+        time,
+        "Downtime of the users in the lost regions, in nanoseconds; null if there are no users "
+          + "there."
+      ),
       "unservedElsewhere": time,
     ]
     let requirement = Parts.object([
       "name": Parts.oneOf(Assessment.Requirement.allCases.map(\.rawValue)), "met": Parts.boolean,
-      "limit": Parts.described(time, "Nanoseconds, or millionths of a dollar."), "value": time,
+      "limit": Parts.described(
+        time, "The required limit, in nanoseconds or millionths of a US dollar."), "value": time,
     ])
     let required: JSONNode = [
       "name": Parts.described(
-        Parts.string, "The name of its scenario file, without the extension."),
+        Parts.string, "The name of the layout's scenario file, without the extension."),
       "title": Parts.string, "recommended": Parts.boolean,
       "survives": Parts.described(
         Parts.boolean,
@@ -67,10 +75,11 @@ enum DecisionSchemas {
       "users": Parts.described(
         Parts.list(users), "Median latencies before the outage, in nanoseconds."),
       "writesAtRisk": Parts.described(
-        time, "The RPO in nanoseconds; null for everything since the last backup."),
+        time, "The RPO in nanoseconds; null if all writes since the last backup can be lost."),
       "syncLag": time, "longestSyncLag": time,
       "staleReads": Parts.described(
-        Parts.whole, "Parts per million of the reads of other regions' objects."),
+        Parts.whole,
+        "The share of reads of other regions' objects that were stale, in parts per million."),
       "wanBytesPerMonth": Parts.whole, "usdPerMonth": Parts.number, "members": Parts.whole,
       "clusters": Parts.whole,
     ]
@@ -85,7 +94,7 @@ enum DecisionSchemas {
         "outages": Parts.described(
           Parts.list(Parts.object(["lost": Parts.string, "survives": Parts.boolean] + outage)),
           "The outages that can affect the layout. The first is the same for all layouts; its "
-            + "figures also stand above."
+            + "figures are repeated in the layout's own keys."
         ),
       ])
     let texts = Parts.list(Parts.string)

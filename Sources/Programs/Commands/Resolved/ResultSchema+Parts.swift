@@ -43,7 +43,8 @@ extension ResultSchema {
     object(
       [
         "index": whole,
-        "pass": described(optional(boolean), "Null until it is decided."),
+        "pass": described(
+          optional(boolean), "Whether the expectation was met; null if it is undecided."),
         "decided": boolean,
         "verdict": oneOf(Judgement.Verdict.allCases.map(\.rawValue)),
         "reason": string, "actual": optional(integer), "samples": whole,

@@ -11,7 +11,7 @@ enum ResultSchema {
       "$schema": "https://json-schema.org/draft/2020-12/schema",
       "$id": "fedsim-result.schema.json",
       "title": "A fedsim result",
-      "description": "Everything that the runs of one scenario gave, as --save writes it.",
+      "description": "The results of all runs of one scenario, as written by --save.",
     ]
     return head + root
   }
@@ -23,7 +23,8 @@ enum ResultSchema {
         "tool": object(["name": ["const": "fedsim"], "version": string]),
         "scenario": scenario,
         "plan": object(["seeds": list(seed), "durationNs": whole, "warmupNs": whole]),
-        "exitCode": described(integer, "What the process ended with; see help exit-codes."),
+        "exitCode": described(
+          integer, "The exit code of the command; see 'fedsim help exit-codes'."),
         "warnings": list(string),
         "runs": list(run),
         "violations": list(
@@ -37,8 +38,9 @@ enum ResultSchema {
       optional: [
         "phases": described(
           object(["metrics": list(metric), "attribution": list(attribution)]),
-          "With faults: the same for normal time, and for that from a fault until service was as "
-            + "before.")
+          "For runs with faults: the metrics and latency breakdowns for each phase (before the "
+            + "first fault, from a fault until recovery, and after recovery)."
+        )
       ])
   }
 
@@ -48,7 +50,10 @@ enum ResultSchema {
         "name": string, "title": string, "question": string, "summary": string,
         "digest": digest,
         "document": described(string, "The scenario file as it was read."),
-        "load": described(string, "Equal texts are comparable loads."),
+        "load": described(
+          string,
+          "A canonical description of the load. Results are comparable if these strings are "
+            + "equal."),
         "regions": list(string),
         "clusters": list(object(["name": string, "members": list(string)])),
         "roundTripsNs": list(list(whole)),
@@ -70,7 +75,9 @@ enum ResultSchema {
     object(
       ["text": string, "startNs": optional(whole), "endNs": optional(whole)],
       optional: [
-        "clause": described(string, "Such as \"eu-west-1 is cut off\", to stand behind \"when\".")
+        "clause": described(
+          string,
+          "The event as a clause that can follow \"when\", such as \"eu-west-1 is cut off\".")
       ])
   }
 
@@ -80,13 +87,16 @@ enum ResultSchema {
         "seed": seed, "digest": digest,
         "complete": described(boolean, "False when the run was interrupted."),
         "events": whole, "endNs": whole,
-        "untested": described(list(string), "Invariants that nothing could have broken."),
+        "untested": described(list(string), "Invariants that no event in this run exercised."),
       ],
       optional: [
         "measuredFromNs": described(
-          optional(whole), "When the clusters first served, if there is no warm-up."),
+          optional(whole),
+          "If the scenario has no warm-up, the time at which the clusters were first ready and "
+            + "measuring began."
+        ),
         "disturbedNs": described(
-          list(list(whole)), "From a fault until service was as before, each time."),
+          list(list(whole)), "The start and end of each period from a fault until recovery."),
       ])
   }
 
@@ -119,7 +129,9 @@ enum ResultSchema {
       "quantiles": list(list(optional(number))),
       "buckets": described(
         object(["scheme": ["const": "hdr"], "subBucketCount": whole, "nonZero": list(list(whole))]),
-        "Pairs of the highest value of a bucket and the number of samples in it."),
+        "The histogram. Each pair in \"nonZero\" is a bucket's upper bound and its number of "
+          + "samples."
+      ),
     ]
   }
 }

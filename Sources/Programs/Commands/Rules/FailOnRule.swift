@@ -15,11 +15,15 @@ struct FailOnRule: Sendable, Hashable {
       words[place + 1].hasSuffix("%"),
       let tolerance = partsPerMillion(words[place + 1].dropLast())
     else {
-      throw BadValue("It must be a metric, 'worse' and a percentage: 'write.p99 worse 5%'.")
+      throw BadValue(
+        "It must have the form '<metric> worse <percent>%', such as 'write.p99 worse 5%'.")
     }
     let reference = try MetricReference.read(words[..<place].joined(separator: " "))
     guard reference.metric.entry.better != .neither else {
-      throw BadValue("\(reference.metric.rawValue) is neither better nor worse when it changes.")
+      throw BadValue(
+        "\(reference.metric.rawValue) cannot get worse, because neither higher nor lower values "
+          + "are better."
+      )
     }
     return FailOnRule(
       reference: reference, tolerance: tolerance, text: words.joined(separator: " "))

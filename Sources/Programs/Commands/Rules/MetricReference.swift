@@ -16,7 +16,7 @@ struct MetricReference: Sendable, Hashable {
       return try check(metric, try readWord(words[1]))
     default:
       throw BadValue(
-        "'\(text)' is not a metric and a statistic, such as 'client.write.latency p99'.")
+        "'\(text)' is not a metric followed by a statistic, such as 'client.write.latency p99'.")
     }
   }
 
@@ -24,11 +24,11 @@ struct MetricReference: Sendable, Hashable {
   static func readMetric(_ name: String) throws(BadValue) -> Metric {
     if let metric = Metric.named(name) { return metric }
     if let dot = name.lastIndex(of: "."), Metric.named(String(name[..<dot])) != nil {
-      throw BadValue("It takes a metric without a statistic: '\(name[..<dot])'.")
+      throw BadValue("Give the metric without a statistic: '\(name[..<dot])'.")
     }
     let names = Metric.allCases.map(\.rawValue) + Metric.allCases.flatMap(\.entry.aliases)
     let hint = nearestName(to: name, among: names).map { "Did you mean '\($0)'?" }
-    throw BadValue("No metric is called '\(name)'. \(hint ?? "See 'fedsim list metrics'.")")
+    throw BadValue("There is no metric named '\(name)'. \(hint ?? "See 'fedsim list metrics'.")")
   }
 
   /// "write.p99.9": the statistic stands behind the first dot that leaves a metric before it.
@@ -49,8 +49,8 @@ struct MetricReference: Sendable, Hashable {
     let known = Metric.named(String(name.prefix { $0 != "." })) ?? prefixMetric(name)
     guard let known else { throw try unknown(name) }
     throw BadValue(
-      "'\(name)' names no statistic of \(known.rawValue). "
-        + "One of: \(statistics(of: known).joined(separator: ", ")).")
+      "'\(name)' does not end in a statistic of \(known.rawValue). "
+        + "Valid statistics: \(statistics(of: known).joined(separator: ", ")).")
   }
 
   private static func prefixMetric(_ name: String) -> Metric? {
@@ -60,7 +60,7 @@ struct MetricReference: Sendable, Hashable {
 
   private static func unknown(_ name: String) throws(BadValue) -> BadValue {
     _ = try readMetric(name)
-    return BadValue("No metric is called '\(name)'.")
+    return BadValue("There is no metric named '\(name)'.")
   }
 
   private static func check(
@@ -68,8 +68,8 @@ struct MetricReference: Sendable, Hashable {
   ) throws(BadValue) -> MetricReference {
     guard statistic.applies(to: metric.entry.kind) else {
       throw BadValue(
-        "\(metric.rawValue) has no \(statistic.rawValue). "
-          + "One of: \(statistics(of: metric).joined(separator: ", ")).")
+        "\(metric.rawValue) has no statistic '\(statistic.rawValue)'. "
+          + "Valid statistics: \(statistics(of: metric).joined(separator: ", ")).")
     }
     return MetricReference(metric: metric, statistic: statistic)
   }

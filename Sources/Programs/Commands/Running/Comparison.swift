@@ -84,7 +84,7 @@ extension Comparison.Finding {
     switch result {
     case .holds(let ratio): "FAIL  \(rule.text)   \(name): \(Self.change(ratio))"
     case .doesNotHold(let ratio): "ok    \(rule.text)   \(name): \(Self.change(ratio))"
-    case .noData: "-     \(rule.text)   \(name): no seed has data on both sides"
+    case .noData: "-     \(rule.text)   \(name): no seed has data in both scenarios"
     }
   }
 

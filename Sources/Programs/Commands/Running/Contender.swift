@@ -63,11 +63,12 @@ struct Contender: Sendable {
     guard left < outcome.runs.count else {
       throw CommandFailure(
         .badInput,
-        "\(source.argument): none of its runs came to its end, so there is nothing to compare; "
-          + "simulate it again.")
+        "\(source.argument): none of its runs finished, so there is nothing to compare. Simulate "
+          + "it again."
+      )
     }
     context.warn(
-      "\(source.argument): \(left) of \(outcome.runs.count) runs did not come to their end and are "
+      "\(source.argument): \(left) of \(outcome.runs.count) runs did not finish and are "
         + "left out")
   }
 

@@ -4,12 +4,12 @@ import Foundation
 package enum CrashNotice {
   private static let text: StaticString = """
     Error: This is a bug in fedsim. Please report it with the scenario, the seeds and the version \
-    ('fedsim --version'). Running one seed at a time (--seed) finds the one that breaks.
+    ('fedsim --version'). To find the seed that crashes, run one at a time with --seed.
 
     """
 
   private static let trap: StaticString = """
-    CRASH: the code under test has trapped, which nothing can prevent from ending the process.
+    CRASH: the code under test hit a fatal runtime error, which ends the process.
 
     """
 

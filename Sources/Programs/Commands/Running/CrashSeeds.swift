@@ -36,7 +36,7 @@ package enum CrashSeeds {
     for seed in seeds {
       var rest = seed.value.load(ordering: .relaxed)
       guard rest != .max else { continue }
-      put("It was under test with: fedsim check --seed ")
+      put("A trial that was running at the time: fedsim check --seed ")
       var digits: UInt64 = 1
       while rest / digits >= 10 { digits *= 10 }
       while digits > 0 {

@@ -48,10 +48,10 @@ extension GroupStory {
 
   private static func words(for role: Role) -> String {
     switch role {
-    case .leader: "leads"
-    case .candidate: "stands for"
-    case .preCandidate: "asks whether it would win after"
-    case .follower: "follows in"
+    case .leader: "leader in"
+    case .candidate: "candidate in"
+    case .preCandidate: "pre-candidate in"
+    case .follower: "follower in"
     }
   }
 
@@ -72,17 +72,17 @@ extension GroupStory {
     if message.term > 0 { text += ", term \(message.term)" }
     let count = message.entries.count
     if count > 0 { text += ", \(count) \(count == 1 ? "entry" : "entries")" }
-    if message.reject { text += ", refused" }
+    if message.reject { text += ", rejected" }
     return text
   }
 
   private func tooMany(at time: Int64) -> CommandFailure {
     let earlier = DurationText.shortly(before: time).map {
-      " '--until \(SimDuration(nanoseconds: $0).compactText)' ends before it."
+      " Use '--until \(SimDuration(nanoseconds: $0).compactText)' to stop earlier."
     }
     return CommandFailure(
       .badInput,
-      "A diagram holds \(Self.mostMessages) messages, and one more arrives at "
+      "A diagram is limited to \(Self.mostMessages) messages, and this one exceeds the limit at "
         + "\(SimDuration(nanoseconds: time).compactText).\(earlier ?? "")")
   }
 

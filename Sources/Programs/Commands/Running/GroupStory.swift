@@ -57,9 +57,10 @@ struct GroupStory: Sendable {
   private var heading: [String] {
     let ids = members.enumerated().map { "\($0 + 1) \($1.name)" }
     return [
-      "Raft group '\(plan.groups[group].name)' of the scenario '\(plan.name)', seed \(seed), up to "
+      "etcd cluster '\(plan.groups[group].name)' of the scenario '\(plan.name)', seed \(seed), up "
+        + "to "
         + "\(SimDuration(nanoseconds: until).compactText),",
-      "as fedsim \(Tool.version) simulates it. Its members: \(ids.joined(separator: ", ")).",
+      "as simulated by fedsim \(Tool.version). Members: \(ids.joined(separator: ", ")).",
     ]
   }
 
@@ -99,7 +100,9 @@ struct GroupStory: Sendable {
     case .storeReady: try writer.storeReady(at: node)
     case .sendSnapshot(let message): try writer.sendSnapshot(message, at: node)
     case .discard(let message): try writer.lose(message)
-    case .beginAnew: throw .unsayable("its cluster begins anew")
+    case .beginAnew:
+      throw .unsayable(
+        "the cluster is restored from a snapshot or restarted with --force-new-cluster")
     }
     if let status = note.status {
       try writer.check(
@@ -112,18 +115,19 @@ struct GroupStory: Sendable {
     _ problem: ExportProblem, at time: Int64, _ member: String?
   ) -> CommandFailure {
     let place =
-      "at \(SimDuration(nanoseconds: time).compactText)" + (member.map { " at member \($0)" } ?? "")
+      "at \(SimDuration(nanoseconds: time).compactText)" + (member.map { " on member \($0)" } ?? "")
     switch problem {
     case .unsayable(let what):
       let earlier = DurationText.shortly(before: time).map {
-        " '--until \(SimDuration(nanoseconds: $0).compactText)' ends before it."
+        " Use '--until \(SimDuration(nanoseconds: $0).compactText)' to stop earlier."
       }
       return CommandFailure(
-        .badInput, "A script cannot say what happens \(place): \(what).\(earlier ?? "")")
+        .badInput,
+        "The datadriven format cannot express what happens \(place): \(what).\(earlier ?? "")")
     case .diverged(let how):
       return SimulatorBug(
         scenario: plan.name, seed: seed,
-        reason: "the script does something else than the simulation \(place): \(how)"
+        reason: "the script diverges from the simulation \(place): \(how)"
       ).failure
     }
   }

@@ -29,6 +29,6 @@ enum LoadMismatch {
     }
     let rest = found.count - mostTold
     let told = found.prefix(mostTold).map { "only in \(name): \($0)" }
-    return told + (rest > 0 ? ["and \(rest) more of \(name)"] : [])
+    return told + (rest > 0 ? ["and \(rest) more only in \(name)"] : [])
   }
 }

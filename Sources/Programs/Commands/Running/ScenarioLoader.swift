@@ -16,7 +16,9 @@ struct ScenarioLoader {
       if SavedResult.isOne(bytes) {
         throw CommandFailure(
           .badInput,
-          "'\(source.argument)' is a saved result, not a scenario; 'fedsim compare' reads both.")
+          "'\(source.argument)' is a saved result, not a scenario. Use 'fedsim report' or 'fedsim "
+            + "compare' to read it."
+        )
       }
       if let plan = show(source.read(bytes, overrides: overrides), of: source) {
         plans.append(plan)

@@ -27,10 +27,10 @@ package struct SeedRange: Sendable, Hashable {
     let first = try readSeed(String(text[..<dots.lowerBound]))
     let last = try readSeed(String(text[dots.upperBound...]))
     guard first <= last else {
-      throw BadValue("The first seed is above the last; did you mean '\(last)..\(first)'?")
+      throw BadValue("The first seed is greater than the last; did you mean '\(last)..\(first)'?")
     }
     guard last - first < mostSeeds else {
-      throw BadValue("These are over 100,000 seeds; give them in parts.")
+      throw BadValue("A range can have at most 100,000 seeds; split it into smaller ranges.")
     }
     return SeedRange(first, last)
   }
@@ -39,7 +39,9 @@ package struct SeedRange: Sendable, Hashable {
   package static func explainSingle(_ range: SeedRange?, in context: CommandContext) {
     guard let range, range.first == range.last, 2...1_000 ~= range.last else { return }
     context.note(
-      "--seeds \(range.text) is one seed; the first \(range.text) are --seeds 1..\(range.text)")
+      "--seeds \(range.text) runs only seed \(range.text); for \(range.text) seeds, use --seeds "
+        + "1..\(range.text)"
+    )
   }
 
   /// Reads one seed.
@@ -53,8 +55,8 @@ package struct SeedRange: Sendable, Hashable {
 
   /// For those who write a range in another way, or where one seed is meant.
   private static func hint(_ text: String) -> String {
-    if text.wholeMatch(of: /\d+\.\.\d+/) != nil { return " Several are given with '--seeds'." }
+    if text.wholeMatch(of: /\d+\.\.\d+/) != nil { return " For a range of seeds, use '--seeds'." }
     guard let match = text.wholeMatch(of: /(\d+)(?:-|:|\.{3}|\.\.[<=]?|,)(\d+)/) else { return "" }
-    return " A range is written '\(match.1)..\(match.2)'."
+    return " Write a range as '\(match.1)..\(match.2)'."
   }
 }

@@ -73,7 +73,8 @@ struct Sweep {
     var wanted = grid.map { (variant: $0, seeds: seeds) }
     var isGrid = true
     while !wanted.isEmpty {
-      let (results, unfinished) = try simulate(wanted, label: isGrid ? "sweep" : "narrow the limit")
+      let (results, unfinished) = try simulate(
+        wanted, label: isGrid ? "sweep" : "search for the limit")
       for (variant, results) in zip(wanted.map(\.variant), results) {
         let complete = results.filter(\.isComplete)
         if isGrid, complete.count == seeds.count {

@@ -14,7 +14,7 @@ struct Variation: Hashable, Sendable {
   static func read(_ text: String) throws(BadValue) -> Variation {
     let parts = text.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
     guard parts.count == 2, !parts[0].isEmpty else {
-      throw BadValue("It must be a path, '=' and values, such as 'heartbeat=50ms..500ms'.")
+      throw BadValue("It must have the form <path>=<values>, such as 'heartbeat=50ms..500ms'.")
     }
     let (path, values) = (String(parts[0]), String(parts[1]))
     if let dots = values.firstRange(of: ".."), !"[{\"".contains(values.first ?? " ") {
@@ -25,12 +25,12 @@ struct Variation: Hashable, Sendable {
       let isBackwards = QuantityRange(from: ends.1, to: ends.0) != nil
       throw BadValue(
         isBackwards
-          ? "The range goes backwards; did you mean '\(path)=\(ends.1)..\(ends.0)'?"
-          : "A range goes from a number to a larger one of its kind, such as '1ms..300ms'.")
+          ? "The range must be ascending; did you mean '\(path)=\(ends.1)..\(ends.0)'?"
+          : "A range needs two ascending numbers with compatible units, such as '1ms..300ms'.")
     }
     let list = elements(of: values)
     guard !list.contains(""), Set(list).count == list.count, list.count > 1 else {
-      throw BadValue("It needs two different values or more, such as '50ms,100ms'.")
+      throw BadValue("It needs at least two values, without duplicates, such as '50ms,100ms'.")
     }
     return Variation(path: path, values: .list(list))
   }

@@ -38,7 +38,7 @@ struct JSONCursor {
 
   func expected(_ what: String) -> ResultFileError {
     error(
-      .shape("\(what) is expected, not \(node.string == nil ? node.kindName : "a text")"))
+      .shape("expected \(what), found \(node.string == nil ? node.kindName : "a string")"))
   }
 
   /// The member `key`, or nil where it is missing.
@@ -76,7 +76,7 @@ struct JSONCursor {
 
   var string: String {
     get throws(ResultFileError) {
-      guard let text = node.string else { throw expected("a text") }
+      guard let text = node.string else { throw expected("a string") }
       return text
     }
   }
@@ -94,7 +94,7 @@ struct JSONCursor {
   ) throws(ResultFileError) -> Number {
     guard case .number(let text) = node.value else { throw expected("a whole number") }
     guard let number = Number(text), number >= least else {
-      throw error(.shape("\(text) is not a whole number in range"))
+      throw error(.shape("\(text) is not a whole number in the allowed range"))
     }
     return number
   }

@@ -31,7 +31,7 @@ extension JSONCursor {
     get throws(ResultFileError) {
       if isNull { return nil }
       let ends = try elements
-      guard ends.count == 2 else { throw expected("a pair of instants") }
+      guard ends.count == 2 else { throw expected("a pair of times") }
       return ExpectRule.Window(from: try ends[0].integer(), to: try ends[1].integer())
     }
   }
@@ -42,7 +42,7 @@ extension JSONCursor {
   var step: Int64 {
     get throws(ResultFileError) {
       let length = try amount
-      guard length > 0 else { throw error(.shape("a step must be longer than 0")) }
+      guard length > 0 else { throw error(.shape("the step must be greater than 0")) }
       return length
     }
   }

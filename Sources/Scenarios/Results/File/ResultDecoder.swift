@@ -52,7 +52,7 @@ struct ResultDecoder {
       try row.list { (cell) throws(ResultFileError) in try cell.amount }
     }
     guard rows.isEmpty || rows.count == count && rows.allSatisfy({ $0.count == count }) else {
-      throw matrix.error(.shape("one row and column per region is expected"))
+      throw matrix.error(.shape("expected one row and one column per region"))
     }
     return rows
   }
@@ -64,7 +64,7 @@ struct ResultDecoder {
     for entry in try document["runs"].elements {
       let run = try Self.run(entry)
       if let last = runs.last, last.seed >= run.seed {
-        throw try entry["seed"].error(.shape("seeds must ascend"))
+        throw try entry["seed"].error(.shape("seeds must be in ascending order"))
       }
       places[run.seed] = runs.count
       runs.append(run)
@@ -160,7 +160,7 @@ struct ResultDecoder {
           nonZero: nonZero, min: try entry["min"].optionalInteger ?? 0,
           max: try entry["max"].optionalInteger ?? 0, sum: try entry["sum"].integer()),
         histogram.count <= 1 << 53
-      else { throw buckets.error(.shape("buckets, min, max and sum do not fit together")) }
+      else { throw buckets.error(.shape("buckets, min, max and sum are inconsistent")) }
       return .distribution(histogram)
     }
   }

@@ -22,13 +22,13 @@ public struct ResultFileError: Error, Hashable, Sendable, CustomStringConvertibl
     self.column = column
   }
 
-  /// "7:3: runs[0].seed: a whole number is expected", to be put behind the file's name.
+  /// "7:3: runs[0].seed: expected a whole number", to be put behind the file's name.
   public var description: String {
     let text =
       switch reason {
       case .syntax(let text), .shape(let text): text
       case .unknownFormat(let met):
-        "format \"\(met)\" is not known; this version reads \"\(ResultFile.format)\""
+        "format \"\(met)\" is not supported; this version reads \"\(ResultFile.format)\""
       }
     return "\(line):\(column): " + (path.isEmpty ? text : "\(path): \(text)")
   }

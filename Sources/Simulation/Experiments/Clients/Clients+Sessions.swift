@@ -13,7 +13,9 @@ extension Clients {
       engine.recorder.violated(
         "client.session", at: engine.now,
         "a client in \(region) saw version \(operation.seen) of "
-          + "\(engine.keys.name(of: operation.key, in: engine.plan)), and then \(operation.shown)")
+          + "\(engine.keys.name(of: operation.key, in: engine.plan)), then read the older version "
+          + "\(operation.shown)"
+      )
     }
   }
 }

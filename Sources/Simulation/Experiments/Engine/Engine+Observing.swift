@@ -53,7 +53,9 @@ extension Engine {
     for m in groups[g].members {
       members[m].keepNotes()
       follow(m)
-      if members[m].appliedIndex > 0 { follow(m, .intruded("its log began before the run")) }
+      if members[m].appliedIndex > 0 {
+        follow(m, .intruded("the member's log has entries from before the run"))
+      }
       // Some join later.
       if !members[m].isUp { follow(m, .crashed) }
     }

@@ -37,7 +37,7 @@ extension FederationState {
     guard status.identity > UInt64(bitPattern: template.modRevision.rawValue) else { return }
     engine.recorder.broken(
       .reported, at: engine.now,
-      "the status of \(name(of: object, &engine)) speaks of what is to come")
+      "the status of \(name(of: object, &engine)) refers to a revision that does not exist yet")
   }
 
   /// K4: a hub writes nothing more when all has been as it should be for long.
@@ -58,8 +58,8 @@ extension FederationState {
     }
     engine.recorder.broken(
       .settled, at: engine.now,
-      "\(engine.clusterName(hub())) writes though nothing "
-        + "changed for \((engine.now - changedAt).text)"
+      "\(engine.clusterName(hub())) is still writing although nothing has changed for "
+        + "\((engine.now - changedAt).text)"
     )
   }
 
@@ -84,13 +84,17 @@ extension FederationState {
       if let wanted = clusterCount(for: object, hub, &engine), !wanted.contains(works) {
         return engine.recorder.broken(
           .complete, at: end,
-          "\(name(of: object, &engine)) is in \(works) clusters, not \(wanted.upperBound)")
+          "\(name(of: object, &engine)) is placed in \(works) clusters instead of "
+            + "\(wanted.upperBound)"
+        )
       }
       let status = store.record(of: engine.keys.catalogue.key(.status, of: object))?.value.identity
       guard works > 0, status != UInt64(bitPattern: template.modRevision.rawValue) else { continue }
       return engine.recorder.broken(
         .reported, at: end,
-        "the status of \(name(of: object, &engine)) does not say that all have its newest version")
+        "the status of \(name(of: object, &engine)) does not report that all target clusters have "
+          + "its latest version"
+      )
     }
   }
 

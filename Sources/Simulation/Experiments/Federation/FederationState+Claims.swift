@@ -52,8 +52,9 @@ extension FederationState {
     guard copy != wanted, !truth.has(copy, under: original, after: revision) else { return }
     engine.recorder.broken(
       .reflected, at: engine.now,
-      "\(engine.clusterName(g)) has all of \(engine.clusterName(source)) up to revision "
-        + "\(revision.rawValue), and another \(name(of: object, &engine))")
+      "\(engine.clusterName(g)) reports being in sync with \(engine.clusterName(source)) up to "
+        + "revision \(revision.rawValue), but its copy of \(name(of: object, &engine)) differs"
+    )
   }
 
   /// F8: what cluster `g` can say of the age of its copies is never too little. A reader found that
@@ -77,7 +78,8 @@ extension FederationState {
     guard age > now - since + slack else { return }
     engine.recorder.broken(
       .admitted, at: now,
-      "\(engine.clusterName(g)) says that its \(name(of: key, &engine)) is "
-        + "\((now - since).text) old at most, and it is \(age.text) old")
+      "\(engine.clusterName(g)) reports a staleness of at most \((now - since).text) for "
+        + "\(name(of: key, &engine)), but a read was stale by \(age.text)"
+    )
   }
 }

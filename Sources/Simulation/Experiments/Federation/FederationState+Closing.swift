@@ -65,7 +65,7 @@ extension FederationState {
     if shared.unlawfulMerges > 0 {
       engine.recorder.broken(
         .merged, at: engine.now,
-        "\(shared.unlawfulMerges) merges would end otherwise in another order")
+        "\(shared.unlawfulMerges) merges would give a different result in a different order")
     }
     var sums = [SharedObjects.Counts?](repeating: nil, count: engine.plan.regions.count)
     for (cluster, updates) in shared.counts.enumerated() {

@@ -117,7 +117,7 @@ extension FederationState {
     engine.recorder.broken(
       .fenced, at: engine.now,
       "\(engine.clusterName(g)) ran \(name(of: object, &engine)) for \(time.text) after "
-        + "another had taken its place")
+        + "another cluster had taken it over")
   }
 
   /// Counts what still runs twice when the run ends.

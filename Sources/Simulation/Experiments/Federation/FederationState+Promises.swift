@@ -12,7 +12,8 @@ extension FederationState {
     guard !touched.hasBooks else { return }
     engine.recorder.broken(
       .copied, at: engine.now,
-      "\(engine.clusterName(g)) changed a copy of another cluster's object by itself")
+      "\(engine.clusterName(g)) changed its copy of another cluster's object outside of replication"
+    )
   }
 
   /// F15: a copy in cluster `g` goes. Its object must have gone, or its place.
@@ -29,8 +30,8 @@ extension FederationState {
     guard isLetGo || ledger.isThere(object) && ledger.hasNewest(object, at: replica) else { return }
     engine.recorder.broken(
       .spared, at: engine.now,
-      "\(engine.clusterName(g)) loses \(name(of: object, &engine)), which "
-        + (isLetGo ? "was only let go" : "is still there"))
+      "\(engine.clusterName(g)) deleted its copy of \(name(of: object, &engine)), which "
+        + (isLetGo ? "the orphan deletion policy should keep" : "still exists at its source"))
   }
 
   /// Whether cluster `g` takes a copy away that its hub did not want for a while, and wants again
@@ -76,8 +77,9 @@ extension FederationState {
     guard !isOrdered else { return }
     engine.recorder.broken(
       .kept, at: engine.now,
-      "\(name(of: object, &engine)) is taken off \(engine.clusterName(member)), and "
-        + "nobody else is to have it")
+      "\(name(of: object, &engine)) was removed from \(engine.clusterName(member)) without being "
+        + "placed in any other cluster"
+    )
   }
 
   /// F20: calls of one cluster to another, over any span of time.
@@ -92,7 +94,9 @@ extension FederationState {
     guard isEmpty else { return }
     engine.recorder.broken(
       .withinRate, at: now,
-      "\(engine.clusterName(cluster)) calls \(engine.clusterName(peer)) more often than it may")
+      "\(engine.clusterName(cluster)) exceeded its rate limit for calls to "
+        + "\(engine.clusterName(peer))"
+    )
   }
 
   /// F6 and F7: a lookup in cluster `g` leaves out the clusters that are gone, and no others.
@@ -109,7 +113,8 @@ extension FederationState {
       engine.recorder.promises.test(.withdrawn)
       guard engine.isQuiet(for: patience + setup.watches.backoff.upperBound) else { return }
       engine.recorder.broken(
-        .withdrawn, at: now, "\(engine.clusterName(g)) leaves out a cluster that is there")
+        .withdrawn, at: now,
+        "a lookup in \(engine.clusterName(g)) omitted the endpoints of a healthy cluster")
     }
     let gone = answer.backends.filter { backend in
       // Through a broker nobody hears who is gone.
@@ -124,7 +129,8 @@ extension FederationState {
     guard !gone.isEmpty, gone.count < answer.backends.count else { return }
     engine.recorder.broken(
       .withdrawn, at: now,
-      "\(engine.clusterName(g)) still names \(engine.clusterName(gone[0].cluster))"
+      "a lookup in \(engine.clusterName(g)) still returned endpoints of the lost cluster "
+        + "\(engine.clusterName(gone[0].cluster))"
     )
   }
 
@@ -140,7 +146,7 @@ extension FederationState {
       else { continue }
       return engine.recorder.broken(
         .converged, at: end,
-        "\(engine.clusterName(g)) lacks what was written \((end - oldest).text) ago")
+        "\(engine.clusterName(g)) is still missing a write from \((end - oldest).text) ago")
     }
     checkImports(of: rules, at: end, after: time, &engine)
     checkBooks(at: end, after: time, &engine)
@@ -151,7 +157,7 @@ extension FederationState {
         end - SimTime(nanoseconds: Int64(mark.value.identity)) > time
       else { continue }
       return engine.recorder.broken(
-        .deleted, at: end, "\(name(of: object, &engine)) is to go, and is still there")
+        .deleted, at: end, "\(name(of: object, &engine)) is marked for deletion but still exists")
     }
   }
 
@@ -178,7 +184,7 @@ extension FederationState {
       else { continue }
       return engine.recorder.broken(
         .agreed, at: end,
-        "clusters do not agree on what \(plan.name) is")
+        "clusters disagree on the ServiceImport of \(plan.name)")
     }
   }
 

@@ -102,8 +102,9 @@ extension FederationState {
     else { return }
     engine.recorder.broken(
       .ordered, at: engine.now,
-      "\(engine.clusterName(g)) shows "
-        + "\(engine.keys.name(of: key, in: engine.plan)) older than it did before")
+      "\(engine.clusterName(g)) went back to an older version of "
+        + "\(engine.keys.name(of: key, in: engine.plan))"
+    )
   }
 
   /// An update of an object that all clusters write was accepted, or reached another cluster.
@@ -220,8 +221,9 @@ extension FederationState {
     else { return }
     engine.recorder.broken(
       .placed, at: engine.now,
-      "\(engine.clusterName(member)) is to have \(name(of: object, &engine)), and "
-        + "does not qualify")
+      "\(name(of: object, &engine)) was placed in \(engine.clusterName(member)), which the "
+        + "placement or sharing rules do not allow"
+    )
   }
 
   /// A finished listing shows also that keys are gone which came and went unseen.

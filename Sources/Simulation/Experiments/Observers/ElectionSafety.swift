@@ -17,6 +17,8 @@ struct ElectionSafety: Sendable {
       return nil
     }
     if other == member { return nil }
-    return "members \(other.number) and \(member.number) both lead term \(term.rawValue)"
+    return
+      "members \(other.number) and \(member.number) were both elected leader in term "
+      + "\(term.rawValue)"
   }
 }

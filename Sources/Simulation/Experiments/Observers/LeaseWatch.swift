@@ -29,7 +29,8 @@ struct LeaseWatch: Sendable {
   /// The end of `lease` was applied; the text says what is broken.
   func expired(_ lease: KeyLeaseID, at now: SimTime) -> String? {
     guard let life = lives[lease], now - life.renewed < life.ttl else { return nil }
-    return "lease \(lease.rawValue) expired \((now - life.renewed).nanoseconds) ns after it was "
-      + "given \(life.ttl.nanoseconds) ns"
+    return
+      "lease \(lease.rawValue) expired \((now - life.renewed).nanoseconds) ns after its last "
+      + "renewal, although its TTL is \(life.ttl.nanoseconds) ns"
   }
 }

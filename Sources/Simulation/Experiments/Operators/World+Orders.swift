@@ -41,7 +41,7 @@ extension World {
         store.hasWork(on: $0, for: cluster, engine.keys.catalogue)
       }
     if left == 0 { return succeed(step: s) }
-    fail(step: s, "\(left) \(left == 1 ? "object has" : "objects have") no other place")
+    fail(step: s, "\(left) \(left == 1 ? "object fits" : "objects fit") in no other cluster")
   }
 }
 

@@ -22,7 +22,7 @@ extension World {
     case 0: prepare(s, takes)
     case 1:
       guard let backup = engine.groups[g].backup else {
-        return fail(step: s, "no snapshot was saved before")
+        return fail(step: s, "no snapshot had been saved yet")
       }
       let targets =
         new.isEmpty

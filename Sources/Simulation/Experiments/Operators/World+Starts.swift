@@ -35,7 +35,7 @@ extension World {
         books: &engine.groups[engine.runtimes[m].group].books, output: &engine.output)
     } catch {
       engine.recorder.violated(
-        "raft.restart", at: engine.now, "\(engine.runtimes[m].name): \(error)")
+        "raft.restart", at: engine.now, "\(engine.runtimes[m].name) could not restart: \(error)")
       return
     }
     engine.runtimes[m].startsWith = nil

@@ -107,7 +107,7 @@ extension World {
 
   /// The step is given up; `reason` is what it was refused with last unless it says more.
   mutating func fail(step s: Int, _ reason: String? = nil) {
-    end(s, reason ?? operators.steps[s].problem?.rawValue ?? "not done in time")
+    end(s, reason ?? operators.steps[s].problem?.rawValue ?? "timed out")
   }
 
   private mutating func end(_ s: Int, _ failure: String?) {

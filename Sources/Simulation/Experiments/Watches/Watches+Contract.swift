@@ -100,7 +100,9 @@ extension Watches {
     if let last = events.last?.revision,
       watchers[c].contract.rest(of: last, in: log.history) != nil
     {
-      broken("watch.atomic", c, "revision \(last.rawValue) was told in part", &clients, &engine)
+      broken(
+        "watch.atomic", c, "received only some of the events of revision \(last.rawValue)",
+        &clients, &engine)
     }
   }
 
@@ -112,14 +114,16 @@ extension Watches {
     if case .gap(let missed) = breach { next = missed }
     let name = Self.name(event)
     let text =
-      next.map { "\(name) where revision \(history[$0].revision.rawValue) was next" } ?? name
+      next.map { "\(name) when revision \(history[$0].revision.rawValue) was expected" } ?? name
     let (invariant, problem) =
       switch breach {
-      case .unwanted: ("watch.filtered", "key \(event.key.index) is none of its range")
-      case .future, .unknown: ("watch.not-from-the-future", "nobody has applied \(name)")
-      case .early, .again: ("watch.unique", "told again: \(text)")
-      case .late: ("watch.ordered", text)
-      case .gap: ("watch.complete", text)
+      case .unwanted:
+        ("watch.filtered", "received key \(event.key.index), which is outside its range")
+      case .future, .unknown:
+        ("watch.not-from-the-future", "received \(name), which no member has applied")
+      case .early, .again: ("watch.unique", "received a duplicate of \(text)")
+      case .late: ("watch.ordered", "received \(text)")
+      case .gap: ("watch.complete", "received \(text)")
       }
     broken(invariant, c, problem, &clients, &engine)
   }
@@ -132,13 +136,15 @@ extension Watches {
     let value = event.isDelete ? nil : event.record.value
     if value != change.value || event.isCreate != (change.previous == nil && change.value != nil) {
       broken(
-        "watch.content", c, "\(Self.name(event)) does not say what was written", &clients, &engine)
+        "watch.content", c, "the event for \(Self.name(event)) does not match the write", &clients,
+        &engine)
     }
     let isRight = watchers[c].contract.allows(
       previous: event.previous?.value, for: change.previous, at: event.revision, in: log.history)
     if !isRight {
       broken(
-        "watch.previous", c, "\(Self.name(event)) has another previous value", &clients, &engine)
+        "watch.previous", c, "the event for \(Self.name(event)) has the wrong previous value",
+        &clients, &engine)
     }
   }
 
@@ -151,12 +157,15 @@ extension Watches {
     if let history = changes[clients.loads[l].group]?.history,
       let breach = watchers[c].contract.takeProgress(to: response.revision, in: history)
     {
-      let text = "progress to \(response.revision.rawValue)"
+      let text = "received a progress notification for revision \(response.revision.rawValue)"
       if case .gap(let missed) = breach {
         let revision = history[missed].revision.rawValue
-        broken("watch.bookmark", c, "\(text) before \(revision)", &clients, &engine)
+        broken(
+          "watch.bookmark", c, "\(text) before the event of revision \(revision)", &clients, &engine
+        )
       } else {
-        broken("watch.not-from-the-future", c, "nobody has made \(text)", &clients, &engine)
+        broken(
+          "watch.not-from-the-future", c, "\(text), which does not exist yet", &clients, &engine)
       }
     }
     watchers[c].next = max(watchers[c].next, response.revision.next)
@@ -170,7 +179,8 @@ extension Watches {
     guard !contract.mayEnd(compactedTo: response.compactRevision) else { return }
     broken(
       "watch.resumable", c,
-      "refused at \(contract.wanted.rawValue), compacted \(response.compactRevision.rawValue)",
+      "the watch from revision \(contract.wanted.rawValue) was canceled as compacted, but the "
+        + "compacted revision is only \(response.compactRevision.rawValue)",
       &clients, &engine)
   }
 
@@ -182,6 +192,6 @@ extension Watches {
   }
 
   private static func name(_ event: KeyEvent) -> String {
-    "key \(event.key.index) at \(event.revision.rawValue)"
+    "key \(event.key.index) at revision \(event.revision.rawValue)"
   }
 }

@@ -185,7 +185,9 @@ extension World {
       if !engine.groups[g].books.commits.applied(index, digest: engine.output.applied[i].digest) {
         engine.recorder.violated(
           "raft.state-machine-safety", at: engine.now,
-          "\(engine.runtimes[m].name) applied another entry at index \(index.rawValue)")
+          "\(engine.runtimes[m].name) applied a different entry at index \(index.rawValue) than "
+            + "another member did"
+        )
       }
       let isFirst = index > engine.groups[g].appliedHigh
       if engine.probe != nil { engine.watchApplied(index, m) }
@@ -207,7 +209,7 @@ extension World {
     guard let proposal = engine.proposals.remove(slot) else { return }
     let m = MemberPlace(Int(engine.agenda.currentActor.index))
     guard engine.members[m].isUp else { return }
-    engine.follow(m, .intruded("a write of the federation"))
+    engine.follow(m, .intruded("a federation controller writes to the cluster"))
     engine.members[m].propose(
       proposal.command, request: proposal.request, at: engine.now,
       books: &engine.groups[engine.runtimes[m].group].books, output: &engine.output)

@@ -72,7 +72,7 @@ extension World {
       engine.recorder.violated(
         "network.accounted", at: end,
         "\(engine.plan.regions[cell / n].name) sent \(link.bytes) bytes to "
-          + "\(engine.plan.regions[cell % n].name), of which \(known) have a reason")
+          + "\(engine.plan.regions[cell % n].name), but the traffic metrics account for \(known)")
     }
   }
 }

@@ -58,8 +58,9 @@ extension World {
     if kind == .linearizableGet, federation == nil, staleness.age > .zero {
       engine.recorder.violated(
         "client.linearizable-read", at: engine.now,
-        "\(engine.runtimes[m].name) answered a linearizable read "
-          + "\(staleness.age.nanoseconds) ns stale")
+        "\(engine.runtimes[m].name) served a linearizable read that was stale by "
+          + "\(staleness.age.nanoseconds) ns"
+      )
     }
   }
 }
