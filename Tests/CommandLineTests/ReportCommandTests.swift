@@ -54,7 +54,7 @@ final class ReportCommandTests: XCTestCase {
       let second = Stage()
       XCTAssertEqual(second.run("report", saved, "--html", page), .done)
       XCTAssertEqual(second.printed, first.printed)
-      XCTAssertTrue(try read(page).contains("60s"))
+      XCTAssertTrue(try read(page).contains("60 s"))
 
       let compare = ["compare", "builtin:three-regions", "builtin:three-regions"]
       let calm = ["--set", "expect=[]", "--format", "json", "-o", saved]

@@ -90,6 +90,15 @@ final class SweepCommandTests: XCTestCase {
       stage.printed)
   }
 
+  /// The page reads the limit from the sentence of the search.
+  func testThePageMarksTheLimit() throws {
+    try withFolder { folder in
+      let words = ["--vary", "duration=20s..100s", "--find", "client.failed <= 60"]
+      Stage(simulator: simulator()).run(scenario + words + ["--html", "\(folder)/page.html"])
+      XCTAssertTrue(try read("\(folder)/page.html").contains("Limit: 45.7 s"))
+    }
+  }
+
   /// Finished runs are not simulated again, and no number of threads changes a byte.
   func testItGoesOnWhereItEnded() throws {
     try withFolder { folder in

@@ -1,41 +1,13 @@
-import Experiments
 import Foundation
 import Reporting
 import Results
-import ScenarioFormat
 import XCTest
 
 /// Pages in a real browser: nothing goes wrong, nothing sticks out, and scrubbing shows the moment.
 final class BrowserTests: XCTestCase {
-  private static let title = "A region is lost </title><script>window.isBroken = true</script>"
-
-  /// A short run of three regions, of which one is lost.
-  private func outcome(_ groups: String) throws -> Outcome {
-    let text = """
-      { "title": "\(Self.title.replacing("/", with: "\\/"))", "duration": "30s", "warmup": "3s",
-        "regions": ["aws:eu-central-1", "aws:us-east-1", "aws:ap-southeast-1"], \(groups),
-        "load": [{ "from": "everywhere", "arrivals": { "fixed": "10/s" },
-          "mix": { "put": 50, "linearizableGet": 50 } }],
-        "faults": [
-          { "at": "10s", "for": "8s", "kind": "regionLoss", "region": "aws:eu-central-1" }],
-        "expect": [{ "metric": "client.write.latency", "stat": "p99", "below": "1ms" }] }
-      """
-    let read = ScenarioReader.read(bytes: Array(text.utf8), name: "lost")
-    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
-  }
-
-  private let stretched = """
-    "groups": [{ "name": "etcd", "members":
-      { "aws:eu-central-1": 1, "aws:us-east-1": 1, "aws:ap-southeast-1": 1 } }]
-    """
-  private let federated = """
-    "groups": [{ "name": "local", "perRegion": 1 }], "federation": { "strategy": "peerWatch" }
-    """
-
   func testPagesWorkOnEachScreen() throws {
     let browser = try Browser()
-    let outcomes = [try outcome(stretched), try outcome(federated)]
+    let outcomes = try Samples.outcomes.get()
     let judgements = outcomes.map { Judgement($0) }
     let options = ReportOptions()
     let points = zip(["1s", "2s"], outcomes).map { SweepPoint(values: [$0], outcome: $1) }
@@ -44,6 +16,7 @@ final class BrowserTests: XCTestCase {
       RunReport.page(outcomes, judgements: judgements, options: options),
       CompareReport.page(outcomes, judgements: judgements, options: options),
       SweepReport(paths: ["x"], points: points).page(options),
+      try Samples.plan.get().page(options),
     ]
     let found = try look(at: pages, with: browser)
     XCTAssertEqual(found.count, pages.count * 3)
@@ -51,12 +24,16 @@ final class BrowserTests: XCTestCase {
       let name = "page \(place / 3), \(["phone", "desk", "paper"][place % 3])"
       XCTAssertEqual(look["mistakes"] as? [String], [], name)
       XCTAssertEqual(look["wide"] as? [String], [], name)
-      if place / 3 == 0 { XCTAssertEqual(look["title"] as? String, Self.title) }
+      XCTAssertEqual(look["hiddenBars"] as? Int, 0, name)
+      if place / 3 == 0 { XCTAssertEqual(look["title"] as? String, Samples.title) }
       guard [0, 2].contains(place / 3) else { continue }
       let states = try XCTUnwrap(look["states"] as? [String], name)
       XCTAssertEqual(Set(states).count, 3, "\(name): \(states)")
+      // The first slider moves every timeline.
+      XCTAssertEqual(
+        look["clocks"] as? [String], place / 3 == 0 ? ["30.00 s"] : ["30.00 s", "30.00 s"])
       XCTAssertTrue(states[0].contains("0.00 s"), states[0])
-      XCTAssertTrue(states[1].contains("while eu-central-1 is lost"), states[1])
+      XCTAssertTrue(states[1].contains("Active fault: eu-central-1 is lost"), states[1])
       XCTAssertTrue(states[1].contains("down"), states[1])
       XCTAssertTrue(states[2].contains("30.00 s"), states[2])
     }
@@ -117,7 +94,11 @@ final class BrowserTests: XCTestCase {
         states.push(page.querySelector('.replay').innerText.slice(0, 600));
       }
       if (view.isBroken) view.mistakes.push('text became a script');
-      return { wide, states, title: page.title, mistakes: view.mistakes };
+      const clocks = [...page.querySelectorAll('.clock')].map(clock => clock.textContent);
+      const hiddenBars = [...page.querySelectorAll('.rail i')].filter(bar => bar.offsetWidth < 2)
+        .length;
+      return { wide, states, clocks, hiddenBars,
+        title: page.title, mistakes: view.mistakes };
     };
     (async () => {
       for (const html of pages) {

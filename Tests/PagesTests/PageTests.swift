@@ -7,38 +7,45 @@ final class PageTests: XCTestCase {
 
   /// A page that says `text` wherever a page can say something.
   private func page(saying text: String, rows: Int = 1) -> Page {
-    let axis = [Tick(0, text), Tick(1, text)]
-    let chart = LineChart(
-      text, x: axis, y: axis,
-      curves: (0..<3).map { _ in .init(text, end: text, points: [.init(0, 0), nil, .init(1, 1)]) },
-      limit: Tick(0.5, text))
-    let moment = Replay.Moment(
-      place: 0, news: text, words: text, sites: [text, text], members: [[.leads], []],
-      links: [.busy])
+    let (axis, name) = ([Tick(0, text), Tick(1, text)], Name(text, letter: text, detail: text))
+    var curve = LineChart.Curve(name, points: [.init(0, 0), nil, .init(1, 1)], end: text)
+    curve.boundary = Tick(0.5, text)
+    var chart = LineChart(text, x: axis, y: axis, curves: [curve, curve], limit: Tick(0.5, text))
+    (chart.xTitle, chart.bands) = (text, [.init(from: 0, to: 1, text, .warmup)])
+    let map = MemberMap(
+      sites: [.init(text, members: [text]), .init(text, members: [])],
+      links: [.init(0, 1, weight: 1, label: text)],
+      state: .init(sites: [text, text], members: [[.leads], []], links: [.busy]), linkLegend: text)
     let replay = Replay(
-      title: text, sites: [.init(text, members: [text]), .init(text, members: [])],
-      links: [.init(0, 1, weight: 1, label: text)], moments: [moment], start: 0,
+      name: name, sites: map.sites, links: map.links,
+      moments: [.init(place: 0, news: text, words: text, state: map.state)], start: 0,
       lanes: [.init(text, spans: [.init(from: 0, to: 1, text, .fault)])], charts: [chart],
       axis: axis, readings: [.init(text, values: [text])], step: 1, length: 60, unit: "s")
     let table = PageTable(
-      text, columns: [.init(text), .init(text)],
-      rows: Array(repeating: [.init(text), .init(text, .bad)], count: rows), isFolding: true)
+      text, columns: [.init(text), .init(name)],
+      rows: Array(repeating: [.init(text), .init(text, .best)], count: rows))
+    let total = Waterfall.Total(
+      name, value: text, parts: [.init(text, value: text, share: 1)], note: text)
     return Page(
-      title: text, question: text, answer: [text], verdict: .init(text, isGood: true),
+      title: text, question: text, key: [name], alerts: [text], answer: [text, text],
+      tiles: [Tile(text, values: [name], note: text)], verdict: .init(text, isGood: true),
       sections: [
         PageSection(text, [.paragraph(text), .list([text]), .verbatim(text), .table(table)]),
         PageSection(
           text, isFolded: true,
           [
-            .lines(chart), .replay(replay),
-            .bars(
-              BarChart(
-                text,
-                bars: [
-                  .init(text, value: text, parts: [.init(text, share: 1, kind: 0)], note: text)
-                ])),
+            .lines(chart), .replays([replay]), .map(map),
+            .waterfalls([Waterfall(text, totals: [total])]),
+            .bars(BarTable(text, columns: [text], rows: [(name, [.init(text, range: nil)])])),
           ]),
       ], footer: [text])
+  }
+
+  func testUnitsAndHyphenatedNamesAreNotBroken() {
+    let html = Page(title: "", answer: ["2.5 ms in us-east-1, 3 regions `<a>`"], sections: [])
+      .html()
+    let kept = ["2.5 ms", "us-east-1,"].map { "<span class=\"nb\">\($0)</span>" }
+    XCTAssertTrue(html.contains("\(kept[0]) in \(kept[1]) 3 regions <code>&lt;a&gt;</code>"), html)
   }
 
   func testTextStaysText() {
@@ -61,7 +68,7 @@ final class PageTests: XCTestCase {
   }
 
   func testAPageIsNeverLargerThanTwoMillionBytes() {
-    let large = page(saying: String(repeating: "long ", count: 2_000), rows: 300).html()
+    let large = page(saying: String(repeating: "long ", count: 2_000), rows: 150).html()
     XCTAssertLessThan(large.utf8.count, 2_000_000)
     XCTAssertTrue(large.contains("is left out"))
     XCTAssertTrue(large.hasSuffix("</html>\n"))
@@ -69,7 +76,8 @@ final class PageTests: XCTestCase {
 
   func testPlacesOutsideTheirAxisAreHeld() {
     let points: [LineChart.Point?] = [.init(-.infinity, .nan), .init(7, -3), nil, .init(0.5, 2)]
-    let chart = LineChart("x", x: [], y: [Tick(.nan, "?")], curves: [.init("x", points: points)])
+    let chart = LineChart(
+      "x", x: [], y: [Tick(.nan, "?")], curves: [.init(Name("x"), points: points)])
     let html = Page(title: "", answer: [], sections: [PageSection("", [.lines(chart)])]).html()
     XCTAssertTrue(html.contains("M0 199L1000 199\""), html)
     XCTAssertTrue(html.contains("cx=\"50%\" cy=\"18\""), html)

@@ -15,24 +15,28 @@ extension Page {
         Markup("meta", ["name": "color-scheme", "content": "light dark"]),
         Markup("title", Self.cut(title)), Markup("style", [:], [.verbatim(PageStyle.text)]),
       ])
-    let body = [symbols, Markup("main", [:], [header] + fitting + [end])]
+    let body = [MemberMap.symbols, Markup("main", [:], [header] + fitting + [end])]
     let script = hasReplay ? [Markup("script", [:], [.verbatim(PageScript.text)])] : []
     return Markup("html", ["lang": "en"], [head, Markup("body", [:], body + script)]).document
   }
 
   private var header: Markup {
-    let mark = verdict.map { verdict in
-      Markup(
-        "p", ["class": verdict.isGood ? "verdict good" : "verdict bad"],
-        (verdict.isGood ? "✓ " : "✗ ") + verdict.text)
+    func paragraph(_ text: String, _ name: String? = nil) -> Markup {
+      text.isEmpty ? .none : Markup("p", ["class": name], [.prose(Self.cut(text))])
     }
     return Markup(
       "header", [:],
-      [
-        Markup("h1", Self.cut(title)),
-        question.isEmpty ? .none : Markup("p", ["class": "question"], Self.cut(question)),
-        Markup("p", ["class": "answer"], Self.cut(answer.joined(separator: " "))), mark ?? .none,
-      ])
+      [Markup("h1", [:], [.prose(Self.cut(title))]), paragraph(question, "question")]
+        + (key.isEmpty ? [] : [PagePart.key(key).markup])
+        + (alerts + verdictText(ifGood: false)).map { paragraph($0, "alert") }
+        + answer.prefix(1).map { paragraph($0, "lead") }
+        + (tiles.isEmpty ? [] : [Markup("dl", ["class": "tiles"], tiles.map(\.markup))])
+        + answer.dropFirst().map { paragraph($0) })
+  }
+
+  private func verdictText(ifGood isGood: Bool) -> [String] {
+    guard let verdict, verdict.isGood == isGood else { return [] }
+    return ["The scenario \(key.count > 1 ? "files'" : "file's") own checks: \(verdict.text)."]
   }
 
   /// What no page grows beyond, with room for its head and script.
@@ -41,11 +45,12 @@ extension Page {
   /// The sections as far as there is room; what is left out is said.
   private var fitting: [Markup] {
     var room = Self.mostBytes
-    return sections.map { section in
+    return sections.filter { !$0.parts.isEmpty }.map { section in
       let whole = self.section(section)
       if whole.size > room {
         return self.section(
-          PageSection(section.title, [.paragraph("This part is left out: it is too large.")]))
+          PageSection(
+            section.title, [.paragraph("This section is left out because it is too large.")]))
       }
       room -= whole.size
       return whole
@@ -63,7 +68,8 @@ extension Page {
   }
 
   private var end: Markup {
-    footer.isEmpty ? .none : Markup("footer", [:], footer.map { Markup("p", Self.cut($0)) })
+    let lines = verdictText(ifGood: true) + footer
+    return Markup("footer", [:], lines.map { PagePart.paragraph(Self.cut($0)).markup })
   }
 
   /// Text that is shown whatever its length, as far as anybody would read it.
@@ -73,38 +79,27 @@ extension Page {
 
   private var hasReplay: Bool {
     sections.contains { section in
-      section.parts.contains { if case .replay = $0 { true } else { false } }
+      section.parts.contains { if case .replays = $0 { true } else { false } }
     }
-  }
-
-  /// How members are drawn: each state has a shape of its own.
-  private var symbols: Markup {
-    guard hasReplay else { return .none }
-    func symbol(_ state: Replay.MemberState, _ path: String) -> Markup {
-      Markup(
-        "symbol", ["id": Replay.name(state), "viewBox": "0 0 18 18"], [Markup("path", ["d": path])])
-    }
-    return Markup(
-      "svg", ["hidden": "", "aria-hidden": "true"],
-      [
-        symbol(.leads, "M9 1L17 9L9 17L1 9Z"),
-        symbol(.follows, "M9 3.5A5.5 5.5 0 1 1 8.99 3.5Z"),
-        symbol(.cut, "M9 3.5A5.5 5.5 0 1 1 8.99 3.5Z"),
-        symbol(.down, "M4 4L14 14M14 4L4 14"),
-      ])
   }
 }
 
 extension PagePart {
   var markup: Markup {
     switch self {
-    case .paragraph(let text): Markup("p", text)
-    case .list(let items): Markup("ul", ["class": "plain"], items.map { Markup("li", $0) })
+    case .paragraph(let text): Markup("p", [:], [.prose(text)])
+    case .note(let text): Markup("p", ["class": "note"], [.prose(text)])
+    case .list(let items):
+      Markup("ul", ["class": "plain"], items.map { Markup("li", [:], [.prose($0)]) })
+    case .key(let names):
+      Markup("ul", ["class": "key"], names.map { Markup("li", [:], [$0.markup]) })
     case .verbatim(let text): Markup("pre", ["class": "scroll", "tabindex": "0"], text)
     case .table(let table): table.markup
     case .lines(let chart): chart.markup
-    case .bars(let chart): chart.markup
-    case .replay(let replay): replay.markup
+    case .waterfalls(let charts): Markup("div", ["class": "columns"], charts.map(\.markup))
+    case .bars(let table): table.markup
+    case .map(let map): map.markup(explaining: [map.state])
+    case .replays(let replays): Markup("div", ["class": "columns"], replays.map(\.markup))
     }
   }
 }

@@ -28,6 +28,39 @@ struct Markup {
 
   init(_ name: StaticString, _ text: String) { self.init(name, [:], [Markup(text)]) }
 
+  /// Returns running text in which `code` is set as code, and no line breaks between a number and
+  /// its unit or inside a hyphenated name. The characters stay the same, so it can be copied.
+  static func prose(_ text: String) -> Markup {
+    let pieces = text.split(separator: "`", omittingEmptySubsequences: false)
+    guard pieces.count % 2 == 1 else { return unbroken(text[...]) }
+    let parts = pieces.enumerated().map { index, piece in
+      index % 2 == 0 ? unbroken(piece) : Markup("code", String(piece))
+    }
+    return Markup(source: parts.map(\.source).joined())
+  }
+
+  private static func unbroken(_ text: Substring) -> Markup {
+    var groups: [String] = []
+    for word in text.split(separator: " ", omittingEmptySubsequences: false) {
+      if groups.last?.last?.isNumber == true, units.contains(word.prefix(while: \.isLetter)) {
+        groups[groups.count - 1] += " " + word
+      } else {
+        groups.append(String(word))
+      }
+    }
+    let parts = groups.map { group in
+      // A longer group would not fit on a phone.
+      let isKept = group.count <= 28 && group.count > 1 && group.contains { " -".contains($0) }
+      return isKept ? Markup("span", ["class": "nb"], group) : Markup(group)
+    }
+    return Markup(source: parts.map(\.source).joined(separator: " "))
+  }
+
+  private static let units: Set<Substring> = [
+    "ns", "us", "ms", "s", "min", "h", "d", "B", "kB", "MB", "GB", "TB", "KiB", "MiB", "GiB", "k",
+    "M", "km", "op", "kop",
+  ]
+
   /// Source of our own: a style sheet, a script.
   static func verbatim(_ source: StaticString) -> Markup { Markup(source: "\(source)") }
 
@@ -46,7 +79,7 @@ struct Markup {
   /// The whole page.
   var document: String { "<!DOCTYPE html>\n\(source)\n" }
 
-  private static let void: Set<String> = ["br", "col", "input", "meta", "wbr"]
+  private static let void: Set<String> = ["input", "meta"]
 
   private static func escaped(_ text: String) -> String {
     var result = ""

@@ -1,19 +1,25 @@
-/// A table of texts.
+/// A table of texts. On a narrow screen it scrolls sideways while its first column stays in view.
 public struct PageTable: Sendable {
   public struct Column: Sendable {
-    public var title: String
-    /// Numbers stand under each other, to the right.
+    public var name: Name
+    /// Whether its cells are aligned to the right.
     public var isNumber: Bool
 
+    public init(_ name: Name, isNumber: Bool = true) {
+      (self.name, self.isNumber) = (name, isNumber)
+    }
+
     public init(_ title: String, isNumber: Bool = true) {
-      (self.title, self.isNumber) = (title, isNumber)
+      self.init(Name(title), isNumber: isNumber)
     }
   }
 
   public struct Cell: Sendable {
     public enum Mark: Sendable, Equatable {
       case good, bad, faint
-      /// A shade behind the text that repeats a number: 0 to 3.
+      /// The best value of its row.
+      case best
+      /// A background that grows with the number: 0 to 3.
       case shade(Int)
     }
     public var text: String
@@ -22,72 +28,65 @@ public struct PageTable: Sendable {
     public init(_ text: String, _ mark: Mark? = nil) { (self.text, self.mark) = (text, mark) }
   }
 
-  /// Said above it; empty for nothing.
+  /// Empty for none.
   public var caption: String
-  /// The first names the rows.
+  /// The first column names the rows. A column whose name has the tone `good` is highlighted.
   public var columns: [Column]
+  /// A row with only a name is a heading, and a name with leading spaces is indented.
   public var rows: [[Cell]]
-  /// Whether a narrow screen shows each row as a list of its own; else the table is moved sideways.
-  public var isFolding: Bool
 
-  public init(
-    _ caption: String = "", columns: [Column], rows: [[Cell]], isFolding: Bool = false
-  ) {
-    (self.caption, self.columns) = (caption, columns)
-    (self.rows, self.isFolding) = (rows, isFolding)
+  public init(_ caption: String = "", columns: [Column], rows: [[Cell]]) {
+    (self.caption, self.columns, self.rows) = (caption, columns, rows)
   }
 }
 
 extension PageTable {
-  /// Roles are said again because rows that are laid out as lists would lose them.
   var markup: Markup {
     let head = columns.map { column in
-      Markup("th", ["scope": "col", "role": "columnheader", "class": name(column)], column.title)
+      Markup("th", ["scope": "col", "class": classes(column)], [column.name.markup])
     }
     let body = rows.map { row in
-      Markup("tr", ["role": "row"], zip(columns, row).enumerated().map(cell))
+      let isHeading = row.dropFirst().allSatisfy(\.text.isEmpty)
+      return Markup(
+        "tr", ["class": isHeading ? "heading" : nil], zip(columns, row).enumerated().map(cell))
     }
     let table = Markup(
-      "table", ["role": "table", "class": names],
-      (caption.isEmpty ? [] : [Markup("caption", caption)]) + [
-        Markup("thead", ["role": "rowgroup"], [Markup("tr", ["role": "row"], head)]),
-        Markup("tbody", ["role": "rowgroup"], body),
-      ])
-    if isFolding { return table }
-    let label = caption.isEmpty ? columns.first?.title ?? "" : caption
+      "table", ["class": columns.count < 3 ? "slim" : nil],
+      [Markup("thead", [:], [Markup("tr", [:], head)]), Markup("tbody", [:], body)])
+    let label = caption.isEmpty ? "Table" : caption
     return Markup(
-      "div", ["class": "scroll", "tabindex": "0", "role": "region", "aria-label": label], [table])
+      "figure", [:],
+      [
+        caption.isEmpty ? .none : Markup("figcaption", [:], [.prose(caption)]),
+        Markup(
+          "div", ["class": "scroll", "tabindex": "0", "role": "region", "aria-label": label],
+          [table]),
+      ])
   }
 
-  /// Few columns are not torn apart.
-  private var names: String? {
-    let names = (isFolding ? ["folding"] : []) + (columns.count < 4 ? ["slim"] : [])
+  private func classes(_ column: Column, _ other: String? = nil) -> String? {
+    let names = [column.isNumber ? "n" : nil, column.name.tone == .good ? "chosen" : nil, other]
+      .compactMap(\.self)
     return names.isEmpty ? nil : names.joined(separator: " ")
   }
 
-  private func name(_ column: Column) -> String? { column.isNumber ? "n" : nil }
-
-  private func cell(_ place: Int, _ pair: (Column, Cell)) -> Markup {
+  private func cell(_ index: Int, _ pair: (Column, Cell)) -> Markup {
     let (column, cell) = pair
-    var names = column.isNumber ? ["n"] : []
-    switch cell.mark {
-    case .good: names.append("good")
-    case .bad: names.append("bad")
-    case .faint: names.append("faint")
-    case .shade(let level): names.append("s\(min(max(level, 0), 3))")
-    case nil: break
-    }
-    let name = names.isEmpty ? nil : names.joined(separator: " ")
-    // Leading blanks say that a row is a part of the one above.
-    let text = String(cell.text.drop { $0 == " " })
-    if place == 0 {
-      let part = text.count < cell.text.count ? "part" : nil
+    let text = Markup.prose(String(cell.text.drop { $0 == " " }))
+    if index == 0 {
       return Markup(
-        "th",
-        ["scope": "row", "role": "rowheader", "class": [part, name].compactMap(\.self).first],
-        text)
+        "th", ["scope": "row", "class": cell.text.hasPrefix(" ") ? "part" : nil], [text])
     }
+    let name: String? =
+      switch cell.mark {
+      case .good: "good"
+      case .bad: "bad"
+      case .faint: "faint"
+      case .shade(let level): "s\(min(max(level, 0), 3))"
+      case .best, nil: nil
+      }
     return Markup(
-      "td", ["role": "cell", "class": name, "data-label": isFolding ? column.title : nil], text)
+      "td", ["class": classes(column, name)],
+      [cell.mark == .best ? Markup("span", ["class": "best"], [text]) : text])
   }
 }

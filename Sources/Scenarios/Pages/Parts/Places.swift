@@ -12,7 +12,7 @@ public struct Tick: Sendable, Hashable {
 /// that text keeps its size on every screen.
 enum Place {
   /// Pixels that a chart has on a narrow phone, and on a wide screen.
-  static let (narrow, wide) = (340.0, 900.0)
+  static let (narrow, wide) = (310.0, 800.0)
 
   /// "12.34%".
   static func percent(_ share: Double) -> String { number(held(share) * 100) + "%" }
@@ -29,7 +29,17 @@ enum Place {
   static func width(_ text: String) -> Double { Double(text.count) * 6.8 + 8 }
 }
 
-/// Where labels along an axis begin: the outermost ones stay inside.
-func anchor(_ place: Double) -> String {
-  place < 0.04 ? "start" : place > 0.96 ? "end" : "middle"
+/// Returns the labels of an x axis; the last one ends at the right edge.
+func xAxis(_ ticks: [Tick]) -> Markup {
+  Markup(
+    "svg", ["class": "axis", "aria-hidden": "true", "width": "100%", "height": "22"],
+    ticks.flatMap { tick in
+      let x = Place.percent(tick.place)
+      return [
+        Markup("line", ["x1": x, "x2": x, "y2": "4"]),
+        Markup(
+          "text", ["x": x, "y": "17", "text-anchor": tick.place > 0.96 ? "end" : "middle"],
+          tick.label),
+      ]
+    })
 }

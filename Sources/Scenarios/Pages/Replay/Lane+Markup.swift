@@ -17,7 +17,7 @@ extension Replay.Lane {
     return Markup(
       "div", ["class": "track"],
       [
-        Markup("p", ["class": "name"], title),
+        title.isEmpty ? .none : Markup("p", ["class": "name"], [.prose(title)]),
         Markup(
           "svg",
           ["class": "lane", "role": "img", "aria-label": summary, "width": "100%", "height": "22"],

@@ -7,10 +7,10 @@ extension Replay {
     var words = Numbered()
     let moments = moments.map { moment -> JSONNode in
       [
-        "links": .string(moment.links.map { String($0.rawValue.prefix(1)) }.joined()),
-        "members": .strings(moment.members.map { $0.map(Self.name).joined() }),
+        "links": .string(moment.state.links.map { String($0.rawValue.prefix(1)) }.joined()),
+        "members": .strings(moment.state.members.map { $0.map(\.letter).joined() }),
         "place": .verbatim(Place.held(moment.place).fixed(6)),
-        "sites": .numbers(moment.sites.map { words.number(of: $0) }),
+        "sites": .numbers(moment.state.sites.map { words.number(of: $0) }),
         "words": .number(words.number(of: moment.words)),
       ]
     }

@@ -1,64 +1,23 @@
-/// A run against time: places, who leads there and what passes between them at a chosen moment,
-/// over lanes and curves that share the axis.
+/// A run over time: a map of its members at a chosen moment, above charts and lanes that share the
+/// time axis. All times are shares of `length`.
 public struct Replay: Sendable {
-  /// Where members stand; a place may have none.
-  public struct Site: Sendable {
-    public var name: String
-    public var members: [String]
-
-    public init(_ name: String, members: [String]) { (self.name, self.members) = (name, members) }
-  }
-
-  /// What passes between two sites, by their numbers.
-  public struct Link: Sendable {
-    public var ends: (Int, Int)
-    /// Of the busiest one's traffic.
-    public var weight: Double
-    /// Such as its round trip.
-    public var label: String
-
-    public init(_ one: Int, _ other: Int, weight: Double, label: String) {
-      (ends, self.weight, self.label) = ((one, other), weight, label)
-    }
-  }
-
-  public enum MemberState: String, CaseIterable, Sendable {
-    case leads = "leader"
-    case follows = "follower"
-    case cut = "cut off"
-    case down
-  }
-
-  public enum LinkState: String, Sendable {
-    case busy, idle, cut
-  }
-
-  /// From here until the next one nothing changes.
+  /// A state that lasts until the next moment.
   public struct Moment: Sendable {
-    /// Of the whole run.
     public var place: Double
     /// What has just happened.
     public var news: String
-    /// How things stand.
+    /// The state in a sentence or two.
     public var words: String
-    /// A word for each site.
-    public var sites: [String]
-    /// A list for each site.
-    public var members: [[MemberState]]
-    public var links: [LinkState]
+    public var state: MemberMap.State
 
-    public init(
-      place: Double, news: String, words: String, sites: [String], members: [[MemberState]],
-      links: [LinkState]
-    ) {
-      (self.place, self.news, self.words) = (place, news, words)
-      (self.sites, self.members, self.links) = (sites, members, links)
+    public init(place: Double, news: String, words: String, state: MemberMap.State) {
+      (self.place, self.news, self.words, self.state) = (place, news, words, state)
     }
   }
 
-  /// A stretch of time with a name.
+  /// A labeled interval.
   public struct Span: Sendable {
-    public enum Kind: String, Sendable { case fault, step, reign, gap }
+    public enum Kind: String, Sendable { case fault, step, reign, gap, warmup }
     public var from: Double
     public var to: Double
     public var label: String
@@ -71,13 +30,13 @@ public struct Replay: Sendable {
 
   public struct Lane: Sendable {
     public var title: String
-    /// In order, none over another.
+    /// In order, without overlaps.
     public var spans: [Span]
 
     public init(_ title: String, spans: [Span]) { (self.title, self.spans) = (title, spans) }
   }
 
-  /// A number at each step of the run.
+  /// A value for each step of the run.
   public struct Reading: Sendable {
     public var name: String
     public var values: [String]
@@ -85,28 +44,28 @@ public struct Replay: Sendable {
     public init(_ name: String, values: [String]) { (self.name, self.values) = (name, values) }
   }
 
-  public var title: String
-  public var sites: [Site]
-  public var links: [Link]
+  public var name: Name
+  public var sites: [MemberMap.Site]
+  public var links: [MemberMap.Link]
   public var moments: [Moment]
-  /// What is shown first, and where there are no scripts: a share of the run.
+  /// The time that is shown first, and the only one without scripts.
   public var start: Double
   public var lanes: [Lane]
   public var charts: [LineChart]
   public var axis: [Tick]
   public var readings: [Reading]
-  /// The share of the run that a step of the readings takes.
+  /// The time between two values of a reading.
   public var step: Double
-  /// The length of the run in `unit`.
+  /// The length of the time axis in `unit`. It is the same for all replays of a page.
   public var length: Double
   public var unit: String
 
   public init(
-    title: String, sites: [Site], links: [Link], moments: [Moment], start: Double, lanes: [Lane],
-    charts: [LineChart], axis: [Tick], readings: [Reading], step: Double, length: Double,
-    unit: String
+    name: Name, sites: [MemberMap.Site], links: [MemberMap.Link], moments: [Moment], start: Double,
+    lanes: [Lane], charts: [LineChart], axis: [Tick], readings: [Reading], step: Double,
+    length: Double, unit: String
   ) {
-    (self.title, self.sites, self.links) = (title, sites, links)
+    (self.name, self.sites, self.links) = (name, sites, links)
     (self.moments, self.start, self.lanes) = (moments, start, lanes)
     (self.charts, self.axis, self.readings) = (charts, axis, readings)
     (self.step, self.length, self.unit) = (step, length, unit)

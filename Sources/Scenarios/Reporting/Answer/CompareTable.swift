@@ -87,7 +87,7 @@ struct CompareTable {
     var cells: [String?]
   }
 
-  private func rows() -> [Row] {
+  func rows() -> [Row] {
     guard let decision else { return usualRows() }
     let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
     return decision.rows + [Row(title: "Whole run", cells: facts.map { _ in "" })]
@@ -156,7 +156,7 @@ struct CompareTable {
       ? "\(service.plain(worst.users.name)), \(time)" : "\(gaps.count) regions, up to \(time)"
   }
 
-  private func failures(_ facts: ServiceFacts) -> String? {
+  func failures(_ facts: ServiceFacts) -> String? {
     let offered = facts.count(.operationsOffered)
     guard offered > 0 else { return nil }
     let failed = facts.count(.operationsFailed)

@@ -5,8 +5,8 @@ import Text
 struct Decision {
   typealias Row = CompareTable.Row
 
-  private let members: [Loss]
-  private let hubs: [Loss]
+  let members: [Loss]
+  let hubs: [Loss]
 
   /// nil unless all are federations that faults struck.
   init?(_ outcomes: [Outcome]) {

@@ -20,16 +20,16 @@ struct ReplayWords {
     }
     let instants = events.filter { $0.kind == .faultStarted }.map(\.fault)
     for event in events where event.kind == .faultEnded && !instants.contains(event.fault) {
-      add("\"\(event.text)\" is over")
+      add("the fault \"\(event.text)\" ends")
     }
-    for event in events where event.kind == .stepEnded { add("done: \(event.text)") }
+    for event in events where event.kind == .stepEnded { add("the step \"\(event.text)\" ends") }
     add(members(events, .crash, ("goes down", "go down")))
-    add(members(events, .restart, ("is back", "are back")))
+    add(members(events, .restart, ("restarts", "restart")))
     for event in events { add(leadership(event)) }
     // More are not read.
     let rest = parts.count - 6
     return parts.prefix(6).joined(separator: "; ")
-      + (rest > 0 ? "; and \(rest) things more" : "")
+      + (rest > 0 ? "; and \(counted(rest, "more event"))" : "")
   }
 
   private func clause(_ event: TimelineEvent) -> String {
@@ -56,35 +56,38 @@ struct ReplayWords {
   private func leadership(_ event: TimelineEvent) -> String {
     let place = isOne ? "" : " in \(stage.plain(event.cluster))"
     return switch event.kind {
-    case .leaderElected: "\(event.subject) is elected\(place)"
-    case .leaderLost: "no majority follows \(event.subject)\(place)"
-    case .leaderRegained: "a majority follows \(event.subject) again\(place)"
+    case .leaderElected: "\(event.subject) is elected leader\(place)"
+    case .leaderLost: "the leader \(event.subject)\(place) loses its quorum"
+    case .leaderRegained: "the leader \(event.subject)\(place) regains its quorum"
     default: ""
     }
   }
 
   // MARK: - How things stand
 
-  /// "Nobody leads while us-east-1 is lost."
+  /// "The cluster has no leader. Active fault: us-east-1 is lost."
   func state(at time: Int64, _ faults: [Int]) -> String {
     var text: String
     if isOne, let cluster = outcome.clusters.first {
       text =
-        stage.leader(of: cluster.name, at: time)?.leader.map { "\($0) leads" } ?? "Nobody leads"
+        stage.leader(of: cluster.name, at: time)?.leader.map { "The leader is \($0)" }
+        ?? "The cluster has no leader"
     } else {
       let without = outcome.clusters.map(\.name).filter { stage.leader(of: $0, at: time) == nil }
       switch without.count {
       case 0: text = "Every cluster has a leader"
-      case 1...3: text = "No leader in \(CompareAnswer.list(without.map(stage.plain)))"
-      default: text = "No leader in \(without.count) of \(outcome.clusters.count) clusters"
+      case 1...3: text = "There is no leader in \(CompareAnswer.list(without.map(stage.plain)))"
+      default: text = "There is no leader in \(without.count) of \(outcome.clusters.count) clusters"
       }
     }
-    let clauses = faults.prefix(2).map { fault -> String in
-      let clause = outcome.faults.indices.contains(fault) ? outcome.faults[fault].clause : ""
-      return clause.isEmpty ? "a fault lasts" : stage.plain(clause)
+    let clauses = faults.prefix(2).map { index -> String in
+      guard let fault = outcome.faults.dropFirst(index).first else { return "unknown" }
+      return stage.plain(fault.clause.isEmpty ? fault.text : fault.clause)
     }
-    if !clauses.isEmpty { text += " while " + clauses.joined(separator: " and ") }
-    if faults.count > 2 { text += ", and \(faults.count - 2) more faults last" }
+    if !clauses.isEmpty {
+      text += ". Active fault\(faults.count > 1 ? "s" : ""): " + clauses.joined(separator: "; ")
+    }
+    if faults.count > 2 { text += "; and \(faults.count - 2) more" }
     return text + "."
   }
 
@@ -94,8 +97,8 @@ struct ReplayWords {
     let states = site.members.map { stage.state($0, at: time) }
     if states.allSatisfy({ $0 == .down }) { return "down" }
     if states.allSatisfy({ $0 == .down || $0 == .cut }) { return "cut off" }
-    if states.contains(.leads) { return isOne ? "leads" : "has a leader" }
+    if states.contains(.leads) { return isOne ? "leader" : "has a leader" }
     let hasLeader = site.members.allSatisfy { stage.leader(of: $0.cluster, at: time) != nil }
-    return hasLeader ? "follows" : "no leader"
+    return hasLeader ? "follower\(states.count > 1 ? "s" : "")" : "no leader"
   }
 }

@@ -4,35 +4,46 @@ import Text
 
 /// One run as a replay, from what its result holds: events, series, and the traffic of the whole.
 struct RunReplay {
-  let outcome: Outcome
-  let run: RunResult
-  let frame: Frame
-  let stage: RunStage
+  private let name: Name
+  private let outcome: Outcome
+  private let run: RunResult
+  private let frame: Frame
+  private let stage: RunStage
+  /// The length of the time axis in nanoseconds, which compared runs share.
+  private let duration: Int64
 
-  init(_ outcome: Outcome, _ run: RunResult, _ frame: Frame) {
-    (self.outcome, self.run, self.frame) = (outcome, run, frame)
-    stage = RunStage(outcome, run, frame)
+  init(_ name: Name, _ outcome: Outcome, _ run: RunResult, _ frame: Frame, duration: Int64) {
+    (self.name, self.outcome, self.run, self.frame) = (name, outcome, run, frame)
+    (stage, self.duration) = (RunStage(outcome, run, frame), max(1, duration))
   }
 
-  /// nil where nobody ever led.
-  func replay(_ title: String) -> Replay? {
-    guard !stage.sites.isEmpty, run.timeline.contains(where: { $0.kind == .leaderElected }) else {
-      return nil
-    }
-    let moments = self.moments
-    // How it looks while something is wrong.
-    let trouble = moments.first { !$0.active.isEmpty }?.shown.place
-    let unit = TimeAxis(duration: outcome.duration, columns: 40).scale.unit
+  /// Whether there are members to draw, and one of them was ever elected.
+  var hasLeaders: Bool {
+    !stage.sites.isEmpty && run.timeline.contains { $0.kind == .leaderElected }
+  }
+
+  /// Returns the replay with the start time and the y axes that all `runs` share.
+  func replay(among runs: [RunReplay]) -> Replay {
+    let axis = TimeAxis(duration: duration, columns: 40)
+    let unit = axis.scale.unit
     return Replay(
-      title: title, sites: stage.sites.map { .init($0.name, members: $0.members.map(\.name)) },
-      links: stage.links, moments: moments.map(\.shown),
-      start: trouble ?? busy, lanes: lanes, charts: charts,
-      axis: PageCharts.axis(outcome), readings: readings,
-      step: Double(curves.first?.step ?? outcome.duration) / Double(duration),
+      name: name, sites: stage.sites.map { .init($0.name, members: $0.members.map(\.name)) },
+      links: stage.links, moments: moments,
+      start: runs.lazy.compactMap(\.firstFault).first ?? runs[0].busy, lanes: lanes,
+      charts: charts(among: runs),
+      axis: axis.ticks.map { Tick(share($0), "\($0 / unit.size) \(unit.name)") },
+      readings: readings, step: share(curves.first?.step ?? rates?.step ?? duration),
       length: Double(duration) / Double(unit.size), unit: unit.name)
   }
 
-  /// The middle of the run if anybody is served there, else when most are.
+  /// A time early in the first fault that lasts.
+  private var firstFault: Double? {
+    stage.troubles.first { $0.isFault && $0.to > $0.from }.map {
+      0.8 * share($0.from) + 0.2 * share($0.to)
+    }
+  }
+
+  /// The middle of the run if any request succeeds there, else the time when most do.
   private var busy: Double {
     guard let rates, SeriesPlot.value(rates, at: duration / 2) ?? 0 == 0,
       let most = rates.values.indices.max(by: { rates.values[$0] ?? 0 < rates.values[$1] ?? 0 })
@@ -40,15 +51,13 @@ struct RunReplay {
     return min((Double(most) + 0.5) * share(rates.step), 1)
   }
 
-  private var duration: Int64 { max(1, outcome.duration) }
-
   private func share(_ time: Int64) -> Double { Double(time) / Double(duration) }
 
   // MARK: - Moments
 
   /// What is the same for the eye is one moment, and more of them than anybody would step through
   /// are drawn together.
-  private var moments: [(shown: Replay.Moment, active: [Int])] {
+  private var moments: [Replay.Moment] {
     let events = run.timeline.filter { $0.kind != .preVote && $0.time <= duration }
     var (groups, window) = ([[TimelineEvent]](), duration / 1_000)
     repeat {
@@ -64,46 +73,40 @@ struct RunReplay {
       let (first, last) = (events.first?.time ?? 0, events.last?.time ?? 0)
       // The beginning of a run is where its first leaders are.
       let place = first <= duration / 1_000 ? 0 : share(first)
-      let active = stage.activeFaults(at: last)
-      return (
-        Replay.Moment(
-          place: place, news: words.news(events), words: words.state(at: last, active),
+      return Replay.Moment(
+        place: place, news: words.news(events),
+        words: words.state(at: last, stage.activeFaults(at: last)),
+        state: .init(
           sites: stage.sites.map { words.word($0, at: last) },
           members: stage.sites.map { site in site.members.map { stage.state($0, at: last) } },
-          links: stage.links.map { stage.state($0, at: last) }), active
-      )
+          links: stage.links.map { stage.state($0, at: last) }))
     }
   }
 
   // MARK: - Lanes
 
   private var lanes: [Replay.Lane] {
-    let faults = faultLanes.enumerated().map { place, spans in
-      Replay.Lane(place == 0 ? "what happens" : "", spans: spans)
-    }
+    let title = stage.troubles.map { $0.isFault ? "faults" : "operator steps" }.distinct
+      .joined(separator: " and ").capitalizedFirst
+    let faults = faultLanes.enumerated().map { Replay.Lane($0 == 0 ? title : "", spans: $1) }
     let all = outcome.clusters.map { cluster in
       (cluster.name, LeaderLane.reigns(run.timeline, cluster: cluster.name))
     }
-    if all.count == 1 { return faults + [Replay.Lane("who leads", spans: spans(all[0].1))] }
+    if all.count == 1 { return faults + [Replay.Lane("Leader", spans: spans(all[0].1))] }
     // Nobody leads, and then somebody: where no more happens there is nothing to see.
     let least = max(3, all.map(\.1.count).sorted(by: >).dropFirst(5).first ?? 0)
     let shown = all.filter { $0.1.count >= least }.prefix(6)
     return faults
-      + shown.enumerated().map { place, cluster in
-        let isLast = place == shown.count - 1 && shown.count < all.count && least == 3
-        return Replay.Lane(
-          "who leads \(stage.plain(cluster.0))" + (isLast ? "; the others keep their leaders" : ""),
-          spans: spans(cluster.1))
-      }
+      + shown.map { Replay.Lane("Leader of \(stage.plain($0))", spans: spans($1)) }
   }
 
   private func spans(_ reigns: [LeaderLane.Reign]) -> [Replay.Span] {
     reigns.enumerated().compactMap { place, reign in
-      let end = place + 1 < reigns.count ? reigns[place + 1].start : duration
+      let end = place + 1 < reigns.count ? reigns[place + 1].start : outcome.duration
       // Nobody leads yet.
       if place == 0, end < duration / 100 { return nil }
       return Replay.Span(
-        from: share(reign.start), to: share(end), reign.leader ?? "nobody",
+        from: share(reign.start), to: share(end), reign.leader ?? "no leader",
         reign.leader == nil ? .gap : .reign)
     }
   }
@@ -133,53 +136,85 @@ struct RunReplay {
     TimelineChart(outcome: outcome, run: run, frame: frame).curves
   }
 
+  private var measuredFrom: Int64 { run.measuredFrom ?? outcome.warmup }
+
+  /// The successful requests per second. Steps outside the measured time have no value.
   private var rates: SeriesRecord? {
-    run.series.first { $0.metric == .okRate && $0.labels == .none }
+    guard var rates = run.series.first(where: { $0.metric == .okRate && $0.labels == .none })
+    else { return nil }
+    for index in rates.values.indices {
+      let start = Int128(index) * Int128(rates.step)
+      if start < measuredFrom || start >= run.endTime { rates.values[index] = nil }
+    }
+    return rates
   }
 
-  private var charts: [LineChart] {
-    let curves = self.curves
-    var charts: [LineChart] = []
-    if let metric = curves.first?.metric {
-      charts.append(
-        PageCharts(frame: frame).durations(
-          metric.entry.title, curves, names: curves.map(Self.name), outcome))
+  /// The highest staleness of each step, over all pairs of regions.
+  private var staleness: SeriesRecord? {
+    let pairs = run.series.filter { $0.metric == .staleness }
+    guard var highest = pairs.first, outcome.measuresStaleness else { return nil }
+    highest.values = highest.values.indices.map { index in
+      pairs.compactMap { $0.values.dropFirst(index).first ?? nil }.max()
     }
-    if let rates, let most = rates.values.compactMap(\.self).max(), most > 0 {
-      let top = LogAxis(covering: [1, most], isTight: true).high
-      charts.append(
-        LineChart(
-          "answered requests a second", x: [],
-          y: [Tick(0, "0"), Tick(1, Quantity.count.text(top / 1_000))],
-          curves: [
-            .init(
-              "answered",
-              points: PageCharts.points(rates, outcome.duration) { Double($0) / Double(top) })
-          ], height: 80))
+    return highest
+  }
+
+  private func charts(among runs: [RunReplay]) -> [LineChart] {
+    /// Returns nil if no run has a value above 0.
+    func chart(
+      _ title: String, _ quantity: Quantity, isLogarithmic: Bool = false, height: Int = 90,
+      series: (RunReplay) -> [SeriesRecord]
+    ) -> LineChart? {
+      let values = runs.flatMap(series).flatMap(\.values).compactMap(\.self)
+      guard values.contains(where: { $0 > 0 }) else { return nil }
+      let axis = PageAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
+      let curves = series(self).map { series in
+        LineChart.Curve(
+          Name(Self.name(series), tone: name.tone),
+          points: series.values.enumerated().map { index, value in
+            value.map { .init((Double(index) + 0.5) * share(series.step), axis.place($0)) }
+          }, isDashed: series.statistic == .p99)
+      }
+      var chart = LineChart(
+        title + axis.suffix, x: [], y: axis.ticks(height: height), curves: curves,
+        height: height)
+      chart.bands = stage.troubles.filter(\.isFault).prefix(20).map {
+        .init(from: share($0.from), to: share($0.to), "", .fault)
+      }
+      return chart
+    }
+    let latency = curves.first?.metric.entry.title.capitalizedFirst ?? "Latency"
+    var charts = [
+      chart(latency, .duration, isLogarithmic: true, height: 160, series: \.curves),
+      chart("Successful requests per second", .rate, series: { [$0.rates].compactMap(\.self) }),
+      chart(
+        "Staleness of the most outdated read", .duration,
+        series: { [$0.staleness].compactMap(\.self) }),
+    ].compactMap(\.self)
+    for index in charts.indices where measuredFrom > 0 {
+      charts[index].bands.append(
+        .init(from: 0, to: share(measuredFrom), index == 0 ? "warm-up" : "", .warmup))
     }
     return charts
   }
 
   private static func name(_ series: SeriesRecord) -> String {
-    switch series.statistic {
-    case .p50 where series.labels == .none: "median"
-    case .p99 where series.labels == .none: "p99: 1 in 100 takes longer"
-    default: TimelineChart.name(series)
-    }
+    series.statistic == .p50 && series.labels == .none ? "median" : TimelineChart.name(series)
   }
 
   private var readings: [Replay.Reading] {
     let latencies = curves.map { curve in
       Replay.Reading(
-        "\(curve.metric.entry.title), \(TimelineChart.name(curve))",
-        values: curve.values.map { $0.map(PlainNumber.duration) ?? "none" })
+        "\(Self.name(curve).replacing("median", with: "Median")) latency",
+        values: curve.values.map { $0.map(PlainNumber.duration) ?? "no data" })
     }
-    return latencies
-      + (rates.map { rates in
-        [
-          Replay.Reading(
-            "answered", values: rates.values.map { "\((($0 ?? 0) / 1_000).grouped) a second" })
-        ]
-      } ?? [])
+    let successes = rates.map { rates in
+      Replay.Reading(
+        "Throughput",
+        values: rates.values.map {
+          $0.map { "\(PlainNumber.number($0, per: 1_000))/s" } ?? "no data"
+        })
+    }
+    return latencies + [successes].compactMap(\.self)
   }
 }

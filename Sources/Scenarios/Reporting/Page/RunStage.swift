@@ -21,7 +21,7 @@ struct RunStage {
   let outcome: Outcome
   let run: RunResult
   let sites: [Site]
-  private(set) var links: [Replay.Link] = []
+  private(set) var links: [MemberMap.Link] = []
   /// By cluster.
   private let reigns: [String: [LeaderLane.Reign]]
   /// The times when each goes down or comes back, in order.
@@ -57,14 +57,14 @@ struct RunStage {
   }
 
   /// The region that a member is named after; of several the longest name.
-  private static func home(of member: String, among regions: [String]) -> Int? {
+  static func home(of member: String, among regions: [String]) -> Int? {
     let names = regions.map { $0.split(separator: ":").last.map(String.init) ?? $0 }
     return regions.indices.filter { !names[$0].isEmpty && member.hasPrefix(names[$0]) }
       .max { names[$0].count < names[$1].count }
   }
 
   /// Pairs of regions between which bytes pass, with the traffic of the whole run.
-  private static func links(_ outcome: Outcome, _ run: RunResult) -> [Replay.Link] {
+  private static func links(_ outcome: Outcome, _ run: RunResult) -> [MemberMap.Link] {
     guard outcome.regions.count <= mostSites else { return [] }
     var bytes: [[Int]: Int128] = [:]
     for record in run.records where record.metric == .wanBytes && record.window == nil {
@@ -79,7 +79,7 @@ struct RunStage {
     return bytes.sorted { $0.key.lexicographicallyPrecedes($1.key) }.map { ends, count in
       let trips = outcome.roundTrips
       let trip = trips.indices.contains(ends[0]) ? trips[ends[0]][ends[1]] : nil
-      return Replay.Link(
+      return MemberMap.Link(
         ends[0], ends[1], weight: Double(count) / most,
         label: trip.map(PlainNumber.duration) ?? "")
     }
@@ -93,14 +93,14 @@ struct RunStage {
     reigns[cluster]?.last { $0.start <= time }.flatMap { $0.leader == nil ? nil : $0 }
   }
 
-  func state(_ member: Member, at time: Int64) -> Replay.MemberState {
+  func state(_ member: Member, at time: Int64) -> MemberMap.MemberState {
     if falls[member]?.last(where: { $0.time <= time })?.isDown == true { return .down }
     if cuts[member.name]?.contains(where: { $0.0 <= time && time < $0.1 }) == true { return .cut }
     return leader(of: member.cluster, at: time)?.leader == member.name ? .leads : .follows
   }
 
   /// A leader sends to those that follow it, clusters to each other, clients to members.
-  func state(_ link: Replay.Link, at time: Int64) -> Replay.LinkState {
+  func state(_ link: MemberMap.Link, at time: Int64) -> MemberMap.LinkState {
     let ends = [sites[link.ends.0], sites[link.ends.1]]
     let states = ends.map { site in site.members.map { state($0, at: time) } }
     if states.contains(where: { !$0.isEmpty && $0.allSatisfy { $0 == .down || $0 == .cut } }) {

@@ -2,22 +2,21 @@ import Pages
 import Text
 
 extension Table {
-  /// The same for a page: all columns, widths left to the reader's screen.
-  func onPage(_ caption: String = "", isFolding: Bool = false) -> PageTable {
+  /// Returns the table for a page, with all of its columns.
+  func onPage(_ caption: String = "") -> PageTable {
     PageTable(
       caption,
       columns: columns.map { .init($0.title, isNumber: $0.alignment == .right) },
-      rows: rows.map { $0.map(\.onPage) }, isFolding: isFolding)
+      rows: rows.map { $0.map(\.onPage) })
   }
+
+  /// The same as `onPage()`; a table keeps its columns on every screen.
+  func onPage(isFolding: Bool) -> PageTable { onPage() }
 }
 
 extension Table.Cell {
   var onPage: PageTable.Cell {
-    switch style {
-    case .bad: .init(text, .bad)
-    case .faint: .init(text, .faint)
-    case .plain, .title, .series: .init(text)
-    }
+    .init(text, style == .bad ? .bad : style == .faint ? .faint : nil)
   }
 }
 
@@ -29,5 +28,13 @@ extension Frame {
     var frame = Frame(options)
     frame.cutsNames = false
     return frame
+  }
+}
+
+extension [String] {
+  /// These paragraphs with the first sentence as a paragraph of its own.
+  var withLeadSentence: [String] {
+    guard let first, let stop = first.firstRange(of: ". ") else { return self }
+    return [String(first[...stop.lowerBound]), String(first[stop.upperBound...])] + dropFirst()
   }
 }

@@ -1,0 +1,118 @@
+import Pages
+import Results
+import Topologies
+import XCTest
+
+@testable import Reporting
+
+/// What the pages of `run`, `compare`, `sweep` and `plan` must show.
+final class ReportPageTests: XCTestCase {
+  private let options = ReportOptions()
+
+  private func comparison() throws -> Page {
+    let outcomes = try Samples.outcomes.get()
+    return ComparePage(outcomes, Judgement.comparing(outcomes), options).page
+  }
+
+  /// Returns the text of a page without its tags.
+  private func text(_ html: String) -> String {
+    html.split(separator: "<").map { $0.drop { $0 != ">" }.dropFirst() }.joined()
+  }
+
+  func testKeyFiguresAreThoseOfTheTerminalReport() throws {
+    for outcome in try Samples.outcomes.get() {
+      let tiles = RunPage(outcome, Judgement(outcome), options).page.tiles
+      let last = outcome.hasFederation ? "Replication lag" : "Read latency"
+      XCTAssertEqual(tiles.map(\.label), ["Write latency", "Downtime", "Failed requests", last])
+      let summary = FirstScreen(outcome, Judgement(outcome)).paragraphs.joined()
+      for value in tiles.flatMap(\.values) { XCTAssertTrue(summary.contains(value.text), summary) }
+    }
+  }
+
+  func testAComparisonOpensWithWhatDiffers() throws {
+    let page = try comparison()
+    XCTAssertEqual(page.title, "Stretched cluster vs. federation")
+    XCTAssertTrue(page.answer[0].hasPrefix("The federation (B) does better on write latency"))
+    XCTAssertTrue(page.tiles[0].values[0].text.contains(" to "), "the regions differ")
+    XCTAssertEqual(page.tiles[0].best, [1])
+  }
+
+  func testAnInterruptionAndFailedExpectationsPrecedeTheSummary() throws {
+    let outcome = try Samples.outcomes.get()[0].interrupted(leaving: 2)
+    let html = RunReport.page(outcome, judgement: Judgement(outcome), options: options)
+    let top = html.components(separatedBy: "class=\"lead\"")[0]
+    XCTAssertTrue(top.contains("Interrupted"))
+    XCTAssertTrue(top.contains("The scenario file's own checks: 0 of 1 expectation met."))
+  }
+
+  func testTheBestValuesOfARow() {
+    let rows: [(cells: [String], best: [Int])] = [
+      (["69 to 219 ms", "95 to 164 ms"], [1]),
+      (["3 regions, up to 9.5 s", "us-east-1, 16 s"], [0]),
+      (["10 min", "2 s", "none"], [2]), (["20%, by 1 ms", "6.8%, by 2.5 s"], [1]),
+      (["1.1 MB/s", "80.6 kB/s"], [1]), (["1,600", "426", "434"], [1, 2]),
+      (["overloaded", "9 s"], [1]), (["no hub", "69 s", "112 s"], [1]), (["1.3 ms", "1.1 ms"], []),
+      (["-", "37 ms"], []), (["never", "1 s", "9 s"], []), (["at least 2 s", "9 s"], []),
+      (["3,387 of 11,463", "9,000 of 11,463"], []),
+    ]
+    for row in rows { XCTAssertEqual(Magnitude.best(of: row.cells), row.best, "\(row.cells)") }
+  }
+
+  func testComparedTimelinesShareTheirAxesAndLeaveOutTheWarmUp() throws {
+    let replays = try comparison().sections.flatMap(\.parts).flatMap { part -> [Replay] in
+      if case .replays(let replays) = part { replays } else { [] }
+    }
+    XCTAssertEqual(replays.count, 2)
+    XCTAssertEqual(replays[0].start, replays[1].start)
+    XCTAssertEqual(replays[0].charts.map(\.y), replays[1].charts.map(\.y))
+    XCTAssertTrue(replays[0].charts[0].title.hasSuffix("(log scale)"))
+    for (index, replay) in replays.enumerated() {
+      let curves = replay.charts.flatMap(\.curves)
+      XCTAssertTrue(curves.allSatisfy { $0.name.tone == .series(index) })
+      XCTAssertTrue(curves.flatMap(\.points).allSatisfy { $0?.x ?? 1 > 0.1 }, "3 s of 30 s")
+    }
+  }
+
+  func testEveryScenarioHasBarsHoweverFastItIs() throws {
+    let charts = try comparison().sections.flatMap(\.parts).flatMap { part -> [Waterfall] in
+      if case .waterfalls(let charts) = part { charts } else { [] }
+    }
+    XCTAssertEqual(charts.map(\.totals.count), [2, 2, 2])
+    XCTAssertFalse(charts.flatMap(\.totals).contains(where: \.parts.isEmpty))
+  }
+
+  func testAPlanMarksItsRecommendationAndEveryVerdict() throws {
+    let report = try Samples.plan.get()
+    let page = text(report.page(options))
+    func count(_ part: String) -> Int { page.components(separatedBy: part).count - 1 }
+    XCTAssertEqual(count("✓ Recommended"), 1)
+    XCTAssertTrue(page.contains("AStretched cluster, 3 voters ✓ Recommended"), page)
+    let verdicts = report.layouts.flatMap(\.verdicts)
+    XCTAssertEqual(count("✓\u{A0}pass"), verdicts.count(where: \.isMet))
+    XCTAssertEqual(count("✗\u{A0}fail"), verdicts.count { !$0.isMet })
+    XCTAssertEqual(count("✗ no recovery"), 2)
+    for part in ["Assumptions", "Sources", "--election-timeout", ResultFile.toolVersion] {
+      XCTAssertTrue(page.contains(part), part)
+    }
+  }
+
+  func testASweepMarksItsLimitAndThePointsThatFail() {
+    func page(_ found: String) -> String {
+      let sweep = SweepNumbers(
+        title: "Three regions", paths: ["rtt"],
+        measures: [.number(.writeLatency, .p99, .none), .number(.okRatio, .value, .none)],
+        rows: [
+          .init(values: ["100ms"], numbers: [200_000_000, 1_000_000]),
+          .init(values: ["1.1s"], numbers: [2_200_000_000, 1_000_000]),
+          .init(values: ["20s"], numbers: [nil, 0]),
+        ], found: ["client.write.latency p99 < 1200ms \(found)."], limit: 1_200_000_000)
+      return sweep.page(options, footer: [])
+    }
+    let html = page("holds up to rtt=600ms")
+    XCTAssertTrue(
+      text(html).contains("below 1.2 s” is met up to a round trip of 600 ms."), text(html))
+    XCTAssertTrue(html.contains("class=\"boundary\" x1=\"25%\""))
+    XCTAssertTrue(html.contains("class=\"cross bad\" x=\"100%\""))
+    XCTAssertFalse(page("holds nowhere from rtt=100ms to 20s").contains("class=\"boundary\""))
+  }
+}
