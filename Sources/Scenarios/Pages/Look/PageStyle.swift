@@ -78,7 +78,7 @@ enum PageStyle {
     thead th { color: var(--soft); font-size: 13px; vertical-align: bottom; }
     .n { text-align: right; }
     td.good, td.bad { color: var(--c); } td.bad { font-weight: 600; }
-    th.part { padding-left: 14px; }
+    .scroll td.bad { white-space: nowrap; } th.part { padding-left: 14px; }
     .heading th { padding-top: 18px; font-weight: 700; }
     .chosen, .chosen th { background: var(--tint) !important; }
     .s1, .s2, .s3 { background: color-mix(in srgb, var(--gray) var(--s), transparent); }
