@@ -235,8 +235,9 @@ let package = Package(
       "CommandLineTests",
       needs: [
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
-        "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel",
-      ], exclude: ["testdata"]),
+        "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
+        "Text", "Regions", "KeyValue", "RaftHost",
+      ]),
     tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
   ]
 )

@@ -90,7 +90,7 @@ final class FederationAnswerTests: XCTestCase {
       XCTAssertTrue(lines.contains { $0.hasPrefix(start) }, text)
     }
     XCTAssertEqual(
-      lines.filter { $0.hasPrefix("pods missing") }.map { $0.contains("never") }, [false, true],
+      lines.filter { $0.hasPrefix("pods missing") }.map { $0.contains("none") }, [false, true],
       text)
     XCTAssertTrue(
       text.contains("D: Preset karmada-pull with default settings; failover is off"), text)

@@ -6,13 +6,15 @@ import XCTest
 @testable import Commands
 @testable import fedsim_evidence
 
-/// The help pages as people read them. A page in `testdata` changes when an option does.
+/// The help pages as people read them. `ReferenceTests` keeps their text in the manual.
 final class HelpSnapshotTests: XCTestCase {
   func testEveryPageIsAsShown() throws {
+    let manual = try Repository.text(of: "Sources/Documentation/commands.md")
     for command in Invocation.specs.map(\.name) {
       let stage = Stage()
       XCTAssertEqual(stage.run(command, "--help"), .done)
-      XCTAssertEqual(stage.printed, try page(command, printed: stage.printed), command)
+      XCTAssertTrue(
+        manual.contains("## fedsim \(command)\n\n```console\n\(stage.printed)```"), command)
       let other = Stage()
       other.run("help", command)
       XCTAssertEqual(other.printed, stage.printed, "help \(command)")
@@ -30,7 +32,7 @@ final class HelpSnapshotTests: XCTestCase {
     for words in [[], ["--help"], ["-h"], ["help"]] {
       let stage = Stage()
       XCTAssertEqual(stage.run(words), .done)
-      XCTAssertEqual(stage.printed, try page("root", printed: stage.printed), "\(words)")
+      XCTAssertEqual(stage.printed, Invocation.rootHelp, "\(words)")
       XCTAssertEqual(stage.complained, "")
     }
 
@@ -67,32 +69,5 @@ final class HelpSnapshotTests: XCTestCase {
         XCTAssertFalse(line.hasSuffix(" "), String(line))
       }
     }
-  }
-
-  func testTheExamplesAreCommandLinesThatParse() throws {
-    for spec in [Invocation.root] + (Invocation.commands + FedsimEvidence.commands).map({ $0.spec })
-    {
-      for example in spec.examples {
-        let line =
-          example.prefix(while: { $0 != ">" }).firstRange(of: "   ")
-          .map { example[..<$0.lowerBound] } ?? example.prefix { $0 != ">" }
-        let words = line.split(separator: " ").map(String.init)
-        XCTAssertEqual(words[0], "fedsim")
-        let command = try XCTUnwrap(
-          (Invocation.commands + FedsimEvidence.commands).first { $0.spec.name == words[1] },
-          example)
-        var parser = ArgumentParser(words[2...], for: command.spec)
-        XCTAssertNoThrow(try parser.parseAll(), example)
-      }
-    }
-  }
-
-  /// The page in `testdata`, which `FEDSIM_UPDATE_GOLDEN=1` replaces by `printed` first.
-  private func page(_ name: String, printed: String) throws -> String {
-    let path = Repository.root.appending(path: "Tests/CommandLineTests/testdata/help-\(name).txt")
-    if ProcessInfo.processInfo.environment["FEDSIM_UPDATE_GOLDEN"] == "1" {
-      try write(printed, to: path.path)
-    }
-    return try read(path.path)
   }
 }

@@ -22,7 +22,7 @@ final class ReferenceTests: XCTestCase {
       ("faults", "Faults and operator steps", keys(Reference.keys.filter(isFault))),
       ("metrics", "Metrics", table(Reference.metrics, "Metric", ["Type", "Labels"])),
       ("diagnostics", "Diagnostics", table(Reference.diagnostics, "Code", ["Severity"])),
-      ("invariants", "Invariants", table(Reference.invariants, "Name", ["Class", "Checked by"])),
+      ("invariants", "Invariants", table(Reference.invariants, "Name", ["Title", "Class"])),
       ("commands", "Commands", commands), ("limits", "Input limits", limits),
     ]
     for (file, title, body) in pages {

@@ -34,8 +34,7 @@ enum Reference {
     ReferenceEntry(
       kind: .invariant, name: invariant.name, summary: invariant.meaning,
       facts: [
-        ("Class", invariant.kind.rawValue),
-        ("Checked by", invariant.name.contains(".") ? "run" : invariant.watcher.rawValue),
+        ("Title", invariant.title), ("Class", invariant.kind.rawValue),
       ])
   }
 

@@ -44,7 +44,7 @@ struct CompareTable {
     var cells: [String?]
   }
 
-  private func rows() -> [Row] {
+  func rows() -> [Row] {
     guard let decision else { return usualRows() }
     let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
     // The short form has room for the effects of the faults, or for the rest, but not for both.
@@ -120,7 +120,7 @@ struct CompareTable {
       ? "\(time) in \(service.plain(worst.users.name))" : "up to \(time) in \(gaps.count) regions"
   }
 
-  private func failures(_ facts: ServiceFacts) -> String? {
+  func failures(_ facts: ServiceFacts) -> String? {
     let offered = facts.count(.operationsOffered)
     guard offered > 0 else { return nil }
     let failed = facts.count(.operationsFailed)

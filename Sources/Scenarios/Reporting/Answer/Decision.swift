@@ -7,8 +7,8 @@ struct Decision {
 
   private static let evicted: String = "healthy clusters evicted"
 
-  private let members: [Loss]
-  private let hubs: [Loss]
+  let members: [Loss]
+  let hubs: [Loss]
 
   /// nil unless all are federations that faults struck.
   init?(_ outcomes: [Outcome]) {
@@ -38,7 +38,7 @@ struct Decision {
       row(title, losses) { number($0.count(harm)) }
     }
     func times(_ title: String, _ harm: Harm) -> Row {
-      row(title, losses) { $0.longest(harm).map(PlainNumber.duration) ?? "never" }
+      row(title, losses) { $0.longest(harm).map(PlainNumber.duration) ?? "none" }
     }
     var rows = [Row(title: title, isEssential: true, cells: losses.map { _ in "" })] + first
     if has(.callLatency) || has(.resolveLatency) {

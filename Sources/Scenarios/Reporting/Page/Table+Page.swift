@@ -2,22 +2,18 @@ import Pages
 import Text
 
 extension Table {
-  /// The same for a page: all columns, widths left to the reader's screen.
-  func onPage(_ caption: String = "", isFolding: Bool = false) -> PageTable {
+  /// Returns the table for a page, with all of its columns.
+  func onPage(_ caption: String = "") -> PageTable {
     PageTable(
       caption,
       columns: columns.map { .init($0.title, isNumber: $0.alignment == .right) },
-      rows: rows.map { $0.map(\.onPage) }, isFolding: isFolding)
+      rows: rows.map { $0.map(\.onPage) })
   }
 }
 
 extension Table.Cell {
   var onPage: PageTable.Cell {
-    switch style {
-    case .bad: .init(text, .bad)
-    case .faint: .init(text, .faint)
-    case .plain, .title, .series: .init(text)
-    }
+    .init(text, style == .bad ? .bad : style == .faint ? .faint : nil)
   }
 }
 
@@ -27,5 +23,13 @@ extension Frame {
     var options = options
     (options.width, options.charset, options.accessible) = (120, .block, true)
     return Frame(options)
+  }
+}
+
+extension [String] {
+  /// These paragraphs with the first sentence as a paragraph of its own.
+  var withLeadSentence: [String] {
+    guard let first, let stop = first.firstRange(of: ". ") else { return self }
+    return [String(first[...stop.lowerBound]), String(first[stop.upperBound...])] + dropFirst()
   }
 }

@@ -24,11 +24,21 @@ struct CompareNumbers {
   private var heads: [String] { names.enumerated().map { "\(letter($0)) \($1)" } }
 
   func page(_ options: ReportOptions) -> String {
-    Page(
-      title: names.joined(separator: " or "), question: heads.joined(separator: " · "),
-      answer: answer,
+    let key = names.enumerated().map { Name($1, letter: letter($0), tone: .series($0)) }
+    let medians = table.columns.indices.filter { table.columns[$0].title.hasSuffix("median") }
+    let wanted = ["write p50", "read p50", "longest gap", "failed requests"]
+    let tiles = table.rows.filter { wanted.contains($0[0].text) }.map { row in
+      let texts = medians.map { row[$0].text }
+      return Tile(
+        row[0].text.capitalizedFirst,
+        values: zip(texts, key).map { Name($0, letter: $1.letter, tone: $1.tone) },
+        best: Magnitude.best(of: texts), note: "Whole run, all regions")
+    }
+    return Page(
+      title: "Comparison of \(counted(names.count, "scenario"))", key: key,
+      answer: [answer.joined(separator: " ")].withLeadSentence, tiles: tiles,
       verdict: expectations.map { .init("\($0.text) expectations met", isGood: $0.isGood) },
-      sections: [PageSection("", [.table(table.onPage(isFolding: true))])],
+      sections: [PageSection("", [.table(table.onPage())])],
       footer: ["Simulated with fedsim."]
     ).html()
   }

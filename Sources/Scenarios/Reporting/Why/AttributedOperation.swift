@@ -1,9 +1,6 @@
 import Results
 
 extension Attribution.Operation {
-  /// The kind of region by which it is split.
-  var place: String { self == .watch ? "watcher region" : "client region" }
-
   /// What is measured of the operation: "write latency".
   var quantity: String { self == .watch ? noun : "\(noun) latency" }
 
