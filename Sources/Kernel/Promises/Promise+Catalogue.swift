@@ -1,190 +1,309 @@
 extension Promise {
-  /// All promises, those of runs in the order of `fedsim list invariants`.
-  public static let all = [
+  /// All invariants. Those of scenario runs are in the order of `fedsim list invariants`.
+  public static let all: [Promise] = (raft + storeAndFederation).flatMap(\.self)
+
+  private static let storeAndFederation: [[Promise]] = [
     entry(
-      "raft.election-safety", "No term has two leaders (Raft §5.2).",
-      ("R1", "election safety: at most one leader in a term")),
-    entry("R2", "a node gives one vote in a term, across restarts"),
-    entry("R3", "a leader never drops or overwrites entries in its term"),
-    entry("R4", "log matching: equal index and term mean equal logs up to there"),
-    entry(
-      "R5",
-      "leader completeness: no log behind a voter's is elected, and a new leader holds all that "
-        + "earlier terms committed"),
-    entry(
-      "raft.state-machine-safety",
-      "No two members apply different entries at one index (Raft §5.4.3).",
-      ("R6", "state machine safety: no two nodes commit or apply different things at one index")),
-    entry("R7", "commits never go back, and claim only what a quorum holds durably"),
-    entry("R8", "a leader counts replicas only for entries of its own term"),
-    entry("R9", "terms never go back in one life of a node"),
-    entry("R10", "no node drops an entry that is committed"),
-    entry("R11", "a follower commits no further than its leader has shown their logs to agree"),
-    entry("S1", "what was durable and acknowledged is there after a crash"),
-    entry("S2", "votes and acknowledgements leave only when what they promise is durable"),
-    entry("S3", "a snapshot is the state at its index, and installing one loses nothing committed"),
-    entry("S4", "a node whose writes have ended knows its log to be durable", kind: .liveness),
-    entry("C1", "one change of members at a time, and quorums of consecutive ones intersect"),
-    entry("C2", "nobody campaigns with a committed change of members that it has not applied"),
-    entry("C3", "elections are won by a quorum of voters, learners and strangers aside"),
-    entry("C4", "a member that is named as caught up, promoted or told to lead is caught up"),
-    entry(
-      "C5", "a leader counts on what others hold and told it, on no more, and goes on doing so"),
-    entry("Q2", "no two nodes hold the lease at one instant"),
-    entry("Q3", "no two questions of a node for a read's index are alike, across restarts"),
-    entry("X1", "a request takes effect at most once"),
-    entry("X2", "a request takes effect on all nodes or on none: sessions end by replicated time"),
-    entry("X3", "a session stays while it is used"),
-    entry(
-      "P1", "a leader sends no more than its windows allow, and no snapshot to the silent",
-      kind: .liveness),
-    entry(
-      "P2", "while all is calm, no snapshot goes to who has all that is in it", kind: .liveness),
-    entry(
-      "P3", "a leader goes on from where it knows a follower to be, with entries if it has them",
-      kind: .liveness),
-    entry("D1", "after each step a node knows what its protocol says, no more and no less"),
-    entry("D2", "a node gives the answers that its protocol demands, once they are durable"),
-    entry(
-      "D3", "a node passes on what others lack or wait for, when it may, and nothing else",
-      kind: .liveness),
-    entry("L2", "clients of the healed core get answers", kind: .liveness),
-    entry("L3", "the healed core has a leader within the deadline", kind: .liveness),
-    entry("L4", "the healed core's logs and states become equal", kind: .liveness),
-    entry("L5", "leaders of a healed core stay", kind: .liveness),
-    entry("L6", "while all is calm, followers keep up with their leader", kind: .liveness),
-    entry(
-      "L7", "while all is calm, clients are answered within a few round trips", kind: .liveness),
-    entry("L9", "a leader that hears from no quorum steps down", kind: .liveness),
-    entry(
-      "L10", "a request for a vote is answered for its term, and refused only for a reason",
-      kind: .liveness),
-    entry("L11", "who hears its leader does not help to depose it", kind: .liveness),
-    entry("raft.core", "No member's core meets what etcd's would panic on.", by: .run),
-    entry("raft.restart", "A member that restarts can go on from what its disk holds.", by: .run),
-    entry("M1", "commands answer as the reference store does, revisions included", kind: .client),
-    entry("M2", "all replicas of the store hold what the reference store holds", kind: .client),
-    entry(
-      "lease.never-early", "No lease expires before its time to live has passed.",
-      ("L1", "keys go with their lease, once, and never before its time"), kind: .client),
-    entry(
-      "watch.ordered", "A watch tells revisions in ascending order.",
-      ("W1", "a watcher sees revisions in order"), kind: .client),
-    entry(
-      "watch.unique", "A watch tells no change twice.", ("W2", "a watcher sees no event twice"),
+      "M1", title: "Responses match the reference store",
+      "Every key-value request returns the same response as a single-node reference store, "
+        + "including revision numbers.",
       kind: .client),
     entry(
-      "watch.atomic", "A watch tells all its changes of a revision together.",
-      ("W3", "the events of one revision arrive together"), kind: .client),
+      "M2", title: "Replicas match the reference store",
+      "At each log index, every replica has the same keys, values and revision as a single-node "
+        + "reference store, and retains no versions that compaction should have removed.",
+      kind: .client),
     entry(
-      "federation.isolation",
-      "No cluster is sent an object that is not shared with it, nor its name.",
-      ("F9", "a cluster is told nothing of what is not shared with it"), by: .both),
+      "lease.never-early", title: "Lease expiry",
+      "A lease never expires before its TTL has passed.",
+      variants: (
+        "L1",
+        "Unless a client revokes it, a lease lasts for its full TTL after it was granted or last "
+          + "renewed. Once it has expired, the leader revokes it promptly and does not renew it."
+      ),
+      kind: .client),
     entry(
-      "federation.placed",
-      "A hub orders copies only of clusters that `placement` and `share` allow.",
-      ("F11", "copies and pods are ordered only of clusters that qualify"), by: .run),
+      "watch.ordered", title: "Ordered watch events",
+      "A watch delivers events in revision order.",
+      variants: (
+        "W1", "A watch delivers events in revision order, and none from before its start revision."
+      ),
+      kind: .client),
     entry(
-      "federation.fenced",
-      "With `fenceAfter`, no cluster runs on what another has taken over from it.",
-      ("F12", "what may run once does not run in two clusters"), by: .both),
+      "watch.unique", title: "Unique watch events",
+      "A watch never delivers the same event twice.",
+      alias: "W2",
+      kind: .client),
     entry(
-      "federation.ordered",
-      "No copy of an object goes back to an older version, or comes back once deleted.",
-      ("F2", "what was deleted does not come back"),
-      ("F4", "no copy goes back to an older version"), by: .both),
+      "watch.atomic", title: "Atomic watch events",
+      "A watch delivers all events of one revision together.",
+      alias: "W3",
+      kind: .client),
     entry(
-      "federation.converged",
-      "Once writes and faults have ended, clusters come to show the same, in the time that "
-        + "their strategy needs.",
-      ("F1", "all clusters show the same once writes and faults have ended"), kind: .liveness,
+      "federation.isolation", title: "Isolation between clusters",
+      "A cluster never receives an object, or the name of an object, that is not shared with it.",
+      variants: ("F9", "A cluster never receives or stores an object that is not shared with it."),
       by: .both),
     entry(
-      "federation.agreed",
-      "Once all have heard of the same exports, they make the same import of them.",
-      ("F16", "equal exports give equal imports, in whatever order they came"), by: .both),
+      "federation.placed", title: "Placement on eligible clusters",
+      "A hub creates Work objects only for member clusters that `placement` and `share` allow.",
+      variants: (
+        "F11",
+        "A hub places objects and pods only on member clusters that the placement and sharing "
+          + "policies allow."
+      ),
+      by: .run),
     entry(
-      "federation.kept", "A hub takes no object off a cluster before another is to have it.",
-      ("F13", "nothing is taken off a cluster before another can have it"), by: .both),
+      "federation.fenced", title: "Fencing",
+      "With `fenceAfter`, a member cluster never keeps running a workload after another cluster "
+        + "has taken it over.",
+      variants: (
+        "F12",
+        "With fencing enabled, a member cluster stops its workloads when it loses contact with the "
+          + "hub. It resumes only after fresh contact, and without the workloads that the hub has "
+          + "removed from it."
+      ),
+      by: .both),
     entry(
-      "federation.copied", "Copies are written by the federation alone, but for `byHand`.",
-      ("F10", "copies hold what the owner wrote and nothing else"), by: .both),
+      "federation.ordered", title: "Copies never go backward",
+      "A cluster's copy of an object never reverts to an older version, and never reappears after "
+        + "its deletion.",
+      variants: (
+        "F2",
+        "Once a cluster has applied the deletion of an object, no earlier version of that object "
+          + "reappears there."
+      ),
+      (
+        "F4",
+        "A cluster's copy of an object never reverts to an older version, and disappears only if "
+          + "the object was deleted or moved."
+      ),
+      by: .both),
     entry(
-      "federation.deleted", "With `foreground`, deletions end once all clusters are back.",
-      ("F14", "a deletion ends, and not before the copies are gone"), by: .both),
+      "federation.converged", title: "Convergence",
+      "After writes and faults have ended, every cluster has the latest version of the objects "
+        + "that it should have, within the time that the replication strategy needs.",
+      variants: (
+        "F1",
+        "After writes and faults have ended, every cluster has the latest version of the objects "
+          + "that it should have, and no others."
+      ),
+      kind: .liveness, by: .both),
     entry(
-      "federation.withinRate",
-      "No cluster calls another more often than `controllers.calls` allows.",
-      ("F20", "nobody exceeds their rate limit over any span of time"), by: .both),
+      "federation.agreed", title: "Consistent service imports",
+      "Clusters that have received the same ServiceExports derive the same ServiceImport from "
+        + "them.",
+      variants: (
+        "F16",
+        "Clusters that have received the same ServiceExports derive the same ServiceImport, "
+          + "regardless of the order of arrival."
+      ),
+      by: .both),
     entry(
-      "federation.withdrawn",
-      "With `withdraw`, lookups leave out the clusters that are gone, and no others.",
-      ("F6", "clients are not sent for long to a cluster that is gone"),
-      ("F7", "clients are sent to every cluster that serves, once faults have ended"), by: .both),
+      "federation.kept", title: "Safe moves between clusters",
+      "A hub removes an object from a member cluster only after it has assigned the object to "
+        + "another one.",
+      variants: (
+        "F13",
+        "When a hub moves an object, it removes the object from a member cluster only after "
+          + "another one has a copy."
+      ),
+      by: .both),
     entry(
-      "federation.reflected",
-      "A cluster's copies have all that its cursor says, after a crash too.",
-      ("F21", "a mirror has all that its cursor says, after a crash too"),
-      ("K3", "a controller has seen all that its caches claim to know"), by: .both),
+      "federation.copied", title: "Only the federation writes copies",
+      "Only the federation's controllers write a cluster's copies of remote objects, except for "
+        + "the scenario's manual edits.",
+      variants: (
+        "F10", "Every value in a copy of an object was written by the cluster that owns the object."
+      ),
+      by: .both),
     entry(
-      "federation.admitted", "What a cluster can say of the age of its copies is never too little.",
-      ("F8", "what a mirror says of its staleness is never too little"), by: .both),
+      "federation.deleted", title: "Foreground deletion",
+      "With `foreground` deletion, every deletion completes once all clusters are reachable again.",
+      variants: (
+        "F14",
+        "With foreground deletion, an object is removed only after all its copies are gone, and "
+          + "every deletion eventually completes."
+      ),
+      by: .both),
     entry(
-      "federation.spared", "A deletion takes no copy of another object, nor one that is to stay.",
-      ("F15", "a deletion takes no more than what belongs to the object"), by: .both),
+      "federation.withinRate", title: "Rate limits",
+      "Requests from one cluster to another never exceed the rate limit in `controllers.calls`.",
+      variants: (
+        "F20",
+        "Requests from one cluster to another never exceed the rate limit, in any time window."
+      ),
+      by: .both),
     entry(
-      "federation.merged", "Updates merge to the same in any order, and however often.",
-      ("F18", "versions merge to the same, in any order and however often"), by: .run),
+      "federation.withdrawn", title: "Service lookups follow cluster health",
+      "With `withdraw`, service lookups omit the clusters that are down, and no others.",
+      variants: (
+        "F6",
+        "Service lookups stop returning a cluster soon after it goes down or deletes the service."
+      ),
+      (
+        "F7",
+        "After faults have ended, service lookups return every cluster that provides the service."
+      ),
+      by: .both),
     entry(
-      "F3", "an acknowledged update lives on in the final version, or its writer hears of it",
+      "federation.reflected", title: "Accurate replication cursors",
+      "A cluster's copies include every change up to the source revision that it has recorded as "
+        + "replicated (its cursor), even after a crash.",
+      alias: "F21",
+      variants: (
+        "K3",
+        "A controller's cache includes every change up to the revision that the cache reports. "
+          + "Violations are reported as F21 or federation.reflected."
+      ),
+      by: .both),
+    entry(
+      "federation.admitted", title: "Staleness is never under-reported",
+      "A cluster's copies are never staler than the cluster reports them to be.",
+      alias: "F8",
+      by: .both),
+    entry(
+      "federation.spared", title: "Deletions remove nothing else",
+      "A cluster never deletes its copy of an object that still exists and is placed there, or a "
+        + "copy that the `orphan` policy should keep.",
+      variants: (
+        "F15",
+        "A hub never deletes an object unless a client asked it to, and a cluster never deletes a "
+          + "copy that the orphan policy should keep."
+      ),
+      by: .both),
+    entry(
+      "federation.merged", title: "Order-independent merges",
+      "Merging concurrent updates gives the same result in any order, and merging an update again "
+        + "changes nothing.",
+      alias: "F18",
+      by: .run),
+    entry(
+      "F3", title: "No silently lost updates",
+      "An acknowledged update is included in the object's final version, or its writer is notified "
+        + "of the conflict. Runs count the exceptions in a metric instead of failing.",
       by: .counted),
     entry(
-      "federation.reported",
-      "The status of an object speaks of its newest version, and never of one to come.",
-      ("K1", "a status speaks of the newest version, and never of one to come"), by: .both),
+      "federation.reported", title: "Accurate object status",
+      "An object's status on the hub never refers to a future version, and eventually refers to "
+        + "the latest one.",
+      variants: (
+        "K1",
+        "An object's status on the hub refers only to a version that exists and that its member "
+          + "clusters have applied, and eventually refers to the latest one."
+      ),
+      by: .both),
     entry(
-      "federation.complete", "At rest, each object is in as many clusters as it should be.",
-      ("K2", "each object has as many copies as it should, and no two in one place"), by: .both),
+      "federation.complete", title: "Complete placement",
+      "After writes and faults have ended, each object is placed on as many member clusters as its "
+        + "placement policy requires.",
+      variants: (
+        "K2",
+        "After writes and faults have ended, each object is placed on the required number of "
+          + "member clusters, its pods add up to its replica count, and drained clusters are empty "
+          + "if others can take over."
+      ),
+      by: .both),
     entry(
-      "federation.settled", "A hub writes nothing more once all is as it should be.",
-      ("K4", "a controller comes to rest when all is as it should be"), by: .both),
-    entry("K5", "a rollout changes no more clusters at a time than a wave has, and lets each soak"),
-    entry("K6", "a hub gives up the members that are silent, and no others"),
-    entry("K7", "no two calls of a cluster have the same number, across restarts"),
-    entry("L8", "under light loss, changes reach their copies soon", kind: .liveness),
+      "federation.settled", title: "An idle hub stops writing",
+      "A hub stops writing once the actual state matches the desired state.",
+      alias: "K4",
+      by: .both),
     entry(
-      "network.accounted", "All that links between regions carry was sent for a known reason.",
-      ("F19", "what is sent between regions for each reason adds up to what links carry"),
+      "K5", title: "Rollout waves",
+      "A rollout updates no more member clusters at a time than its wave size, and waits for the "
+        + "soak time between waves."
+    ),
+    entry(
+      "K6", title: "Eviction of unreachable clusters",
+      "A hub evicts a member cluster that stays unreachable, never evicts a healthy one, and "
+        + "places no new objects on an evicted one."
+    ),
+    entry(
+      "K7", title: "Unique request IDs between clusters",
+      "A cluster never uses the same ID for two different requests to another cluster, even after "
+        + "a restart."
+    ),
+    entry(
+      "L8", title: "Timely replication under light loss",
+      "When the only fault is an occasional lost message, lost messages are resent on time and "
+        + "every change is replicated within a bounded delay.",
+      kind: .liveness),
+    entry(
+      "network.accounted", title: "Traffic accounting",
+      "The cross-region traffic counted by purpose adds up to the total traffic on cross-region "
+        + "links.",
+      alias: "F19",
       by: .run),
-    entry("F17", "every lookup of a name ends, loops included", by: .reading),
     entry(
-      "watch.complete", "A watch leaves no change of its range out, not over reconnecting either.",
-      ("W4", "a watcher misses no event"), kind: .client),
+      "F17", title: "Name lookups terminate",
+      "Every lookup of a service name terminates. A scenario whose names form a loop is rejected.",
+      by: .reading),
     entry(
-      "watch.resumable", "A watch from a revision that is not compacted is not refused as such.",
-      ("W5", "a watch resumes from any revision that is not compacted, and from no other"),
+      "watch.complete", title: "No missed watch events",
+      "A watch delivers every event in its key range, even across reconnects.",
+      variants: ("W4", "A watch delivers every event in its key range, without gaps."),
       kind: .client),
     entry(
-      "watch.bookmark", "A progress notice comes after every change up to its revision.",
-      ("W6", "a progress notice comes when all up to its revision was delivered"), kind: .client),
-    entry(
-      "watch.filtered", "A watch tells no change outside its range.",
-      ("W7", "a watcher sees the keys and kinds of events it asked for, and no others"),
+      "watch.resumable", title: "Resumable watches",
+      "A watch is never rejected as compacted if its start revision is still available.",
+      variants: (
+        "W5",
+        "A watch is canceled as compacted only if the next revision that it needs has been "
+          + "compacted. The revision that it is told to resume from skips no available history."
+      ),
       kind: .client),
     entry(
-      "watch.content", "An event brings what was written, and says whether the key is new.",
-      ("watch.previous", "An event brings what the key held before, if it brings anything."),
-      ("W8", "events carry the right previous value and creation"), kind: .client),
+      "watch.bookmark", title: "Accurate progress notifications",
+      "A watch sends a progress notification only after all events up to that revision.",
+      alias: "W6",
+      kind: .client),
     entry(
-      "watch.not-from-the-future", "A watch tells nothing that no member has applied.",
-      ("W9", "no event or notice comes from a revision that does not exist yet"), kind: .client),
+      "watch.filtered", title: "Watch filters",
+      "A watch delivers no events outside its key range.",
+      variants: (
+        "W7", "A watch delivers only events that match its key range and event type filters."
+      ),
+      kind: .client),
     entry(
-      "client.session",
-      "Clients with a session read nothing older than they have seen, unless they accept it.",
-      ("F5", "clients with a session see nothing older than they have seen"), by: .run),
+      "watch.content", title: "Correct watch event contents",
+      "A watch event contains the value that was written, and shows correctly whether the key was "
+        + "created.",
+      variants: (
+        "watch.previous",
+        "If a watch event includes a previous value, it is the value that the key had before the "
+          + "event."
+      ),
+      (
+        "W8",
+        "A watch event matches a write that really happened, including its value, revisions and "
+          + "previous value."
+      ),
+      kind: .client),
     entry(
-      "client.linearizable-read",
-      "A linearizable read in one cluster lacks no write acknowledged before it began.",
-      ("Q1", "a read is served from a state as new as any commit known when it was called")),
-  ].flatMap(\.self)
+      "watch.not-from-the-future", title: "No watch events from the future",
+      "A watch never delivers an event or a progress notification for a revision that no member "
+        + "has applied.",
+      variants: (
+        "W9",
+        "A watch never delivers an event or a progress notification for a revision that does not "
+          + "exist yet."
+      ),
+      kind: .client),
+    entry(
+      "client.session", title: "Session consistency",
+      "A client with a session never reads data older than it has already seen, unless it is "
+        + "configured to accept such reads.",
+      variants: ("F5", "A client with a session never reads data older than it has already seen."),
+      by: .run),
+    entry(
+      "client.linearizable-read", title: "Linearizable reads",
+      "Within one cluster, a linearizable read reflects every write that was acknowledged before "
+        + "the read began.",
+      variants: (
+        "Q1",
+        "A linearizable read is served from a state that includes every entry committed before the "
+          + "read began."
+      )),
+  ]
 }

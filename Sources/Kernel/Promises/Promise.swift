@@ -13,7 +13,9 @@ public struct Promise: Sendable {
   }
 
   public let name: String
-  /// The promise in one line. A run may watch less than a trial, so each name has its own.
+  /// A short noun phrase, shared by all names of the invariant.
+  public let title: String
+  /// The exact condition. A run may check less than a trial, so each name has its own statement.
   public let meaning: String
   public let kind: Kind
   public let watcher: Watcher
@@ -21,13 +23,15 @@ public struct Promise: Sendable {
   /// The promise called `name`; nil if there is none.
   public static func named(_ name: String) -> Promise? { all.first { $0.name == name } }
 
-  /// One promise under all its names.
+  /// Returns one invariant under all its names. `alias` has the same statement as `name`; each of
+  /// `variants` has its own.
   static func entry(
-    _ name: String, _ meaning: String, _ aliases: (name: String, meaning: String)...,
-    kind: Kind = .safety, by watcher: Watcher = .check
+    _ name: String, title: String, _ meaning: String, alias: String? = nil,
+    variants: (name: String, meaning: String)..., kind: Kind = .safety,
+    by watcher: Watcher = .check
   ) -> [Promise] {
-    ([(name, meaning)] + aliases).map {
-      Promise(name: $0.name, meaning: $0.meaning, kind: kind, watcher: watcher)
-    }
+    var names: [(name: String, meaning: String)] = [(name, meaning)] + variants
+    if let alias { names.insert((alias, meaning), at: 1) }
+    return names.map { Promise(name: $0, title: title, meaning: $1, kind: kind, watcher: watcher) }
   }
 }
