@@ -30,11 +30,11 @@ final class CheckCommandTests: XCTestCase {
 
       let again = Stage()
       XCTAssertEqual(again.run("replay", path), .violation, again.printed)
-      XCTAssertTrue(again.printed.contains("The same run as then, to the bit"), again.printed)
+      XCTAssertTrue(again.printed.contains("The failure reproduced exactly."), again.printed)
 
       let told = Stage()
       XCTAssertEqual(told.run("explain", path, "--limit", "5"), .done)
-      XCTAssertTrue(told.printed.hasPrefix("D1  after each step a node knows"), told.printed)
+      XCTAssertTrue(told.printed.hasPrefix("D1  State matches the reference model"), told.printed)
 
       // Without the bug the same trial passes.
       let text = try String(contentsOfFile: path, encoding: .utf8)
@@ -43,7 +43,7 @@ final class CheckCommandTests: XCTestCase {
       try mended.write(toFile: path, atomically: true, encoding: .utf8)
       let passing = Stage()
       XCTAssertEqual(passing.run("replay", path), .done, passing.printed)
-      XCTAssertTrue(passing.printed.hasPrefix("It passes now."), passing.printed)
+      XCTAssertTrue(passing.printed.hasPrefix("The trial now passes."), passing.printed)
     }
   }
 
@@ -54,7 +54,7 @@ final class CheckCommandTests: XCTestCase {
         "check", "--mutants", "--mutant", "ignoreEarlierVote", "--mutant", "noMessageLoss",
         "--runs", "4", "--campaigns", "1", "--shrink", "0"),
       .done, stage.printed)
-    XCTAssertTrue(stage.printed.hasSuffix("2 of 2 mutations found\n"), stage.printed)
+    XCTAssertTrue(stage.printed.hasSuffix("2 of 2 mutants found\n"), stage.printed)
   }
 
   func testMistakes() throws {
@@ -64,8 +64,8 @@ final class CheckCommandTests: XCTestCase {
       let table: [(words: [String], code: ExitCode, says: String, line: UInt)] = [
         (["check", "--mutant", "ignorEarlier"], .usage, "did you mean ignoreEarlierVote", #line),
         (["check", "--runs", "0"], .usage, "from 1 to 10000000", #line),
-        (["check", "--mutants", "--seed", "1"], .usage, "do not go with it", #line),
-        (["replay", path], .badInput, "is no failing trial", #line),
+        (["check", "--mutants", "--seed", "1"], .usage, "cannot be combined with", #line),
+        (["replay", path], .badInput, "is not a saved trial", #line),
         (["replay", folder + "/none.json"], .noInput, "none.json", #line),
         (["explain", path, "--around", "soon"], .usage, "It must be a time", #line),
       ]

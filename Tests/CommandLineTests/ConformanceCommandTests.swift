@@ -58,7 +58,7 @@ final class ConformanceCommandTests: XCTestCase {
       XCTAssertEqual(stage.run("conformance", folder), .done, stage.printed)
       XCTAssertTrue(stage.printed.hasSuffix("3 passed, 0 failed\n"), stage.printed)
       XCTAssertEqual(stage.complained.split(separator: "\n").count, 2, stage.complained)
-      XCTAssertTrue(stage.complained.contains("requirements.txt' has no line '----'"))
+      XCTAssertTrue(stage.complained.contains("requirements.txt', which has no '----' line"))
       // A script that is torn is not passed over where scripts are expected, nor if it is named.
       try write("add-nodes 1\n", to: folder + "/" + scripts[0])
       XCTAssertEqual(Stage().run("conformance", folder), .badInput)

@@ -109,11 +109,11 @@ final class ScriptWriterTests: XCTestCase {
     let (node, writer) = try lone()
     let table: [(line: UInt, named: String, step: (inout ScriptWriter) throws -> Void)] = [
       (
-        #line, "stands at",
+        #line, "node 1 is at",
         { try $0.check(0, status: node.status, lastIndex: 5, electionTimeout: 3) }
       ),
       (
-        #line, "another Ready",
+        #line, "a different Ready",
         {
           var ready = Ready()
           ready.hardState = HardState(term: 7, vote: 1, commit: 0)
@@ -121,11 +121,11 @@ final class ScriptWriterTests: XCTestCase {
         }
       ),
       (
-        #line, "not under way: 2->1 MsgHeartbeat",
+        #line, "not in flight: 2->1 MsgHeartbeat",
         { try $0.receive(Message(.heartbeat, to: 1, from: 2, term: 1)) }
       ),
-      (#line, "not under way", { try $0.lose(Message(.heartbeat, to: 1, from: 2, term: 1)) }),
-      (#line, "another log", { _ = try $0.finish(logs: [[Entry(term: 1, index: 1)]]) }),
+      (#line, "not in flight", { try $0.lose(Message(.heartbeat, to: 1, from: 2, term: 1)) }),
+      (#line, "a different log", { _ = try $0.finish(logs: [[Entry(term: 1, index: 1)]]) }),
       (
         #line, "no configuration change",
         { try $0.apply(ConfChange([ConfChangeSingle(.addNode, 2)]), at: 0) }

@@ -26,21 +26,23 @@ final class FirstLineTests: XCTestCase {
   func testAnswersThatCannotBeAreSaidInASentence() throws {
     XCTAssertEqual(
       try line([put(7, 0...1), get(nil, 2...3)]),
-      "client 2 reads nothing from k1, although 7 had been written there")
+      "client 2 read no value from k1, although a write of 7 had completed before the read began")
     XCTAssertEqual(
       try line([put(7, 0...1), put(8, 2...3), get(7, 4...5)]),
-      "client 2 reads 7 from k1, although 8 had been written there")
+      "client 2 read 7 from k1, although a write of 8 had completed before the read began")
     XCTAssertEqual(
-      try line([put(7, 0...1), get(9, 2...3)]), "client 2 reads 9 from k1, which nobody wrote there"
+      try line([put(7, 0...1), get(9, 2...3)]),
+      "client 2 read 9 from k1, but no client wrote that value"
     )
     XCTAssertEqual(
-      try line([get(7, 0...1), put(7, 2...3)]), "client 2 reads 7 from k1, which cannot be")
+      try line([get(7, 0...1), put(7, 2...3)]),
+      "client 2 read 7 from k1, which no valid order of the operations explains")
     let swap = Call(
       client: 3, .compareAndSwap(key: 1, expected: 5, value: 6), calledAt: 2,
       .returned(.swapped(true), at: 3))
     XCTAssertEqual(
       try line([put(7, 0...1), swap]),
-      "client 3 asks cas k1 5 to 6 and hears swapped, which cannot be")
+      "client 3 got 'swapped' for 'cas k1 5 to 6', which no valid order of the operations explains")
   }
 
   /// Sends what outlives a run: no message is as it was.
@@ -75,7 +77,7 @@ final class FirstLineTests: XCTestCase {
         $0.checks = .deterministic
       }
     ) {
-      XCTAssertTrue("\($0)".contains("two ways: hello from n"), "\($0)")
+      XCTAssertTrue("\($0)".contains("in the content of hello from n"), "\($0)")
     }
   }
 
@@ -88,6 +90,6 @@ final class FirstLineTests: XCTestCase {
     refused.ending = .refused(at: .zero)
     XCTAssertEqual(
       Judge.sentence(try XCTUnwrap(violation), history, records: [refused]),
-      "client 2 reads 9 from k1, although put k1 9 of client 0 was refused")
+      "client 2 read 9 from k1, although 'put k1 9' from client 0 was rejected")
   }
 }

@@ -8,11 +8,11 @@ final class FixtureTests: XCTestCase {
   func testAFixtureNamesNoSeedAndASeedRunsNoFixture() throws {
     var campaign = QuirkyCampaign(Quirky.lies)
     campaign.keepFixtures(during: self)
-    assertSays(try campaign.failure(), "again   FEDSIM_SEED=")
-    assertSays(try campaign.failure(), "again   swift test")
+    assertSays(try campaign.failure(), "rerun     FEDSIM_SEED=")
+    assertSays(try campaign.failure(), "rerun     swift test")
     campaign.environment = ["FEDSIM_SEED": "7"]
     campaign.configuration.source = EditedSource { $0.seed += 1 }
-    assertSays(try campaign.failure(), "again   FEDSIM_SEED=7 ")
+    assertSays(try campaign.failure(), "rerun     FEDSIM_SEED=7 ")
   }
 
   func testFixturesAreForTheSizesThatTheyName() throws {

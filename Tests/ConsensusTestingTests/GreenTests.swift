@@ -30,13 +30,13 @@ final class GreenTests: XCTestCase {
 
   func testWhoeverTestsNothingFails() {
     XCTAssertThrowsError(try attempt()) {
-      XCTAssertTrue("\($0)".contains("none had an effect"), "\($0)")
+      XCTAssertTrue("\($0)".contains("operations had an effect"), "\($0)")
     }
     XCTAssertThrowsError(try attempt(runs: 0)) {
-      XCTAssertTrue("\($0)".hasSuffix("there was no run"), "\($0)")
+      XCTAssertTrue("\($0)".hasSuffix("no trials were run"), "\($0)")
     }
     XCTAssertThrowsError(try attempt { $0.clients = 0...0 }) {
-      XCTAssertTrue("\($0)".hasSuffix("no client called"), "\($0)")
+      XCTAssertTrue("\($0)".hasSuffix("no client sent a request"), "\($0)")
     }
     // Who asks for elections alone needs no client.
     XCTAssertNoThrow(try attempt { ($0.checks, $0.clients) = (.elections, 0...0) })
@@ -48,7 +48,7 @@ final class GreenTests: XCTestCase {
       ("members is 0...3", { $0.members = 0...3 }), ("members is 70", { $0.members = 70...70 }),
       ("spares is -1", { $0.spares = -1 }), ("clients is 500", { $0.clients = 500...500 }),
       ("load.operations is -1", { $0.load.operations = -1 }),
-      ("load.keys is 0", { $0.load.keys = 0 }), ("a weight", { $0.load.getWeight = -5 }),
+      ("load.keys is 0", { $0.load.keys = 0 }), ("each weight", { $0.load.getWeight = -5 }),
       ("timescale is 0 ns", { $0.timescale = .zero }),
       ("duration is -1 s", { $0.duration = .seconds(-1) }),
       ("maximumFaults is -1", { $0.maximumFaults = -1 }),
@@ -80,10 +80,10 @@ final class GreenTests: XCTestCase {
       operations: 5, getWeight: 0, putWeight: 0, swapWeight: 0)
     campaign.configuration.load.customWeight = 1
     campaign.configuration.load.hasSessions = true
-    assertSays(try campaign.failure(UntestedSubject.self), "none had an effect")
+    assertSays(try campaign.failure(UntestedSubject.self), "operations had an effect")
     campaign.quirk = { calls, _, _ in .custom(Int64(calls)) }
     campaign.configuration.load.hasSessions = false
-    assertSays(try campaign.run(), "own operations, which no model judged")
+    assertSays(try campaign.run(), "custom operations (no model checked them)")
     for (amount, budget, isJudged) in [
       (1 as Int64?, 9_999, true), (nil, 9_999, false), (1, 1, false),
     ] {

@@ -36,7 +36,7 @@ final class InquiryTests: XCTestCase {
         abort()
       }.failure()
       assertSays(example, "\"last words\"")
-      assertSays(example.finding.message, "a call of abort")
+      assertSays(example.finding.message, "a call to abort")
       XCTAssertEqual(example.remarks, ["5 of 5 runs trapped"])
     }
 
@@ -65,7 +65,7 @@ final class InquiryTests: XCTestCase {
       campaign.keepFixtures(during: self)
       campaign.configuration.shrinkTimeLimit = .seconds(1)
       let example = try campaign.failure()
-      assertSays(example.remarks, "does a trap hold a lock?")
+      assertSays(example.remarks, "a trapped thread may still hold a lock")
       XCTAssertEqual(try FixtureStore.read(XCTUnwrap(example.fixture)).trial, example.trial)
     }
   #endif

@@ -67,8 +67,8 @@ final class PartsTests: XCTestCase {
     XCTAssertTrue(folded.allSatisfy { $0.count <= 80 })
     XCTAssertEqual(
       folded.joined(separator: " ").split(separator: " "), words.split(separator: " "))
-    let deep = Fold.lines(words.replacing("trial   ", with: "        "), most: 5)
-    XCTAssertTrue(deep.allSatisfy { $0.hasPrefix("        word") }, "\(deep)")
+    let deep = Fold.lines(words.replacing("trial   ", with: "          "), most: 5)
+    XCTAssertTrue(deep.allSatisfy { $0.hasPrefix("          word") }, "\(deep)")
     let long = Fold.lines("x " + String(repeating: "y", count: 400), most: 2)
     XCTAssertEqual(long.count, 2)
     XCTAssertTrue(long[1].hasSuffix(" ...") && long.allSatisfy { $0.count <= 80 })
@@ -102,10 +102,10 @@ final class PartsTests: XCTestCase {
     let fixture = FailureFile(test: "M.testX", signature: "safety/R1/election", trial: trial)
     XCTAssertEqual(try FailureFile(json: fixture.json), fixture)
     for (text, part) in [
-      ("{}", "schema is missing"), ("[", "not a fixture"),
+      ("{}", "schema is missing"), ("[", "cannot read the fixture"),
       (
         fixture.json.replacing("fedsim.failure/1", with: "fedsim.failure/9"),
-        "schema fedsim.failure/9"
+        "schema is fedsim.failure/9"
       ),
       (fixture.json.replacing("\"nodes\" :", with: "\"knots\" :"), "nodes is missing"),
     ] {

@@ -1,12 +1,12 @@
 import ConsensusTesting
 
-/// A worked example of what not to do: the first node is the primary, writes to its own disk,
-/// answers, and tells its backups later. A backup that hears nothing for a while takes over.
+/// A deliberately incorrect protocol: the primary responds to a write before any backup has it.
+/// A backup takes over when heartbeats time out.
 struct PrimaryBackup: SimulatedNode {
   struct Options: Sendable {}
 
   enum Payload: SimPayload {
-    /// The primary of a view lives.
+    /// Sent periodically by the primary of a view.
     case heartbeat(view: UInt64)
     case copy(view: UInt64, key: Int, value: Int64)
 
@@ -37,7 +37,7 @@ struct PrimaryBackup: SimulatedNode {
 
   private var primary: NodeID { NodeID(Int(view % count)) }
 
-  /// A view is what a term is to Raft: two primaries of one view would be a bug of its own.
+  /// Reports the view as a term, so that two primaries in one view are a violation.
   var probe: ConsensusProbe? {
     ConsensusProbe(term: view, role: primary == id ? .leader : .follower)
   }
@@ -81,7 +81,7 @@ struct PrimaryBackup: SimulatedNode {
     case .get(let key): io.reply(.value(values[key]), to: request.id)
     case .put(let key, let value):
       store(key, value, &io)
-      // The mistake: it answers as soon as its own disk has the value.
+      // The bug: the response waits only for the local disk.
       waiting.append((io.sync("data"), request))
       tell(.copy(view: view, key: key, value: value), &io)
     default: io.reply(.unsupported, to: request.id)
@@ -102,7 +102,7 @@ struct PrimaryBackup: SimulatedNode {
     return true
   }
 
-  /// Nobody has been heard of for a while: the next in line is primary.
+  /// Moves to the next view after a heartbeat timeout.
   private mutating func takeOver(_ io: inout NodeIO<Payload>) {
     if primary != id { view += 1 }
     if primary == id { tell(.heartbeat(view: view), &io) }

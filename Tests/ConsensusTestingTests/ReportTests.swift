@@ -22,7 +22,7 @@ final class ReportTests: XCTestCase {
     XCTAssertLessThanOrEqual(trial.nodes, 5, "\(example)")
     let lines = example.description.split(separator: "\n", omittingEmptySubsequences: false)
     XCTAssertLessThan(lines.count, 60, "\(example)")
-    for line in lines where !line.hasPrefix("kept") && !line.hasPrefix("again") {
+    for line in lines where !line.hasPrefix("saved") && !line.hasPrefix("rerun") {
       XCTAssertLessThanOrEqual(line.count, 80, String(line))
     }
     XCTAssertTrue(lines.contains { $0.hasPrefix("  time, s") }, "\(example)")
@@ -64,7 +64,7 @@ final class ReportTests: XCTestCase {
         "  0.110   o-vote----------->|",
         "  0.120   |<----------grant-o",
         "  0.120   L2                |",
-        "  not drawn, for they take no part: 1 of 3 nodes",
+        "  1 of 3 nodes omitted (not involved)",
       ])
   }
 
@@ -90,6 +90,6 @@ final class ReportTests: XCTestCase {
     var campaign = QuirkyCampaign()
     campaign.configuration.load.timeout = .microseconds(100)
     campaign.configuration.recoveryLimit = .milliseconds(300)
-    assertSays(try campaign.failure(), "is its timeout of 100 us too short?")
+    assertSays(try campaign.failure(), "Its timeout of 100 us may be too short")
   }
 }

@@ -99,7 +99,7 @@ final class SimulateTests: XCTestCase {
       let example = try self.example(.init(countsRuns: true)) { $0.faultKinds = [] }
       XCTAssertEqual(example.finding.kind, .nondeterminism)
       XCTAssertTrue(
-        example.finding.message.hasPrefix("the same trial went two ways"), "\(example)")
+        example.finding.message.hasPrefix("two runs of the same trial diverged"), "\(example)")
     }
   }
 

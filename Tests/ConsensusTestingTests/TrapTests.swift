@@ -74,7 +74,8 @@ final class TrapTests: XCTestCase {
       XCTAssertEqual(example.finding.nodes, [NodeID(0)])
       XCTAssertNotNil(example.shrunk)
       XCTAssertLessThanOrEqual(example.trial.clients.reduce(0) { $0 + $1.operations.count }, 8)
-      XCTAssertTrue(example.finding.message.hasPrefix("n1 trapped on a client's put"), "\(example)")
+      XCTAssertTrue(
+        example.finding.message.hasPrefix("n1 trapped on the client request put"), "\(example)")
       XCTAssertTrue(example.description.contains("FEDSIM_TRAPS=0"), "\(example)")
       // A helper is no test: the report names its file.
       XCTAssertTrue(example.description.contains("--filter TrapTests"), "\(example)")

@@ -158,7 +158,7 @@ final class ClientAndHealingTests: XCTestCase {
     var trial = Plain.trial()
     trial.eventLimit = 100
     let result = try Plain.run(trial)
-    XCTAssertEqual(result.verdict, .undecided("100 events"))
+    XCTAssertEqual(result.verdict, .undecided("reached the limit of 100 events"))
     XCTAssertEqual(result.events, 100)
   }
 

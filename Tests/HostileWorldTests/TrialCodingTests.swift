@@ -79,9 +79,9 @@ final class TrialCodingTests: XCTestCase {
     XCTAssertEqual(
       trial.faults.faults.map(\.description),
       [
-        "f1 crash n2 at 0.000000 s, back after 9 ns",
-        "f2 loss all (rate 50 ppm) when leader number 2 is elected, to the end",
-        "f3 cut leader 4 ns after f1, to the end",
+        "f1 crash n2 at 0.000000 s, restarts after 9 ns",
+        "f2 loss all (rate 50 ppm) when leader number 2 is elected, until the end",
+        "f3 cut leader 4 ns after f1, until the end",
       ])
     XCTAssertEqual(
       trial.clients[0].operations.map(\.command),
@@ -113,21 +113,24 @@ final class TrialCodingTests: XCTestCase {
       ({ $0.members = 4 }, "members is 4", #line),
       ({ $0.duration = .zero }, "durationNs is 0", #line),
       ({ $0.healing?.core = [] }, "healing.core is empty", #line),
-      ({ $0.healing?.core = [NodeID(9)] }, "healing.core has n10", #line),
+      ({ $0.healing?.core = [NodeID(9)] }, "healing.core includes n10", #line),
       ({ $0.network.oneWay = [[.zero], []] }, "has 1 entries for 2 regions", #line),
       ({ $0.clients = [ClientScript(id: 1), ClientScript(id: 1)] }, "appears twice", #line),
-      ({ $0.clients = [ClientScript(id: 0, first: NodeID(3))] }, "n4, which is no node", #line),
+      (
+        { $0.clients = [ClientScript(id: 0, first: NodeID(3))] },
+        "connects to n4, but the trial has 3 nodes", #line
+      ),
       (
         { $0.faults.faults = [Fault(id: 1, .cut, .nodes([NodeID(7)]), at: .at(.zero))] },
-        "names n8, there are 3 nodes", #line
+        "targets n8, but the trial has 3 nodes", #line
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .crash, .groups([]), at: .at(.zero))] },
-        "hits nodes, not links", #line
+        "must target nodes, not links", #line
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .cut, .all, at: .at(.zero), numbers: [.count: 1])] },
-        "takes no count", #line
+        "does not accept the parameter count", #line
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .loss, .all, at: .at(.zero), numbers: [.ratePPM: -1])] },
@@ -135,11 +138,11 @@ final class TrialCodingTests: XCTestCase {
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .crashAtStep, .all, at: .at(.zero), words: ["x"])] },
-        "before or after", #line
+        "'before' or 'after'", #line
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .cut, .all, at: .when(.after(fault: 2, .zero)))] },
-        "comes after fault 2", #line
+        "starts after fault 2", #line
       ),
     ]
     for row in rows {

@@ -41,14 +41,14 @@ final class LivenessTests: XCTestCase {
       Step.fault(Fault(id: i, .crash, .all, at: .at(.zero), numbers: [.wipe: 1]), i)
     }
     let rows: [(steps: [Step], reason: String)] = [
-      ([.healed([0, 3]), .wait(1_000_000)], "no quorum of n1 n2 n3"),
+      ([.healed([0, 3]), .wait(1_000_000)], "not a quorum of n1 n2 n3"),
       (
         [.configure(0, 4, [1, 2, 3]), .healed([0, 1]), .follower(0, 1), .wait(1_000_000)],
-        "no quorum of n2 n3 n4"
+        "not a quorum of n2 n3 n4"
       ),
       (
         [wipe(0), wipe(1), .healed([0, 1, 2]), .follower(0, 1), .wait(1_000_000)],
-        "kept its durable log: n3"
+        "kept their durable logs (n3)"
       ),
     ]
     for row in rows {

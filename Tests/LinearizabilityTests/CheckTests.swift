@@ -63,9 +63,9 @@ final class CheckTests: XCTestCase {
     let history = [read(1, nil, 0...5), backwards(1)]
     let result = checkLinearizable(history, model: RegisterModel<Int>())
     XCTAssertEqual(result.misdated, [1])
-    XCTAssertTrue("\(result)".contains("operation 1 of the history."), "\(result)")
+    XCTAssertTrue("\(result)".contains("Operation 1 returned before"), "\(result)")
     let more = checkLinearizable(history + [backwards(2)], model: RegisterModel<Int>())
-    XCTAssertTrue("\(more)".contains("and 1 more."), "\(more)")
+    XCTAssertTrue("\(more)".contains("and 1 more returned"), "\(more)")
   }
 
   func testTheClaimedOrderNeedsNoSearch() {
@@ -169,15 +169,15 @@ final class CheckTests: XCTestCase {
     XCTAssertEqual(
       result.description,
       """
-      Not linearizable: no order explains these 5 operations, of 6 in all.
-      All is well until client 1 sees: read -> 1
+      Not linearizable: no valid order exists for these 5 operations (of 6).
+      First invalid response, to client 1: read -> 1
 
-      The longest order that works:
+      Longest valid order:
          1. client 1   |---------|                write 1
          2. client 2      |-------------------... write 2 -> ?
          3. client 3                 |--|         read -> 2
-      It leaves: 2
-      None of these can come next:
+      Resulting state: 2
+      None of these operations can come next:
           ! client 1                        |---| read -> 1
             client 4          |---------------... cas 1 to 5 -> ?
       """)

@@ -61,7 +61,7 @@ final class StaleReadTests: XCTestCase {
       [read(1, "x", 2, 50...51), read(1, "x", 1, 52...53)], log: log, model: EtcdModel(),
       isMonotone: true)
     XCTAssertEqual(
-      found.map(\.description), ["client 1: get x -> 1: older than what the client had seen"])
+      found.map(\.description), ["client 1: get x -> 1: older than an earlier read by this client"])
     XCTAssertEqual(found.map(\.read), [1])
   }
 

@@ -72,7 +72,7 @@ final class KeptFailureTests: XCTestCase {
       guard case .unavailableByDesign(let reason) = result.verdict else {
         return XCTFail("\(result.verdict)")
       }
-      XCTAssertTrue(reason.contains("who left does not vote"), reason)
+      XCTAssertTrue(reason.contains("need votes from removed members"), reason)
     }
   }
 }

@@ -52,7 +52,7 @@ final class HealthTests: XCTestCase {
     XCTAssertEqual(health.perMille(.truncation), 800)
     XCTAssertEqual(
       health.shortfalls(of: [HealthFloor(.truncation, 800), HealthFloor(.leaderChange, 500)]),
-      ["leader changes in 333 of 1,000 runs, expected 500"])
+      ["leader changes in 333 of every 1,000 trials; expected at least 500"])
     XCTAssertEqual(health.unreached(of: ["a"]), ["a"])
   }
 }

@@ -18,7 +18,7 @@ public struct CalibrationText: Sendable {
     if let failover = report.failover { lines += failoverLines(failover) }
     lines += report.elections.map(electionLine)
     if !report.missing.isEmpty {
-      lines += ("not in the file: " + report.missing.joined(separator: ", ")).folded(
+      lines += ("not measured: " + report.missing.joined(separator: ", ")).folded(
         to: 79, head: "  ", indent: 4)
     }
     return lines.joined(separator: "\n") + "\n"
@@ -28,9 +28,10 @@ public struct CalibrationText: Sendable {
   public func closing(_ totals: CalibrationTotals) -> String {
     func tally(_ tally: CalibrationTotals.Tally) -> String { "\(tally.outside) of \(tally.rows)" }
     let error = totals.medianError.map { ($0 * 100).fixed(2) + "%" } ?? "-"
-    return "p50: median error \(error), \(tally(totals.latency)) rows outside the floor | "
-      + "throughput: \(tally(totals.throughput)) | failover: \(tally(totals.failover)) | "
-      + "elections: \(tally(totals.elections))\n"
+    return
+      "p50: median error \(error), \(tally(totals.latency)) rows outside tolerance | throughput: "
+      + "\(tally(totals.throughput)) | failover: \(tally(totals.failover)) | elections: "
+      + "\(tally(totals.elections))\n"
   }
 
   // MARK: - Tables
@@ -43,8 +44,8 @@ public struct CalibrationText: Sendable {
         let title =
           switch row.kind {
           case .local: "latency, ms"
-          case .direct: "straight to the leader"
-          case .watch(let source): "put \(source) to event"
+          case .direct: "sent directly to leader"
+          case .watch(let source): "watch, put at \(source)"
           }
         lines.append(
           "  " + Self.left(title, 27) + "p50                 p90                 p99")
@@ -69,13 +70,13 @@ public struct CalibrationText: Sendable {
   private func throughputLines(_ report: CalibrationReport) -> [String] {
     guard !report.throughput.isEmpty else { return [] }
     var lines = [
-      "  throughput                       ops/s                  p50, ms      machine",
+      "  throughput                       ops/s                  p50, ms          CPU",
       "  " + Self.left("", 17) + "clients     real     sim   error    real    sim     busy",
     ]
     for row in report.throughput {
       let busy = row.processorBusy.map { $0.fixed(2) } ?? "-"
       let remark =
-        row.processorBusy.map { $0 >= Floors.busy } == true ? " limit" : ""
+        row.processorBusy.map { $0 >= Floors.busy } == true ? " maxed" : ""
       let line =
         "  " + Self.left(row.client, 11) + Self.left(Self.name(row.operation), 8)
         + "\(row.clients)".paddedLeft(to: 5)
@@ -90,13 +91,13 @@ public struct CalibrationText: Sendable {
 
   private func failoverLines(_ row: CalibrationReport.Failover) -> [String] {
     let (real, sim) = (row.measured, row.simulated)
-    let verdict = row.isDistinguishable ? "told apart" : "not told apart"
+    let verdict = row.isDistinguishable ? "different" : "no difference"
     let first =
       "  failover, ms to first write: median \(Self.time(real.p50)) real, "
       + "\(Self.time(sim.p50)) sim; p90 \(Self.time(real.p90)), \(Self.time(sim.p90))"
     let second =
-      "    \(row.measuredTrials) real, \(row.simulatedTrials) simulated trials: \(verdict) at 1% "
-      + "(Kolmogorov-Smirnov, p \(row.test.probability.fixed(3)))"
+      "    \(row.measuredTrials) real, \(row.simulatedTrials) simulated: \(verdict) at the 1% "
+      + "level (KS test, p = \(row.test.probability.fixed(3)))"
     let range =
       "\((row.splitInterval.low * 100).fixed(1)) to "
       + "\((row.splitInterval.high * 100).fixed(1))%"
@@ -112,11 +113,11 @@ public struct CalibrationText: Sendable {
     let text =
       switch row.kind {
       case .quiet(let seconds):
-        "  quiet \(seconds.fixed(0)) s: \(row.measured.fixed(0)) leaders elected real, "
+        "  leaders elected in \(seconds.fixed(0)) s while idle: \(row.measured.fixed(0)) real, "
           + "\(row.simulated.fixed(2)) simulated"
       case .coldStart:
-        "  cold start: \(row.measured.fixed(0)) leaders elected real, "
-          + "\(row.simulated.fixed(2)) simulated"
+        "  leaders elected at cold start: \(row.measured.fixed(0)) real, \(row.simulated.fixed(2)) "
+          + "simulated"
       case .transfer:
         "  leader transfer: \(Self.time(row.measured)) ms real, "
           + "\(Self.time(row.simulated)) simulated"

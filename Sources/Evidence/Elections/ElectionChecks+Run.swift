@@ -27,7 +27,7 @@ extension ElectionChecks {
       // Both setups of a gain meet the same draws.
       verdicts.append(check.judge(try sample(check.setup), against: try check.other.map(sample)))
     }
-    progress("V7, V9 groups over regions")
+    progress("V7, V9 multi-region clusters")
     return try verdicts + CommitChecks.verdicts()
       + TuningChecks.verdicts(elections: elections, seed: seed)
   }

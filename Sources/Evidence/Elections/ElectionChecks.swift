@@ -6,7 +6,7 @@ public enum ElectionChecks {
   private static let figure16 =
     "Raft (Ongaro, Ousterhout 2014) Fig. 16; data: heidihoward/ocaml-raft-data, MIT"
   private static let refloated =
-    "Howard et al. 2015 (Raft Refloated); ours: candidates wait 23 to 46 ms"
+    "Howard et al. 2015 (Raft Refloated); simulated candidates wait 23 to 46 ms"
 
   private static let second: Int64 = 1_000_000_000
   private static let millisecond: Int64 = 1_000_000

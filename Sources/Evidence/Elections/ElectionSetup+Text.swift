@@ -9,17 +9,31 @@ public struct ElectionSetupError: Error, Hashable, Sendable {
 extension ElectionSetup {
   /// The words of a setup's text. Times are in ms, with up to three decimals.
   public static let words: [(usage: String, help: String)] = [
-    ("servers=<n>", "Members of the group, 1 to 64; a majority of them elects (needed)"),
-    ("live=<n>", "Members that are up (all but one, which led, if absent)"),
-    ("timeout=<a>-<b>", "Election timeouts, uniform (needed)"),
-    ("delay=<a>-<b>", "One-way delay, uniform, of requests and answers (needed)"),
-    ("reply=<a>-<b>", "One-way delay of answers, if it is another"),
-    ("heartbeat=<t>", "Crash at a uniform moment of this interval (0: at fresh timers)"),
-    ("candidate=<a>-<b>", "Timeouts of candidates, if they are others"),
-    ("timers=restart|keep", "What a new term does to the timer of a member that refuses its vote"),
-    ("step=<t>", "Timeouts are whole multiples of this (any times)"),
-    ("write=<a>-<b>", "Disk write of a new term, and of a vote; a member then does nothing else"),
-    ("logs=same|distinct", "Whether all logs are alike, or each is longer than the last"),
+    ("servers=<n>", "Number of members, 1 to 64 (required)"),
+    ("live=<n>", "Members that are up (default: all but the old leader)"),
+    ("timeout=<a>-<b>", "Range of election timeouts (required)"),
+    ("delay=<a>-<b>", "Range of one-way message delays (required)"),
+    ("reply=<a>-<b>", "Range of one-way delays of responses (default: same as delay)"),
+    (
+      "heartbeat=<t>",
+      "Heartbeat interval. The leader crashes at a random point in it; with 0, all timers start at "
+        + "the crash (default: 0)"
+    ),
+    ("candidate=<a>-<b>", "Range of election timeouts of candidates (default: same as timeout)"),
+    (
+      "timers=restart|keep",
+      "Whether a member restarts its election timer when it rejects a vote request for a newer "
+        + "term (default: restart)"
+    ),
+    ("step=<t>", "Granularity of election timeouts (default: continuous)"),
+    (
+      "write=<a>-<b>",
+      "Time for which a member blocks while it persists a new term or a vote (default: 0)"
+    ),
+    (
+      "logs=same|distinct",
+      "Whether all logs are equal or all have different lengths (default: same)"
+    ),
   ]
 
   /// Reads words of `words`, separated by spaces or commas:
@@ -28,32 +42,32 @@ extension ElectionSetup {
     var values: [String: String] = [:]
     for word in text.split(whereSeparator: { " ,".contains($0) }) {
       let parts = word.split(separator: "=", maxSplits: 1).map(String.init)
-      guard parts.count == 2 else { throw .init(reason: "'\(word)' is not name=value.") }
+      guard parts.count == 2 else { throw .init(reason: "'\(word)' must have the form key=value.") }
       guard Self.words.contains(where: { $0.usage.hasPrefix(parts[0] + "=") }) else {
-        throw .init(reason: "'\(parts[0])' is no word of a setup.")
+        throw .init(reason: "'\(parts[0])' is not a setup key.")
       }
       values[parts[0]] = parts[1]
     }
     guard let servers = values["servers"].flatMap(Int.init), 1...64 ~= servers else {
-      throw .init(reason: "It needs servers= from 1 to 64.")
+      throw .init(reason: "servers= is required and must be 1 to 64.")
     }
     let live = values["live"].map(Int.init) ?? max(servers - 1, 1)
     guard let live, 1...servers ~= live else {
-      throw .init(reason: "live= must be from 1 to servers.")
+      throw .init(reason: "live= must be between 1 and the number of servers.")
     }
     guard let timeouts = values["timeout"], let delay = values["delay"] else {
-      throw .init(reason: "It needs timeout= and delay=.")
+      throw .init(reason: "timeout= and delay= are required.")
     }
     self.init(
       servers: servers, live: live, timeouts: try Self.range(timeouts),
       request: try Self.range(delay), reply: try values["reply"].map(Self.range))
     if self.timeouts.lowerBound < 2_000_000 {
-      throw .init(reason: "Timeouts must be 2 ms at least.")
+      throw .init(reason: "Timeouts must be at least 2 ms.")
     }
     heartbeat = try values["heartbeat"].map(Self.range)?.upperBound ?? 0
     candidateTimeouts = try values["candidate"].map(Self.range)
     if let lowest = candidateTimeouts?.lowerBound, lowest < 2_000_000 {
-      throw .init(reason: "Timeouts must be 2 ms at least.")
+      throw .init(reason: "Timeouts must be at least 2 ms.")
     }
     timeoutStep = try values["step"].map(Self.range)?.upperBound ?? 0
     if timeoutStep > self.timeouts.lowerBound {
@@ -63,12 +77,12 @@ extension ElectionSetup {
     switch values["timers"] {
     case nil, "restart": break
     case "keep": keepsTimers = true
-    case let other?: throw .init(reason: "timers=\(other) is neither restart nor keep.")
+    case let other?: throw .init(reason: "timers= must be restart or keep, not '\(other)'.")
     }
     switch values["logs"] {
     case nil, "same": break
     case "distinct": hasDistinctLogs = true
-    case let other?: throw .init(reason: "logs=\(other) is neither same nor distinct.")
+    case let other?: throw .init(reason: "logs= must be same or distinct, not '\(other)'.")
     }
   }
 
@@ -94,7 +108,10 @@ extension ElectionSetup {
     let ends = text.replacing("ms", with: "").split(separator: "-").map { Double($0) }
     guard 1...2 ~= ends.count, let low = ends[0], let high = ends[ends.count - 1],
       low >= 0, high >= low, high <= 3_600_000
-    else { throw .init(reason: "'\(text)' is no range of ms from 0 to an hour, such as 150-300.") }
+    else {
+      throw .init(
+        reason: "'\(text)' is not a range of milliseconds between 0 and one hour, such as 150-300.")
+    }
     return Int64((low * 1e6).rounded())...Int64((high * 1e6).rounded())
   }
 }

@@ -12,17 +12,17 @@ extension ExplorationResult {
       case .start: words = ""
       case .campaign(let member, let fate):
         cells[4 * (member - 1)] = "C"
-        words = "n\(member) campaigns" + Self.text(fate)
+        words = "n\(member) starts an election" + Self.text(fate)
       case .propose(let member, let fate):
         cells[4 * (member - 1)] = "P"
-        words = "n\(member) takes a proposal" + Self.text(fate)
+        words = "n\(member) receives a proposal" + Self.text(fate)
       case .crash(let member, let losing):
         cells[4 * (member - 1)] = "X"
-        words = "n\(member) restarts" + (losing ? ", without what was not synced" : "")
+        words = "n\(member) restarts" + (losing ? " and loses its unsynced writes" : "")
       case .deliver(let message, let from, let to, let keepsCopy, let fate):
         Self.draw(from, to, in: &cells)
         words =
-          "n\(from) to n\(to): \(message)" + (keepsCopy ? " (a copy stays)" : "")
+          "n\(from) to n\(to): \(message)" + (keepsCopy ? " (a duplicate stays in flight)" : "")
           + Self.text(fate)
       }
       text += "\(number + 1)".paddedLeft(to: 4) + "  "
@@ -32,7 +32,7 @@ extension ExplorationResult {
   }
 
   private static func text(_ fate: ExplorationStep.Fate) -> String {
-    fate == .lives ? "" : ", and restarts before it wrote"
+    fate == .lives ? "" : "; the node restarts before writing to disk"
   }
 
   private static func draw(_ from: Int, _ to: Int, in cells: inout [Character]) {

@@ -171,8 +171,9 @@ public struct Explorer {
   }
 
   private static func describe(_ message: Message) -> String {
-    let refusal = message.reject ? " no" : ""
-    return "\(message.type) t\(message.term.rawValue) i\(message.index.rawValue)\(refusal)"
+    let refusal = message.reject ? ", rejected" : ""
+    return
+      "\(message.type) (term \(message.term.rawValue), index \(message.index.rawValue)\(refusal))"
   }
 }
 

@@ -5,7 +5,7 @@ extension World {
   /// is none. Remembers leaders and what is committed.
   mutating func violation(after seat: Int) -> String? {
     let node = seats[seat].node
-    if let fault = node.fault { return "the core stopped: \(fault)" }
+    if let fault = node.fault { return "Raft panicked: \(fault)" }
     if node.isLeader, let text = leadership(of: seat) { return text }
     return commits(of: seat) ?? logMatching(of: seat) ?? lostEntry()
   }
@@ -37,13 +37,14 @@ extension World {
   private mutating func commits(of seat: Int) -> String? {
     let log = seats[seat].node.storage.entries
     let count = Int(seats[seat].node.commit.rawValue)
-    if count > log.count { return "member \(seat + 1) committed what it does not hold" }
+    if count > log.count { return "member \(seat + 1) committed entries that are not in its log" }
     for (position, entry) in log.prefix(count).enumerated() {
       if position >= committed.count {
         committed.append(entry)
         commitTerms.append(seats[seat].node.term)
       } else if committed[position] != entry {
-        return "state machine safety: member \(seat + 1) committed another entry "
+        return
+          "state machine safety: member \(seat + 1) committed a different entry at index "
           + "\(position + 1) than was committed before"
       }
     }
@@ -57,8 +58,9 @@ extension World {
       var last = min(log.count, theirs.count)
       while last > 0, log[last - 1].term != theirs[last - 1].term { last -= 1 }
       if last > 0, log[..<last] != theirs[..<last] {
-        return "log matching: members \(seat + 1) and \(other + 1) agree on the term of entry "
-          + "\(last) but not on all up to it"
+        return
+          "log matching: members \(seat + 1) and \(other + 1) have the same term at index \(last), "
+          + "but their logs differ up to that index"
       }
     }
     return nil
@@ -67,6 +69,8 @@ extension World {
   private func lostEntry() -> String? {
     let holders = seats.count { holds(committed.count, $0.node.storage.entries) }
     if holders > seats.count / 2 { return nil }
-    return "a committed entry was lost: \(holders) of \(seats.count) members hold all of them"
+    return
+      "a committed entry was lost: only \(holders) of \(seats.count) members have all committed "
+      + "entries"
   }
 }

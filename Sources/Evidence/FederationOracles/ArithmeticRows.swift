@@ -37,7 +37,8 @@ extension FederationOracle {
     }
     let (most, least) = (seconds(periods.reduce(.zero, +)), 0.05 * Double(periods.count))
     return OracleRow(
-      name: "poll lag, \(periods.count) in series", rule: "found by the first poll at or after it",
+      name: "polling lag, \(periods.count)-stage pipeline",
+      rule: "each stage detects a change at its next poll",
       unit: "s", expected: .init(range: least...(least + most), mean: least + most / 2),
       simulated: .init(lags), source: "arithmetic")
   }
@@ -51,7 +52,8 @@ extension FederationOracle {
       ages.append(seconds(cache.lookUp(at: now) { 0 }.age))
     }
     return OracleRow(
-      name: "age of a cached answer, TTL 5 s", rule: "steady lookups; fetched anew at age >= TTL",
+      name: "age of a cached lookup result, TTL 5 s",
+      rule: "lookups are continuous, and the result is refreshed when its age reaches the TTL",
       unit: "s", expected: .init(range: 0...5, mean: 2.5, p50: 2.5, p99: 4.95),
       simulated: .init(ages), source: "arithmetic")
   }
@@ -70,7 +72,8 @@ extension FederationOracle {
       return seconds(last - death)
     }
     return OracleRow(
-      name: "last use of a dead address, TTL 5 s", rule: "as above; from the change on", unit: "s",
+      name: "last use of a dead address, TTL 5 s",
+      rule: "time from the address change until the cached result expires", unit: "s",
       expected: .init(range: 0...5, mean: 2.5), simulated: .init(lags),
       source: "arithmetic")
   }
@@ -79,7 +82,8 @@ extension FederationOracle {
     var bucket = TokenBucket(.karmada)
     let calls = (0..<1_000).map { _ in seconds(bucket.reserve(at: .zero) - .zero) }
     return OracleRow(
-      name: "backlog of 1,000 objects at 40/s, burst 60", rule: "(q - b) / r for the last",
+      name: "time to process 1,000 objects at 40/s, burst 60",
+      rule: "the last object waits (objects - burst) / rate",
       unit: "s", expected: .init(range: 23.5...23.5, tolerance: 0),
       simulated: .init([calls[calls.count - 1]]), source: "arithmetic")
   }
@@ -87,8 +91,8 @@ extension FederationOracle {
   private static func drain() -> OracleRow {
     let times = (0..<1_000).map { seconds(EvictionPace.karmada.wait(of: $0)) }
     return OracleRow(
-      name: "a lost member's 1,000 objects leave",
-      rule: "three at once, and three each 2 s: 333 pauses until the last", unit: "s",
+      name: "time to evict 1,000 objects from a failed cluster",
+      rule: "three objects are evicted every 2 s, so the last waits for 333 intervals", unit: "s",
       expected: .init(range: 0...666, mean: 332.334, tolerance: 0.001), simulated: .init(times),
       source: "Karmada eviction_worker.go, --resource-eviction-rate 0.5")
   }
@@ -110,8 +114,9 @@ extension FederationOracle {
     let most = seconds(longest)
     return OracleRow(
       name: rule.resetsOnReconnect
-        ? "wait after heal with reset on reconnect" : "wait after heal, longest backoff 1,000 s",
-      rule: "next try of a key that failed throughout a cut of 3 to 7 times the longest backoff",
+        ? "retry delay after a partition, backoff reset on reconnect"
+        : "retry delay after a partition, maximum backoff 1,000 s",
+      rule: "time to the next retry after a partition that lasted 3 to 7 times the maximum backoff",
       unit: "s", expected: .init(range: 0...most, mean: expectedMean), simulated: .init(waits),
       source: "arithmetic")
   }
@@ -121,8 +126,11 @@ extension FederationOracle {
     var backoff = RetryBackoff(.karmada)
     let waits = (0..<5_000).compactMap { backoff.fail($0, at: .zero).map(seconds) }
     return OracleRow(
-      name: "5,000 works that fail together are tried again",
-      rule: "5 ms each, and 10 a second with a burst of 100 for all", unit: "s",
+      name: "retry delay of 5,000 Work objects that fail together",
+      rule:
+        "each backs off for 5 ms, under a shared limit of 10 retries per second with a burst of "
+        + "100",
+      unit: "s",
       expected: .init(range: 0.005...490, mean: 0.1 * 4_900 * 4_901 / 2 / 5_000, tolerance: 0.001),
       simulated: .init(waits), source: "Karmada ratelimiterflag.go; client-go workqueue")
   }
@@ -134,7 +142,7 @@ extension FederationOracle {
     rules.driftLooks = SystemRules.ocmLooks
     let waits = (0..<max(2_000, samples)).map { _ in seconds(rules.timeToLook(draws: &draws)) }
     return OracleRow(
-      name: "drift under OCM, until the agent looks", rule: "each look 240 to 360 s after the last",
+      name: "time until the OCM agent detects drift", rule: "the agent resyncs every 240 to 360 s",
       unit: "s", expected: .init(range: 0...360, mean: 152), simulated: .init(waits),
       source: "OCM manifestwork_controller.go, ResyncInterval")
   }
@@ -144,7 +152,7 @@ extension FederationOracle {
     var backoff = RetryBackoff(.kubefed)
     let waits = (0..<10).compactMap { _ in backoff.fail(0, at: .zero).map(seconds) }
     return OracleRow(
-      name: "KubeFed: ten waits after failures in a row",
+      name: "backoff over ten consecutive failures: KubeFed",
       rule: "5, 10, 20, 40 and six times 60 s", unit: "s",
       expected: .init(range: 5...60, mean: 43.5, tolerance: 0.001), simulated: .init(waits),
       source: "KubeFed v0.10.0 pkg/controller/util/worker.go")
@@ -154,10 +162,10 @@ extension FederationOracle {
     let service = Int(ResourceKind.endpointSlice.defaultPayloadBytes) + 5_000 * 161
     let bytes = 10 * 1_000 * (service + 100)
     return OracleRow(
-      name: "one change of a service of 5,000 backends, 11 clusters of 1,000 nodes",
+      name: "traffic for one update of a 5,000-backend service, 11 clusters of 1,000 nodes",
       rule:
-        "each node of the 10 others gets the whole object (300 + 161 a backend = 787 KiB) in one"
-        + " message of 100 bytes more",
+        "every node in the 10 other clusters receives the whole object (300 bytes plus 161 per "
+        + "backend, or 787 KiB) and 100 bytes of overhead",
       unit: "GiB", expected: .init(mean: 7.5, tolerance: 0.02),
       simulated: .init([Double(bytes) / 1_073_741_824]), source: "Cilium CFP-41953")
   }
@@ -171,8 +179,11 @@ extension FederationOracle {
       let counts = ReplicaDivision.weighted(replicas, over: candidates).counts
       let text = expected.map { "\($0)" }.joined(separator: ":")
       return OracleRow(
-        name: "Webster 3:2:1, \(replicas) replicas -> \(text)",
-        rule: "largest w / (2s + 1), ties to fewer, then name; shown: clusters that are right",
+        name: "\(replicas) replicas divided by weights 3:2:1 give \(text)",
+        rule:
+          "each replica goes to the cluster with the largest weight / (2 x replicas + 1), with "
+          + "ties broken by fewer replicas and then by name; the figure counts the clusters with "
+          + "the correct share",
         unit: "clusters", expected: .init(range: 3...3),
         simulated: .init([Double(zip(counts, expected).reduce(0) { $0 + ($1.0 == $1.1 ? 1 : 0) })]),
         source: "arithmetic: Webster's method")

@@ -17,65 +17,82 @@ extension FederationOracle {
   private static let cases: [Case] = [
     Case(
       preset: .liqoTunnel, fault: .blackHoled, name: "Liqo tunnel",
-      rule: "ping each 2 s fails unanswered after 2 s; bad at the 5th in a row; shown each 10 s",
+      rule:
+        "pings every 2 s with a 2 s timeout; unhealthy after 5 consecutive failures; status "
+        + "published every 10 s",
       range: 10...22, mean: 16, p99: 21.4, source: "Liqo, the gateway's ping flags"),
     Case(
       preset: .kubefed, fault: .blackHoled, name: "KubeFed v0.10.0, black-holed",
-      rule: "probed 10 s after the last round, fails unanswered after 3 s; one failure is bad once"
-        + " the condition has stood for 3 probes",
+      rule:
+        "probes 10 s after the previous round with a 3 s timeout; one failure marks the cluster "
+        + "unhealthy if its condition has been stable for 3 probes",
       range: 3...13, mean: 8, p99: 12.9, source: "kubefedcluster/controller.go"),
     Case(
-      preset: .kubefed, fault: .refused, name: "KubeFed v0.10.0, refused", rule: "as above",
+      preset: .kubefed, fault: .refused, name: "KubeFed v0.10.0, refused",
+      rule: "the same probes, but a refused connection fails immediately",
       range: 0...10, mean: 5, p99: 9.9, source: "kubefedcluster/controller.go"),
     Case(
       preset: .karmadaPush, fault: .refused, name: "Karmada push (probeDuration), refused",
       rule:
-        "probed 10 s after the last; bad at the first failure >= 30 s after the first of the row",
+        "probes 10 s after the previous probe; NotReady at the first failure that comes at least "
+        + "30 s after the failures began",
       range: 30...40, mean: 35, p99: 39.9, source: "Karmada cluster_condition_cache.go"),
     Case(
       preset: .karmadaPush, fault: .blackHoled, name: "Karmada push, black-holed",
-      rule: "as above; a probe fails unanswered after 32 s: 0 to 10 s, 32 s, 10 s, 32 s",
+      rule: "the same probes with a 32 s timeout: 0 to 10 s, plus 32 s, 10 s and 32 s",
       range: 74...84, mean: 79, p99: 83.9, source: "Karmada membercluster_client.go"),
     Case(
       preset: .karmadaPull, fault: .blackHoled, name: "Karmada pull (leaseReceiver)",
-      rule: "renewed each 10 s; counts from the 5 s check that saw it; bad at the first check with"
-        + " > 40 s of silence (the 9th after)",
+      rule:
+        "the lease is renewed every 10 s and checked every 5 s; NotReady at the first check more "
+        + "than 40 s after a renewal was last observed",
       range: 30...50, mean: 42, p99: 49, source: "Karmada cluster_controller.go, options.go"),
     Case(
       preset: .nodeLease, fault: .blackHoled, name: "node lease, grace 50 s",
-      rule: "renewed each 10 s; counts from arrival; bad at the first 5 s check with >= 50 s",
+      rule:
+        "the lease is renewed every 10 s and checked every 5 s; NotReady at the first check at "
+        + "least 50 s after the last renewal arrived",
       range: 40...55, mean: 47.5, p99: 54, source: "Kubernetes node_lifecycle_controller.go"),
     Case(
       preset: .ocm, fault: .blackHoled, name: "OCM (leaseSender)",
-      rule: "renewed each 60 s + U(0, 25 %); bad once the hub's clock is >= 300 s past the sending",
+      rule:
+        "the lease is renewed every 60 s plus up to 25% jitter; unavailable 300 s after the last "
+        + "renewal was sent, by the hub's clock",
       range: 225...300, mean: 266.1, source: "OCM hub/lease/controller.go"),
     Case(
       preset: .clusternet, fault: .blackHoled, name: "Clusternet (report)",
-      rule: "report each 180 s; bad 540 s after the last arrival; resync not counted",
+      rule:
+        "status is reported every 180 s; unhealthy 540 s after the last report arrived, ignoring "
+        + "the resync interval",
       range: 360...540, mean: 450, p99: 538, source: "Clusternet clusterlifecycle_controller.go"),
     Case(
-      preset: .clusternetChecked, fault: .blackHoled, name: "Clusternet, looked at each 30 s",
-      rule: "as above, at the first 30 s check with >= 540 s of silence",
+      preset: .clusternetChecked, fault: .blackHoled, name: "Clusternet, checked every 30 s",
+      rule:
+        "status is reported every 180 s and checked every 30 s; unhealthy at the first check at "
+        + "least 540 s after the last report",
       range: 360...570, mean: 465, source: "Clusternet clusterlifecycle_controller.go; 30 s assumed"
     ),
     Case(
-      preset: .consulPeering, fault: .blackHoled, name: "heartbeats as in Consul's peering",
+      preset: .consulPeering, fault: .blackHoled, name: "Consul peering heartbeats",
       rule:
-        "heartbeat each 15 s; bad 120 s after the last arrival; who dials notices sooner",
+        "heartbeats every 15 s; unhealthy 120 s after the last one arrived (the dialing side "
+        + "notices sooner)",
       range: 105...120, mean: 112.5, source: "Consul peerstream/server.go"),
     Case(
       preset: .linkerdGateway, fault: .refused, name: "Linkerd gateway, refused",
-      rule: "probe each 3 s + U(0, 10 %); bad at the 3rd failure in a row",
+      rule: "probes every 3 s plus up to 10% jitter; unhealthy after 3 consecutive failures",
       range: 6...10, mean: 7.88, source: "linkerd2 service-mirror/probe_worker.go"),
     Case(
       preset: .linkerdGateway, fault: .blackHoled, name: "Linkerd gateway, black-holed",
-      rule: "serial: a probe fails after 30 s and the next starts at once; the first starts up to"
-        + " 3 s + 10 % after the crash (the model rounds 93.3 to 93)",
+      rule:
+        "three probes time out in sequence after 30 s each; the first starts up to 3.3 s after the "
+        + "crash",
       range: 90...93.3, mean: 91.58, source: "linkerd2 service-mirror/probe_worker.go"),
     Case(
       preset: .lighthouse, fault: .blackHoled, name: "Submariner ping",
-      rule: "ping each 1 s; bad at the first that finds more than 5 lost before it, 6 to 7 s after"
-        + " the crash; published each 5 s",
+      rule:
+        "pings every 1 s; unhealthy once more than 5 are lost, 6 to 7 s after the crash; status "
+        + "published every 5 s",
       range: 6...12, mean: 9, source: "Submariner pinger.go, syncer.go"),
   ]
 
@@ -97,16 +114,19 @@ extension FederationOracle {
   /// Time from a crash until a hub moves the objects, where that follows a verdict.
   static func evictions(seed: UInt64, samples: Int) -> [OracleRow] {
     let monitor =
-      "renewed each 10 s, found by the next 5 s check; a taint at the first check "
+      "the lease is renewed every 10 s and checked every 5 s; the cluster is tainted "
     let table: [(name: String, rule: HealthRule, text: String, range: ClosedRange<Double>)] = [
       (
-        "Karmada 1.11, as its programs have it", .karmada111,
-        monitor + "> 300 s later (305 s), tolerated for 300 s: 605 s less 0 to 10 s, and 0 to 5 s",
+        "Karmada 1.11, default flags", .karmada111,
+        monitor
+          + "305 s after the last observed renewal, and the taint is tolerated for 300 s: 605 s, "
+          + "minus 0 to 10 s, plus 0 to 5 s",
         595...610
       ),
       (
-        "Karmada 1.11, as its operator installs it", .karmada111Operator,
-        monitor + "after the verdict (50 s), tolerated for 30 s", 70...85
+        "Karmada 1.11, operator defaults", .karmada111Operator,
+        monitor + "at the first check after NotReady (50 s), and the taint is tolerated for 30 s",
+        70...85
       ),
     ]
     return table.enumerated().map { index, row in
@@ -142,14 +162,16 @@ extension FederationOracle {
       }
       return OracleRow(
         name: "detect: memberlist WAN, n = \(row.n)",
-        rule: "probes each 5 s round robin, silent at the end of the interval: suspect; suspicion 6"
-          + " x max(1, log10 n) x 5 s to 6 times it, by 4 confirmations; rumours without delay;"
-          + " the table's largest is that of 20,000 draws, the bound is 5 (n - 1) + 5 + the least",
+        rule:
+          "round-robin probes every 5 s; a member that does not respond is suspected, and the "
+          + "suspicion timeout falls from 6 times its minimum to the minimum, 6 x max(1, log10 "
+          + "n) x 5 s, after 4 confirmations; gossip has no delay; the upper bound is 5 (n - 1) "
+          + "+ 5 s plus that minimum",
         unit: "s",
         expected: .init(
           range: row.range, usualMost: row.usualMost, mean: row.mean,
           p99: quantile(row.p99, of: times.count)),
-        simulated: .init(times), source: "20,000 draws of the rule; memberlist suspicion.go")
+        simulated: .init(times), source: "20,000 Monte Carlo samples; memberlist suspicion.go")
     }
   }
 }

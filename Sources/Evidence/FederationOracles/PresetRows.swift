@@ -41,40 +41,51 @@ extension FederationOracle {
     let reflector = "client-go tools/cache/reflector.go"
     let silences:
       [(preset: String, rule: String, range: ClosedRange<Double>, mean: Double, source: String)] = [
-        ("karmada-pull", "ping after 30 s, dead 15 s later", 15...45, 30, "apimachinery http.go"),
-        ("clustermesh", "ping after 15 s, dead 25 s later", 25...40, 32.5, "Cilium pkg/kvstore"),
         (
-          "consul-peering", "heartbeats each 15 s, dead 40 s after the last", 25...40, 32.5,
+          "karmada-pull", "a ping is sent after 30 s idle and times out 15 s later", 15...45, 30,
+          "apimachinery http.go"
+        ),
+        (
+          "clustermesh", "a ping is sent after 15 s idle and times out 25 s later", 25...40, 32.5,
+          "Cilium pkg/kvstore"
+        ),
+        (
+          "consul-peering", "heartbeats every 15 s, with a timeout 40 s after the last one",
+          25...40, 32.5,
           "Consul leader_peering.go"
         ),
       ]
     return [
       OracleRow(
-        name: "informers: first wait", rule: "0.8 s and up to as much again", unit: "s",
+        name: "informers: first backoff", rule: "0.8 s plus up to 100% jitter", unit: "s",
         expected: .init(range: 0.8...1.6, mean: 1.2),
         simulated: .init(trials("ocm", 600) { $0.waits(1)[0] }), source: reflector),
       OracleRow(
-        name: "informers: tenth wait", rule: "doubled to 30 s, and up to as much again", unit: "s",
+        name: "informers: tenth backoff", rule: "doubles up to 30 s, plus up to 100% jitter",
+        unit: "s",
         expected: .init(range: 30...60, mean: 45),
         simulated: .init(trials("ocm", 601) { $0.waits(10)[9] }), source: reflector),
       OracleRow(
-        name: "informers: a wait 2 min after the tenth", rule: "as the first", unit: "s",
+        name: "informers: backoff 2 min after the tenth", rule: "the backoff has been reset",
+        unit: "s",
         expected: .init(range: 0.8...1.6, mean: 1.2),
         simulated: .init(trials("ocm", 603) { $0.wait(after: 10, andRestOf: .seconds(121)) }),
         source: reflector),
       OracleRow(
-        name: "informers: a wait 1 min after the tenth", rule: "as the tenth", unit: "s",
+        name: "informers: backoff 1 min after the tenth",
+        rule: "the backoff has not been reset yet", unit: "s",
         expected: .init(range: 30...60, mean: 45),
         simulated: .init(trials("ocm", 604) { $0.wait(after: 10, andRestOf: .seconds(60)) }),
         source: reflector),
       OracleRow(
-        name: "informers: life of a watch", rule: "asked for: 5 min and up to as much again",
+        name: "informers: watch duration",
+        rule: "the client requests a timeout of 5 min plus up to 100% jitter",
         unit: "s", expected: .init(range: 300...600, mean: 450),
         simulated: .init(trials("ocm", 602) { $0.lifetime() }), source: reflector),
     ]
       + silences.enumerated().map { number, row in
         OracleRow(
-          name: "silent stream: " + row.preset, rule: row.rule, unit: "s",
+          name: "time to detect a dead watch connection: " + row.preset, rule: row.rule, unit: "s",
           expected: .init(range: row.range, mean: row.mean, tolerance: 0.05),
           simulated: .init(trials(row.preset, 610 + UInt64(number)) { $0.silence() }),
           source: row.source)
@@ -97,7 +108,7 @@ extension FederationOracle {
     return table.map { row in
       var trial = StreamTrial(plan(row.preset).watches, draws: draws(7, 650, 0))
       return OracleRow(
-        name: "eight connections refused: " + row.preset, rule: row.text, unit: "s",
+        name: "backoff over eight refused connections: " + row.preset, rule: row.text, unit: "s",
         expected: .init(
           range: row.waits[0]...row.waits[7], mean: row.waits.reduce(0, +) / 8, tolerance: 0.001),
         simulated: .init(trial.waits(8)), source: row.source)
@@ -111,7 +122,7 @@ extension FederationOracle {
     ]
     return table.map { row in
       OracleRow(
-        name: "objects that a controller works on: " + row.preset, rule: "a constant",
+        name: "concurrent workers per controller: " + row.preset, rule: "a constant in the source",
         unit: "objects", expected: .init(range: row.expected...row.expected),
         simulated: .init([Double(plan(row.preset).controllers.workers)]), source: row.source)
     }
@@ -121,8 +132,11 @@ extension FederationOracle {
   private static func limits() -> [OracleRow] {
     let kubefed = plan("kubefed").controllers
     let table: [(name: String, limit: CallLimit?, rate: Double, burst: Double, source: String)] = [
-      ("KubeFed, calls of a member", kubefed.limit, 20, 30, "KubeFed cluster_util.go"),
-      ("KubeFed, its own store", kubefed.ownWrites, 100, 200, "KubeFed controller-manager.go"),
+      ("KubeFed, to a member cluster", kubefed.limit, 20, 30, "KubeFed cluster_util.go"),
+      (
+        "KubeFed, to the hub's API server", kubefed.ownWrites, 100, 200,
+        "KubeFed controller-manager.go"
+      ),
       ("OCM, agent to hub", plan("ocm").controllers.limit, 50, 100, "OCM pkg/common/options"),
       ("Karmada, hub", plan("karmada-push").controllers.ownWrites, 40, 60, "Karmada options.go"),
       ("Consul, secondary", plan("consul-wan").watches.writes, 100, 1, "Consul config.go"),
@@ -132,8 +146,8 @@ extension FederationOracle {
       let times = (0..<1_000).map { _ in seconds(bucket.reserve(at: .zero) - .zero) }
       let rest = 1_000 - row.burst
       return OracleRow(
-        name: "1,000 calls at once: " + row.name,
-        rule: "\(Int(row.burst)) at once, then \(Int(row.rate)) a second", unit: "s",
+        name: "rate limit delay for 1,000 requests: " + row.name,
+        rule: "a burst of \(Int(row.burst)), then \(Int(row.rate)) per second", unit: "s",
         expected: .init(
           range: 0...(rest / row.rate), mean: rest * (rest + 1) / 2 / row.rate / 1_000,
           tolerance: 0.001),
@@ -155,7 +169,7 @@ extension FederationOracle {
         [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
       ),
       (
-        "Linkerd", plan("linkerd").watches.copyRetry, "5, 10 and 20 ms, then given up",
+        "Linkerd", plan("linkerd").watches.copyRetry, "5, 10 and 20 ms, then no more retries",
         [0.005, 0.01, 0.02], "linkerd2 multicluster/cmd/service-mirror/main.go"
       ),
     ]
@@ -165,7 +179,7 @@ extension FederationOracle {
       while waits.count < 10, let wait = backoff?.fail(0, at: .zero) { waits.append(seconds(wait)) }
       let sum = row.waits.reduce(0, +)
       return OracleRow(
-        name: "waits after failures: " + row.name, rule: row.text, unit: "s",
+        name: "backoff after failures: " + row.name, rule: row.text, unit: "s",
         expected: .init(
           range: row.waits[0]...row.waits[row.waits.count - 1],
           mean: sum / Double(row.waits.count), tolerance: 0.001),
@@ -188,7 +202,8 @@ extension FederationOracle {
       return seconds(looks.next - change)
     }
     return OracleRow(
-      name: "OCM: a change until its report", rule: "looked for each 10 s, and up to 90 % later",
+      name: "OCM: status reporting delay",
+      rule: "status is polled every 10 s plus up to 90% jitter",
       unit: "s", expected: .init(range: 0...19, mean: 7.48), simulated: .init(waits),
       source: "OCM manifestwork status controller")
   }
@@ -196,9 +211,9 @@ extension FederationOracle {
   /// From the silence of a member until its objects go elsewhere.
   private static func evictions(_ samples: Int) -> [OracleRow] {
     let table: [(preset: String, text: String, range: ClosedRange<Double>, mean: Double)] = [
-      ("kubefed", "found after 3 to 13 s, and 60 s more", 63...73, 68),
-      ("ocm", "as soon as it is found: 300 s after its last sign of life", 225...300, 266.1),
-      ("clusternet", "as soon as it is found: 540 s after its last report", 360...540, 450),
+      ("kubefed", "detected after 3 to 13 s, and evicted 60 s later", 63...73, 68),
+      ("ocm", "evicted on detection, 300 s after the last lease renewal", 225...300, 266.1),
+      ("clusternet", "evicted on detection, 540 s after the last status report", 360...540, 450),
     ]
     return table.enumerated().map { number, row in
       let rule = plan(row.preset).health
@@ -219,37 +234,45 @@ extension FederationOracle {
   private static func times() -> [OracleRow] {
     let karmada = plan("karmada-pull").system
     let table: [(name: String, value: SimDuration?, expected: Double, source: String)] = [
-      ("Karmada: longest eviction", karmada.evictionLasts, 600, "Karmada options.go"),
+      ("Karmada: graceful eviction timeout", karmada.evictionLasts, 600, "Karmada options.go"),
       (
-        "KubeFed: a cluster is trusted again", plan("kubefed").health.failbackAfter, 20,
+        "KubeFed: delay before a recovered cluster is used", plan("kubefed").health.failbackAfter,
+        20,
         "KubeFed defaults.go"
       ),
       (
-        "KubeFed: all is written again", plan("kubefed").controllers.retry.reconnectAfter, 23,
+        "KubeFed: delay before a recovered cluster is resynced",
+        plan("kubefed").controllers.retry.reconnectAfter, 23,
         "KubeFed defaults.go, sync/controller.go"
       ),
       (
-        "KubeFed: a call fails", plan("kubefed").controllers.callTimeout, 30,
+        "KubeFed: request timeout", plan("kubefed").controllers.callTimeout, 30,
         "KubeFed sync/dispatch/operation.go"
       ),
       (
-        "KubeFed: drift is put right", plan("kubefed").system.driftDelay, 10,
+        "KubeFed: drift correction delay", plan("kubefed").system.driftDelay, 10,
         "KubeFed util/worker.go"
       ),
       (
-        "Consul: least time between lists", plan("consul-wan").watches.listEvery, 1,
+        "Consul: minimum interval between lists", plan("consul-wan").watches.listEvery, 1,
         "Consul config.go"
       ),
-      ("Nomad: least time between lists", plan("nomad").watches.listEvery, 0.1, "Nomad leader.go"),
-      ("Linkerd: resync", plan("linkerd").watches.compareEvery, 600, "linkerd2 controller/k8s"),
-      ("Consul: names kept", plan("consul-wan").nameTTL, 0, "Consul agent/config"),
-      ("Kubernetes: names kept", plan("karmada-pull").nameTTL, 5, "CoreDNS plugin/kubernetes"),
-      ("Serf: all compared each", GossipRule.wan.exchangePeriod, 60, "memberlist config.go"),
-      ("Federation v1: names kept", plan("federation-v1").nameTTL, 180, "federation dns.go"),
+      (
+        "Nomad: minimum interval between lists", plan("nomad").watches.listEvery, 0.1,
+        "Nomad leader.go"
+      ),
+      (
+        "Linkerd: resync interval", plan("linkerd").watches.compareEvery, 600,
+        "linkerd2 controller/k8s"
+      ),
+      ("Consul: DNS TTL", plan("consul-wan").nameTTL, 0, "Consul agent/config"),
+      ("Kubernetes: DNS TTL", plan("karmada-pull").nameTTL, 5, "CoreDNS plugin/kubernetes"),
+      ("Serf: full state sync interval", GossipRule.wan.exchangePeriod, 60, "memberlist config.go"),
+      ("Federation v1: DNS TTL", plan("federation-v1").nameTTL, 180, "federation dns.go"),
     ]
     return table.map { row in
       OracleRow(
-        name: row.name, rule: "a constant", unit: "s",
+        name: row.name, rule: "a constant in the source", unit: "s",
         expected: .init(range: row.expected...row.expected),
         simulated: .init([seconds(row.value)]), source: row.source)
     }

@@ -19,19 +19,19 @@ extension FederationOracle {
         sends.append(Double(result.sends))
       }
       let rule =
-        "4 random peers each 500 ms at random phases, 4 x ceil(log10(n+1)) sends by each holder,"
-        + " one way 50 ms"
-      let source = "20,000 draws of the rule; memberlist util.go, state.go"
+        "each member sends to 4 random peers every 500 ms, up to 4 x ceil(log10(n+1)) messages per "
+        + "update, with a one-way delay of 50 ms"
+      let source = "20,000 Monte Carlo samples; memberlist util.go, state.go"
       return [
         OracleRow(
-          name: "gossip: all of n = \(row.n) have it",
-          rule: rule + "; runs that missed one left out",
+          name: "gossip: time to reach all members, n = \(row.n)",
+          rule: rule + "; runs that miss a member are excluded",
           unit: "s",
           expected: .init(
             p50: quantile(row.p50, of: times.count), p99: quantile(row.p99, of: times.count)),
           simulated: .init(times.isEmpty ? [.infinity] : times), source: source),
         OracleRow(
-          name: "gossip: sends per update, n = \(row.n)", rule: rule, unit: "sends",
+          name: "gossip: messages per update, n = \(row.n)", rule: rule, unit: "sends",
           expected: .init(mean: row.sends, tolerance: 0.01), simulated: .init(sends),
           source: source),
       ]
@@ -54,14 +54,16 @@ extension FederationOracle {
         return trial.run().everyone == nil
       }
       return OracleRow(
-        name: "gossip: share of runs that miss a member, n = \(row.n)",
-        rule: "as above; below 10,000 runs only: not more than 1 %", unit: "share",
+        name: "gossip: fraction of runs that miss a member, n = \(row.n)",
+        rule:
+          "the same gossip rule; with fewer than 10,000 runs, the fraction must only be at most 1%",
+        unit: "share",
         expected: row.count < 10_000
           ? .init(range: 0...0.01)
           : .init(mean: row.share, tolerance: row.tolerance, isAbsolute: true),
         simulated: .init([Double(missed.count) / Double(max(1, row.count))]),
         source: row.n == 10
-          ? "arithmetic: 9 x (5/9)^18" : "draws of the rule: 0.2 to 0.5 %")
+          ? "arithmetic: 9 x (5/9)^18" : "Monte Carlo estimate: 0.2 to 0.5%")
     }
   }
 
@@ -82,14 +84,18 @@ extension FederationOracle {
         let fates = trial.run(writes: writes)
         let share = Double(fates.lostSilently) / Double(max(1, fates.count))
         return OracleRow(
-          name: "lastWriter lost share, n = \(row.n), rd = \(Double(product) / 1_000)",
-          rule: "Poisson read-modify-write on one key at each cluster, one way d, perfect clocks;"
-            + " acknowledged writes that are no ancestors of the final version",
+          name:
+            "updates lost by lastWriter, \(row.n) clusters, rate x delay = "
+            + "\(Double(product) / 1_000)",
+          rule:
+            "each cluster does read-modify-write updates of one key at Poisson times, with perfect "
+            + "clocks; an acknowledged write is lost if the final version does not derive from "
+            + "it",
           unit: "share",
           expected: .init(
             mean: lost, tolerance: max(0.01, (1.5 / Double(writes)).squareRoot()),
             isAbsolute: true),
-          simulated: .init([share]), source: "draws of the rule, +-0.01")
+          simulated: .init([share]), source: "Monte Carlo estimate, +-0.01")
       }
     }
   }

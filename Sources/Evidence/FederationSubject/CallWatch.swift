@@ -18,7 +18,7 @@ struct CallWatch: Sendable {
 
   mutating func sent(to peer: ClusterID, _ io: inout NodeIO<PlanePayload>) {
     guard !buckets.isEmpty, buckets[Int(peer.index)].take(at: io.now) != nil else { return }
-    io.broke("F20", "rate", "calls n\(peer.index + 1) more often than it may")
+    io.broke("F20", "rate", "exceeded its rate limit for requests to n\(peer.index + 1)")
   }
 
   mutating func received(
@@ -29,6 +29,6 @@ struct CallWatch: Sendable {
       let known = received.first(where: { $0.caller == caller && $0.write.number == write.number })
     else { return received.append((caller, write)) }
     guard known.write != write else { return }
-    io.broke("K7", "number", "has two calls of \(caller) under one number: one answer fits both")
+    io.broke("K7", "number", "received two different requests with the same ID from \(caller)")
   }
 }

@@ -45,7 +45,9 @@ struct DelayInvariants: WorldObserver {
     limit = options.strategy.waitsUnderLoss + step * 24 + tails * 2
   }
 
-  var witnesses: [Witness] { [Witness("copies timed under light loss", timed)] }
+  var witnesses: [Witness] {
+    [Witness("replication delays checked under light message loss", timed)]
+  }
 
   mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) { limit = nil }
 
@@ -58,7 +60,8 @@ struct DelayInvariants: WorldObserver {
       return claimed(Told.reflects - key, SimTime(nanoseconds: Int64(stamp)), by: node, at: time)
     }
     if case .told(Told.overdue, let peer) = note, limit != nil {
-      let text = "\(node) is late to send again what \(NodeID(Int(peer))) has not acknowledged"
+      let text =
+        "\(node) was late to resend a message that \(NodeID(Int(peer))) had not acknowledged"
       finding = finding ?? Finding("L8", "resent", text, node, time)
     }
     guard let change = ToldChange(note), change.revision >= toldOf[node.index] else { return }
@@ -96,8 +99,9 @@ struct DelayInvariants: WorldObserver {
       finding
       ?? Finding(
         "L8", "late",
-        "\(NodeID(cluster)) lacks a change of k\(object) for \((time - copy.since).text), "
-          + "and little was lost", NodeID(cluster), time)
+        "a change to k\(object) did not reach \(NodeID(cluster)) for \((time - copy.since).text), "
+          + "although only a few messages were lost",
+        NodeID(cluster), time)
   }
 
   /// `node` says that it has all that `origin` had at `stamp`.
@@ -110,8 +114,9 @@ struct DelayInvariants: WorldObserver {
         finding
         ?? Finding(
           "F8", "fresher",
-          "\(node) lacks a change of k\(object) that is \((stamp - copy.since).text) older "
-            + "than it admits", node, time)
+          "the copy of k\(object) on \(node) is \((stamp - copy.since).text) staler than \(node) "
+            + "reports",
+          node, time)
     }
   }
 }

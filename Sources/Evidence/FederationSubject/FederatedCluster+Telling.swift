@@ -14,7 +14,8 @@ extension FederatedCluster {
       guard Int(object.index) >= catalogue.clusterCount, !catalogue.isShared(object, with: peer)
       else { continue }
       let number = Int(object.index) - catalogue.clusterCount
-      io.broke("F9", "sent", "tells n\(peer.index + 1) of the secret k\(number)")
+      io.broke(
+        "F9", "sent", "sent the secret k\(number) to n\(peer.index + 1), which must not receive it")
     }
   }
 
@@ -75,7 +76,11 @@ extension FederatedCluster {
     if chosen.members.isEmpty != answer.members.isEmpty
       || !chosen.members.allSatisfy(answer.contains)
     {
-      io.broke("F6", "choice", "names other clusters by the rule \(choice) than it holds to serve")
+      io.broke(
+        "F6", "choice",
+        "resolved the service with the policy \(choice) to clusters that do not match its list of "
+          + "available clusters"
+      )
     }
     io.note(
       .told(Told.answer, answer.members.reduce(0) { $0 | 1 << UInt64($1.index) }))

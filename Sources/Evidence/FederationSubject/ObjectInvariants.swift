@@ -20,12 +20,12 @@ public struct ObjectInvariants: WorldObserver {
   public var witnesses: [Witness] {
     var seen = [
       deletion == .foreground
-        ? Witness("deletions that waited for the copies", witnessed.finalized)
-        : Witness("deletions that a copy followed", witnessed.deletions),
-      Witness("runs in which all came to show the same", witnessed.converged),
+        ? Witness("deletions that waited for all copies to be removed", witnessed.finalized)
+        : Witness("deletions replicated to another cluster", witnessed.deletions),
+      Witness("trials in which all clusters converged", witnessed.converged),
     ]
-    if hasCursors { seen.append(Witness("cursors compared", witnessed.cursors)) }
-    if slots != nil { seen.append(Witness("copies that had to move", witnessed.moved)) }
+    if hasCursors { seen.append(Witness("replication cursors checked", witnessed.cursors)) }
+    if slots != nil { seen.append(Witness("copies moved to another cluster", witnessed.moved)) }
     return seen
   }
 
@@ -163,7 +163,8 @@ public struct ObjectInvariants: WorldObserver {
     case .status:
       revisions[object].observed = UInt64(bitPattern: version ?? 0)
       if revisions[object].observed > revision {
-        report("K1", "ahead", "the status of k\(object) speaks of what is to come", node, time)
+        report(
+          "K1", "ahead", "the status of k\(object) refers to a future revision", node, time)
       }
       if version != nil { checkStatus(of: object, at: node, time) }
     case .cluster:
@@ -196,7 +197,10 @@ public struct ObjectInvariants: WorldObserver {
     let count = works[object].members.count { shown[Int($0.index)][object].place >= place }
     guard count < min(slots, candidates(for: object)) else { return }
     report(
-      "K1", "early", "the status of k\(object) says that all have it, and \(count) have", node, time
+      "K1", "early",
+      "the status of k\(object) reports it as applied everywhere, but only \(count) member "
+        + "clusters have applied it",
+      node, time
     )
   }
 
@@ -209,7 +213,9 @@ public struct ObjectInvariants: WorldObserver {
       !shown.contains(where: { $0[object].isHeld && $0[object].withdrawals.isEmpty })
     else { return }
     report(
-      "F13", "nowhere", "k\(object) is taken off \(NodeID(Int(member.index))), and nobody has it",
+      "F13", "nowhere",
+      "the hub removed k\(object) from \(NodeID(Int(member.index))) before another cluster had a "
+        + "copy",
       node, time)
   }
 
@@ -221,8 +227,8 @@ public struct ObjectInvariants: WorldObserver {
       return
     }
     report(
-      "F14", "early", "k\(object) is gone at its owner, and \(NodeID(member)) still has a copy",
-      node, time)
+      "F14", "early",
+      "the deletion of k\(object) completed while \(NodeID(member)) still had a copy", node, time)
   }
 
   /// F21, K3: the copies of `origin`'s objects are at least as new as the cursor says.
@@ -237,7 +243,8 @@ public struct ObjectInvariants: WorldObserver {
       if has.place >= place || !has.isHeld && history[object][place] == nil { continue }
       return report(
         "F21", "ahead",
-        "the cursor of \(node) is at \(revision) of \(NodeID(origin)), and its k\(object) is older",
+        "\(node) recorded that it has replicated \(NodeID(origin)) up to revision \(revision), but "
+          + "its copy of k\(object) is older",
         node, time)
     }
   }
@@ -251,15 +258,17 @@ public struct ObjectInvariants: WorldObserver {
     _ object: Int, _ version: Version, at node: NodeID, _ time: SimTime
   ) {
     if version != nil, !isShared(object, with: node) {
-      return report("F9", "stored", "\(node) holds the secret k\(object)", node, time)
+      return report(
+        "F9", "stored", "\(node) stores the secret k\(object), which is not shared with it", node,
+        time)
     }
     let (known, sight) = (history[object], shown[node.index][object])
     let last = sight.place
     guard let version else { return dropped(object, at: node, time) }
     guard let place = known.lastIndex(of: version) else {
       return report(
-        "F10", "unknown", "\(node) shows \(version) of k\(object), which its owner never wrote",
-        node, time)
+        "F10", "unknown", "\(node) has k\(object) = \(version), which its owner never wrote", node,
+        time)
     }
     guard place < last else {
       shown[node.index][object].place = place
@@ -269,11 +278,13 @@ public struct ObjectInvariants: WorldObserver {
     }
     if known[last] == nil {
       report(
-        "F2", "resurrected", "\(node) shows \(version) of k\(object) again after its deletion",
+        "F2", "resurrected", "k\(object) = \(version) reappeared on \(node) after its deletion",
         node, time)
     } else {
       report(
-        "F4", "older", "\(node) shows \(version) of k\(object) after the newer \(known[last] ?? 0)",
+        "F4", "older",
+        "k\(object) on \(node) reverted from the value \(known[last] ?? 0) to the older value "
+          + "\(version)",
         node, time)
     }
   }
@@ -290,11 +301,11 @@ public struct ObjectInvariants: WorldObserver {
     }
     guard deletion != nil || !sight.withdrawals.isEmpty else {
       return report(
-        "F4", "dropped", "\(node) drops k\(object), which was not deleted since", node, time)
+        "F4", "dropped", "\(node) deleted k\(object), which still exists", node, time)
     }
     if self.deletion == .orphan, sight.withdrawals.isEmpty {
       return report(
-        "F15", "dropped", "\(node) drops k\(object), whose copies were to stay", node, time)
+        "F15", "dropped", "\(node) deleted k\(object) despite the orphan policy", node, time)
     }
     if let deletion, deletion > sight.place { witnessed.deletions += 1 }
     shown[node.index][object].place = deletion ?? sight.place
@@ -320,7 +331,8 @@ public struct ObjectInvariants: WorldObserver {
     }
     if time - lastBooked < .seconds(1), slots != nil {
       return report(
-        "K4", "restless", "the hub goes on writing when all is as it should be", NodeID(0), time)
+        "K4", "restless", "the hub keeps writing although the desired state has been reached",
+        NodeID(0), time)
     }
     witnessed.converged += 1
   }
@@ -330,22 +342,25 @@ public struct ObjectInvariants: WorldObserver {
     guard let slots, isHubs(object) else { return }
     let (hub, isGone) = (NodeID(owners[object]), history[object].last == .some(nil))
     if isMarked[object] {
-      return report("F14", "stuck", "the deletion of k\(object) does not end", hub, time)
+      return report("F14", "stuck", "the deletion of k\(object) never completed", hub, time)
     }
     // What fits nowhere else stays on a member that is to be emptied.
     let wanted = isGone ? 0...0 : min(slots, candidates(for: object))...slots
     if !wanted.contains(works[object].count) {
       return report(
         "K2", "slots",
-        "the hub has \(works[object].count) works for k\(object), not \(wanted.upperBound)",
+        "the hub has \(works[object].count) Work objects for k\(object); expected "
+          + "\(wanted.upperBound)",
         hub, time)
     }
     if candidates(for: object) >= slots, works[object].members.contains(where: drained.contains) {
-      return report("K2", "drained", "k\(object) stays in a member that is to be empty", hub, time)
+      return report(
+        "K2", "drained", "k\(object) is still on a drained cluster", hub, time)
     }
     if !isGone, works[object].count > 0, revisions[object].observed != revisions[object].newest {
       report(
-        "K1", "behind", "the hub does not know that all have the newest k\(object)", hub, time)
+        "K1", "behind", "the status of k\(object) on the hub never reached the latest version", hub,
+        time)
     }
   }
 
@@ -368,8 +383,9 @@ public struct ObjectInvariants: WorldObserver {
     guard has != newest else { return }
     report(
       "F1", has == nil ? "missing" : "stale",
-      "\(node) still shows \(has.map { "\($0)" } ?? "nothing") of k\(object), not "
-        + "\(newest.map { "\($0)" } ?? "nothing"), with all faults over", node, time)
+      "after all faults ended, \(node) has \(has.map { "\($0)" } ?? "no value") for k\(object); "
+        + "expected \(newest.map { "\($0)" } ?? "no value")",
+      node, time)
   }
 
   private mutating func report(

@@ -60,7 +60,7 @@ struct SendWatch: Sendable {
     for i in peers.indices where i != io.id.index {
       peers[i].passedOver = i == peer.index ? 0 : peers[i].passedOver + 1
       guard peers[i].passedOver > Self.mostPassedOver else { continue }
-      io.broke("L8", "left out", "tells its rumours to all but \(NodeID(i))")
+      io.broke("L8", "left out", "never selects \(NodeID(i)) as a gossip target")
     }
   }
 }

@@ -12,9 +12,13 @@ public struct ServiceInvariants: WorldObserver {
 
   public var witnesses: [Witness] {
     guard isJudged else { return [] }
-    let agreed = Witness("runs in which all agreed on an import", witnessed.agreed)
+    let agreed = Witness(
+      "trials in which all clusters derived the same ServiceImport", witnessed.agreed)
     if hasHub { return [agreed] }
-    return [Witness("lost clusters that lookups left out", witnessed.withdrawn), agreed]
+    return [
+      Witness("service lookups that correctly omitted a failed cluster", witnessed.withdrawn),
+      agreed,
+    ]
   }
 
   /// From the end of a cluster until nobody names it: a stream that fell silent is found dead after
@@ -98,7 +102,7 @@ public struct ServiceInvariants: WorldObserver {
       } else {
         report(
           "F6", "dead",
-          "\(node) sends clients to \(NodeID(other)), which is down for "
+          "\(node) still sends clients to \(NodeID(other)), which has been down for "
             + (time - since).text, node, time)
       }
     }
@@ -108,17 +112,22 @@ public struct ServiceInvariants: WorldObserver {
     guard finding == nil, isJudged else { return }
     for node in named.indices where named[node] & ~serving != 0 {
       return report(
-        "F6", "deleted", "\(NodeID(node)) still names a deleted service, with all faults over",
+        "F6", "deleted",
+        "after all faults ended, lookups on \(NodeID(node)) still return a cluster that deleted "
+          + "the service",
         NodeID(node), time)
     }
     for node in named.indices where named[node] != serving {
       return report(
-        "F7", "withdrawn", "\(NodeID(node)) still leaves clusters out, with all faults over",
+        "F7", "withdrawn",
+        "after all faults ended, lookups on \(NodeID(node)) still omit clusters that provide the "
+          + "service",
         NodeID(node), time)
     }
     for node in imports.indices where imports[node] != imports[0] {
       return report(
-        "F16", "imports", "\(NodeID(node)) and n1 make different imports of the same exports",
+        "F16", "imports",
+        "\(NodeID(node)) and n1 derived different ServiceImports from the same ServiceExports",
         NodeID(node), time)
     }
     witnessed.agreed += 1

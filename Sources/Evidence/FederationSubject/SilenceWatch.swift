@@ -61,7 +61,11 @@ struct SilenceWatch: Sendable {
       io.note(.told(Told.stopped, isDown ? 1 : 0))
       let silence = io.now - peers[0].confirmedAt
       guard !isDown, silence > Self.fence else { return }
-      io.broke("F12", "resumed", "runs again, by a word of its hub that is \(silence.text) old")
+      io.broke(
+        "F12", "resumed",
+        "resumed its workloads, although its last confirmed contact with the hub was "
+          + "\(silence.text) ago"
+      )
     case .judged(let member, .good):
       (peers[Int(member.index)].isLost, peers[Int(member.index)].isGivenUp) = (false, false)
     case .judged(let member, .bad):
@@ -71,12 +75,13 @@ struct SilenceWatch: Sendable {
       let silence = io.now - heardAt
       guard silence < grace else { return }
       io.broke(
-        "K6", "hasty", "finds n\(member.index + 1) lost \(silence.text) after a sign of life")
+        "K6", "hasty",
+        "marked n\(member.index + 1) NotReady only \(silence.text) after its last heartbeat")
     case .evicted(let member):
       peers[Int(member.index)].isGivenUp = true
       peers[Int(member.index)].givenUpAt = rounds
       guard !peers[Int(member.index)].isLost else { return }
-      io.broke("K6", "healthy", "gives up n\(member.index + 1), which it takes for healthy")
+      io.broke("K6", "healthy", "evicted n\(member.index + 1) without first marking it NotReady")
     default: break
     }
   }
@@ -86,7 +91,7 @@ struct SilenceWatch: Sendable {
   func placed(on member: ClusterID, _ io: inout NodeIO<PlanePayload>) {
     let peer = peers[Int(member.index)]
     guard peer.isGivenUp, rounds - peer.givenUpAt > 2 else { return }
-    io.broke("K6", "placed", "places an object on n\(member.index + 1), which it has given up")
+    io.broke("K6", "placed", "placed an object on n\(member.index + 1) after evicting that cluster")
   }
 
   /// A round has passed, at the hub or at a member that is fenced.
@@ -96,9 +101,16 @@ struct SilenceWatch: Sendable {
       peers[i].silentRounds += 1
       guard peers[i].silentRounds > longSilence else { continue }
       if isHub, !peers[i].isGivenUp {
-        io.broke("K6", "silent", "does not give up n\(i + 1), which has been silent for long")
+        io.broke(
+          "K6", "silent",
+          "did not evict n\(i + 1), which has been unreachable for longer than the eviction timeout"
+        )
       } else if !isHub, !isStopped {
-        io.broke("F12", "running", "runs on, though its hub has been silent for long")
+        io.broke(
+          "F12", "running",
+          "kept its workloads running, although the hub has been unreachable for longer than the "
+            + "fencing timeout"
+        )
       }
     }
   }

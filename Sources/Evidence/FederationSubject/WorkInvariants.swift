@@ -53,8 +53,8 @@ struct WorkInvariants: WorldObserver {
   var witnesses: [Witness] {
     guard !places.isEmpty else { return [] }
     return [
-      Witness("workloads whose pods were counted", witnessed.workloads),
-      Witness("orders that went out in waves", witnessed.waves),
+      Witness("workloads whose pod counts were checked", witnessed.workloads),
+      Witness("Work updates rolled out in waves", witnessed.waves),
     ]
   }
 
@@ -124,7 +124,10 @@ struct WorkInvariants: WorldObserver {
       if wave == 1 { checkSoak(of: object, value, at: time) }
       let open = places[object].count { $0.work != 0 && $0.reported < $0.ordered }
       guard open > wave, !mayMove else { return }
-      report("K5", "wave", "k\(object) changes in \(open) members at once, not \(wave)", 0, time)
+      report(
+        "K5", "wave",
+        "k\(object) is being updated on \(open) member clusters at once; the wave size is \(wave)",
+        0, time)
     default: break
     }
   }
@@ -132,7 +135,8 @@ struct WorkInvariants: WorldObserver {
   private mutating func deleted(_ object: Int, at time: SimTime) {
     let (since, isMarked) = templates[object]
     if options.strategy.deletion == .foreground, since != nil, !isMarked {
-      report("F15", "unasked", "the hub deletes k\(object), which nobody asked for", 0, time)
+      report(
+        "F15", "unasked", "the hub deleted k\(object), although no client requested that", 0, time)
     }
     templates[object] = (nil, false)
     for member in places[object].indices { places[object][member].mayBeOrphan = true }
@@ -145,7 +149,10 @@ struct WorkInvariants: WorldObserver {
       time - last < Variation.soak
     else { return }
     report(
-      "K5", "soak", "k\(object) goes on after \((time - last).text), not \(Variation.soak.text)", 0,
+      "K5", "soak",
+      "the rollout of k\(object) continued after \((time - last).text); the soak time is "
+        + "\(Variation.soak.text)",
+      0,
       time)
   }
 
@@ -159,7 +166,8 @@ struct WorkInvariants: WorldObserver {
       }
       let age = (time - place.orderedAt).text
       report(
-        "F12", "taken off", "\(node) runs k\(object) again, which was taken off it \(age) ago",
+        "F12", "taken off",
+        "\(node) resumed running k\(object), which the hub removed from it \(age) ago",
         node.index, time)
     }
   }
@@ -176,21 +184,26 @@ struct WorkInvariants: WorldObserver {
       }
       report(
         "F21", "order",
-        "the cursor of \(node) is past the order for k\(object), which it has not met",
+        "the replication cursor of \(node) is past the Work for k\(object), but that Work has not "
+          + "been applied",
         node.index, time)
     }
   }
 
   mutating func settled(at time: SimTime) {
     if let member = isStopped.firstIndex(of: true) {
-      report("F1", "stopped", "\(NodeID(member)) runs nothing, with all faults over", member, time)
+      report(
+        "F1", "stopped",
+        "after all faults ended, \(NodeID(member)) is still fenced and runs no workloads", member,
+        time)
     }
     for (object, members) in places.enumerated() {
       for (member, place) in members.enumerated() where place.work != 0 {
         guard place.isChangedByHand || place.copy != place.work else { continue }
         report(
           "F1", place.isChangedByHand ? "drifted" : "unlike",
-          "k\(object) in \(NodeID(member)) is not what the hub ordered, with all faults over",
+          "after all faults ended, k\(object) on \(NodeID(member)) does not match its Work on the "
+            + "hub",
           member, time)
       }
       // Orphans are nobody's any more.
@@ -199,7 +212,7 @@ struct WorkInvariants: WorldObserver {
         $0.work == 0 && $0.copy != 0 && !(keepsOrphans && $0.mayBeOrphan)
       }) {
         report(
-          "F1", "left", "\(NodeID(member)) still shows k\(object), which is not its any more",
+          "F1", "left", "\(NodeID(member)) still has k\(object), which is no longer placed on it",
           member, time)
       }
       let pods = members.filter { $0.work != 0 }.map { Int($0.work & 0xFF) }
@@ -207,7 +220,9 @@ struct WorkInvariants: WorldObserver {
       witnessed.workloads += 1
       let wanted = workload.replicas * (workload.division == .duplicated ? pods.count : 1)
       guard pods.reduce(0, +) != wanted else { continue }
-      report("K2", "pods", "k\(object) runs \(pods) pods, not \(wanted) in all", 0, time)
+      report(
+        "K2", "pods", "k\(object) has \(pods) pods per cluster; expected \(wanted) in total", 0,
+        time)
     }
   }
 

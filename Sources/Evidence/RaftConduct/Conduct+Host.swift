@@ -64,14 +64,15 @@ extension Conduct {
       if !outbox.remove(sent[place].message), !due.options.asyncStorageWrites {
         breach = Breach(
           .answer, "host/unasked",
-          "its host sends \(sent[place].message.text), which Raft did not say")
+          "the server sent \(sent[place].message.text), which Raft did not produce")
         return
       }
     }
     if let late = outbox.late {
-      breach = Breach(.answer, "host/unsent", "its host does not send \(late.text)")
+      breach = Breach(
+        .answer, "host/unsent", "the server did not send \(late.text), which Raft produced")
     } else if let input, !isTaken {
-      breach = Breach(.answer, "host/\(input)", "its host keeps a \(input) from Raft")
+      breach = Breach(.answer, "host/\(input)", "the server did not pass a \(input) to Raft")
     }
   }
 }

@@ -51,8 +51,10 @@ extension Conduct {
     breach = Breach(
       .state, "lease",
       isAllowed
-        ? "its lease lasts longer than what a quorum has promised"
-        : "it holds a lease, and has asked another to take over, or does not lead")
+        ? "its leader lease lasts longer than a quorum has granted"
+        : "it holds a leader lease, although it is not the leader or has started a leadership "
+          + "transfer"
+    )
   }
 
   /// The member answers the reads of a round, when it has applied all up to `applied`.
@@ -62,6 +64,8 @@ extension Conduct {
     guard breach == nil, let least = readIndexes.min(), applied < least else { return }
     breach = Breach(
       .answer, "reads",
-      "it answers reads after \(applied.rawValue), and was told to wait for \(least.rawValue)")
+      "it served reads at applied index \(applied.rawValue), before reaching the read index "
+        + "\(least.rawValue)"
+    )
   }
 }

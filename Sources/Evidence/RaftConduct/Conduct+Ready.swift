@@ -60,26 +60,30 @@ extension Conduct {
     let state = HardState(term: due.term, vote: due.vote, commit: due.commit)
     if ready.hardState != (isPromise || due.commit != books.commit ? state : nil) {
       let written = ready.hardState.map { "\($0)" } ?? "nothing"
-      return Breach(.answer, "Ready/hard state", "it writes \(written), and must write \(state)")
+      return Breach(
+        .answer, "Ready/hard state", "the Ready has the hard state \(written); expected \(state)")
     }
     let last = due.log.last
     let count = (last.index + 1).distance(from: min(due.unwritten, last.index + 1))
     if ready.entries.count != count || count > 0 && ready.entries.last?.id != last {
       return Breach(
         .answer, "Ready/entries",
-        "it writes \(ready.entries.count) entries; new are \(count), up to \(last.index.rawValue)")
+        "the Ready has \(ready.entries.count) entries to write; expected \(count), ending at index "
+          + "\(last.index.rawValue)"
+      )
     }
     if ready.mustSync != (isPromise || count > 0), !due.options.asyncStorageWrites {
       return Breach(
         .answer, "Ready/sync",
         ready.mustSync
-          ? "it asks for a sync, and only its commit is new"
-          : "it does not ask for a sync of its new term, vote or entries")
+          ? "the Ready requires a sync, although only the commit index changed"
+          : "the Ready does not require a sync, although the term, vote or entries changed")
     }
     if (ready.snapshot != nil) != due.isIncomingNew {
       return Breach(
         .answer, "Ready/snapshot",
-        ready.snapshot == nil ? "it writes no snapshot, and one came" : "it writes a snapshot again"
+        ready.snapshot == nil
+          ? "the Ready omits the snapshot that was received" : "the Ready repeats a snapshot"
       )
     }
     return nil
@@ -97,16 +101,19 @@ extension Conduct {
     if isRight { return nil }
     return Breach(
       .answer, "Ready/committed",
-      "it hands out \(entries.count) entries to apply after \(before.rawValue), up to "
-        + "\(entries.last?.index.rawValue ?? 0); committed is \(due.commit.rawValue)")
+      "the Ready has \(entries.count) entries to apply, ending at index "
+        + "\(entries.last?.index.rawValue ?? 0); the previous batch ended at \(before.rawValue) "
+        + "and the commit index is \(due.commit.rawValue)"
+    )
   }
 
   private func flawInWords(_ ready: Ready) -> Breach? {
     if ready.readStates != due.reads.answers {
       return Breach(
         .answer, "Ready/reads",
-        "it answers reads with \(ready.readStates.map(\.index.rawValue)), and must with "
-          + "\(due.reads.answers.map(\.index.rawValue))")
+        "the Ready has the read indexes \(ready.readStates.map(\.index.rawValue)); expected "
+          + "\(due.reads.answers.map(\.index.rawValue))"
+      )
     }
     guard due.options.asyncStorageWrites else {
       return flaw(in: ready.messages, due.said)
@@ -132,8 +139,9 @@ extension Conduct {
     }
     return Breach(
       .answer, "Ready/receipt",
-      "the end of its write is to vouch for \(receipt.map { "\($0.last)" } ?? "nothing"), and must "
-        + "for \(last)")
+      "the storage append response confirms \(receipt.map { "\($0.last)" } ?? "nothing"); expected "
+        + "\(last)"
+    )
   }
 
   private func flaw(in said: [Message], _ due: [Due]) -> Breach? {
@@ -148,7 +156,7 @@ extension Conduct {
       let isFlow = type == .append || type == .snapshot || type == .heartbeat
       return Breach(
         isFlow ? .flow : .answer, "says \(type.text)",
-        "it says \(found?.text ?? "nothing"), and must say \(wanted?.text ?? "nothing")")
+        "it sent \(found?.text ?? "nothing"); expected \(wanted?.text ?? "nothing")")
     }
     return nil
   }

@@ -56,7 +56,7 @@ public struct Conduct: Sendable {
       if !found.isEquivalent(to: due.members) {
         breach = Breach(
           .state, "configuration",
-          "its configuration is \(found), and must be \(due.members)")
+          "its configuration is \(found); expected \(due.members)")
         return
       }
     }
@@ -67,7 +67,9 @@ public struct Conduct: Sendable {
       let peer = due.peers[place]
       breach = Breach(
         .flow, "progress",
-        "what it knows of n\(peer.id.rawValue) is \(found.words), and must be \(peer.words)")
+        "its replication progress for n\(peer.id.rawValue) is (\(found.words)); expected "
+          + "(\(peer.words))"
+      )
       return
     }
   }
@@ -95,8 +97,9 @@ public struct Conduct: Sendable {
     if due.incoming > 0 || snapshot.confState.isEquivalent(to: due.members) { return nil }
     return Breach(
       .answer, "snapshot/configuration",
-      "its snapshot at \(snapshot.index.rawValue) has the members \(snapshot.confState), and must "
-        + "have \(due.members)")
+      "its snapshot at index \(snapshot.index.rawValue) has the configuration "
+        + "\(snapshot.confState); expected \(due.members)"
+    )
   }
 }
 
@@ -111,6 +114,14 @@ extension PlainRaft {
       electionTimeout: min(max(patience, options.electionTick), 2 * options.electionTick - 1))
   }
 }
+
+/// Descriptions of the fields whose names are unclear. The names are part of saved signatures.
+private let fieldDescriptions: [String: String] = [
+  "commit": "commit index", "transferee": "leadership transfer target",
+  "unsynced log": "first unsynced index", "silence": "election timer (in ticks)",
+  "barrier to changes": "pending membership change index",
+  "patience": "election timeout (in ticks)",
+]
 
 extension CoreStep {
   /// The first thing that is not as it must be after this step.
@@ -131,7 +142,7 @@ extension CoreStep {
     return fields.first { $1.0 != $1.1 }.map { field, values in
       Breach(
         .state, "\(name)/\(field)",
-        "\(text): its \(field) is \(values.0), and must be \(values.1)")
+        "\(text), its \(fieldDescriptions[field] ?? field) is \(values.0); expected \(values.1)")
     }
   }
 }
@@ -152,15 +163,15 @@ extension CoreStep {
 
   var text: String {
     switch self {
-    case .start: "after its start"
+    case .start: "after starting"
     case .tick: "after a tick"
-    case .request(let message): "asked by its host for \(message.text)"
-    case .receive(let message): "after \(message.text)"
-    case .takeReady: "when it hands out work"
-    case .finishReady: "when its work is durable"
-    case .applyConfChange: "after a change of members"
+    case .request(let message): "after the local request \(message.text)"
+    case .receive(let message): "after receiving \(message.text)"
+    case .takeReady: "after producing a Ready"
+    case .finishReady: "after completing a Ready"
+    case .applyConfChange: "after a membership change"
     case .storeReady, .storeSnapshot, .sendSnapshot, .discard, .beginAnew:
-      "after its storage's work"
+      "after a storage operation"
     }
   }
 }
@@ -189,7 +200,7 @@ private func describe(
   _ state: ReplicationState, _ match: LogIndex, _ next: LogIndex, _ underWay: Int,
   _ isPaused: Bool, _ isHeard: Bool, _ snapshot: LogIndex, _ isLearner: Bool
 ) -> String {
-  "\(state) match \(match.rawValue) next \(next.rawValue), \(underWay) under way"
-    + (isPaused ? ", paused" : "") + (isHeard ? "" : ", silent")
+  "\(state), match \(match.rawValue), next \(next.rawValue), \(underWay) in flight"
+    + (isPaused ? ", paused" : "") + (isHeard ? "" : ", inactive")
     + (snapshot > 0 ? ", snapshot \(snapshot.rawValue)" : "") + (isLearner ? ", learner" : "")
 }

@@ -28,6 +28,7 @@ struct Due: Sendable {
   }
 
   var text: String {
-    count == 0 ? message.text : "\(message.text) and \(count) entries up to term \(lastTerm)"
+    count == 0
+      ? message.text : "\(message.text) with \(count) entries, the last from term \(lastTerm)"
   }
 }

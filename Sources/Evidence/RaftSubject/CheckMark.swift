@@ -21,7 +21,7 @@ public enum CheckMark {
 
   /// In the order of the numbers.
   public static let names =
-    RaftMark.names + commands.map { "the command \($0)" } + errors.map { "the refusal \($0)" }
+    RaftMark.names + commands.map { "the command \($0)" } + errors.map { "the error \($0)" }
 
   static func number(of command: StoreCommand) -> Int {
     let place =

@@ -22,15 +22,21 @@ extension RaftUnderTest {
     defer { logWatch.last = (first, isHeld, leads) }
     guard let last = logWatch.last else { return }
     if isHeld, last.isHeld, leads, last.leads, last.first < first {
-      io.complain(.flow, "snapshot/log", "it cuts the log that the receiver of a snapshot needs")
+      io.complain(
+        .flow, "snapshot/log",
+        "it compacted entries that a follower needs after receiving a snapshot")
     }
     if let snapshot {
       let base = member.node.storage.base.index
       let kept = snapshot.distance(from: base)
       if kept < options.snapshotKeep, last.first <= base {
-        io.complain(.flow, "snapshot/kept", "it keeps only \(kept) entries behind its snapshot")
+        io.complain(
+          .flow, "snapshot/kept",
+          "it kept only \(kept) entries before its snapshot index, fewer than configured")
       } else if kept > options.snapshotKeep, !isHeld, !last.isHeld {
-        io.complain(.flow, "snapshot/uncut", "it keeps \(kept) entries that nobody needs")
+        io.complain(
+          .flow, "snapshot/uncut",
+          "it kept \(kept) entries before its snapshot index, more than needed")
       }
     }
     // Only a leader's loop moves on before a change is applied.
@@ -38,7 +44,10 @@ extension RaftUnderTest {
     let (known, believed) = (max(member.replayedIndex, logWatch.ledUpTo), member.node.applied)
     if known < believed, let change = told.configuration(after: known, upTo: believed) {
       io.complain(
-        .state, "change/applied", "its Raft takes the change at \(change.rawValue) for applied")
+        .state, "change/applied",
+        "Raft treats the membership change at index \(change.rawValue) as applied before the "
+          + "server has applied it"
+      )
     }
   }
 }

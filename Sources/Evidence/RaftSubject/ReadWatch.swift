@@ -35,7 +35,7 @@ extension RaftUnderTest {
     if let read = output.reads.first {
       readWatch.isAnswered = false
       if read.index <= readWatch.applied, read.trace.indexKnown < io.now {
-        io.complain(.flow, "read/late", "it answers a read that it could have answered before")
+        io.complain(.flow, "read/late", "it delayed a read that it could have served earlier")
       }
     }
     readWatch.applied = member.appliedIndex
@@ -49,7 +49,7 @@ extension RaftUnderTest {
     readWatch.question?.ticks += 1
     if question.ticks >= Self.patientTicks {
       io.complain(
-        .flow, "read/again", "it does not ask again for the index that its reads wait for")
+        .flow, "read/again", "it did not retry a ReadIndex request that got no response")
     }
   }
 

@@ -28,7 +28,7 @@ extension RaftUnderTest {
     case "remove": if !isThere { return }
     default: return
     }
-    io.complain(.answer, "done", "it confirms \"\(word) \(node)\", which was not done")
+    io.complain(.answer, "done", "it confirmed \"\(word) \(node)\", but the change was not made")
   }
 
   /// Puts `change` to a copy of the member, for which the silent are not connected: real refusals
@@ -61,8 +61,8 @@ extension RaftUnderTest {
     guard right != (problem == .proposalDropped ? nil : problem) else { return }
     io.complain(
       .answer, right == nil ? "change/refused" : "change/taken",
-      "its answer to \(change) is \(problem?.rawValue ?? "yes"); right is "
-        + (right?.rawValue ?? "yes")
+      "its response to \(change) is \(problem?.rawValue ?? "success"); expected "
+        + (right?.rawValue ?? "success")
     )
   }
 
@@ -78,7 +78,8 @@ extension RaftUnderTest {
     if member.isIdle { rosterWatch.unknownFor += 1 }
     if rosterWatch.unknownFor > options.electionTicks * 10 + 2 {
       io.complain(
-        .flow, "unpublished", "it counts as never started, and does not say again that it is")
+        .flow, "unpublished",
+        "it is still listed as unstarted, and did not retry publishing its member attributes")
     }
   }
 }

@@ -115,7 +115,8 @@ struct ToldState: Sendable {
       io.note(
         .misconduct(
           Misconduct(
-            .state, site: "roster", "its host does not know that \(node) was removed")))
+            .state, site: "roster",
+            "the server's member list does not show that \(node) was removed")))
     }
   }
 

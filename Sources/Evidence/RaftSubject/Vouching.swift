@@ -38,7 +38,9 @@ extension RaftUnderTest {
       !outgoing.contains(where: { $0.to == sender }),
       !output.messages.contains(where: { $0.state != nil })
     {
-      io.complain(.flow, "snapshot/unsent", "it lets \(sender) wait for a snapshot that is nowhere")
+      io.complain(
+        .flow, "snapshot/unsent", "it keeps \(sender) waiting for a snapshot that is not being sent"
+      )
     }
     guard payload.message.type == .appendResponse,
       payload.message.term == member.node.term

@@ -30,6 +30,6 @@ extension RaftUnderTest {
       write.since <= oldest || refusals.contains { $0.request == write.request }
     }
     guard !writeWatch.held.isEmpty, member.isIdle, member.node.lead != .none else { return }
-    io.complain(.flow, "write/held", "it keeps a write to itself, though it knows a leader")
+    io.complain(.flow, "write/held", "it did not forward a write, although it knows the leader")
   }
 }

@@ -11,3 +11,10 @@ enum FedsimEvidence {
 
   static func main() { Invocation.main(commands) }
 }
+
+extension EvidenceProgram {
+  /// Returns the summary that `fedsim --help` shows for `command`.
+  static func summary(of command: String) -> String {
+    commands.first { $0.name == command }?.summary ?? ""
+  }
+}

@@ -47,19 +47,21 @@ struct Campaign {
       if fixture.suits(configuration.drawnMembers) {
         try replay(fixture.trial, file: file, repeats: false)
       } else {
-        Surroundings.announce("\(site.key): not for \(configuration.drawnMembers) members: \(file)")
+        Surroundings.announce(
+          "\(site.key): skipping \(file), which is not for \(configuration.drawnMembers) members")
       }
     }
     if let seed = left {
       Surroundings.announce(
-        "\(site.key): the last process ended in the run of seed \(seed); "
-          + "if this one does, its trial is in \(unfinished.path)")
+        "\(site.key): the previous test process died while running seed \(seed), so that seed runs "
+          + "first; the trial is saved in \(unfinished.path)"
+      )
       try run(seed: seed, repeats: false)
       summary.runs -= 1
     }
     let seeds = Seeds(test: site.key, fresh: surroundings.fresh)
     if let fresh = surroundings.fresh {
-      Surroundings.announce("\(site.key): fresh seeds from \(fresh)")
+      Surroundings.announce("\(site.key): using new seeds derived from \(fresh)")
     }
     let (interval, shard) = (max(1, configuration.determinismInterval), surroundings.shard)
     let numbers = (0..<(surroundings.runs ?? runs)).filter { $0 % shard.count == shard.index }
@@ -133,10 +135,11 @@ struct Campaign {
     switch result.verdict {
     case .violation(let finding): throw counterexample(finding, run, file)
     case .undecided(let reason):
-      let work = result.lastWork.map { ", mostly \($0)" } ?? ""
+      let work = result.lastWork.map { "; the most frequent events were: \($0)" } ?? ""
       undecided.append((run.seed, reason + work))
     case .unavailableByDesign where run.trap != nil && !TrapGuard.hasRoom:
-      let reason = "too many traps for one process; `io.halt` stops a node without one"
+      let reason =
+        "too many traps occurred in this process; use `io.halt` to stop a node without a trap"
       throw UndecidedRuns(site: site, runs: [(run.seed, reason)])
     case .unavailableByDesign: summary.unavailable += 1
     case .pass: break

@@ -43,7 +43,7 @@ public struct UndecidedRuns: Error, CustomStringConvertible {
 
   public var description: String {
     let lines = runs.prefix(10).map { "  seed \($0.seed): \($0.reason)" }
-    return "\(site.fileID):\(site.line): \(runs.count) runs came to no verdict\n"
+    return "\(site.fileID):\(site.line): \(runs.count) trials reached a limit before a verdict\n"
       + lines.joined(separator: "\n")
   }
 }

@@ -7,41 +7,41 @@ import SimKernel
 // said as `SimKernel.Table`.
 
 /// Storage whose slots are reused.
-@available(*, deprecated, message: "a part of the simulator; use Dictionary")
+@available(*, deprecated, message: "internal to the simulator; use Dictionary")
 public typealias Slab = SimKernel.Slab
 
 /// A list whose elements are looked at where they lie.
-@available(*, deprecated, message: "a part of the simulator; use Array")
+@available(*, deprecated, message: "internal to the simulator; use Array")
 public typealias Table = SimKernel.Table
 
 /// The future of one run.
-@available(*, deprecated, message: "a part of the simulator; use NodeIO.setTimer")
+@available(*, deprecated, message: "internal to the simulator; use NodeIO.setTimer")
 public typealias Agenda = SimKernel.Agenda
 
 /// The kind of an event.
-@available(*, deprecated, message: "a part of the simulator; use NodeEvent")
+@available(*, deprecated, message: "internal to the simulator; use NodeEvent")
 public typealias EventClass = SimKernel.EventClass
 
 /// The place at which an event happens.
-@available(*, deprecated, message: "a part of the simulator; use NodeID")
+@available(*, deprecated, message: "internal to the simulator; use NodeID")
 public typealias ActorID = SimKernel.ActorID
 
 /// A distribution given by its quantiles.
-@available(*, deprecated, message: "a part of the simulator; use LatencyShape or Draws")
+@available(*, deprecated, message: "internal to the simulator; use LatencyShape or Draws")
 public typealias QuantileTable = SimKernel.QuantileTable
 
 /// The collector of a run's story.
-@available(*, deprecated, message: "a part of the simulator; use RunResult.trace")
+@available(*, deprecated, message: "internal to the simulator; use RunResult.trace")
 public typealias TraceRecorder = HostileWorld.TraceRecorder
 
 /// The bits of `value`, spread over the whole word.
-@available(*, deprecated, message: "a part of the simulator; use Draws or RunDigest")
+@available(*, deprecated, message: "internal to the simulator; use Draws or RunDigest")
 @_disfavoredOverload public func mixed(_ value: UInt64) -> UInt64 { SimKernel.mixed(value) }
 
 /// The hash of `text`.
-@available(*, deprecated, message: "a part of the simulator; use RunDigest")
+@available(*, deprecated, message: "internal to the simulator; use RunDigest")
 @_disfavoredOverload public func fnv1a(_ text: StaticString) -> UInt64 { SimKernel.fnv1a(text) }
 
 /// The natural logarithm of `x`.
-@available(*, deprecated, message: "a part of the simulator; use Draws.exponential")
+@available(*, deprecated, message: "internal to the simulator; use Draws.exponential")
 @_disfavoredOverload public func exactLog(_ x: Double) -> Double { SimKernel.exactLog(x) }

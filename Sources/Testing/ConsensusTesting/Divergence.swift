@@ -3,7 +3,7 @@ import HostileWorld
 /// Finds where two runs of the same trial part.
 enum Divergence {
   /// All that digests tell.
-  static let unexplained = finding("the same trial went two ways", at: nil)
+  static let unexplained = finding("two runs of the same trial differed", at: nil)
 
   /// `record` runs the trial once more; nil if it cannot.
   static func finding(_ record: () -> RunResult?) -> Finding {
@@ -13,7 +13,8 @@ enum Divergence {
       if let found = finding(first, second) { return found }
     }
     return finding(
-      "the same trial went two ways, and always the same one while it was watched", at: nil)
+      "two runs of the same trial differed, but the difference did not recur with tracing on",
+      at: nil)
   }
 
   /// Nil if they went the same way.
@@ -23,25 +24,27 @@ enum Divergence {
     if let payloads, payloads.record <= same {
       let record = first.trace[payloads.record - 1]
       return finding(
-        "the same trial went two ways: \(record.text) from \(name(record.peer)) to "
-          + "\(name(record.node)) at \(record.time.text) has another content each time", at: record)
+        "two runs of the same trial differed in the content of \(record.text) from "
+          + "\(name(record.peer)) to \(name(record.node)) at \(record.time.text)",
+        at: record)
     }
     guard same < max(first.trace.count, second.trace.count) else {
       guard first.digest != second.digest else { return nil }
       return finding(
-        "the same trial went two ways, although its story is the same: files or draws differ",
+        "two runs of the same trial had the same trace, but differed in file contents or in the "
+          + "use of random numbers",
         at: nil)
     }
     func text(_ records: [TraceRecord]) -> String {
-      guard same < records.count else { return "nothing more" }
+      guard same < records.count else { return "end of trace" }
       let record = records[same]
       let place = [record.node.map { "\($0)" }, record.peer.map { "\($0)" }].compactMap { $0 }
       return "\(record.time.text) \(place.joined(separator: " ")) \(record.kind.rawValue) "
         + record.text
     }
     return finding(
-      "the same trial went two ways: after \(same) steps\n  once   \(text(first.trace))\n"
-        + "  again  \(text(second.trace))",
+      "two runs of the same trial diverged after \(same) steps\n  first   \(text(first.trace))\n  "
+        + "second  \(text(second.trace))",
       at: same < first.trace.count ? first.trace[same] : second.trace[same])
   }
 
@@ -50,7 +53,9 @@ enum Divergence {
   private static func finding(_ message: String, at record: TraceRecord?) -> Finding {
     Finding(
       .nondeterminism, "Determinism", site: record?.kind.rawValue ?? "",
-      message + "\nDoes a node use a clock, random numbers, or the order of a Set or Dictionary?",
+      message
+        + "\nCheck whether a node uses the system clock, its own random numbers, or the iteration "
+        + "order of a Set or Dictionary.",
       at: record?.time ?? .zero, nodes: record?.node.map { [$0] } ?? [])
   }
 }

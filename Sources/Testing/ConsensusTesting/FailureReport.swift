@@ -18,10 +18,10 @@ public struct FailureReport {
     var lines = Fold.lines(place + headline, most: 6) + [""]
     lines += details.flatMap { Fold.lines($0, most: 2) }
     lines += reproduction
-    lines += example.remarks.flatMap { Fold.lines("note    " + $0, most: 2) }
+    lines += example.remarks.flatMap { Fold.lines("note      " + $0, most: 3) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
-    lines += story(height: min(24, max(8, 54 - lines.count)))
+    lines += story(height: min(24, max(8, 51 - lines.count)))
     return lines.joined(separator: "\n")
   }
 
@@ -54,18 +54,21 @@ public struct FailureReport {
 
   private var reproduction: [String] {
     var lines: [String] = []
+    if let title = InvariantTable.title(of: finding.invariant) {
+      lines.append("invariant \(finding.invariant): \(title)")
+    }
     if let fixture = example.fixture {
-      lines.append("kept    \(fixture)")
+      lines.append("saved     \(fixture)")
     }
     if isTest {
       let seed = example.seed.map { "FEDSIM_SEED=\($0) " } ?? ""
-      lines.append("again   \(seed)\(Self.command) --filter \(example.site.filter)")
+      lines.append("rerun     \(seed)\(Self.command) --filter \(example.site.filter)")
       if finding.invariant == "Trap" {
-        lines.append("stack   the same with FEDSIM_TRAPS=0, which lets it end the process")
+        lines.append("stack     rerun with FEDSIM_TRAPS=0 to get a stack trace")
       }
     }
-    lines.append("finding \(finding.signature)")
-    lines.append("digest  \(example.result.digest)")
+    lines.append("signature \(finding.signature)")
+    lines.append("digest    \(example.result.digest)")
     return lines
   }
 
@@ -73,20 +76,20 @@ public struct FailureReport {
     let trial = example.trial
     var lines: [String] = []
     if let shrunk = example.shrunk, shrunk.original != trial {
-      lines.append("shrunk  \(shrunk.original.sizeText), in \(shrunk.runs) runs to")
+      lines.append("shrunk    in \(shrunk.runs) runs from \(shrunk.original.sizeText)")
     }
     // A seed that the shrinker found draws nothing by itself.
     let hasOwnSeed = example.seed == trial.seed
-    lines += ["trial   " + (hasOwnSeed ? "seed \(trial.seed): " : "") + trial.sizeText]
-    if !trial.options.isEmpty { lines.append("options " + words) }
-    if trial.ties != .fixed { lines.append("        events of one instant in a drawn order") }
+    lines += ["trial     " + (hasOwnSeed ? "seed \(trial.seed): " : "") + trial.sizeText]
+    if !trial.options.isEmpty { lines.append("options   " + words) }
+    if trial.ties != .fixed { lines.append("          simultaneous events run in random order") }
     let begun = begunFaults
     let most = details.count > 8 ? 6 : 12
-    for fault in begun.suffix(most) { lines.append("        \(fault)") }
+    for fault in begun.suffix(most) { lines.append("          \(fault)") }
     let others = trial.faults.faults.count - min(most, begun.count)
     if others > 0 {
       let number = "\(others) other fault" + (others == 1 ? "" : "s")
-      lines.append("        \(number) began earlier, or not yet")
+      lines.append("          and \(number), not listed (earlier, or not yet started)")
     }
     return lines
   }
@@ -114,13 +117,14 @@ public struct FailureReport {
     func list(_ nodes: NodeSet) -> String {
       nodes.nodes.map { "\($0.index + 1)" }.joined(separator: ",")
     }
-    return " of {" + list(own.voters) + (own.outgoing.isEmpty ? "" : "|" + list(own.outgoing)) + "}"
+    return " voters {" + list(own.voters) + (own.outgoing.isEmpty ? "" : "|" + list(own.outgoing))
+      + "}"
   }
 
   /// The last state that each node showed.
   private var states: [String] {
     let shown = example.result.probes.enumerated().map { index, probe in
-      guard let probe else { return "\(NodeID(index)) down or silent" }
+      guard let probe else { return "\(NodeID(index)) down or no probe" }
       return "\(NodeID(index)) \(probe.role.letter)\(probe.term) last \(probe.lastIndex) "
         + "commit \(probe.commit) applied \(probe.applied)" + voters(of: index)
     }
@@ -128,7 +132,7 @@ public struct FailureReport {
     let pairs = stride(from: 0, to: shown.count, by: 2).map {
       shown[$0..<min(shown.count, $0 + 2)].joined(separator: "   ")
     }
-    return pairs.enumerated().map { ($0.offset == 0 ? "state   " : "        ") + $0.element }
+    return pairs.enumerated().map { ($0.offset == 0 ? "state     " : "          ") + $0.element }
   }
 
   private func story(height: Int) -> [String] {
@@ -137,9 +141,9 @@ public struct FailureReport {
     style.height = height
     style.hasColor = hasColor
     style.width = width
-    return SpaceTimeDiagram(
-      example.result.trace, of: finding, nodes: example.trial.nodes, style: style
-    ).lines + [lastStep].compactMap(\.self)
+    let diagram = SpaceTimeDiagram(
+      example.result.trace, of: finding, nodes: example.trial.nodes, style: style)
+    return diagram.lines + [lastStep].compactMap(\.self) + SpaceTimeDiagram.legend
   }
 
   /// The event that broke the promise, which the diagram may have no sign for.
@@ -149,7 +153,7 @@ public struct FailureReport {
       return nil
     }
     let event = trace[end.cause - 1]
-    let place = event.node.map { "\($0)" } ?? event.client.map { "c\($0)" } ?? "the world"
+    let place = event.node.map { "\($0)" } ?? event.client.map { "c\($0)" } ?? "simulator"
     let peer = event.peer.map { " from \($0)" } ?? ""
     let text = "\(place) \(event.kind.rawValue) \(event.text)\(peer)"
     return "  " + event.time.seconds(decimals: 3) + " ! \(finding.invariant): \(text)".prefix(70)

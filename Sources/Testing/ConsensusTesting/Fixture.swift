@@ -80,7 +80,7 @@ extension FailureFile {
     }
     guard schema == Self.currentSchema else {
       throw FixtureError(
-        message: "schema \(schema); this version reads \(Self.currentSchema)")
+        message: "the schema is \(schema), but this version reads only \(Self.currentSchema)")
     }
   }
 }
@@ -88,7 +88,7 @@ extension FailureFile {
 /// A fixture that cannot be read.
 public struct FixtureError: Error, CustomStringConvertible {
   public var message: String
-  public var description: String { "not a fixture: \(message)" }
+  public var description: String { "cannot read the fixture: \(message)" }
 
   init(message: String) { self.message = message }
 
@@ -160,7 +160,7 @@ struct FixtureStore {
 
   static func read(_ path: String) throws -> FailureFile {
     guard let data = FileManager.default.contents(atPath: path) else {
-      throw FixtureError(message: "there is no file \(path)")
+      throw FixtureError(message: "the file \(path) does not exist")
     }
     return try FailureFile(json: String(decoding: data, as: UTF8.self))
   }

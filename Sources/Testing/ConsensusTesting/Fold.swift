@@ -1,7 +1,7 @@
 /// Lines of a report broken at blanks, the rest of each under its first word's text.
 enum Fold {
   static let width = 80
-  private static let indent = "        "
+  private static let indent = "          "
 
   /// At most `most` lines; what does not fit ends in "...".
   static func lines(_ text: String, most: Int) -> [String] {

@@ -39,7 +39,8 @@ final class Inquiry {
       example.result = run.result
     }
     if example.result.trace.isEmpty {
-      remark("no story: FEDSIM_SEED with FEDSIM_TRACE=path writes one as it goes")
+      remark(
+        "no trace was recorded; set FEDSIM_SEED and FEDSIM_TRACE=path to write one during the run")
     }
   }
 
@@ -53,7 +54,7 @@ final class Inquiry {
     }
     let left = before + 1 + seeds.count - runs
     remark(
-      "\(traps) of \(runs) runs trapped" + (others > 0 ? ", \(others) failed otherwise" : "")
+      "\(traps) of \(runs) runs trapped" + (others > 0 ? ", \(others) failed in other ways" : "")
         + (left > 0 ? "; \(left) more were not run" : ""))
   }
 
@@ -67,8 +68,9 @@ final class Inquiry {
     bounds.members = configuration.drawnMembers.lowerBound
     bounds.isOver = { [self] shrunk in
       guarded.progress.wait(
-        "\(original.finding.signature) with seed \(first.seed) gets smaller: "
-          + "\(shrunk.trial.sizeText) after \(shrunk.runs) runs")
+        "shrinking \(original.finding.signature) (seed \(first.seed)): \(shrunk.trial.sizeText) "
+          + "after \(shrunk.runs) runs"
+      )
       return !goesOn(share)
     }
     let shrunk = Shrinker.shrink(first.trial, within: bounds) { [self] in
@@ -114,7 +116,7 @@ final class Inquiry {
     }
     // Runs that do not trap cost no thread.
     guard hasTrapped, !TrapGuard.hasRoom else { return true }
-    remark("this process has seen too many traps for further runs")
+    remark("further runs were skipped because too many traps occurred in this process")
     return false
   }
 
@@ -135,8 +137,10 @@ final class Inquiry {
     } catch {
       guard (error as? Overdue)?.isStuck == true else { return nil }
       isStuck = true
-      let reason = hasTrapped ? "does a trap hold a lock?" : "does a handler loop?"
-      remark("a further run did not end and was given up: \(reason)")
+      let reason =
+        hasTrapped
+        ? "a trapped thread may still hold a lock" : "a handler may be in an infinite loop"
+      remark("a rerun did not finish and was abandoned; \(reason)")
       return nil
     }
   }

@@ -9,16 +9,18 @@ extension Judge {
     let culprit = history[violation.culprit]
     let client = "client \(culprit.client)"
     guard case .get(let key) = culprit.input, case .value(let value)? = culprit.output else {
-      let answer = culprit.output.map { "\($0)" } ?? "nothing"
-      return "\(client) asks \(culprit.input) and hears \(answer), which cannot be"
+      let answer = culprit.output.map { "\($0)" } ?? "no response"
+      return
+        "\(client) got '\(answer)' for '\(culprit.input)', which no valid order of the operations "
+        + "explains"
     }
-    let text = "\(client) reads \(value.map { "\($0)" } ?? "nothing") from k\(key)"
+    let text = "\(client) read \(value.map { "\($0)" } ?? "no value") from k\(key)"
     let writes = history.filter { $0.input.key == key && $0.input.written != nil }
     if let value, !writes.contains(where: { $0.input.written == value }) {
       // What the history leaves out was said to have no effect.
       let refused = records.first { $0.command.key == key && $0.command.written == value }
-      guard let refused else { return text + ", which nobody wrote there" }
-      return text + ", although \(refused.command) of client \(refused.client) was refused"
+      guard let refused else { return text + ", but no client wrote that value" }
+      return text + ", although '\(refused.command)' from client \(refused.client) was rejected"
     }
     let last = violation.longestOrder.last { place in
       let write = history[place]
@@ -26,8 +28,8 @@ extension Judge {
         && write.returnedAt ?? .max < culprit.calledAt
     }
     guard let last, let newest = history[last].input.written, newest != value else {
-      return text + ", which cannot be"
+      return text + ", which no valid order of the operations explains"
     }
-    return text + ", although \(newest) had been written there"
+    return text + ", although a write of \(newest) had completed before the read began"
   }
 }

@@ -75,24 +75,25 @@ extension SimulationConfiguration {
     require(runs >= 0, "runs is \(runs), must be 0 or more")
     if let profile = (source as? SwarmSource)?.profile {
       require(!profile.operationKinds.isEmpty, "the profile has no operationKinds")
-      require(profile.members.overlaps(1...9), "the profile's members must lie within 1...9")
+      require(profile.members.overlaps(1...9), "the profile's members must be within 1...9")
       require(profile.timescale.lowerBound > .zero, "the profile's timescale must be more than 0")
       return found
     }
     let nodes = NodeID.limit
     require(
       members.lowerBound >= 1 && members.upperBound <= nodes,
-      "members is \(members), must lie within 1...\(nodes)")
+      "members is \(members), must be within 1...\(nodes)")
     require(
       spares >= 0 && members.upperBound + spares <= nodes,
-      "spares is \(spares); members and spares must be \(nodes) at most")
+      "spares is \(spares), must be 0 or more, and members plus spares at most \(nodes)")
     require(
       clients.lowerBound >= 0 && clients.upperBound < ClientScript.limit,
-      "clients is \(clients), must lie within 0...\(ClientScript.limit - 1)")
+      "clients is \(clients), must be within 0...\(ClientScript.limit - 1)")
     require(load.operations >= 0, "load.operations is \(load.operations), must be 0 or more")
     require(load.keys >= 1, "load.keys is \(load.keys), must be 1 or more")
     let weights = [load.getWeight, load.putWeight, load.swapWeight, load.customWeight]
-    require(weights.allSatisfy { 0...1_000_000 ~= $0 }, "a weight of the load is below 0")
+    require(
+      weights.allSatisfy { 0...1_000_000 ~= $0 }, "each weight of the load must be 0 to 1000000")
     require(timescale > .zero, "timescale is \(timescale.text), must be more than 0")
     require(duration > .zero, "duration is \(duration.text), must be more than 0")
     require(maximumFaults >= 0, "maximumFaults is \(maximumFaults), must be 0 or more")

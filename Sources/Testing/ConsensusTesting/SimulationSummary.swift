@@ -33,12 +33,12 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     let facts: [(String, isMissing: Bool)] = [
       ("faults", counts.faultsBegun == 0),
       ("crashes", counts.crashes == 0),
-      ("writes that a crash damaged", counts.crashes > 0 && counts.writesDamaged == 0),
-      ("changes of leader", counts.probedRuns > 0 && counts.leaderChanges <= elected),
+      ("writes damaged by a crash", counts.crashes > 0 && counts.writesDamaged == 0),
+      ("leader changes", counts.probedRuns > 0 && counts.leaderChanges <= elected),
       ("truncated logs", counts.noted(.appended) && counts.truncations == 0),
       ("installed snapshots", counts.noted(.snapshotTaken) && counts.snapshotsInstalled == 0),
-      ("writes that took effect", counts.writesDone == 0),
-      ("reads that found a value", counts.valuesRead == 0),
+      ("successful writes", counts.writesDone == 0),
+      ("reads that returned a value", counts.valuesRead == 0),
     ]
     return facts.filter(\.isMissing).map(\.0)
   }
@@ -57,7 +57,8 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   func gaps(in checks: Checks) -> String? {
     var names = unchecked.intersection(checks).names
     if unjudgedOperations > 0 {
-      names.append("\(unjudgedOperations) of \(ownServed) own operations, which no model judged")
+      names.append(
+        "\(unjudgedOperations) of \(ownServed) custom operations (no model checked them)")
     }
     return names.isEmpty ? nil : "not checked: " + names.joined(separator: ", ")
   }
@@ -101,10 +102,11 @@ public struct UntestedSubject: Error, CustomStringConvertible {
 
   public var description: String {
     let place = "\(site.fileID):\(site.line): nothing was tested: "
-    guard summary.runs + summary.fixtures > 0 else { return place + "there was no run" }
+    guard summary.runs + summary.fixtures > 0 else { return place + "no trials were run" }
     let counts = summary.counts
-    guard counts.operationsCalled > 0 else { return place + "no client called" }
-    return place + "\(counts.operationsCalled) operations were called and none had an effect; "
-      + "\(counts.operationsUnsupported) were answered as unsupported"
+    guard counts.operationsCalled > 0 else { return place + "no client sent a request" }
+    return place
+      + "none of the \(counts.operationsCalled) operations had an effect; "
+      + "\(counts.operationsUnsupported) were rejected as unsupported"
   }
 }

@@ -36,10 +36,10 @@ struct Surroundings: Sendable {
       }
       return value
     }
-    seed = try read("FEDSIM_SEED", "a whole number, or one such as 0x9f3c21") {
+    seed = try read("FEDSIM_SEED", "a decimal or hexadecimal integer, such as 42 or 0x9f3c21") {
       $0.hasPrefix("0x") ? UInt64($0.dropFirst(2), radix: 16) : UInt64($0)
     }
-    runs = try read("FEDSIM_RUNS", "a whole number from 1 on") { text in
+    runs = try read("FEDSIM_RUNS", "a positive integer") { text in
       Int(text).flatMap { $0 > 0 ? $0 : nil }
     }
     announces = try read("FEDSIM_ANNOUNCE", "0 or 1", Self.flag) ?? false
@@ -50,7 +50,7 @@ struct Surroundings: Sendable {
       fresh = UInt64.random(in: 0..<1 << 53)
     }
     shard =
-      try read("FEDSIM_SHARD", "a share such as 0/4, the first of four") { text in
+      try read("FEDSIM_SHARD", "a shard such as 0/4 (the first of four)") { text in
         let parts = text.split(separator: "/", omittingEmptySubsequences: false).map { Int($0) }
         guard parts.count == 2, let index = parts[0], let count = parts[1], count > 0,
           0..<count ~= index

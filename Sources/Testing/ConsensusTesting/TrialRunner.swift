@@ -172,7 +172,8 @@ public struct Judge: Sendable {
           .client, "Linearizability", site: culprit.input.siteName,
           Self.sentence(violation, history, records: result.history) + "\n" + violation.description,
           at: time))
-    case .unknown(let states): return .undecided("\(states) states of the search for an order")
+    case .unknown(let states):
+      return .undecided("the linearizability search reached its limit after \(states) states")
     case .linearizable: break
     }
     if checks.contains(.logIndices), case .mismatch(let mismatch) = check.witness {
@@ -195,12 +196,13 @@ public struct Judge: Sendable {
       clients.contains($0.id) && result.answeredLate.contains($0.id)
     }
     let hint = late.map {
-      "\nAnswers came after c\($0.id) had given up: is its timeout of \($0.timeout.text) too short?"
+      "\nResponses arrived after c\($0.id) timed out. Its timeout of \($0.timeout.text) may be "
+        + "too short."
     }
     return .violation(
       Finding(
         .liveness, "L2", site: "client",
-        "\(limit) after all faults had ended, \(names) had no answer yet" + (hint ?? ""),
+        "\(names) still had no response \(limit) after all faults had ended" + (hint ?? ""),
         at: result.endedAt))
   }
 }

@@ -79,6 +79,9 @@ public enum InvariantTable {
 
   /// The row of the invariant called `name`; nil if there is none.
   public static func row(_ name: String) -> Row? { rows.first { $0.invariant.rawValue == name } }
+
+  /// Returns the title of the invariant with this code; nil if the catalog has none.
+  package static func title(of code: String) -> String? { Promise.named(code)?.title }
 }
 
 extension Invariant {

@@ -107,7 +107,7 @@ extension RaftInvariants {
         case .answer: .d2
         case .flow: .d3
         }
-      found.report(invariant, misconduct.site, at: time, [node]) { "\(node), \(misconduct.text)" }
+      found.report(invariant, misconduct.site, at: time, [node]) { "\(node): \(misconduct.text)" }
     default: break
     }
   }

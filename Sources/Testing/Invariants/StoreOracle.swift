@@ -96,7 +96,8 @@ public struct StoreOracle: WorldObserver {
       first.answer.digest != digest
     else { return }
     found.report(.m1, "told", at: time, [first.node]) {
-      "\(operation.command) was answered with \(digest), which is not \(first.answer)"
+      "the response to '\(operation.command)' has digest \(digest), which does not match the "
+        + "result in the log, '\(first.answer)'"
     }
   }
 
@@ -181,9 +182,10 @@ public struct StoreOracle: WorldObserver {
       guard first.command != command || first.answer != answer else { return }
       return found.report(.m2, "replica", at: time, [first.node, node]) {
         first.command == command
-          ? "\(node) answers \(command) at \(index) with \(answer), \(first.node) with "
-            + "\(first.answer)"
-          : "\(node) applies \(command) at \(index), \(first.node) \(first.command)"
+          ? "'\(command)' at index \(index) returned '\(answer)' on \(node) but '\(first.answer)' "
+            + "on \(first.node)"
+          : "at index \(index), \(node) applied '\(command)' but \(first.node) applied "
+            + "'\(first.command)'"
       }
     }
     answers[index] = Answer(command: command, answer: answer, node: node)
@@ -201,7 +203,7 @@ public struct StoreOracle: WorldObserver {
       return follow(node, index, command, answer, isCut: isCut, at: time)
     }
     found.report(.m1, command.siteName, at: time, [node]) {
-      "\(node) answers \(command) at \(index) with \(answer); right is \(right)"
+      "\(node) returned '\(answer)' for '\(command)' at index \(index); expected '\(right)'"
     }
   }
 
@@ -244,7 +246,7 @@ public struct StoreOracle: WorldObserver {
     let right = store.answer(query, atPresent: state.revision, compacted: state.compacted)
     guard answer != right else { return }
     found.report(.m1, "read", at: time, [node]) {
-      "\(node) answers \(query) after \(index) with \(answer); right is \(right)"
+      "\(node) returned '\(answer)' for 'range \(query)' at index \(index); expected '\(right)'"
     }
   }
 
@@ -258,7 +260,7 @@ public struct StoreOracle: WorldObserver {
       + store.changes.count { state.compacted <= $0.revision && $0.revision <= state.revision }
     guard versions > needed else { return }
     found.report(.m2, "room", at: time, [node]) {
-      "\(node) keeps the room of \(versions) versions of keys; its compaction has left \(needed)"
+      "\(node) stores \(versions) key versions, but only \(needed) should remain after compaction"
     }
   }
 
@@ -267,15 +269,16 @@ public struct StoreOracle: WorldObserver {
   ) {
     if let state = state(at: index), state.revision != revision {
       return found.report(.m2, "revision", at: time, [node]) {
-        "\(node) is at revision \(revision) after \(index); right is \(state.revision)"
+        "\(node) is at revision \(revision) after applying index \(index); expected "
+          + "\(state.revision)"
       }
     }
     let right = store.items(at: revision)
     guard right != items else { return }
     let odd = items.first { !right.contains($0) } ?? right.first { !items.contains($0) }
     found.report(.m2, "content", at: time, [node]) {
-      "\(node) holds \(items.count) keys at revision \(revision), right are \(right.count); "
-        + "not the same: \(odd?.text ?? "their order")"
+      "\(node) has \(items.count) keys at revision \(revision) and the reference store has "
+        + "\(right.count); first difference: \(odd?.text ?? "the order of the keys")"
     }
   }
 }

@@ -39,7 +39,7 @@ actor Replica {
   }
 }
 
-/// Runs the jobs of tasks and actors only while a node meets an event.
+/// Runs tasks and actors only while a node is handling an event.
 final class StepExecutor: SerialExecutor, TaskExecutor, @unchecked Sendable {
   private var jobs: [UnownedJob] = []
 

@@ -37,7 +37,7 @@ struct Counter: SimulatedNode {
   }
 }
 
-/// What clients are promised: each addition counts once.
+/// The sequential specification: each addition counts exactly once.
 struct CounterModel: Model {
   var initialState: Int64 { 0 }
 

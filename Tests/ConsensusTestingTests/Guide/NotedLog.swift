@@ -1,7 +1,6 @@
 import ConsensusTesting
 
-/// The log of a member of a Raft group, with the notes by which its checks live, each where it
-/// happens.
+/// A Raft log that reports each change to the invariant checks.
 struct NotedLog {
   private var terms: [UInt64] = [0]
   private var syncs: [(ticket: DiskTicket, last: Int)] = []
@@ -10,7 +9,7 @@ struct NotedLog {
 
   mutating func append<Payload>(term: UInt64, value: Int64, _ io: inout NodeIO<Payload>) {
     terms.append(term)
-    // Equal entries have equal digests, also when they are applied.
+    // Use the same digest for an entry on every node, and again when it is applied.
     io.note(.appended(index: UInt64(last), term: term, digest: UInt64(bitPattern: value)))
     io.append(RecordLog.record([UInt64(last), term, UInt64(bitPattern: value)]), to: "log")
     syncs.append((io.sync("log"), last))
@@ -22,7 +21,7 @@ struct NotedLog {
     io.note(.truncated(from: UInt64(index)))
   }
 
-  /// The disk is done with `ticket`: what it covers may be acknowledged from now on.
+  /// Handles a completed sync. The entries that it covers may now be acknowledged.
   mutating func synced<Payload>(_ ticket: DiskTicket, _ io: inout NodeIO<Payload>) {
     guard let sync = syncs.last(where: { $0.ticket.number <= ticket.number }) else { return }
     io.note(.durable(index: UInt64(sync.last), term: terms[sync.last]))

@@ -1,17 +1,17 @@
 import ConsensusTesting
 
-/// Registers that live on a majority of the nodes (after Attiya, Bar-Noy and Dolev): whoever is
-/// asked finds the newest value, then stores what it answers with, and waits for a majority twice.
+/// Quorum registers (Attiya, Bar-Noy and Dolev). Any node serves a request in two rounds: it reads
+/// the newest value from a majority, then writes the result to a majority.
 struct QuorumRegister: SimulatedNode {
   struct Options: Sendable {
-    /// A mistake to plant: nodes confirm what they have not made durable.
+    /// An optional bug: nodes acknowledge a write before it is durable.
     var confirmsEarly = false
   }
 
   struct Stored: Sendable {
-    /// Above all that the writer found; 0 for nothing.
+    /// A version higher than any that the writer read; 0 if never written.
     var count: UInt64 = 0
-    /// No two writes have the same.
+    /// A unique ID that breaks ties between writes.
     var writer: UInt64 = 0
     var value: Int64 = 0
 
@@ -36,7 +36,7 @@ struct QuorumRegister: SimulatedNode {
     }
   }
 
-  /// A call on its way: first to find the newest value, then to store one.
+  /// A request in flight, in its read round or its write round.
   private struct Call {
     var request: ClientRequest
     var key: Int
@@ -56,7 +56,7 @@ struct QuorumRegister: SimulatedNode {
     id: NodeID, peers: [NodeID], options: Options, image: DurableImage, io: inout NodeIO<Payload>
   ) {
     self.options = options
-    // Answers to rounds of an earlier life must not count.
+    // Responses to rounds from before a restart must not count.
     rounds = UInt64(io.incarnation) << 32
     let bytes = image["data"] ?? []
     for record in RecordLog.records(in: bytes) {
@@ -123,7 +123,7 @@ struct QuorumRegister: SimulatedNode {
     for node in io.members where !call.heard.contains(node) { io.send(message, to: node) }
   }
 
-  /// `stored` is nil for a confirmation.
+  /// Handles a response. `stored` is nil for the acknowledgment of a write.
   private mutating func hear(
     _ round: UInt64, _ stored: Stored?, _ node: NodeID, _ io: inout NodeIO<Payload>
   ) {

@@ -20,7 +20,7 @@ extension ScriptWriter {
   func directive(for message: Message, _ fate: Fate) throws(ExportProblem) -> String {
     let mail = mail(to: message.to)
     guard let place = mail.firstIndex(where: { isSame($0, message) }) else {
-      throw .diverged("this message is not under way: \(vocabulary.said(message).text)")
+      throw .diverged("this message is not in flight: \(vocabulary.said(message).text)")
     }
     let id = message.to.rawValue
     let plain = fate == .delivered ? "deliver-msgs \(id)" : "deliver-msgs drop=\(id)"

@@ -26,7 +26,7 @@ extension ScriptWriter {
     let output = try take(node)
     let said = vocabulary.said(ready).text
     if !output.hasSuffix(said) {
-      throw .diverged("node \(node + 1) has another Ready:\n\(output)---\n\(said)")
+      throw .diverged("node \(node + 1) has a different Ready:\n\(output)---\n\(said)")
     }
     let theirs = ready.messages + ready.messagesAfterPersist
     var mine = environment.nodes[node].taken.map { $0.messages + $0.messagesAfterPersist } ?? []
@@ -53,7 +53,8 @@ extension ScriptWriter {
     else { throw .diverged("node \(node + 1) has no configuration change to apply") }
     let isRefused = expected.changes != change.changes
     if isRefused, change.changes.contains(where: { $0.nodeID != .none }) {
-      throw .diverged("node \(node + 1) applies \(change.stepsText) for \(expected.stepsText)")
+      throw .diverged(
+        "node \(node + 1) applies \(change.stepsText) instead of \(expected.stepsText)")
     }
     try perform("x-apply \(node + 1)\(isRefused ? " refused" : "")")
   }
@@ -71,12 +72,14 @@ extension ScriptWriter {
 
   /// A snapshot message that its core asked for left, with the state of another index.
   public mutating func sendSnapshot(_ message: Message, at node: Int) throws(ExportProblem) {
-    guard let index = message.snapshot?.index else { throw .unsayable("a snapshot of nothing") }
+    guard let index = message.snapshot?.index else {
+      throw .unsayable("a snapshot message without a snapshot")
+    }
     let (mail, wanted) = (mail(to: message.to, from: message.from, .snapshot), message.text)
     // Those that left before have a newer state than the core knows of, and stand further in front.
     guard let place = mail.lastIndex(where: { $0.term == message.term && $0.text != wanted }) else {
       if mail.contains(where: { $0.text == wanted }) { return }
-      throw .diverged("this snapshot is not under way: \(wanted)")
+      throw .diverged("this snapshot is not in flight: \(wanted)")
     }
     var line = "x-merge-snapshot \(message.to) from=\(message.from.rawValue)"
     if mail.count > 1 { line += " nth=\(place + 1)" }
@@ -96,7 +99,7 @@ extension ScriptWriter {
       try perform("x-restart \(node + 1) applied=\(options.applied)\(keys)")
     }
     if !environment.nodes[node].member.options.agrees(with: options) {
-      throw .unsayable("a member that starts with options which x-restart does not take")
+      throw .unsayable("a member that restarts with options that x-restart does not support")
     }
   }
 
@@ -121,14 +124,14 @@ extension ScriptWriter {
     case .transferLeader:
       try perform("transfer-leadership from=\(id) to=\(message.from.rawValue)")
     case .unreachable: try perform("report-unreachable \(id) \(message.from.rawValue)")
-    default: throw .unsayable("a \(message.type.text) of its own")
+    default: throw .unsayable("a local \(message.type.text) message")
     }
   }
 
   private mutating func propose(
     _ entries: [Entry], at node: Int, _ meaning: String
   ) throws(ExportProblem) {
-    guard let first = entries.first else { throw .unsayable("a proposal of nothing") }
+    guard let first = entries.first else { throw .unsayable("an empty proposal") }
     if first.kind.isConfChange {
       guard entries.count == 1 else {
         throw .unsayable("several configuration changes in one proposal")
@@ -136,13 +139,14 @@ extension ScriptWriter {
       return try proposeChange(first, at: node)
     }
     if entries.contains(where: { $0.kind.isConfChange || $0.data.isEmpty }) {
-      throw .unsayable("a proposal of entries that have no words")
+      throw .unsayable(
+        "a proposal that contains empty entries or mixes data with configuration changes")
     }
     let words = entries.map { vocabulary.word(for: $0.data, meaning: meaning) }
     let size = first.payloadSize
     guard entries.allSatisfy({ $0.payloadSize == size }),
       words.allSatisfy({ $0.utf8.count <= size })
-    else { throw .unsayable("a proposal of sizes that x-propose does not take") }
+    else { throw .unsayable("a proposal with entry sizes that x-propose does not support") }
     let isPlain = words.count == 1 && words[0].utf8.count == size
     try perform(
       isPlain

@@ -31,7 +31,7 @@ public struct ScriptWriter: Sendable {
     let output = try run(line)
     write(line, "", output)
     guard let made = environment.nodes.first?.member.options, made.agrees(with: options) else {
-      throw .unsayable("members with options that x-add-nodes does not take")
+      throw .unsayable("members with options that x-add-nodes does not support")
     }
   }
 
@@ -59,12 +59,13 @@ public struct ScriptWriter: Sendable {
       try perform("raft-log \(node + 1)")
       let (mine, theirs) = (environment.nodes[node].member.storage.entries, vocabulary.said(log))
       if mine.text != theirs.text {
-        throw .diverged("node \(node + 1) ends with another log:\n\(mine.text)---\n\(theirs.text)")
+        throw .diverged(
+          "node \(node + 1) ends with a different log:\n\(mine.text)---\n\(theirs.text)")
       }
     }
     let result = ScriptRunner.run(text: text, name: "script")
     if let failure = result.failures.first {
-      throw .diverged("'\(failure.directive.text)' prints something else when it is run again")
+      throw .diverged("'\(failure.directive.text)' gives different output when it is run again")
     }
     if let diagnostic = result.diagnostic { throw .diverged("\(diagnostic)") }
     return text
@@ -116,7 +117,7 @@ public struct ScriptWriter: Sendable {
         }
       }
     } catch {
-      if case .faulted = error { throw .unsayable("a core that stops: \(error.text)") }
+      if case .faulted = error { throw .unsayable("a Raft panic: \(error.text)") }
       throw .diverged("'\(line)': \(error.text)")
     }
   }
@@ -145,8 +146,9 @@ public struct ScriptWriter: Sendable {
     let member = environment.nodes[node].member
     if member.status != status || member.lastIndex != lastIndex {
       throw .diverged(
-        "node \(node + 1) stands at \(member.status.line(member.lastIndex)), "
-          + "should at \(status.line(lastIndex))")
+        "node \(node + 1) is at \(member.status.line(member.lastIndex)); expected "
+          + "\(status.line(lastIndex))"
+      )
     }
   }
 

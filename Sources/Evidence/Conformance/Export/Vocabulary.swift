@@ -30,7 +30,7 @@ struct Vocabulary: Sendable {
     {
       positions[old] = new
     } else if theirs != mine {
-      throw .diverged("a message carries \(mine), should \(theirs)")
+      throw .diverged("a message carries \(mine); expected \(theirs)")
     }
   }
 

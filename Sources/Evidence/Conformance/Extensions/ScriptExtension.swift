@@ -23,113 +23,102 @@ public struct ScriptExtension: Equatable, Sendable {
   public static let all: [ScriptExtension] = [
     ScriptExtension(
       "x-add-nodes COUNT [KEY=VALUE ...]",
-      """
-      add-nodes without a bootstrap snapshot: voters=(1,2,3) and learners=(4) need no index, \
-      but are in no log, so that who joins later learns of them from a snapshot only. Takes \
-      the keys of add-nodes, and election-tick, heartbeat-tick, max-size-per-msg, \
-      max-inflight-bytes, max-uncommitted-size, disable-proposal-forwarding. log=(1,1,4) are \
-      the terms of stored entries; term, vote and commit the stored hard state. With \
-      snapshots=stored, slow followers are sent the stored snapshot, not the newest state; \
-      with conf-changes=held, x-apply puts changes in force; with read-confirmation=context, \
-      reads are confirmed as in etcd 3.5.
-      """),
+      "Like add-nodes, but without a bootstrap snapshot. voters=(1,2,3) and learners=(4) need no "
+        + "index; they are not in the log, so members that join later get them only from a "
+        + "snapshot. Accepts the keys of add-nodes, plus election-tick, heartbeat-tick, "
+        + "max-size-per-msg, max-inflight-bytes, max-uncommitted-size and "
+        + "disable-proposal-forwarding. log=(1,1,4) sets the terms of the stored entries; term, "
+        + "vote and commit set the stored hard state. With snapshots=stored, slow followers get "
+        + "the stored snapshot instead of the latest state. With conf-changes=held, configuration "
+        + "changes wait for x-apply. With read-confirmation=context, reads are confirmed as in "
+        + "etcd 3.5."
+    ),
     ScriptExtension(
       "x-tick NODE [COUNT]",
-      "COUNT single ticks of a node's clock, 1 if left out."),
+      "Advances the node's clock by COUNT ticks (default: 1)."),
     ScriptExtension(
       "x-propose NODE DATA ... [size=BYTES]",
-      """
-      One proposal of an entry for each DATA; size counts every one as if it had so many \
-      bytes.
-      """),
+      "Makes one proposal with an entry for each DATA. With size, each entry counts as BYTES bytes."
+    ),
     ScriptExtension(
       "x-propose-conf-change NODE [KEY=VALUE ...] [size=BYTES]",
-      "propose-conf-change with an entry that counts as if it had so many bytes."),
+      "Like propose-conf-change, but the entry counts as BYTES bytes."),
     ScriptExtension(
       "x-read NODE CONTEXT",
-      "A linearizable read; a Ready shows its index and the bytes of CONTEXT under ReadStates."),
+      "Starts a linearizable read. A later Ready shows its index and CONTEXT under ReadStates."),
     ScriptExtension(
       "x-report-snapshot NODE PEER ok|failed",
-      "Tells a leader how sending a snapshot to PEER ended."),
+      "Reports to a leader whether its snapshot reached PEER."),
     ScriptExtension(
       "x-snapshot NODE [index=INDEX] [compact=INDEX]",
-      """
-      Stores a snapshot of the node's state machine as of its applied index, or of another, \
-      and with compact forgets the entries up to an index.
-      """),
+      "Stores a snapshot of the node's state machine at the applied index, or at the given index. "
+        + "With compact, also discards the log up to that index."
+    ),
     ScriptExtension(
       "x-merge-snapshot NODE [from=NODE] [nth=N] [index=INDEX]",
-      """
-      Puts the newest state of the sender, or that of an index, into snapshots under way to \
-      NODE, as etcd's server does before they leave.
-      """),
+      "Replaces the contents of snapshots in flight to NODE with the sender's latest state, or its "
+        + "state at INDEX, as the etcd server does before sending."
+    ),
     ScriptExtension(
       "x-crash NODE ...",
-      """
-      The process dies. Its memory is lost, and so is every write that was begun and not \
-      finished. What is under way to and from other nodes stays under way; what reaches the \
-      node while it is down is lost.
-      """),
+      "Crashes the node, which loses its memory and any unfinished writes. Messages in flight are "
+        + "kept, but those that arrive while the node is down are lost."
+    ),
     ScriptExtension(
       "x-restart NODE ... [applied=INDEX] [KEY=VALUE ...]",
-      """
-      Starts the node from its disk, after a crash if it is up. Its state machine keeps what \
-      it had applied, or only what it had up to INDEX; the rest is applied again. The keys are \
-      those of x-add-nodes that say options, such as prevote=true.
-      """),
+      "Restarts the node from its disk, crashing it first if it is up. The state machine keeps "
+        + "what it had applied, or only up to INDEX; later entries are applied again. Accepts the "
+        + "Raft option keys of x-add-nodes, such as prevote=true."
+    ),
     ScriptExtension(
       "x-take-ready NODE",
-      """
-      The first half of process-ready: takes a Ready, whose write begins. A leader's messages \
-      go at once.
-      """),
+      "The first half of process-ready: takes a Ready and starts its write. A leader's messages "
+        + "are sent immediately."
+    ),
     ScriptExtension(
       "x-store-ready NODE",
-      "The write of a Ready that was taken is durable, but the node is not told yet."),
+      "Makes the write of the pending Ready durable, without notifying the node."),
     ScriptExtension(
       "x-finish-ready NODE",
-      """
-      The second half: the write is durable, committed entries are applied, the other messages \
-      go.
-      """),
+      "The second half of process-ready: completes the write, applies committed entries and sends "
+        + "the remaining messages."
+    ),
     ScriptExtension(
       "x-apply NODE [refused]",
-      """
-      Puts the next committed configuration change of a node with conf-changes=held in force, \
-      or has it refused as etcd's server does; then applies entries up to the next.
-      """),
+      "With conf-changes=held, applies the next committed configuration change, or rejects it as "
+        + "the etcd server can. Then applies entries up to the following change."
+    ),
     ScriptExtension(
       "x-messages [NODE ...]",
-      "Shows what is under way, all or that to some nodes."),
+      "Prints all messages in flight, or those to the given nodes."),
     ScriptExtension(
       "x-deliver NODE [from=NODE] [type=TYPE] [nth=N]",
-      """
-      Delivers messages that are under way to NODE, in whatever order the script likes: all \
-      that match, or the N-th of them. from takes AppendThread and ApplyThread too.
-      """),
+      "Delivers all matching messages in flight to NODE, or only the Nth, which allows reordering. "
+        + "from also accepts AppendThread and ApplyThread."
+    ),
     ScriptExtension(
       "x-drop NODE [from=NODE] [type=TYPE] [nth=N]",
-      "Loses messages, chosen in the same way."),
+      "Drops messages, selected as for x-deliver."),
     ScriptExtension(
       "x-duplicate NODE [from=NODE] [type=TYPE] [nth=N]",
-      "Puts copies of messages behind all others, chosen in the same way."),
+      "Queues duplicates of messages, selected as for x-deliver."),
     ScriptExtension(
       "x-partition NODE ...",
-      "Cuts the links between these nodes and all others, both ways. Cuts add up."),
+      "Cuts the links between these nodes and all others in both directions. Earlier cuts remain."),
     ScriptExtension(
       "x-cut from=NODE to=NODE",
       "Cuts one link in one direction."),
     ScriptExtension(
       "x-heal",
-      "Mends all links."),
+      "Restores all links."),
     ScriptExtension(
       "x-state [NODE ...]",
-      "Role, term, vote, leader, commit, applied and last index, from memory."),
+      "Prints the in-memory role, term, vote, leader, and commit, applied and last index."),
     ScriptExtension(
       "x-disk NODE",
-      "The stored hard state, first index and entries."),
+      "Prints the stored hard state, first index and entries."),
     ScriptExtension(
       "x-machine [NODE ...]",
-      "What the state machines hold: the index applied last and the data."),
+      "Prints the applied index and data of each state machine."),
   ]
 }

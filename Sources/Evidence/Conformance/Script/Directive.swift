@@ -140,7 +140,8 @@ extension Directive {
   func key(at position: Int, meaning: String) throws(ScriptProblem) -> String {
     guard position < arguments.count else { throw .missingArgument(meaning) }
     guard arguments[position].values == nil else {
-      throw .badArgument(meaning, value: text(of: arguments[position]), expected: "no '='")
+      throw .badArgument(
+        meaning, value: text(of: arguments[position]), expected: "given without '='")
     }
     return arguments[position].key
   }

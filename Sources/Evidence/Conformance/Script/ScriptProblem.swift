@@ -38,29 +38,32 @@ public enum ScriptProblem: Error, Hashable, Sendable {
   /// The problem in one line.
   public var text: String {
     switch self {
-    case .empty: "no case in this file"
+    case .empty: "the file contains no test cases"
     case .truncated: "the file ends before the '----' of this case"
     case .unterminated: "the file ends before the closing '----' lines of this case"
     case .missingBlankLine: "a blank line must follow the closing '----' lines"
     case .syntax(let message, let column): "column \(column): \(message)"
     case .unknownCommand(let name): "unknown command '\(name)'"
     case .unknownExtension(let name):
-      "unknown directive '\(name)'; those that begin with x- are "
+      "unknown directive '\(name)'; the x- directives are "
         + ScriptExtension.all.map(\.name).joined(separator: ", ")
-    case .argumentOrder(let text): "'\(text)' must stand before the arguments with values"
+    case .argumentOrder(let text): "'\(text)' must come before the key=value arguments"
     case .unknownArgument(let name): "unknown argument '\(name)'"
     case .missingArgument(let name): "missing argument: \(name)"
     case .badArgument(let name, let value, let expected):
       "\(name) is '\(value)', must be \(expected)"
     case .noSuchNode(let id, let count):
-      count == 0 ? "no node \(id); there are none yet" : "no node \(id); there are 1 to \(count)"
+      count == 0
+        ? "there is no node \(id); no nodes have been added"
+        : "there is no node \(id); the nodes are 1 to \(count)"
     case .deliveredAndDropped(let id): "messages to \(id) cannot be both delivered and dropped"
-    case .strayMessage(let type): "\(type.text) to a storage thread, but writes are synchronous"
+    case .strayMessage(let type):
+      "\(type.text) was sent to a storage thread, but writes are synchronous"
     case .options(let error): error.text
     case .faulted(let id, let fault): "node \(id) stopped: \(fault.text)"
     case .storage(let error): error.text
     case .undecodableConfChange(let index): "configuration change at \(index) cannot be decoded"
-    case .tooLong(let passes): "not stable after \(passes) passes"
+    case .tooLong(let passes): "the cluster did not stabilize after \(passes) passes"
     }
   }
 }

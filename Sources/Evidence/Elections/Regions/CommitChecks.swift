@@ -46,6 +46,6 @@ enum CommitChecks {
       id: "V7", title: "leader \(leader + 1), client \(client + 1)", statistic: "write",
       published: published, value: farthest.map { Double($0) / 1e6 } ?? .nan,
       count: latencies.count, band: published...published,
-      source: "round trips of 66, 64 and 146 ms, and 1 ms of disk: what they add up to")
+      source: "calculated from round trips of 66, 64 and 146 ms and a 1 ms disk write")
   }
 }

@@ -9,51 +9,51 @@ extension Catalogue {
   static let elections: [Mutant] = [
     Mutant(
       "B02a", "forgetVoteOnRestart", "B02a, 1", [.r2, .s1, .r1],
-      "A member that restarts does not know whom it voted for."
+      "A member loses its vote when it restarts."
     ).core(.forgetVoteOnRestart),
     Mutant(
       "B02a2", "forgetTermOnRestart", "B02a", [.s1, .r2, .r9],
-      "A member that restarts is in the term of its last entry."
+      "A member restarts in the term of its last log entry instead of its current term."
     ).core(.forgetTermOnRestart),
     Mutant(
       "B02a3", "voteWithoutSync", "B02a, 2", [.s2, .r2, .s1],
-      "A new term or vote does not ask for a sync."
+      "A new term or vote is not synced to disk."
     ).core(.voteWithoutSync),
     Mutant(
       "B02b", "voteBeforeSync", "B02b, 2", [.s2],
-      "Answers a candidate before the vote is durable."
+      "A member responds to a candidate before its vote is durable."
     ).host(.voteBeforeSync),
     Mutant(
       "B02c", "ignoreEarlierVote", "B02c, 4", [.r2, .r1],
-      "Votes although it voted for another in the same term."
+      "A member votes for a second candidate in the same term."
     ).core(.ignoreEarlierVote),
     Mutant(
       "M05", "countDuplicateVotes", "5", [.c3, .r1],
-      "A repeated vote counts for a voter that has not answered."
+      "A candidate counts a duplicated vote as a vote from another member."
     ).core(.countDuplicateVotes),
     Mutant(
       "B09", "skipUpToDateCheck", "B09, 6", [.r5],
-      "Votes for candidates whatever their log."
+      "A member votes without checking that the candidate's log is up to date."
     ).core(.skipUpToDateCheck),
     Mutant(
       "B09a", "compareIndexFirst", "B09a", [.r5],
-      "Compares the lengths of logs, and their last terms only if those are equal."
+      "A voter compares logs by length first, and by last term only if the lengths are equal."
     ).core(.compareIndexFirst),
     Mutant(
       "B09b", "compareIndexOnly", "B09b", [.r5],
-      "Compares the lengths of logs and not their last terms."
+      "A voter compares logs by length and ignores their last terms."
     ).core(.compareIndexOnly),
     Mutant(
       "B10b", "countStaleVotes", "B10b", [.c3, .r1],
-      "A candidate counts votes of an earlier term."
+      "A candidate counts votes from an earlier term."
     ).core(.countStaleVotes),
     Mutant(
       "B08c", "halfIsQuorum", "B08c, 8", [.c3, .r7, .r1],
-      "Half of the voters, rounded down, is a quorum."
+      "Half of the voters, rounded down, counts as a quorum."
     ).core(.halfIsQuorum),
     Mutant(
       "M14", "leaderIgnoresHigherTerm", "14", [.r1, .c3],
-      "A leader that meets a higher term leads on in it."
+      "A leader that sees a higher term stays leader in that term."
     ).core(.leaderIgnoresHigherTerm),
   ]
 
@@ -61,31 +61,31 @@ extension Catalogue {
   static let protection: [Mutant] = [
     Mutant(
       "B20a", "ignoreLowTermPreVote", "B20a", pledges: [.l10],
-      "Gives no answer to a pre-vote of a lower term."
+      "A member does not respond to a pre-vote request with a lower term."
     ).core(.ignoreLowTermPreVote),
     Mutant(
       "B20b", "preVoteGrantOwnTerm", "B20b", pledges: [.l10],
-      "Grants a pre-vote under its own term, not the one asked for."
+      "A member grants a pre-vote with its own term instead of the requested term."
     ).core(.preVoteGrantOwnTerm),
     Mutant(
       "B20c", "preCandidateKeepsLead", "B20c", [.l3],
-      "A pre-candidate goes on knowing its old leader."
+      "A pre-candidate does not clear its record of the old leader."
     ).core(.preCandidateKeepsLead),
     Mutant(
       "B21a", "noLowTermAnswer", "B21a, 30", [.l3],
-      "Gives no answer to a leader of a lower term."
+      "A member does not respond to a leader with a lower term."
     ).core(.noLowTermAnswer),
     Mutant(
       "B21b", "noVoteLease", "B21b", pledges: [.l11],
-      "Follows a candidate though it hears its leader."
+      "A member accepts a vote request although its leader is still active."
     ).core(.noVoteLease),
     Mutant(
       "B22", "learnerRefusesVote", "B22, 31", pledges: [.l10],
-      "Whoever believes to be a learner does not vote."
+      "A member does not vote while its own configuration still lists it as a learner."
     ).core(.learnerRefusesVote),
     Mutant(
       "M29", "noLeaderProtection", "29", [.l5],
-      "Neither pre-vote nor check-quorum, whatever the options say."
+      "PreVote and CheckQuorum are disabled regardless of the options."
     ).core(.noLeaderProtection),
   ]
 
@@ -93,31 +93,32 @@ extension Catalogue {
   static let logs: [Mutant] = [
     Mutant(
       "B11", "truncateOnMatch", "B11, 9", [.r10, .s1, .r7],
-      "Cuts the log after an append's last entry though nothing conflicts."
+      "A follower truncates its log after the last entry of an append, even without a conflict."
     ).core(.truncateOnMatch),
     Mutant(
       "M10", "ignorePreviousTerm", "10", [.r4],
-      "Takes an append after a previous entry of any term."
+      "A follower accepts an append without checking the term of the preceding entry."
     ).core(.ignorePreviousTerm),
     Mutant(
       "B12a", "commitBeyondMatched", "B12a, 11", pledges: [.r11],
-      "A follower commits up to its own last entry, not the append's."
+      "A follower commits up to its own last entry instead of the last entry of the append."
     ).core(.commitBeyondMatched),
     Mutant(
       "B12b", "fullCommitInHeartbeats", "B12b", [.l4, .r7],
-      "Heartbeats carry the commit index whatever the receiver holds."
+      "Heartbeats carry the leader's commit index without capping it at the follower's match index."
     ).core(.fullCommitInHeartbeats),
     Mutant(
       "B15a", "storageAckWithoutTerm", "B15a, 32", [.s1, .r4],
-      "The end of a write counts though the term has changed since."
+      "A completed disk write marks entries as durable even if the term has changed since it began."
     ).core(.storageAckWithoutTerm),
     Mutant(
       "B15b", "storageAckByBatch", "B15b", pledges: [.s4],
-      "The end of a write vouches for its own last entry, not for the log's."
+      "A completed disk write confirms only its own last entry instead of the last entry of the "
+        + "log."
     ).core(.storageAckByBatch),
     Mutant(
       "B15c", "storageAckOnlyWithEntries", "B15c", pledges: [.s4],
-      "Writes without entries do not vouch for those before."
+      "A disk write without entries does not confirm earlier entries as durable."
     ).core(.storageAckOnlyWithEntries),
   ]
 
@@ -125,35 +126,35 @@ extension Catalogue {
   static let commits: [Mutant] = [
     Mutant(
       "B01", "commitPriorTermByCount", "B01, 7", [.r8, .r6, .r5],
-      "Commits an entry of an earlier term as soon as a quorum holds it."
+      "A leader commits an entry from an earlier term as soon as a quorum has it."
     ).core(.commitPriorTermByCount),
     Mutant(
       "B07a", "jointElectsByHalf", "B07a", [.c3, .r1],
-      "In a joint configuration the incoming half alone elects."
+      "In a joint configuration, a majority of the new voters alone can elect a leader."
     ).core(.jointElectsByHalf),
     Mutant(
       "B07b", "jointCommitsByHalf", "B07b", [.r7],
-      "In a joint configuration the incoming half alone commits."
+      "In a joint configuration, a majority of the new voters alone can commit entries."
     ).core(.jointCommitsByHalf),
     Mutant(
       "B07c", "jointChecksByHalf", "B07c", pledges: [.l9],
-      "In a joint configuration a leader needs to hear the incoming half only."
+      "In a joint configuration, CheckQuorum considers only the new voters."
     ).core(.jointChecksByHalf),
     Mutant(
       "B08a", "countLearners", "B08a, 27", [.c3, .r7],
-      "Learners' answers count like voters'."
+      "Responses from learners count toward a quorum."
     ).core(.countLearners),
     Mutant(
       "B08b", "countRemovedLeader", "B08b, 28", [.r7, .c3],
-      "A leader that was removed counts its own copies."
+      "A removed leader still counts itself toward a quorum."
     ).core([.countRemovedLeader, .removedLeaderLeads]),
     Mutant(
       "B08d", "unsortedCommitIndex", "B08d", [.r7],
-      "Takes the acknowledgement in the middle without sorting them first."
+      "A leader commits the middle match index without sorting the indexes first."
     ).core(.unsortedCommitIndex),
     Mutant(
       "B10a", "countStaleAcks", "B10a, 12", pledges: [.c5],
-      "A leader counts acknowledgements of an earlier term."
+      "A leader counts acknowledgments from an earlier term."
     ).core(.countStaleAcks),
   ]
 
@@ -161,35 +162,37 @@ extension Catalogue {
   static let membership: [Mutant] = [
     Mutant(
       "B05a", "noConfChangeBarrier", "B05a", [.c1],
-      "A new leader does not wait for the changes that may be in its log."
+      "A new leader accepts a membership change without waiting for changes already in its log."
     ).core(.noConfChangeBarrier),
     Mutant(
       "B05b", "noPendingConfChangeCheck", "B05b, 25", [.c1],
-      "A leader makes a change while another is not applied."
+      "A leader accepts a membership change before the previous one is applied."
     ).core(.noPendingConfChangeCheck),
     Mutant(
       "B06a", "campaignUnapplied", "B06a, 26", [.c2, .r1],
-      "Campaigns with a committed change it has not applied."
+      "A member starts an election before applying a committed membership change."
     ).core(.campaignUnapplied),
     Mutant(
       "B06b", "unappliedSeesOneKind", "B06b", [.c2],
-      "Looks only for changes of the new kind before it campaigns."
+      "Before an election, a member checks for unapplied ConfChangeV2 entries but not for "
+        + "ConfChange entries."
     ).core(.unappliedSeesOneKind),
     Mutant(
       "B06c", "campaignUnappliedOnTransfer", "B06c", [.c2],
-      "Campaigns with a committed change it has not applied when leadership is handed to it."
+      "The target of a leadership transfer starts an election before applying a committed "
+        + "membership change."
     ).core(.campaignUnappliedOnTransfer),
     Mutant(
       "B23a", "repeatAutoLeave", "B23a", [.l4],
-      "Proposes to leave a joint configuration with each applied entry."
+      "A leader proposes to leave a joint configuration again with each entry that it applies."
     ).core(.repeatAutoLeave),
     Mutant(
       "B23b", "newLeaderNeverLeaves", "B23b", [.l2],
-      "Only the leader that entered a joint configuration leaves it."
+      "A new leader never leaves a joint configuration that an earlier leader entered."
     ).core(.newLeaderNeverLeaves),
     Mutant(
       "M24", "configAtAppend", "24", [.c1, .r1],
-      "Followers put a configuration in force when they append it."
+      "Followers activate a configuration when they append it instead of when they apply it."
     ).core(.configAtAppend),
   ]
 
@@ -197,39 +200,40 @@ extension Catalogue {
   static let progress: [Mutant] = [
     Mutant(
       "B24a", "snapshotStateSticks", "B24a", pledges: [.p3],
-      "Sends entries again only when the snapshot it sent, or more, is there."
+      "A leader resumes replication only when the follower reaches the index of the pending "
+        + "snapshot, even if it could resume earlier."
     ).core(.snapshotStateSticks),
     Mutant(
       "B24b", "probeSticks", "B24b", pledges: [.p3],
-      "A member that is caught up stays in the probe state."
+      "A follower that has caught up stays in the probe state."
     ).core(.probeSticks),
     Mutant(
       "B24c", "noProbeOfFullWindow", "B24c", [.l4],
-      "Sends nothing to a member whose window is full."
+      "A leader never probes a follower whose in-flight window is full."
     ).core(.noProbeOfFullWindow),
     Mutant(
       "B24d", "windowLeaks", "B24d", [.l4],
-      "Appends under way are still counted after a change of state."
+      "A leader does not reset a follower's in-flight window when the replication state changes."
     ).core(.windowLeaks),
     Mutant(
       "K1", "nextBelowMatch", "nextBelowMatch, 13", pledges: [.p3],
-      "A refusal moves `next` down, below what is known to match too."
+      "A rejected append can lower a follower's next index below its match index."
     ).core(.nextBelowMatch),
     Mutant(
       "M13", "matchGoesDown", "13", [.l4],
-      "An old acknowledgement takes back what a newer one told."
+      "A delayed acknowledgment lowers a follower's match index."
     ).core(.matchGoesDown),
     Mutant(
       "K2", "uncommittedSizeLeak", "uncommittedSizeLeak", [.l2],
-      "What is applied still counts as uncommitted."
+      "Applied entries still count toward the limit on uncommitted bytes."
     ).core(.uncommittedSizeLeak),
     Mutant(
       "K3", "skipEmptyEntry", "skipEmptyEntry", [.l2, .l4],
-      "A new leader appends no empty entry."
+      "A new leader does not append an empty entry."
     ).core(.skipEmptyEntry),
     Mutant(
       "K4", "snapshotToInactive", "snapshotToInactive", [.p1],
-      "Snapshots go to members that were not heard from."
+      "A leader sends snapshots to followers that have not been active recently."
     ).core(.snapshotToInactive),
   ]
 }

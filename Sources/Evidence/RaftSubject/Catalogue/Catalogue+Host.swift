@@ -11,15 +11,15 @@ extension Catalogue {
   static let durability: [Mutant] = [
     Mutant(
       "B04a", "ackBeforeSync", "B04a, 3", [.s2, .r7],
-      "Acknowledges appends before their entries are durable."
+      "A follower acknowledges entries before they are durable."
     ).host(.ackBeforeSync),
     Mutant(
       "B04a2", "entriesWithoutSync", "B04a, 3", [.s2, .s1],
-      "New entries do not ask for a sync."
+      "New entries are not synced to disk."
     ).core(.entriesWithoutSync),
     Mutant(
       "B04b", "leaderCountsUnsynced", "B04b", [.r7],
-      "A leader counts its own copy of an entry before that is durable."
+      "A leader counts its own copy of an entry toward a quorum before it is durable."
     ).core(.leaderCountsUnsynced),
     Mutant(
       "B04c", "singleVoterCommitsUnsynced", "B04c, 37", [.r7, .s1],
@@ -27,11 +27,11 @@ extension Catalogue {
     ).core(.singleVoterCommitsUnsynced),
     Mutant(
       "B25a", "reapplyAfterRestart", "B25a", [.m2, .x1],
-      "What a store reflects already is applied once more after a restart."
+      "After a restart, a member reapplies entries that its store already contains."
     ).host(.reapplyAfterRestart),
     Mutant(
       "B25b", "skipAfterRestart", "B25b", [.m2, .s3],
-      "After a restart one entry too many is taken for applied."
+      "After a restart, a member skips one entry that it has not applied."
     ).host(.skipAfterRestart),
   ]
 
@@ -39,19 +39,20 @@ extension Catalogue {
   static let snapshots: [Mutant] = [
     Mutant(
       "B14a", "snapshotKeepsConfig", "B14a", [.c1, .r1, .c3],
-      "Taking a snapshot in leaves the old configuration in force."
+      "A member keeps its old configuration when it installs a snapshot."
     ).core(.snapshotKeepsConfig),
     Mutant(
       "B14b", "snapshotConfOfOtherIndex", "B14b", [.c1, .r1],
-      "A snapshot carries the node's configuration, not that of its index."
+      "A snapshot contains the member's current configuration instead of the one at the snapshot "
+        + "index."
     ).host(.snapshotConfOfOtherIndex),
     Mutant(
       "M22", "snapshotIndexOffByOne", "22", [.s3, .m2],
-      "A snapshot taken in counts for one entry more than its state reflects."
+      "After installing a snapshot, a member sets its applied index one too high."
     ).host(.snapshotIndexOffByOne),
     Mutant(
       "M23", "snapshotKeepsSuffix", "23", [.r4, .s3],
-      "Taking a snapshot in keeps the entries behind it."
+      "A member keeps the log entries after the snapshot index when it installs a snapshot."
     ).core(.snapshotKeepsSuffix),
   ]
 
@@ -59,35 +60,35 @@ extension Catalogue {
   static let reads: [Mutant] = [
     Mutant(
       "B17", "readBeforeTermCommit", "B17, 16", [.q1],
-      "A leader answers reads before it committed in its term."
+      "A leader serves reads before it has committed an entry in its term."
     ).core(.readBeforeTermCommit),
     Mutant(
       "M15", "readWithoutQuorum", "15", [.q1],
-      "A leader answers reads without hearing of a quorum."
+      "A leader serves reads without confirming its leadership with a quorum."
     ).core(.readWithoutQuorum),
     Mutant(
       "B18", "staleReadContext", "B18", pledges: [.q3],
-      "Asks a read again under the same context, and Raft tells reads by their context."
+      "A ReadIndex retry reuses its request context, so a stale response can match it."
     ).host(.staleReadContext),
     Mutant(
       "B19", "leaseReads", "B19", [.q1],
-      "Reads rest on the reference's lease wherever quorums are checked."
+      "With CheckQuorum on, reads use etcd's lease-based mode instead of a quorum round trip."
     ).core(.leaseReads),
     Mutant(
       "M17", "leaseIgnoresDrift", "17", [.q2, .q1],
-      "A leader's lease is not shortened for clocks that drift."
+      "The leader lease is not shortened to allow for clock drift."
     ).host(.leaseIgnoresDrift),
     Mutant(
       "M18", "leaseCountsTicks", "18", [.q2, .q1],
-      "A leader's lease is measured in ticks, which stop while the process does."
+      "The leader lease is measured in ticks, which stop while the process is paused."
     ).host(.leaseCountsTicks),
     Mutant(
       "M19", "leaseOutlivesTransfer", "19", [.q2, .q1],
-      "A leader keeps its lease when it has asked another to campaign."
+      "A leader keeps its lease after it starts a leadership transfer."
     ).host(.leaseOutlivesTransfer),
     Mutant(
       "H1", "readBeforeApply", "thesis, section 6.4, step 4", [.q1],
-      "Serves a read as soon as its index is known, applied or not."
+      "A member serves a read without waiting until the read index is applied."
     ).host(.readBeforeApply),
   ]
 
@@ -95,11 +96,11 @@ extension Catalogue {
   static let sessions: [Mutant] = [
     Mutant(
       "M20", "repetitionsTakeEffect", "20", [.x1],
-      "A command that is asked again under its session is carried out again."
+      "A request that is retried within a session is executed again."
     ).store(.repetitionsTakeEffect),
     Mutant(
       "M21", "sessionsEndByOwnClock", "21", [.r6, .x2],
-      "Each member ends the sessions of clients by its own clock."
+      "Each member expires client sessions by its local clock."
     ).host(.sessionsEndByOwnClock),
   ]
 
@@ -107,27 +108,27 @@ extension Catalogue {
   static let stores: [Mutant] = [
     Mutant(
       "M33", "compactionDropsDeletes", "33", [.w4],
-      "Compaction forgets a deletion at the compacted revision that a watch may begin at."
+      "Compaction drops a delete event at the compaction revision, where a watch can still start."
     ).store(.compactionDropsDeletes),
     Mutant(
       "M34", "watchResends", "34", [.w2, .w5],
-      "A watch of the past begins one revision too early."
+      "A watch from a past revision starts one revision too early."
     ).store(.watchResends),
     Mutant(
       "M35", "watchGoesBack", "35", [.w1, .w2],
-      "A watch goes back to its beginning when a snapshot replaces the store."
+      "A watch restarts from its start revision when a snapshot is installed."
     ).store(.watchGoesBack),
     Mutant(
       "M36", "noticeAheadOfEvents", "36", [.w6, .w9],
-      "A notice of progress tells the newest revision, also with events on their way."
+      "A progress notification reports the latest revision while earlier events are still queued."
     ).store(.noticeAheadOfEvents),
     Mutant(
       "M38", "compactionLowersRevision", "38", [.m1, .w1],
-      "Compaction sets the revision back to that of the newest key that is left."
+      "Compaction lowers the store's revision to that of the newest remaining key."
     ).store(.compactionLowersRevision),
     Mutant(
       "M39", "starvedWatcherLosesEvents", "39", [.w4],
-      "A watcher that is told in batches loses what did not fit in the first."
+      "A watcher that catches up in batches loses the events that do not fit in the first batch."
     ).store(.starvedWatcherLosesEvents),
   ]
 
@@ -135,23 +136,24 @@ extension Catalogue {
   static let harness: [Mutant] = [
     Mutant(
       "G1", "generatorNeverCuts", "G1", [],
-      "The generator never cuts the network."
+      "Test harness bug: generated trials never partition the network."
     ).harness(.generatorNeverCuts),
     Mutant(
       "G2", "noMessageLoss", "G2", [],
-      "No message is ever lost."
+      "Test harness bug: messages are never lost."
     ).harness(.noMessageLoss),
     Mutant(
       "G3", "checksAlwaysPass", "G3", [],
-      "The checks find nothing."
+      "Test harness bug: the checks never report a violation."
     ).harness(.checksAlwaysPass),
     Mutant(
       "G4", "memoComparesHashes", "G4", [],
-      "The search for a linearization tells what it has tried by short hashes alone."
+      "Test harness bug: the linearizability search identifies visited states by a short hash "
+        + "alone."
     ).harness(.memoComparesHashes),
     Mutant(
       "G5", "clocksNeverDrift", "G5", [],
-      "Clocks do not drift."
+      "Test harness bug: clocks never drift."
     ).harness(.clocksNeverDrift),
   ]
 }

@@ -10,43 +10,44 @@ extension Catalogue {
   static let pledges: [Mutant] = [
     Mutant(
       "A1", "leasesEndTogether", "kind A", [.l1],
-      "With a lease that has run out another one is revoked."
+      "When a lease expires, another lease is revoked with it."
     ).host(.leasesEndTogether),
     Mutant(
       "A2", "promotesWhoLags", "kind A; etcd readyPercentThreshold", pledges: [.c4],
-      "Makes a learner a voter whatever it lacks."
+      "A learner is promoted to voter even if it has not caught up."
     ).host(.promotesWhoLags),
     Mutant(
       "A3", "sessionsAgeInUse", "kind A; thesis, section 6.3", pledges: [.x3],
-      "A session ends its time after it was opened, used or not."
+      "A session's timeout runs from its creation instead of from its last use."
     ).store(.sessionsAgeInUse),
     Mutant(
       "A4", "readsAreAskedTwice", "kind B", pledges: [.l7],
-      "The first question for a read's index never leaves."
+      "The first ReadIndex request is never sent, so reads wait for the retry."
     ).host(.readsAreAskedTwice),
     Mutant(
       "A5", "snapshotsRepeat", "kind B", pledges: [.p2],
-      "A snapshot that has arrived is followed by another."
+      "A leader sends another snapshot after one was delivered successfully."
     ).host(.snapshotsRepeat),
     Mutant(
       "A6", "appendsAwaitHeartbeats", "kind B", pledges: [.l6, .l7],
-      "Entries leave with the answers to heartbeats, not when they are proposed."
+      "A leader sends new entries only after a heartbeat response instead of immediately."
     ).core(.appendsAwaitHeartbeats),
     Mutant(
       "A7", "transfersToWhoLags", "kind A; thesis, section 3.10", pledges: [.c4],
-      "A leader hands over at once, whatever the other lacks."
+      "A leader transfers leadership without waiting for the target to catch up."
     ).core(.transfersToWhoLags),
     Mutant(
       "A20", "logGoesWithSnapshot", "kind B", [.d3],
-      "The log is cut as soon as a snapshot has arrived."
+      "A leader compacts its log as soon as a snapshot is delivered, before the follower can catch "
+        + "up."
     ).host(.logGoesWithSnapshot),
     Mutant(
       "A21", "readsAwaitNextStep", "kind B", [.d3],
-      "The answers to reads wait for whatever happens next."
+      "Read responses are delayed until the member's next event."
     ).host(.readsAwaitNextStep),
     Mutant(
       "A22", "logGoesWhole", "kind B", [.d3],
-      "No entry stays behind a snapshot."
+      "Taking a snapshot compacts the whole log and keeps no entries for slow followers."
     ).host(.logGoesWhole),
   ]
 
@@ -54,19 +55,19 @@ extension Catalogue {
   static let corners: [Mutant] = [
     Mutant(
       "A8", "alarmsAreForgotten", "kind D", [.m1],
-      "An alarm holds nothing back."
+      "An active alarm does not block any requests."
     ).store(.alarmsAreForgotten),
     Mutant(
       "A9", "checkpointsReachAll", "kind D", [.l1],
-      "The checkpoint of one lease is that of all."
+      "A checkpoint of one lease's remaining TTL is applied to all leases."
     ).store(.checkpointsReachAll),
     Mutant(
       "A10", "historyPiecesVanish", "kind C", [.w4, .m1],
-      "When a piece of the history is full, what is in it is forgotten."
+      "The store discards a chunk of its revision history when the chunk is full."
     ).store(.historyPiecesVanish),
     Mutant(
       "A11", "stretchesSkip", "kind C", [.m2],
-      "What follows a full stretch of entries is taken for applied."
+      "Entries that follow a full apply batch are marked as applied without being applied."
     ).host(.stretchesSkip),
   ]
 }

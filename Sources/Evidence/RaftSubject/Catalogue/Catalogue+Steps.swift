@@ -10,19 +10,19 @@ extension Catalogue {
   static let refusals: [Mutant] = [
     Mutant(
       "A12", "revokesOnce", "kind E", [.l1],
-      "A revocation that came to nothing is not made again."
+      "A failed lease revocation is not retried."
     ).host(.revokesOnce),
     Mutant(
       "A13", "refusesWhatIsUnderway", "kind E", [.x1],
-      "Whoever stops leading refuses the writes under way."
+      "A leader that steps down rejects its in-flight writes, although they may still commit."
     ).host(.refusesWhatIsUnderway),
     Mutant(
       "A23", "snapshotsNeverEnd", "kind E", [.d3],
-      "A snapshot that has ended counts as under way for ever."
+      "A finished snapshot transfer is treated as in flight forever."
     ).host(.snapshotsNeverEnd),
     Mutant(
       "A25", "publishesOnce", "kind E; etcd publishV3", [.d3],
-      "A new member makes itself known once, whether that arrives or not."
+      "A new member does not retry publishing its attributes if the proposal is lost."
     ).host(.publishesOnce),
   ]
 
@@ -30,11 +30,11 @@ extension Catalogue {
   static let halves: [Mutant] = [
     Mutant(
       "A14", "logsSnapshotBeforeState", "kind F", [.s1, .s3],
-      "The log tells of a snapshot whose state is not yet durable."
+      "A snapshot is recorded in the WAL before its data is durable."
     ).host(.logsSnapshotBeforeState),
     Mutant(
       "A15", "recoveryForgetsTail", "kind F", [.s1, .r7],
-      "A restart keeps of the log what is known to be committed."
+      "After a restart, a member keeps only the entries that it knew to be committed."
     ).host(.recoveryForgetsTail),
   ]
 
@@ -42,15 +42,15 @@ extension Catalogue {
   static let meetings: [Mutant] = [
     Mutant(
       "A16", "oneSnapshotAtATime", "kind G", [.l4],
-      "While one snapshot is under way, whoever else wants one is forgotten."
+      "While one snapshot is in flight, snapshots for other followers are dropped."
     ).host(.oneSnapshotAtATime),
     Mutant(
       "A17", "snapshotLeasesAreLost", "kind G", [.l1],
-      "A leader whose state came with a snapshot looks after none of its leases."
+      "A leader never expires the leases that it restored from a snapshot."
     ).host(.snapshotLeasesAreLost),
     Mutant(
       "A24", "changesAreNotAwaited", "kind G", [.d1],
-      "A follower's loop moves on while a change of members waits."
+      "A follower's Raft loop continues without waiting for a membership change to be applied."
     ).host(.changesAreNotAwaited),
   ]
 
@@ -58,11 +58,11 @@ extension Catalogue {
   static let credits: [Mutant] = [
     Mutant(
       "A18", "creditsWhatIsUnderway", "kind H", pledges: [.c5],
-      "What is under way to a member counts as held by it."
+      "A leader counts in-flight entries as replicated."
     ).core(.creditsWhatIsUnderway),
     Mutant(
       "A19", "creditsRefusals", "kind H", pledges: [.c5],
-      "A refusal counts as word of what its sender holds."
+      "A leader treats a rejected append as an acknowledgment."
     ).core(.creditsRefusals),
   ]
 }

@@ -13,41 +13,52 @@ public struct Weakness: Sendable {
 
   public static let all = [
     Weakness(
-      "lease reads of etcd", "a leader looks for its quorum once in an election timeout (raft 166)",
-      "our own bounded lease serves them, and clocks keep to its bound"),
+      "etcd's lease-based reads",
+      "A leader checks its quorum only once per election timeout, so it can serve stale reads "
+        + "(etcd-io/raft#166).",
+      "The check uses a lease with a clock drift bound instead, and keeps clocks within that bound."
+    ),
     Weakness(
-      "a single voter's ReadIndex", "it answers before it has committed in its term (raft PR 105)",
-      "it waits for that commit"),
+      "ReadIndex with one voter",
+      "A single voter responds before it has committed an entry in its term (etcd-io/raft#105).",
+      "In the check, the member waits for that commit."),
     Weakness(
-      "a removed leader", "it goes on leading and drops proposals (etcd 11038)",
-      "members step down when removed"),
+      "a removed leader", "A removed leader stays leader and drops proposals (etcd#11038).",
+      "In the check, a leader steps down when it is removed."),
     Weakness(
-      "configurations in force once applied",
-      "voters that do not know of a removal need votes of who left (etcd 12359, 3699)",
-      "\"unavailable by design\", if that is why nobody is elected"),
+      "membership changes at apply time",
+      "Voters that have not applied a removal still need the removed member's vote (etcd#12359, "
+        + "etcd#3699).",
+      "If this prevents an election, the check reports \"unavailable by design\"."),
     Weakness(
-      "the commit index is not synced", "a restarted member knows of less (etcd 14143)",
-      "commits may go back across a restart; what was durable may not"),
+      "unsynced commit index", "A member can restart with a lower commit index (etcd#14143).",
+      "The check allows this, but does not allow durable entries to be lost."),
     Weakness(
-      "the limit of uncommitted bytes", "it begins anew with each leader (raft 11)",
-      "no bound over several terms is asked for"),
+      "limit on uncommitted bytes", "The count resets with each new leader (etcd-io/raft#11).",
+      "The check requires no bound across terms."),
     Weakness(
-      "pending reads", "they have no limit and outlive their leader's term (etcd 12762)",
-      "clients give up after their timeout"),
+      "pending reads",
+      "Pending reads are unbounded and can outlive their leader's term (etcd#12762).",
+      "In the check, clients time out."),
     Weakness(
-      "a log that shrank", "its member panics when its leader commits more (etcd 10166, raft 25)",
-      "a member that lost its disk stops; that is no finding"),
+      "lost log entries",
+      "A member panics if the leader's commit index is beyond the end of its log (etcd#10166, "
+        + "etcd-io/raft#25).",
+      "The check lets a member that lost its disk stop, and reports no violation."),
     Weakness(
-      "a snapshot and entries in one Ready", "their order is left to the host (raft 157)",
-      "the host writes the snapshot first"),
+      "a snapshot and entries in one Ready",
+      "Raft does not specify which to write first (etcd-io/raft#157).",
+      "In the check, the server writes the snapshot first."),
     Weakness(
-      "pre-vote without check-quorum", "it does not protect a leader that is alive",
-      "faults go on outside a healed core only where both are on"),
+      "PreVote without CheckQuorum",
+      "PreVote alone does not protect a healthy leader from disruption.",
+      "Unless both are on, the check ends all faults before it tests liveness."),
     Weakness(
-      "trust among members", "a damaged message that no checksum notices is believed",
-      "damaged messages are dropped; only plans written by hand let them pass"),
+      "undetected corruption", "Raft accepts a corrupted message that passes its checksum.",
+      "Generated trials drop corrupted messages; only hand-written trials deliver them."),
     Weakness(
-      "links that work one way", "a leader may serve nobody for ever (Cloudflare, 2020)",
-      "answers are asked for once a core is healed"),
+      "one-way links",
+      "An asymmetric partition can leave a cluster unavailable indefinitely (Cloudflare, 2020).",
+      "The check requires responses only after a quorum is fully connected again."),
   ]
 }

@@ -88,7 +88,7 @@ extension RaftUnderTest {
     guard let call = CommandCoding.sessionCall(in: applied.data, at: Member.mutationOffset)?.call
     else { return }
     if storeBooks.refused.contains(where: { $0 == (call.session, call.sequence) }) {
-      let text = "it decides call \(call.sequence) of a session anew, which it has refused"
+      let text = "it executed request \(call.sequence) of a session again after rejecting it"
       io.complain(.answer, "session/refused", text)
     } else if result.isRefused {
       storeBooks.refused.append((call.session, call.sequence))

@@ -149,7 +149,7 @@ struct WatchClients: Sendable {
           .misconduct(
             Misconduct(
               .answer, site: "notice",
-              "it does not tell watcher \(watcher.number) that nothing happened")))
+              "it sent no progress notification to the idle watcher \(watcher.number)")))
       }
       streams[i].watchers[w].isQuiet = isCalm
     }

@@ -26,8 +26,8 @@ struct FitOutcome {
 
   /// One line for people.
   var summary: String {
-    "\(isInterrupted ? "interrupted, the best so far" : "fitted") after \(evaluations) "
-      + "evaluations; mean square of deviations, in floors: "
-      + "\(before.fixed(4)) before, \(after.fixed(4)) now"
+    "\(isInterrupted ? "interrupted; best fit" : "fitted") after \(evaluations) evaluations; the "
+      + "mean squared error, in units of the tolerance, went from \(before.fixed(4)) to "
+      + "\(after.fixed(4))"
   }
 }

@@ -15,7 +15,7 @@ struct CheckText {
 
   var text: String {
     var lines = [
-      "check \(suspect.name): \(count(summary.runs, "run")) of campaign \(campaign), "
+      "check \(suspect.name): \(count(summary.runs, "trial")) of campaign \(campaign), "
         + "\(Int(summary.simulated.nanoseconds / 1_000_000_000).grouped) s simulated",
       "verdict   \(summary.passed.grouped) passed, \(summary.failed.grouped) failed, "
         + "\(summary.undecided.count.grouped) undecided, "
@@ -25,18 +25,18 @@ struct CheckText {
     if suspect.isRaft { lines += health }
     lines += summary.witnesses.map { "          \($0.count.grouped) \($0.what)" }
     if !unreached.isEmpty, summary.runs < 10_000 || !suspect.isRaft {
-      lines += hanging("never     " + unreached.joined(separator: ", "))
+      lines += hanging("missed    no trial reached " + unreached.joined(separator: ", "))
     }
-    lines += shortfalls.flatMap { hanging("SHORT     " + $0) }
+    lines += shortfalls.flatMap { hanging("TOO RARE  " + $0) }
     for cluster in summary.clusters.prefix(10) { lines += text(of: cluster) }
     if summary.clusters.count > 10 {
-      lines.append("          ... and \(summary.clusters.count - 10) other findings")
+      lines.append("          ... and \(summary.clusters.count - 10) other kinds of violation")
     }
     if let seed = summary.undecided.first {
-      lines.append("undecided, for they used up their budget: seed \(seed) and others")
+      lines.append("Undecided trials reached a limit before a verdict, for example seed \(seed).")
     }
     if summary.failed == 0, summary.undecided.isEmpty, summary.runs > 0 {
-      lines.append("With 95% confidence, fewer than \(rate) of such runs fail.")
+      lines.append("With 95% confidence, fewer than \(rate) of such trials fail.")
     }
     return lines.joined(separator: "\n") + "\n"
   }
@@ -46,17 +46,17 @@ struct CheckText {
     let runs = max(1, summary.runs)
     let perRun = counts.operationsAnswered * 10 / runs
     let ofRaft = [
-      "provoked  \(count(counts.leaderChanges, "leader")), "
-        + "\(count(counts.truncations, "truncation")), "
-        + "\(count(counts.snapshotsInstalled, "installed snapshot")),",
+      "covered   \(count(counts.leaderChanges, "leader")) elected, "
+        + "\(count(counts.truncations, "log truncation")), "
+        + "\(count(counts.snapshotsInstalled, "snapshot")) installed,",
       "          \(count(counts.configurationChanges, "configuration change")), ",
     ]
     let crashes = counts.crashes == 1 ? "1 crash" : "\(counts.crashes.grouped) crashes"
     let troubles = "\(crashes), \(count(counts.faultsBegun, "fault")),"
-    return (suspect.isRaft ? [ofRaft[0], ofRaft[1] + troubles] : ["provoked  " + troubles]) + [
-      "          \(counts.messagesLost.grouped) messages lost, "
-        + "\(counts.operationsAnswered.grouped) of \(counts.operationsCalled.grouped) "
-        + "operations answered (\(perRun / 10).\(perRun % 10) a run)"
+    return (suspect.isRaft ? [ofRaft[0], ofRaft[1] + troubles] : ["covered   " + troubles]) + [
+      "          \(count(counts.messagesLost, "message")) lost,\n          "
+        + "\(counts.operationsAnswered.grouped) of \(counts.operationsCalled.grouped) operations "
+        + "answered (\(perRun / 10).\(perRun % 10) per trial)"
     ]
   }
 
@@ -65,14 +65,15 @@ struct CheckText {
       let share = summary.health.perMille(fact)
       return "\(share / 10).\(share % 10)".paddedLeft(to: 5) + " " + fact.text
     }
-    return ["runs with, in %"] + facts.map { "          " + $0 }
+    return ["percentage of trials with"] + facts.map { "          " + $0 }
   }
 
   private func text(of cluster: SweepSummary.Cluster) -> [String] {
     let message = cluster.finding.message.split(separator: "\n").first.map(String.init) ?? ""
     return hanging(
-      "FAIL      \(cluster.signature): \(count(cluster.count, "run")), such as seed "
-        + "\(cluster.seed)") + hanging("          \(message)").prefix(4)
+      "FAIL      \(cluster.signature): \(count(cluster.count, "trial")), such as seed "
+        + "\(cluster.seed)"
+    ) + hanging("          \(message)").prefix(4)
   }
 
   private func hanging(_ line: String) -> [String] {
@@ -89,7 +90,7 @@ struct CheckText {
     guard check.isSound else { return [] }
     let missing = summary.runs >= 10_000 ? unreached : []
     return summary.health.shortfalls(of: SwarmProfile.raftFloors)
-      + (missing.isEmpty ? [] : ["no run reached " + missing.joined(separator: ", ")])
+      + (missing.isEmpty ? [] : ["no trial reached " + missing.joined(separator: ", ")])
   }
 
   /// The points, commands, refusals and limits that a campaign never came to.

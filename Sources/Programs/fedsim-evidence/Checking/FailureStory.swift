@@ -35,7 +35,7 @@ extension RaftCheck {
     var mutants: [Mutant] = []
     for name in names {
       guard let mutant = Catalogue[named: name] else {
-        throw CommandFailure(.badInput, "There is no mutation '\(name)' in this version.")
+        throw CommandFailure(.badInput, "This version has no mutant named '\(name)'.")
       }
       mutants.append(mutant)
     }

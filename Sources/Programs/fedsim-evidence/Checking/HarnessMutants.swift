@@ -50,14 +50,14 @@ struct HarnessMutants {
       return Verdict(mutant: mutant, isCaught: true, reason: first)
     }
     guard let sentinel = mutant.sentinel else {
-      return Verdict(mutant: mutant, isCaught: false, reason: "nothing shows it")
+      return Verdict(mutant: mutant, isCaught: false, reason: "not detected")
     }
     let seesIt = try finds(sentinel, RaftCheck(), in: context)
     let isBlind = try !finds(sentinel, blinded, in: context)
     let escapes = seesIt && isBlind
     return Verdict(
       mutant: mutant, isCaught: escapes,
-      reason: escapes ? "\(sentinel.name) escapes" : "\(sentinel.name) is found all the same")
+      reason: escapes ? "\(sentinel.name) is no longer found" : "\(sentinel.name) is still found")
   }
 
   private func finds(

@@ -20,7 +20,7 @@ struct KeptFailure {
       if reason.hasSuffix(".") { reason.removeLast() }
       throw CommandFailure(
         .badInput,
-        "'\(path)' is no failing trial: \(reason). 'fedsim check --save' writes such files.")
+        "'\(path)' is not a saved trial: \(reason). Use 'fedsim check --save' to save one.")
     }
     check = try Suspect(of: file)
   }

@@ -80,21 +80,30 @@ struct MutantTable {
       let sorted = sizes.map(value).sorted()
       return sorted.isEmpty ? "-" : "\(sorted[sorted.count / 2])"
     }
-    var text = "\nfound: in so many campaigns; trials and simulated time: median to the first\n"
-    text += "detection; plan: faults, operations and nodes of the smallest trial\n"
-    text += "median plan: \(median(\.faults)) faults, \(median(\.operations)) operations, "
-    text += "\(median(\.nodes)) nodes\n"
-    let telling = rows.count { $0.own != nil }
-    text += "breaks: the promise that is broken where no plain Raft judges each step,\n"
-    text += "and in which trial; \(telling) of \(rows.count) break one\n"
+    let foundWithoutModel = rows.count { $0.own != nil }
+    var text = """
+
+      found      campaigns that found the mutant
+      trials     median number of trials until the first violation
+      simulated  median simulated time until the first violation
+      plan       faults, operations and nodes in the shrunk trial
+      by         the violation that exposed the mutant
+      breaks     the first violation with the Raft reference model turned off, and
+                 the number of the trial in which it occurred
+
+      Median shrunk trial: \(median(\.faults)) faults, \(median(\.operations)) operations, \
+      \(median(\.nodes)) nodes
+      Found without the reference model: \(foundWithoutModel) of \(rows.count)
+
+      """
     let red = rows.filter { !$0.isTwinGreen }.map(\.plant.name)
-    if !red.isEmpty { text += "failed without the mutation, too: \(red.joined(separator: ", "))\n" }
+    if !red.isEmpty { text += "Also failed without the mutant: \(red.joined(separator: ", "))\n" }
     let missed = rows.filter { !$0.isFound }.map(\.plant.name)
     if !missed.isEmpty {
-      let line = "not found: " + missed.joined(separator: ", ")
+      let line = "Not found: " + missed.joined(separator: ", ")
       text += line.folded(to: 80).joined(separator: "\n") + "\n"
     }
-    return text + "\(found) of \(total) mutations found\n"
+    return text + "\(found) of \(total) mutants found\n"
   }
 
   /// Runs trials until one fails.

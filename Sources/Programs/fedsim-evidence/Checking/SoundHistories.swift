@@ -19,7 +19,7 @@ enum SoundHistories {
     let careless = refused { checkLinearizableByHashes($0, model: model) }
     return HarnessMutants.Verdict(
       mutant: mutant, isCaught: sound == 0 && careless > 0,
-      reason: "refuses \(careless) of \(histories.count) sound histories")
+      reason: "rejects \(careless) of \(histories.count) linearizable histories")
   }
 
   /// Every client calls again and again, for long enough that most calls overlap.

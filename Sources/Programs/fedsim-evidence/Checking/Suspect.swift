@@ -29,8 +29,9 @@ enum Suspect: Sendable {
     if let subject = file.subject, subject != own {
       throw CommandFailure(
         .badInput,
-        "This trial is for '\(subject)', a protocol that fedsim does not have. Its test runs it "
-          + "first: swift test --filter \(file.test.split(separator: ".").last ?? "").")
+        "This trial is for '\(subject)', which is not part of fedsim. To replay it, run its own "
+          + "test: swift test --filter \(file.test.split(separator: ".").last ?? "")"
+      )
     }
     guard isFederation else {
       var check = try RaftCheck().planting(names: file.mutations ?? []).check
@@ -40,7 +41,7 @@ enum Suspect: Sendable {
     }
     let name = String(file.test.dropFirst(Self.federationPrefix.count))
     guard let strategy = FederationOptions.Strategy(rawValue: name) else {
-      throw CommandFailure(.badInput, "There is no strategy '\(name)' in this version.")
+      throw CommandFailure(.badInput, "This version has no federation strategy named '\(name)'.")
     }
     self = .federation(strategy)
   }

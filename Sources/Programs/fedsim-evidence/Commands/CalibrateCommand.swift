@@ -9,7 +9,8 @@ import ScenarioFormat
 /// `fedsim calibrate`: measurements of a real etcd beside their simulation.
 struct CalibrateCommand: Command {
   static let trials = ValueOption<Int>(
-    "--trials <n>", "Failovers to simulate for each file that has some. (default: 1000)"
+    "--trials <n>",
+    "Failovers to simulate for each file that has failover measurements. (default: 1000)"
   ) { text throws(BadValue) in
     guard let trials = Int(text), (1...100_000).contains(trials) else {
       throw BadValue("It must be a whole number from 1 to 100000.")
@@ -17,17 +18,18 @@ struct CalibrateCommand: Command {
     return trials
   }
   static let seed = ValueOption<UInt64>(
-    "--seed <n>", "One seed, 0 to 2^53-1. (default: 1)", read: SeedRange.readSeed)
+    "--seed <n>", "Random seed, 0 to 2^53-1. (default: 1)", read: SeedRange.readSeed)
   static let preset = ValueOption<String>(
-    "--preset <name>", "The machine to simulate: a group preset. (default: etcd-3.5-small)"
+    "--preset <name>",
+    "The cluster preset whose processing times are simulated. (default: etcd-3.5-small)"
   ) { text throws(BadValue) in
     guard MachinePlan.preset(text) != nil else {
-      throw BadValue("There is no such preset; 'fedsim list presets' names them.")
+      throw BadValue("There is no such preset. See 'fedsim list presets'.")
     }
     return text
   }
   static let set = ValueOption<String>(
-    "--set <name=time>", "Change a time of the machine: --set message=40us (repeatable)"
+    "--set <name=time>", "Override a processing time, such as --set message=40us. (repeatable)"
   ) { text throws(BadValue) in
     let names = MachinePlan.times.map(\.name)
     let parts = text.split(separator: "=", maxSplits: 1).map(String.init)
@@ -35,14 +37,18 @@ struct CalibrateCommand: Command {
       throw BadValue(parts.first ?? "", noneOf: names)
     }
     guard MachinePlan().setting(parts[0], to: parts[1]) != nil else {
-      throw BadValue("A time has a unit and is at most 1s, such as 40us.")
+      throw BadValue("The time needs a unit, as in 40us, and must be at most 1s.")
     }
     return text
   }
   static let fit = Flag(
-    "--fit", "Search the machine's times that fit best, and print them as \"processing\".")
+    "--fit",
+    "Fit the processing times to the measurements, and print them as a cluster's "
+      + "\"processing\" key."
+  )
   static let evaluations = ValueOption<Int>(
-    "--evaluations <n>", "Machines that a fit tries at most. (default: \(MachineFit.usualLimit))"
+    "--evaluations <n>",
+    "Maximum number of parameter sets that --fit tries. (default: \(MachineFit.usualLimit))"
   ) { text throws(BadValue) in
     guard let count = Int(text), (1...100_000).contains(count) else {
       throw BadValue("It must be a whole number from 1 to 100000.")
@@ -50,31 +56,56 @@ struct CalibrateCommand: Command {
     return count
   }
   static let threads = ValueOption<Int>(
-    "--threads <n>", "Runs at the same time; output never changes. (default: the processors)"
+    "--threads <n>", "Number of threads; does not affect the results. (default: one per CPU)"
   ) { text throws(BadValue) in try SimulationOptions.jobs.read(text) }
 
   static let spec = CommandSpec(
     name: "calibrate", purpose: .evidence,
-    summary: "Hold simulations against measurements of a real etcd.",
-    overview: "Simulate what each measurement file describes, and print measured beside "
-      + "simulated: latencies, throughput, failovers, elections. Rows outside of their floor end "
-      + "with '*'; with any the exit code is 1.",
+    summary: EvidenceProgram.summary(of: "calibrate"),
+    overview:
+      "Simulate the etcd cluster that each measurement file describes, and print the measured and "
+      + "simulated latency, throughput, failover time and elections side by side. A row that is "
+      + "outside its tolerance ends with '*' and makes the exit code 1.",
     usage: "[<options>] <measurement> ...",
-    arguments: [.init("<measurement>", "A JSON file, a folder of them, or '-' for stdin.")],
+    arguments: [
+      .init("<measurement>", "A JSON file, a folder of JSON files, or '-' for standard input.")
+    ],
     count: 1...10_000,
     options: [
       trials.spec, seed.spec, preset.spec, set.spec, fit.spec, evaluations.spec, threads.spec,
     ],
-    examples: ["fedsim calibrate measurements/ --trials 200"],
-    note: "The last line counts rows outside of their floors ('K of N': K outside, of N judged). "
-      + "p50: puts and reads within 3% or 0.7 ms where they take 10 ms or more, with p90 within "
-      + "5% or 1.5 ms, below that within 25% or 1 ms; watch events within 2% or 0.6 ms; the "
-      + "median error, of puts and reads from 10 ms, below 1%. throughput: ops/s within 10%, "
-      + "from 16 clients and 10 ms, where the machine was less than 85% busy. failover: the time "
-      + "to the first write not told apart at 1% (exact Kolmogorov-Smirnov test); the share of "
-      + "split votes within the 99% interval of the measured. elections: leaders elected in quiet "
-      + "and at cold start within a factor of 1.3; leader transfer within a heartbeat. "
-      + "The format of the files stands in Benchmarks/README.md.")
+    examples: ["fedsim calibrate Benchmarks/measurements/g-1100ms-default-timeouts.json"],
+    tables: [
+      .init(
+        title: "TOLERANCES",
+        rows: [
+          .init(
+            "latency from 10 ms",
+            "p50 within 3% or 0.7 ms, and p90 within 5% or 1.5 ms. The median p50 error of these "
+              + "rows must be below 1%."
+          ),
+          .init("latency below 10 ms", "p50 within 25% or 1 ms."),
+          .init("watch events", "p50 within 2% or 0.6 ms."),
+          .init(
+            "throughput",
+            "Within 10%. Checked only with at least 16 clients, a latency of at least 10 ms, and a "
+              + "measured CPU usage below 85%."
+          ),
+          .init(
+            "failover time",
+            "No significant difference at the 1% level in the time to the first write (exact "
+              + "Kolmogorov-Smirnov test)."
+          ),
+          .init("split votes", "Within the 99% confidence interval of the measured rate."),
+          .init("leaders elected", "Within a factor of 1.3, both while idle and at a cold start."),
+          .init("leader transfer", "Within one heartbeat interval."),
+        ])
+    ],
+    note:
+      "Where a tolerance has two values, the larger one applies. The last line counts the rows "
+      + "that are outside their tolerance, out of those checked. Benchmarks/README.md describes "
+      + "the file format."
+  )
   static let formats: [GlobalOptions.Format] = [.text, .json]
 
   private let arguments: [String]

@@ -11,64 +11,74 @@ import Text
 /// `fedsim check`: our Raft, with its host and its store, in hostile worlds.
 struct CheckCommand: Command {
   static let runs = ValueOption<Int>(
-    "--runs <n>", "Trials of a campaign, 1 to 10000000. (default: 1000; with --mutants 2000)"
+    "--runs <n>", "Number of trials, 1 to 10000000. (default: 1000; 2000 with --mutants)"
   ) { text throws(BadValue) in try readCount(text, atMost: 10_000_000) }
   static let campaign = ValueOption<UInt64>(
-    "--campaign <n>", "Which campaign: another one has other seeds. (default: 1)",
+    "--campaign <n>",
+    "Campaign number. Each campaign is a different, fixed sequence of seeds. (default: 1)",
     read: SeedRange.readSeed)
   static let seed = ValueOption<UInt64>(
-    "--seed <n>", "Only the trial of this seed, with its story.", read: SeedRange.readSeed)
+    "--seed <n>", "Run only the trial with this seed.", read: SeedRange.readSeed)
   static let mutant = ValueOption<Mutant>(
-    "--mutant <name>", "Plant a fault of the catalogue in our Raft. (repeatable)"
+    "--mutant <name>", "Inject a mutant (a known bug) from 'fedsim list mutants'. (repeatable)"
   ) { text throws(BadValue) in
     if let mutant = Catalogue[named: text] { return mutant }
     let close = Catalogue.suggestions(for: text)
     throw BadValue(
-      "There is no such mutation"
+      "There is no such mutant"
         + (close.isEmpty ? "." : "; did you mean \(close.joined(separator: ", "))?")
-        + " 'fedsim list mutants' names them.")
+        + " See 'fedsim list mutants'.")
   }
   static let federation = ValueOption<FederationOptions.Strategy>(
     oneOf: "--federation <strategy>",
-    "Instead of Raft, clusters that exchange their objects this way.")
+    "Test a federation that uses this replication strategy, instead of Raft.")
   static let budget = ValueOption<FaultBudget>(
     oneOf: "--budget <what>",
-    "What faults may do: quorumSafe, no more than a quorum survives; or beyond, disks that lie "
-      + "about what is durable, where only wrong answers to clients count. (default: quorumSafe)")
+    "Severity of the faults. With quorumSafe, a quorum always keeps its data. With beyond, disks "
+      + "may also lose synced writes, and only incorrect responses to clients count as violations. "
+      + "(default: quorumSafe)"
+  )
   static let mutants = Flag(
-    "--mutants", "Plant one fault after the other, and tell which of them are found.")
+    "--mutants", "Test each mutant in turn, and report which ones the checks find.")
   static let campaigns = ValueOption<Int>(
-    "--campaigns <n>", "Campaigns of each mutant, 1 to 100. (default: 5)"
+    "--campaigns <n>", "Campaigns per mutant, with --mutants; 1 to 100. (default: 5)"
   ) { text throws(BadValue) in try readCount(text, atMost: 100) }
   static let shrink = ValueOption<Int>(
-    "--shrink <n>", "Runs spent on making a failing trial smaller; 0 for none. (default: 600)"
+    "--shrink <n>",
+    "Maximum number of runs for shrinking a failing trial; 0 disables shrinking. (default: 600)"
   ) { text throws(BadValue) in text == "0" ? 0 : try readCount(text, atMost: 1_000_000) }
   static let save = ValueOption<String>(
-    "--save <file>", "Write the smallest failing trial to a file, for 'fedsim replay'.")
+    "--save <file>", "Save the shrunk failing trial for 'fedsim replay'.")
   static let threads = ValueOption<Int>(
-    "--threads <n>", "Runs at the same time; output never changes. (default: the processors)"
+    "--threads <n>", "Number of threads; does not affect the results. (default: one per CPU)"
   ) { text throws(BadValue) in try SimulationOptions.jobs.read(text) }
 
   static let spec = CommandSpec(
     name: "check", purpose: .protocolTest,
-    summary: "Hunt for safety and liveness violations over seeds.",
-    overview: "Run our Raft, its host and its store through trials drawn from seeds, with faults "
-      + "of networks, disks, clocks, processes and operators, and check what must hold. A "
-      + "failing trial is made small, drawn, and can be replayed.",
+    summary: EvidenceProgram.summary(of: "check"),
+    overview:
+      "Test fedsim's Raft implementation, etcd server and key-value store in randomized trials. "
+      + "Each trial is generated from a seed, injects network, disk, clock and process faults "
+      + "and membership changes, and checks the invariants in 'fedsim list promises'. A failing "
+      + "trial is shrunk, shown as a diagram, and can be replayed.",
     usage: "[<options>]",
     options: [
       federation.spec, runs.spec, campaign.spec, seed.spec, budget.spec, mutant.spec,
       mutants.spec, campaigns.spec, shrink.spec, save.spec, threads.spec,
     ],
     examples: [
-      "fedsim check --runs 100000",
-      "fedsim check --mutant ignoreEarlierVote --save two-leaders.json",
-      "fedsim check --mutants",
-      "fedsim check --federation naiveMirror",
+      "fedsim check --runs 5",
+      "fedsim check --mutant ignoreEarlierVote --runs 5 --save two-votes.json",
+      "fedsim check --mutants --mutant voteBeforeSync --campaigns 1",
+      "fedsim check --federation karmada --runs 3",
     ],
-    note: "Exit status 2 when a promise was broken, 4 when runs came to no verdict or provoked too "
-      + "little. With --mutants, 1 when a mutation was not found. 'fedsim list weaknesses' names "
-      + "what Raft itself does not promise.")
+    note:
+      "The exit code is 2 if an invariant is violated, and 4 if a trial reaches a limit before a "
+      + "verdict or the trials cover too few situations. With --mutants, it is 1 if a mutant is "
+      + "not found. A trial is \"unavailable by design\" if its faults make progress impossible; "
+      + "that is not a violation. 'fedsim list weaknesses' lists what etcd's Raft does not "
+      + "guarantee."
+  )
   static let formats: [GlobalOptions.Format] = [.text, .json]
 
   private static func readCount(_ text: String, atMost most: Int) throws(BadValue) -> Int {
@@ -105,20 +115,21 @@ struct CheckCommand: Command {
     save = try parsed.last(Self.save)
     jobs = try parsed.last(Self.threads) ?? SimulationOptions.defaultJobs
     if strategy != nil, isTable || !planted.isEmpty {
-      throw parsed.error("'--federation' tries no Raft, in which mutations could be planted.")
+      throw parsed.error("'--federation' cannot be combined with '--mutant' or '--mutants'.")
     }
     if seed != nil, runs != nil || givenCampaign != nil {
-      throw parsed.error("'--seed' is one trial; '--runs' and '--campaign' do not go with it.")
+      throw parsed.error(
+        "'--seed' runs one trial and cannot be combined with '--runs' or '--campaign'.")
     }
     if !isTable, givenCampaigns != nil {
-      throw parsed.error("'--campaigns' goes with '--mutants'.")
+      throw parsed.error("'--campaigns' requires '--mutants'.")
     }
     if budget == .beyond, isTable || strategy != nil {
-      throw parsed.error("'--budget beyond' is for our Raft, not for '--mutants' or a federation.")
+      throw parsed.error("'--budget beyond' cannot be combined with '--mutants' or '--federation'.")
     }
     if isTable, seed != nil || save != nil {
       throw parsed.error(
-        "'--mutants' runs whole campaigns; '--seed' and '--save' do not go with it.")
+        "'--mutants' cannot be combined with '--seed' or '--save'.")
     }
   }
 
@@ -140,7 +151,7 @@ struct CheckCommand: Command {
     let start = ContinuousClock.now
     let (summary, isInterrupted) = try sweep.perform(in: context)
     let minutes = max((ContinuousClock.now - start) / .seconds(60), 0.0001)
-    context.note("\(Int(Double(summary.runs) / minutes).grouped) runs a minute")
+    context.note("\(Int(Double(summary.runs) / minutes).grouped) trials per minute")
     let text = CheckText(summary: summary, suspect: check, campaign: campaign)
     var story: FailureStory?
     if let least = summary.clusters.min(by: { ($0.events, $0.seed) < ($1.events, $1.seed) }) {
@@ -204,12 +215,12 @@ struct CheckCommand: Command {
 
   /// Returns a line with the command that shows the failure again.
   private func again(_ story: FailureStory) -> String {
-    if let save { return "\nreplay  fedsim replay \(save)\n" }
+    if let save { return "\nreplay    fedsim replay \(save)\n" }
     let seed = story.example.shrunk?.original.seed ?? story.example.trial.seed
     let planted =
       planted.map { " --mutant \($0.name)" }.joined()
       + (strategy.map { " --federation \($0.rawValue)" } ?? "")
       + (budget == .beyond ? " --budget beyond" : "")
-    return "\nagain   fedsim check --seed \(seed)\(planted)\n"
+    return "\nrerun     fedsim check --seed \(seed)\(planted)\n"
   }
 }

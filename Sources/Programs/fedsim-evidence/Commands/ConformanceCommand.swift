@@ -7,29 +7,40 @@ import Text
 struct ConformanceCommand: Command {
   static let rewrite = Flag(
     "--rewrite",
-    "Put what is printed in place of what was expected, in the files themselves. Comments stay. "
-      + "Files that cannot be run to their end are left alone.")
+    "Replace the expected output in the files with the actual output. Comments are kept, and files "
+      + "that do not run to the end are not changed."
+  )
 
   static let spec = CommandSpec(
     name: "conformance", purpose: .evidence,
-    summary: "Run etcd-io/raft's data-driven files on the Raft core.",
-    overview: "Run data-driven files of etcd-io/raft on the Raft core, and compare byte by byte.",
+    summary: EvidenceProgram.summary(of: "conformance"),
+    overview:
+      "Run the data-driven test scripts of etcd-io/raft against fedsim's Raft implementation, and "
+      + "compare the output byte for byte.",
     usage: "[<options>] <file or folder> ...",
     arguments: [
       .init(
         "<file or folder>",
-        "A script, or a folder of .txt files at any depth, such as a checkout of etcd-io/raft. "
-          + "Outside folders called testdata, .txt files without a line '----' are passed over.")
+        "A script, or a folder to search recursively for .txt files, such as a checkout of "
+          + "etcd-io/raft. Files without a '----' line are skipped unless they are in a testdata "
+          + "folder."
+      )
     ],
     count: 1...10_000,
     options: [rewrite.spec],
+    examples: [
+      "fedsim trace builtin:three-zones --to datadriven --until 200ms -o raft.txt",
+      "fedsim conformance raft.txt", "fedsim conformance path/to/raft",
+    ],
     tables: [
       .init(
-        title: "OUR OWN DIRECTIVES OF INTERACTION SCRIPTS",
+        title: "EXTRA DIRECTIVES FOR INTERACTION SCRIPTS",
         rows: ScriptExtension.all.map { .init($0.usage, $0.help) })
     ],
-    note: "A file's first directive tells whether it is of the interaction, quorum or confchange "
-      + "family. etcd's own directives do what they do there.")
+    note:
+      "The first directive in a file determines whether it is an interaction, quorum or confchange "
+      + "test. etcd's own directives behave as they do in etcd-io/raft."
+  )
 
   /// Lines of a difference that are shown at most.
   private static let mostLines = 40
@@ -83,7 +94,7 @@ struct ConformanceCommand: Command {
         if ScriptRunner.hasCases(bytes) || folders.contains("testdata") {
           scripts.append((path, bytes))
         } else {
-          context.note("'\(path)' has no line '----' and is passed over")
+          context.note("skipped '\(path)', which has no '----' line")
         }
       }
     }
@@ -118,8 +129,8 @@ struct ConformanceCommand: Command {
 
   private static func describe(_ failure: CaseFailure, in result: FileResult) -> String {
     let head =
-      "      \(result.name):\(failure.line): \(failure.directive.text)"
-      + "   (- expected, + printed; they part at line \(failure.differenceLine))\n"
+      "      \(result.name):\(failure.line): \(failure.directive.text)   (- expected, + actual; "
+      + "first difference at line \(failure.differenceLine))\n"
     let lines = failure.difference.filter { $0.side != .both }
     let shown = lines.prefix(mostLines).map { "        \($0)\n" }.joined()
     let rest = lines.count - mostLines

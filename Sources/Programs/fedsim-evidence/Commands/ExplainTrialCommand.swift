@@ -5,6 +5,7 @@ import Promises
 import RaftSubject
 import Results
 import SimKernel
+import Text
 
 /// `fedsim explain` of a failing trial: what happened, step by step.
 struct ExplainTrialCommand: Command {
@@ -27,7 +28,7 @@ struct ExplainTrialCommand: Command {
     let kept = try KeptFailure(path, in: context)
     if let stranger = nodes.first(where: { $0.index >= kept.file.trial.nodes }) {
       throw CommandFailure(
-        .usage, "There is no \(stranger): the trial has n1 to n\(kept.file.trial.nodes).")
+        .usage, "There is no node \(stranger); the trial has n1 to n\(kept.file.trial.nodes).")
     }
     let result = try kept.run(recording: true)
     if let around, around > result.endedAt {
@@ -46,8 +47,10 @@ struct ExplainTrialCommand: Command {
     var time = around ?? result.endedAt
     if case .violation(let finding) = result.verdict {
       time = around ?? finding.time
-      lines.append("\(finding.invariant)  \(Promise.named(finding.invariant)?.meaning ?? "")")
-      lines += finding.message.split(separator: "\n").map { "    \($0)" }
+      let invariant = Promise.named(finding.invariant)
+      lines.append(finding.invariant + (invariant.map { "  \($0.title)" } ?? ""))
+      if let invariant { lines += invariant.meaning.folded(to: width, head: "    ", indent: 4) }
+      lines += ["", "violation"] + finding.message.split(separator: "\n").map { "    \($0)" }
       lines.append("")
       var style = SpaceTimeDiagram.Style()
       style.width = width
@@ -55,9 +58,9 @@ struct ExplainTrialCommand: Command {
       lines +=
         SpaceTimeDiagram(
           result.trace, of: finding, nodes: kept.file.trial.nodes, style: style
-        ).lines
+        ).lines + SpaceTimeDiagram.legend
     } else {
-      lines.append("It passes now. It failed with \(kept.file.signature).")
+      lines.append("The trial now passes. It was saved with the violation \(kept.file.signature).")
     }
     lines += ["", "steps"] + steps(of: result.trace, around: time)
     return lines.joined(separator: "\n") + "\n"
@@ -71,6 +74,9 @@ struct ExplainTrialCommand: Command {
     }
     let middle = chosen.firstIndex { $0.time > time } ?? chosen.count
     let first = max(0, min(middle - limit * 3 / 4, chosen.count - limit))
-    return chosen[first..<min(chosen.count, first + limit)].map { "  \($0)" }
+    // Notes are printed by reflection, which qualifies their types with the module.
+    return chosen[first..<min(chosen.count, first + limit)].map {
+      "  \($0)".replacing("HostileWorld.", with: "")
+    }
   }
 }

@@ -5,45 +5,53 @@ import Results
 
 /// `fedsim explore`: every history of a small group.
 struct ExploreCommand: Command {
-  static let members = count("--members <n>", "Members of the group, 1 to 8. (default: 3)", 1...8)
-  static let proposals = count("--proposals <n>", "Proposals in all, 0 to 9. (default: 1)", 0...9)
+  static let members = count("--members <n>", "Number of members, 1 to 8. (default: 3)", 1...8)
+  static let proposals = count(
+    "--proposals <n>", "Total client proposals, 0 to 9. (default: 1)", 0...9)
   static let maxTerm = count(
-    "--max-term <n>", "Nobody campaigns beyond it, 1 to 9. (default: 2)", 1...9)
+    "--max-term <n>", "Highest term in which an election may start, 1 to 9. (default: 2)", 1...9)
   static let duplicates = count(
-    "--duplicates <n>", "Messages that arrive twice, 0 to 9. (default: 0)", 0...9)
-  static let crashes = count("--crashes <n>", "Crashes in all, 0 to 9. (default: 0)", 0...9)
+    "--duplicates <n>", "Maximum number of duplicated messages, 0 to 9. (default: 0)", 0...9)
+  static let crashes = count(
+    "--crashes <n>", "Maximum number of crashes, 0 to 9. (default: 0)", 0...9)
   static let inFlight = count(
-    "--in-flight <n>", "Messages under way at once, 1 to 1000. (default: 64)", 1...1000)
+    "--in-flight <n>", "Maximum number of messages in flight, 1 to 1000. (default: 64)", 1...1000)
   static let states = count(
-    "--states <n>", "Give up beyond so many states. (default: 10000000)", 1...100_000_000)
+    "--states <n>", "Stop after visiting this many states. (default: 10000000)", 1...100_000_000)
   static let mutant = ValueOption<Mutant>(
-    "--mutant <name>", "Plant a fault of the catalogue in the core."
+    "--mutant <name>",
+    "Inject a mutant (a known bug) of the Raft algorithm from 'fedsim list mutants'."
   ) { text throws(BadValue) in
     let mutant = try CheckCommand.mutant.read(text)
     guard !mutant.core.isEmpty, mutant.host.isEmpty, mutant.store.isEmpty else {
-      throw BadValue("It is no fault of the core, which is all that is explored.")
+      throw BadValue(
+        "That mutant is outside the Raft algorithm, so only 'fedsim check' can test it.")
     }
     return mutant
   }
 
   static let spec = CommandSpec(
     name: "explore", purpose: .protocolTest,
-    summary: "Visit every history of a small group of the Raft core.",
-    overview: "Visit every state of a small group, in all orders of delivery, nearest first. "
-      + "Crashes come between steps and before a step's writes.",
+    summary: EvidenceProgram.summary(of: "explore"),
+    overview:
+      "Model-check fedsim's Raft implementation: visit every reachable state of a small Raft "
+      + "group, breadth first, under every order of message delivery. A member can crash between "
+      + "steps, or during a step before its disk write.",
     usage: "[<options>]",
     options: [
       members.spec, proposals.spec, maxTerm.spec, duplicates.spec, crashes.spec, inFlight.spec,
       states.spec, mutant.spec,
     ],
     examples: [
-      "fedsim explore --max-term 1 --crashes 1",
+      "fedsim explore --members 2 --max-term 1 --crashes 1",
       "fedsim explore --max-term 1 --mutant ignoreEarlierVote",
     ],
-    note: "Any message may be late for ever, which is how messages get lost. States that differ "
-      + "only in the numbers of up to three members count as one; states are told apart by 128 "
-      + "bits. Exit status 0 when all were visited, 2 for a violation, 4 when the limit of "
-      + "states came first.")
+    note:
+      "Any message can be delayed forever, which models message loss. In groups of up to three, "
+      + "states that differ only in member IDs count as one. States are compared by a 128-bit "
+      + "hash. The exit code is 0 if all states were visited, 2 for a violation, and 4 if the "
+      + "state limit was reached first."
+  )
 
   private static func count(
     _ label: String, _ help: String, _ range: ClosedRange<Int>
@@ -77,7 +85,7 @@ struct ExploreCommand: Command {
     do {
       result = try explorer.run()
     } catch {
-      throw CommandFailure(.simulatorBug, "The core refused to start: \(error).")
+      throw CommandFailure(.simulatorBug, "Raft failed to start: \(error).")
     }
     let seconds = (ContinuousClock.now - start) / .seconds(1)
     context.note("\(Int(Double(result.states) / max(seconds, 0.001))) states per second")

@@ -33,14 +33,14 @@ struct ListEvidenceCommand: Command {
     case .weaknesses:
       Listing(
         ["weakness", "why: what a check does"],
-        Weakness.all.map { [$0.name, "\($0.reason): \($0.handling)"] })
+        Weakness.all.map { [$0.name, "\($0.reason) \($0.handling)"] })
     case .promises:
       Listing(
         ["name", "promise", "kept by"],
         "RSCQXPDWMLFK".flatMap { letter in
           Promise.all.filter { $0.name.first == letter }
             .sorted { ($0.name.count, $0.name) < ($1.name.count, $1.name) }
-            .map { [$0.name, $0.meaning, $0.watcher.rawValue] }
+            .map { [$0.name, "\($0.title). \($0.meaning)", $0.watcher.rawValue] }
         }, textColumns: [0, 1])
     default: Listing(["topic", "summary"], [])
     }

@@ -9,15 +9,22 @@ import Results
 struct ReplayCommand: Command {
   static let spec = CommandSpec(
     name: "replay", purpose: .protocolTest,
-    summary: "Run a failing trial again, and tell whether it goes the same way.",
-    overview: "Run the trial of a file that 'fedsim check --save' wrote, or a test of our Raft "
-      + "kept as a fixture, and print its report.",
+    summary: EvidenceProgram.summary(of: "replay"),
+    overview:
+      "Run a trial that 'fedsim check --save' wrote, or one of fedsim's own test fixtures, and "
+      + "print its report.",
     usage: "[<options>] <file>",
-    arguments: [.init("<file>", "A failing trial (fedsim.failure/1), or '-' for stdin.")],
+    arguments: [.init("<file>", "A saved trial (fedsim.failure/1), or '-' for standard input.")],
     count: 1...1,
-    examples: ["fedsim replay two-leaders.json"],
-    note: "Exit status 2 when it fails as before, 0 when it passes now, 3 when it goes another "
-      + "way than it did: another version, or, if two runs differ, broken determinism.")
+    examples: [
+      "fedsim check --mutant ignoreEarlierVote --runs 5 --save two-votes.json",
+      "fedsim replay two-votes.json",
+    ],
+    note:
+      "The exit code is 2 if the trial fails exactly as before, and 0 if it now passes. It is 3 if "
+      + "the trial fails with a different run digest (the code has changed), or if two "
+      + "consecutive runs differ (a determinism bug)."
+  )
   static let formats: [GlobalOptions.Format] = [.text]
 
   private let path: String
@@ -28,14 +35,16 @@ struct ReplayCommand: Command {
     let kept = try KeptFailure(path, in: context)
     let (result, again) = (try kept.run(recording: true), try kept.run(recording: false))
     guard result.digest == again.digest else {
-      try context.print("The same trial went two ways: \(result.digest) and \(again.digest).\n")
+      try context.print(
+        "Two runs of the same trial differed: digests \(result.digest) and \(again.digest).\n")
       return .replayDiffered
     }
     let isSame = kept.file.digest.map { $0 == "\(result.digest)" } ?? true
     guard case .violation(let finding) = result.verdict else {
       try context.print(
-        "It passes now. It failed with \(kept.file.signature).\n"
-          + (isSame ? "" : "It goes another way than then: digest \(result.digest).\n"))
+        "The trial now passes. It was saved with the violation \(kept.file.signature).\n"
+          + (isSame
+            ? "" : "The run differs from the saved one; its digest is now \(result.digest).\n"))
       return .done
     }
     try context.publish { _, isFile in
@@ -44,10 +53,11 @@ struct ReplayCommand: Command {
         kept.example(finding, result), hasColor: color, width: context.width(isFile: isFile)
       ).text + "\n\n"
         + (isSame
-          ? "The same run as then, to the bit, and again.\n"
-          : "It goes another way than then, digest \(kept.file.digest ?? "")"
+          ? "The failure reproduced exactly.\n"
+          : "The run differs from the saved one (digest \(kept.file.digest ?? "")).\n"
             + (kept.file.traceFormat == HostileWorld.RunResult.traceFormat
-              ? ": our Raft has changed since.\n" : ", as another version wrote it.\n"))
+              ? "The code under test has changed since the trial was saved.\n"
+              : "The trial was saved by a different version of fedsim.\n"))
     }
     return isSame ? .violation : .replayDiffered
   }

@@ -6,7 +6,7 @@ import Text
 /// `fedsim validate-elections`: our core against published leader elections.
 struct ValidateElectionsCommand: Command {
   static let elections = ValueOption<Int>(
-    "--elections <n>", "Elections of each setup, 1 to 1000000. (default: 10000)"
+    "--elections <n>", "Elections per setup, 1 to 1000000. (default: 10000)"
   ) { text throws(BadValue) in
     guard let count = Int(text), (1...1_000_000).contains(count) else {
       throw BadValue("It must be a whole number from 1 to 1000000.")
@@ -14,14 +14,14 @@ struct ValidateElectionsCommand: Command {
     return count
   }
   static let seed = ValueOption<UInt64>(
-    "--seed <n>", "Seed of all draws. (default: 1)"
+    "--seed <n>", "Random seed. (default: 1)"
   ) { text throws(BadValue) in
     guard let seed = UInt64(text) else { throw BadValue("It must be a whole number.") }
     return seed
   }
   static let custom = ValueOption<ElectionSetup>(
     "--custom <setup>",
-    "Run this setup instead of the table and print its figures (repeatable)"
+    "Measure this setup instead of the published ones. (repeatable)"
   ) { text throws(BadValue) in
     do throws(ElectionSetupError) {
       return try ElectionSetup(text)
@@ -32,20 +32,24 @@ struct ValidateElectionsCommand: Command {
 
   static let spec = CommandSpec(
     name: "validate-elections", purpose: .evidence,
-    summary: "Hold the Raft core's elections against published ones.",
-    overview: "Run elections of the Raft core in the setups of published experiments, and compare.",
+    summary: EvidenceProgram.summary(of: "validate-elections"),
+    overview:
+      "Repeat published leader election experiments with fedsim's Raft implementation, and compare "
+      + "the results.",
     usage: "[<options>]",
     options: [elections.spec, seed.spec, custom.spec],
     examples: [
-      "fedsim validate-elections --elections 2000",
-      "fedsim validate-elections --custom servers=5,timeout=300-600,delay=30-40",
+      "fedsim validate-elections --custom servers=5,timeout=300-600,delay=30-40"
     ],
     tables: [
       .init(
-        title: "WORDS OF A SETUP (times in ms)",
+        title: "KEYS OF A CUSTOM SETUP (times in ms)",
         rows: ElectionSetup.words.map { .init($0.usage, $0.help) })
     ],
-    note: "Exit status 0 when every figure lies in its band, 1 when one does not.")
+    note:
+      "The exit code is 0 if every figure is within its accepted range, and 1 otherwise. Small "
+      + "samples can miss by chance."
+  )
 
   private let elections: Int
   private let seed: UInt64
@@ -63,7 +67,7 @@ struct ValidateElectionsCommand: Command {
     } catch let failure as CommandFailure {
       throw failure
     } catch {
-      throw CommandFailure(.simulatorBug, "The core refused an election: \(error).")
+      throw CommandFailure(.simulatorBug, "Raft failed during an election: \(error).")
     }
   }
 
@@ -86,11 +90,37 @@ struct ValidateElectionsCommand: Command {
     try context.publish { format, isFile in
       let table = listing.rendered(as: format, width: context.width(isFile: isFile))
       guard format == .text else { return table }
-      return table + "\nSources:\n" + Self.sources(verdicts)
-        + "\n\(verdicts.count - missed) of \(verdicts.count) figures inside their bands\n"
+      return table + Self.legend + "\nSources:\n" + Self.sources(verdicts)
+        + "\n\(verdicts.count - missed) of \(verdicts.count) figures within their accepted ranges\n"
     }
     return missed == 0 ? .done : .expectationFailed
   }
+
+  private static let legend: String = """
+
+    Columns: paper is the published value, ours the simulated value, n the sample
+    size, and band the accepted range.
+    Setups: n members, of which s are up; l is the one-way delay as a fraction of
+    the election timeout range. A range in ms is the election timeout range.
+    Figures:
+      split          fraction of elections that begin with a split vote
+      first          mean position of the earliest timeout in its range, 0 to 1
+      KS             Kolmogorov-Smirnov statistic of that timeout against theory
+      mean, p50...   time to elect a leader, in ms
+      gain           speedup when candidates retry with a shorter timeout
+      write          write latency, in ms
+      campaigns/min  elections started per minute without any fault
+      timeout/RTT    longest timeout, in round trips, at which 5% of votes split
+
+    """
+
+  private static let customLegend: String = """
+
+    split is the fraction of elections that begin with a split vote. mean (with its
+    standard error, +-) and the percentiles are the time to elect a leader, in ms.
+    n counts the elections, and none counts those that elected no leader.
+
+    """
 
   private static func sources(_ verdicts: [ElectionVerdict]) -> String {
     var lines: [String] = []
@@ -114,6 +144,7 @@ struct ValidateElectionsCommand: Command {
       ["split", "mean", "+-", "p50", "p90", "p99", "p99.9", "n", "none", "setup"], rows)
     try context.publish { format, isFile in
       listing.rendered(as: format, width: context.width(isFile: isFile))
+        + (format == .text ? Self.customLegend : "")
     }
     return .done
   }

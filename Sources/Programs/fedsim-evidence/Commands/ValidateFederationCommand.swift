@@ -6,7 +6,7 @@ import Text
 /// `fedsim validate-federation`: the parts of the federation against known figures.
 struct ValidateFederationCommand: Command {
   static let samples = ValueOption<Int>(
-    "--samples <n>", "Runs of each row, 1 to 100000. (default: 2000)"
+    "--samples <n>", "Samples per figure, 1 to 100000. (default: 2000)"
   ) { text throws(BadValue) in
     guard let count = Int(text), (1...100_000).contains(count) else {
       throw BadValue("It must be a whole number from 1 to 100000.")
@@ -16,13 +16,15 @@ struct ValidateFederationCommand: Command {
 
   static let spec = CommandSpec(
     name: "validate-federation", purpose: .evidence,
-    summary: "Hold health checks, gossip and conflict rules against known figures.",
-    overview: "Measure how long the detectors of real systems take to notice a dead cluster, how "
-      + "rumours spread, what last-writer-wins loses and more, and compare.",
+    summary: EvidenceProgram.summary(of: "validate-federation"),
+    overview:
+      "Compare fedsim's federation models with figures derived from the source code and defaults "
+      + "of real systems: failure detection and eviction times, rate limits, backoff, gossip "
+      + "propagation, updates lost by last-writer-wins, and more.",
     usage: "[<options>]",
     options: [samples.spec, ValidateElectionsCommand.seed.spec],
-    examples: ["fedsim validate-federation --samples 500"],
-    note: "Exit status 0 when every figure is as expected, 1 when one is not.")
+    examples: ["fedsim validate-federation --samples 200"],
+    note: "The exit code is 0 if every figure is as expected, and 1 otherwise.")
 
   private let samples: Int
   private let seed: UInt64
@@ -50,7 +52,7 @@ struct ValidateFederationCommand: Command {
     try context.publish { format, isFile in
       let table = listing.rendered(as: format, width: context.width(isFile: isFile))
       guard format == .text else { return table }
-      return table + "\nRules:\n"
+      return table + "\nHow each figure is derived (and its source):\n"
         + rows.map { "  \($0.name): \($0.rule) (\($0.source))\n" }.joined()
         + "\n\(rows.count - missed) of \(rows.count) figures as expected\n"
     }

@@ -31,7 +31,7 @@ struct DiagramRows {
     case .crash: note(record, "CRASH \(record.text)", sign: ".")
     case .halt: note(record, "HALT \(record.text)", sign: ".")
     case .pause: note(record, "z paused", sign: "z")
-    case .resume: note(record, "goes on", sign: "|")
+    case .resume: note(record, "resumes", sign: "|")
     case .disk where record.text.hasPrefix("failed"): note(record, "# \(record.text)")
     case .note where record.text.hasPrefix("\""): note(record, record.text)
     case .note
@@ -39,7 +39,7 @@ struct DiagramRows {
       note(record, String(record.text.dropFirst(6)))
     case .faultBegin: world(record, "\(record.text) begins")
     case .faultEnd: world(record, "\(record.text) ends")
-    case .healed: world(record, "healed")
+    case .healed: world(record, "recovery phase begins")
     case .result: world(record, "c\(record.client ?? 0): \(record.text)")
     default: break
     }

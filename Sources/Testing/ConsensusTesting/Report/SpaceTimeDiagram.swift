@@ -17,6 +17,13 @@ public struct SpaceTimeDiagram {
 
   public let lines: [String]
 
+  /// The key to the symbols in diagrams and violation messages.
+  package static let legend: [String] = [
+    "legend    F2 follower in term 2 (P pre-candidate, C candidate, L leader,",
+    "          N learner), c1 client, f1 fault, k1 key, 5@2 index 5 in term 2,",
+    "          o--> delivered, o--x lost, ! duplicated, z paused, . down",
+  ]
+
   public init(_ trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style = Style()) {
     let past = CausalPast(of: finding, in: trace).records
     let shown = Self.columns(past, finding, nodes)
@@ -24,11 +31,11 @@ public struct SpaceTimeDiagram {
     let all = Self.rows(past, finding, canvas)
     let left = all.count - style.height
     var lines = [canvas.header]
-    if left > 0 { lines.append("  ... \(left) earlier lines are left out") }
+    if left > 0 { lines.append("  ... \(left) earlier lines omitted") }
     lines += all.suffix(style.height)
     let hidden = nodes - shown.count
     if hidden > 0 {
-      lines.append("  not drawn, for they take no part: \(hidden) of \(nodes) nodes")
+      lines.append("  \(hidden) of \(nodes) nodes omitted (not involved)")
     }
     self.lines = style.hasColor ? lines.map(Self.coloured) : lines
   }

@@ -43,7 +43,7 @@ struct GuardedRunner {
       if let limit { return clock.elapsed < limit + .milliseconds(500) }
       guard clock.elapsed >= .seconds(10) else { return true }
       let hint = TrapGuard.parked > 0 ? " (an earlier trap may hold a lock)" : ""
-      progress.wait("the run of seed \(series.seed) still goes on\(hint)")
+      progress.wait("seed \(series.seed) is still running\(hint)")
       return true
     }
     if !catchesTraps {
@@ -96,12 +96,12 @@ private final class Series {
   /// The run that went on when the thread stopped.
   func stopped(by trap: Trap, _ tape: Tape) throws -> JudgedRun {
     guard let trial else {
-      throw InvalidTrial(problems: ["the source of trials trapped on seed \(seed): \(trap.message)"]
+      throw InvalidTrial(problems: ["the trial source trapped on seed \(seed): \(trap.message)"]
       )
     }
     let ofCheck = end.map {
       Finding(
-        .crash, "Trap", site: "check", "the check of the history trapped: \(trap.message)", at: $0)
+        .crash, "Trap", site: "check", "the history check trapped: \(trap.message)", at: $0)
     }
     let (finding, story) = (ofCheck ?? tape.finding(of: trap), tape.story)
     var result = RunResult(

@@ -33,15 +33,16 @@ final class Tape: @unchecked Sendable {
     let last = records.last
     let said = trap.message
     guard let last, let node = last.node else {
-      return Finding(.crash, "Trap", "the subject trapped: \(said)", at: last?.time ?? .zero)
+      return Finding(
+        .crash, "Trap", "the code under test trapped: \(said)", at: last?.time ?? .zero)
     }
     let event: (site: String, words: String) =
       switch last.kind {
-      case .start: ("start", "as it started")
-      case .receive where last.peer == nil: ("client", "on a client's \(last.text)")
+      case .start: ("start", "during startup")
+      case .receive where last.peer == nil: ("client", "on the client request \(last.text)")
       case .receive: (last.text, "on \(last.text)" + (last.peer.map { " from \($0)" } ?? ""))
       case .timer: ("timer \(last.text)", "on timer \(last.text)")
-      case .disk: ("disk", "when its disk had \(last.text)")
+      case .disk: ("disk", "on a disk result (\(last.text))")
       default: (last.kind.rawValue, "after \(last.kind.rawValue) \(last.text)")
       }
     return Finding(

@@ -224,7 +224,8 @@ struct Overdue: Error {
       // A thread that trapped keeps what it has.
       guard signal == 0 else {
         if unsafe ending.pointee.isStackOverflow {
-          return Trap(message: "stack overflow, as by endless recursion", isStackOverflow: true)
+          return Trap(
+            message: "stack overflow, possibly from infinite recursion", isStackOverflow: true)
         }
         return Trap(message: text.isEmpty ? Self.meaning(of: signal) : text, isStackOverflow: false)
       }
@@ -237,11 +238,11 @@ struct Overdue: Error {
     private static func meaning(of signal: Int32) -> String {
       switch signal {
       case SIGILL, SIGTRAP:
-        "a failed precondition, index, unwrap or arithmetic (signal \(signal)); "
-          + "a debug build says more"
-      case SIGABRT: "a call of abort (signal \(signal))"
+        "a failed precondition, bounds check, force unwrap or arithmetic check (signal \(signal)); "
+          + "a debug build gives details"
+      case SIGABRT: "a call to abort (signal \(signal))"
       case SIGFPE: "a division by zero (signal \(signal))"
-      default: "a bad access to memory (signal \(signal))"
+      default: "an invalid memory access (signal \(signal))"
       }
     }
 

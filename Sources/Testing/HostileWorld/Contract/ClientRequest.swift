@@ -95,12 +95,12 @@ extension ClientReply: CustomStringConvertible {
     case .value(let value): value.map { "\($0)" } ?? "nothing"
     case .done: "done"
     case .swapped(let swapped): swapped ? "swapped" : "not swapped"
-    case .notLeader(let hint): "not leader" + (hint.map { ", ask \($0)" } ?? "")
+    case .notLeader(let hint): "not leader" + (hint.map { ", try \($0)" } ?? "")
     case .refused: "refused"
     case .unsupported: "unsupported"
     case .custom(let value): "\(value)"
     case .session(let number): "session \(number)"
-    case .sessionEnded: "session ended"
+    case .sessionEnded: "session expired"
     }
   }
 }

@@ -26,7 +26,7 @@ extension NodeID: CustomStringConvertible, Codable {
     let text = try container.decode(String.self)
     guard text.hasPrefix("n"), let number = Int(text.dropFirst()), 1...Self.limit ~= number else {
       throw DecodingError.dataCorruptedError(
-        in: container, debugDescription: "\(text) is no node; they are called n1 to n\(Self.limit)")
+        in: container, debugDescription: "'\(text)' is not a node name; use n1 to n\(Self.limit)")
     }
     self.init(number - 1)
   }

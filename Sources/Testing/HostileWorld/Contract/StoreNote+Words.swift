@@ -5,11 +5,11 @@ extension StoreNote: CustomStringConvertible {
     switch self {
     case .applied(let index, let command, let answer): "\(index): \(command) -> \(answer)"
     case .content(let index, let revision, let items):
-      "holds \(items.count) keys at revision \(revision), after \(index)"
-    case .read(let index, let query, let answer): "reads \(query) after \(index) -> \(answer)"
-    case .looksAfterLeases(let does): (does ? "looks" : "no longer looks") + " after leases"
+      "has \(items.count) keys at revision \(revision), index \(index)"
+    case .read(let index, let query, let answer): "reads \(query) at index \(index) -> \(answer)"
+    case .looksAfterLeases(let does): (does ? "starts" : "stops") + " managing lease expiry"
     case .renewed(let lease): "renews lease \(lease)"
-    case .expired(let lease): "lease \(lease) ran out"
+    case .expired(let lease): "lease \(lease) expired"
     case .watching(let watcher, let watch): "watch \(watcher) of \(watch)"
     case .delivered(let watcher, let delivery): "watch \(watcher): \(delivery)"
     }
@@ -30,8 +30,8 @@ extension StoreOperation: CustomStringConvertible {
       "range \(keys)" + (revision == 0 ? "" : " at revision \(revision)")
         + (limit == 0 ? "" : " limit \(limit)")
     case .update(let key, let value, let lease, _):
-      "put \(key)" + (value.map { "=\($0)" } ?? " as it is")
-        + (lease.map { $0 == 0 ? "" : " lease \($0)" } ?? " lease as it is")
+      "put \(key)" + (value.map { "=\($0)" } ?? " keeping its value")
+        + (lease.map { $0 == 0 ? "" : " lease \($0)" } ?? " keeping its lease")
     case .query(let query): "range \(query)"
     }
   }
@@ -104,11 +104,11 @@ extension StoreResult: CustomStringConvertible {
     switch self {
     case .put: "put"
     case .deleted(let count): "deleted \(count)"
-    case .range(let items, let count): "\(items), \(count) in all"
+    case .range(let items, let count): "\(items), count \(count)"
     case .replaced(let item): "replaced \(item)"
     case .removed(let items): "removed \(items)"
     case .found(let finding):
-      "\(finding.items), \(finding.count) in all" + (finding.hasMore ? ", more follow" : "")
+      "\(finding.items), count \(finding.count)" + (finding.hasMore ? ", more follow" : "")
         + ", revision \(finding.revision)"
     }
   }
@@ -143,9 +143,9 @@ extension WatchDelivery: CustomStringConvertible {
     switch self {
     case .events(let events, let isFragment):
       events.map(\.description).joined(separator: "; ") + (isFragment ? " ..." : "")
-    case .progress(let revision): "all up to revision \(revision) is delivered"
+    case .progress(let revision): "progress notification at revision \(revision)"
     case .caughtUp(let revision): "caught up with revision \(revision)"
-    case .compacted(let oldest): "ends, for revisions before \(oldest) are compacted"
+    case .compacted(let oldest): "canceled because revisions before \(oldest) are compacted"
     case .ended: "ends"
     }
   }

@@ -56,7 +56,9 @@ extension FaultTrigger: Codable {
     }
     guard container.allKeys.count == 1, let key = container.allKeys.first else {
       throw DecodingError.dataCorrupted(
-        .init(codingPath: decoder.codingPath, debugDescription: "a trigger is one thing"))
+        .init(
+          codingPath: decoder.codingPath,
+          debugDescription: "a trigger must have exactly one condition"))
     }
     switch key {
     case .leaderElected: self = .leaderElected(try container.decode(Int.self, forKey: key))
@@ -68,7 +70,7 @@ extension FaultTrigger: Codable {
       self = .leaseWithin(try container.decode(SimDuration.self, forKey: key))
     case .after, .delay:
       throw DecodingError.dataCorruptedError(
-        forKey: key, in: container, debugDescription: "a delay needs the fault it comes after")
+        forKey: key, in: container, debugDescription: "a delay requires the fault that it follows")
     }
   }
 
@@ -99,7 +101,7 @@ extension FaultTarget: Codable {
       case "trigger": self = .trigger
       default:
         throw DecodingError.dataCorrupted(
-          .init(codingPath: decoder.codingPath, debugDescription: "nobody is called \(word)"))
+          .init(codingPath: decoder.codingPath, debugDescription: "unknown fault target '\(word)'"))
       }
       return
     }
@@ -109,7 +111,7 @@ extension FaultTarget: Codable {
     } else if let pairs = try container.decodeIfPresent([[NodeID]].self, forKey: .links) {
       guard pairs.allSatisfy({ $0.count == 2 }) else {
         throw DecodingError.dataCorruptedError(
-          forKey: .links, in: container, debugDescription: "a link is a pair of nodes")
+          forKey: .links, in: container, debugDescription: "a link must be a pair of nodes")
       }
       self = .links(pairs.map { Link(from: $0[0], to: $0[1]) })
     } else if let groups = try container.decodeIfPresent([[NodeID]].self, forKey: .groups) {

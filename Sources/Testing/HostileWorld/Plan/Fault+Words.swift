@@ -1,16 +1,16 @@
 import SimKernel
 
 extension Fault: CustomStringConvertible {
-  /// One line: "f2 crash n1 when an entry reaches index 7, back after 150 ms".
+  /// One line: "f2 crash n1 when an entry reaches index 7, restarts after 150 ms".
   public var description: String {
     var text = "f\(id) \(kind.rawValue) \(target)"
     if !words.isEmpty { text += " [" + words.joined(separator: " ") + "]" }
     let named = numbers.entries.map { Self.text(of: $0) }
     if !named.isEmpty { text += " (" + named.joined(separator: ", ") + ")" }
     text += " \(start)"
-    guard let duration else { return kind.rule.isInstant ? text : text + ", to the end" }
+    guard let duration else { return kind.rule.isInstant ? text : text + ", until the end" }
     switch kind {
-    case .crash, .crashAtStep, .upgrade: return text + ", back after \(duration.text)"
+    case .crash, .crashAtStep, .upgrade: return text + ", restarts after \(duration.text)"
     default: return text + ", for \(duration.text)"
     }
   }
@@ -41,7 +41,7 @@ extension FaultTrigger: CustomStringConvertible {
     case .entryAppended(let index): "when a log reaches index \(index)"
     case .commitAdvanced(let index): "when index \(index) is committed"
     case .snapshotSending: "when a snapshot is sent"
-    case .configEntryUnapplied: "when a configuration is not yet applied"
+    case .configEntryUnapplied: "when a membership change is waiting to be applied"
     case .leaseWithin(let time): "when a lease ends within \(time.text)"
     case .after(let fault, let delay): "\(delay.text) after f\(fault)"
     }
@@ -61,7 +61,7 @@ extension FaultTarget: CustomStringConvertible {
     case .regions(let regions):
       "region " + regions.map { "\($0)" }.joined(separator: ",")
     case .leader: "leader"
-    case .trigger: "the node that did it"
+    case .trigger: "the triggering node"
     }
   }
 }

@@ -13,10 +13,11 @@ extension Trial {
     var unknown = 0
     for fault in faults.faults {
       if fault.kind == .diskLies {
-        found.append("fault \(fault.id): a disk that lies may lose what it acknowledged")
+        found.append("fault \(fault.id): a disk that ignores syncs may lose acknowledged data")
       }
       if fault.number(.unnoticed) != 0 {
-        found.append("fault \(fault.id): damage that no checksum notices may say anything")
+        found.append(
+          "fault \(fault.id): corruption that passes the checksum can produce arbitrary messages")
       }
       guard fault.number(.wipe) != 0 else { continue }
       switch fault.target {
@@ -34,9 +35,10 @@ extension Trial {
     let lost = wiped.count + unknown
     let tolerated = (members - 1) / 2
     if lost > 0, wipedMemberReturns {
-      found.append("a member returns without the promises that its disk held")
+      found.append("a member rejoins with an empty disk, having lost its votes and log")
     } else if lost > tolerated {
-      found.append("\(lost) of \(members) members lose synced data; \(tolerated) may")
+      found.append(
+        "\(lost) of \(members) members lose synced data; the cluster tolerates \(tolerated)")
     }
     return found
   }

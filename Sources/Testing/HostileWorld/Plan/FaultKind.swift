@@ -104,7 +104,7 @@ extension FaultKind {
     switch self {
     case .delay:
       return links(
-        "messages take longer, and overtake each other",
+        "messages are delayed and reordered",
         [
           number(.addNs, ns), number(.scalePPM, 0...1_000_000_000, 1_000_000), number(.meanNs, ns),
           number(.shape, 0...Int64(LatencyShape.allCases.count - 1), 2), number(.ordered, 0...1),
@@ -117,52 +117,54 @@ extension FaultKind {
         "messages arrive twice", [number(.ratePPM, ppm, 100_000), number(.meanNs, ns)])
     case .corrupt:
       return links(
-        "messages are damaged, and dropped by their checksum",
+        "messages are corrupted and fail their checksum",
         [number(.ratePPM, ppm, 10_000), number(.unnoticed, 0...1)])
     case .bandwidth:
       return links(
-        "links carry few bytes",
+        "link bandwidth is limited",
         [
           number(.bytesPerSecond, 1...1_000_000_000_000, 1_000_000),
           number(.queueBytes, 0...1_000_000_000_000, 1_000_000),
         ])
-    case .cut: return links("nothing passes", [])
+    case .cut: return links("all messages are dropped", [])
     case .clog: return links("messages are held, then released all at once", [])
     case .swizzle:
       return nodes(
-        "nodes are clogged one after the other and released in another order",
+        "traffic is held for one node after another, then released in a different order",
         [number(.staggerNs, ns, 100_000_000), number(.direction, 0...2)])
     case .filter: return links("messages of the kinds in `words` are dropped", [])
     case .clockDrift:
-      return nodes("clocks run at another rate", [number(.driftPPM, -900_000...10_000_000)])
+      return nodes("clocks run fast or slow", [number(.driftPPM, -900_000...10_000_000)])
     case .clockStep:
       return nodes(
-        "calendar clocks step", [number(.stepNs, -3_600_000_000_000...3_600_000_000_000)],
+        "wall clocks are stepped forward or backward",
+        [number(.stepNs, -3_600_000_000_000...3_600_000_000_000)],
         isInstant: true)
     case .clockJump:
       return nodes("all clocks jump ahead", [number(.stepNs, ns)], isInstant: true)
-    case .clockFreeze: return nodes("clocks stand still, then catch up")
-    case .pause: return nodes("processes stand still, then meet all that piled up")
-    case .slowCPU: return nodes("each handler takes time", [number(.costNs, ns, 1_000_000)])
-    case .crash: return nodes("processes end, and return after the duration", crash)
+    case .clockFreeze: return nodes("clocks freeze, then catch up")
+    case .pause: return nodes("processes pause, then handle their queued events")
+    case .slowCPU:
+      return nodes("each event handler takes extra CPU time", [number(.costNs, ns, 1_000_000)])
+    case .crash: return nodes("processes crash, and restart after the fault's duration", crash)
     case .crashAtStep:
       return nodes(
-        "processes end before or after one effect of a handler",
+        "processes crash just before or after one I/O action of a handler",
         crash + [number(.count, 1...1_000_000, 1)])
     case .restart:
       return nodes(
         "processes that are down start again", [number(.wipe, 0...1)], isInstant: true)
-    case .diskStall: return nodes("disks complete nothing, then everything")
+    case .diskStall: return nodes("disks stall, then complete all queued operations")
     case .diskSlow:
       return nodes(
         "disks are slow",
         [number(.addNs, ns), number(.scalePPM, 0...10_000_000_000, 10_000_000)])
-    case .diskFull: return nodes("disks take no further bytes")
+    case .diskFull: return nodes("disks are full")
     case .diskReadError: return nodes("reads fail", [number(.ratePPM, ppm, 1_000_000)])
     case .diskLies: return nodes("syncs complete without making anything durable")
     case .admin:
       return nodes(
-        "an operator asks for a change of the cluster, named by the word",
+        "an operator runs the cluster command named in `words`",
         [number(.value, .min...(.max)), number(.hasty, 0...1)], isInstant: true)
     case .upgrade:
       return nodes(
@@ -170,7 +172,7 @@ extension FaultKind {
         [number(.value, .min...(.max)), number(.staggerNs, ns, 1_000_000_000)])
     case .overload:
       return nodes(
-        "more operations than usual arrive", [number(.ratePerSecond, 1...1_000_000, 1_000)])
+        "clients send extra requests", [number(.ratePerSecond, 1...1_000_000, 1_000)])
     }
   }
 }

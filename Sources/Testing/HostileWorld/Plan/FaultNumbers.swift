@@ -42,7 +42,7 @@ extension FaultNumbers: Codable {
       guard let parameter = FaultParameter(rawValue: key.stringValue) else {
         throw DecodingError.dataCorruptedError(
           forKey: key, in: container,
-          debugDescription: "no fault has a parameter called \(key.stringValue)")
+          debugDescription: "unknown fault parameter '\(key.stringValue)'")
       }
       self[parameter] = try container.decode(Int64.self, forKey: key)
     }

@@ -7,7 +7,7 @@ public struct InvalidTrial: Error, CustomStringConvertible {
   public init(problems: [String]) { self.problems = problems }
 
   public var description: String {
-    "a trial that cannot be run:\n" + problems.map { "  \($0)\n" }.joined()
+    "the trial cannot be run:\n" + problems.map { "  \($0)\n" }.joined()
   }
 }
 
@@ -27,22 +27,22 @@ extension Trial {
     require(
       1...Self.longest ~= duration.nanoseconds,
       "durationNs is \(duration.nanoseconds), must be 1 to \(Self.longest)")
-    require(eventLimit > 0, "eventLimit is 0")
+    require(eventLimit > 0, "eventLimit is 0, must be more than 0")
     if let healing {
       require(
         0...Self.longest ~= healing.limit.nanoseconds,
         "healing.limitNs is \(healing.limit.nanoseconds), must be 0 to \(Self.longest)")
       for node in healing.core ?? [] where !isNode(node) {
-        found.append("healing.core has \(node), there are \(nodes) nodes")
+        found.append("healing.core includes \(node), but the trial has \(nodes) nodes")
       }
       require(healing.core?.isEmpty != true, "healing.core is empty")
     }
     for word in options where word.value.magnitude >= Self.exact {
-      found.append("option \(word.name) is \(word.value), out of reach")
+      found.append("option \(word.name) is \(word.value), must be less than 2^53 in magnitude")
     }
     for word in options {
       if let node = word.node, !isNode(node) {
-        found.append("option \(word.name) is for \(node), there are \(nodes) nodes")
+        found.append("option \(word.name) is for \(node), but the trial has \(nodes) nodes")
       }
     }
     return found + networkProblems + clientProblems + faultProblems
@@ -59,7 +59,7 @@ extension Trial {
   private var networkProblems: [String] {
     var found: [String] = []
     let regions = network.oneWay.count
-    if !(1...64 ~= regions) { found.append("\(regions) regions, must be 1 to 64") }
+    if !(1...64 ~= regions) { found.append("the trial has \(regions) regions, must have 1 to 64") }
     for (i, row) in network.oneWay.enumerated() where row.count != regions {
       found.append("network.oneWayNs[\(i)] has \(row.count) entries for \(regions) regions")
     }
@@ -68,10 +68,10 @@ extension Trial {
         network.jitter, disk.syncMinimum, disk.syncMean, disk.readMinimum,
       ]
     for time in times where !(0...60_000_000_000 ~= time.nanoseconds) {
-      found.append("a latency of \(time.nanoseconds) ns, must be 0 to 60 s")
+      found.append("a network or disk latency is \(time.nanoseconds) ns, must be 0 to 60 s")
     }
     for region in network.regionOfNode where !(0..<regions ~= region) {
-      found.append("network.regionOfNode has \(region), there are \(regions) regions")
+      found.append("network.regionOfNode includes \(region), but the trial has \(regions) regions")
     }
     return found
   }
@@ -86,11 +86,16 @@ extension Trial {
       }
       if !seen.insert(client.id).inserted { found.append("\(name) appears twice") }
       if !(network.oneWay.indices ~= client.region) {
-        found.append("\(name) lives in region \(client.region) of \(network.oneWay.count)")
+        found.append(
+          "\(name) is in region \(client.region), but the trial has \(network.oneWay.count) regions"
+        )
       }
-      if !isNode(client.first) { found.append("\(name) asks \(client.first), which is no node") }
+      if !isNode(client.first) {
+        found.append("\(name) connects to \(client.first), but the trial has \(nodes) nodes")
+      }
       if !(1...Self.longest ~= client.timeout.nanoseconds) {
-        found.append("\(name): timeoutNs is \(client.timeout.nanoseconds)")
+        found.append(
+          "\(name): timeoutNs is \(client.timeout.nanoseconds), must be 1 to \(Self.longest)")
       }
       for operation in client.operations {
         let time =
@@ -98,7 +103,9 @@ extension Trial {
           case .think(let pause): pause.nanoseconds
           case .at(let instant): instant.nanoseconds
           }
-        if !(0...Self.longest ~= time) { found.append("\(name): an operation at \(time) ns") }
+        if !(0...Self.longest ~= time) {
+          found.append("\(name): an operation's time is \(time) ns, must be 0 to \(Self.longest)")
+        }
       }
     }
     return found
@@ -122,7 +129,7 @@ extension Trial {
     }
     for entry in fault.numbers.entries {
       guard let number = rule.numbers.first(where: { $0.parameter == entry.parameter }) else {
-        found.append("takes no \(entry.parameter.rawValue)")
+        found.append("does not accept the parameter \(entry.parameter.rawValue)")
         continue
       }
       if !(number.range ~= entry.value) {
@@ -137,8 +144,8 @@ extension Trial {
     found += problems(of: fault.start) + problems(of: fault.target, rule.subject)
     switch fault.kind {
     case .crashAtStep where StepPoint(fault) == nil:
-      found.append("words must be before or after, an effect, and maybe a handler")
-    case .filter where fault.words.isEmpty: found.append("words must name kinds of messages")
+      found.append("words must be 'before' or 'after', then an effect, and optionally a handler")
+    case .filter where fault.words.isEmpty: found.append("words must list message kinds")
     case .admin where fault.words.count != 1: found.append("words must name one command")
     case .upgrade where fault.words.count != 1: found.append("words must name one option")
     default: break
@@ -149,14 +156,14 @@ extension Trial {
   private func problems(of start: FaultStart) -> [String] {
     switch start {
     case .at(let time) where !(0...2 * Self.longest ~= time.nanoseconds):
-      return ["atNs is \(time.nanoseconds)"]
+      return ["atNs is \(time.nanoseconds), must be 0 to \(2 * Self.longest)"]
     case .when(.after(let other, let delay)):
       var found: [String] = []
       if !faults.faults.contains(where: { $0.id == other }) {
-        found.append("comes after fault \(other), which is not in the plan")
+        found.append("starts after fault \(other), which is not in the trial")
       }
       if !(0...Self.longest ~= delay.nanoseconds) {
-        found.append("delayNs is \(delay.nanoseconds)")
+        found.append("delayNs is \(delay.nanoseconds), must be 0 to \(Self.longest)")
       }
       return found
     default: return []
@@ -171,14 +178,16 @@ extension Trial {
       case .groups(let groups): groups.flatMap { $0 }
       default: []
       }
-    var found = named.filter { !isNode($0) }.map { "names \($0), there are \(nodes) nodes" }
+    var found = named.filter { !isNode($0) }.map {
+      "targets \($0), but the trial has \(nodes) nodes"
+    }
     if case .regions(let regions) = target {
       for region in regions where !(network.oneWay.indices ~= region) {
-        found.append("names region \(region) of \(network.oneWay.count)")
+        found.append("targets region \(region), but the trial has \(network.oneWay.count) regions")
       }
     }
     switch (subject, target) {
-    case (.nodes, .links), (.nodes, .groups): found.append("hits nodes, not links")
+    case (.nodes, .links), (.nodes, .groups): found.append("must target nodes, not links")
     default: break
     }
     return found

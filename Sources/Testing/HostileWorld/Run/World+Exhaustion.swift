@@ -2,7 +2,7 @@ import SimKernel
 
 extension World {
   /// What a run is busy with that has used up its events, from those that would come next: "n1
-  /// timer 1 (98 %)". The run is over; nothing of this counts any more.
+  /// timer 1 (98%)". The run is over; nothing of this counts any more.
   mutating func lastWork() -> String? {
     recorder = TraceRecorder(isOn: true)
     let end = self.end
@@ -22,14 +22,14 @@ extension World {
     let all = kinds.reduce(0) { $0 + $1.count }
     let most = kinds.sorted { ($0.count, $1.text) > ($1.count, $0.text) }.prefix(2)
     guard all > 0 else { return nil }
-    return most.map { "\($0.text) (\($0.count * 100 / all) %)" }.joined(separator: ", ")
+    return most.map { "\($0.text) (\($0.count * 100 / all)%)" }.joined(separator: ", ")
   }
 }
 
 extension TraceRecord {
   /// "n1 receives append from n2", free of times and terms.
   fileprivate var work: String {
-    let place = node.map { "\($0)" } ?? client.map { "c\($0)" } ?? "the world"
+    let place = node.map { "\($0)" } ?? client.map { "c\($0)" } ?? "simulator"
     return switch kind {
     case .receive: "\(place) receives \(text)" + (peer.map { " from \($0)" } ?? "")
     case .lost: "\(place) loses \(text)"

@@ -53,7 +53,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     for word in trial.options {
       for i in each.indices where word.node.map({ $0.index == i }) ?? true {
         guard Node.set(word.name, to: word.value, in: &each[i]) else {
-          problems.append("the subject has no option \(word.name)")
+          problems.append("the protocol has no option named \(word.name)")
           break
         }
       }
@@ -141,7 +141,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
           .violation, at: finding.time, node: finding.nodes.first, cause: cause, finding.message)
       }
     } else if agenda.delivered >= trial.eventLimit {
-      verdict = .undecided("\(trial.eventLimit) events")
+      verdict = .undecided("reached the limit of \(trial.eventLimit) events")
     }
     for from in 0..<trial.nodes {
       for to in 0..<trial.nodes {

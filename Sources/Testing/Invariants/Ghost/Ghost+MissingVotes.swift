@@ -23,10 +23,13 @@ extension Ghost {
         NodeSet(willing.filter { lastEntry(of: $0) <= last }))
     }
     guard canWin else {
-      return "not all of \(core.text) know of \(newest.text), and who left does not vote"
+      return
+        "some of the recovered nodes (\(core.text)) have not applied the configuration "
+        + "\(newest.text), and need votes from removed members"
     }
     return disturber(among: present, newest).map {
-      "\($0) does not know that it left \(newest.text), and campaigns without asking first"
+      "\($0) was removed but has not applied the configuration \(newest.text), and starts "
+        + "elections without pre-vote"
     }
   }
 

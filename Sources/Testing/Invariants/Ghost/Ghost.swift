@@ -97,19 +97,19 @@ extension NodeConfiguration {
     return fromA + fromB > common
   }
 
-  /// "n1 n2 n3", "n1 n2 & n1 n3", "n1 (learns: n4)".
+  /// "n1 n2 n3", "n1 n2 & n1 n3", "n1 (learners: n4)".
   var text: String {
     func names(_ nodes: NodeSet) -> String {
       nodes.nodes.map { "\($0)" }.joined(separator: " ")
     }
     return names(voters) + (outgoing.isEmpty ? "" : " & " + names(outgoing))
-      + (learners.isEmpty ? "" : " (learns: " + names(learners) + ")")
+      + (learners.isEmpty ? "" : " (learners: " + names(learners) + ")")
   }
 }
 
 extension NodeSet {
-  /// "n1 n2", or "nobody".
+  /// "n1 n2", or "no node".
   var text: String {
-    isEmpty ? "nobody" : nodes.map { "\($0)" }.joined(separator: " ")
+    isEmpty ? "no node" : nodes.map { "\($0)" }.joined(separator: " ")
   }
 }

@@ -144,12 +144,14 @@ public struct LivenessInvariants: WorldObserver {
   /// Returns the reason why the core cannot make progress; nil if it can.
   private func obstacle(_ core: NodeSet) -> String? {
     guard configuration.hasQuorum(core) else {
-      return "the core \(core.text) is no quorum of \(configuration.text)"
+      return "the recovered nodes (\(core.text)) are not a quorum of \(configuration.text)"
     }
     var intact = core
     for i in nodes.indices where nodes[i].hasLost { intact.remove(NodeID(i)) }
     guard configuration.hasQuorum(intact) else {
-      return "no quorum of \(configuration.text) has kept its durable log: \(intact.text)"
+      return
+        "the nodes that kept their durable logs (\(intact.text)) are not a quorum of "
+        + "\(configuration.text)"
     }
     return nil
   }
@@ -159,7 +161,8 @@ public struct LivenessInvariants: WorldObserver {
     guard (firstLed ?? time) - healedAt > limit else { return }
     let roles = roles(core)
     found.report(.l3, "leader", at: time, core.nodes) {
-      "\(limit.text) after healing the core \(core.text) had no leader yet; it has \(roles)"
+      "the recovered nodes had no leader \(limit.text) after their faults ended; their roles are "
+        + "\(roles)"
     }
   }
 
@@ -171,8 +174,8 @@ public struct LivenessInvariants: WorldObserver {
     let allowed = 1 + Int(calm.nanoseconds / hundred)
     guard lateElections > allowed else { return }
     found.report(.l5, "leader", at: time, core.nodes) {
-      "\(lateElections) leaders were elected in the last \(calm.text) without a fault; "
-        + "\(allowed) may be"
+      "\(lateElections) leaders were elected in the last \(calm.text) without a fault; the limit "
+        + "is \(allowed)"
     }
   }
 
@@ -199,15 +202,16 @@ public struct LivenessInvariants: WorldObserver {
         || probe.applied != pattern.applied
       {
         let text =
-          "\(first) and \(node) differ when all is calm: last \(pattern.lastIndex) and "
-          + "\(probe.lastIndex), committed \(pattern.commit) and \(probe.commit), applied "
-          + "\(pattern.applied) and \(probe.applied)"
+          "\(first) and \(node) have not converged after the faults ended: last index "
+          + "\(pattern.lastIndex) vs. \(probe.lastIndex), commit index \(pattern.commit) vs. "
+          + "\(probe.commit), applied index \(pattern.applied) vs. \(probe.applied)"
         return ("log", [first, node], text)
       }
       let (a, b) = (nodes[first.index], nodes[node.index])
       if a.stateIndex == b.stateIndex, a.state != b.state, a.state != 0, b.state != 0 {
         return (
-          "state", [first, node], "the states of \(first) and \(node) differ after \(a.stateIndex)"
+          "state", [first, node],
+          "the states of \(first) and \(node) differ after applying index \(a.stateIndex)"
         )
       }
     }

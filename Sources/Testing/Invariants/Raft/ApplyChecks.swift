@@ -42,13 +42,13 @@ struct ApplyChecks: Sendable {
     let first = steps[place]
     if first.term != term || first.digest != digest {
       found.report(.r6, "apply", at: time, [first.node, node]) {
-        "\(node) applies another entry at \(index) than \(first.node): terms \(term) and "
-          + "\(first.term)"
+        "\(node) and \(first.node) applied different entries at index \(index) (terms \(term) and "
+          + "\(first.term))"
       }
     } else if first.effect != effect {
       found.report(.x2, "effect", at: time, [first.node, node]) {
-        "the request at \(index) takes effect on \(effect == nil ? first.node : node) and not on "
-          + "\(effect == nil ? node : first.node)"
+        "the request at index \(index) took effect on \(effect == nil ? first.node : node) but not "
+          + "on \(effect == nil ? node : first.node)"
       }
     }
     checkState(state, of: node, place, isSnapshot: false, time, &found)
@@ -71,8 +71,9 @@ struct ApplyChecks: Sendable {
     let isOfSnapshot = isSnapshot || first.isOfSnapshot
     found.report(isOfSnapshot ? .s3 : .r6, "state", at: time, [first.node, node]) {
       isOfSnapshot
-        ? "a snapshot at \(place) is not the state that \(first.node) and \(node) have there"
-        : "the states of \(first.node) and \(node) differ after \(place)"
+        ? "a snapshot at index \(place) differs from the state at that index (compared on "
+          + "\(first.node) and \(node))"
+        : "the states of \(first.node) and \(node) differ after applying index \(place)"
     }
   }
 
@@ -86,7 +87,7 @@ struct ApplyChecks: Sendable {
       ghost.installed < last || index != ghost.installed + 1
     else { return }
     found.report(.r6, "order", at: time, [node]) {
-      "\(node) applies \(index) after \(last)"
+      "\(node) applied index \(index) directly after index \(last)"
     }
   }
 
@@ -98,7 +99,7 @@ struct ApplyChecks: Sendable {
     guard ghost.nodes[node.index].hasLog, ghost.lastCommitted > 0 else { return }
     guard index <= ghost.lastCommitted else {
       return found.report(.r7, "apply", at: time, [node]) {
-        "\(node) applies \(index), and nobody knows of commits beyond \(ghost.lastCommitted)"
+        "\(node) applied index \(index), but the highest committed index is \(ghost.lastCommitted)"
       }
     }
     let entry = ghost.tree[ghost.committed[Int(index)]]
@@ -106,7 +107,7 @@ struct ApplyChecks: Sendable {
       entry.term != term || entry.digest != 0 && entry.digest != digest
     else { return }
     found.report(.r6, "apply", at: time, [node]) {
-      "\(node) applies \(index)@\(term), another entry than the committed "
+      "\(node) applied entry \(index)@\(term), which differs from the committed entry "
         + "\(entry.index)@\(entry.term)"
     }
   }
@@ -119,20 +120,21 @@ struct ApplyChecks: Sendable {
     let own = ghost.nodes[node.index]
     if isInstalled, let applied = own.applied, index < applied {
       found.report(.s3, "back", at: time, [node]) {
-        "\(node) replaces its state after \(applied) by a snapshot at \(index)"
+        "\(node) installed a snapshot at index \(index) after it had applied index \(applied)"
       }
     }
     if own.hasLog, ghost.lastCommitted > 0 {
       if index > ghost.lastCommitted {
         found.report(.s3, "uncommitted", at: time, [node]) {
-          "\(node) has a snapshot at \(index), and nobody knows of commits beyond "
+          "\(node) has a snapshot at index \(index), but the highest committed index is "
             + "\(ghost.lastCommitted)"
         }
       } else {
         let entry = ghost.tree[ghost.committed[Int(index)]]
         if entry.index == index, entry.term != term {
           found.report(.s3, "term", at: time, [node]) {
-            "\(node) has a snapshot at \(index)@\(term), where \(index)@\(entry.term) is committed"
+            "\(node) has a snapshot at entry \(index)@\(term), but the committed entry is "
+              + "\(index)@\(entry.term)"
           }
         }
       }
@@ -153,8 +155,8 @@ struct ApplyChecks: Sendable {
     }
     guard first != index else { return }
     found.report(.x1, "effect", at: time, [node]) {
-      "call \(request.sequence) of process \(request.process) takes effect at \(first) and again "
-        + "at \(index)"
+      "request \(request.sequence) of client process \(request.process) took effect twice, at "
+        + "indexes \(first) and \(index)"
     }
   }
 

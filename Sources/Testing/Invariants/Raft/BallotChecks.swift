@@ -39,8 +39,8 @@ struct BallotChecks: Sendable {
       isBehind(campaign.last, own, ghost)
     else { return }
     found.report(.r5, "vote", at: time, [node, candidate]) {
-      "\(node) votes for \(candidate) in term \(term), whose log ends at "
-        + "\(ghost.text(campaign.last)), and its own at \(ghost.text(own))"
+      "\(node) voted for \(candidate) in term \(term), although the candidate's log ends at "
+        + "\(ghost.text(campaign.last)) and its own at \(ghost.text(own))"
     }
   }
 

@@ -83,12 +83,12 @@ struct CanvassChecks: Sendable {
     let account = accounts[node.index * nodes + candidate.index]
     if account.asked & Self.bit(term) == 0 {
       found.report(.l10, "term", at: time, [node, candidate]) {
-        "\(node) gives \(candidate) its vote for term \(term), which was not asked for"
+        "\(node) granted \(candidate) a vote for term \(term), which was not the requested term"
       }
     } else if account.allowed & Self.bit(term) == 0 {
       found.report(.l11, "vote", at: time, [node, candidate]) {
-        "\(node) gives \(candidate) its vote for term \(term), though it had a leader when it was "
-          + "asked"
+        "\(node) granted \(candidate) a vote for term \(term), although it had an active leader "
+          + "when the request arrived"
       }
     }
   }
@@ -102,8 +102,8 @@ struct CanvassChecks: Sendable {
     accounts[place].reasons -= 1
     guard accounts[place].reasons < 0 else { return }
     found.report(.l10, "refused", at: time, [node, candidate]) {
-      "\(node) refuses its vote to \(candidate), which asked for a new term with a log as good as "
-        + "its own"
+      "\(node) rejected a vote request from \(candidate), although the term was newer and the "
+        + "candidate's log was up to date"
     }
   }
 
@@ -113,7 +113,8 @@ struct CanvassChecks: Sendable {
       guard let term = accounts[place].outdated else { continue }
       let candidate = NodeID(place % nodes)
       found.report(.l10, "untold", at: time, [node, candidate]) {
-        "\(node) does not tell \(candidate) that term \(term) of its pre-vote is over"
+        "\(node) did not reject the pre-vote request from \(candidate) for the outdated term "
+          + "\(term)"
       }
     }
   }

@@ -12,13 +12,13 @@ struct CommitChecks: Sendable {
     if index < ghost.nodes[i].commit {
       let before = ghost.nodes[i].commit
       found.report(.r7, "commit", at: time, [node]) {
-        "\(node) takes its commit \(before) back to \(index)"
+        "\(node) decreased its commit index from \(before) to \(index)"
       }
     }
     if let shown = ghost.nodes[i].shown.take(), index > shown {
       found.report(.r11, "commit", at: time, [node]) {
-        "\(node) holds \(index) to be committed; its leader has shown that their logs agree up to "
-          + "\(shown)"
+        "\(node) committed index \(index), but its log is known to match the leader's only up to "
+          + "index \(shown)"
       }
     }
     ghost.nodes[i].commit = index
@@ -27,12 +27,13 @@ struct CommitChecks: Sendable {
     guard let place = ghost.nodes[i].entry(at: index) else {
       let last = ghost.nodes[i].lastIndex
       return found.report(.r7, "beyond", at: time, [node]) {
-        "\(node) holds \(index) to be committed; its log ends at \(last)"
+        "\(node) committed index \(index), but its log ends at index \(last)"
       }
     }
     if ghost.tree[place].term != term, place != 0 {
       return found.report(.r7, "term", at: time, [node]) {
-        "\(node) holds \(index)@\(term) to be committed, but has \(ghost.text(place)) there"
+        "\(node) committed entry \(index)@\(term), but its log has \(ghost.text(place)) at that "
+          + "index"
       }
     }
     checkChain(node, index, &ghost, time, &found)
@@ -50,8 +51,8 @@ struct CommitChecks: Sendable {
     let theirs = ghost.committed[Int(common)]
     guard own != theirs else { return }
     found.report(.r6, "commit", at: time, [node]) {
-      "\(node) holds \(ghost.text(own)) to be committed at index \(common), where "
-        + "\(ghost.text(theirs)) is committed"
+      "\(node) committed entry \(ghost.text(own)), but \(ghost.text(theirs)) is already committed "
+        + "at index \(common)"
     }
   }
 
@@ -67,15 +68,15 @@ struct CommitChecks: Sendable {
       if !ghost.hasQuorum(i, at: time, holders) {
         let configuration = ghost.nodes[i].configuration
         found.report(.r7, "quorum", at: time, [node]) {
-          "\(node) holds \(ghost.text(place)) to be committed; it is durable on "
-            + "\(holders.text), no quorum of \(configuration.text)"
+          "\(node) committed entry \(ghost.text(place)), which is durable on \(holders.text), not "
+            + "on a quorum of \(configuration.text)"
         }
       }
     }
     if let probe, probe.role == .leader, ghost.tree[place].term != probe.term {
       found.report(.r8, "commit", at: time, [node]) {
-        "\(node) leads term \(probe.term) and commits \(ghost.text(place)), an entry of another "
-          + "term, without one of its own"
+        "\(node), the leader of term \(probe.term), committed entry \(ghost.text(place)) from "
+          + "another term without committing an entry from its own"
       }
     }
     let term = max(probe?.term ?? 0, ghost.tree[place].term)

@@ -28,8 +28,9 @@ struct ConfigurationChecks: Sendable {
       earlier > ghost.lastCommitted
     else { return }
     found.report(.c1, "pending", at: time, [node]) {
-      "\(node) leads term \(probe.term) and appends a change of members at \(index) while the "
-        + "one at \(earlier) is not committed; committed is \(ghost.lastCommitted)"
+      "\(node), the leader of term \(probe.term), appended a membership change at index \(index) "
+        + "before the change at index \(earlier) was committed (commit index "
+        + "\(ghost.lastCommitted))"
     }
   }
 
@@ -56,15 +57,15 @@ struct ConfigurationChecks: Sendable {
         known.configuration != configuration
       else { return }
       return found.report(.c1, "differs", at: time, [node]) {
-        "\(node) acts by \(configuration.text) as of \(index), others by "
-          + "\(known.configuration.text)"
+        "\(node) applied the configuration \(configuration.text) at index \(index), but other "
+          + "nodes applied \(known.configuration.text)"
       }
     }
     history.append((index, configuration))
     guard !last.configuration.intersects(configuration) else { return }
     found.report(.c1, "quorums", at: time, [node]) {
-      "\(node) goes from \(last.configuration.text) to \(configuration.text) at \(index): "
-        + "quorums of the two need not meet"
+      "\(node) changed the configuration from \(last.configuration.text) to \(configuration.text) "
+        + "at index \(index), but their quorums may not overlap"
     }
   }
 
@@ -77,7 +78,8 @@ struct ConfigurationChecks: Sendable {
     let head = ghost.nodes[peer.index].durable
     guard ghost.tree[head].index < index else { return }
     found.report(.c4, "behind", at: time, [node, peer]) {
-      "\(node) takes \(peer) for one that holds all up to \(index); its log ends at "
+      "\(node) treated \(peer) as caught up to index \(index), but the durable log of \(peer) ends "
+        + "at "
         + ghost.text(head)
     }
   }
@@ -94,8 +96,8 @@ struct ConfigurationChecks: Sendable {
     }
     guard hasUnapplied || pending != nil else { return }
     found.report(.c2, isPreVote ? "preVote" : "campaign", at: time, [node]) {
-      "\(node) campaigns for term \(term) with a committed change of members that it has not "
-        + "applied" + (pending.map { " at \($0)" } ?? "")
+      "\(node) started an election for term \(term) before applying a committed membership change"
+        + (pending.map { " at index \($0)" } ?? "")
     }
   }
 }

@@ -44,12 +44,14 @@ struct CreditChecks: Sendable {
     credits[place] = Credit(term: term, index: index)
     if old.term == term, index < old.index {
       return found.report(.c5, "forgotten", at: time, [node, peer]) {
-        "\(node) counts on \(peer) up to \(index) only, after \(old.index) in the same term"
+        "\(node) decreased its match index for \(peer) from \(old.index) to \(index) within one "
+          + "term"
       }
     }
     if seesWords, peer != node, index > 0, (term, index) > (words[place].term, words[place].index) {
       return found.report(.c5, "untold", at: time, [node, peer]) {
-        "\(node) counts on \(peer) up to \(index), which has not said so in term \(term)"
+        "\(node) set its match index for \(peer) to \(index), which \(peer) has not acknowledged "
+          + "in term \(term)"
       }
     }
     // A peer that went on to another term may have dropped what it held.
@@ -58,7 +60,8 @@ struct CreditChecks: Sendable {
       !ghost.holdsDurably(peer.index, entry)
     else { return }
     found.report(.c5, "lacking", at: time, [node, peer]) {
-      "\(node) counts on \(peer) to hold \(ghost.text(entry)); durable there is "
+      "\(node) counted entry \(ghost.text(entry)) as replicated to \(peer), whose durable log ends "
+        + "at "
         + ghost.text(ghost.nodes[peer.index].durable)
     }
   }
@@ -70,11 +73,13 @@ struct CreditChecks: Sendable {
     guard let credit = credit(of: peer, with: node, ghost) else { return }
     if next <= credit {
       found.report(.p3, "again", at: time, [node, peer]) {
-        "\(node) sends to \(peer) from \(next) on, and counts on it to hold all up to \(credit)"
+        "\(node) set its next index for \(peer) to \(next), although the match index is already "
+          + "\(credit)"
       }
     } else if held == credit {
       found.report(.p3, "probe", at: time, [node, peer]) {
-        "\(node) goes on looking for the end of the log of \(peer), which has told it: \(credit)"
+        "\(node) is still probing \(peer), although \(peer) has confirmed that its log ends at "
+          + "index \(credit)"
       }
     }
   }
@@ -87,8 +92,8 @@ struct CreditChecks: Sendable {
       return
     }
     found.report(.p3, "snapshot", at: time, [node, peer]) {
-      "\(node) lets \(peer) wait for a snapshot, though that holds all up to \(credit) and its own "
-        + "log begins at \(firstIndex)"
+      "\(node) keeps \(peer) waiting for a snapshot, although the match index is \(credit) and the "
+        + "leader's log starts at index \(firstIndex)"
     }
   }
 

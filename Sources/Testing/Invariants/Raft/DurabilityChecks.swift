@@ -20,7 +20,8 @@ struct DurabilityChecks: Sendable {
     let last = ghost.nodes[node.index].lastIndex
     guard durable < last, !ghost.nodes[node.index].isRecovering else { return }
     found.report(.s4, "idle", at: time, [node]) {
-      "\(node) has ended its writes, and knows its log to be durable up to \(durable) of \(last)"
+      "\(node) has no disk writes in flight, but treats its log as durable only up to index "
+        + "\(durable) of \(last)"
     }
   }
 
@@ -55,7 +56,8 @@ struct DurabilityChecks: Sendable {
       !own.durableVotes.reversed().contains(vote)
     else { return }
     found.report(.s2, "vote", at: time, [node]) {
-      "\(node) votes for \(candidate) in term \(term); durable is term \(own.durableTerm)"
+      "\(node) voted for \(candidate) in term \(term) before the vote was durable (its durable "
+        + "term is \(own.durableTerm))"
     }
   }
 
@@ -71,7 +73,7 @@ struct DurabilityChecks: Sendable {
     let head = ghost.nodes[node.index].durable
     guard ghost.tree[head].index >= index else {
       return found.report(.s2, "acknowledge", at: time, [node]) {
-        "\(node) tells \(leader) that it holds all up to \(index); durable is "
+        "\(node) acknowledged index \(index) to \(leader), but its durable log ends at "
           + "\(ghost.text(head))"
       }
     }
@@ -81,8 +83,8 @@ struct DurabilityChecks: Sendable {
       !ghost.holdsDurably(node.index, place)
     else { return }
     found.report(.s2, "other", at: time, [node, leader]) {
-      "\(node) tells \(leader) that it holds all up to \(index); durable is \(ghost.text(head)), "
-        + "not on top of the \(ghost.text(place)) that \(leader) has"
+      "\(node) acknowledged index \(index) to \(leader), but its durable log, which ends at "
+        + "\(ghost.text(head)), does not contain the leader's entry \(ghost.text(place))"
     }
   }
 
@@ -102,7 +104,7 @@ struct DurabilityChecks: Sendable {
         place = ghost.tree.add(index: lastIndex, term: lastTerm, digest: 0, after: 0)
         if !isFirst {
           found.report(.s1, "unknown", at: time, [node]) {
-            "\(node) comes back with \(lastIndex)@\(lastTerm), which nobody ever had"
+            "\(node) restarted with entry \(lastIndex)@\(lastTerm), which no node ever appended"
           }
         }
       }
@@ -124,7 +126,7 @@ struct DurabilityChecks: Sendable {
     let own = ghost.nodes[node.index]
     if term < own.durableTerm {
       found.report(.s1, "term", at: time, [node]) {
-        "\(node) comes back in term \(term); term \(own.durableTerm) was durable"
+        "\(node) restarted in term \(term), although term \(own.durableTerm) was durable"
       }
     }
     for vote in [own.durableVotes.last, own.votes.last] {
@@ -132,9 +134,9 @@ struct DurabilityChecks: Sendable {
         continue
       }
       found.report(.s1, "vote", at: time, [node]) {
-        "\(node) comes back to term \(term) with "
-          + "\(candidate.map { "a vote for \($0)" } ?? "no vote"); its vote for "
-          + "\(vote.candidate) in term \(vote.term) was durable or cast"
+        "\(node) restarted in term \(term) with "
+          + "\(candidate.map { "a vote for \($0)" } ?? "no vote"), although it had voted for "
+          + "\(vote.candidate) in term \(vote.term)"
       }
     }
   }
@@ -161,8 +163,8 @@ struct DurabilityChecks: Sendable {
       }
     }
     found.report(.s1, "log", at: time, [node]) {
-      "\(node) comes back with a log that ends at \(ghost.text(place)); "
-        + "\(ghost.text(head)) was durable"
+      "\(node) restarted with a log that ends at \(ghost.text(place)), and lost the durable entry "
+        + "\(ghost.text(head))"
     }
   }
 }

@@ -39,8 +39,8 @@ struct ElectionChecks: Sendable {
     guard !ghost.hasQuorum(node.index, at: time, voters) else { return }
     let configuration = ghost.nodes[node.index].configuration
     found.report(.c3, "election", at: time, [node]) {
-      "\(node) leads term \(term) with the votes of \(voters.text), "
-        + "no quorum of its voters \(configuration.text)"
+      "\(node) became leader in term \(term) with votes from \(voters.text), which is not a quorum "
+        + "of \(configuration.text)"
     }
   }
 
@@ -55,10 +55,11 @@ struct ElectionChecks: Sendable {
     while index > 0, ghost.committedIn[index] >= term { index -= 1 }
     let place = ghost.committed[index]
     guard leader.entry(at: UInt64(index)) != place else { return }
-    let own = leader.entry(at: UInt64(index)).map { ghost.text($0) } ?? "nothing"
+    let own = leader.entry(at: UInt64(index)).map { ghost.text($0) } ?? "no entry"
     found.report(.r5, "election", at: time, [node]) {
-      "\(node) leads term \(term), but has \(own) where \(ghost.text(place)) was committed in "
-        + "term \(ghost.committedIn[index]); its log ends at \(leader.lastIndex)"
+      "\(node) became leader in term \(term) without entry \(ghost.text(place)), which was "
+        + "committed in term \(ghost.committedIn[index]); it has \(own) at that index, and its log "
+        + "ends at index \(leader.lastIndex)"
     }
   }
 
@@ -72,7 +73,7 @@ struct ElectionChecks: Sendable {
     if let earlier = ghost.nodes[i].votes.last(where: { $0.term == term }) {
       if earlier.candidate != candidate {
         found.report(.r2, "vote", at: time, [node]) {
-          "\(node) votes for \(candidate) in term \(term), and voted for \(earlier.candidate) in it"
+          "\(node) voted for both \(earlier.candidate) and \(candidate) in term \(term)"
         }
       }
     } else {

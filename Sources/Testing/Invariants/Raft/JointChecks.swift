@@ -43,8 +43,8 @@ struct JointChecks: Sendable {
     efforts[node.index] = effort
     guard effort.failures >= Self.patience else { return }
     found.report(.l2, "joint", at: time, [node]) {
-      "\(node) leads term \(term) and has applied \(index), but does not complete the change of "
-        + "members at \(change)"
+      "\(node), the leader of term \(term), has applied index \(index) but has not left the joint "
+        + "configuration that it entered at index \(change)"
     }
   }
 }

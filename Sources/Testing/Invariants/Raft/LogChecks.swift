@@ -10,7 +10,9 @@ struct LogChecks: Sendable {
   ) {
     let i = node.index
     guard index > 0, index <= EntryTree.highestIndex else {
-      return found.report(.r4, "index", at: time, [node]) { "\(node) appends at index \(index)" }
+      return found.report(.r4, "index", at: time, [node]) {
+        "\(node) appended an entry at the invalid index \(index)"
+      }
     }
     if ghost.nodes[i].isRecovering { assumeRecovered(i, before: index, &ghost) }
     let isFirst = !ghost.nodes[i].hasLog && ghost.nodes[i].lastIndex == 0
@@ -20,7 +22,7 @@ struct LogChecks: Sendable {
     } else if index > ghost.nodes[i].lastIndex + 1, !isFirst {
       let last = ghost.nodes[i].lastIndex
       return found.report(.r4, "gap", at: time, [node]) {
-        "\(node) appends \(index)@\(term) to a log that ends at \(last)"
+        "\(node) appended entry \(index)@\(term) to a log that ends at index \(last), leaving a gap"
       }
     }
     while ghost.nodes[i].lastIndex + 1 < index { ghost.nodes[i].log.append(0) }
@@ -43,12 +45,13 @@ struct LogChecks: Sendable {
     let entry = ghost.tree[place]
     if entry.digest != digest {
       found.report(.r4, "content", at: time, [node]) {
-        "\(node) appends an entry \(index)@\(term) other than the one of that index and term"
+        "\(node) appended entry \(index)@\(term), which differs from another entry with the same "
+          + "index and term"
       }
     } else if entry.parent != parent {
       found.report(.r4, "prefix", at: time, [node]) {
-        "\(node) appends \(index)@\(term) after \(ghost.text(parent)), which follows "
-          + "\(ghost.text(entry.parent)) elsewhere"
+        "\(node) appended entry \(index)@\(term) after \(ghost.text(parent)), but in another log "
+          + "it follows \(ghost.text(entry.parent))"
       }
     }
   }
@@ -70,8 +73,8 @@ struct LogChecks: Sendable {
     guard from > 0, let place = ghost.nodes[i].entry(at: from) else { return }
     if from < UInt64(ghost.committed.count), ghost.committed[Int(from)] == place, place != 0 {
       found.report(.r10, "truncate", at: time, [node]) {
-        "\(node) drops its log from \(ghost.text(place)) on, and all up to "
-          + "\(ghost.lastCommitted) is committed"
+        "\(node) truncated its log starting at entry \(ghost.text(place)), although entries up to "
+          + "index \(ghost.lastCommitted) are committed"
       }
     }
     if let probe = ghost.nodes[i].probe, probe.role == .leader {
@@ -91,7 +94,7 @@ struct LogChecks: Sendable {
     ghost.nodes[node.index].truncatedAsLeader = nil
     guard after.role == .leader, after.term == term else { return }
     found.report(.r3, "truncate", at: time, [node]) {
-      "\(node) drops entries of its log while it leads term \(term)"
+      "\(node) truncated its log while it was the leader of term \(term)"
     }
   }
 
@@ -105,8 +108,8 @@ struct LogChecks: Sendable {
       probe.lastIndex != ghost.lastIndex
     else { return }
     found.report(.r4, "end", at: time, [node]) {
-      "\(node) has a log that ends at \(probe.lastIndex); what it appended, dropped and installed "
-        + "makes one that ends at \(ghost.lastIndex)"
+      "\(node) reports last index \(probe.lastIndex), but the appends, truncations and snapshots "
+        + "that it reported give last index \(ghost.lastIndex)"
     }
   }
 }

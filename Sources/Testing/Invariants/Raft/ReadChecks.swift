@@ -45,8 +45,8 @@ struct ReadChecks: Sendable {
       return
     }
     found.report(.q1, "read", at: time, [node]) {
-      "\(node) serves a read at \(index); when it was called, commits were known up to "
-        + "\(calls[client].commit)"
+      "\(node) served a read at index \(index), but index \(calls[client].commit) was committed "
+        + "before the read began"
     }
   }
 
@@ -56,7 +56,7 @@ struct ReadChecks: Sendable {
   ) {
     guard !questions[node.index].insert(number).inserted else { return }
     found.report(.q3, "number", at: time, [node]) {
-      "\(node) asks for the index of reads under a number that it has used before"
+      "\(node) reused the ID of an earlier ReadIndex request"
     }
   }
 
@@ -97,8 +97,8 @@ struct ReadChecks: Sendable {
     guard !isOutOfBound, leases[node.index] > time else { return }
     for i in leases.indices where i != node.index && leases[i] > time {
       found.report(.q2, "lease", at: time, [node, NodeID(i)]) {
-        "\(node) believes that it holds the lease until \(leases[node.index].nanoseconds) ns, and "
-          + "so does \(NodeID(i)) until \(leases[i].nanoseconds) ns"
+        "\(node) and \(NodeID(i)) both hold the leader lease, until "
+          + "\(leases[node.index].nanoseconds) ns and \(leases[i].nanoseconds) ns"
       }
     }
   }

@@ -9,7 +9,7 @@ struct TrafficChecks: Sendable {
   ) {
     guard limit > 0, inFlight > limit else { return }
     found.report(.p1, "window", at: time, [node, peer]) {
-      "\(node) has \(inFlight) appends under way to \(peer); its window is \(limit)"
+      "\(node) has \(inFlight) append messages in flight to \(peer); the limit is \(limit)"
     }
   }
 
@@ -19,7 +19,7 @@ struct TrafficChecks: Sendable {
   ) {
     guard !isHeard else { return }
     found.report(.p1, "snapshot", at: time, [node, peer]) {
-      "\(node) sends a snapshot at \(index) to \(peer), of which it has heard nothing lately"
+      "\(node) sent a snapshot at index \(index) to \(peer), which has not been active recently"
     }
   }
 }

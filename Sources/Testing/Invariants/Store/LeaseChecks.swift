@@ -76,7 +76,7 @@ struct LeaseChecks: Sendable {
     // What was under way when it lost the lead may end first.
     if deposed.contains(where: { $0.node == node && $0.syncs > 2 }) {
       found.report(.l1, "deposed", at: time, [node]) {
-        "\(node) lets lease \(lease) expire, and has not led for long"
+        "\(node) expired lease \(lease) long after it stopped being leader"
       }
     }
     guard !isClockOutOfBound, let ttl = leastTTL else { return }
@@ -90,7 +90,7 @@ struct LeaseChecks: Sendable {
     }
     guard let start, isEarly(time - start, for: ttl) else { return }
     found.report(.l1, "early", at: time, [node]) {
-      "\(node) lets lease \(lease) expire after \((time - start).text); it lives \(ttl) s"
+      "\(node) expired lease \(lease) after \((time - start).text), but its TTL is \(ttl) s"
     }
   }
 
@@ -111,7 +111,8 @@ struct LeaseChecks: Sendable {
       isEarly(time - start, for: ttl)
     else { return }
     found.report(.l1, "denied", at: time, [node]) {
-      "\(node) does not renew lease \(lease) after \((time - start).text); it lives \(ttl) s"
+      "\(node) refused to renew lease \(lease) after \((time - start).text), but its TTL is \(ttl) "
+        + "s"
     }
   }
 
@@ -146,7 +147,8 @@ struct LeaseChecks: Sendable {
         continue
       }
       found.report(.l1, "late", at: time, [lessor.node]) {
-        "lease \(lease.id) of \(lease.ttl) s is there after \(lived.text) under \(lessor.node)"
+        "lease \(lease.id) has a TTL of \(lease.ttl) s, but the leader \(lessor.node) has not "
+          + "revoked it after \(lived.text)"
       }
     }
   }

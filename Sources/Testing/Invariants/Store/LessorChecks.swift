@@ -89,7 +89,7 @@ struct LessorChecks: Sendable {
         ?? office.graceEnd + .seconds(min(left > 0 ? left : life.ttl, 1_000_000))
       guard time > due + Self.slack else { continue }
       found.report(.l1, "late", at: time, [node]) {
-        "\(node) overlooks lease \(life.lease), which was to be revoked \((time - due).text) ago"
+        "\(node) missed lease \(life.lease), which was due to be revoked \((time - due).text) ago"
       }
     }
   }
@@ -110,8 +110,8 @@ struct LessorChecks: Sendable {
       words[i].waiting = (rounds + 1, probe.lastIndex + 1)
       guard rounds >= Self.rounds else { continue }
       found.report(.l1, "dropped", at: time, [node]) {
-        "\(node) has found lease \(words[i].lease) run out, and its log goes on without the "
-          + "revocation"
+        "\(node) found that lease \(words[i].lease) had expired, but the revocation never reached "
+          + "its log"
       }
     }
   }
@@ -133,15 +133,15 @@ struct LessorChecks: Sendable {
       }
       guard trustsClocks, time < word.renewedUntil else { return }
       found.report(.l1, "shortened", at: time, [node]) {
-        "\(node) ends lease \(lease) \((word.renewedUntil - time).text) before the time for which "
-          + "it has renewed it"
+        "\(node) expired lease \(lease) \((word.renewedUntil - time).text) before the end of its "
+          + "renewed TTL"
       }
     case .answered(let told, let index):
       let right = word.hasRunOut ? nil : ttl(of: lease, at: index)
       guard told == right else {
         return found.report(.l1, "renewed", at: time, [node]) {
-          "\(node) renews lease \(lease) for \(told) s; it "
-            + (right.map { "was granted for \($0) s" } ?? "has run out")
+          "\(node) renewed lease \(lease) for \(told) s, but the lease "
+            + (right.map { "was granted for \($0) s" } ?? "had expired")
         }
       }
       let second = SimDuration(nanoseconds: 1_000_000_000 - clockBound * 1_000)

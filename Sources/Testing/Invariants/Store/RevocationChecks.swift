@@ -42,8 +42,8 @@ struct RevocationChecks: Sendable {
     }
     guard let pledge, !isExcused, time < pledge.until else { return }
     found.report(.l1, "unasked", at: time, [node]) {
-      "lease \(lease) ends \((pledge.until - time).text) before the time that its clients were "
-        + "told, and none of them asked for it"
+      "lease \(lease) was revoked \((pledge.until - time).text) before the end of its TTL, "
+        + "although no client requested that"
     }
   }
 }

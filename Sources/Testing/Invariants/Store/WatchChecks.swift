@@ -87,21 +87,21 @@ extension WatchChecks.Watcher {
   ) {
     let (invariant, site, problem): (Invariant, String, String) =
       switch breach {
-      case .future: (.w9, "event", "; the newest revision is \(store.revision)")
-      case .unwanted: (.w7, "filter", ", which it did not ask for")
+      case .future: (.w9, "event", ", but the latest revision is \(store.revision)")
+      case .unwanted: (.w7, "filter", ", which does not match its key range or filters")
       case .early:
-        (.w1, "early", ", and asked for revisions from \(contract.from.rawValue) on")
+        (.w1, "early", ", but its start revision is \(contract.from.rawValue)")
       case .again:
         (
           event.item.modRevision == seen ? .w2 : .w1, "again",
-          " again; it has seen all up to \(seen)"
+          " again; it had already received everything up to revision \(seen)"
         )
       case .late: (.w1, "order", " after revision \(seen)")
       case .gap(let missed):
-        (.w4, "gap", ", and not \(store.changes[missed].event.text) before it")
+        (.w4, "gap", ", but missed the earlier event \(store.changes[missed].event.text)")
       case .unknown: (.w8, "unknown", ", which never happened")
       }
-    found.report(invariant, site, at: time, [node]) { "\(name) sees \(event.text)\(problem)" }
+    found.report(invariant, site, at: time, [node]) { "\(name) received \(event.text)\(problem)" }
   }
 
   private func checkContent(
@@ -115,12 +115,13 @@ extension WatchChecks.Watcher {
       in: history)
     if !isSame {
       found.report(.w8, "content", at: time, [node]) {
-        "\(name) sees \(event.text), which was \(expected.text)"
+        "\(name) received \(event.text); expected \(expected.text)"
       }
     } else if !isRight {
       found.report(.w8, "previous", at: time, [node]) {
-        "\(name) sees \(event.text) with \(event.previous?.text ?? "nothing") before it, which was "
-          + (expected.previous?.text ?? "nothing")
+        "\(name) received \(event.text) with the previous value \(event.previous?.text ?? "none"); "
+          + "expected "
+          + (expected.previous?.text ?? "none")
       }
     }
   }
@@ -133,7 +134,8 @@ extension WatchChecks.Watcher {
     let seen = contract.told
     guard let rest = contract.rest(of: seen, in: history) else { return }
     found.report(.w3, "part", at: time, [node]) {
-      "\(name) sees revision \(seen.rawValue) without \(store.changes[rest].event.text)"
+      "\(name) received revision \(seen.rawValue) without the event "
+        + "\(store.changes[rest].event.text)"
     }
   }
 
@@ -144,12 +146,13 @@ extension WatchChecks.Watcher {
     guard let breach = contract.takeProgress(to: Revision(revision), in: history) else { return }
     if case .gap(let missed) = breach {
       found.report(.w6, "progress", at: time, [node]) {
-        "\(name) is told of progress to \(revision), and has not seen "
+        "\(name) received a progress notification for revision \(revision) before the event "
           + store.changes[missed].event.text
       }
     } else {
       found.report(.w9, "progress", at: time, [node]) {
-        "\(name) is told of progress to \(revision); the newest revision is \(store.revision)"
+        "\(name) received a progress notification for revision \(revision), but the latest "
+          + "revision is \(store.revision)"
       }
     }
   }
@@ -161,8 +164,8 @@ extension WatchChecks.Watcher {
   ) {
     guard let missed = contract.missing(upTo: Revision(revision), in: history) else { return }
     found.report(.w4, "starved", at: time, [node]) {
-      "\(name) has not seen \(store.changes[missed].event.text), though it should have seen all up "
-        + "to \(revision) by now; it has seen all up to \(contract.told.rawValue)"
+      "\(name) never received \(store.changes[missed].event.text); it should be at revision "
+        + "\(revision) by now, but is at revision \(contract.told.rawValue)"
     }
   }
 
@@ -175,13 +178,13 @@ extension WatchChecks.Watcher {
       // Some stores name the first revision after the compaction.
       guard oldest > history.compacted.rawValue + 1 else { return }
       return found.report(.w5, "oldest", at: time, [node]) {
-        "\(name) is told to go on at revision \(oldest); the oldest is "
+        "\(name) was told to resume at revision \(oldest), but history is available from revision "
           + "\(history.compacted.rawValue)"
       }
     }
     found.report(.w5, "compacted", at: time, [node]) {
-      "\(name) is told that revision \(contract.wanted.rawValue) is compacted; the oldest is "
-        + "\(history.compacted.rawValue)"
+      "\(name) was canceled because revision \(contract.wanted.rawValue) is compacted, but history "
+        + "is available from revision \(history.compacted.rawValue)"
     }
   }
 }
@@ -194,17 +197,18 @@ extension WatchHistory.Change {
 }
 
 extension StoreEvent {
-  /// "put 5 = 7 at 12" or "delete 5 at 12".
+  /// "put 5 = 7 at revision 12" or "delete 5 at revision 12".
   var text: String {
     (isDelete ? "delete \(item.key)" : "put \(item.key) = \(item.value)")
-      + " at \(item.modRevision)"
+      + " at revision \(item.modRevision)"
   }
 }
 
 extension StoreItem {
-  /// "5 = 7 at 12, version 2 since 9".
+  /// "5 = 7 (revision 12, version 2, created at revision 9)".
   var text: String {
-    "\(key) = \(value) at \(modRevision), version \(version) since \(createRevision)"
-      + (lease == 0 ? "" : ", lease \(lease)")
+    "\(key) = \(value) (revision \(modRevision), version \(version), created at revision "
+      + "\(createRevision)"
+      + (lease == 0 ? ")" : ", lease \(lease))")
   }
 }

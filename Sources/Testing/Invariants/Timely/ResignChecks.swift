@@ -49,7 +49,7 @@ struct ResignChecks: Sendable {
       let voices = NodeSet(peers.map { NodeID($0) })
       guard !ghost.nodes[i].configuration.hasQuorum(voices) else { continue }
       found.report(.l9, "leader", at: time, [NodeID(i)]) {
-        "\(NodeID(i)) leads on, though for \(limit.text) it has heard from no quorum of "
+        "\(NodeID(i)) is still leader after \(limit.text) without messages from a quorum of "
           + ghost.nodes[i].configuration.text
       }
     }

@@ -24,8 +24,8 @@ struct SessionChecks: Sendable {
     }
     guard let use = uses[session], clock - use < timeout else { return }
     found.report(.x3, "log", at: time, [node]) {
-      "\(node) finds session \(session) over at \(index), \((clock - use).text) after its last use "
-        + "by the time of the log; it lasts \(timeout.text)"
+      "\(node) treated session \(session) as expired at index \(index), \((clock - use).text) "
+        + "after its last use according to the log; the session timeout is \(timeout.text)"
     }
   }
 }

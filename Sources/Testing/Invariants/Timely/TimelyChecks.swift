@@ -112,8 +112,8 @@ struct TimelyChecks: Sendable {
         time - max(lag.since, calm.since + limits.rest) > limit
       {
         return found.report(.l6, "follower", at: time, [node, leader]) {
-          "\(node) lacked \(lag.target), which \(leader) has had for \((time - lag.since).text), "
-            + "and nothing disturbs them"
+          "\(node) lagged behind the leader \(leader) by \((time - lag.since).text) at index "
+            + "\(lag.target), although no fault was active"
         }
       }
       if own.lastIndex < lag.target { return }
@@ -141,8 +141,8 @@ struct TimelyChecks: Sendable {
       ghost.nodes[peer.index].entry(at: least) == ghost.committed[Int(least)]
     else { return }
     found.report(.p2, "snapshot", at: time, [node, peer]) {
-      "\(node) sends a snapshot at \(index) to \(peer), which has had all up to \(known) for "
-        + "long; the log of \(node) begins at \(least + 1) or before"
+      "\(node) sent an unnecessary snapshot at index \(index) to \(peer), which already had the "
+        + "entries up to index \(known); the leader's log starts at index \(least + 1) or earlier"
     }
   }
 
@@ -163,7 +163,8 @@ struct TimelyChecks: Sendable {
       installedAt < operation.calledAt, leadsAll(ghost)
     else { return }
     found.report(.l7, operation.command.isRead ? "read" : "write", at: time, []) {
-      "\(operation.command) took \((time - operation.calledAt).text), and nothing disturbed it"
+      "the request '\(operation.command)' took \((time - operation.calledAt).text), although no "
+        + "fault was active"
     }
   }
 
@@ -184,7 +185,8 @@ struct TimelyChecks: Sendable {
     else { return }
     let silence = time - uses[client].calledAt
     found.report(.x3, "session", at: time, []) {
-      "the session of client \(client) is over \(silence.text) after it was used; it lasts "
+      "the session of client \(client) expired \(silence.text) after its last use; the session "
+        + "timeout is "
         + timeout.text
     }
   }

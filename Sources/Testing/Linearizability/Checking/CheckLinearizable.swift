@@ -120,13 +120,17 @@ struct LinearizabilityCheck<M: Model> {
     case .realTime(let earlier, let later):
       return WitnessMismatch(
         reason: .realTime, operations: [earlier, later],
-        description: "Witness mismatch: the log indices contradict time.\n  \(text(later))\n"
-          + "  returned before \(text(earlier)) was called.")
+        description:
+          "Witness mismatch: the log order contradicts the real-time order.\n  \(text(later))\n  "
+          + "returned before \(text(earlier)) was called."
+      )
     case .replay(let i):
       return WitnessMismatch(
         reason: .answer, operations: [i],
-        description: "Witness mismatch: in the order of the log indices\n  \(text(i))\n"
-          + "  would have returned something else.")
+        description:
+          "Witness mismatch: if operations ran in log order,\n  \(text(i))\n  would have returned "
+          + "a different result."
+      )
     }
   }
 }

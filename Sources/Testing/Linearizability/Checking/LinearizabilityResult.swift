@@ -20,8 +20,9 @@ public struct LinearizabilityResult: Sendable, CustomStringConvertible {
     if case .mismatch(let mismatch) = witness { text += "\n\(mismatch)" }
     guard !misdated.isEmpty else { return text }
     let others = misdated.count == 1 ? "" : " and \(misdated.count - 1) more"
-    return text + "\nReturned before they were called: operation \(misdated[0]) of the history"
-      + "\(others). Are all times of one clock?"
+    return text
+      + "\nOperation \(misdated[0])\(others) returned before being called. Check that all "
+      + "timestamps come from the same clock."
   }
 }
 
@@ -44,7 +45,7 @@ public enum Verdict: Sendable, CustomStringConvertible {
     switch self {
     case .linearizable: "Linearizable."
     case .violation(let violation): violation.description
-    case .unknown(let states): "Undecided: \(states) states were not enough."
+    case .unknown(let states): "Undecided: the search budget ran out after \(states) states."
     }
   }
 }

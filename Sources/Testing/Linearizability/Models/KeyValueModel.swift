@@ -108,7 +108,7 @@ public struct KeyValueModel: Model {
   public func describe(_ state: State) -> String {
     switch state {
     case .text(let bytes): "\"\(String(decoding: bytes, as: UTF8.self))\""
-    case .unseen: "a text that no get found"
+    case .unseen: "a value that no get returned"
     }
   }
 

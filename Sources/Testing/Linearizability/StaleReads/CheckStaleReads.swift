@@ -73,10 +73,10 @@ public func checkStaleReads<M: Model>(
 extension StaleReadViolation.Reason {
   fileprivate var story: String {
     switch self {
-    case .neverHeld: "at no time in the log"
-    case .fromTheFuture: "not committed yet when it returned"
-    case .wentBack: "older than what the client had seen"
-    case .notAtItsIndex: "not what the log holds at its index"
+    case .neverHeld: "no prefix of the log gives this result"
+    case .fromTheFuture: "not yet committed when the read returned"
+    case .wentBack: "older than an earlier read by this client"
+    case .notAtItsIndex: "not the state at the read's log index"
     }
   }
 }

@@ -71,7 +71,8 @@ struct ListReading<Key: Hashable, Element: Hashable> {
       let key = number(of: key)
       let element = number(of: value, in: key)
       if writers[element] >= 0 {
-        report(.duplicate, [writers[element], i], "both append \(value) to \(keys[key])")
+        report(
+          .duplicate, [writers[element], i], "both transactions appended \(value) to \(keys[key])")
         continue
       }
       writers[element] = i
@@ -96,9 +97,13 @@ struct ListReading<Key: Hashable, Element: Hashable> {
         let found = values.map { number(of: $0, in: key) }
         let own = appended[key] ?? []
         if let expected = known[key], expected != found {
-          report(.inconsistentInside, [i], "it read \(keys[key]) twice, differently")
+          report(
+            .inconsistentInside, [i],
+            "the transaction read \(keys[key]) twice with inconsistent results")
         } else if !found.ends(with: own) {
-          report(.inconsistentInside, [i], "it read \(keys[key]) without its own append")
+          report(
+            .inconsistentInside, [i],
+            "the transaction read \(keys[key]) and did not see its own append")
         } else if known[key] == nil {
           let count = found.count - own.count
           reads.append(ExternalRead(transaction: i, key: key, elements: found, count: count))
@@ -121,7 +126,7 @@ struct ListReading<Key: Hashable, Element: Hashable> {
         let other = reads[witnesses[read.key]].transaction
         report(
           .incompatibleOrder, [read.transaction, other],
-          "they read \(keys[read.key]) in orders that cannot both be")
+          "the transactions read the elements of \(keys[read.key]) in conflicting orders")
       }
       isIncompatible[read.key] = true
     }
@@ -134,21 +139,28 @@ struct ListReading<Key: Hashable, Element: Hashable> {
       let value = elements[element].element
       if writers[element] < 0 {
         report(
-          .phantom, [read.transaction], "it read \(value) in \(keys[read.key]): nobody appended it")
+          .phantom, [read.transaction],
+          "the transaction read \(value) in \(keys[read.key]), which was never appended")
       } else if !isEffective(element) {
         report(
           .g1a, [read.transaction, writers[element]],
-          "the first read \(value) in \(keys[read.key]), which the second never committed")
+          "T\(read.transaction) read \(value) in \(keys[read.key]), which the aborted "
+            + "T\(writers[element]) appended"
+        )
       }
     }
     let external = read.elements.prefix(read.count)
     if let last = external.last, !isFinal[last], writers[last] != read.transaction {
       report(
         .g1b, [read.transaction, writers[last]],
-        "the first read \(keys[read.key]) in the midst of the second")
+        "T\(read.transaction) read an intermediate state of \(keys[read.key]) written by "
+          + "T\(writers[last])"
+      )
     }
     if Set(read.elements).count < read.elements.count {
-      report(.duplicate, [read.transaction], "it read an element of \(keys[read.key]) twice")
+      report(
+        .duplicate, [read.transaction],
+        "the transaction read a duplicate element in \(keys[read.key])")
     }
   }
 

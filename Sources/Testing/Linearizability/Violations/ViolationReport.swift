@@ -26,10 +26,11 @@ struct ViolationReport<M: Model> {
   var text: String { lines.joined(separator: "\n") }
 
   private mutating func title(culprit: Int, isShortest: Bool) {
-    let all = operations.count < clients.count ? ", of \(clients.count) in all" : ""
-    lines.append("Not linearizable: no order explains these \(operations.count) operations\(all).")
-    add("All is well until client \(clients[culprit]) sees: \(describe(culprit))")
-    if !isShortest { lines.append("A shorter prefix may fail too; the budget was spent.") }
+    let all = operations.count < clients.count ? " (of \(clients.count))" : ""
+    lines.append(
+      "Not linearizable: no valid order exists for these \(operations.count) operations\(all).")
+    add("First invalid response, to client \(clients[culprit]): \(describe(culprit))")
+    if !isShortest { lines.append("A shorter prefix may also fail; the search budget ran out.") }
   }
 
   /// Draws the end of the longest order, and what could not come next, over time.
@@ -42,17 +43,17 @@ struct ViolationReport<M: Model> {
       })
     lines.append("")
     let first = order.count - placed.count + 1
-    lines.append("The longest order that works" + (first > 1 ? ", from its \(first). on:" : ":"))
+    lines.append("Longest valid order" + (first > 1 ? ", from step \(first):" : ":"))
     for (row, i) in placed.enumerated() {
       add(i, mark: "\(first + row).", drawing.rows[row])
     }
-    add("It leaves: \(state(after: order))")
-    lines.append("None of these can come next:")
+    add("Resulting state: \(state(after: order))")
+    lines.append("None of these operations can come next:")
     for (row, i) in never.enumerated() {
       add(i, mark: i == culprit ? "!" : "", drawing.rows[placed.count + row])
     }
     let rest = unplaceable.count - never.count
-    if rest > 0 { lines.append("and \(rest) more that were under way") }
+    if rest > 0 { lines.append("and \(rest) more that were in flight") }
   }
 
   private mutating func add(_ i: Int, mark: String, _ row: String) {

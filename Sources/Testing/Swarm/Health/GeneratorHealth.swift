@@ -102,7 +102,8 @@ public struct GeneratorHealth: Hashable, Sendable {
   /// Returns the facts that fall short of `floors`, in runs in a thousand: a sentence each.
   public func shortfalls(of floors: [HealthFloor]) -> [String] {
     floors.filter { perMille($0.fact) < $0.perMille }.map {
-      "\($0.fact.text) in \(perMille($0.fact)) of 1,000 runs, expected \($0.perMille)"
+      "\($0.fact.text) in \(perMille($0.fact)) of every 1,000 trials; expected at least "
+        + "\($0.perMille)"
     }
   }
 
