@@ -82,7 +82,7 @@ final class ProcessTests: XCTestCase {
           + "kill -INT $p; wait $p; echo \"=$?\"")
       XCTAssertEqual(result.output, "=130\n")
       XCTAssertTrue(try read(folder + "/out").contains("\"peerHop\": "))
-      XCTAssertTrue(try read(folder + "/err").contains("interrupted, the best so far"))
+      XCTAssertTrue(try read(folder + "/err").contains("interrupted; best fit"))
     }
   }
 

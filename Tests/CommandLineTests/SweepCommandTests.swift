@@ -86,7 +86,7 @@ final class SweepCommandTests: XCTestCase {
     XCTAssertEqual(stage.run(scenario + words), .done)
     XCTAssertTrue(
       stage.printed.hasPrefix(
-        "The failed requests value is lowest with duration=20s (30) and highest with"),
+        "The results for failed requests range from 30 with duration=20s to 50 with"),
       stage.printed)
   }
 

@@ -66,7 +66,7 @@ final class ChartTests: XCTestCase {
       XCTAssertTrue(
         lines([outcomes[0]], options).contains { $0.contains(" \(region) ") && $0.hasSuffix(")") })
       XCTAssertTrue(
-        lines(outcomes, options).contains { $0.contains("percentile, region \(region)") })
+        lines(outcomes, options).contains { $0.contains("from \(region) by percentile") })
     }
   }
 

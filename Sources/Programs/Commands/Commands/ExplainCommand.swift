@@ -114,7 +114,8 @@ package struct ExplainCommand: Command {
     let width = min(100, context.reportOptions(isFile: false).width)
     try context.deliver(
       entries.count > 3
-        ? "'\(path)' matches several entries:\n\n" + Table.list(entries.map { [$0.name, $0.summary] }, in: width)
+        ? "'\(path)' matches several entries:\n\n"
+          + Table.list(entries.map { [$0.name, $0.summary] }, in: width)
         : entries.map { $0.text(width: width) }.joined(separator: "\n"))
     return .done
   }

@@ -14,7 +14,7 @@ extension DiskProfile {
     ],
     basis: """
       p50, p95, p99 and p99.9 are etcd's WAL fsync latency in OpenShift's CI runs on three clouds \
-      (2025-11, openshift/release#71239). The minimum and maximum are assumed.
+      (2025-11, openshift/release#71239). The two extremes are extrapolated.
       """)
 
   /// One SSD, with every quantile that fio printed.

@@ -14,7 +14,7 @@ struct ChartPanel {
     var pen: Pen
   }
 
-  /// What restricts all of its curves, such as ", from us-east-1"; usually empty.
+  /// What restricts all of its curves, such as " from us-east-1"; usually empty.
   var scope: String = ""
   var subjects: [Subject]
 
@@ -43,7 +43,8 @@ struct ChartPanel {
     guard label != nil, values.count > 1 else { return [pooled(outcomes, metric)] }
     return values.prefix(mostPanels).map { value in
       var panel = pooled(outcomes, metric)
-      panel.scope = ", \(split.rawValue) \(value.dropFirst(prefix.count))"
+      panel.scope =
+        (split == .region ? " from " : " for \(split.rawValue) ") + value.dropFirst(prefix.count)
       for index in outcomes.indices { panel.subjects[index].filter = Labels([.init(split, value)]) }
       return panel
     }
@@ -53,7 +54,7 @@ struct ChartPanel {
   static func pooled(_ outcomes: [Outcome], _ metric: Metric) -> ChartPanel {
     let isPooled = outcomes.contains { $0.labelValues(.region, of: metric).count > 1 }
     return ChartPanel(
-      scope: isPooled ? ", all regions" : "",
+      scope: isPooled ? " of all regions" : "",
       subjects: outcomes.enumerated().map {
         Subject(outcome: $1, scenario: $0, name: outcomes.count > 1 ? letter($0) : "", pen: Pen($0))
       })

@@ -48,10 +48,11 @@ struct DistributionChart {
   }
 
   private func title(_ scope: String) -> [Line] {
-    let form = kind == .cdf ? ", cumulative" : kind == .histogram ? " histogram" : " by percentile"
+    let form =
+      kind == .cdf ? ", cumulative" : kind == .histogram ? ", as a histogram" : " by percentile"
     let isDisturbed = outcomes.contains { $0.runs.contains { !$0.disturbances.isEmpty } }
     return frame.title(
-      metric.entry.title + form + scope + (isDisturbed ? ", including the fault" : "")
+      metric.entry.title + scope + form + (isDisturbed ? ", including the fault" : "")
         + (frame.draws ? " (log scale)" : ""))
   }
 

@@ -22,12 +22,14 @@ struct TimelineChart {
     if !panels.flatMap(\.subjects).contains(where: { series(metric, .p50, of: $0) != nil }) {
       panels = [ChartPanel.pooled(outcomes, metric)]
     }
-    let plots = panels.flatMap { self.plots(of: $0, isBrief: rows != nil || panels.count > 1) }
+    let subjects =
+      panels.count == 1 ? panels[0].subjects : ChartPanel.pooled(outcomes, metric).subjects
+    let plots = panels.map(narrowed).flatMap {
+      self.plots(of: $0, isBrief: rows != nil || panels.count > 1)
+    }
     guard frame.draws else {
       return joined(plots.map { frame.title($0.title + seeds) + table($0.curves) })
     }
-    let subjects =
-      panels.count == 1 ? panels[0].subjects : ChartPanel.pooled(outcomes, metric).subjects
     let lanes = self.lanes(subjects, isBrief: rows != nil)
     let plot = Plot(
       frame, left: lanes.map(\.label),
@@ -48,6 +50,27 @@ struct TimelineChart {
         + plot.lines(drawn, ticks: axis.marks, rows: height)
     }
     return above.isEmpty ? [] : above + below
+  }
+
+  /// Restricts a panel of all clients to the slowest region, if regions differ. A median over all
+  /// of them would jump between their latencies.
+  private func narrowed(_ panel: ChartPanel) -> ChartPanel {
+    let facts = outcomes.map { ServiceFacts(outcome: $0) }
+    guard panel.subjects.allSatisfy({ $0.filter == .none }),
+      let kind = ServiceKind.allCases.first(where: { $0.metric == metric }),
+      facts.contains(where: { $0.range(of: kind).map(PlainNumber.differs) == true })
+    else { return panel }
+    let medians = facts.flatMap { facts in
+      facts.users.compactMap { users in
+        facts.usual(kind, of: users).map { (users.region, $0.median) }
+      }
+    }
+    guard let region = medians.max(by: { $0.1 < $1.1 })?.0 else { return panel }
+    var narrowed = ChartPanel(scope: " from \(facts[0].plain(region))", subjects: panel.subjects)
+    for index in narrowed.subjects.indices {
+      narrowed.subjects[index].filter = Labels([.init(.region, region)])
+    }
+    return narrowed.subjects.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
   }
 
   /// Names the seeds if there are others that the chart does not show.
@@ -73,7 +96,7 @@ struct TimelineChart {
         ($0, pen, frame.endLabel(name, pen: pen, of: 2))
       }
     }
-    let title = "\(metric.entry.title) over time\(panel.scope)"
+    let title = "\(metric.entry.title)\(panel.scope) over time"
     var plots: [(title: String, curves: [Trace?])] = [
       ("median", Statistic.p50), ("tail (p99)", .p99),
     ]

@@ -85,7 +85,7 @@ struct PageCharts {
         Name(place, tone: .series(0)), $0,
         note: $0.sentence(operation, from: place, near: names.region($0)))
     }
-    return waterfall("\(title), by \(operation.place)", splits)
+    return waterfall("\(title), by \(operation == .watch ? "watcher" : "client") region", splits)
   }
 
   /// Draws `splits` on one scale. Parts under 3% of their total are summed up as "other".

@@ -201,7 +201,7 @@ struct RunReplay {
   }
 
   private static func name(_ series: SeriesRecord) -> String {
-    series.statistic == .p50 && series.labels == .none ? "median" : series.name
+    series.statistic == .p50 && series.labels == .none ? "median" : series.statistic.rawValue
   }
 
   private var readings: [Replay.Reading] {

@@ -77,7 +77,8 @@ struct SweepNumbers {
     let axis = largest / 20 > least ? LogAxis(covering: [least, largest], isTight: true) : nil
     table.columns.append(
       .init(
-        title: axis == nil ? first.title : "log scale", alignment: .left, preferred: 20, gap: 2,
+        title: axis == nil ? "" : "\(first.title), log scale", alignment: .left, preferred: 20,
+        gap: 2,
         isOptional: true))
     for (row, number) in numbers.enumerated() {
       let value = max(0, number ?? 0)
@@ -88,7 +89,7 @@ struct SweepNumbers {
     return table
   }
 
-  /// "write p50 is lowest with heartbeat=100ms (2.4 ms) and highest with heartbeat=1s (9 ms)."
+  /// The lowest and the highest value of the first measure, with their settings.
   private var extremes: [String] {
     guard let first = measures.first else { return ["Nothing was measured."] }
     // A marked point is never called the best one.
@@ -100,20 +101,17 @@ struct SweepNumbers {
     guard let low = found.min(by: { $0.value < $1.value }),
       let high = found.max(by: { $0.value < $1.value })
     else { return ["No point has data for \(first.title)."] }
-    func words(_ one: (value: Int64, row: Row)) -> String {
-      let settings = zip(paths, one.row.values).map { "\($0)=\($1)" }.joined(separator: ", ")
-      return "\(settings) (\(first.quantity.scale(for: [one.value]).text(one.value)))"
+    let texts = [low, high].map { value, row in
+      let settings = zip(paths, row.values).map { "\($0)=\($1)" }.joined(separator: ", ")
+      return (value: first.quantity.scale(for: [value]).text(value), settings: settings)
     }
-    if low.value == high.value {
-      return [
-        "The \(first.title) value is \(first.quantity.scale(for: [low.value]).text(low.value)) at "
-          + "every "
-          + "\(usable.count < rows.count ? "unmarked " : "")point."
-      ]
+    let scope = usable.count < rows.count ? ", apart from the marked points" : ""
+    guard low.value < high.value else {
+      return ["Every point has the same \(first.title), \(texts[0].value)\(scope)."]
     }
-    let scope = usable.count < rows.count ? "Among the unmarked points, the" : "The"
     return [
-      "\(scope) \(first.title) value is lowest with \(words(low)) and highest with \(words(high))."
+      "The results for \(first.title) range from \(texts[0].value) with \(texts[0].settings) to "
+        + "\(texts[1].value) with \(texts[1].settings)\(scope)."
     ]
   }
 }

@@ -155,17 +155,19 @@ public struct SweepReport: Sendable {
     let title = points.first.map { $0.outcome.title.isEmpty ? $0.outcome.name : $0.outcome.title }
     return SweepNumbers(
       title: title ?? "", paths: paths, measures: measures, rows: rows, found: answer, limit: limit,
-      notes: notes)
+      notes: notes(on: measures))
   }
 
   /// The first overload with its bottleneck, and warnings about the measurement.
-  private var notes: [String] {
+  private func notes(on measures: [Measure]) -> [String] {
     var notes: [String] = []
     if let point = points.first(where: { $0.overload != nil }), let overload = point.overload {
       let settings = zip(paths, point.values).map { "\($0)=\($1)" }.joined(separator: ", ")
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
-    if points.contains(where: { ServiceFacts(outcome: $0.outcome).users.count > 1 }) {
+    if measures.contains(where: { $0.statistic != .value }),
+      points.contains(where: { ServiceFacts(outcome: $0.outcome).users.count > 1 })
+    {
       notes.append("Latencies are over all client regions and the whole run.")
     }
     let variesLoad = paths.contains { path in
