@@ -156,7 +156,7 @@ extension DowntimeStage {
         : Cause("defragmentation, which blocks the member's backend", "steps.takes")
     case .lostRequest:
       return Cause(
-        "clients waiting for requests that were lost with the old leader", "load.timeout")
+        "clients waiting for requests that were lost in the fault", "load.timeout")
     case .noEndpoints:
       return settings["federation.evictAfter"] == nil
         ? Cause("a service that has no endpoint left", "federation.services.endpoints")

@@ -78,7 +78,8 @@ extension World {
     {
       return .lostRequest
     }
-    return request.failure == nil ? .slowRequests : .clientPause
+    if request.failure != nil { return .clientPause }
+    return request.sent < engine.faults.lastHeal ? .lostRequest : .slowRequests
   }
 
   /// Returns whether `service` has a ready endpoint anywhere.
