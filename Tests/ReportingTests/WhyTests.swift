@@ -139,9 +139,9 @@ final class WhyTests: XCTestCase {
     let table: [(shares: [Int64], says: String, line: UInt)] = [
       ([1_000_000], "to m0, which", #line),
       ([900_000, 100_000], "to m0, which", #line),
-      ([600_000, 400_000], "to m0 (60%) or m1 (40%),", #line),
+      ([600_000, 400_000], "to a follower (most often m0),", #line),
       (
-        [300_000, 300_000, 250_000, 150_000], "to m0 (30%) or m1 (30%) or m2 (25%),",
+        [300_000, 300_000, 250_000, 150_000], "to a follower (most often m0),",
         #line
       ),
     ]

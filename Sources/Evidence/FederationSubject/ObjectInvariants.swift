@@ -243,8 +243,9 @@ public struct ObjectInvariants: WorldObserver {
       if has.place >= place || !has.isHeld && history[object][place] == nil { continue }
       return report(
         "F21", "ahead",
-        "\(node) recorded that it has replicated \(NodeID(origin)) up to revision \(revision), but "
-          + "its copy of k\(object) is older",
+        "cluster \(node) recorded that it has replicated cluster \(NodeID(origin)) up to revision "
+          + "\(revision), but "
+          + "its copy of k\(object) is older than that revision",
         node, time)
     }
   }

@@ -181,7 +181,8 @@ extension Promise {
     entry(
       "F3", title: "No silently lost updates",
       "An acknowledged update is included in the object's final version, or its writer is notified "
-        + "of the conflict. Runs count the exceptions in a metric instead of failing.",
+        + "of the conflict. A scenario run does not fail if this is violated; it counts the lost "
+        + "updates in a metric.",
       by: .counted),
     entry(
       "federation.reported", title: "Accurate object status",

@@ -149,24 +149,25 @@ extension Promise {
       kind: .liveness),
     entry(
       "L2", title: "Clients are served after recovery",
-      "Once faults have ended for a quorum of nodes, every client gets a response within the "
+      "Once a quorum of nodes is healthy again, every client gets a response within the "
         + "recovery limit. A leader also leaves any joint configuration that is meant to end "
         + "automatically.",
       kind: .liveness),
     entry(
       "L3", title: "A leader is elected after recovery",
-      "Once faults have ended for a quorum of nodes, those nodes elect a leader within the "
+      "Once a quorum of nodes is healthy again, those nodes elect a leader within the "
         + "election deadline.",
       kind: .liveness),
     entry(
       "L4", title: "Replicas converge after recovery",
-      "Once faults have ended for a quorum of nodes, those nodes reach the same last log index, "
+      "Once a quorum of nodes is healthy again, those nodes reach the same last log index, "
         + "commit index, applied index and state.",
       kind: .liveness),
     entry(
       "L5", title: "Stable leadership after recovery",
-      "Once faults have ended for a quorum of nodes and the election deadline has passed, the "
-        + "leader changes at most once, plus once per 100 election timeouts.",
+      "Once a quorum of nodes is healthy again and has had time to elect a leader, leadership "
+        + "stays stable. One more leader change is allowed, and another for every 100 election "
+        + "timeouts that pass.",
       kind: .liveness),
     entry(
       "L6", title: "Bounded follower lag",

@@ -25,7 +25,7 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case catchUp
   /// The member's backend is blocked, for example by defragmentation.
   case backendBlocked
-  /// A request was lost in a fault or with the old leader, and its client is waiting for the timeout.
+  /// A request was lost in a fault or with the old leader, and its client awaits the timeout.
   case lostRequest
   /// Calls go to service endpoints that are gone or unreachable.
   case deadEndpoints

@@ -215,7 +215,7 @@ extension Metric.Entry {
         + "deletion of an object's last copy (lastCopyDeleted). These kinds give a duration: a "
         + "service has fewer pods than before the fault (lostRun), an object runs in two clusters "
         + "(doubleRun), and a restarted cluster does not know another cluster's services "
-        + "(forgotten). The kind `struck` has one sample of 0 per fault."
+        + "(forgotten). The kind `struck` only counts the faults."
     case .doubleRun:
       "Time for which an object was running both in an evicted member cluster and in the "
         + "cluster that replaced it."

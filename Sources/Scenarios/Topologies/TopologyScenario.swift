@@ -35,7 +35,7 @@ public struct TopologyScenario: Sendable {
     let layout = LayoutDocument(topology: topology, request: request)
     let title = topology.title(for: request)
     let head: JSONNode = [
-      "format": .string(ScenarioSchema.format),
+      "format": .string(ScenarioSchema.format), "x-tool": ResultFile.tool,
       "title": .string(title.prefix(1).uppercased() + title.dropFirst()),
       "question": .string("Does this layout meet the requirements when \(outage.title) is lost?"),
       "duration": .time(start + request.outage + .seconds(15)), "warmup": .time(Self.warmup),

@@ -72,7 +72,7 @@ struct CheckText {
     let message = cluster.finding.message.split(separator: "\n").first.map(String.init) ?? ""
     return hanging(
       "FAIL      \(cluster.signature): \(count(cluster.count, "trial")), such as seed "
-        + "\(cluster.seed)"
+        + "\(cluster.seed):"
     ) + hanging("          \(message)").prefix(4)
   }
 

@@ -20,7 +20,7 @@ struct ServiceFacts {
     var labels: Labels {
       Labels([.init(.region, region)] + (cluster.map { [.init(.cluster, $0)] } ?? []))
     }
-    var name: String { region + (cluster.map { " (\($0))" } ?? "") }
+    var name: String { region + (cluster.map { " (cluster \($0))" } ?? "") }
   }
 
   /// Clients that were without service, or could not write, or not read, for much longer.

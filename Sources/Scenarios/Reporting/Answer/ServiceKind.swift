@@ -34,7 +34,7 @@ enum ServiceKind: CaseIterable {
     case .read: "read"
     case .staleRead: "serializable read"
     case .update: "read-modify-write"
-    case .call: "call"
+    case .call: "service call"
     case .lookup: "lookup"
     case .keepAlive: "lease keepalive"
     }

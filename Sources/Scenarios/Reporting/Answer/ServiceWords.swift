@@ -86,7 +86,9 @@ struct ServiceWords {
   /// "; during the fault, a write takes 261 ms instead of 186 ms"; empty if the change is small.
   var slower: String {
     guard let change = facts.latencyChange else { return "" }
-    return "; \(change.phase == .after ? "afterwards" : "during the fault"), a \(change.kind.noun)"
+    return
+      "; \(change.phase == .after ? "afterwards" : "during the fault"), a "
+      + "\(change.phase == .fault && facts.hasTrouble ? "successful " : "")\(change.kind.noun)"
       + "\(facts.origin(change.users)) takes \(PlainNumber.duration(change.now)) instead of "
       + PlainNumber.duration(change.before)
   }

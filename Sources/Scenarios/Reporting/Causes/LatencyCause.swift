@@ -43,9 +43,8 @@ struct LatencyCause {
     let subject =
       (isTail ? "the slowest \(found.kind.noun)s" : "a \(found.kind.noun)")
       + facts.origin(found.users)
-    return
-      "The largest part of \(subject)\(percent.map { " (\($0)%)" } ?? "") is "
-      + "\(cause.described(in: facts.outcome))."
+    let part = percent.map { "\($0)% of the latency of" } ?? "Most of the latency of"
+    return "\(part) \(subject) is \(cause.described(in: facts.outcome))."
   }
 
   /// Explains the slowdown during or after a fault that the summary reports.

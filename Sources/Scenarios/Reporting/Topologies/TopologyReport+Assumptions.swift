@@ -70,7 +70,8 @@ extension TopologyReport {
     }
     let rate = Overload.rate(Int64(request.rates.reduce(0, +)))
     let remote =
-      request.users.count > 1 ? ", plus a fifth as many reads of another region's objects" : ""
+      request.users.count > 1
+      ? ". On top of that rate come 20% more requests that read another region's objects" : ""
     let floor =
       request.rates.contains(PlanningRequest.leastRate * 1_000)
       ? " Each region sends at least \(PlanningRequest.leastRate) per second." : ""

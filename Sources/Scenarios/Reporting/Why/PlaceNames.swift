@@ -24,6 +24,6 @@ struct PlaceNames {
   func region(_ split: WhySplit) -> String { String(split.region.dropFirst(prefix.count)) }
 
   func sentencePlace(_ split: WhySplit) -> String {
-    namesClusters ? "\(region(split)) to \(split.cluster)" : region(split)
+    namesClusters ? "\(region(split)) (cluster \(split.cluster))" : region(split)
   }
 }

@@ -110,7 +110,8 @@ extension WhySplit {
       fault.isHeldUp(cause, time)
       ? "busy CPUs or slow disks during \(cause.way)" : cause.addition
     return
-      "During the fault it takes \(times[0]) instead of \(times[1]), mostly because of \(reason) "
+      "During the fault, such a request takes \(times[0]) instead of \(times[1]), mostly because "
+      + "of \(reason) "
       + "(\(times[2]) more)."
   }
 
@@ -138,11 +139,8 @@ extension WhySplit {
   /// The follower whose acknowledgement completes the quorum, or the most frequent ones.
   private var decider: String {
     guard let first = deciders.first else { return floor.decider }
-    if first.shareInPartsPerMillion >= 900_000 { return first.member }
-    return deciders.prefix(3).map {
-      "\($0.member) (\(($0.shareInPartsPerMillion + 5_000) / 10_000)%)"
-    }
-    .joined(separator: " or ")
+    return first.shareInPartsPerMillion >= 900_000
+      ? first.member : "a follower (most often \(first.member))"
   }
 
   /// Returns what the time of `cause` is spent on, and what would reduce it.
