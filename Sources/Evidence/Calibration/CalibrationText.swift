@@ -85,6 +85,7 @@ public struct CalibrationText: Sendable {
         + Self.percent(row.error).paddedLeft(to: 8) + Self.time(row.measuredP50).paddedLeft(to: 8)
         + Self.time(row.simulatedP50).paddedLeft(to: 7) + busy.paddedLeft(to: 9) + remark
       lines.append(marked(line, row.isOutside == true))
+      lines += row.knownDeviation?.folded(to: 80, head: "    Known deviation: ", indent: 4) ?? []
     }
     return lines
   }

@@ -60,12 +60,16 @@ extension Model {
     guard let result = results[phase(of: row)] else { return nil }
     let simulated = Quantile.three(of: result.samples[position[row.member]])
     let ratio = result.rate / max(row.operationsPerSecond, 1e-9)
+    let isOff = abs(ratio - 1) > Floors.rate
+    let known = row.knownDeviation.flatMap {
+      isOff && abs(ratio - 1 - $0.error) <= Floors.drift * (1 + $0.error) ? $0.reason : nil
+    }
     return CalibrationReport.ThroughputRow(
       client: measurement.members[row.member], operation: row.operation, clients: row.clients,
       measuredRate: row.operationsPerSecond, simulatedRate: result.rate,
       measuredP50: row.quantiles.p50, simulatedP50: simulated?.p50 ?? 0,
       processorBusy: row.processorBusy,
-      isOutside: row.isJudged ? abs(ratio - 1) > Floors.rate : nil)
+      isOutside: row.isJudged ? isOff && known == nil : nil, knownDeviation: known)
   }
 
   private func failover(_ results: [PhaseResult]) -> CalibrationReport.Failover? {

@@ -40,6 +40,8 @@ public struct CalibrationReport: Hashable, Sendable {
     public var processorBusy: Double?
     /// nil for a row that the floors leave out.
     public var isOutside: Bool?
+    /// The reason, if the row would be outside its tolerance but deviates as the measurement says.
+    public var knownDeviation: String? = nil
     public var error: Double { simulatedRate / max(measuredRate, 1e-9) - 1 }
   }
   public struct Failover: Hashable, Sendable {
@@ -74,6 +76,11 @@ public struct CalibrationReport: Hashable, Sendable {
   public var throughput: [ThroughputRow] = []
   public var failover: Failover?
   public var elections: [ElectionRow] = []
+  /// Whether any row has a tolerance to be checked against.
+  public var hasComparisons: Bool {
+    !latencies.isEmpty || throughput.contains { $0.isOutside != nil } || failover != nil
+      || !elections.isEmpty
+  }
   /// Sections the file lacks.
   public var missing: [String] = []
 }
@@ -89,6 +96,8 @@ public enum Floors {
   public static let clients = 16
   public static let busy = 0.85
   static let rate = 0.1
+  /// How far the error of a known deviation may move from the recorded one.
+  static let drift: Double = 0.05
   static let storm = 1.3
   public static let medianError = 0.01
 

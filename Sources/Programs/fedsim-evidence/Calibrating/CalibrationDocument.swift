@@ -2,6 +2,7 @@ import Calibration
 import Commands
 import JSON
 import Plans
+import Results
 import ScenarioFormat
 import Statistics
 import Text
@@ -10,11 +11,11 @@ import Text
 enum CalibrationDocument {
   static func text(_ reports: [CalibrationReport], _ totals: CalibrationTotals) -> String {
     let tree: JSONNode = [
-      "format": "fedsim.calibration/1", "files": .array(reports.map(file)),
+      "format": "fedsim.calibration/1", "tool": ResultFile.tool, "files": .array(reports.map(file)),
       "medianErrorPercent": totals.medianError.map { number($0 * 100, 3) } ?? .null,
       "p50": tally(totals.latency), "throughput": tally(totals.throughput),
       "failover": tally(totals.failover), "elections": tally(totals.elections),
-      "floorsHold": .bool(totals.holds),
+      "floorsHold": .bool(totals.holds && reports.allSatisfy(\.hasComparisons)),
     ]
     return tree.text(.fitted) + "\n"
   }
@@ -50,7 +51,7 @@ enum CalibrationDocument {
       "simulatedRate": number(row.simulatedRate, 1),
       "measuredP50": number(row.measuredP50, 3), "simulatedP50": number(row.simulatedP50, 3),
       "processorBusy": row.processorBusy.map { number($0, 3) } ?? .null,
-      "outside": .bool(row.isOutside),
+      "outside": .bool(row.isOutside), "knownDeviation": .string(row.knownDeviation),
     ]
   }
 

@@ -103,7 +103,8 @@ struct CalibrateCommand: Command {
     ],
     note:
       "Where a tolerance has two values, the larger one applies. The last line counts the rows "
-      + "that are outside their tolerance, out of those checked. Benchmarks/README.md describes "
+      + "that are outside their tolerance, out of those checked. The exit code is 1 if there are "
+      + "any, and 4 if a file has nothing to compare. Benchmarks/README.md describes "
       + "the file format."
   )
   static let formats: [GlobalOptions.Format] = [.text, .json]
@@ -151,7 +152,10 @@ struct CalibrateCommand: Command {
       return reports.map { text.text($0) + "\n" }.joined() + text.closing(totals)
     }
     if isInterrupted { return .interrupted }
-    return totals.holds ? .done : .expectationFailed
+    let empty = reports.filter { !$0.hasComparisons }
+    for report in empty { context.note("\(report.name) has nothing to compare with a simulation") }
+    return !totals.holds
+      ? .expectationFailed : empty.isEmpty && !reports.isEmpty ? .done : .undecided
   }
 
   private func measurements(

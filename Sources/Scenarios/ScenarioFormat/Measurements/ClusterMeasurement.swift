@@ -69,6 +69,12 @@ public struct ClusterMeasurement: Hashable, Sendable {
     public var quantiles: Quantiles
     /// The utilization of the machine's processors, 0 to 1; nil when not reported.
     public var processorBusy: Double?
+    /// The relative error that the simulation is known to have in this row, and why; usually nil.
+    public var knownDeviation: KnownDeviation? = nil
+  }
+  public struct KnownDeviation: Hashable, Sendable {
+    public var error: Double
+    public var reason: String
   }
   public struct Trial: Hashable, Sendable {
     /// SIGSTOP, where others are SIGKILL.

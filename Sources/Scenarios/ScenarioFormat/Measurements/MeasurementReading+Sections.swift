@@ -122,9 +122,22 @@ extension MeasurementReading {
       rows.append(
         ClusterMeasurement.Throughput(
           member: at, operation: kind, clients: Int(clients), operationsPerSecond: rate,
-          quantiles: quantiles, processorBusy: milliseconds(row, "cpu_busy", in: 0...1)))
+          quantiles: quantiles, processorBusy: milliseconds(row, "cpu_busy", in: 0...1),
+          knownDeviation: knownDeviation(row)))
     }
     return rows
+  }
+
+  private mutating func knownDeviation(_ row: JSONNode) -> ClusterMeasurement.KnownDeviation? {
+    guard let node = row["known_deviation"] else { return nil }
+    guard let error = node["error"], let reason = node["reason"]?.string, !reason.isEmpty else {
+      findings.add(
+        .missingKey, "a known deviation needs \"error\" and \"reason\"", at: node.caret,
+        help:
+          "write { \"error\": 0.2, \"reason\": \"...\" } for a simulated rate that is 20% too high")
+      return nil
+    }
+    return number(error, in: -1...100).map { .init(error: $0, reason: reason) }
   }
 
   private mutating func trials(_ node: JSONNode) -> [ClusterMeasurement.Trial] {
