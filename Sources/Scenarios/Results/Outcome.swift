@@ -45,6 +45,8 @@ public struct Outcome: Sendable {
   public var settings: [String: String] = [:]
   /// The version of fedsim that saved it; nil if it was not read from a file.
   public var savedByVersion: String?
+  /// The trace format of that version; nil if the file does not state it.
+  public var savedTraceFormat: Int?
 
   public struct ClusterSummary: Hashable, Sendable {
     public var name: String

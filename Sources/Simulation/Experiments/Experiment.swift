@@ -5,7 +5,7 @@ import SimKernel
 /// A plan that can be run under any seed. A run is a pure function of plan and seed.
 public struct Experiment: Sendable {
   /// Version of the history that a plan and a seed give; a digest can only be compared within one.
-  public static let traceFormat = 2
+  public static let traceFormat: Int = Release.traceFormat
 
   public let plan: Plan
 

@@ -19,6 +19,8 @@ public struct FailureFile: Codable, Hashable, Sendable {
   public var digest: String?
   /// The value of `RunResult.traceFormat` at that time: how worlds went then.
   public var traceFormat: Int?
+  /// The version of fedsim that saved it; nil before 0.2.
+  public var version: String?
   /// Mistakes that the subject was made to make.
   public var mutations: [String]?
   /// The size of the trial that failed first.
@@ -39,7 +41,7 @@ public struct FailureFile: Codable, Hashable, Sendable {
     self.message = message
     self.trial = trial
     self.digest = digest
-    traceFormat = RunResult.traceFormat
+    (traceFormat, version) = (RunResult.traceFormat, Release.version)
     self.mutations = mutations
     self.shrunkFrom = shrunkFrom
   }

@@ -39,6 +39,7 @@ enum DecisionSchemas {
           "paths": Parts.list(Parts.string), "points": Parts.list(point),
         ],
         optional: [
+          "tool": Parts.tool,
           "interrupted": Parts.described(Parts.boolean, "If true, unfinished points are left out."),
           "notes": Parts.list(Parts.string),
         ]))
@@ -105,7 +106,9 @@ enum DecisionSchemas {
           "format": ["const": .string(TopologyReport.format)], "answer": texts,
           "topologies": Parts.list(topology),
         ],
-        optional: ["rule": Parts.string, "assumptions": texts, "etcdFlags": texts]))
+        optional: [
+          "tool": Parts.tool, "rule": Parts.string, "assumptions": texts, "etcdFlags": texts,
+        ]))
   }
 
   private static func text(

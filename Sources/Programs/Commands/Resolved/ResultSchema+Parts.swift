@@ -21,7 +21,8 @@ extension ResultSchema {
 
   /// The parts of a latency.
   private static var parts: JSONNode {
-    object(.object(LatencyPart.allCases.map { ($0.name, integer) }))
+    // Results of earlier releases lack the parts that were added later.
+    object(optional: .object(LatencyPart.allCases.map { ($0.name, integer) }))
   }
 
   static var series: JSONNode {
@@ -81,6 +82,14 @@ extension ResultSchema {
 
   static func oneOf(_ words: [String]) -> JSONNode { ["enum": .strings(words)] }
   static func list(_ element: JSONNode) -> JSONNode { ["type": "array", "items": element] }
+  static var tool: JSONNode {
+    let format =
+      "Equal scenarios and seeds give equal runs in all versions with the same trace format."
+    return object(
+      ["name": ["const": "fedsim"], "version": string],
+      optional: ["traceFormat": described(optional(whole), format)])
+  }
+
   static func optional(_ value: JSONNode) -> JSONNode {
     ["anyOf": .array([value, ["type": "null"]])]
   }

@@ -20,7 +20,7 @@ enum ResultSchema {
     object(
       [
         "format": ["const": .string(ResultFile.format)],
-        "tool": object(["name": ["const": "fedsim"], "version": string]),
+        "tool": tool,
         "scenario": scenario,
         "plan": object(["seeds": list(seed), "durationNs": whole, "warmupNs": whole]),
         "exitCode": described(

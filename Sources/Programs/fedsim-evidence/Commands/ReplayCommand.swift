@@ -21,9 +21,9 @@ struct ReplayCommand: Command {
       "fedsim replay two-votes.json",
     ],
     note:
-      "The exit code is 2 if the trial fails exactly as before, and 0 if it now passes. It is 3 if "
-      + "the trial fails with a different run digest (the code has changed), or if two "
-      + "consecutive runs differ (a determinism bug)."
+      "The exit code is 2 if the trial fails, also if the run differs from the saved one because "
+      + "the code has changed, and 0 if it now passes. It is 3 if two consecutive runs differ, "
+      + "which is a determinism bug."
   )
   static let formats: [GlobalOptions.Format] = [.text]
 
@@ -59,6 +59,6 @@ struct ReplayCommand: Command {
               ? "The code under test has changed since the trial was saved.\n"
               : "The trial was saved by a different version of fedsim.\n"))
     }
-    return isSame ? .violation : .replayDiffered
+    return .violation
   }
 }

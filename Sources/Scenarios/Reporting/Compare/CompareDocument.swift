@@ -18,7 +18,7 @@ struct CompareDocument {
       "answer": .strings([interruption].compactMap(\.self) + answer.sentences() + answer.causes),
       "notes": .strings(FirstScreen(comparing: comparison.outcomes).notes),
       "interrupted": .bool(interruption != nil),
-      "tool": ["name": "fedsim", "version": .string(ResultFile.toolVersion)],
+      "tool": ResultFile.tool,
       "pairedSeeds": .numbers(comparison.pairedSeeds),
       "outcomes": .array(comparison.outcomes.enumerated().map(outcome)),
       "rows": .array(comparison.rows.map(row)),

@@ -94,7 +94,7 @@ public struct SweepReport: Sendable {
       ]
     }
     let document: JSONNode = [
-      "answer": .strings(shown.answer), "format": .string(Self.format),
+      "answer": .strings(shown.answer), "format": .string(Self.format), "tool": ResultFile.tool,
       "limit": .number(shown.limit), "paths": .strings(paths), "points": .array(points),
       "title": .string(shown.title), "interrupted": .bool(isInterrupted),
       "notes": .strings(shown.notes),

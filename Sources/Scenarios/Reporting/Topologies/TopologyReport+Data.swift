@@ -7,7 +7,7 @@ import Topologies
 extension TopologyReport {
   public var json: String {
     let document: JSONNode = [
-      "answer": .strings(answer), "format": .string(Self.format),
+      "answer": .strings(answer), "format": .string(Self.format), "tool": ResultFile.tool,
       "topologies": .array(layouts.map(encoded)),
       "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
       "etcdFlags": .strings(etcdFlags),

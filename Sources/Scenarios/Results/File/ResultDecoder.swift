@@ -24,6 +24,7 @@ struct ResultDecoder {
       rules: try document["expect"].list(Self.rule), warnings: try document["warnings"].strings,
       runs: try runs())
     outcome.savedByVersion = try document.find("tool")?.find("version")?.string
+    outcome.savedTraceFormat = try document.find("tool")?.find("traceFormat")?.integer(Int.self)
     outcome.topology = try scenario.find("topology")?.string ?? ""
     outcome.clients = try scenario.find("clients")?.string ?? ""
     if let claim = try scenario.find("published") {

@@ -17,7 +17,10 @@ struct ResultEncoder {
   var document: JSONNode {
     [
       "format": .string(ResultFile.format),
-      "tool": ["name": "fedsim", "version": .string(ResultFile.toolVersion)],
+      // A result that is saved again still names the version that simulated it.
+      "tool": outcome.savedByVersion.map {
+        ResultFile.tool(version: $0, traceFormat: outcome.savedTraceFormat)
+      } ?? ResultFile.tool,
       "scenario": scenario,
       "plan": plan,
       "exitCode": .number(exitCode.rawValue),

@@ -1,4 +1,5 @@
 import JSON
+import SimKernel
 
 /// The file of one outcome: everything that was found, as JSON with sorted keys.
 ///
@@ -8,7 +9,14 @@ public enum ResultFile {
   /// Name and version of the format. Adding keys keeps the version; anything else raises it.
   public static let format = "fedsim.result/1"
   /// The version of the tool, as the file names it.
-  public static let toolVersion = "0.2.0"
+  public static let toolVersion: String = Release.version
+
+  /// The `tool` key of every saved document.
+  package static let tool: JSONNode = tool(version: toolVersion, traceFormat: Release.traceFormat)
+
+  static func tool(version: String, traceFormat: Int?) -> JSONNode {
+    ["name": "fedsim", "version": .string(version), "traceFormat": .number(traceFormat)]
+  }
 
   /// The bytes of `outcome`'s file: a pure function of it. `exitCode` is by default the
   /// judgement's, or `interrupted` when a run did not end.
