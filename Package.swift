@@ -66,7 +66,7 @@ let package = Package(
     library("Text", on: "Scenarios", isHot: false),
     library("JSON", on: "Scenarios", isHot: false),
     library("Pages", on: "Scenarios", isHot: false, needs: ["Text", "JSON"]),
-    library("Results", on: "Scenarios", isHot: false, needs: ["JSON", "Statistics"]),
+    library("Results", on: "Scenarios", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", isHot: false, needs: ["SimKernel"]),
     library(
       "Plans", on: "Scenarios", isHot: false, needs: ["SimKernel", "Federation", "Results"]),
@@ -237,7 +237,7 @@ let package = Package(
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
         "Text", "Regions", "KeyValue", "RaftHost",
-      ]),
+      ], exclude: ["Releases"]),
     tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
   ]
 )

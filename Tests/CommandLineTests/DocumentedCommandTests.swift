@@ -64,8 +64,8 @@ final class DocumentedCommandTests: XCTestCase {
       for example in examples {
         let command = example.command.replacing("swift run -c release fedsim ", with: "fedsim ")
         // These build, test or install the package, or need a checkout of another project.
-        if command.contains(/\b(swift|sudo) |path\/to\/|\.ci\/run/) { continue }
-        let (status, output) = try shell(command, in: folder)
+        if command.contains(/\b(swift|sudo) |path\/to\/|\.ci\//) { continue }
+        let (status, output) = try Programs.fastest().run(command, in: folder)
         let stated = command.firstMatch(of: /# exits with (\d+)/).flatMap { Int32($0.output.1) }
         XCTAssertTrue(
           (stated.map { $0...$0 } ?? statuses).contains(status),
@@ -83,24 +83,5 @@ final class DocumentedCommandTests: XCTestCase {
         }
       }
     }
-  }
-
-  /// Runs `command` with the programs in `FEDSIM_PROGRAMS`, or else with those of this build.
-  private func shell(_ command: String, in folder: String) throws -> (Int32, String) {
-    let environment = ProcessInfo.processInfo.environment
-    let programs =
-      try environment["FEDSIM_PROGRAMS"]
-      ?? URL(filePath: ProcessTests.executable()).deletingLastPathComponent().path
-    let (process, pipe) = (Process(), Pipe())
-    process.executableURL = URL(filePath: "/usr/bin/env")
-    process.arguments = ["bash", "-c", "cd \"$0\" || exit 99\n\(command)", folder]
-    process.environment = ["PATH": "\(programs):\(environment["PATH"] ?? "")", "HOME": folder]
-    (process.standardInput, process.standardOutput, process.standardError) = (
-      FileHandle.nullDevice, pipe, pipe
-    )
-    try process.run()
-    let output = pipe.fileHandleForReading.readDataToEndOfFile()
-    process.waitUntilExit()
-    return (process.terminationStatus, String(decoding: output, as: UTF8.self))
   }
 }

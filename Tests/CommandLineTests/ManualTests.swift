@@ -36,7 +36,7 @@ final class ManualTests: XCTestCase {
     let man = try ExternalTool("man")
     let result = try man.run(
       ["-l", "-"], input: manual(), environment: ["MANPAGER": "cat", "MANWIDTH": "80"])
-    guard result.status == 0 else { throw XCTSkip("man -l: \(result.output)") }
+    guard result.status == 0 else { throw missing("man -l: \(result.output)") }
     XCTAssertTrue(result.output.contains("EXIT STATUS"), String(result.output.prefix(500)))
   }
 }

@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import XCTest
 
 @testable import Commands
@@ -6,15 +7,7 @@ import XCTest
 /// What only a process of its own can show: signals, pipes and exit statuses.
 final class ProcessTests: XCTestCase {
   /// The executable beside the test bundle.
-  static func executable() throws -> String {
-    let bundle = Bundle(for: Self.self)
-    let folders = [bundle.bundleURL, bundle.bundleURL.deletingLastPathComponent()]
-    let paths = folders.map { $0.appendingPathComponent("fedsim").path }
-    guard let path = paths.first(where: FileManager.default.isExecutableFile) else {
-      throw XCTSkip("no executable among \(paths)")
-    }
-    return path
-  }
+  static func executable() throws -> String { try Programs.debug().folder + "/fedsim" }
 
   private func shell(_ script: String) throws -> (status: Int32, output: String) {
     let process = Process()

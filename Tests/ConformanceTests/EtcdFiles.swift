@@ -10,11 +10,11 @@ struct EtcdFile {
 
 /// The data-driven files of etcd-io/raft, by name. They are external data, not part of the package.
 func etcdFiles() throws -> [EtcdFile] {
-  let folder = SharedFolder.url.appendingPathComponent("conformance/etcd-raft")
+  let folder = try SharedFolder.item(at: "conformance/etcd-raft")
   let found = FileManager.default.enumerator(atPath: folder.path)?.allObjects ?? []
   let names = found.compactMap { $0 as? String }.filter { $0.hasSuffix(".txt") }.sorted()
   if names.isEmpty {
-    throw XCTSkip("no data-driven files of etcd-io/raft: set FEDSIM_SHARED to the shared folder")
+    throw missing("no data-driven files of etcd-io/raft: set FEDSIM_SHARED to the shared folder")
   }
   return try names.map { name in
     EtcdFile(

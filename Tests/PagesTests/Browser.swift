@@ -1,4 +1,5 @@
 import Foundation
+import TestSupport
 import XCTest
 
 /// A browser without a window, where the machine has one.
@@ -11,7 +12,7 @@ struct Browser {
     let folders = (ProcessInfo.processInfo.environment["PATH"] ?? "").split(separator: ":")
     let found = names.lazy.flatMap { name in folders.map { "\($0)/\(name)" } }
       .first { FileManager.default.isExecutableFile(atPath: $0) }
-    guard let found else { throw XCTSkip("no browser: \(names.joined(separator: ", "))") }
+    guard let found else { throw missing("no browser: \(names.joined(separator: ", "))") }
     path = found
   }
 

@@ -10,7 +10,7 @@ public struct ExternalTool {
     let folders = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":") ?? []
     let paths = folders.map { "\($0)/\(name)" }
     guard let path = paths.first(where: FileManager.default.isExecutableFile) else {
-      throw XCTSkip("\(name) is not installed")
+      throw missing("\(name) is not installed")
     }
     self.path = path
   }
@@ -19,7 +19,7 @@ public struct ExternalTool {
   public static func python(with module: String) throws -> ExternalTool {
     let python = try ExternalTool("python3")
     guard try python.run(["-c", "import \(module)"]).status == 0 else {
-      throw XCTSkip("python3 has no module \(module)")
+      throw missing("python3 has no module \(module)")
     }
     return python
   }

@@ -39,7 +39,9 @@ public enum SharedFolder {
   public static func item(at path: String) throws -> URL {
     let item = url.appending(path: path)
     guard FileManager.default.fileExists(atPath: item.path) else {
-      throw XCTSkip("no \(path) in the external data; FEDSIM_SHARED names its folder")
+      throw missing(
+        "no \(path) in the external data; FEDSIM_SHARED names its folder",
+        isExpected: !FileManager.default.fileExists(atPath: url.path))
     }
     return item
   }

@@ -13,6 +13,12 @@ final class WordTests: XCTestCase {
     return try (paths + ["README.md", "Package.swift"]).map { ($0, try Repository.text(of: $0)) }
   }
 
+  /// CI can turn a skip into a failure only if it goes through `missing`.
+  func testTestsSkipInOnePlace() throws {
+    let skipping = try texts().filter { unsafe strstr($0.text, "XCT" + "Skip") != nil }.map(\.path)
+    XCTAssertEqual(skipping.filter { $0.hasPrefix("Tests/") }, ["Tests/TestSupport/Skipping.swift"])
+  }
+
   func testNothingIsLeftToDoNorTheMachineNamed() throws {
     // Put together here, so that this file does not hold them.
     let words = [("TO", "DO"), ("FIX", "ME"), ("XX", "X"), ("place", "holder"), ("HA", "CK")]

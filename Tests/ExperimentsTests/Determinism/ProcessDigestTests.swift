@@ -7,7 +7,7 @@ import TestSupport
 import XCTest
 
 /// Another process, which has its own hash seed, gives the same run as this one: whatever follows
-/// the order of a set or dictionary shows here (simulation testing: T2). So it does in
+/// the order of a set or dictionary shows here. So it does in
 /// `GoldenDigestTests`, for other scenarios.
 final class ProcessDigestTests: XCTestCase {
   /// Everything that keeps names in dictionaries or sets: a federation with services, several
@@ -35,7 +35,7 @@ final class ProcessDigestTests: XCTestCase {
     """
 
   func testAnotherProcessGivesTheSameDigests() throws {
-    let fedsim = try executable()
+    let fedsim = URL(filePath: try Programs.debug().folder + "/fedsim")
     let file = FileManager.default.temporaryDirectory
       .appending(path: "crowded-\(ProcessInfo.processInfo.processIdentifier).json")
     try Self.crowded.write(to: file, atomically: true, encoding: .utf8)
@@ -69,14 +69,5 @@ final class ProcessDigestTests: XCTestCase {
     let bytes = output.fileHandleForReading.readDataToEndOfFile()
     process.waitUntilExit()
     return try JSONDecoder().decode(Saved.self, from: bytes).runs.map(\.digest)
-  }
-
-  /// The command line tool, which is built beside the test bundle.
-  private func executable() throws -> URL {
-    let folder = Bundle(for: Self.self).bundleURL
-    let places = [folder, folder.deletingLastPathComponent()].map { $0.appending(path: "fedsim") }
-    guard let tool = places.first(where: { FileManager.default.isExecutableFile(atPath: $0.path) })
-    else { throw XCTSkip("no fedsim beside the test bundle: build the whole package first") }
-    return tool
   }
 }

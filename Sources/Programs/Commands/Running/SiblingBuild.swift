@@ -17,9 +17,8 @@ struct SiblingBuild {
 
   /// Says that the program is missing, and how to get it.
   var installationAdvice: String {
-    "'fedsim \(purpose)' needs the program \(name), which is not installed. To build it, run "
-      + "'swift build -c release --product \(name)' in fedsim's source folder. To install it, copy "
-      + ".build/release/\(name) into the folder that contains fedsim."
+    "'fedsim \(purpose)' needs the program \(name), which is not installed. To install both "
+      + "programs, run '.ci/install PREFIX' in fedsim's source folder."
   }
 
   /// Returns the path of the program if it exists, however old it is. Never builds it.
@@ -30,11 +29,12 @@ struct SiblingBuild {
 
   /// The path of the program, which is built first if it is not there or older than its sources.
   func executable(_ terminal: Terminal) throws(CommandFailure) -> String {
-    guard let package = package(above: folder) else {
-      if FileManager.default.isExecutableFile(atPath: beside) { return beside }
-      throw CommandFailure(.noInput, installationAdvice)
-    }
     let isInstalled = !folder.contains("/.build/") && !isBuildFolder(folder)
+    let package = package(above: folder)
+    if isInstalled || package == nil, FileManager.default.isExecutableFile(atPath: beside) {
+      return beside
+    }
+    guard let package else { throw CommandFailure(.noInput, installationAdvice) }
     let target = isInstalled ? "\(package)/.build/release/\(name)" : beside
     if isCurrent(target, package) { return target }
     try build(in: package, isInstalled ? nil : folder, terminal)

@@ -1,0 +1,69 @@
+import Experiments
+import Foundation
+import Results
+import TestSupport
+import XCTest
+
+/// What the README claims, checked with the release build that users run.
+final class ReleaseBuildTests: XCTestCase {
+  func testEveryShippedScenarioMeetsItsExpectationsAndHasItsPinnedDigest() throws {
+    struct Saved: Decodable {
+      struct Scenario: Decodable { var name, digest: String }
+      struct Run: Decodable { var digest: String }
+      var scenario: Scenario
+      var runs: [Run]
+    }
+    let programs = try Programs.release()
+    try withFolder { folder in
+      let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
+      XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
+      // Two published figures are known to differ, and their expectations only warn.
+      let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+      XCTAssertEqual(
+        summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /f\d\d-/).count, 2
+      )
+      let saved = try JSONDecoder().decode(
+        [Saved].self, from: Data(read("\(folder)/all.json").utf8))
+      XCTAssertEqual(saved.count, Repository.files(below: "scenarios", withExtension: "json").count)
+      let digests = saved.map { ("\($0.scenario.name) \($0.scenario.digest)", $0.runs[0].digest) }
+      try PinnedDigests.scenarios().check(
+        Dictionary(uniqueKeysWithValues: digests), traceFormat: Experiment.traceFormat)
+    }
+  }
+
+  /// The command exits with 1 for a row outside its tolerance that is not a known deviation.
+  func testTheCalibrationKeepsTheAccuracyThatTheManualStates() throws {
+    let result = try Programs.release().run("fedsim calibrate Benchmarks/measurements")
+    XCTAssertEqual(result.status, 0, result.output)
+    let last = String(try XCTUnwrap(result.output.split(separator: "\n").last))
+    XCTAssertTrue(
+      try Repository.text(of: "Sources/Documentation/validation.md").contains(last), last)
+  }
+
+  func testEveryMutantIsCaught() throws {
+    let result = try Programs.release().run("fedsim check --mutants --campaigns 1 --shrink 0")
+    XCTAssertEqual(result.status, 0, result.output)
+    let found = try XCTUnwrap(result.output.firstMatch(of: /(\d+) of (\d+) mutants found/))
+    XCTAssertEqual(found.output.1, found.output.2)
+    XCTAssertGreaterThanOrEqual(Int(found.output.1) ?? 0, 140)
+  }
+
+  func testTheInstalledProgramsNeedNoToolchainAndUseEachOther() throws {
+    let programs = try Programs.release()
+    try withFolder { folder in
+      let script = """
+        set -e; mkdir bin; cp "\(programs.folder)"/fedsim{,-evidence} bin
+        if command -v ldd >/dev/null && ldd bin/* | grep -i -E 'swift|foundation'; then exit 1; fi
+        env PATH=/nonexistent bin/fedsim run builtin:three-zones --set duration=45s
+        env PATH=/nonexistent bin/fedsim check --runs 2
+        printf '#!/bin/sh\\necho the neighbor\\n' > bin/fedsim-evidence
+        env PATH=/nonexistent bin/fedsim check
+        rm bin/fedsim-evidence; env PATH=/nonexistent bin/fedsim check --help
+        """
+      let result = try programs.run(script, in: folder)
+      XCTAssertEqual(result.status, 0, result.output)
+      XCTAssertTrue(result.output.contains("the neighbor\n"), result.output)
+      XCTAssertFalse(result.output.contains("building"), result.output)
+    }
+  }
+}

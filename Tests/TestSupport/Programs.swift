@@ -1,0 +1,50 @@
+import Foundation
+import XCTest
+
+/// A folder that holds the programs `fedsim` and `fedsim-evidence`.
+public struct Programs {
+  public let folder: String
+
+  /// The release build that `FEDSIM_PROGRAMS` names.
+  public static func release() throws -> Programs {
+    guard let folder = ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] else {
+      throw missing("this test needs a release build; FEDSIM_PROGRAMS names its folder")
+    }
+    return Programs(folder: folder)
+  }
+
+  /// The build that the running tests belong to.
+  public static func debug() throws -> Programs {
+    let bundle = Bundle(for: Marker.self).bundleURL
+    let folders = [bundle, bundle.deletingLastPathComponent()].map(\.path)
+    guard
+      let folder = folders.first(where: {
+        FileManager.default.isExecutableFile(atPath: "\($0)/fedsim")
+      })
+    else { throw missing("there is no fedsim beside the test bundle; build the whole package") }
+    return Programs(folder: folder)
+  }
+
+  /// The release build if there is one, and otherwise the debug build.
+  public static func fastest() throws -> Programs { try (try? release()) ?? debug() }
+
+  /// Runs a bash command in `directory`, with these programs first on the path. Returns its exit
+  /// status, and its standard output and standard error together.
+  public func run(_ command: String, in directory: String = Repository.root.path) throws -> (
+    status: Int32, output: String
+  ) {
+    let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
+    let (process, pipe) = (Process(), Pipe())
+    process.executableURL = URL(filePath: "/usr/bin/env")
+    process.arguments = ["bash", "-c", "cd \"$0\" || exit 99\n\(command)", directory]
+    process.environment = ["PATH": "\(folder):\(path)", "HOME": directory]
+    process.standardInput = FileHandle.nullDevice
+    (process.standardOutput, process.standardError) = (pipe, pipe)
+    try process.run()
+    let output = pipe.fileHandleForReading.readDataToEndOfFile()
+    process.waitUntilExit()
+    return (process.terminationStatus, String(decoding: output, as: UTF8.self))
+  }
+
+  private final class Marker {}
+}
