@@ -122,14 +122,19 @@ final class ReferenceTests: XCTestCase {
 
   private var limits: String {
     let rows: [(input: String, limit: String)] = [
-      ("Size of a scenario file", "\(JSONParser.sizeLimit >> 20) MiB"),
+      ("Size of a scenario or measurement file", "\(JSONParser.sizeLimit >> 20) MiB"),
       ("Nesting of a JSON file", "\(JSONParser.depthLimit) levels"),
       ("Values in a scenario file", JSONParser.valueLimit.grouped),
-      ("Size of any other input file", "\(InputFile.mostBytes >> 30) GiB"),
+      (
+        "Size of a saved result or other file that fedsim wrote",
+        "\(InputLimit.savedBytes >> 30) GiB"
+      ),
+      ("Size of any other input file", "\(InputLimit.other.bytes >> 20) MiB"),
       ("Size of a matrix file", "\(CSVText.maximumSize >> 20) MiB"),
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
+      ("Runs of one `fedsim run` (scenarios x seeds)", RunCommand.mostRuns.grouped),
       ("Runs of one sweep", SweepCommand.mostRuns.grouped),
       ("User regions of a plan", "\(PlanningOptions.mostUsers)"),
       ("Candidate regions of a plan", "\(PlanningOptions.mostCandidates)"),
@@ -139,5 +144,10 @@ final class ReferenceTests: XCTestCase {
       + "each scenario key is listed with [the key](keys.md), and that of an option with\n"
       + "[its command](commands.md).\n\n"
       + Listing(["Input", "Limit"], rows.map { [$0, $1] }).rendered(as: .markdown, width: 0)
+      + "\nThese limits apply to a scenario as a whole, after `--set` and `--vary`.\n\n"
+      + Listing(
+        ["Total of", "Counted as", "Limit"],
+        SizeLimit.allCases.map { [$0.noun, $0.formula, $0.most.grouped] }
+      ).rendered(as: .markdown, width: 0)
   }
 }

@@ -41,7 +41,7 @@ final class Stage: Sendable {
         self.error.withLock { $0 += bytes }
         return .written
       },
-      readInput: { self.input })
+      readInput: { _ in .success(self.input) })
   }
 
   @discardableResult

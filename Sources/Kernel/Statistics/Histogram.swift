@@ -2,7 +2,7 @@
 /// lays them out: exact below 1,024, then 512 buckets per doubling. Merging is exact.
 public struct Histogram: Sendable, Equatable {
   /// Counts by bucket, up to the highest one used.
-  public var buckets: [Int64] { repeatElement(0, count: lowest) + counts }
+  public var buckets: [Int64] { repeatElement(0, count: lowest) + unpacked.counts }
   public private(set) var count: Int64 = 0
   /// Smallest and largest value recorded; 0 when empty.
   public private(set) var min: Int64 = 0
@@ -15,6 +15,9 @@ public struct Histogram: Sendable, Equatable {
   /// Counts from bucket `lowest`, that of `min`, to that of `max`: 1 ms has 6,000 below it.
   private var counts: [Int64] = []
   private var lowest = 0
+  /// After `pack()` this replaces `counts`. For each bucket in use it has the distance from the
+  /// previous one and the count, as base-128 varints.
+  private var packed: [UInt8] = []
 
   /// Buckets of 1/512 relative width.
   public init() { halfBits = 9 }
@@ -43,6 +46,7 @@ public struct Histogram: Sendable, Equatable {
   }
 
   private mutating func makeRoom(from first: Int, through last: Int) {
+    if !packed.isEmpty { self = unpacked }
     if counts.isEmpty { lowest = first }
     if first < lowest {
       counts.insert(contentsOf: repeatElement(0, count: lowest - first), at: 0)
@@ -74,12 +78,8 @@ public struct Histogram: Sendable, Equatable {
       self = other
       return
     }
-    makeRoom(from: other.lowest, through: other.lowest + other.counts.count - 1)
-    var i = 0
-    while i < other.counts.endIndex {
-      counts[other.lowest - lowest + i] += other.counts[i]
-      i += 1
-    }
+    makeRoom(from: other.lowest, through: index(of: other.max))
+    other.forEachBucket { counts[$0 - lowest] += $1 }
     min = Swift.min(min, other.min)
     max = Swift.max(max, other.max)
     count += other.count
@@ -99,16 +99,17 @@ public struct Histogram: Sendable, Equatable {
   public func quantiles(partsPerMillion ranks: [Int64]) -> [Int64] {
     guard count > 0 else { return ranks.map { _ in 0 } }
     var result: [Int64] = []
-    var index = lowest
-    var seen = counts[0]
-    for rank in ranks {
+    func needed(_ rank: Int64) -> Int64 {
       let share = (Int128(count) * Int128(rank) + 999_999) / 1_000_000
-      let needed = Swift.min(Swift.max(1, Int64(clamping: share)), count)
-      while seen < needed {
-        index += 1
-        seen += counts[index - lowest]
+      return Swift.min(Swift.max(1, Int64(clamping: share)), count)
+    }
+    let thresholds = ranks.map(needed)
+    var seen: Int64 = 0
+    forEachBucket { index, count in
+      seen += count
+      while result.count < thresholds.count, thresholds[result.count] <= seen {
+        result.append(Swift.min(Swift.max(highestValue(in: index), min), max))
       }
-      result.append(Swift.min(Swift.max(self.highestValue(in: index), min), max))
     }
     return result
   }
@@ -116,11 +117,7 @@ public struct Histogram: Sendable, Equatable {
   /// The highest value and the count of every bucket in use, in ascending order. O(buckets).
   public var nonZero: [(value: Int64, count: Int64)] {
     var pairs: [(value: Int64, count: Int64)] = []
-    var i = 0
-    while i < counts.endIndex {
-      if counts[i] > 0 { pairs.append((self.highestValue(in: lowest + i), counts[i])) }
-      i += 1
-    }
+    forEachBucket { pairs.append((highestValue(in: $0), $1)) }
     return pairs
   }
 
@@ -151,5 +148,66 @@ public struct Histogram: Sendable, Equatable {
       self.index(of: max) == self.index(of: final.value), least <= sum, sum <= most
     else { return nil }
     (self.min, self.max, self.sum) = (min, max, sum)
+    pack()
+  }
+
+  // MARK: - Packing
+
+  /// Stores the counts in about two bytes for each bucket in use, instead of eight for each bucket
+  /// between `min` and `max`. No value changes, and recording unpacks them again.
+  package mutating func pack() {
+    guard !counts.isEmpty else { return }
+    var bytes: [UInt8] = []
+    func append(_ number: Int64) {
+      var rest = number
+      while rest >= 0x80 {
+        bytes.append(UInt8(rest & 0x7F) | 0x80)
+        rest >>= 7
+      }
+      bytes.append(UInt8(rest))
+    }
+    var previous = lowest
+    forEachBucket { index, count in
+      append(Int64(index - previous))
+      append(count)
+      previous = index
+    }
+    // Mapping makes a copy without spare capacity.
+    (packed, counts) = (bytes.map { $0 }, [])
+  }
+
+  private var unpacked: Histogram {
+    guard !packed.isEmpty else { return self }
+    var dense = self
+    (dense.packed, dense.counts) = ([], Array(repeating: 0, count: index(of: max) + 1 - lowest))
+    forEachBucket { dense.counts[$0 - lowest] = $1 }
+    return dense
+  }
+
+  /// Calls `body` with the index and the count of every bucket in use, in ascending order.
+  private func forEachBucket(_ body: (_ index: Int, _ count: Int64) -> Void) {
+    var i = 0
+    while i < counts.endIndex {
+      if counts[i] > 0 { body(lowest + i, counts[i]) }
+      i += 1
+    }
+    var (position, index) = (0, lowest)
+    func next() -> Int64 {
+      var (number, shift): (Int64, Int64) = (0, 0)
+      repeat {
+        number |= Int64(packed[position] & 0x7F) << shift
+        (position, shift) = (position + 1, shift + 7)
+      } while packed[position - 1] >= 0x80
+      return number
+    }
+    while position < packed.endIndex {
+      index += Int(next())
+      body(index, next())
+    }
+  }
+
+  public static func == (a: Histogram, b: Histogram) -> Bool {
+    (a.count, a.min, a.max, a.sum, a.halfBits) == (b.count, b.min, b.max, b.sum, b.halfBits)
+      && a.unpacked.counts == b.unpacked.counts
   }
 }

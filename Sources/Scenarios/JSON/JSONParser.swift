@@ -78,8 +78,7 @@ package struct JSONParser {
   private mutating func acceptsEncoding() -> Bool {
     if bytes.count > Self.sizeLimit {
       report(
-        .inputTooLarge, "the file is larger than \(Self.sizeLimit >> 20) MiB", at: 0..<1,
-        label: "\(bytes.count) bytes")
+        .inputTooLarge, "the file is larger than \(Self.sizeLimit >> 20) MiB", at: 0..<1)
       return false
     }
     if let bad = firstInvalidUTF8() {
@@ -132,11 +131,12 @@ package struct JSONParser {
   /// The language of the text when it goes on with a key outside of all braces: "duration: 90s",
   /// "---", "- name:", "duration = ".
   private var otherLanguage: String? {
-    let lines = String(decoding: bytes[offset...].prefix(2_000), as: UTF8.self)
-      .split(whereSeparator: \.isNewline)
+    if bytes[offset] == UInt8(ascii: "{") || bytes[offset] == UInt8(ascii: "[") { return nil }
+    let lines = String(decoding: bytes[offset...].prefix(50_000), as: UTF8.self)
+      .split(whereSeparator: \.isNewline).map { $0.drop { $0 == " " } }.filter { !$0.isEmpty }
     // Behind the comments; those of other languages are headings.
     guard let line = lines.first(where: { !$0.hasPrefix("#") }) ?? lines.first else { return nil }
-    if line.hasPrefix("---") || line.hasPrefix("- ") { return "YAML" }
+    if line.hasPrefix("---") || line.hasPrefix("- ") || line.hasPrefix("%YAML") { return "YAML" }
     let word = line.prefix { $0.isLetter || $0.isNumber || "_-$".contains($0) }
     let next = word.isEmpty ? nil : line[word.endIndex...].first { $0 != " " }
     switch next {

@@ -12,4 +12,21 @@ public struct RegionSpelling {
   ) {
     (self.full, self.nearest) = (full, nearest)
   }
+
+  /// Returns what a row's name must share with a column's, in whatever letter case.
+  func key(_ name: String) -> String {
+    name.utf8.count > 200 ? name : full(name).lowercased()
+  }
+
+  /// Returns a spelling that resolves each name only once.
+  func caching() -> RegionSpelling {
+    var known: [String: String] = [:]
+    return RegionSpelling(
+      full: { name in
+        if let found = known[name] { return found }
+        let found = full(name)
+        known[name] = found
+        return found
+      }, nearest: nearest)
+  }
 }

@@ -54,8 +54,9 @@ extension Outcome {
   ) -> [MetricValues] {
     switch metric.entry.kind {
     case .distribution:
-      return distributionValues(
-        statistics, runs.map { $0.histogram(metric, filter: filter, window: window, phase: phase) })
+      return distributionValues(statistics) {
+        $0.histogram(metric, filter: filter, window: window, phase: phase)
+      }
     case .scalar:
       let values = scalarValues(
         metric, runs.map { $0.scalar(metric, filter: filter, window: window, phase: phase) })
@@ -98,13 +99,14 @@ extension Outcome {
     return found.sorted()
   }
 
-  /// `histograms` are of each run.
+  /// Asks for the histogram of one run at a time, so that memory does not grow with their number.
   private func distributionValues(
-    _ statistics: [Statistic], _ histograms: [Histogram?]
+    _ statistics: [Statistic], histogram: (RunResult) -> Histogram?
   ) -> [MetricValues] {
     var whole = Histogram()
     var results = statistics.map { _ in MetricValues(perSeed: [], merged: nil, samples: 0) }
-    for (run, own) in zip(runs, histograms) {
+    for run in runs {
+      let own = histogram(run)
       if let own { whole.merge(own) }
       for (index, statistic) in statistics.enumerated() {
         results[index].perSeed.append(

@@ -92,6 +92,11 @@ public struct MetricRecord: Sendable {
     self.window = window
     self.phase = phase
     self.value = value
+    // A command keeps the records of every seed until it has written its report.
+    if case .distribution(var histogram) = value {
+      histogram.pack()
+      self.value = .distribution(histogram)
+    }
   }
 
   /// Whether the record reports a cluster that could not keep up with its clients' requests.

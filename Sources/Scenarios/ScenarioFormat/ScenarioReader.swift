@@ -58,7 +58,7 @@ private struct Reading {
 
   init(bytes: [UInt8], name: String, overrides: [String]) {
     self.name = name
-    let bytes = FileText(bytes).bytes
+    let bytes = FileText(json: bytes).bytes
     self.bytes = bytes
     var joined: [UInt8] = []
     var ranges: [Range<Int>] = []
@@ -81,9 +81,9 @@ private struct Reading {
   mutating func document() -> JSONNode? {
     let parsed = JSONParser.parse(bytes, findings: &findings)
     isWellFormed = findings.errorCount == 0
-    if let other = OtherFile(bytes, parsed.root), other != .scenario {
+    if let other = OtherFile(bytes, parsed, name: name), other != .scenario {
       findings = Findings()
-      findings.add(other.finding(of: name, at: parsed.root?.span.opening))
+      findings.add(other.finding(of: name, at: parsed.root?.span.opening, wanted: "a scenario"))
       return nil
     }
     guard parsed.isReliable, var root = parsed.root else { return nil }

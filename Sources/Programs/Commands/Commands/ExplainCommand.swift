@@ -1,6 +1,7 @@
 import Foundation
 import Reporting
 import Results
+import ScenarioFormat
 import SimKernel
 
 /// `fedsim explain`: a reference entry, the history of one object of a federation, or the steps of
@@ -88,7 +89,7 @@ package struct ExplainCommand: Command {
     guard isFile else { return try lookUp(in: context) }
     let source = ScenarioSource(path)
     var isTrial = path == "-" && object == nil
-    if path != "-" { isTrial = SavedTrial.isOne(try source.bytes(in: context.terminal)) }
+    if path != "-" { isTrial = SavedFile(try source.bytes(in: context.terminal)) == .failure }
     if isTrial, object != nil || seed != nil || !overrides.isEmpty {
       throw CommandFailure(
         .usage,

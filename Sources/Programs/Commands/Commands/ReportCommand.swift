@@ -1,5 +1,6 @@
 import Reporting
 import Results
+import ScenarioFormat
 
 /// `fedsim report`: draws a saved result anew, without simulating.
 struct ReportCommand: Command {
@@ -51,10 +52,16 @@ struct ReportCommand: Command {
   private func draw(
     numbersIn bytes: [UInt8], in context: CommandContext
   ) throws(CommandFailure) -> ExitCode {
-    guard let saved = SavedNumbers(bytes) else {
+    guard let saved = SavedNumbers(FileText(bytes).bytes) else {
+      let kind = SavedFile(bytes)
+      if let kind, kind == .compare || kind == .sweep {
+        throw CommandFailure(
+          .badInput, "'\(source)' is \(kind.phrase), but it is damaged or of an unknown version.")
+      }
       throw CommandFailure(
         .badInput,
-        "'\(source)' is not a saved result. Create one with 'fedsim run <scenario> --save <file>'.")
+        "'\(source)' is \(kind.map { "\($0.phrase), " } ?? "")not a saved result. Create one with "
+          + "'fedsim run <scenario> --save <file>'.")
     }
     guard context.options.format == .text, shared.exports.isEmpty, shared.charts == nil else {
       throw CommandFailure(

@@ -45,6 +45,8 @@ package struct RunCommand: Command {
     ])
 
   package static let toolFormats = ToolFormat.allCases
+  /// The limit on scenarios times seeds.
+  static let mostRuns: Int = 1_000_000
 
   private let arguments: [String]
   private let seeds: SeedRange?
@@ -84,7 +86,15 @@ package struct RunCommand: Command {
     try outputs.checkCreatable()
     if let savePath { try SavedResult.checkReplaceable(savePath) }
     let loader = ScenarioLoader(context: context, overrides: shared.overrides)
-    let plans = try withExpectations(loader.load(ScenarioSource.all(arguments)), in: context)
+    let sources = try ScenarioSource.all(arguments, note: context.note)
+    let runs = sources.count * (seeds?.seeds.count ?? 1)
+    guard runs <= Self.mostRuns else {
+      throw CommandFailure(
+        .usage,
+        "These scenarios and seeds make \(runs) runs, but the limit is \(Self.mostRuns). Use fewer "
+          + "scenarios or seeds.")
+    }
+    let plans = try withExpectations(loader.load(sources), in: context)
     if plans.count > 1, savePath != nil { throw CommandFailure(.usage, Self.savesOne) }
     try context.checkFormats(shared.exports, scenarios: plans.count)
     SeedRange.explainSingle(severalSeeds, in: context)

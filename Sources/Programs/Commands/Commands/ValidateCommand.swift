@@ -51,7 +51,7 @@ struct ValidateCommand: Command {
     var status = ExitCode.done
     var lines: [String] = []
     var documents: [String] = []
-    for source in try ScenarioSource.all(arguments) {
+    for source in try ScenarioSource.all(arguments, note: context.note) {
       do throws(CommandFailure) {
         let bytes = try source.bytes(in: context.terminal)
         let result = source.read(bytes, overrides: overrides)

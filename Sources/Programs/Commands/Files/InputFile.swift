@@ -4,22 +4,19 @@ import Results
 /// Reading what the user named.
 package enum InputFile {
   /// The file's bytes; '-' is standard input.
-  package static func read(_ path: String, in terminal: Terminal) throws(CommandFailure) -> [UInt8]
-  {
-    if path == "-" {
-      guard let bytes = terminal.readInput() else {
-        throw CommandFailure(.noInput, "Cannot read standard input.")
-      }
-      return bytes
-    }
-    switch bytes(of: path) {
-    case .success(let bytes): return bytes
-    case .failure(let problem): throw problem
-    }
+  package static func read(
+    _ path: String, limit: InputLimit = .other, in terminal: Terminal
+  ) throws(CommandFailure) -> [UInt8] {
+    guard path == "-" else { return try bytes(of: path, limit: limit).get() }
+    return try terminal.readInput(limit).mapError {
+      CommandFailure($0.status, "Cannot read standard input: \($0.reason).")
+    }.get()
   }
 
   /// The same for a file, as a value.
-  package static func bytes(of path: String) -> Result<[UInt8], CommandFailure> {
+  package static func bytes(
+    of path: String, limit: InputLimit = .other
+  ) -> Result<[UInt8], CommandFailure> {
     if isFolder(path) { return .failure(unreadable(path, "it is a folder")) }
     let descriptor = unsafe open(path, O_RDONLY | O_CLOEXEC)
     guard descriptor >= 0 else {
@@ -28,28 +25,52 @@ package enum InputFile {
       return .failure(unreadable(path, "there is no such file", hint))
     }
     defer { close(descriptor) }
-    return bytes(from: descriptor).mapError { unreadable(path, $0.reason) }
+    return bytes(from: descriptor, limit: limit).mapError {
+      CommandFailure($0.status, unreadable(path, $0.reason).message, reason: $0.reason)
+    }
   }
 
-  /// More is taken for a mistake, such as a device that never ends.
-  static let mostBytes = 1 << 30
-
-  /// All that can be read, from a pipe too.
-  package static func bytes(from descriptor: Int32) -> Result<[UInt8], CommandFailure> {
+  /// Reads a file, pipe or device. Only a document that fedsim saved is read far beyond `limit`,
+  /// and only if the size of its file permits.
+  package static func bytes(
+    from descriptor: Int32, limit: InputLimit
+  ) -> Result<[UInt8], CommandFailure> {
     var bytes: [UInt8] = []
+    if let failure = fill(&bytes, from: descriptor, upTo: limit.bytes + 1) {
+      return .failure(failure)
+    }
+    guard bytes.count > limit.bytes else { return .success(bytes) }
+    guard limit.isLifted(by: bytes) else {
+      let reason = "it is larger than \(limit.bytes >> 20) MiB, and is not a file that fedsim saved"
+      return limit.isCheckedByReader
+        ? .success(bytes) : .failure(CommandFailure(.badInput, reason: reason))
+    }
+    let most = InputLimit.savedBytes
+    let excess = CommandFailure(.noInput, reason: "it is larger than \(most >> 30) GiB")
+    var status = stat()
+    if unsafe fstat(descriptor, &status) == 0, status.st_size > most { return .failure(excess) }
+    if let failure = fill(&bytes, from: descriptor, upTo: most + 1) { return .failure(failure) }
+    return bytes.count > most ? .failure(excess) : .success(bytes)
+  }
+
+  /// Appends to `bytes` until the input ends or there are `total` of them.
+  private static func fill(
+    _ bytes: inout [UInt8], from descriptor: Int32, upTo total: Int
+  ) -> CommandFailure? {
     var piece = [UInt8](repeating: 0, count: 1 << 16)
-    while bytes.count <= mostBytes {
+    while bytes.count < total {
+      let wanted = min(piece.count, total - bytes.count)
       let count = unsafe piece.withUnsafeMutableBytes {
-        unsafe Foundation.read(descriptor, $0.baseAddress, $0.count)
+        unsafe Foundation.read(descriptor, $0.baseAddress, wanted)
       }
-      if count == 0 { return .success(bytes) }
+      if count == 0 { return nil }
       if count > 0 {
         bytes += piece[..<count]
       } else if errno != EINTR {
-        return .failure(CommandFailure(.noInput, reason: systemMessage(errno)))
+        return CommandFailure(.noInput, reason: systemMessage(errno))
       }
     }
-    return .failure(CommandFailure(.noInput, reason: "it is larger than 1 GiB"))
+    return nil
   }
 
   package static func isFolder(_ path: String) -> Bool {

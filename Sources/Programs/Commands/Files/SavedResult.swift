@@ -1,31 +1,19 @@
 import Foundation
 import Results
+import ScenarioFormat
 
 /// Files that an earlier run saved.
 package enum SavedResult {
-  /// Whether the file says that it is a result of whatever version: a member "format" whose value
-  /// begins with "fedsim.result/".
-  package static func isOne(_ bytes: [UInt8]) -> Bool {
-    let text = Data(bytes)
-    let key = Data("\"format\"".utf8)
-    let value = Data("\"fedsim.result/".utf8)
-    let space = Data([0x20, 0x09, 0x0A, 0x0D])
-    var rest = text.startIndex..<text.endIndex
-    while let found = text.range(of: key, in: rest) {
-      rest = found.upperBound..<text.endIndex
-      var after = text[rest].drop { space.contains($0) }
-      guard after.popFirst() == UInt8(ascii: ":") else { continue }
-      if after.drop(while: { space.contains($0) }).starts(with: value) { return true }
-    }
-    return false
-  }
+  /// Whether the file says that it is a result, of whatever version.
+  package static func isOne(_ bytes: [UInt8]) -> Bool { SavedFile(bytes) == .result }
 
   /// Refuses to write a result over a file that is something else, such as a scenario.
   static func checkReplaceable(_ path: String) throws(CommandFailure) {
     let attributes = try? FileManager.default.attributesOfItem(
       atPath: URL(fileURLWithPath: path).resolvingSymlinksInPath().path)
     guard attributes?[.type] as? FileAttributeType == .typeRegular,
-      case .success(let bytes) = InputFile.bytes(of: path), !bytes.isEmpty, !isOne(bytes)
+      case .success(let bytes) = InputFile.bytes(of: path, limit: .json), !bytes.isEmpty,
+      !isOne(bytes)
     else { return }
     throw CommandFailure(
       .cannotCreateOutput, "Cannot write '\(path)': it already exists and is not a saved result.")
@@ -33,12 +21,14 @@ package enum SavedResult {
 
   /// The outcome in the file.
   package static func read(_ bytes: [UInt8], path: String) throws(CommandFailure) -> Outcome {
-    try reading(path) { () throws(ResultFileError) in try ResultFile.decode(bytes) }
+    try reading(path) { () throws(ResultFileError) in try ResultFile.decode(FileText(bytes).bytes) }
   }
 
   /// The outcomes in a file that may hold a list of them.
   static func readAll(_ bytes: [UInt8], path: String) throws(CommandFailure) -> [Outcome] {
-    try reading(path) { () throws(ResultFileError) in try ResultFile.decodeAll(bytes) }
+    try reading(path) { () throws(ResultFileError) in
+      try ResultFile.decodeAll(FileText(bytes).bytes)
+    }
   }
 
   private static func reading<Found>(

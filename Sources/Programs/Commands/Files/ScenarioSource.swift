@@ -14,13 +14,22 @@ package struct ScenarioSource: Sendable, Hashable {
 
   package var isFile: Bool { argument != "-" && !argument.hasPrefix(Self.builtinPrefix) }
 
-  /// The scenarios that `arguments` name, with those in a folder in its place, by name.
-  package static func all(_ arguments: [String]) throws(CommandFailure) -> [ScenarioSource] {
+  /// The scenarios that `arguments` name, with those in a folder in its place, by name. `note`
+  /// is told of the YAML files in a folder, which are skipped.
+  package static func all(_ arguments: [String], note: (String) -> Void = { _ in })
+    throws(CommandFailure) -> [ScenarioSource]
+  {
     var sources: [ScenarioSource] = []
     for argument in arguments {
       guard InputFile.isFolder(argument) else {
         sources.append(ScenarioSource(argument))
         continue
+      }
+      if let yaml = try? InputFile.files(in: argument, extensions: ["yaml", "yml"]) {
+        let others = yaml.count > 1 ? " and \(yaml.count - 1) more in YAML" : ""
+        note(
+          "skipped '\(yaml[0])'\(others), because scenarios must be JSON; convert YAML with "
+            + "'yq -o json FILE'")
       }
       let files = try InputFile.files(in: argument, extensions: ["json", "jsonc"])
       let others = [".schema.json", ".result.json"]
@@ -31,10 +40,12 @@ package struct ScenarioSource: Sendable, Hashable {
   }
 
   /// The bytes of the scenario.
-  package func bytes(in terminal: Terminal) throws(CommandFailure) -> [UInt8] {
+  package func bytes(in terminal: Terminal, limit: InputLimit = .json) throws(CommandFailure)
+    -> [UInt8]
+  {
     guard argument.hasPrefix(Self.builtinPrefix) else {
       do throws(CommandFailure) {
-        return try InputFile.read(argument, in: terminal)
+        return try InputFile.read(argument, limit: limit, in: terminal)
       } catch {
         throw withTemplateHint(error)
       }
@@ -62,7 +73,7 @@ package struct ScenarioSource: Sendable, Hashable {
   /// The checked scenario, or all that is wrong with it.
   package func read(_ bytes: [UInt8], overrides: [String]) -> ReadResult {
     ScenarioReader.read(bytes: bytes, name: name, overrides: overrides) { path in
-      InputFile.bytes(of: besideScenario(path)).mapError { problem in
+      InputFile.bytes(of: besideScenario(path), limit: .matrix).mapError { problem in
         FileProblem(problem.reason)
       }
     }

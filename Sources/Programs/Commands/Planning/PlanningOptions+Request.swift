@@ -46,11 +46,15 @@ extension PlanningOptions {
 
   private func matrix(in context: CommandContext) throws(CommandFailure) -> RoundTripMatrix? {
     guard let matrixPath else { return nil }
-    let bytes = FileText(try InputFile.read(matrixPath, in: context.terminal), mayBeLegacy: true)
-      .bytes
+    let file = try InputFile.read(matrixPath, limit: .matrix, in: context.terminal)
     do throws(RoundTripMatrixError) {
-      return try RoundTripMatrix(
-        csv: bytes, spelling: RegionSpelling(nearest: { nearestName(to: $0, among: $1) }))
+      let matrix = try RoundTripMatrix(
+        csv: FileText(matrix: file).bytes,
+        spelling: RegionSpelling(nearest: { nearestName(to: $0, among: $1) }))
+      if let doubt = matrix.doubt {
+        context.warn("\(matrixPath): \(doubt.message) (\(doubt.help))")
+      }
+      return matrix
     } catch {
       let problems = error.problems.map { "\n  \(matrixPath):\($0)" }.joined()
       throw CommandFailure(

@@ -38,7 +38,7 @@ struct Contender: Sendable {
     var found: [Contender] = []
     for source in sources {
       loader.context.explain("reading \(source.argument)")
-      let bytes = try source.bytes(in: loader.context.terminal)
+      let bytes = try source.bytes(in: loader.context.terminal, limit: .scenarioOrResult)
       if SavedResult.isOne(bytes) {
         let outcome = try SavedResult.read(bytes, path: source.argument)
         try checkComplete(outcome, of: source, in: loader.context)

@@ -4,8 +4,8 @@ package struct Terminal: Sendable {
   /// Writes all bytes to standard output; false when they could not be written.
   package var writeOutput: @Sendable ([UInt8]) -> WriteResult
   package var writeError: @Sendable ([UInt8]) -> WriteResult
-  /// All of standard input; nil when it cannot be read.
-  package var readInput: @Sendable () -> [UInt8]?
+  /// Reads standard input, as far as the limit allows.
+  package var readInput: @Sendable (InputLimit) -> Result<[UInt8], CommandFailure>
 
   package enum WriteResult: Sendable, Hashable {
     case written

@@ -3,6 +3,7 @@ import ConsensusTesting
 import Foundation
 import HostileWorld
 import Results
+import ScenarioFormat
 
 /// A failing trial from a file, with the subject it is for.
 struct KeptFailure {
@@ -14,9 +15,10 @@ struct KeptFailure {
     self.path = path
     let bytes = try InputFile.read(path, in: context.terminal)
     do {
-      file = try FailureFile(json: String(decoding: bytes, as: UTF8.self))
+      file = try FailureFile(json: String(decoding: FileText(bytes).bytes, as: UTF8.self))
     } catch {
       var reason = (error as? FixtureError)?.message ?? "\(error)"
+      if let kind = SavedFile(bytes), kind != .failure { reason = "it is \(kind.phrase)" }
       if reason.hasSuffix(".") { reason.removeLast() }
       throw CommandFailure(
         .badInput,

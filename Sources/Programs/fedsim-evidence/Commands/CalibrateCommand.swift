@@ -170,7 +170,7 @@ struct CalibrateCommand: Command {
     }
     var measurements: [ClusterMeasurement] = []
     for path in paths {
-      let bytes = try InputFile.read(path, in: context.terminal)
+      let bytes = try InputFile.read(path, limit: .json, in: context.terminal)
       let result = MeasurementReader.read(bytes: bytes, name: path == "-" ? "<stdin>" : path)
       let errors = result.diagnostics.filter { $0.severity == .error }
       let shown = context.options.isQuiet ? errors : result.diagnostics

@@ -6,7 +6,9 @@ extension CSVText.Line {
     let index: Int
 
     /// Whether it says that there is nothing to say.
-    var isBlank: Bool { ["", "-", "–", "—", "n/a", "N/A", "NA"].contains(text) }
+    var isBlank: Bool { text.isEmpty || text.utf8.count <= 3 && Self.blanks.contains(text) }
+
+    private static let blanks: Set<String> = ["-", "–", "—", "n/a", "N/A", "NA", "NaN"]
   }
 
   /// A quote that is out of place.
@@ -50,7 +52,8 @@ extension CSVText.Line {
   /// The fields of the line (RFC 4180: a quoted field may hold separators, and quotes doubled).
   ///
   /// Deviation: a quoted field ends with its line, so that a forgotten quote is found where it is.
-  func fields(separatedBy separator: UInt8) throws(StrayQuote) -> [Field] {
+  func fields(separatedBy separator: UInt8, atMost limit: Int = .max) throws(StrayQuote) -> [Field]
+  {
     var fields: [Field] = []
     var next = bytes.startIndex
     repeat {
@@ -69,7 +72,7 @@ extension CSVText.Line {
         fields.append(Field(text: trimmed(bytes[first..<end]), index: first))
         next = end + 1
       }
-    } while next <= bytes.endIndex
+    } while next <= bytes.endIndex && fields.count < limit
     return fields
   }
 

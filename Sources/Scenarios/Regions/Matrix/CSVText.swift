@@ -1,7 +1,7 @@
 /// Text in lines, after the checks that what was brought is text, and of a sensible size.
 struct CSVText {
   /// A thousand regions' matrix takes half of it.
-  static let maximumSize = 16 << 20
+  static let maximumSize = RoundTripMatrix.maximumBytes
   /// A thousand names of the longest take less.
   static let maximumLine = 256 << 10
 
@@ -33,8 +33,7 @@ struct CSVText {
     self.bytes = bytes
     self.start = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
     guard bytes.count <= CSVText.maximumSize else {
-      let size = "\(bytes.count) bytes"
-      throw refusal(at: 0, "the file has \(size)", "at most \(CSVText.maximumSize) bytes")
+      throw refusal(at: 0, "the file is too large", "at most \(CSVText.maximumSize >> 20) MiB")
     }
     if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
       throw refusal(at: 0, "the file is encoded in UTF-16", "UTF-8 (save it as \"CSV UTF-8\")")

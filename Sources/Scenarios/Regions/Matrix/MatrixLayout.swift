@@ -1,4 +1,5 @@
-/// The layout of a text's round trips: what separates fields, and where the header is.
+/// The layout of a text's round trips: what separates fields, where the header is, and what it says
+/// about the values.
 struct MatrixLayout {
   /// The meaning of a row after the header.
   enum Form {
@@ -6,22 +7,33 @@ struct MatrixLayout {
     case table(names: Int)
     /// A pair of regions with its round trip.
     case list(Columns)
+    /// The rows cannot be interpreted, for this one reason.
+    case unclear(message: String, expected: String)
   }
   /// The columns of a list, from 0.
   struct Columns {
     let from: Int
     let to: Int
     let roundTrip: Int
+    /// A column that gives the unit of each row's value.
+    let unit: Int?
+    /// The number of columns up to the last one that has a name.
+    let count: Int
 
     var last: Int { max(from, to, roundTrip) }
   }
 
   let separator: UInt8
   let header: CSVText.Line
-  let form: Form
-  /// Of numbers without one, when the header says so, as "rtt (s)" and "rtt_us" do; else empty.
-  let unit: String
+  private(set) var form: Form
+  /// The unit of numbers without one, if the header or a title states it; otherwise empty.
+  private(set) var unit = ""
+  /// Whether the header or a title says that the values are one-way delays.
+  private(set) var isOneWay = false
 
+  /// The forms that would be right where the layout is not understood.
+  static let forms =
+    "a table with the regions in its first row and column, or a list with the header from,to,rtt"
   /// Lines looked at for the header: there may be a title above it, and rows must follow.
   private static let sample = 40
 
@@ -32,53 +44,42 @@ struct MatrixLayout {
     if declared != nil { lines.removeFirst() }
     guard let first = lines.first else { return nil }
     for separator in declared.map({ [$0] }) ?? CSVText.Line.separators {
-      let rows = lines.map { (try? $0.fields(separatedBy: separator))?.map(\.text) ?? [] }
-      for (number, row) in rows.enumerated() where row.count > 1 {
-        guard let form = Self.form(of: row, above: rows[(number + 1)...], names) else { continue }
-        self.init(separator, lines[number], form, heading: Self.heading(row, form))
+      let sample = MatrixSample(lines, separator: separator, names)
+      for number in lines.indices {
+        guard let form = sample.form(withHeaderAt: number) else { continue }
+        self.init(separator, lines[number], form)
+        interpret(sample.rows[number], titles: sample.rows[..<number].joined())
         return
       }
     }
-    // No row has a name of the header's: what is wrong is said of the first line with fields.
+    // No line is a header, so the first line with fields is diagnosed as one.
     let header = lines.first { $0.separatorCount > 0 } ?? first
-    self.init(declared ?? header.separator, header, .table(names: 0), heading: "")
+    let separator = declared ?? header.separator
+    let sample = MatrixSample(
+      lines.filter { $0.number >= header.number }, separator: separator, names)
+    self.init(separator, header, sample.formWithoutHeader)
   }
 
-  private init(_ separator: UInt8, _ header: CSVText.Line, _ form: Form, heading: String) {
+  private init(_ separator: UInt8, _ header: CSVText.Line, _ form: Form) {
     (self.separator, self.header, self.form) = (separator, header, form)
-    let last = heading.split { " _()[]".contains($0) }.last ?? ""
-    unit = RoundTripCell.nanoseconds(in: last) == nil ? "" : String(last)
   }
 
-  /// Returns the form of the rows under `row`, unless it is no header: a title, or a row of values.
-  private static func form(
-    of row: [String], above others: ArraySlice<[String]>, _ names: RegionSpelling
-  ) -> Form? {
-    let words = row.map { RegionNames.folded($0) }
-    if let from = words.firstIndex(where: ["from", "source", "src"].contains),
-      let to = words.firstIndex(where: ["to", "target", "destination", "dst"].contains),
-      let roundTrip = words.firstIndex(where: { $0.hasPrefix("rtt") || $0.hasPrefix("roundtrip") })
-    {
-      return .list(Columns(from: from, to: to, roundTrip: roundTrip))
-    }
-    // Whoever turns the columns around has the names behind.
-    for column in [0, row.count - 1] {
-      let heads = Set(
-        row.enumerated().filter { $0.offset != column && !$0.element.isEmpty }
-          .map { names.full($0.element) })
-      let isHeader = others.contains { other in
-        column < other.count && heads.contains(names.full(other[column]))
-      }
-      if isHeader { return .table(names: column) }
-    }
-    return nil
-  }
-
-  /// The cell that may say what unit the numbers are in.
-  private static func heading(_ row: [String], _ form: Form) -> String {
+  /// Takes the unit and the direction from the heading of the values, or else from a title.
+  private mutating func interpret(_ row: [String], titles: some Sequence<String>) {
+    let text: String
     switch form {
-    case .list(let columns): row[columns.roundTrip]
-    case .table(let column): row[column]
+    case .list(let columns): text = row[columns.roundTrip]
+    case .table(let column): text = row[column]
+    case .unclear: return
+    }
+    let heading = ColumnHeading(text)
+    let title = ColumnHeading(titles.prefix(100).filter { !$0.isEmpty }.joined(separator: " "))
+    unit = heading.unit ?? title.unitOfTitle ?? ""
+    isOneWay = heading.isOneWay || title.isOneWay && !heading.namesRoundTrip
+    if heading.isContradictory {
+      form = .unclear(
+        message: "\(quoted(text)) could mean round trips or one-way delays",
+        expected: "either \"rtt\" or \"one-way\" in the header")
     }
   }
 
@@ -88,19 +89,30 @@ struct MatrixLayout {
     return [fields[names]] + fields[..<names] + fields[(names + 1)...]
   }
 
-  /// The regions of the text, as written, each spelling once.
-  func names(in text: CSVText) -> [String] {
-    guard case .list(let columns) = form else {
-      let row = (try? header.fields(separatedBy: separator)) ?? []
-      return arranged(row).dropFirst().map(\.text).filter { !$0.isEmpty }
-    }
+  /// The regions of the text as written, until there are more than a matrix may have. A table's
+  /// rows add only the regions that have no column.
+  func names(in text: CSVText, _ spelling: RegionSpelling) -> [String] {
     var names: [String] = []
     var known: Set<String> = []
+    var columns: [Int] = []
+    var heads: Set<String> = []
+    switch form {
+    case .unclear: return []
+    case .list(let list): columns = [list.from, list.to]
+    case .table(let column):
+      let row = (try? header.fields(separatedBy: separator, atMost: MatrixSample.width)) ?? []
+      names = arranged(row).dropFirst().map(\.text).filter { !$0.isEmpty }
+      (columns, heads) = ([column], Set(names.map(spelling.key)))
+    }
+    let width = (columns.max() ?? 0) + 1
     for line in text.lines() where line.number > header.number {
-      let fields = (try? line.fields(separatedBy: separator)) ?? []
-      for column in [columns.from, columns.to] where column < fields.count {
+      // A region may be written in several ways.
+      guard names.count <= 4 * RoundTripMatrix.maximumRegions else { break }
+      let fields = (try? line.fields(separatedBy: separator, atMost: width)) ?? []
+      for column in columns where column < fields.count {
         let name = fields[column].text
-        if !name.isEmpty, known.insert(name).inserted { names.append(name) }
+        guard !name.isEmpty, known.insert(name).inserted else { continue }
+        if heads.isEmpty || !heads.contains(spelling.key(name)) { names.append(name) }
       }
     }
     return names

@@ -1,3 +1,5 @@
+import SimKernel
+
 /// The sign that the numbers of a text have before their decimals, as far as the text itself shows:
 /// spreadsheets write 90.5 as "90,5" in much of the world, and 1024 as "1,024" or "1.024".
 struct NumeralStyle {
@@ -7,22 +9,40 @@ struct NumeralStyle {
   private let unit: String
   private var hasDecimalPoint = false
   private var hasDecimalComma = false
+  /// Whether the header or some number names its unit.
+  private(set) var statesUnit: Bool
+  /// Large matrices repeat their values, so each text is analyzed once, up to `cacheLimit` texts.
+  private var seen: Set<String> = []
+  private var durations: [String: SimDuration] = [:]
+  private static let cacheLimit: Int = 100_000
 
   init(separator: UInt8, unit: String) {
     isCommaSeparated = separator == UInt8(ascii: ",")
     self.unit = unit
+    statesUnit = !unit.isEmpty
   }
 
   /// Takes note of what one number shows.
   mutating func look(at text: String) {
+    if seen.contains(text) { return }
+    if seen.count < Self.cacheLimit { seen.insert(text) }
     let numeral = Numeral(text)
     guard let sign = numeral.decimalSign, !numeral.mayBeGrouped || numeral.isTooLongForThousands
     else { return }
     if sign == "." { hasDecimalPoint = true } else { hasDecimalComma = true }
   }
 
+  /// Returns the duration that `text` stands for, once all numbers were looked at.
+  mutating func duration(of text: String) throws(RoundTripCell.Refusal) -> SimDuration {
+    if let known = durations[text] { return known }
+    let duration = try RoundTripCell.parse(try plain(text))
+    if durations.count < Self.cacheLimit { durations[text] = duration }
+    if duration > .zero, text.last?.isLetter == true { statesUnit = true }
+    return duration
+  }
+
   /// `text` with its number as programs write it: "1.024,5 ms" becomes "1024.5ms".
-  func plain(_ text: String) throws(RoundTripCell.Refusal) -> String {
+  private func plain(_ text: String) throws(RoundTripCell.Refusal) -> String {
     let numeral = Numeral(text)
     guard let plain = numeral.plain else { return text }
     if numeral.mayBeGrouped && !isTrusted(numeral.decimalSign) {

@@ -46,11 +46,8 @@ enum RoundTripCell {
 
   /// Nanoseconds in the unit called `name`, in milliseconds when nothing is said.
   static func nanoseconds(in name: some StringProtocol) -> UInt64? {
-    switch name.lowercased() {
-    case "": 1_000_000
-    case "µs", "μs": 1000
-    case let name: units.first { $0.name == name }?.nanoseconds
-    }
+    let unit = name.isEmpty ? "ms" : ColumnHeading.unit(named: name.lowercased())
+    return units.first { $0.name == unit }?.nanoseconds
   }
 
   private static func excess(_ text: String) -> Refusal {

@@ -1,6 +1,8 @@
 extension RoundTripMatrix {
   /// The most regions a matrix may have.
   public static let maximumRegions = 1024
+  /// The size of the largest matrix file.
+  package static let maximumBytes: Int = 16 << 20
 
   /// Reads a matrix of round trips from comma-separated values in UTF-8.
   ///
@@ -14,7 +16,9 @@ extension RoundTripMatrix {
   /// A number is in milliseconds, or has a unit: ns, us, ms, s; the heading may name another for
   /// all, as in `rtt (s)`. A cell that is blank or `-` takes the value of its opposite, so half a
   /// matrix will do; if both are given they may differ. The diagonal (the round trip between zones)
-  /// may be blank or 0, which is the same. A list may lack pairs.
+  /// may be blank or 0, which is the same. Pairs, rows and columns may be missing. A list's
+  /// columns may have their usual other names, such as `src,dst,mean`. Values that the header calls
+  /// one-way delays are doubled.
   ///
   /// Spreadsheets' ways are understood: semicolons or tabs as separators, quoted fields (RFC 4180),
   /// a first line `sep=;`, a title above the header, blank lines, remarks, decimal commas. A number
@@ -34,8 +38,14 @@ extension RoundTripMatrix {
 
   /// The regions that a text gives round trips of, as it writes them; empty when it cannot be read.
   public static func names(csv bytes: [UInt8]) -> [String] {
-    guard let text = try? CSVText(bytes), let layout = MatrixLayout(of: text, RegionSpelling())
+    let spelling = RegionSpelling(full: { name in
+      guard case .region(let region) = RegionCatalogue.builtIn.meaning(of: name) else {
+        return name
+      }
+      return region.description
+    }).caching()
+    guard let text = try? CSVText(bytes), let layout = MatrixLayout(of: text, spelling)
     else { return [] }
-    return layout.names(in: text)
+    return layout.names(in: text, spelling)
   }
 }

@@ -6,12 +6,17 @@ public struct RoundTripMatrix: Sendable, Hashable {
   public let names: [String]
   /// Row by row; nil where none is given.
   private let cells: [SimDuration?]
+  /// Whether the text states a unit, in its header or with a value.
+  let statesUnit: Bool
+  /// Whether the text has one-way delays, which were doubled.
+  package let isOneWay: Bool
 
   /// `cells` are row by row, a row for each name.
-  init(names: [String], cells: [SimDuration?]) {
+  init(names: [String], cells: [SimDuration?], statesUnit: Bool, isOneWay: Bool) {
     precondition(cells.count == names.count * names.count, "\(cells.count) cells")
     self.names = names
     self.cells = cells
+    (self.statesUnit, self.isOneWay) = (statesUnit, isOneWay)
   }
 
   /// The round trip from one region to another, by their places in `names`; of a region with

@@ -4,33 +4,29 @@ import SimKernel
 struct RoundTripMatrixReader {
   typealias Line = CSVText.Line
 
-  enum Cell {
-    case blank
-    /// Reported already.
-    case wrong
-    case given(SimDuration)
-  }
-
-  /// The forms that would be right where a row is none.
-  static let forms =
-    "a table with the regions in its first row and column, or a list with the header from,to,rtt"
-
   private let names: RegionSpelling
   private var problems: [RoundTripMatrixError.Problem] = []
   private var regions: [String] = []
   private var indexByName: [String: Int] = [:]
+  /// A table's regions by `RegionSpelling.key`, for rows in another letter case than their column.
+  private var indexByKey: [String: Int] = [:]
+  /// The number of regions that have a column in a table. They come first in `regions`.
+  private var columnCount = 0
   private var layout: MatrixLayout?
   private var numerals = NumeralStyle(separator: UInt8(ascii: ","), unit: "")
   /// Columns that hold no round trips, but remarks.
   private var remarks: Set<Int> = []
   /// The line of each region's row, once read.
   private var rowLines: [Int?] = []
-  /// Whether some row could not be told to be a region's: a missing row may be that one.
-  private var hasLostRow = false
-  private var headerLine = 1
-  private var cells: [Cell] = []
+  /// Row by row, as given.
+  private var cells: [SimDuration?] = []
 
-  init(_ names: RegionSpelling) { self.names = names }
+  /// Names of a table's rows that summarize the others.
+  private static let summaries: Set<String> = [
+    "average", "avg", "mean", "median", "min", "minimum", "max", "maximum", "sum", "total",
+  ]
+
+  init(_ names: RegionSpelling) { self.names = names.caching() }
 
   var problemsByPosition: [RoundTripMatrixError.Problem] {
     problems.sorted { ($0.line, $0.column) < ($1.line, $1.column) }
@@ -47,7 +43,9 @@ struct RoundTripMatrixReader {
       report(error.line, error.index, error.message, expected: error.expected)
     }
     guard problems.isEmpty else { return nil }
-    return RoundTripMatrix(names: regions, cells: regions.indices.flatMap(completedRow))
+    return RoundTripMatrix(
+      names: regions, cells: regions.indices.flatMap(completedRow),
+      statesUnit: numerals.statesUnit, isOneWay: layout?.isOneWay ?? false)
   }
 
   private mutating func read(_ text: CSVText) {
@@ -56,90 +54,153 @@ struct RoundTripMatrixReader {
       return report(empty, 0, "the file is empty", expected: "a row of region names")
     }
     self.layout = layout
-    let first = layout.header.number + 1
-    look(at: text.lines().lazy.filter { $0.number >= first }, below: layout.header)
+    numerals = NumeralStyle(separator: layout.separator, unit: layout.unit)
+    let header = layout.header
+    // Each call begins a new pass over the rows.
+    func rows() -> some Sequence<Line> { text.lines().lazy.filter { $0.number > header.number } }
     switch layout.form {
+    case .unclear(let message, let expected):
+      report(header, header.bytes.startIndex, message, expected: expected)
     case .table:
-      guard readHeader(layout.header) else { return }
-      for row in text.lines() where row.number >= first && !isFull { readRow(row) }
-      if !isFull { checkCompleteness() }
-    case .list(let columns):
-      for name in layout.names(in: text) where index(of: name) == nil { add(name) }
-      guard regions.count <= RoundTripMatrix.maximumRegions else {
-        return reportExcess(regions.count, in: layout.header)
-      }
+      guard fitsLimit(header), let rowNames = surveyTable(rows(), below: header),
+        readHeader(header), addRegions(withoutColumn: rowNames)
+      else { return }
       makeRoom()
-      for row in text.lines() where row.number >= first && !isFull { readPair(row, columns) }
+      for row in rows() {
+        if isFull { return }
+        readRow(row)
+      }
+      if problems.isEmpty, regions.count > 1, rowLines.allSatisfy({ $0 == nil }) {
+        report(
+          header, header.bytes.startIndex, "there are no rows below the header",
+          expected: MatrixLayout.forms)
+      }
+    case .list(let columns):
+      guard surveyList(rows(), columns) else { return }
+      makeRoom()
+      for row in rows() {
+        if isFull { return }
+        readPair(row, columns)
+      }
     }
   }
 
-  /// Learns from all rows how numbers are written, and which columns of a table are about something
-  /// else: no row has their name, and they have words and no number, or nothing at all.
-  private mutating func look(at rows: some Sequence<Line>, below header: Line) {
-    guard let layout else { return }
-    numerals = NumeralStyle(separator: layout.separator, unit: layout.unit)
-    var numbers: Set<Int> = []
-    var words: Set<Int> = []
+  /// The beginning of a table's row that has values.
+  private struct RowName {
+    let line: Line
+    let field: Line.Field
+  }
+
+  /// Learns from all rows how numbers are written, and which columns are about something else: no
+  /// row has their name, and they have words and no number, or nothing at all. Returns the rows
+  /// that have values, or nil if there are too many.
+  private mutating func surveyTable(_ rows: some Sequence<Line>, below header: Line) -> [RowName]? {
+    let heads = fields(of: header, reporting: false) ?? []
+    var hasNumber = Array(repeating: false, count: heads.count)
+    var hasWord = hasNumber
     var named: Set<String> = []
-    for row in rows {
+    var found: [RowName] = []
+    for row in rows where !row.isBlank {
       let fields = fields(of: row, reporting: false) ?? []
-      if let name = fields.first { named.insert(names.full(name.text)) }
-      for (column, field) in fields.enumerated().dropFirst() where !field.isBlank {
-        numerals.look(at: field.text)
-        if field.text.contains(where: \.isNumber) {
-          numbers.insert(column)
-        } else {
-          words.insert(column)
-        }
+      guard let name = fields.first else { continue }
+      var hasValue = false
+      for column in 1..<fields.count where !fields[column].isBlank {
+        let text = fields[column].text
+        numerals.look(at: text)
+        let isNumber = Self.hasDigit(text)
+        hasValue = hasValue || isNumber
+        guard column < heads.count else { continue }
+        if isNumber { hasNumber[column] = true } else { hasWord[column] = true }
+      }
+      guard !name.text.isEmpty, named.insert(names.key(name.text)).inserted else { continue }
+      if hasValue { found.append(RowName(line: row, field: name)) }
+      // Notes and summaries may come on top of the regions.
+      guard named.count <= RoundTripMatrix.maximumRegions + 100 else {
+        reportExcess(at: name, in: row)
+        return nil
       }
     }
-    guard case .table = layout.form, !numbers.isEmpty else { return }
-    let heads = fields(of: header, reporting: false) ?? []
+    guard hasNumber.contains(true) else { return found }
     remarks = Set(
       heads.indices.dropFirst().filter { column in
         let head = heads[column].text
-        return !numbers.contains(column) && (head.isEmpty || words.contains(column))
-          && !named.contains(names.full(head))
+        return !hasNumber[column] && (head.isEmpty || hasWord[column])
+          && !named.contains(names.key(head))
       })
+    return found
+  }
+
+  /// Learns the regions of a list and how its numbers are written; false if there are too many.
+  private mutating func surveyList(
+    _ rows: some Sequence<Line>, _ columns: MatrixLayout.Columns
+  ) -> Bool {
+    for row in rows {
+      let fields = fields(of: row, reporting: false) ?? []
+      for (column, field) in fields.enumerated() where !field.text.isEmpty {
+        if column != columns.from, column != columns.to {
+          numerals.look(at: field.text)
+        } else if index(of: field.text) == nil, !add(field, in: row) {
+          return false
+        }
+      }
+    }
+    return true
+  }
+
+  private static func hasDigit(_ text: String) -> Bool {
+    text.utf8.contains { UInt8(ascii: "0")...UInt8(ascii: "9") ~= $0 }
+      || text.contains(where: \.isNumber)
   }
 
   private mutating func makeRoom() {
     rowLines = Array(repeating: nil, count: regions.count)
-    cells = Array(repeating: .blank, count: regions.count * regions.count)
+    cells = Array(repeating: nil, count: regions.count * regions.count)
   }
 
-  private mutating func add(_ name: String) {
-    indexByName[names.full(name)] = regions.count
-    regions.append(names.full(name))
+  /// Adds the region that `field` names; false after reporting that there is no room for it.
+  private mutating func add(_ field: Line.Field, in line: Line) -> Bool {
+    guard regions.count < RoundTripMatrix.maximumRegions else {
+      reportExcess(at: field, in: line)
+      return false
+    }
+    indexByName[names.full(field.text)] = regions.count
+    if case .table = layout?.form { indexByKey[names.key(field.text)] = regions.count }
+    regions.append(names.full(field.text))
+    return true
   }
 
   private func index(of name: String) -> Int? { indexByName[names.full(name)] }
 
+  private func row(called name: String) -> Int? { index(of: name) ?? indexByKey[names.key(name)] }
+
+  private mutating func reportExcess(at field: Line.Field, in line: Line) {
+    report(
+      line, field.index, "the matrix has too many regions",
+      expected: "at most \(RoundTripMatrix.maximumRegions)")
+  }
+
   // MARK: The header
+
+  /// Checks the width of a table before any of its rows is read.
+  private mutating func fitsLimit(_ header: Line) -> Bool {
+    let heads = (fields(of: header, reporting: false) ?? []).dropFirst().filter { !$0.text.isEmpty }
+    guard heads.count > RoundTripMatrix.maximumRegions else { return true }
+    reportExcess(at: heads[RoundTripMatrix.maximumRegions], in: header)
+    return false
+  }
 
   /// Reads the regions' names; false when the rows cannot be read without them.
   private mutating func readHeader(_ line: Line) -> Bool {
-    headerLine = line.number
     guard let all = fields(of: line) else { return false }
     let fields = all.dropFirst().prefix(through: all.lastIndex { !$0.text.isEmpty } ?? 0)
     guard !fields.isEmpty else {
       report(
-        line, line.bytes.startIndex, "the first row names no regions", expected: Self.forms)
-      return false
-    }
-    guard fields.count <= RoundTripMatrix.maximumRegions else {
-      reportExcess(fields.count, in: line)
+        line, line.bytes.startIndex, "the first row names no regions", expected: MatrixLayout.forms)
       return false
     }
     for field in fields where !isFull { addHead(field, in: line) }
-    makeRoom()
+    columnCount = regions.count
     return regions.count == fields.count
-  }
-
-  private mutating func reportExcess(_ count: Int, in line: Line) {
-    report(
-      line, line.bytes.startIndex, "the first row names \(count) regions",
-      expected: "at most \(RoundTripMatrix.maximumRegions)")
   }
 
   private mutating func addHead(_ field: Line.Field, in line: Line) {
@@ -152,28 +213,50 @@ struct RoundTripMatrixReader {
         line, field.index, "\(quoted(field.text)) is the header of two columns",
         expected: "each region once")
     } else {
-      add(field.text)
+      _ = add(field, in: line)
     }
   }
 
   // MARK: The rows
 
+  /// Adds the regions that have a row and no column, as in Microsoft's table for Azure. A name that
+  /// is almost that of a column without a row is reported as a typo. Returns false if there are too
+  /// many regions.
+  private mutating func addRegions(withoutColumn rows: [RowName]) -> Bool {
+    let taken = Set(rows.compactMap { row(called: $0.field.text) })
+    let rowless = regions.indices.filter { !taken.contains($0) }.prefix(50).map { regions[$0] }
+    for name in rows where row(called: name.field.text) == nil && !isFull {
+      let text = name.field.text
+      if Self.summaries.contains(text.lowercased()) { continue }
+      if let near = names.nearest(text, rowless), let column = indexByName[near],
+        RegionCatalogue.builtIn.meaning(of: text) == .unknown, isDiagonal(column, in: name.line)
+      {
+        report(
+          name.line, name.field.index, "\(quoted(text)) is not in the first row",
+          expected: MatrixLayout.forms, suggestion: near)
+      } else if !add(name.field, in: name.line) {
+        return false
+      }
+    }
+    return true
+  }
+
+  /// Whether the row has no value, or 0, in a region's column, as that region's own row would.
+  private mutating func isDiagonal(_ column: Int, in line: Line) -> Bool {
+    let cell = fields(of: line, reporting: false)?.dropFirst(column + 1).first
+    return !(cell?.text.contains { "1"..."9" ~= $0 } ?? false)
+  }
+
   private mutating func readRow(_ line: Line) {
-    guard let fields = fields(of: line) else {
-      hasLostRow = true
-      return
-    }
-    guard saysSomething(fields) else { return }
-    guard let row = row(named: fields[0], in: line) else {
-      hasLostRow = true
-      return
-    }
+    guard let fields = fields(of: line), saysSomething(fields),
+      let row = row(named: fields[0], in: line)
+    else { return }
     rowLines[row] = line.number
     for (column, field) in fields.dropFirst().enumerated() where !isFull && !field.isBlank {
-      guard column < regions.count else {
+      guard column < columnCount else {
         return report(
           line, field.index, "this value is beyond the last column",
-          expected: "\(regions.count) values, one for each region in the first row")
+          expected: "\(columnCount) values, one for each region in the first row")
       }
       cells[row * regions.count + column] = cell(field, in: line, isDiagonal: row == column)
     }
@@ -190,12 +273,8 @@ struct RoundTripMatrixReader {
       report(line, field.index, "this row has no name", expected: "a region from the first row")
       return nil
     }
-    guard let row = index(of: field.text) else {
-      report(
-        line, field.index, "\(quoted(field.text)) is not in the first row",
-        expected: Self.forms, suggestion: names.nearest(field.text, regions))
-      return nil
-    }
+    // A row that belongs to no region is a note, a summary, or a typo that was reported.
+    guard let row = row(called: field.text) else { return nil }
     if let earlier = rowLines[row] {
       report(
         line, field.index, "\(quoted(field.text)) already has a row, on line \(earlier)",
@@ -215,32 +294,53 @@ struct RoundTripMatrixReader {
         line, line.bytes.startIndex, "this row lacks a region or the round trip",
         expected: "two regions and a round-trip time, in the columns that the header names")
     }
+    if let extra = extraCell(of: fields, columns) {
+      return report(
+        line, extra.index, "this row has more cells than the header has columns",
+        expected: "\(columns.count) cells; a number with a comma in it must be in quotes")
+    }
+    var value = fields[columns.roundTrip]
     // Not measured, and so as good as not listed.
-    if fields[columns.roundTrip].isBlank { return }
-    if case .given = cells[from * regions.count + to] {
+    if value.isBlank { return }
+    if let unit = columns.unit, unit < fields.count, value.text.last?.isNumber == true {
+      value = Line.Field(text: value.text + fields[unit].text, index: value.index)
+    }
+    if cells[from * regions.count + to] != nil {
       return report(
         line, line.bytes.startIndex,
         "the round trip from \(quoted(regions[from])) to \(quoted(regions[to])) is listed twice",
         expected: "one row for each pair, or one for each direction")
     }
-    cells[from * regions.count + to] = cell(
-      fields[columns.roundTrip], in: line, isDiagonal: from == to)
+    cells[from * regions.count + to] = cell(value, in: line, isDiagonal: from == to)
   }
 
-  private mutating func cell(_ field: Line.Field, in line: Line, isDiagonal: Bool) -> Cell {
+  /// Returns the first cell beyond a list's header, unless those cells are only a remark. A digit
+  /// there or right after the value can be the rest of a number that a comma has split.
+  private func extraCell(of fields: [Line.Field], _ columns: MatrixLayout.Columns) -> Line.Field? {
+    guard fields.count > columns.count else { return nil }
+    let extra = fields[columns.count...].filter { !$0.isBlank }
+    let changesValue = (extra + [fields[columns.roundTrip + 1]]).contains { field in
+      field.text.first?.isNumber == true
+        || ColumnHeading.unit(named: field.text.lowercased()) ?? "ms" != "ms"
+    }
+    return changesValue ? extra.first : nil
+  }
+
+  /// Returns the round trip in a cell; nil if it has none, or after a report.
+  private mutating func cell(_ field: Line.Field, in line: Line, isDiagonal: Bool) -> SimDuration? {
     // People cross the diagonal out.
-    if isDiagonal, !field.text.contains(where: \.isNumber) { return .blank }
+    if isDiagonal, !Self.hasDigit(field.text) { return nil }
     do throws(RoundTripCell.Refusal) {
-      let duration = try RoundTripCell.parse(try numerals.plain(field.text))
-      if duration > .zero { return .given(duration) }
-      if isDiagonal { return .blank }
+      let duration = try numerals.duration(of: field.text)
+      if duration > .zero { return layout?.isOneWay == true ? duration * 2 : duration }
+      if isDiagonal { return nil }
       report(
         line, field.index, "the round-trip time between two different regions is 0",
         expected: "more than 0")
     } catch {
       report(line, field.index, error.message, expected: error.expected)
     }
-    return .wrong
+    return nil
   }
 
   /// The fields of a line, in a table without its remarks.
@@ -248,6 +348,7 @@ struct RoundTripMatrixReader {
     guard let layout else { return nil }
     do throws(Line.StrayQuote) {
       let fields = layout.arranged(try line.fields(separatedBy: layout.separator))
+      if remarks.isEmpty { return fields }
       return fields.indices.filter { !remarks.contains($0) }.map { fields[$0] }
     } catch {
       if reporting { report(line, error.index, error.message, expected: error.expected) }
@@ -257,44 +358,9 @@ struct RoundTripMatrixReader {
 
   // MARK: The whole
 
-  /// Reports the pairs that are given in neither direction; for a region without a row only that.
-  private mutating func checkCompleteness() {
-    for row in regions.indices where !isFull {
-      let missing = regions.indices.filter { $0 != row && isMissing(row, $0) }
-      guard let line = rowLines[row] else {
-        if !missing.isEmpty && !hasLostRow {
-          report(
-            Line(number: headerLine, bytes: []), 0, "\(quoted(regions[row])) has no row",
-            expected: "a row for each region of the first row")
-        }
-        continue
-      }
-      for column in missing where column > row && rowLines[column] != nil && !isFull {
-        report(
-          Line(number: line, bytes: []), 0,
-          "there is no round-trip time between \(quoted(regions[row])) and "
-            + "\(quoted(regions[column]))",
-          expected: "a value for at least one direction")
-      }
-    }
-  }
-
-  private func isMissing(_ row: Int, _ column: Int) -> Bool {
-    if case .blank = cells[row * regions.count + column],
-      case .blank = cells[column * regions.count + row]
-    {
-      return true
-    }
-    return false
-  }
-
   /// The row with blanks taken from the opposite direction.
   private func completedRow(_ row: Int) -> [SimDuration?] {
-    regions.indices.map { column in
-      if case .given(let duration) = cells[row * regions.count + column] { return duration }
-      if case .given(let duration) = cells[column * regions.count + row] { return duration }
-      return nil
-    }
+    regions.indices.map { cells[row * regions.count + $0] ?? cells[$0 * regions.count + row] }
   }
 
   private mutating func report(

@@ -156,7 +156,7 @@ struct ServiceFacts {
   var mainError: String? {
     var counts: [String: Int64] = [:]
     var all: Int64 = 0
-    for record in outcome.runs.flatMap(\.records)
+    for record in outcome.runs.lazy.flatMap(\.records)
     where record.metric == .errors && record.window == nil {
       guard let error = record.labels[.kind], case .scalar(let count) = record.value else {
         continue

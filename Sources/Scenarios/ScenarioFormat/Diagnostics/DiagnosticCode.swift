@@ -47,6 +47,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case matrixGap = "W209"
   case fasterThanLight = "W210"
   case contradictoryRoundTrips = "W211"
+  case doubtfulMatrix = "W212"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -67,7 +68,9 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .badNumber: "A number is malformed. Valid JSON numbers look like 12, -0.5 or 1e3."
     case .numberTooLarge:
       "A number exceeds 2^53 or has more than 17 significant digits, so it would lose precision."
-    case .inputTooLarge: "The file exceeds 4 MiB, 100,000 values or 64 levels of nesting."
+    case .inputTooLarge:
+      "The file exceeds 4 MiB, 100,000 values or 64 levels of nesting, or the scenario is too "
+        + "large to simulate."
     case .missingUnit: "A duration, rate, percentage or bandwidth has no unit."
     case .bareLatency: "A latency must say whether it is a round trip (rtt) or one way (oneWay)."
     case .badQuantity:
@@ -113,6 +116,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .fasterThanLight: "A round-trip time is shorter than the speed of light in fiber allows."
     case .contradictoryRoundTrips:
       "The matrix file has very different round-trip times for the two directions of a link."
+    case .doubtfulMatrix:
+      "The values in the matrix file look like seconds or like one-way delays."
     }
   }
 }

@@ -1,10 +1,21 @@
+import JSON
+import Regions
+
 /// The text of a file in UTF-8, whatever it was saved in.
 package struct FileText {
   /// UTF-8 without a byte order mark, or the file's own bytes where nothing tells what they are.
   package let bytes: [UInt8]
 
-  /// Files beyond this are refused anyway, by whoever reads them.
-  private static let sizeLimit = 32 << 20
+  /// Reads a scenario or measurement. A file that is too large is left for its reader to refuse.
+  init(json file: [UInt8]) {
+    bytes = file.count > JSONParser.sizeLimit ? file : FileText(file).bytes
+  }
+
+  /// Reads a matrix. A file that is too large is left for its reader to refuse.
+  package init(matrix file: [UInt8]) {
+    let isTooLarge = file.count > RoundTripMatrix.maximumBytes
+    bytes = isTooLarge ? file : FileText(file, mayBeLegacy: true).bytes
+  }
 
   /// Reads UTF-8 and UTF-16, with a byte order mark and without.
   ///
@@ -13,9 +24,7 @@ package struct FileText {
   /// of them, and a name that came out wrong is no region's.
   package init(_ file: [UInt8], mayBeLegacy: Bool = false) {
     let text: [UInt8]
-    if file.count > FileText.sizeLimit {
-      text = file
-    } else if file.starts(with: [0xEF, 0xBB, 0xBF]) {
+    if file.starts(with: [0xEF, 0xBB, 0xBF]) {
       text = Array(file[3...])
     } else if let decoded = FileText.utf16(file) {
       text = decoded

@@ -17,13 +17,14 @@ public enum MeasurementReader {
 
   /// Reads one file; `name` is what the user called it.
   public static func read(bytes: [UInt8], name: String) -> MeasurementResult {
-    let bytes = FileText(bytes).bytes
+    let bytes = FileText(json: bytes).bytes
     var findings = Findings()
     let document = JSONParser.parse(bytes, findings: &findings)
     var measurement: ClusterMeasurement?
-    if let other = OtherFile(bytes, document.root), other != .measurement {
+    if let other = OtherFile(bytes, document, name: name), other != .measurement {
       findings = Findings()
-      findings.add(other.finding(of: name, at: document.root?.span.opening))
+      findings.add(
+        other.finding(of: name, at: document.root?.span.opening, wanted: "a measurement"))
     } else if document.isReliable, let root = document.root {
       var reading = MeasurementReading(findings: findings)
       measurement = reading.measurement(root, name: name)

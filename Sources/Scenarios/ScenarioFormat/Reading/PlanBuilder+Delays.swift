@@ -59,7 +59,7 @@ extension PlanBuilder {
     else { return nil }
     return DelayEntry(
       oneWay: roundTrip.nanoseconds / 2, isEstimated: false,
-      source: "The scenario's matrix file.", span: root.node("matrix")?.span)
+      source: "The scenario's matrix file.", span: matrix.span)
   }
 
   private func catalogueDelay(_ one: CloudRegion, _ other: CloudRegion) -> DelayEntry {

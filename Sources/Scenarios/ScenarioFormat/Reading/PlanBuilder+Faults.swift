@@ -122,17 +122,19 @@ extension PlanBuilder {
       return
     }
     let draft = faults[faults.count - 1]
-    let limit = view.integer("times") ?? Self.mostRepetitions
-    for number in 1..<limit {
-      let start = first + every * Int64(number)
-      if start.nanoseconds >= duration { return }
+    let count = occurrences(of: view)
+    for number in 1..<count {
       var next = draft
-      (next.plan.start, next.id) = (.at(start), nil)
+      (next.plan.start, next.id) = (.at(first + every * Int64(number)), nil)
       faults.append(next)
     }
+    let end = first.nanoseconds + every.nanoseconds * Int64(count)
+    if view.node("times") == nil, end < duration {
+      findings.add(
+        .withoutEffect, "the fault stops repeating before the end of the run",
+        at: view.caret("every"), label: "one fault occurs at most \(Self.mostRepetitions) times")
+    }
   }
-
-  private static let mostRepetitions = 10_000
 
   /// Resolves `afterFault`, and reports faults that wait for one another.
   private mutating func linkChains(

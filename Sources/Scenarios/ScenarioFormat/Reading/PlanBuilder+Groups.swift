@@ -73,7 +73,10 @@ extension PlanBuilder {
         continue
       }
       for number in 1...max(1, clusters) {
+        let before = groups.count
         addGroup("\(regions[index].name)-\(number)", view, seats, at: view.nameSpan)
+        // The other clusters of this region would repeat the error.
+        if groups.count == before { break }
       }
     }
   }

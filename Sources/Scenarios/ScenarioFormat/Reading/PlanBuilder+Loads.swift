@@ -221,7 +221,8 @@ extension PlanBuilder {
           .duplicateName, "load \(quoted(name)) is declared twice", at: view.nameSpan)
       }
       var number = 2
-      while loadNames.contains("\(base)-\(number)") { number += 1 }
+      let taken = Set(loadNames)
+      while taken.contains("\(base)-\(number)") { number += 1 }
       name = "\(base)-\(number)"
     }
     loadNames.append(name)

@@ -6,7 +6,8 @@ import Results
 /// A matrix file, with its regions by their numbers in the plan.
 struct MatrixEntry {
   var matrix: RoundTripMatrix
-  var path: String
+  /// The place where the scenario names the file.
+  var span: SourceSpan
   /// For each region of the plan its row, if it has one.
   var rows: [Int?]
 }
@@ -16,7 +17,7 @@ extension PlanBuilder {
   mutating func matrixBytes() -> [UInt8]? {
     guard let node = root.node("matrix"), let path = node.string else { return nil }
     switch matrixFile {
-    case .success(let bytes): return FileText(bytes, mayBeLegacy: true).bytes
+    case .success(let bytes): return FileText(matrix: bytes).bytes
     case .failure(let problem):
       findings.add(
         .badMatrix, "cannot read the matrix \(quoted(path))", at: node.span,
@@ -41,7 +42,7 @@ extension PlanBuilder {
     do throws(RoundTripMatrixError) {
       let matrix = try RoundTripMatrix(csv: bytes, spelling: spelling)
       let rows = names.map { matrix.names.firstIndex(of: $0) }
-      self.matrix = MatrixEntry(matrix: matrix, path: path, rows: rows)
+      self.matrix = MatrixEntry(matrix: matrix, span: node.span, rows: rows)
       if !regions.isEmpty && rows.allSatisfy({ $0 == nil }) {
         findings.add(
           .badMatrix, "the matrix contains none of the scenario's regions", at: node.span,
@@ -50,7 +51,8 @@ extension PlanBuilder {
         )
       }
     } catch {
-      let text = SourceText(name: path, bytes: Array(bytes.prefix(JSONParser.sizeLimit)))
+      let shown = bytes.count > RoundTripMatrix.maximumBytes ? Array(bytes.prefix(1_000)) : bytes
+      let text = SourceText(name: path, bytes: shown)
       matrixText = text
       for problem in error.problems {
         let start = text.offset(line: problem.line, column: problem.column)

@@ -36,6 +36,7 @@ extension PlanBuilder {
       }
     }
     warnOfSpeed(given)
+    warnOfMatrixValues()
     warnOfContradictions(given)
     warnOfMatrixGaps(catalogued)
   }
@@ -78,6 +79,14 @@ extension PlanBuilder {
     guard let one = regions[trip.from].point, let other = regions[trip.to].point else { return nil }
     let distance = max(0, one.distanceInMillimetres(to: other) - Self.tolerance)
     return DistanceEstimator.lightInFibreRoundTrip(overMillimetres: distance).nanoseconds
+  }
+
+  /// Doubts the matrix as a whole, unless it was already reported as faster than light.
+  private mutating func warnOfMatrixValues() {
+    guard let span = root.node("matrix")?.span, let doubt = matrix?.matrix.doubt,
+      !findings.all.contains(where: { $0.code == .fasterThanLight && $0.span == span })
+    else { return }
+    findings.add(.doubtfulMatrix, doubt.message, at: span, help: doubt.help)
   }
 
   // MARK: - One pair, two round trips

@@ -6,7 +6,7 @@ import SimKernel
 
 extension PlanBuilder {
   mutating func readRegions() {
-    let nodes = root.elements("regions").prefix(256)
+    let nodes = root.elements("regions")
     let matrix = matrixBytes()
     let given = GivenRoundTrips(
       root, declared: nodes.compactMap { $0.string ?? $0["name"]?.string },

@@ -54,14 +54,17 @@ struct PlanBuilder {
     self.locate = locate
   }
 
-  /// Everything but the findings; nil parts of the file are left at their defaults.
-  mutating func build(name: String, document: String) -> Plan {
+  /// Everything but the findings; nil parts of the file are left at their defaults. Returns nil
+  /// for a scenario that is too large to build.
+  mutating func build(name: String, document: String) -> Plan? {
     readTimes()
+    guard checkExpansion() else { return nil }
     readRegions()
     readLinks()
     readGroups()
     readFederation()
     readLoads()
+    checkWorkload()
     readNewMembers()
     readFaults()
     readSteps()

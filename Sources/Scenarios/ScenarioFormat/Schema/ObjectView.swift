@@ -54,7 +54,12 @@ struct ObjectView {
     return Choice(rawValue: former?.name ?? name)
   }
 
-  func elements(_ key: String) -> [JSONNode] { node(key)?.elements ?? [] }
+  /// The elements of a list, without those beyond its limit, which `SchemaChecker` reports.
+  func elements(_ key: String) -> [JSONNode] {
+    let all = node(key)?.elements ?? []
+    guard case .list(_, let counts) = field(key).type else { return all }
+    return Array(all.prefix(counts.upperBound))
+  }
 
   /// The members of an object with free keys; keys that start with x- are the author's.
   func entries(_ key: String) -> [JSONMember] {

@@ -54,9 +54,9 @@ public enum ScenarioSchema {
       ),
       SchemaField(
         "matrix", .text,
-        "The path of a CSV file of round-trip times in milliseconds, relative to the scenario "
-          + "file. The file is either a table with one row and one column per region, or a list "
-          + "with the columns from,to,rtt."
+        "The path of a CSV file of round-trip times, relative to the scenario file. The file is "
+          + "either a table with one row and one column per region, or a list with columns such as "
+          + "from,to,rtt. Values are in milliseconds unless the header names another unit."
       ),
       SchemaField(
         "network", .object(network),

@@ -1,0 +1,119 @@
+import Federation
+import JSON
+import Plans
+import SimKernel
+import Text
+
+/// Checks the products that `SizeLimit` bounds. Counts are `Int128`, which no product overflows.
+extension PlanBuilder {
+  /// One object's part of a count, and the place to point at if it is the largest part.
+  private typealias Share = (count: Int128, span: SourceSpan)
+
+  /// The most times that one fault occurs.
+  static let mostRepetitions: Int = 10_000
+
+  /// Returns whether the shorthands of the file can be expanded. It counts what they stand for
+  /// without building anything, so that a scenario that is too large is refused at once.
+  mutating func checkExpansion() -> Bool {
+    let regionCount = root.elements("regions").count
+    var (clusters, members): ([Share], [Share]) = ([], [])
+    for view in root.views("groups", ScenarioSchema.group) {
+      let places = view.node("regions") == nil ? regionCount : view.elements("regions").count
+      let each = view.integer("perRegion")
+      let count = Int128(each == nil ? 1 : places * (view.integer("clusters") ?? 1))
+      let span = view.node("clusters")?.caret ?? view.nameSpan
+      clusters.append((count, span))
+      members.append((count * Int128(each ?? Self.seatCount(view)), span))
+    }
+    let streams: [Share] = root.views("load", ScenarioSchema.load).map { view in
+      let isEverywhere = view.text("from")?.lowercased() == "everywhere"
+      let count = isEverywhere ? regionCount : max(1, view.elements("from").count)
+      return (Int128(count), view.caret("from"))
+    }
+    let faults: [Share] = root.views("faults", ScenarioSchema.fault).map {
+      (Int128(occurrences(of: $0)), $0.node("times")?.caret ?? $0.caret("every"))
+    }
+    let memberCount = members.reduce(0) { $0 + $1.count }
+    return fits(clusters, .clusters) && fits(members, .members) && fits(faults, .faults)
+      && fits(streams, .streams)
+      && fits(streams.map { ($0.count * memberCount, $0.span) }, .routes)
+  }
+
+  private static func seatCount(_ view: ObjectView) -> Int {
+    ["members", "learners"].reduce(0) { sum, key in
+      sum + view.elements(key).count
+        + view.entries(key).reduce(0) {
+          $0 + Int(SchemaType.integer(1...51).grainsAssumingUnit($1.value) ?? 1)
+        }
+    }
+  }
+
+  /// Returns how often a fault begins before the end of the run, and at least 1.
+  func occurrences(of view: ObjectView) -> Int {
+    guard let first = view.grains("at"), let every = view.grains("every"), every > 0,
+      first < duration
+    else { return 1 }
+    let possible = Int((duration - first - 1) / every) + 1
+    return min(possible, view.integer("times") ?? Self.mostRepetitions)
+  }
+
+  /// Checks the counts that depend on defaults and presets, once loads and federation are read.
+  mutating func checkWorkload() {
+    if let strategy = federation?.strategy {
+      let share = (Int128(groups.count), root.caret("groups"))
+      _ = fits([share], strategy.mirrorsPeers ? .peerClusters : .federatedClusters)
+    }
+    let views = root.views("load", ScenarioSchema.load)
+    let viewsByName = Dictionary(zip(loadNames, views), uniquingKeysWith: { first, _ in first })
+    func span(_ load: LoadPlan, _ keys: String...) -> SourceSpan {
+      keys.lazy.compactMap { viewsByName[load.name]?.node($0)?.caret }.first ?? root.caret("load")
+    }
+    let usualTimeout = (groups.map(\.plan.requestTimeout).max() ?? .zero) + .seconds(2)
+    let requests: [Share] = loads.map { load in
+      (inFlight(load, timeout: load.timeout ?? usualTimeout), span(load, "arrivals", "clients"))
+    }
+    _ = fits(requests, .requestsInFlight)
+
+    // Each resource in each namespace has as many keys in every region as its largest load uses.
+    let users = loads.filter { !$0.mix.allSatisfy(\.operation.namesService) }
+      .sorted { $0.keyCount > $1.keyCount }
+    let failsOver = users.contains(where: \.failsOver)
+    let regionCount = failsOver ? regions.count : Set(users.map(\.region)).count
+    func keys(of loads: [LoadPlan], copies: Int) -> [Share] {
+      var seen: Set<[String]> = []
+      return loads.filter { seen.insert([$0.resource.rawValue, $0.namespace]).inserted }.map {
+        (Int128($0.keyCount) * Int128(regionCount * copies), span($0, "keys", "lease", "from"))
+      }
+    }
+    let placed = federation?.strategy.hasHub == true ? federation?.placement.clusters : nil
+    let copies = federation == nil ? 1 : min(placed ?? .max, groups.count)
+    if fits(keys(of: users, copies: 1), .keys) {
+      _ = fits(keys(of: users.filter(\.keysExist), copies: copies), .existingCopies)
+    }
+  }
+
+  /// Returns the number of requests that a load has in flight when none is answered.
+  private func inFlight(_ load: LoadPlan, timeout: SimDuration) -> Int128 {
+    switch load.arrivals {
+    case .closed(let clients, _): return Int128(clients)
+    case .poisson(let gap), .fixed(let gap):
+      let end = min(duration, load.during?.end.nanoseconds ?? duration)
+      let active = max(0, end - (load.during?.start.nanoseconds ?? 0))
+      return Int128(min(timeout.nanoseconds, active) / max(1, gap.nanoseconds))
+    }
+  }
+
+  /// Returns whether the shares add up to no more than `limit`, and reports them otherwise.
+  private mutating func fits(_ shares: [Share], _ limit: SizeLimit) -> Bool {
+    let total = shares.reduce(0) { $0 + $1.count }
+    guard total > limit.most, let largest = shares.max(by: { $0.count < $1.count }) else {
+      return true
+    }
+    findings.add(
+      .inputTooLarge,
+      "the scenario can have \(Int(clamping: total).grouped) \(limit.noun), but the limit is "
+        + limit.most.grouped, at: largest.span, note: "this count is \(limit.formula)",
+      help: "reduce one of these factors")
+    return false
+  }
+}
