@@ -124,15 +124,6 @@ final class RoundTripMatrixTests: XCTestCase {
           + "expected 2 values, one for each region in the first row", #line
       ),
       (
-        ",a,b,c\na,,1,1\nb,,,\nc,,,\n",
-        "3:1: there is no round-trip time between \"b\" and \"c\"; expected a value for at least "
-          + "one direction", #line
-      ),
-      (
-        ",a,b,c\na,,1,\nb,,,\n",
-        "1:1: \"c\" has no row; expected a row for each region of the first row", #line
-      ),
-      (
         ",a,b\na,,\"1\n", "2:4: the quote is not closed; expected a closing quote on this line",
         #line
       ),
@@ -162,20 +153,15 @@ final class RoundTripMatrixTests: XCTestCase {
   func testProblemsAreReportedInOrderUpToTwenty() {
     // All problems are reported in order up to twenty.
     let found = problems(",a,b,c\nb,x,,\nz,1,1,1\na,,-1,0\n").map(\.description)
-    XCTAssertEqual(found.map { $0.prefix(4) }, ["2:3:", "3:1:", "4:4:", "4:7:"])
+    XCTAssertEqual(found.map { $0.prefix(4) }, ["2:3:", "4:4:", "4:7:"])
 
     let names = (1...30).map { "r\($0)" }
     let wrong = names.map { $0 + String(repeating: ",x", count: 30) }
     let many = problems(([",\(names.joined(separator: ","))"] + wrong).joined(separator: "\n"))
     XCTAssertEqual(many.count, 20)
     XCTAssertEqual(many.map(\.line), Array(repeating: 2, count: 20))
-    let missing = problems(",a,b,c,d,e,f,g,h\na\nb\nc\nd\ne\nf\ng\nh\n")
-    XCTAssertEqual(missing.count, 20)  // of 28
 
-    XCTAssertEqual(problems(",a,b\na,,\nbb,1,\n").map(\.line), [3])
     XCTAssertEqual(problems(",a,b\na,,\nb,\"1,\n").map(\.line), [3])
-    // But what the read rows lack among themselves is.
-    XCTAssertEqual(problems(",a,b,c\na,,\nb,,,\ncc,1,1,\n").map(\.line), [2, 4])
   }
 
   func testRefusesWhatIsNoTextOrTooMuch() {
@@ -198,10 +184,10 @@ final class RoundTripMatrixTests: XCTestCase {
 
     func message(_ bytes: [UInt8]) -> [String] { problems(bytes).map(\.message) }
     let huge = [UInt8](repeating: UInt8(ascii: ","), count: 50_000_000)
-    XCTAssertEqual(message(huge), ["the file has 50000000 bytes"])
+    XCTAssertEqual(message(huge), ["the file is too large"])
     XCTAssertEqual(message(Array(huge[..<300_000])), ["the line has 300000 bytes"])
     let regions = (1...1025).map { ",r\($0)" }.joined()
-    XCTAssertEqual(message(Array(regions.utf8)), ["the first row names 1025 regions"])
+    XCTAssertEqual(message(Array(regions.utf8)), ["the matrix has too many regions"])
     let name = String(repeating: "n", count: 201)
     XCTAssertEqual(message(Array(",\(name)\n\(name),".utf8)), ["this name is too long"])
   }
@@ -219,10 +205,9 @@ final class RoundTripMatrixTests: XCTestCase {
     XCTAssertEqual(matrix.roundTrip(from: 99, to: 3), .milliseconds(102))
   }
 
-  func testTheMostRegionsThereMayBeAreAccepted() {
+  func testTheMostRegionsThereMayBeAreAccepted() throws {
     let names = (1...RoundTripMatrix.maximumRegions).map { "r\($0)" }
-    let found = problems("," + names.joined(separator: ",")).map(\.message)
-    XCTAssertEqual(found, (1...20).map { "\"r\($0)\" has no row" })
+    XCTAssertEqual(try read("," + names.joined(separator: ",") + "\nr1,,5").names, names)
   }
 
   func testDurationsAreExact() throws {

@@ -4,6 +4,16 @@ import Statistics
 import XCTest
 
 final class OutcomeValueTests: XCTestCase {
+  func testARecordKeepsItsHistogramInAFewBytes() {
+    var histogram = Histogram()
+    for value: Int64 in [1_000, 1_000_000, 1_000_000_000] { histogram.record(value) }
+    let record = MetricRecord(metric: .syncLag, labels: .none, value: .distribution(histogram))
+    guard case .distribution(let kept) = record.value else { return XCTFail("no distribution") }
+    let elements = Mirror(reflecting: kept).children.map { Mirror(reflecting: $0.value).children }
+    XCTAssertLessThan(elements.reduce(0) { $0 + $1.count }, 20)
+    XCTAssertEqual(kept, histogram)
+  }
+
   private func labels(_ region: String, _ load: String) -> Labels {
     Labels([.init(.load, load), .init(.region, region)])
   }

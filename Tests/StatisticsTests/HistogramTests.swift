@@ -139,4 +139,28 @@ final class HistogramTests: XCTestCase {
         Histogram(nonZero: parts.nonZero, min: parts.min, max: parts.max, sum: parts.sum), why)
     }
   }
+
+  func testPackingChangesNoValue() {
+    forEverySeed(count: 100) { draws in
+      var (dense, other) = (Histogram(), Histogram())
+      for _ in 0..<draws.int(in: 0...40) {
+        dense.record(Int64(1) << draws.int(in: 0...40), times: 1 << draws.int(in: 0...40))
+        other.record(Int64(draws.int(in: 0...1 << 30)))
+      }
+      var packed = dense
+      packed.pack()
+      XCTAssertEqual(packed, dense)
+      XCTAssertEqual(packed.buckets, dense.buckets)
+      let ranks: [Int64] = [0, 500_000, 990_000, 1_000_000]
+      XCTAssertEqual(
+        packed.quantiles(partsPerMillion: ranks), dense.quantiles(partsPerMillion: ranks))
+      var (sum, packedSum) = (other, other)
+      sum.merge(dense)
+      packedSum.merge(packed)
+      XCTAssertEqual(packedSum, sum)
+      packed.record(7)
+      dense.record(7)
+      XCTAssertEqual(packed, dense)
+    }
+  }
 }

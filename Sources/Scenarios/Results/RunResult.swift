@@ -71,7 +71,7 @@ public enum RunPhase: String, CaseIterable, Sendable {
 /// A metric's samples or number under one set of labels, over the whole run or a part of it.
 public struct MetricRecord: Sendable {
   public enum Value: Sendable {
-    case distribution(Histogram)
+    indirect case distribution(Histogram)
     /// In the metric's unit.
     case scalar(Int64)
   }

@@ -219,21 +219,17 @@ struct RoundTripMatrixReader {
 
   // MARK: The rows
 
-  /// Adds the regions that have a row and no column, as in Microsoft's table for Azure. A name that
-  /// is almost that of a column without a row is reported as a typo. Returns false if there are too
-  /// many regions.
+  /// Adds the regions that have a row and no column, as in Microsoft's table for Azure. Returns
+  /// false if there are too many regions.
   private mutating func addRegions(withoutColumn rows: [RowName]) -> Bool {
     let taken = Set(rows.compactMap { row(called: $0.field.text) })
-    let rowless = regions.indices.filter { !taken.contains($0) }.prefix(50).map { regions[$0] }
+    let rowless = Array(regions.indices.filter { !taken.contains($0) }.prefix(50))
     for name in rows where row(called: name.field.text) == nil && !isFull {
-      let text = name.field.text
-      if Self.summaries.contains(text.lowercased()) { continue }
-      if let near = names.nearest(text, rowless), let column = indexByName[near],
-        RegionCatalogue.builtIn.meaning(of: text) == .unknown, isDiagonal(column, in: name.line)
-      {
+      if Self.summaries.contains(name.field.text.lowercased()) { continue }
+      if let meant = column(meantBy: name, among: rowless) {
         report(
-          name.line, name.field.index, "\(quoted(text)) is not in the first row",
-          expected: MatrixLayout.forms, suggestion: near)
+          name.line, name.field.index, "\(quoted(name.field.text)) is not in the first row",
+          expected: MatrixLayout.forms, suggestion: regions[meant])
       } else if !add(name.field, in: name.line) {
         return false
       }
@@ -241,10 +237,21 @@ struct RoundTripMatrixReader {
     return true
   }
 
-  /// Whether the row has no value, or 0, in a region's column, as that region's own row would.
-  private mutating func isDiagonal(_ column: Int, in line: Line) -> Bool {
-    let cell = fields(of: line, reporting: false)?.dropFirst(column + 1).first
-    return !(cell?.text.contains { "1"..."9" ~= $0 } ?? false)
+  /// Returns the column whose row this seems to be under a wrong name: the row has the 0 of the
+  /// diagonal there, or it has no value there and almost the same name.
+  private mutating func column(meantBy name: RowName, among columns: [Int]) -> Int? {
+    let cells = fields(of: name.line, reporting: false) ?? []
+    func cell(_ column: Int) -> String { column + 1 < cells.count ? cells[column + 1].text : "" }
+    if let zero = columns.first(where: { (try? RoundTripCell.parse(cell($0))) == .zero }) {
+      return zero
+    }
+    // Short and numbered names, such as "ams" and "dc2", are alike without being typos.
+    let text = name.field.text
+    guard text.count > 3, RegionCatalogue.builtIn.meaning(of: text) == .unknown,
+      let near = names.nearest(text, columns.filter { !Self.hasDigit(cell($0)) }.map { regions[$0] }),
+      text.filter(\.isLetter) != near.filter(\.isLetter)
+    else { return nil }
+    return indexByName[near]
   }
 
   private mutating func readRow(_ line: Line) {

@@ -1,0 +1,73 @@
+import Plans
+import ScenarioFormat
+import XCTest
+
+/// Keys that are each in range, but too large together.
+final class ScenarioSizeTests: XCTestCase {
+  private func list(_ count: Int, _ element: String) -> String {
+    "[" + Array(repeating: element, count: count).joined(separator: ",") + "]"
+  }
+
+  private func clusters(_ count: Int, of members: Int = 1) -> String {
+    "[{ \"name\": \"g\", \"perRegion\": \(members), \"clusters\": \(count) }]"
+  }
+
+  private func load(_ keys: String, times: Int = 1) -> String {
+    list(times, "{ \"from\": \"everywhere\", \(keys) }")
+  }
+
+  /// Returns the parts of a scenario of two regions that exceeds `limit`.
+  private func exceeding(_ limit: SizeLimit) -> [String: String] {
+    let fault = """
+      { "at": "1s", "every": "5ms", "for": "1ms", "kind": "pause", "target": "leader" }
+      """
+    let regions = (0..<11).map { "{ \"name\": \"r\($0)\" }" }.joined(separator: ",")
+    let existing = "\"clients\": 1, \"keys\": { \"count\": 10000000, \"exist\": true }"
+    let leases = "\"clients\": 1000000, \"operation\": \"lease\", \"lease\": { \"keys\": 100000 }"
+    return switch limit {
+    case .clusters: ["groups": clusters(5_001)]
+    case .members: ["groups": clusters(500, of: 51)]
+    case .peerClusters: ["groups": clusters(257), "federation": "{ \"strategy\": \"peerWatch\" }"]
+    case .federatedClusters:
+      ["groups": clusters(2_501), "federation": "{ \"strategy\": \"hubPull\" }"]
+    case .faults: ["faults": list(11, fault)]
+    case .streams: ["regions": "[\(regions)]", "load": load("\"clients\": 1", times: 1_000)]
+    case .routes: ["groups": clusters(5_000, of: 3), "load": load("\"clients\": 1", times: 200)]
+    case .requestsInFlight:
+      ["load": load("\"arrivals\": { \"fixed\": \"100000/s\" }, \"timeout\": \"1m\"")]
+    case .keys: ["load": load(leases)]
+    case .existingCopies:
+      ["groups": clusters(3), "federation": "{ \"strategy\": \"gossip\" }", "load": load(existing)]
+    }
+  }
+
+  func testEveryLimitIsEnforcedAndNamed() {
+    for limit in SizeLimit.allCases {
+      let result = read(scenario(exceeding(limit)))
+      XCTAssertEqual(codes(result), ["E109"], "\(limit)")
+      let message = result.diagnostics.first?.message.filter { $0 != "," } ?? ""
+      XCTAssertTrue(
+        message.hasSuffix("\(limit.noun) but the limit is \(limit.most)"), message)
+    }
+  }
+
+  func testOverridesCountAndLargeRealScenariosFit() {
+    let parts = [
+      "groups": clusters(300, of: 3), "federation": "{ \"strategy\": \"hubPull\" }",
+      "load": load("\"arrivals\": { \"poisson\": \"100000/s\" }"),
+    ]
+    XCTAssertNotNil(read(scenario(parts)).plan)
+    for setting in ["load.0.arrivals.poisson=10000000/s", "groups.0.clusters=10000"] {
+      XCTAssertEqual(codes(read(scenario(parts), set: [setting])), ["E109"], setting)
+    }
+  }
+
+  func testAFaultThatStopsRepeatingEarlyIsReported() {
+    let fault = """
+      [{ "at": "1s", "every": "2ms", "for": "1ms", "kind": "pause", "target": "leader" }]
+      """
+    XCTAssertEqual(
+      read(scenario(["faults": fault])).diagnostics.map(\.message),
+      ["the fault stops repeating before the end of the run"])
+  }
+}
