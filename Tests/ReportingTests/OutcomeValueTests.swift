@@ -9,8 +9,10 @@ final class OutcomeValueTests: XCTestCase {
     for value: Int64 in [1_000, 1_000_000, 1_000_000_000] { histogram.record(value) }
     let record = MetricRecord(metric: .syncLag, labels: .none, value: .distribution(histogram))
     guard case .distribution(let kept) = record.value else { return XCTFail("no distribution") }
-    let elements = Mirror(reflecting: kept).children.map { Mirror(reflecting: $0.value).children }
-    XCTAssertLessThan(elements.reduce(0) { $0 + $1.count }, 20)
+    func size(_ value: Any) -> Int {
+      Mirror(reflecting: value).children.reduce(1) { $0 + size($1.value) }
+    }
+    XCTAssertLessThan(size(kept), 50)
     XCTAssertEqual(kept, histogram)
   }
 

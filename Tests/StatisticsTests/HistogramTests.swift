@@ -141,6 +141,8 @@ final class HistogramTests: XCTestCase {
   }
 
   func testPackingChangesNoValue() {
+    let numbers: [Int64?] = [nil, 0, 127, 128, nil, 0, -1, .min, .max, 1 << 14]
+    XCTAssertEqual(PackedIntegers(numbers).numbers, numbers)
     forEverySeed(count: 100) { draws in
       var (dense, other) = (Histogram(), Histogram())
       for _ in 0..<draws.int(in: 0...40) {

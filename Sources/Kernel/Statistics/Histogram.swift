@@ -16,8 +16,8 @@ public struct Histogram: Sendable, Equatable {
   private var counts: [Int64] = []
   private var lowest = 0
   /// After `pack()` this replaces `counts`. For each bucket in use it has the distance from the
-  /// previous one and the count, as base-128 varints.
-  private var packed: [UInt8] = []
+  /// previous one and the count.
+  private var packed = PackedIntegers()
 
   /// Buckets of 1/512 relative width.
   public init() { halfBits = 9 }
@@ -157,29 +157,20 @@ public struct Histogram: Sendable, Equatable {
   /// between `min` and `max`. No value changes, and recording unpacks them again.
   package mutating func pack() {
     guard !counts.isEmpty else { return }
-    var bytes: [UInt8] = []
-    func append(_ number: Int64) {
-      var rest = number
-      while rest >= 0x80 {
-        bytes.append(UInt8(rest & 0x7F) | 0x80)
-        rest >>= 7
-      }
-      bytes.append(UInt8(rest))
-    }
+    var numbers: [Int64?] = []
     var previous = lowest
     forEachBucket { index, count in
-      append(Int64(index - previous))
-      append(count)
+      numbers += [Int64(index - previous), count]
       previous = index
     }
-    // Mapping makes a copy without spare capacity.
-    (packed, counts) = (bytes.map { $0 }, [])
+    (packed, counts) = (PackedIntegers(numbers), [])
   }
 
   private var unpacked: Histogram {
     guard !packed.isEmpty else { return self }
     var dense = self
-    (dense.packed, dense.counts) = ([], Array(repeating: 0, count: index(of: max) + 1 - lowest))
+    dense.packed = PackedIntegers()
+    dense.counts = Array(repeating: 0, count: index(of: max) + 1 - lowest)
     forEachBucket { dense.counts[$0 - lowest] = $1 }
     return dense
   }
@@ -191,18 +182,11 @@ public struct Histogram: Sendable, Equatable {
       if counts[i] > 0 { body(lowest + i, counts[i]) }
       i += 1
     }
-    var (position, index) = (0, lowest)
-    func next() -> Int64 {
-      var (number, shift): (Int64, Int64) = (0, 0)
-      repeat {
-        number |= Int64(packed[position] & 0x7F) << shift
-        (position, shift) = (position + 1, shift + 7)
-      } while packed[position - 1] >= 0x80
-      return number
-    }
-    while position < packed.endIndex {
-      index += Int(next())
-      body(index, next())
+    let numbers = packed.numbers
+    var index = lowest
+    for position in stride(from: 0, to: numbers.count, by: 2) {
+      index += Int(numbers[position] ?? 0)
+      body(index, numbers[position + 1] ?? 0)
     }
   }
 

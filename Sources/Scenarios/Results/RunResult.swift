@@ -112,7 +112,12 @@ public struct SeriesRecord: Sendable {
   public var statistic: Statistic
   /// Nanoseconds a step.
   public var step: Int64
-  public var values: [Int64?]
+  /// Decoded on every access, because a command keeps the series of every seed. O(steps).
+  public var values: [Int64?] {
+    get { packed.numbers }
+    set { packed = PackedIntegers(newValue) }
+  }
+  private var packed: PackedIntegers
 
   public init(
     metric: Metric, labels: Labels, statistic: Statistic, step: Int64, values: [Int64?]
@@ -121,7 +126,7 @@ public struct SeriesRecord: Sendable {
     self.labels = labels
     self.statistic = statistic
     self.step = step
-    self.values = values
+    packed = PackedIntegers(values)
   }
 }
 

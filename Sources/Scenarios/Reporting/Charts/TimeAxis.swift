@@ -23,11 +23,12 @@ struct TimeAxis {
 
   /// Returns the highest value of `series` in each column; nil where it has none.
   func maxima(of series: SeriesRecord) -> [Int64?] {
-    let (step, count) = (Int128(max(1, series.step)) * Int128(columns), series.values.count)
+    let values = series.values
+    let (step, count) = (Int128(max(1, series.step)) * Int128(columns), values.count)
     return (0..<Int128(columns)).map { column in
       let first = min(count, Int(clamping: column * Int128(duration) / step))
       let last = Int(clamping: ((column + 1) * Int128(duration) - 1) / step + 1)
-      return series.values[first..<max(first, min(count, last))].compactMap(\.self).max()
+      return values[first..<max(first, min(count, last))].compactMap(\.self).max()
     }
   }
 

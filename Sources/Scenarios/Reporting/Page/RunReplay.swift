@@ -46,7 +46,7 @@ struct RunReplay {
   /// The middle of the run if any request succeeds there, else the time when most do.
   private var busy: Double {
     guard let rates, rates.value(at: duration / 2) ?? 0 == 0,
-      let most = rates.values.indices.max(by: { rates.values[$0] ?? 0 < rates.values[$1] ?? 0 })
+      let most = rates.values.enumerated().max(by: { $0.element ?? 0 < $1.element ?? 0 })?.offset
     else { return 0.5 }
     return min((Double(most) + 0.5) * share(rates.step), 1)
   }
@@ -144,9 +144,9 @@ struct RunReplay {
   private var rates: SeriesRecord? {
     guard var rates = run.series.first(where: { $0.metric == .okRate && $0.labels == .none })
     else { return nil }
-    for index in rates.values.indices {
+    rates.values = rates.values.enumerated().map { index, value in
       let start = Int128(index) * Int128(rates.step)
-      if start < measuredFrom || start >= run.endTime { rates.values[index] = nil }
+      return start < measuredFrom || start >= run.endTime ? nil : value
     }
     return rates
   }
@@ -155,8 +155,9 @@ struct RunReplay {
   private var staleness: SeriesRecord? {
     let pairs = run.series.filter { $0.metric == .staleness }
     guard var highest = pairs.first, outcome.measuresStaleness else { return nil }
+    let rows = pairs.map(\.values)
     highest.values = highest.values.indices.map { index in
-      pairs.compactMap { $0.values.dropFirst(index).first ?? nil }.max()
+      rows.compactMap { $0.dropFirst(index).first ?? nil }.max()
     }
     return highest
   }
