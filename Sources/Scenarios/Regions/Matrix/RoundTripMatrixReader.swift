@@ -247,8 +247,9 @@ struct RoundTripMatrixReader {
     }
     // Short and numbered names, such as "ams" and "dc2", are alike without being typos.
     let text = name.field.text
+    let empty = columns.filter { !Self.hasDigit(cell($0)) }.map { regions[$0] }
     guard text.count > 3, RegionCatalogue.builtIn.meaning(of: text) == .unknown,
-      let near = names.nearest(text, columns.filter { !Self.hasDigit(cell($0)) }.map { regions[$0] }),
+      let near = names.nearest(text, empty),
       text.filter(\.isLetter) != near.filter(\.isLetter)
     else { return nil }
     return indexByName[near]
