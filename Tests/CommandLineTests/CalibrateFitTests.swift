@@ -4,13 +4,40 @@ import XCTest
 
 @testable import Commands
 
-/// `fedsim calibrate --fit` as a command.
+/// `fedsim calibrate` as a command.
 final class CalibrateFitTests: XCTestCase {
   static let measurement = """
     { "members": ["x", "y", "z"], "leader": "x", "data_dir": "tmpfs",
       "rtt_ms": [[0, 9, 9], [9, 0, 9], [9, 9, 0]],
       "latency_ms": { "x": { "put": { "p50": 11, "p90": 12, "p99": 13 } } } }
     """
+
+  func testAFileWithNothingToCompareDoesNotPass() {
+    let stage = Stage(
+      input: #"{ "members": ["a", "b"], "rtt_ms": [[0, 9], [9, 0]], "leader": "a" }"#)
+    XCTAssertEqual(stage.run("calibrate", "-"), .undecided)
+    XCTAssertTrue(stage.complained.contains("nothing to compare"), stage.complained)
+  }
+
+  /// Clients that wait for a 100 ms round trip write about 10 times a second each, not 5.
+  func testAKnownDeviationExcusesOnlyTheErrorThatItRecords() {
+    for (error, expected) in [
+      (nil, ExitCode.expectationFailed), (0.96, .done), (0.5, .expectationFailed),
+    ] {
+      let known = error.map {
+        #""known_deviation": { "error": \#($0), "reason": "A slow client." },"#
+      }
+      let stage = Stage(
+        input: """
+          { "members": ["x", "y", "z"], "leader": "x", "data_dir": "tmpfs",
+            "rtt_ms": [[0, 100, 100], [100, 0, 100], [100, 100, 0]],
+            "throughput": [{ \(known ?? "") "client_region": "x", "op": "put", "clients": 64,
+              "ops_per_s": 320, "p50": 102, "p90": 103, "p99": 104 }] }
+          """)
+      XCTAssertEqual(stage.run("calibrate", "-"), expected, stage.printed + stage.complained)
+      XCTAssertEqual(stage.printed.contains("A slow client."), expected == .done)
+    }
+  }
 
   func testItPrintsAProcessingToPasteAndSaysHowGoodItIs() throws {
     let first = Stage(input: Self.measurement)

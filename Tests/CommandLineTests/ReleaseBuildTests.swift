@@ -40,6 +40,16 @@ final class ReleaseBuildTests: XCTestCase {
       try Repository.text(of: "Sources/Documentation/validation.md").contains(last), last)
   }
 
+  func testTheFederationMeetsItsReferenceFiguresWithAnySeed() throws {
+    let manual = try Repository.text(of: "Sources/Documentation/validation.md")
+    for options in ["", "--seed 2", "--samples 100"] {
+      let result = try Programs.release().run("fedsim validate-federation \(options)")
+      XCTAssertEqual(result.status, 0, String(result.output.prefix(20_000)))
+      let count = try XCTUnwrap(result.output.firstMatch(of: /\d+ of \d+ figures/)).output
+      XCTAssertTrue(manual.contains(count), String(count))
+    }
+  }
+
   func testEveryMutantIsCaught() throws {
     let result = try Programs.release().run("fedsim check --mutants --campaigns 1 --shrink 0")
     XCTAssertEqual(result.status, 0, result.output)

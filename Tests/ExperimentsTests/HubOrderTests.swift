@@ -176,8 +176,19 @@ final class HubOrderTests: XCTestCase {
         of: "\"2/s\" }", with: "\"100/s\" }, \"during\": [\"0s\", \"5s\"]"),
       "\"faults\": [{ \"at\": \"3s\", \"for\": \"3s\", \"kind\": \"crash\", "
         + "\"target\": \"aws:us-east-1/us-east-1a\" }]",
-      for: "10s", members: 3)
+      for: "30s", members: 3)
     XCTAssertEqual(result.violations, [])
+    func total(_ metric: Metric) -> Int64 {
+      result.records.filter { $0.metric == metric }.reduce(0) { sum, record in
+        if case .scalar(let value) = record.value { sum + value } else { sum }
+      }
+    }
+    // At 100 writes a second, more than 300 changes mean that writes went on after the crash.
+    XCTAssertGreaterThan(total(.changesMade), 300)
+    XCTAssertEqual(total(.changesDelivered), total(.changesMade))
+    print(
+      "HUB", total(.changesMade), total(.changesDelivered), total(.changesLost),
+      total(.changesPending))
   }
 
   /// Cilium CFP-41953: a service object of 787 KiB in 11 clusters of 1,000 nodes costs 7.5 GiB each

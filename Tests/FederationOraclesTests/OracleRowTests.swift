@@ -4,18 +4,20 @@ import XCTest
 
 /// Every oracle row is met, and a row can fail.
 final class OracleRowTests: XCTestCase {
-  /// With few samples the mean of a right row may lie outside; under this seed none does. The
-  /// judgement itself is that of `fedsim validate-federation`, with 2,000.
-  func testEveryRowIsMet() {
-    for row in FederationOracle.rows(seed: 4, samples: 20) {
-      XCTAssertTrue(
-        row.isMet, "\(row.name): \(row.simulated), expected \(row.expected); rule: \(row.rule)")
+  /// `ReleaseBuildTests` checks the rows with their full number of samples.
+  func testFewSamplesDoNotCauseAMiss() {
+    for (seed, samples): (UInt64, Int) in [(1, 20), (2, 5), (3, 2)] {
+      for row in FederationOracle.rows(seed: seed, samples: samples) {
+        XCTAssertTrue(row.isMet(samples: samples), "\(row.name): \(row.simulated), \(row.expected)")
+      }
     }
   }
 
   func testPresetsConductThemselvesAsTheirSystems() {
     for row in FederationOracle.conduct(seed: 1, samples: 1) {
-      XCTAssertTrue(row.isMet, "\(row.name): \(row.simulated.mean); rule: \(row.rule)")
+      XCTAssertTrue(
+        row.isMet(samples: FederationOracle.defaultSamples),
+        "\(row.name): \(row.simulated.mean); rule: \(row.rule)")
     }
   }
 

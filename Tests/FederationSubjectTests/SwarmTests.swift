@@ -32,34 +32,7 @@ final class SwarmTests: XCTestCase {
     }
   }
 
-  /// Trials that failed once: an object was deleted and written again at once, and never placed
-  /// again; the end of a work was taken for a later deletion. A hub took back an order that it had
-  /// never seen take effect.
-  func testWhatFailedOncePasses() throws {
-    for seed: UInt64 in [
-      6_751_892_674_525_680, 345_139_314_911_698, 7_210_561_952_556_070,
-    ] {
-      XCTAssertEqual(try verdicts(.hubPull, seeds: seed...seed), [nil])
-    }
-    // A member kept its copy while its work went and came back: it has it.
-    let kept: [(FederationOptions.Strategy, UInt64)] = [
-      (.hubPull, 359_264_690_381_250), (.hubPush, 7_970_636_855_847_396),
-      (.pushedFinalizers, 1_321_131_948_237_087),
-    ]
-    for (strategy, seed) in kept {
-      XCTAssertEqual(try verdicts(strategy, seeds: seed...seed), [nil], strategy.rawValue)
-    }
-    let late: UInt64 = 8_878_078_550_476_493
-    XCTAssertEqual(try verdicts(.pushedFinalizers, seeds: late...late), [nil])
-  }
-
-  /// Its orders come one at a time, and the one that takes an object off it is among the last.
-  func testAFencedMemberWithABacklogStaysStopped() throws {
-    let trial = FederationCheck.trial(seed: 3_860_441_189_526_681)
-    let result = try FederationCheck.runner(FederationOptions(.karmada)).run(trial)
-    XCTAssertEqual(result.verdict, .pass)
-  }
-
+  /// Each fixture is a trial that once failed; its `message` says how.
   func testKeptTrialsPass() throws {
     let paths = Repository.files(
       below: "Tests/FederationSubjectTests/Fixtures", withExtension: "json")

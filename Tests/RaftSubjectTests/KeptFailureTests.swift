@@ -1,5 +1,6 @@
 import ConsensusTesting
 import RaftSubject
+import TestSupport
 import XCTest
 
 /// Trials that failed once, of our own mistakes: they pass since.
@@ -38,37 +39,39 @@ final class KeptFailureTests: XCTestCase {
       }
     }
     // A crash leaves nothing of a member's first entry, nor of its files.
-    XCTAssertEqual(try check.runner.run(check.trial(seed: 5_271_339_614_030_889)).verdict, .pass)
+    XCTAssertEqual(try check.runner.run(trial("first-entry-lost")).verdict, .pass)
   }
 
-  /// Trials had four regions at most when these seeds were drawn. How they end is asked, and not
-  /// each step.
-  private var fourRegions: RaftCheck {
+  /// With asynchronous storage, membership changes that preceded a snapshot were applied after it.
+  func testChangesBeforeASnapshotDoNotCountAfterIt() throws {
+    for name in ["changes-before-a-snapshot-1", "changes-before-a-snapshot-2"] {
+      XCTAssertEqual(try RaftCheck().runner.run(trial(name)).verdict, .pass, name)
+    }
+  }
+
+  private func trial(_ name: String) throws -> Trial {
+    let path = "Tests/RaftSubjectTests/Fixtures/KeptFailureTests/\(name).json"
+    return try FailureFile(json: Repository.text(of: path)).trial
+  }
+
+  /// Checks how a trial ends, without comparing each step with the reference Raft.
+  private var outcomeCheck: RaftCheck {
     var check = RaftCheck()
-    check.profile.regions = 1...4
     check.options.isJudged = false
     return check
   }
 
   /// Overloads leave more behind than a slow member applies in the usual time.
   func testABacklogHasItsTime() throws {
-    let check = fourRegions
-    var trial = check.trial(seed: 4_811_992_199_802_499)
-    trial.healing?.settling = .zero
-    trial.options.removeAll { $0.name == "asyncStorage" }
-    XCTAssertEqual(try check.runner.run(trial).verdict, .pass)
+    XCTAssertEqual(try outcomeCheck.runner.run(trial("backlog-after-overloads")).verdict, .pass)
   }
 
   /// Voters that have not heard that the removal of others was committed need their votes, and
   /// those that have heard lack entries. Raft can do no better, as configurations are in force once
   /// applied (etcd#12359).
   func testVotersThatKnowOfNoRemovalAreStuckByDesign() throws {
-    let check = fourRegions
-    // In the second, who left crashed and began again with an older configuration.
-    for seed: UInt64 in [198_057_725_820_590, 1_843_170_794_860_607] {
-      var trial = check.profile.trial(seed: seed)
-      trial.options.removeAll { $0.name == "asyncStorage" }
-      let result = try check.runner.run(trial)
+    for name in ["removal-not-known", "removal-forgotten-in-a-crash"] {
+      let result = try outcomeCheck.runner.run(trial(name))
       guard case .unavailableByDesign(let reason) = result.verdict else {
         return XCTFail("\(result.verdict)")
       }

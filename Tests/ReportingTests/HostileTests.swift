@@ -147,6 +147,10 @@ final class HostileTests: XCTestCase {
     let judgements = Judgement.comparing(outcomes)
     var options = ReportOptions(charset: .braille)
     options.charts = ChartKind.allCases
+    // Without color, curves are dashed so that they can be told apart.
+    func withoutCurves(_ text: String) -> String {
+      text.replacing(/[\u{2800}-\u{28FF}]/, with: " ").replacing(/\ +\n/, with: "\n")
+    }
     let plain = CompareReport.text(outcomes, judgements: judgements, options: options)
     options.color = true
     for theme in ReportOptions.Theme.allCases {
@@ -157,7 +161,7 @@ final class HostileTests: XCTestCase {
           .enumerated().map { index, piece in
             index == 0 ? String(piece) : String(piece.drop { $0 != "m" }.dropFirst())
           }.joined()
-        XCTAssertEqual(stripped, plain)
+        XCTAssertEqual(withoutCurves(stripped), withoutCurves(plain))
         XCTAssertNotEqual(colored, plain)
         XCTAssertEqual(colored.contains("38;5;"), has256 && theme != .mono)
         XCTAssertFalse(colored.contains("\u{1B}[32m"), "no green")

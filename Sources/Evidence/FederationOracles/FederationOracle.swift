@@ -15,6 +15,14 @@ public enum FederationOracle {
       + arithmetic(seed: seed, samples: samples) + presets(seed: seed, samples: samples)
   }
 
+  /// The number of samples that the tolerances were chosen for.
+  public static let defaultSamples: Int = 2_000
+
+  /// The factor by which tolerances grow with fewer samples, as the standard error of a mean does.
+  public static func widening(samples: Int) -> Double {
+    max(1, (Double(defaultSamples) / Double(samples)).squareRoot())
+  }
+
   /// An expected quantile, unless the sample is too small to judge it by.
   static func quantile(_ expected: Double?, of count: Int) -> Double? {
     count < 400 ? nil : expected

@@ -50,15 +50,15 @@ public struct OracleRow: Hashable, Sendable {
       self.isAbsolute = isAbsolute
     }
 
-    /// Whether `sample` is as expected.
-    public func isMet(by sample: Sample) -> Bool {
+    /// Whether `sample` is as expected, with the tolerance multiplied by `widening`.
+    public func isMet(by sample: Sample, widening: Double = 1) -> Bool {
       if let range, sample.least < range.lowerBound || sample.most > range.upperBound {
         return false
       }
       if let usualMost, sample.p999 > usualMost { return false }
       func near(_ expected: Double?, _ got: Double) -> Bool {
         guard let expected else { return true }
-        return abs(got - expected) <= (isAbsolute ? tolerance : tolerance * abs(expected))
+        return abs(got - expected) <= widening * tolerance * (isAbsolute ? 1 : abs(expected))
       }
       return near(mean, sample.mean) && near(p50, sample.p50) && near(p99, sample.p99)
     }
@@ -73,5 +73,8 @@ public struct OracleRow: Hashable, Sendable {
   public var simulated: Sample
   public var source: String
 
-  public var isMet: Bool { expected.isMet(by: simulated) }
+  /// Whether the figure is as expected, given that it was simulated with `samples` samples.
+  public func isMet(samples: Int) -> Bool {
+    expected.isMet(by: simulated, widening: FederationOracle.widening(samples: samples))
+  }
 }

@@ -2,19 +2,19 @@
 public enum FederationStrategy: String, CaseIterable, Hashable, Sendable {
   /// Each cluster mirrors every other one's own objects over a watch.
   case peerWatch
-  /// Everybody's objects go to a broker, which passes them on (S3).
+  /// Everybody's objects go to a broker, which passes them on.
   case broker
-  /// As peerWatch, but each cluster asks for a whole list whenever something changed (S5).
+  /// As peerWatch, but each cluster asks for a whole list whenever something changed.
   case snapshotDiff
   /// Each cluster tells some others what is new, who tell others; now and then two compare all
-  /// they have (S6).
+  /// they have.
   case gossip
   /// As peerWatch, by a mirror that forgets deletes, its place and its errors: etcdctl
-  /// make-mirror (S7). No recommendation.
+  /// make-mirror. No recommendation.
   case naiveMirror
-  /// A hub owns all objects; agents in its members fetch what is placed there (S2).
+  /// A hub owns all objects; agents in its members fetch what is placed there.
   case hubPull
-  /// A hub owns all objects, and writes them into its members (S1).
+  /// A hub owns all objects, and writes them into its members.
   case hubPush
 
   /// Whether one cluster has a part of its own.

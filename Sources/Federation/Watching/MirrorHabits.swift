@@ -25,6 +25,6 @@ public struct MirrorHabits: OptionSet, Hashable, Sendable {
   public static let informer: MirrorHabits = [.forgetsCursor, .listsAfterSilence]
   public static let careless: MirrorHabits = [.keepsUnlisted, .stopsWhenGone, .cursorRunsAhead]
 
-  /// S7: etcdctl make-mirror (etcd#9569, #13271, #9359).
+  /// The behavior of etcdctl make-mirror (etcd#9569, #13271, #9359).
   public static let makeMirror: MirrorHabits = [.keepsUnlisted, .forgetsCursor, .stopsWhenGone]
 }

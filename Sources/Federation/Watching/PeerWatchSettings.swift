@@ -23,7 +23,7 @@ public struct PeerWatchSettings: Hashable, Sendable {
   public var watchLifetime: ClosedRange<SimDuration>
   /// Wait before a local transaction of unknown outcome is tried again (ours).
   public var commitRetryAfter: SimDuration
-  /// Whether whole lists are fetched when something changed, in place of a watch (S5).
+  /// Whether whole lists are fetched when something changed, in place of a watch.
   public var fetchesLists = false
   /// The least time from one such list to the next (Consul: 1 s, and an answer after at most
   /// 300 s).
@@ -40,7 +40,7 @@ public struct PeerWatchSettings: Hashable, Sendable {
   /// The waits after which a transaction of unknown outcome is tried again, until it is given up
   /// with all that was to be copied; nil for one each `commitRetryAfter`, for ever.
   public var copyRetry: RetryRule?
-  /// The steps that the importer leaves out; none except for S7.
+  /// The steps that the importer leaves out; none except for `naiveMirror`.
   public var habits = MirrorHabits()
 
   public init(

@@ -152,10 +152,12 @@ struct CalibrateCommand: Command {
       return reports.map { text.text($0) + "\n" }.joined() + text.closing(totals)
     }
     if isInterrupted { return .interrupted }
-    let empty = reports.filter { !$0.hasComparisons }
-    for report in empty { context.note("\(report.name) has nothing to compare with a simulation") }
-    return !totals.holds
-      ? .expectationFailed : empty.isEmpty && !reports.isEmpty ? .done : .undecided
+    let compared = Set(reports.filter(\.hasComparisons).map(\.name))
+    let empty = models.map(\.measurement.name).filter { !compared.contains($0) }
+    for name in empty {
+      context.warn("\(name) has nothing to compare; add latency_ms, throughput or failover to it")
+    }
+    return !totals.holds ? .expectationFailed : empty.isEmpty ? .done : .undecided
   }
 
   private func measurements(

@@ -30,7 +30,7 @@ struct ValidateFederationCommand: Command {
   private let seed: UInt64
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    samples = try parsed.last(Self.samples) ?? 2_000
+    samples = try parsed.last(Self.samples) ?? FederationOracle.defaultSamples
     seed = try parsed.last(ValidateElectionsCommand.seed) ?? 1
   }
 
@@ -42,19 +42,24 @@ struct ValidateFederationCommand: Command {
       ["verdict", "mean", "unit", "expected", "figure", "least", "p99", "most", "rule", "source"],
       rows.map { row in
         [
-          row.isMet ? "ok" : "MISS", Self.number(row.simulated.mean), row.unit,
+          row.isMet(samples: samples) ? "ok" : "MISS", Self.number(row.simulated.mean), row.unit,
           Self.text(row.expected), row.name,
         ]
           + [row.simulated.least, row.simulated.p99, row.simulated.most].map(Self.number)
           + [row.rule, row.source]
       }, textColumns: Array(0..<5))
-    let missed = rows.count { !$0.isMet }
+    let missed = rows.count { !$0.isMet(samples: samples) }
+    let widening = FederationOracle.widening(samples: samples)
+    let caveat =
+      widening > 1
+      ? ", with tolerances \(widening.threeDigits) times as wide because of --samples \(samples)"
+      : ""
     try context.publish { format, isFile in
       let table = listing.rendered(as: format, width: context.width(isFile: isFile))
       guard format == .text else { return table }
       return table + "\nHow each figure is derived (and its source):\n"
         + rows.map { "  \($0.name): \($0.rule) (\($0.source))\n" }.joined()
-        + "\n\(rows.count - missed) of \(rows.count) figures as expected\n"
+        + "\n\(rows.count - missed) of \(rows.count) figures as expected\(caveat)\n"
     }
     return missed == 0 ? .done : .expectationFailed
   }
