@@ -187,8 +187,8 @@ extension Promise {
     entry(
       "L10", title: "Correct vote responses",
       "A node grants a vote only for the requested term, and never rejects a request for a newer "
-        + "term from a candidate whose log is up to date. It responds to pre-vote requests with an "
-        + "outdated term.",
+        + "term from a candidate whose log is up to date. It rejects a pre-vote request for an "
+        + "outdated term explicitly, instead of ignoring it.",
       kind: .liveness),
     entry(
       "L11", title: "Leader stickiness",

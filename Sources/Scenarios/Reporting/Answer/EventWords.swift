@@ -15,7 +15,8 @@ struct EventWords {
     switch distinct.count {
     case 1: return "When \(distinct[0]) (\(events.count) times)"
     case 2: return "When \(distinct[0]) and \(distinct[1])"
-    default: return "When \(distinct[0]) and \(events.count - 1) more events follow"
+    case 3: return "When \(distinct[0]), \(distinct[1]) and \(distinct[2])"
+    default: return "Over \(events.count) faults and steps, starting when \(distinct[0])"
     }
   }
 

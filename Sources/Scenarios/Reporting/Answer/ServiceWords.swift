@@ -69,11 +69,19 @@ struct ServiceWords {
     let alike = gaps.filter { $0.missing == worst.missing && $0.time * 10 >= worst.time * 8 }
     let who = "clients in " + places(alike.map(\.users.name))
     let others = gaps.filter { gap in !alike.contains { $0.users == gap.users } }
-    let next = others.first.map { " and others for up to \($0.text)" } ?? ""
-    switch worst.missing {
-    case .everything: return "\(who) are down for \(time)\(next)"
-    case .writes: return "\(who) cannot write for \(time)\(next)"
-    case .reads: return "\(who) cannot read for \(time)\(next)"
+    let next = others.first.map { other in
+      other.missing == worst.missing
+        ? " and others for up to \(other.text)"
+        : ", and the other clients \(state(other)) for up to \(other.text)"
+    }
+    return "\(who) \(state(worst)) for \(time)\(next ?? "")"
+  }
+
+  private func state(_ gap: ServiceFacts.Gap) -> String {
+    switch gap.missing {
+    case .everything: "are down"
+    case .writes: "cannot write"
+    case .reads: "cannot read"
     }
   }
 

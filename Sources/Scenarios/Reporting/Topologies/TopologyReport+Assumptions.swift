@@ -74,7 +74,7 @@ extension TopologyReport {
       ? ". On top of that rate come 20% more requests that read another region's objects" : ""
     let floor =
       request.rates.contains(PlanningRequest.leastRate * 1_000)
-      ? " Each region sends at least \(PlanningRequest.leastRate) per second." : ""
+      ? " No region sends fewer than \(PlanningRequest.leastRate) requests per second." : ""
     let prices = request.prices
     return [
       request.needsLinearizableReads
