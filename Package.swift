@@ -64,7 +64,7 @@ let package = Package(
 
     // Scenarios and reports.
     library("Text", on: "Scenarios", isHot: false),
-    library("JSON", on: "Scenarios", isHot: false),
+    library("JSON", on: "Scenarios", isHot: false, needs: ["Text"]),
     library("Pages", on: "Scenarios", isHot: false, needs: ["Text", "JSON"]),
     library("Results", on: "Scenarios", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", isHot: false, needs: ["SimKernel"]),
@@ -105,7 +105,7 @@ let package = Package(
     library("Swarm", on: "Testing", needs: ["SimKernel", "HostileWorld"]),
     library(
       "ConsensusTesting", on: "Testing",
-      needs: ["SimKernel", "HostileWorld", "Invariants", "Swarm", "Linearizability"]),
+      needs: ["Text", "SimKernel", "HostileWorld", "Invariants", "Swarm", "Linearizability"]),
 
     // What fedsim is held against.
     library(

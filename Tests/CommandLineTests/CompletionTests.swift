@@ -94,25 +94,52 @@ final class CompletionTests: XCTestCase {
   ]
 
   /// Types each line on a terminal, then the tab key, and has the shell write the line to a file.
-  private func type(in shell: String, _ preparation: String) throws {
+  private func type(
+    _ lines: [(String, String)] = typed, in shell: String, _ preparation: String,
+    files: [String] = ["my file.json"]
+  ) throws {
     _ = try ExternalTool(String(shell.prefix { $0 != " " }))
     let terminal = try ExternalTool("script")
     let program = try ProcessTests.executable().folderName
     try withFolder { folder in
-      try write("{}", to: folder + "/my file.json")
-      let keys = Self.typed.map { "\($0.0)\t\u{1}echo \u{5} >>found\n" }.joined()
+      for file in files { try write("{}", to: "\(folder)/\(file)") }
+      let keys = lines.map { "\($0.0)\t\u{1}echo \u{5} >>.found\n" }.joined()
       let path = ProcessInfo.processInfo.environment["PATH"] ?? ""
       let result = try terminal.run(
         ["-qec", shell, "/dev/null"], input: preparation + "\n" + keys + "exit\n", in: folder,
         environment: ["PATH": "\(program):\(path)", "TERM": "dumb", "HOME": folder])
-      let found = (try? read(folder + "/found")) ?? ""
+      let found = (try? read(folder + "/.found")) ?? ""
       XCTAssertEqual(
-        found.split(separator: "\n").map(String.init), Self.typed.map(\.1), result.output)
+        found.split(separator: "\n").map(String.init), lines.map(\.1), result.output)
     }
   }
 
   func testBashCompletes() throws {
     try type(in: "bash --norc --noprofile -i", "source <(fedsim completions bash)")
+  }
+
+  func testBashQuotesWhatItCompletes() throws {
+    let names = [
+      "a (1).json", "k&c;d.json", "c it's.json", "d$(echo X)`echo Y`.json", "e\"!!\\*.json",
+      "f=g:h i.json", "'g $HOME'", "!h; echo\"",
+    ]
+    var lines = zip("akcdef", names).flatMap { start, name in
+      ["", "'", "\""].map { ("fedsim run \($0)\(start)", "fedsim run \(name)") }
+    }
+    lines += [
+      ("fedsim run a\\ \\(", "fedsim run \(names[0])"),
+      ("fedsim run a\\", "fedsim run \(names[0])"),
+      ("fedsim run f=g:", "fedsim run \(names[5])"), ("fedsim run \\'", "fedsim run \(names[6])"),
+      ("fedsim run \"'", "fedsim run \(names[6])"), ("fedsim run '!", "fedsim run \(names[7])"),
+      ("fedsim run x --export csv=k", "fedsim run x --export csv=\(names[1])"),
+    ]
+    let (bash, preparation) = ("bash --norc --noprofile -i", "source <(fedsim completions bash)")
+    try type(lines, in: bash, preparation, files: names)
+    // The completion begins with the quote that is open.
+    for (quote, name) in [("'", names[6]), ("\"", names[7])] {
+      try type(
+        [("fedsim replay \(quote)", "fedsim replay \(name)")], in: bash, preparation, files: [name])
+    }
   }
 
   func testZshCompletes() throws {

@@ -11,7 +11,7 @@ final class MistakeTests: XCTestCase {
   func testBadCommandLinesSayErrorUsageAndWhereToLook() {
     let table: [Mistake] = [
       ("rnu x.json", "Unknown subcommand 'rnu'. Did you mean 'run'?", "", #line),
-      ("x.json", "Unknown subcommand 'x.json'. Did you mean 'fedsim run x.json'?", "", #line),
+      ("x.json", "Unknown subcommand 'x.json'. To simulate it, use: fedsim run x.json", "", #line),
       ("simulate x.json", "Unknown subcommand 'simulate'.", "", #line),
       ("--color never", "Missing expected argument '<subcommand>'.", "", #line),
       ("--sede 3 run", "Unknown option '--sede'.", "", #line),

@@ -70,7 +70,7 @@ final class TestSiteTests: XCTestCase {
     XCTAssertEqual(filter("works(_:)", in: "Others.swift"), "works")
     XCTAssertEqual(filter("own()", in: "Some.swift"), "FirstTests")
     XCTAssertEqual(filter("check()", in: "Some.swift"), "SecondTests")
-    XCTAssertEqual(filter("calm(_:)", in: "Support/Helpers.swift"), "'testOne|works'")
+    XCTAssertEqual(filter("calm(_:)", in: "Support/Helpers.swift"), "testOne|works")
     XCTAssertEqual(filter("calmer()", in: "Support/Helpers.swift"), "works")
     XCTAssertEqual(filter("unused()", in: "Support/Helpers.swift"), "Helpers")
   }

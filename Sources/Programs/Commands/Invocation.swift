@@ -1,6 +1,7 @@
 import Foundation
 import Reporting
 import Results
+import Text
 
 /// One start of the program: words in, an exit status out.
 package struct Invocation: Sendable {
@@ -125,7 +126,7 @@ package struct Invocation: Sendable {
     if let guess = nearestName(to: name, among: specs.map(\.name)) {
       hint = " Did you mean '\(guess)'?"
     } else if name.hasSuffix(".json") || name.hasSuffix(".jsonc") {
-      hint = " Did you mean 'fedsim run \(name)'?"
+      hint = " To simulate it, use: " + shellCommand("fedsim run", files: [name])
     }
     return UsageError(message: "Unknown subcommand '\(name)'.\(hint)", spec: root)
   }

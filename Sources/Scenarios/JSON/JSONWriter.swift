@@ -1,3 +1,5 @@
+import Text
+
 /// The look of a written JSON text.
 package struct JSONLayout: Sendable {
   enum Spacing: Sendable {
@@ -8,17 +10,8 @@ package struct JSONLayout: Sendable {
     /// `{ "a": 1, "b": 2 }`
     case wide
   }
-  enum Escapes: Sendable {
-    /// Line feeds and tabs by letter, other control characters by number.
-    case numbers
-    /// Carriage returns by letter too.
-    case letters
-    /// And everything beyond printable text by number.
-    case printable
-  }
 
   var spacing = Spacing.wide
-  var escapes = Escapes.numbers
   var sortsKeys = false
   /// Whether the parts of a list or object stand on lines of their own, by its level from 0.
   var breaks: @Sendable (JSONNode, _ level: Int) -> Bool = { _, _ in false }
@@ -27,12 +20,7 @@ package struct JSONLayout: Sendable {
   package static let compact = JSONLayout(spacing: .none)
 
   /// One line for each value up to the third level, so that files can be compared line by line.
-  package static let file = JSONLayout(
-    spacing: .narrow, escapes: .letters, sortsKeys: true, breaks: { $1 < 2 })
-
-  /// As `file`, and harmless to a terminal.
-  package static let diagnostics = JSONLayout(
-    spacing: .narrow, escapes: .printable, sortsKeys: true, breaks: { $1 < 2 })
+  package static let file = JSONLayout(spacing: .narrow, sortsKeys: true, breaks: { $1 < 2 })
 
   /// One line for each element of a list.
   package static let rows = JSONLayout(breaks: { $1 == 0 || $1 == 1 && $0.elements != nil })
@@ -43,14 +31,13 @@ package struct JSONLayout: Sendable {
 
   /// As people write scenarios: few plain values on one line.
   package static let document = JSONLayout(
-    escapes: .printable,
     breaks: { node, level in
       node.parts.count > 4 || !node.holdsPlainValues || level == 0 && node.members != nil
     })
 
   /// Plain lists on one line, all else with one part a line.
   package static let schema = JSONLayout(
-    escapes: .printable, breaks: { node, _ in node.members != nil || !node.holdsPlainValues })
+    breaks: { node, _ in node.members != nil || !node.holdsPlainValues })
 }
 
 extension JSONNode {
@@ -137,11 +124,11 @@ private struct JSONWriter {
     case "\\": text += "\\\\"
     case "\n": text += "\\n"
     case "\t": text += "\\t"
-    case "\r" where layout.escapes != .numbers: text += "\\r"
-    case _ where scalar.value < 0x20,
-      _ where layout.escapes == .printable && 0x7F..<0xA0 ~= scalar.value:
-      let digits = String(scalar.value, radix: 16)
-      text += "\\u" + String(repeating: "0", count: 4 - digits.count) + digits
+    case "\r": text += "\\r"
+    case _ where scalar.isTerminalControl:
+      for unit in scalar.utf16 {
+        text += "\\u" + String(Int(unit) + 0x10000, radix: 16).dropFirst()
+      }
     default: text.unicodeScalars.append(scalar)
     }
   }

@@ -1,5 +1,6 @@
 import JSON
 import Regions
+import Text
 
 /// A file of ours that was given in place of another kind.
 enum OtherFile {
@@ -30,17 +31,28 @@ enum OtherFile {
 
   /// Returns a finding that says what the file is, and who reads it.
   func finding(of name: String, at span: SourceSpan?) -> Finding {
-    let file = name == "-" ? "FILE" : harmless(name)
+    let file = name == "-" ? "FILE" : name
     let (message, help) =
       switch self {
-      case .scenario: ("this is a scenario, not a measurement of a cluster", "fedsim run \(file)")
+      case .scenario:
+        (
+          "this is a scenario, not a measurement of a cluster",
+          shellCommand("fedsim run", files: [file])
+        )
       case .measurement:
-        ("this is a measurement of a cluster, not a scenario", "fedsim calibrate \(file)")
-      case .result: ("this is a saved result, not a scenario", "fedsim compare \(file) OTHER")
+        (
+          "this is a measurement of a cluster, not a scenario",
+          shellCommand("fedsim calibrate", files: [file])
+        )
+      case .result:
+        (
+          "this is a saved result, not a scenario",
+          shellCommand("fedsim compare", files: [file, "OTHER"])
+        )
       case .matrix:
         (
           "this is a matrix of round-trip times, not a scenario",
-          "refer to it from a scenario: \"matrix\": \(quoted(file))"
+          "refer to it from a scenario: \"matrix\": \(JSONNode.string(file).text(.compact))"
         )
       }
     return Finding(

@@ -1,3 +1,5 @@
+import Text
+
 /// The report of a counterexample: verdict, how to see it again, the trial in words, and the end
 /// of the story. Under 60 lines of at most 80 columns, commands and paths aside.
 public struct FailureReport {
@@ -62,7 +64,7 @@ public struct FailureReport {
     }
     if isTest {
       let seed = example.seed.map { "FEDSIM_SEED=\($0) " } ?? ""
-      lines.append("rerun     \(seed)\(Self.command) --filter \(example.site.filter)")
+      lines.append("rerun     \(seed)\(Self.command) --filter \(shellQuoted(example.site.filter))")
       if finding.invariant == "Trap" {
         lines.append("stack     rerun with FEDSIM_TRAPS=0 to get a stack trace")
       }

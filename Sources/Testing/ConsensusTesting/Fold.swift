@@ -1,3 +1,5 @@
+import Text
+
 /// Lines of a report broken at blanks, the rest of each under its first word's text.
 enum Fold {
   static let width = 80
@@ -5,6 +7,7 @@ enum Fold {
 
   /// At most `most` lines; what does not fit ends in "...".
   static func lines(_ text: String, most: Int) -> [String] {
+    let text = terminalSafe(text, keeping: ["\n", "\t"])
     guard text.count > width else { return [text] }
     var lines = [String(text.prefix { $0 == " " })]
     for word in text.dropFirst(lines[0].count).split(

@@ -88,7 +88,7 @@ struct TestSources {
     guard !tests.isEmpty else { return nil }
     let isLong = tests.count > 1 && !tests.contains(where: \.type.isEmpty)
     let names = Set(tests.map(isLong ? \.type : \.name)).sorted()
-    return names.count == 1 ? names[0] : "'\(names.joined(separator: "|"))'"
+    return names.joined(separator: "|")
   }
 
   /// The file at `path`, then all Swift files of its folder, and so on as far out as the package

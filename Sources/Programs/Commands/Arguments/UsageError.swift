@@ -1,3 +1,5 @@
+import Text
+
 /// A command line that cannot be meant; exit 64.
 package struct UsageError: Error {
   /// A sentence or two.
@@ -8,7 +10,7 @@ package struct UsageError: Error {
   /// The three lines for standard error.
   package var text: String {
     """
-    Error: \(message)
+    Error: \(terminalSafe(message))
     Usage: \(spec.usageLine)
       See '\(spec.invocation) --help' for more information.
 

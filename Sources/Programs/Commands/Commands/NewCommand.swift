@@ -1,6 +1,7 @@
 import Plans
 import Results
 import ScenarioFormat
+import Text
 
 /// `fedsim new`: a starter scenario, on standard output or in a new file.
 struct NewCommand: Command {
@@ -46,7 +47,7 @@ struct NewCommand: Command {
     }
     try context.deliver(template.text)
     if let path = context.options.output, path != "-" {
-      context.note("wrote '\(path)'; try 'fedsim run \(path)'")
+      context.note("wrote '\(path)'; try: " + shellCommand("fedsim run", files: [path]))
     }
     return .done
   }

@@ -58,7 +58,7 @@ struct ObjectExplanation {
 
   static func text(_ story: ObjectStory, _ plan: Plan, seed: UInt64, limit: Int) -> String {
     var lines = [
-      "\(plan.name), seed \(seed): \(story.kind) \(story.object)",
+      "\(terminalSafe(plan.name)), seed \(seed): \(story.kind) \(story.object)",
       "",
     ]
     if plan.federation?.conflicts != nil {

@@ -113,12 +113,12 @@ struct PlanCommand: Command {
     do throws(CommandFailure) {
       let (path, paths) = try folder.write(files, warn: context.warn)
       let chosen = rivals.compactMap { name in
-        files.firstIndex { $0.name == name }.map { shellQuoted(paths[$0]) }
+        files.firstIndex { $0.name == name }.map { paths[$0] }
       }
       return
-        "\nThe scenarios are in '\(path)'. To see all numbers for the loss of "
+        "\nThe scenarios are in '\(terminalSafe(path))'. To see all numbers for the loss of "
         + "\(result.layouts[0].impacts[0].outage.title):\n"
-        + "  fedsim \(chosen.count > 1 ? "compare" : "run") \(chosen.joined(separator: " "))\n"
+        + "  \(shellCommand(chosen.count > 1 ? "fedsim compare" : "fedsim run", files: chosen))\n"
     } catch {
       if folder.asked != nil { throw error }
       context.warn("the scenario files were not written: \(error.message)")

@@ -1,5 +1,6 @@
 import Reporting
 import Results
+import Text
 
 /// `fedsim report`: draws a saved result anew, without simulating.
 struct ReportCommand: Command {
@@ -39,7 +40,7 @@ struct ReportCommand: Command {
     try outputs.checkCreatable()
     let bytes = try InputFile.read(source, in: context.terminal)
     guard SavedResult.isOne(bytes) else { return try draw(numbersIn: bytes, in: context) }
-    let outcomes = try SavedResult.readAll(bytes, path: source)
+    let outcomes = try SavedResult.readAll(bytes, path: source).withDistinctNames(\.name)
     let report = RunCommand.Report(
       outcomes: outcomes, isList: outcomes.count > 1,
       isInterrupted: outcomes.contains { !$0.runs.allSatisfy(\.isComplete) }, shared: shared)

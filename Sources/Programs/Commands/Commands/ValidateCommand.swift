@@ -2,6 +2,7 @@ import Foundation
 import Plans
 import Results
 import ScenarioFormat
+import Text
 
 /// `fedsim validate`: everything that is wrong with scenario files, without simulating them.
 struct ValidateCommand: Command {
@@ -94,13 +95,14 @@ struct ValidateCommand: Command {
   }
 
   private func describe(_ result: ReadResult, of source: ScenarioSource) -> String {
-    guard let plan = result.plan else { return "\(source.argument): not valid\n" }
+    let file = terminalSafe(source.argument)
+    guard let plan = result.plan else { return "\(file): not valid\n" }
     if printsResolved { return ResolvedPlan(plan: plan).text }
     let count = result.diagnostics.count
-    guard count > 0 else { return "\(source.argument): valid\n" }
+    guard count > 0 else { return "\(file): valid\n" }
     let warnings = "\(count) \(count == 1 ? "warning" : "warnings")"
     return isStrict
-      ? "\(source.argument): not valid with --strict, \(warnings)\n"
-      : "\(source.argument): valid, \(warnings)\n"
+      ? "\(file): not valid with --strict, \(warnings)\n"
+      : "\(file): valid, \(warnings)\n"
   }
 }

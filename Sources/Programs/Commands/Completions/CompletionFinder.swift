@@ -11,8 +11,8 @@ struct CompletionFinder {
   /// - Parameter words: the words after the program's name; the last one, perhaps empty, is still
   ///   being typed.
   func completions(of words: [String]) -> [Completion] {
-    let typed = words.last.map(Self.unquoted) ?? ""
-    var before = words.dropLast().map(Self.unquoted)[...]
+    let typed = words.last.map({ TypedWord($0).text }) ?? ""
+    var before = words.dropLast().map({ TypedWord($0).text })[...]
     let root = CommandSpec(name: "", summary: "", overview: "", usage: "")
     while let word = before.first, word.hasPrefix("-") {
       before.removeFirst()
@@ -79,25 +79,5 @@ struct CompletionFinder {
     guard let option = spec.option(named: name), let label = option.valueName else { return [] }
     let form = ValueForm(label: label, words: option.words)
     return form.completions(of: typed, among: arguments, read: read)
-  }
-
-  /// A word without the quotes and backslashes that a shell would take away.
-  static func unquoted(_ word: String) -> String {
-    var (text, quote, isEscaped) = ("", Character?.none, false)
-    for character in word {
-      if isEscaped {
-        text.append(character)
-        isEscaped = false
-      } else if character == "\\", quote != "'" {
-        isEscaped = true
-      } else if character == quote {
-        quote = nil
-      } else if quote == nil, character == "'" || character == "\"" {
-        quote = character
-      } else {
-        text.append(character)
-      }
-    }
-    return text
   }
 }

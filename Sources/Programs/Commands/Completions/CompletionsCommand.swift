@@ -42,9 +42,14 @@ struct CompletionsCommand: Command {
     let finder = CompletionFinder(specs: Invocation.specs) { argument in
       argument == "-" ? nil : try? ScenarioSource(argument).bytes(in: context.terminal)
     }
-    let lines = finder.completions(of: words).map { found in
+    // The answer has a line for each word, so it cannot hold a word with control characters.
+    let completions = finder.completions(of: words).filter { terminalSafe($0.word) == $0.word }
+    let replaced = context.terminal.surroundings.variables["FEDSIM_REPLACED"]
+    let typed = TypedWord(words[words.count - 1])
+    let lines = completions.map { found in
+      if let replaced { return typed.replacement(of: replaced, completingTo: found.word) + "\n" }
       // One line, short enough for a list.
-      let meaning = found.meaning.folded(to: 60).first ?? ""
+      let meaning = terminalSafe(found.meaning).folded(to: 60).first ?? ""
       return found.word + (meaning.isEmpty ? "" : "\t\(meaning)") + "\n"
     }
     try context.print(lines.joined())

@@ -12,7 +12,8 @@ enum Shell: String, CaseIterable, Sendable {
   }
 
   /// Bash breaks words at `:` and `=` too, and replaces only what follows the last of these: the
-  /// words are put together again, and the answers cut. It runs with bash 3.2, as macOS has it.
+  /// words are put together again, and `FEDSIM_REPLACED` asks for quoted replacements of that last
+  /// part, because bash inserts them as they are. It runs with bash 3.2, as macOS has it.
   private static let bashScript = #"""
     # fedsim completions for bash.
     _fedsim() {
@@ -34,14 +35,11 @@ enum Shell: String, CaseIterable, Sendable {
       else
         words[${#words[@]} - 1]+=$rest
       fi
-      [[ $rest == [:=] ]] && rest=
-      local last=${words[${#words[@]} - 1]}
-      local cut=$((${#last} - ${#rest}))
       COMPREPLY=()
-      while IFS=$'\t' read -r word part; do
-        [[ $rest == [\"\']* ]] || word=${word// /\\ }
-        COMPREPLY+=("${word:cut}")
-      done < <("${words[0]/#\~/$HOME}" completions bash -- "${words[@]:1}" 2>/dev/null)
+      while IFS= read -r word; do
+        COMPREPLY+=("$word")
+      done < <(FEDSIM_REPLACED=$2 "${words[0]/#\~/$HOME}" completions bash -- "${words[@]:1}" \
+        2>/dev/null)
       if [[ ${#COMPREPLY[@]} == 1 && ${COMPREPLY[0]} == *[/.=:] ]]; then
         compopt -o nospace 2>/dev/null
       fi

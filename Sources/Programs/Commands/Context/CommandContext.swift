@@ -1,5 +1,6 @@
 import Reporting
 import Results
+import Text
 
 /// All that a command can reach: streams, global options, and the way to stop it.
 package struct CommandContext: Sendable {
@@ -32,27 +33,29 @@ package struct CommandContext: Sendable {
     }
   }
 
-  /// Writes to standard error; what cannot be written is lost, for there is nowhere to say so.
-  package func printError(_ text: String) { _ = terminal.writeError(Array(text.utf8)) }
+  /// Writes lines to standard error, without control characters. A failure to write is ignored.
+  package func printError(_ text: String) {
+    printProgress(terminalSafe(text, keeping: ["\n"]))
+  }
 
-  /// Progress, which says itself where it belongs.
+  /// Writes to standard error unchanged, because progress moves the cursor.
   package func printProgress(_ text: String) {
-    if !text.isEmpty { printError(text) }
+    if !text.isEmpty { _ = terminal.writeError(Array(text.utf8)) }
   }
 
   /// A line on standard error, unless the user wants quiet.
   package func note(_ line: String) {
-    if !options.isQuiet { printError("note: \(line)\n") }
+    if !options.isQuiet { printError("note: \(terminalSafe(line))\n") }
   }
 
   /// The same, for what is worth attention.
   package func warn(_ line: String) {
-    if !options.isQuiet { printError("warning: \(line)\n") }
+    if !options.isQuiet { printError("warning: \(terminalSafe(line))\n") }
   }
 
   /// Reports what is being done and why, with `--verbose`.
   package func explain(_ line: @autoclosure () -> String) {
-    if options.isVerbose { printError("fedsim: \(line())\n") }
+    if options.isVerbose { printError("fedsim: \(terminalSafe(line()))\n") }
   }
 
   /// Gives the command's document: to standard output, or with `--output` to a file while standard
@@ -65,13 +68,30 @@ package struct CommandContext: Sendable {
     var format = options.format
     if let path = options.output, path != "-" {
       explain("writing the \(format.rawValue) document to \(path)")
-      try OutputFile(path).write(render(format, true))
+      try OutputFile(path).write(document(format, isFile: true, render))
       format = .text
     }
-    if !options.isQuiet { try print(render(format, false)) }
+    if !options.isQuiet { try print(document(format, isFile: false, render)) }
   }
 
-  /// The same for what runs measured, which has forms for other tools too.
+  /// Renders a document. Plain text can quote any input, so it keeps no control characters except
+  /// line feeds, tabs and, if color is on, color codes.
+  private func document(
+    _ format: GlobalOptions.Format, isFile: Bool, _ render: (GlobalOptions.Format, Bool) -> String
+  ) -> String {
+    let text = render(format, isFile)
+    guard format == .text else { return text }
+    let hasColor = reportOptions(isFile: isFile).color
+    let parts = text.unicodeScalars.split(separator: "\u{1B}", omittingEmptySubsequences: false)
+    return parts.enumerated().map { index, part in
+      let final = part.dropFirst().first { $0 != ";" && !("0"..."9" ~= $0) }
+      let isColor = hasColor && part.first == "[" && final == "m"
+      return (index == 0 ? "" : isColor ? "\u{1B}" : "?")
+        + terminalSafe(String(part), keeping: ["\n", "\t"])
+    }.joined()
+  }
+
+  /// Like `publish(_:)`, for what runs measured, which has forms for other tools too.
   package func publish(
     _ measured: MeasuredRuns, _ render: (GlobalOptions.Format, _ isFile: Bool) -> String
   ) throws(CommandFailure) {
@@ -81,7 +101,7 @@ package struct CommandContext: Sendable {
       return
     }
     try OutputFile(path).write(measured.text(format))
-    if !options.isQuiet { try print(render(.text, false)) }
+    if !options.isQuiet { try print(document(.text, isFile: false, render)) }
   }
 
   /// Refuses formats that hold one scenario for several, before anything is simulated.

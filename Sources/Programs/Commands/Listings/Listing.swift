@@ -1,6 +1,6 @@
-import Foundation
 import JSON
 import Reporting
+import Text
 
 /// A small table of text in each of the forms of `--format`.
 package struct Listing: Sendable {
@@ -29,7 +29,7 @@ package struct Listing: Sendable {
     case .text: text(width: width)
     case .json: json
     case .csv: csv
-    case .markdown: markdown
+    case .markdown: Markdown.table(columns, rows, keepsCode: true)
     }
   }
 
@@ -54,17 +54,5 @@ package struct Listing: Sendable {
   /// RFC 4180, with a line feed at the end of a line.
   private var csv: String {
     ([columns] + rows).map { $0.map(csvField).joined(separator: ",") + "\n" }.joined()
-  }
-
-  private var markdown: String {
-    let rule = columns.map { _ in "---" }
-    return ([columns, rule] + rows).map { row in
-      "| \(row.map { $0.replacingOccurrences(of: "|", with: "\\|") }.joined(separator: " | ")) |\n"
-    }.joined()
-  }
-
-  private func csvField(_ text: String) -> String {
-    guard text.contains(where: { $0 == "," || $0 == "\"" || $0.isNewline }) else { return text }
-    return "\"\(text.replacingOccurrences(of: "\"", with: "\"\""))\""
   }
 }

@@ -1,4 +1,5 @@
 import JSON
+import Text
 
 /// Says when progress is to be shown, and how: a function of the state and the wall clock, which
 /// touches no stream itself.
@@ -33,7 +34,7 @@ package struct ProgressMeter: Sendable {
   }
 
   private func count(_ state: ProgressState) -> String {
-    "\(label)  \(state.finished)/\(state.total) \(noun)"
+    "\(terminalSafe(label))  \(state.finished)/\(state.total) \(noun)"
   }
 
   /// Returns the text to write to standard error now; `elapsed` is in seconds since the start.

@@ -1,5 +1,6 @@
 import Reporting
 import Results
+import Text
 
 /// Outcomes side by side, and what the rules say of them.
 struct Comparison: Sendable {
@@ -61,12 +62,12 @@ struct Comparison: Sendable {
     let head =
       "FAIL-ON  \(failed) of \(findings.count) \(findings.count == 1 ? "rule" : "rules") failed\n"
     let ending = exitCode == .done ? "" : "Exit code \(exitCode.rawValue).\n"
-    return "\n" + head + findings.map { "  \($0.line)\n" }.joined() + ending
+    return "\n" + head + findings.map { "  \(terminalSafe($0.line))\n" }.joined() + ending
   }
 
   /// The rules that decide the exit code, one a line, where no report shows them.
   var failures: String {
-    findings.filter { $0.exitCode != .done }.map { "fail-on: \($0.line)\n" }.joined()
+    findings.filter { $0.exitCode != .done }.map { "fail-on: \(terminalSafe($0.line))\n" }.joined()
   }
 }
 

@@ -1,6 +1,7 @@
 import Plans
 import Results
 import ScenarioFormat
+import Text
 
 /// One side of a comparison: a scenario still to be simulated, or a result that was saved.
 struct Contender: Sendable {
@@ -11,9 +12,27 @@ struct Contender: Sendable {
 
   /// As the user gave it.
   let argument: String
-  /// Unique among the sides.
-  var name: String
   var origin: Origin
+
+  /// Unique among the sides.
+  var name: String {
+    get {
+      switch origin {
+      case .scenario(let plan): plan.name
+      case .saved(let outcome): outcome.name
+      }
+    }
+    set {
+      switch origin {
+      case .scenario(var plan):
+        plan.name = newValue
+        origin = .scenario(plan)
+      case .saved(var outcome):
+        outcome.name = newValue
+        origin = .saved(outcome)
+      }
+    }
+  }
 
   var plan: Plan? {
     if case .scenario(let plan) = origin { plan } else { nil }
@@ -42,15 +61,15 @@ struct Contender: Sendable {
       if SavedResult.isOne(bytes) {
         let outcome = try SavedResult.read(bytes, path: source.argument)
         try checkComplete(outcome, of: source, in: loader.context)
-        found.append(.init(argument: source.argument, name: outcome.name, origin: .saved(outcome)))
+        found.append(.init(argument: source.argument, origin: .saved(outcome)))
       } else if let plan = loader.show(
         source.read(bytes, overrides: loader.overrides), of: source)
       {
-        found.append(.init(argument: source.argument, name: plan.name, origin: .scenario(plan)))
+        found.append(.init(argument: source.argument, origin: .scenario(plan)))
       }
     }
     guard found.count == sources.count else { throw CommandFailure(.badInput) }
-    return named(found)
+    return found.withDistinctNames(\.name)
   }
 
   /// Rejects an outcome without complete runs, and warns of interrupted ones: these cover less time
@@ -70,41 +89,5 @@ struct Contender: Sendable {
     context.warn(
       "\(source.argument): \(left) of \(outcome.runs.count) runs did not finish and are "
         + "left out")
-  }
-
-  /// Sides of the same name get a number: "eu", "eu-2".
-  private static func named(_ contenders: [Contender]) -> [Contender] {
-    var taken: [String] = []
-    return contenders.map { contender in
-      var contender = contender
-      var number = 1
-      while taken.contains(contender.name) {
-        number += 1
-        contender.name = "\(contender.origin.name)-\(number)"
-      }
-      taken.append(contender.name)
-      contender.origin = contender.origin.renamed(contender.name)
-      return contender
-    }
-  }
-}
-
-extension Contender.Origin {
-  fileprivate var name: String {
-    switch self {
-    case .scenario(let plan): plan.name
-    case .saved(let outcome): outcome.name
-    }
-  }
-
-  fileprivate func renamed(_ name: String) -> Contender.Origin {
-    switch self {
-    case .scenario(var plan):
-      plan.name = name
-      return .scenario(plan)
-    case .saved(var outcome):
-      outcome.name = name
-      return .saved(outcome)
-    }
   }
 }

@@ -6,6 +6,7 @@ import RaftHost
 import Results
 import ScenarioFormat
 import SimKernel
+import Text
 
 /// The history of a Raft group from the start of a simulation, as a data-driven script.
 struct GroupStory: Sendable {
@@ -57,8 +58,8 @@ struct GroupStory: Sendable {
   private var heading: [String] {
     let ids = members.enumerated().map { "\($0 + 1) \($1.name)" }
     return [
-      "etcd cluster '\(plan.groups[group].name)' of the scenario '\(plan.name)', seed \(seed), up "
-        + "to "
+      "etcd cluster '\(plan.groups[group].name)' of the scenario '\(terminalSafe(plan.name))', "
+        + "seed \(seed), up to "
         + "\(SimDuration(nanoseconds: until).compactText),",
       "as simulated by fedsim \(Tool.version). Members: \(ids.joined(separator: ", ")).",
     ]

@@ -1,6 +1,7 @@
 import Plans
 import Results
 import ScenarioFormat
+import Text
 
 /// Reads scenarios for commands that simulate them.
 struct ScenarioLoader {
@@ -25,14 +26,16 @@ struct ScenarioLoader {
       }
     }
     guard plans.count == sources.count else { throw CommandFailure(.badInput) }
-    return plans
+    return plans.withDistinctNames(\.name)
   }
 
   /// A warning with all that it has to say.
   private static func line(_ found: Diagnostic) -> String {
     let more = [found.label, found.note, found.help].filter { !$0.isEmpty }.joined(separator: "; ")
-    return "\(found.place.file):\(found.place.line): warning: \(found.message)"
-      + (more.isEmpty ? "" : " (\(more))") + " [\(found.code.rawValue)]\n"
+    let line =
+      "\(found.place.file):\(found.place.line): warning: \(found.message)"
+      + (more.isEmpty ? "" : " (\(more))") + " [\(found.code.rawValue)]"
+    return terminalSafe(line) + "\n"
   }
 
   /// Shows what is wrong, and in a line each what is doubtful; returns the plan if there is one.
@@ -48,7 +51,7 @@ struct ScenarioLoader {
           result.diagnostics, of: source.name, as: .text, omitted: result.omittedErrors))
     }
     if result.plan == nil, result.diagnostics.isEmpty {
-      context.printError("Error: '\(source.argument)' is not a scenario.\n")
+      context.printError("Error: '\(terminalSafe(source.argument))' is not a scenario.\n")
     }
     return result.plan
   }

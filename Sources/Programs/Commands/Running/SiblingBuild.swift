@@ -1,5 +1,6 @@
 import Foundation
 import Results
+import Text
 
 /// Another program of this package: beside this one, or built there from the sources that this one
 /// was built from.
@@ -101,7 +102,9 @@ struct SiblingBuild {
     process.waitUntilExit()
     guard process.terminationStatus == 0 else {
       throw CommandFailure(
-        .noInput, "\(name) could not be built: '\(words.joined(separator: " "))' failed.")
+        .noInput,
+        "\(name) could not be built. This command failed: "
+          + words.map { shellQuoted($0) }.joined(separator: " "))
     }
   }
 }

@@ -4,6 +4,7 @@ import FederationSubject
 import HostileWorld
 import RaftSubject
 import Results
+import Text
 
 /// The subject that `fedsim check` tests: where its trials come from, and who judges them.
 enum Suspect: Sendable {
@@ -30,7 +31,8 @@ enum Suspect: Sendable {
       throw CommandFailure(
         .badInput,
         "This trial is for '\(subject)', which is not part of fedsim. To replay it, run its own "
-          + "test: swift test --filter \(file.test.split(separator: ".").last ?? "")"
+          + "test: swift test --filter "
+          + shellQuoted(String(file.test.split(separator: ".").last ?? ""))
       )
     }
     guard isFederation else {

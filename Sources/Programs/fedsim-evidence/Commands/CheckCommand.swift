@@ -215,7 +215,7 @@ struct CheckCommand: Command {
 
   /// Returns a line with the command that shows the failure again.
   private func again(_ story: FailureStory) -> String {
-    if let save { return "\nreplay    fedsim replay \(save)\n" }
+    if let save { return "\nreplay    \(shellCommand("fedsim replay", files: [save]))\n" }
     let seed = story.example.shrunk?.original.seed ?? story.example.trial.seed
     let planted =
       planted.map { " --mutant \($0.name)" }.joined()

@@ -62,7 +62,9 @@ struct ConformanceCommand: Command {
     for (path, bytes) in try scripts(in: context) {
       context.explain("running \(path)")
       var run = ScriptRun(result: ScriptRunner.run(bytes: bytes, name: path))
-      if let diagnostic = run.result.diagnostic { context.printError("\(diagnostic)\n") }
+      if let diagnostic = run.result.diagnostic {
+        context.printError(terminalSafe("\(diagnostic)") + "\n")
+      }
       if isRewriting, run.canBeRewritten {
         try OutputFile(path).write(bytes: run.result.rewrittenBytes)
         run.isRewritten = true
@@ -119,7 +121,7 @@ struct ConformanceCommand: Command {
     var text = ""
     for run in runs {
       let tally = run.tally.paddedRight(to: width)
-      text += "\(run.isGood ? "ok  " : "FAIL")  \(tally)  \(run.result.name)\n"
+      text += "\(run.isGood ? "ok  " : "FAIL")  \(tally)  \(terminalSafe(run.result.name))\n"
       if run.isRewritten { continue }
       for failure in run.result.failures { text += describe(failure, in: run.result) }
     }
@@ -129,8 +131,8 @@ struct ConformanceCommand: Command {
 
   private static func describe(_ failure: CaseFailure, in result: FileResult) -> String {
     let head =
-      "      \(result.name):\(failure.line): \(failure.directive.text)   (- expected, + actual; "
-      + "first difference at line \(failure.differenceLine))\n"
+      "      \(terminalSafe(result.name)):\(failure.line): \(failure.directive.text)   "
+      + "(- expected, + actual; first difference at line \(failure.differenceLine))\n"
     let lines = failure.difference.filter { $0.side != .both }
     let shown = lines.prefix(mostLines).map { "        \($0)\n" }.joined()
     let rest = lines.count - mostLines

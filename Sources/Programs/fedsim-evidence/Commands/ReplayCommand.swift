@@ -4,6 +4,7 @@ import HostileWorld
 import RaftSubject
 import Reporting
 import Results
+import Text
 
 /// `fedsim replay`: a failing trial that was kept, once more.
 struct ReplayCommand: Command {
@@ -42,7 +43,8 @@ struct ReplayCommand: Command {
     let isSame = kept.file.digest.map { $0 == "\(result.digest)" } ?? true
     guard case .violation(let finding) = result.verdict else {
       try context.print(
-        "The trial now passes. It was saved with the violation \(kept.file.signature).\n"
+        "The trial now passes. It was saved with the violation "
+          + terminalSafe(kept.file.signature) + ".\n"
           + (isSame
             ? "" : "The run differs from the saved one; its digest is now \(result.digest).\n"))
       return .done

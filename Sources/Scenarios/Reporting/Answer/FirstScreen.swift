@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// The sentences that open every report: a summary, its causes, and what to know about its numbers.
 struct FirstScreen {
@@ -48,7 +49,9 @@ struct FirstScreen {
 
   var notes: [String] { accounts + [spread].compactMap(\.self) + warnings }
 
-  var markdown: String { (paragraphs + notes).map { Markdown.prose($0) + "\n\n" }.joined() }
+  var markdown: String {
+    (paragraphs + notes).map { markdownEscaped($0, keepsCode: true) + "\n\n" }.joined()
+  }
 
   /// Returns the federation preset of each outcome that has one, with the settings that it changes.
   static func presets(_ outcomes: [Outcome]) -> [String] {

@@ -1,5 +1,6 @@
 import Results
 import Statistics
+import Text
 
 /// All distributions in the log format of HdrHistogram (version 1.3, `.hlog`), which its tools
 /// merge, cut and plot: a line for each metric, which is its tag.
@@ -11,11 +12,12 @@ enum HistogramLog {
       "StartTimestamp","Interval_Length","Interval_Max","Interval_Compressed_Histogram"
 
       """
-    for outcome in outcomes {
+    let tags = outcomes.map { tag($0.name) }.withDistinctNames(\.self)
+    for (outcome, tag) in zip(outcomes, tags) {
       for metric in Metric.allCases where metric.entry.unit == .duration {
         guard metric.entry.kind == .distribution, outcome.hasData(metric) else { continue }
         let samples = outcome.histogram(metric)
-        let scenario = outcomes.count > 1 ? tag(outcome.name) + "/" : ""
+        let scenario = outcomes.count > 1 ? tag + "/" : ""
         let times = [outcome.warmup, outcome.duration - outcome.warmup].map {
           fixed($0, per: 1_000_000_000)
         }
@@ -29,7 +31,9 @@ enum HistogramLog {
 
   /// A tag has no blanks and no commas.
   private static func tag(_ name: String) -> String {
-    String(name.map { $0.isWhitespace || $0 == "," ? "_" : $0 })
+    terminalSafe(name).unicodeScalars.map {
+      $0.properties.isWhitespace || $0 == "," ? "_" : String($0)
+    }.joined()
   }
 
   private static func fixed(_ value: Int64, per unit: Int64) -> String {

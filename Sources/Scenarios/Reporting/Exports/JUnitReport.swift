@@ -19,16 +19,18 @@ enum JUnitReport {
         ("fedsim", [Case(name: "all runs finish", element: "error", text: interruption)]))
     }
     var text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+    // Jenkins' junit-10.xsd allows the attribute `skipped` only on a single suite.
     text += "<testsuites name=\"fedsim\"\(counts(suites.flatMap(\.1)))>\n"
     for (name, cases) in suites {
-      text += "  <testsuite name=\"\(escaped(name))\"\(counts(cases))>\n"
+      let skipped = cases.count { $0.element == "skipped" }
+      text += "  <testsuite name=\"\(escaped(name))\"\(counts(cases)) skipped=\"\(skipped)\">\n"
       text += cases.map { self.text($0, in: name) }.joined() + "  </testsuite>\n"
     }
     return text + "</testsuites>\n"
   }
 
   private static func counts(_ cases: [Case]) -> String {
-    let kinds = [("failures", "failure"), ("errors", "error"), ("skipped", "skipped")]
+    let kinds = [("failures", "failure"), ("errors", "error")]
     return " tests=\"\(cases.count)\""
       + kinds.map { name, element in
         " \(name)=\"\(cases.count { $0.element == element })\""
@@ -74,17 +76,16 @@ enum JUnitReport {
       }
   }
 
-  /// Text for an attribute or element; what XML cannot hold is left out.
+  /// Text for an attribute or element; control characters, most of which XML cannot hold, are
+  /// replaced.
   private static func escaped(_ text: String) -> String {
     var result = ""
-    for scalar in text.unicodeScalars {
+    for scalar in terminalSafe(text).unicodeScalars {
       switch scalar {
       case "&": result += "&amp;"
       case "<": result += "&lt;"
       case ">": result += "&gt;"
       case "\"": result += "&quot;"
-      case "\n", "\t", "\r": result += "&#\(scalar.value);"
-      case _ where scalar.value < 0x20 || scalar.value & 0xFFFE == 0xFFFE: break
       default: result.unicodeScalars.append(scalar)
       }
     }

@@ -82,13 +82,9 @@ enum OpenMetrics {
 
   private static func escaped(_ text: String) -> String {
     var result = ""
-    for character in text {
-      switch character {
-      case "\\": result += "\\\\"
-      case "\"": result += "\\\""
-      case _ where character.isNewline: result += "\\n"
-      default: result.append(character)
-      }
+    for scalar in terminalSafe(text).unicodeScalars {
+      if scalar == "\\" || scalar == "\"" { result += "\\" }
+      result.unicodeScalars.append(scalar)
     }
     return result
   }

@@ -5,6 +5,7 @@ import Results
 /// process, with a track for the leaders of each cluster, for faults and for operators, and curves.
 enum TraceEvents {
   private typealias Members = [(key: String, value: JSONNode)]
+  private typealias Interval = (name: String, start: Int64, end: Int64)
 
   static func text(_ outcomes: [Outcome], interruption: String? = nil) -> String {
     var (events, number) = ([JSONNode](), 0)
@@ -42,19 +43,41 @@ enum TraceEvents {
       ("faults", .faultStarted, .faultEnded), ("operators", .stepStarted, .stepEnded),
     ]
     for (index, (name, start, end)) in tracks.enumerated() {
-      let track = outcome.clusters.count + 1 + index
-      let begun = run.timeline.filter { $0.kind == start }
-      if !begun.isEmpty { events.append(naming("thread_name", name, process, track)) }
-      for event in begun {
-        let last = run.timeline.first {
-          $0.kind == end && $0.fault == event.fault && $0.text == event.text
-            && $0.time >= event.time
-        }
-        events.append(
-          span(event.text, event.time, last?.time ?? run.endTime, process, track))
+      for (number, lane) in lanes(of: spans(from: start, to: end, in: run)).enumerated() {
+        let track = outcome.clusters.count + 1 + index + number * tracks.count
+        let title = number == 0 ? name : "\(name) \(number + 1)"
+        events.append(naming("thread_name", title, process, track))
+        events += lane.map { span($0.name, $0.start, $0.end, process, track) }
       }
     }
     return events + run.series.flatMap { curve($0, process) }
+  }
+
+  /// Pairs each start with its end. What has not ended lasts until the end of the run.
+  private static func spans(
+    from start: TimelineEvent.Kind, to end: TimelineEvent.Kind, in run: RunResult
+  ) -> [Interval] {
+    var ends = run.timeline.filter { $0.kind == end }
+    return run.timeline.filter { $0.kind == start }.map { event in
+      let index = ends.firstIndex {
+        $0.fault == event.fault && $0.text == event.text && $0.time >= event.time
+      }
+      return (event.text, event.time, index.map { ends.remove(at: $0).time } ?? run.endTime)
+    }
+  }
+
+  /// Distributes `intervals`, which are in order of their start, so that none in a lane overlap.
+  /// Viewers drop an event that overlaps another on its track without lying inside it.
+  private static func lanes(of intervals: [Interval]) -> [[Interval]] {
+    var lanes: [[Interval]] = []
+    for interval in intervals {
+      if let free = lanes.firstIndex(where: { $0[$0.count - 1].end <= interval.start }) {
+        lanes[free].append(interval)
+      } else {
+        lanes.append([interval])
+      }
+    }
+    return lanes
   }
 
   private static func word(for kind: TimelineEvent.Kind) -> String? {
@@ -70,18 +93,11 @@ enum TraceEvents {
   private static func curve(_ series: SeriesRecord, _ process: Int) -> [JSONNode] {
     let labels = series.labels.pairs.map { " \($0.name.rawValue)=\($0.value)" }.joined()
     let name = "\(series.metric.rawValue) \(series.statistic.rawValue)\(labels)"
-    let isTime = series.metric.entry.unit == .duration && series.statistic != .count
+    let unit = series.statistic == .count ? Metric.Unit.count : series.metric.entry.unit
     return series.values.enumerated().compactMap { step, value in
       guard let value else { return nil }
-      let number = isTime ? decimal(value, per: 1_000_000) : "\(value)"
-      return event(
-        "C", name, Int64(step) * series.step, process, 0,
-        [
-          (
-            "args",
-            .object([(isTime ? "ms" : series.metric.entry.unit.rawValue, .verbatim(number))])
-          )
-        ])
+      let number = JSONNode.object([(unit.display.name, .verbatim(unit.displayed(value)))])
+      return event("C", name, Int64(step) * series.step, process, 0, [("args", number)])
     }
   }
 

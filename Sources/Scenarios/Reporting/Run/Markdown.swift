@@ -1,17 +1,18 @@
 import Results
 import Statistics
+import Text
 
 /// Reports as Markdown, for pages and pull requests.
-struct Markdown {
+package struct Markdown {
   let options: ReportOptions
 
   /// The head, the summary and the expectations.
   func run(_ outcome: Outcome, _ judgement: Judgement) -> String {
-    var text = "## \(Self.escaped(outcome.title.isEmpty ? outcome.name : outcome.title))\n\n"
-    if !outcome.question.isEmpty { text += Self.escaped(outcome.question) + "\n\n" }
+    var text = "## \(markdownEscaped(outcome.title.isEmpty ? outcome.name : outcome.title))\n\n"
+    if !outcome.question.isEmpty { text += markdownEscaped(outcome.question) + "\n\n" }
     text += FirstScreen(outcome, judgement).markdown
     let outcome = outcome.completeOrAll
-    text += "\(Self.escaped(outcome.summary)); \(outcome.seedsText), "
+    text += "\(markdownEscaped(outcome.summary)); \(outcome.seedsText), "
     text += "digest `\(outcome.digestText)`\n\n"
     let rows = Measure.rows(for: [outcome], options).compactMap { measure -> [String]? in
       if measure.poolsStages { return nil }
@@ -32,8 +33,8 @@ struct Markdown {
   func compare(_ comparison: Comparison, _ judgements: [Judgement]) -> String {
     var text = FirstScreen(comparing: comparison.outcomes).markdown
     for (index, outcome) in comparison.outcomes.enumerated() {
-      text += "- \(letter(index)) **\(Self.escaped(outcome.name))** "
-      text += Self.escaped(outcome.summary) + (index == 0 ? " (baseline)" : "") + "\n"
+      text += "- \(letter(index)) **\(markdownEscaped(outcome.name))** "
+      text += markdownEscaped(outcome.summary) + (index == 0 ? " (baseline)" : "") + "\n"
     }
     text += "\nseeds \(seedText(comparison.pairedSeeds)) paired\n\n"
     let sides = CompareTable(comparison.outcomes, .page(options))
@@ -42,7 +43,8 @@ struct Markdown {
       text += Self.table(
         table.columns.map(\.title), table.rows.map { $0.map(\.text) }, right: [1, 2, 3, 4])
       text +=
-        "\n" + FirstScreen.presets(comparison.outcomes).map { Self.escaped($0) + "\n\n" }.joined()
+        "\n"
+        + FirstScreen.presets(comparison.outcomes).map { markdownEscaped($0) + "\n\n" }.joined()
     }
     var titles = ["metric"]
     for index in comparison.outcomes.indices {
@@ -75,30 +77,19 @@ struct Markdown {
     let titles =
       ["verdict"] + (outcomes.count > 1 ? ["scenario"] : [])
       + ["expectation", "limit", "actual", "seeds"]
-    return "\n" + Self.table(titles, rows, right: [])
+    return "\n" + Self.table(titles, rows)
   }
 
-  static func table(_ titles: [String], _ rows: [[String]], right: Set<Int>) -> String {
-    let rule = titles.indices.map { right.contains($0) ? "--:" : "---" }
-    return ([titles, rule] + rows.map { $0.map(escaped) })
-      .map { "| " + $0.joined(separator: " | ") + " |\n" }.joined()
-  }
-
-  /// Escapes one of our own sentences, in which the name of a setting keeps its backticks.
-  static func prose(_ text: String) -> String {
-    text.split(separator: "`", omittingEmptySubsequences: false).enumerated().map { index, part in
-      let isSetting =
-        index % 2 == 1 && !part.isEmpty && part.allSatisfy { $0.isLetter || $0 == "." }
-      return isSetting ? "`\(part)`" : escaped(String(part))
-    }.joined()
-  }
-
-  static func escaped(_ text: String) -> String {
-    var result = ""
-    for character in text {
-      if "|\\`*_<>".contains(character) { result.append("\\") }
-      result.append(character.isNewline ? " " : character)
+  /// Returns a table whose columns `right` are aligned to the right.
+  package static func table(
+    _ titles: [String], _ rows: [[String]], right: Set<Int> = [], keepsCode: Bool = false
+  ) -> String {
+    // A hyphen, which stands for a missing value, cannot begin a list inside a cell.
+    let lines = ([titles] + rows).map { row in
+      row.map { $0 == "-" ? $0 : markdownEscaped($0, keepsCode: keepsCode) }
     }
-    return result
+    let rule = titles.indices.map { right.contains($0) ? "--:" : "---" }
+    return ([lines[0], rule] + lines.dropFirst())
+      .map { "| " + $0.joined(separator: " | ") + " |\n" }.joined()
   }
 }

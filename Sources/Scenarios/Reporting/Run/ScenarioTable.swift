@@ -75,7 +75,8 @@ extension RunReport {
       return Renderer(options: options).text(lines)
     }
     let reports = zip(outcomes, judgements).map { outcome, judgement in
-      "\(outcome.name)\n" + text(outcome, judgement: judgement, options: options, exitCode: .done)
+      terminalSafe(outcome.name) + "\n"
+        + text(outcome, judgement: judgement, options: options, exitCode: .done)
     }
     let table = ScenarioTable(outcomes: outcomes, judgements: judgements, frame: Frame(options))
     let end = joined([table.lines(), ending(outcomes, judgements, exitCode)])

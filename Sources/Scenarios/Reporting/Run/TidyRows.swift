@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// Numbers as tidy rows: one a row, with its unit, and a header.
 enum TidyRows {
@@ -20,9 +21,9 @@ enum TidyRows {
   private static func append(
     _ record: MetricRecord, _ name: String, _ seed: UInt64, to text: inout String
   ) {
-    let labels = LabelName.allCases.map { quoted(record.labels[$0] ?? "") }
+    let labels = LabelName.allCases.map { csvField(record.labels[$0] ?? "") }
     let window = record.window.map { ["\($0.from)", "\($0.to)"] } ?? ["", ""]
-    let start = ([quoted(name), "\(seed)", record.metric.rawValue] + labels + window)
+    let start = ([csvField(name), "\(seed)", record.metric.rawValue] + labels + window)
       .joined(separator: ",")
     func row(_ statistic: Statistic, _ value: Int64?) {
       let unit = statistic == .count ? Metric.Unit.count : record.metric.entry.unit
@@ -39,22 +40,24 @@ enum TidyRows {
 
   /// Returns four cells: the exact value with its unit, and the same in a unit for spreadsheets.
   static func cells(_ value: Int64?, _ unit: Metric.Unit) -> String {
-    let (name, size): (String, Int64) =
-      switch unit {
-      case .duration: ("ms", 1_000_000)
-      case .rate: ("1/s", 1_000)
-      case .ratio: ("percent", 10_000)
-      case .count, .bytes: (unit.rawValue, 1)
-      }
-    guard let value else { return ",\(unit.rawValue),,\(name)" }
-    return "\(value),\(unit.rawValue),\(size == 1 ? "\(value)" : decimal(value, per: size)),\(name)"
+    [value.map { "\($0)" } ?? "", unit.rawValue, unit.displayed(value), unit.display.name]
+      .joined(separator: ",")
+  }
+}
+
+extension Metric.Unit {
+  /// The unit in which people read such values, and its size in this unit.
+  var display: (name: String, size: Int64) {
+    switch self {
+    case .duration: ("ms", 1_000_000)
+    case .rate: ("1/s", 1_000)
+    case .ratio: ("percent", 10_000)
+    case .count, .bytes: (rawValue, 1)
+    }
   }
 
-  /// In quotes where a comma, a quote or a line feed makes it necessary.
-  static func quoted(_ text: String) -> String {
-    guard text.contains(where: { ",\"\n\r".contains($0) }) else { return text }
-    return "\""
-      + text.split(separator: "\"", omittingEmptySubsequences: false)
-      .joined(separator: "\"\"") + "\""
+  /// Returns `value` as an exact decimal number in the display unit, or nothing if it is nil.
+  func displayed(_ value: Int64?) -> String {
+    value.map { display.size == 1 ? "\($0)" : decimal($0, per: display.size) } ?? ""
   }
 }

@@ -39,12 +39,12 @@ struct SweepNumbers {
   var markdown: String {
     let hasNotes = rows.contains { !$0.note.isEmpty }
     let titles = paths + measures.map(\.title)
-    return Markdown.escaped(answer.joined(separator: " ")) + "\n\n"
+    return markdownEscaped(answer.joined(separator: " ")) + "\n\n"
       + Markdown.table(
         titles + (hasNotes ? ["note"] : []),
         rows.map { $0.values + texts($0) + (hasNotes ? [$0.note] : []) },
         right: Set(paths.count..<titles.count))
-      + notes.map { "\n\(Markdown.prose($0))\n" }.joined()
+      + notes.map { "\n\(markdownEscaped($0, keepsCode: true))\n" }.joined()
   }
 
   private func texts(_ row: Row) -> [String] {

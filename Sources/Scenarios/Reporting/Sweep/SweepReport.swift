@@ -60,14 +60,15 @@ public struct SweepReport: Sendable {
   /// One number a row; without data its value is empty.
   public func csv(_ options: ReportOptions) -> String {
     let head =
-      paths.map(TidyRows.quoted) + ["metric,statistic,value,unit,display_value,display_unit,note"]
+      paths.map(csvField) + ["metric,statistic,value,unit,display_value,display_unit,note"]
     let measures = measures(options)
     let rows = points.flatMap { point in
       let note = [isInterrupted ? "sweep interrupted" : "", point.note].filter { !$0.isEmpty }
       return zip(measures, Measure.values(of: point.outcome, measures)).map { measure, values in
-        point.values.map(TidyRows.quoted) + [
+        point.values.map(csvField) + [
           measure.metric.rawValue, measure.statistic.rawValue,
-          TidyRows.cells(values.merged, measure.metric.entry.unit), note.joined(separator: "; "),
+          TidyRows.cells(values.merged, measure.metric.entry.unit),
+          csvField(note.joined(separator: "; ")),
         ]
       }
     }
@@ -106,7 +107,8 @@ public struct SweepReport: Sendable {
   public func line(_ options: ReportOptions) -> String {
     let numbers = numbers(options)
     guard let row = numbers.rows.first, let measure = numbers.measures.first else { return "" }
-    let settings = zip(paths, row.values).map { "\($0)=\($1)" }.joined(separator: ", ")
+    let settings = zip(paths, row.values).map { terminalSafe("\($0)=\($1)") }.joined(
+      separator: ", ")
     let value = row.numbers.first.flatMap(\.self)
     return "\(settings): \(measure.title) "
       + (value.map { measure.quantity.scale(for: [$0]).text($0) } ?? "-")

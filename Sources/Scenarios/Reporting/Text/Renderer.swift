@@ -63,19 +63,8 @@ struct Renderer {
   private func glyphs(_ text: String) -> String {
     let isPlain = text.utf8.allSatisfy { 0x20..<0x7F ~= $0 }
     if isPlain { return text }
-    return String(
-      text.map { character -> Character in
-        if character.unicodeScalars.contains(where: Self.isControl) { return "?" }
-        return options.charset == .ascii ? Self.plain[character] ?? character : character
-      })
-  }
-
-  /// Control characters, line breaks of all kinds, and what turns the direction of writing.
-  private static func isControl(_ scalar: Unicode.Scalar) -> Bool {
-    switch scalar.properties.generalCategory {
-    case .control, .lineSeparator, .paragraphSeparator: true
-    default: [0x200E...0x200F, 0x202A...0x202E, 0x2066...0x2069].contains { $0 ~= scalar.value }
-    }
+    let safe = terminalSafe(text)
+    return options.charset == .ascii ? String(safe.map { Self.plain[$0] ?? $0 }) : safe
   }
 
   private static let plain: [Character: Character] = Dictionary(

@@ -41,16 +41,16 @@ public struct TopologyReport: Sendable {
 
   public func markdown(_ options: ReportOptions) -> String {
     let table = tables(of: layouts.count)[0]
-    var text = answer.map { Markdown.prose($0) + "\n\n" }.joined()
+    var text = answer.map { markdownEscaped($0, keepsCode: true) + "\n\n" }.joined()
     text +=
-      layouts.enumerated().map { "- **\(letter($0))** \(Markdown.escaped(legendEntry($1)))\n" }
+      layouts.enumerated().map { "- **\(letter($0))** \(markdownEscaped(legendEntry($1)))\n" }
       .joined() + "\n"
     text += Markdown.table(
       table.columns.map(\.title), table.rows.map { $0.map(\.text) },
       right: Set(1..<table.columns.count))
     return text
       + sections.map { title, items in
-        "\n### \(title)\n\n" + items.map { "- \(Markdown.prose($0))\n" }.joined()
+        "\n### \(title)\n\n" + items.map { "- \(markdownEscaped($0, keepsCode: true))\n" }.joined()
       }.joined()
   }
 

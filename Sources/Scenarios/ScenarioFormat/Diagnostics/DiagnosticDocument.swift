@@ -10,7 +10,7 @@ extension Diagnostic {
       "diagnostics": .array(diagnostics.map(\.encoded)), "errors": .number(errors + omitted),
       "file": .string(name), "warnings": .number(diagnostics.count - errors),
     ]
-    return document.text(.diagnostics) + "\n"
+    return document.text(.file) + "\n"
   }
 
   private var encoded: JSONNode {

@@ -1,4 +1,5 @@
 import JSON
+import Text
 
 extension Diagnostic {
   /// The form in which diagnostics are written.
@@ -24,8 +25,9 @@ extension Diagnostic {
     switch form {
     case .text:
       guard !diagnostics.isEmpty else { return "" }
-      let body = diagnostics.map { $0.textLines().joined(separator: "\n") + "\n" }.joined()
-      return body + closingLine(diagnostics, of: name, omitted: omitted) + "\n"
+      let closing = closingLine(diagnostics, of: name, omitted: omitted)
+      return (diagnostics.flatMap { $0.textLines() } + [closing])
+        .map { terminalSafe($0) + "\n" }.joined()
     case .short:
       return diagnostics.map { $0.shortLine + "\n" }.joined()
     case .json:
@@ -35,7 +37,7 @@ extension Diagnostic {
 
   /// `file:line:column: error: text [E102]`.
   public var shortLine: String {
-    "\(place.shown): \(severity.rawValue): \(message) [\(code.rawValue)]"
+    terminalSafe("\(place.shown): \(severity.rawValue): \(message) [\(code.rawValue)]")
   }
 
   /// Returns the number of diagnostics, and what follows from it: "x.json: 3 errors, 1 warning;
@@ -53,16 +55,11 @@ extension Diagnostic {
     }
     if warnings > 0 { parts.append(counted(warnings, "warning")) }
     let consequence = errors > 0 ? "; nothing was simulated" : ""
-    return "\(harmless(name)): \(parts.joined(separator: ", "))\(consequence)"
+    return "\(name): \(parts.joined(separator: ", "))\(consequence)"
   }
 }
 
 extension Diagnostic.Place {
   /// `file:line:column`.
-  var shown: String { "\(harmless(file)):\(line):\(column)" }
-}
-
-/// `text` without anything that could move a terminal's cursor.
-func harmless(_ text: String) -> String {
-  text.map { visible($0) { _ in "\u{FFFD}" } }.joined()
+  var shown: String { "\(file):\(line):\(column)" }
 }

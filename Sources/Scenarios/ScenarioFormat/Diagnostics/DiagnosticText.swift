@@ -66,7 +66,7 @@ private struct SourceLine {
     cells = excerpt.text.map { character in
       character == "\t"
         ? ("  ", 2)
-        : (visible(character) { _ in "\u{FFFD}" }, displayWidth(of: character))
+        : (terminalSafe(String(character)) { _ in "\u{FFFD}" }, displayWidth(of: character))
     }
     let start = min(excerpt.indent, cells.count)
     span = start..<min(start + place.length, cells.count)

@@ -158,7 +158,7 @@ extension Override {
     let near = nearestName(to: segment.text, among: names)
     let range = elements.isEmpty ? "the list is empty" : "indexes: 0 to \(elements.count - 1)"
     let list =
-      names.isEmpty ? "" : "; names: \(names.prefix(8).map(harmless).joined(separator: ", "))"
+      names.isEmpty ? "" : "; names: \(names.prefix(8).joined(separator: ", "))"
     findings.add(
       .badOverride, "the list has no element \(quoted(segment.text))", at: segment.span,
       help: near.map { "did you mean \(quoted($0))?" } ?? range + list)

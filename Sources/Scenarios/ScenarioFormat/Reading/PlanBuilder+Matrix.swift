@@ -20,7 +20,7 @@ extension PlanBuilder {
     case .failure(let problem):
       findings.add(
         .badMatrix, "cannot read the matrix \(quoted(path))", at: node.span,
-        label: harmless(problem.message), help: "the path is relative to the scenario file")
+        label: problem.message, help: "the path is relative to the scenario file")
       return nil
     }
   }
@@ -46,7 +46,7 @@ extension PlanBuilder {
         findings.add(
           .badMatrix, "the matrix contains none of the scenario's regions", at: node.span,
           help:
-            "regions in the matrix: \(matrix.names.prefix(8).map(harmless).joined(separator: ", "))"
+            "regions in the matrix: \(matrix.names.prefix(8).joined(separator: ", "))"
         )
       }
     } catch {

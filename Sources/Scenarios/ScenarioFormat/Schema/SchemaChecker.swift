@@ -1,6 +1,7 @@
 import JSON
 import Plans
 import Results
+import Text
 
 /// Holds a JSON tree against the table of keys, and reports everything that does not fit.
 struct SchemaChecker {
@@ -151,7 +152,7 @@ struct SchemaChecker {
     if text.count > 64 { return "has more than 64 characters" }
     let isPlain = text.allSatisfy { character in
       (!character.isWhitespace || character == " ") && character != "/" && character != "\""
-        && visible(character, controls: { _ in "" }) == String(character)
+        && !character.unicodeScalars.contains(where: \.isTerminalControl)
     }
     if !isPlain { return "must not contain a slash, a quote or a control character" }
     let words = text.split(separator: " ", omittingEmptySubsequences: false)
