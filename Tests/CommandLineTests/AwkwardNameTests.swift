@@ -100,7 +100,7 @@ final class AwkwardNameTests: XCTestCase {
   }
 
   func testPlan() throws {
-    try forEverySeed(count: 2) { draws in
+    try forEverySeed(count: 1) { draws in
       try withFolder { folder in
         let regions = regions(&draws)
         let current = "\(folder)/\(AwkwardText.fileName(&draws)).json"

@@ -45,7 +45,7 @@ enum FormatChecker {
         lines = block.split("\n")
         if block.startswith("|"):
           assert len(lines) > 2 and len({line.count("|") for line in lines}) == 1, block
-          lines = [line.replace("|", "x") for line in lines]
+          lines = [re.sub(r"\|( (~|\[[-+\d.,% ]+\]) (?=\|))?", "x", line) for line in lines]
         for line in lines:
           line = re.sub(r"^#{2,3} (?=\S)|^- (. )?\*\*[^*]+\*\*|`[\w.]+`", "x", line)
           if block.startswith("- "): line = line.removeprefix("- ")

@@ -109,7 +109,11 @@ final class ReferenceTests: XCTestCase {
       return [code(entry.name)] + facts.map { entry[fact: $0] }
         + [meaning.filter { !$0.isEmpty }.joined(separator: " ")]
     }
-    return Listing([title] + facts + ["Meaning"], rows).rendered(as: .markdown, width: 0)
+    // The cells are Markdown already, so only the separator is escaped.
+    let titles = [title] + facts + ["Meaning"]
+    return ([titles, titles.map { _ in "---" }] + rows).map { row in
+      "| \(row.map { $0.replacing("|", with: "\\|") }.joined(separator: " | ")) |\n"
+    }.joined()
   }
 
   private var commands: String {

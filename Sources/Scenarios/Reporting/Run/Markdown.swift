@@ -84,9 +84,12 @@ package struct Markdown {
   package static func table(
     _ titles: [String], _ rows: [[String]], right: Set<Int> = [], keepsCode: Bool = false
   ) -> String {
-    // A hyphen, which stands for a missing value, cannot begin a list inside a cell.
+    // Figures such as "[1.5, 2]", "-" and "~" are no markup inside a cell, so they stay readable.
+    func isFigure(_ cell: String) -> Bool {
+      cell == "~" || cell.allSatisfy("0123456789.,+-% []".contains)
+    }
     let lines = ([titles] + rows).map { row in
-      row.map { $0 == "-" ? $0 : markdownEscaped($0, keepsCode: keepsCode) }
+      row.map { isFigure($0) ? $0 : markdownEscaped($0, keepsCode: keepsCode) }
     }
     let rule = titles.indices.map { right.contains($0) ? "--:" : "---" }
     return ([lines[0], rule] + lines.dropFirst())
