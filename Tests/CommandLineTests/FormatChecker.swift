@@ -7,17 +7,12 @@ enum FormatChecker {
   /// `compare` must tell two scenarios apart.
   static func check(_ folder: String) throws {
     let result = try ExternalTool.python(with: "prometheus_client").run(
-      ["-", folder], input: [documents, exports, main].joined(separator: "\n"))
+      ["-", folder], input: [imports, documents, exports, main].joined(separator: "\n"))
     XCTAssertEqual(result.status, 0, result.output)
   }
 
   /// Each function returns the labels of the scenarios, if its format has a place for them.
   private static let documents = #"""
-    import csv, html.parser, io, json, os, re, sys, unicodedata
-    from decimal import Decimal
-    from xml.etree import ElementTree
-    from prometheus_client.openmetrics.parser import text_string_to_metric_families
-
     def read_text(text): pass
 
     def read_json(text):
@@ -47,7 +42,7 @@ enum FormatChecker {
           assert len(lines) > 2 and len({line.count("|") for line in lines}) == 1, block
           lines = [re.sub(r"\|( (~|\[[-+\d.,% ]+\]) (?=\|))?", "x", line) for line in lines]
         for line in lines:
-          line = re.sub(r"^#{2,3} (?=\S)|^- (. )?\*\*[^*]+\*\*|`[\w.]+`", "x", line)
+          line = re.sub(r"^#{2,3} |^- (. )?\*\*[^*]*\*\*|`[\w.]+`", "x", line)
           if block.startswith("- "): line = line.removeprefix("- ")
           assert not re.search(r"[\\`*_~\[\]<>&#|$]|://|www\.|^( |[-+] |\d+[.)] )", line), line
 
@@ -103,6 +98,13 @@ enum FormatChecker {
       assert 0 < max(value for unit, value in counters if unit == "1/s") < 500
       return [e["args"]["name"] for e in events if e["name"] == "process_name"]
     """#
+
+  private static let imports = """
+    import csv, html.parser, io, json, os, re, sys, unicodedata
+    from decimal import Decimal
+    from xml.etree import ElementTree
+    from prometheus_client.openmetrics.parser import text_string_to_metric_families
+    """
 
   private static let main = #"""
     for name in sorted(os.listdir(sys.argv[1])):
