@@ -1,9 +1,11 @@
-import Experiments
 import Plans
 import Results
 import ScenarioFormat
+import SimKernel
 import Statistics
 import XCTest
+
+@testable import Experiments
 
 /// Lookups that other clusters answer, told by how long they take: 0 to 1 is 40 ms there and back,
 /// 0 to 2 is 100 ms.
@@ -11,6 +13,10 @@ final class ForwardedLookupTests: XCTestCase {
   private func run(
     _ endpoints: String, preset: String = "consul-wan", load: String = "", faults: String = ""
   ) throws -> RunResult {
+    try Experiment(plan: plan(endpoints, preset, load, faults)).run(seed: 1)
+  }
+
+  private func plan(_ endpoints: String, _ preset: String, _ load: String, _ faults: String) throws -> Plan {
     let text = """
       {
         "format": "fedsim.scenario/1", "duration": "100s", "warmup": "5s",
@@ -32,7 +38,14 @@ final class ForwardedLookupTests: XCTestCase {
       }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "test.json")
-    return try Experiment(plan: XCTUnwrap(read.plan, "\(read.diagnostics)")).run(seed: 1)
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)")
+  }
+
+  func testFinishedLookupsLeaveNoStateBehind() throws {
+    var world = try World(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
+    world.start()
+    while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
+    XCTAssertLessThanOrEqual(world.services.calls.count, 1, "of 1,000 lookups")
   }
 
   private func milliseconds(_ result: RunResult) throws -> ClosedRange<Int64> {

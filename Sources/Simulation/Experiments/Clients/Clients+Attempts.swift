@@ -79,13 +79,16 @@ extension Clients {
     }
   }
 
-  /// Notes that a client of load `l` means to start an operation now.
+  /// Registers an operation of load `l` that is due now, and returns its ID. `World.finish` hands
+  /// it back to `owner`.
   mutating func begin(
-    _ kind: LoadPlan.Operation, _ l: LoadPlace, _ key: KeyID, _ value: Value, _ engine: inout Engine
+    _ kind: LoadPlan.Operation, _ l: LoadPlace, _ key: KeyID, _ value: Value,
+    for owner: OperationOwner, _ engine: inout Engine
   ) -> OperationID {
     engine.beginMeasuringIfDue()
     let operation = Operation(
-      load: l, kind: kind, key: key, value: value, intended: engine.now, member: MemberPlace(0),
+      load: l, owner: owner, kind: kind, key: key, value: value, intended: engine.now,
+      member: MemberPlace(0),
       requestsLeft: UInt16(loads[l].plan.chain - 1),
       isMeasured: engine.now >= engine.measuredFrom)
     let slot = operations.insert(operation)

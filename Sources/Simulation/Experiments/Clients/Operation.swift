@@ -4,9 +4,24 @@ import RaftHost
 import Results
 import SimKernel
 
+/// The component that starts an operation, keeps any further state for it, and receives its result.
+enum OperationOwner: Sendable {
+  /// A load, for a read or write that needs no further state.
+  case load
+  /// A read followed by compare-and-swap transactions.
+  case guardedUpdate
+  /// A lookup or call of a service.
+  case service
+  /// A client that grants or renews its lease, or attaches a key to it.
+  case lease
+  /// A watcher that relists after a compaction.
+  case watch
+}
+
 /// One operation of a client, from its intended start until its answer.
 struct Operation: Sendable {
   var load: LoadPlace
+  var owner: OperationOwner = .load
   var kind: LoadPlan.Operation
   var key: KeyID
   var value: Value

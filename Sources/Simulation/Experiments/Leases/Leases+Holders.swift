@@ -68,7 +68,7 @@ extension Leases {
     let key = engine.keys.key(
       h * shape.leaseKeys + number, block: clients.loads[l].keyBlock,
       region: clients.loads[l].plan.region)
-    let id = clients.begin(operation, l, key, clients.loads[l].nextValue(), &engine)
+    let id = clients.begin(operation, l, key, clients.loads[l].nextValue(), for: .lease, &engine)
     requests[id] = LeaseRequest(
       kind: kind, holder: Int32(h), life: holder.life, lease: holder.lease)
     clients.attempt(id, l, at: clients.endpoint(of: l, &engine), &engine)

@@ -213,7 +213,7 @@ extension Watches {
     let l = watchers[c].load
     guard watchers[c].connection == connection else { return }
     let id = clients.begin(
-      .linearizableRange, l, watchers[c].key, clients.loads[l].nextValue(), &engine)
+      .linearizableRange, l, watchers[c].key, clients.loads[l].nextValue(), for: .watch, &engine)
     lists[id] = WatchList(client: c, connection: watchers[c].connection)
     clients.attempt(id, l, at: clients.endpoint(of: l, &engine), &engine)
   }

@@ -9,7 +9,7 @@ extension World {
   /// Serves the operations that take more than one key or request.
   mutating func serveLarge(_ id: OperationID, _ operation: Operation, at m: MemberPlace) {
     switch operation.kind {
-    case .txn where clients.loads[operation.load].isHeld:
+    case .txn where operation.owner == .lease:
       serveLeaseRequest(id, operation, at: m)
     case .lease: serveLeaseRequest(id, operation, at: m)
     case .txn: propose(m, .txn(clients.puts(of: operation)), id)

@@ -115,7 +115,7 @@ extension World {
     {
       return
     }
-    if !clients.updates.isEmpty { clients.noteUpdate(id, write.result) }
+    if clients.operations[id.slot]?.owner == .guardedUpdate { clients.noteUpdate(id, write.result) }
     if case .granted(let lease) = write.result.effect {
       leases.watch.renewed(lease, ttl: engine.members[m].store.leases[lease]?.ttl ?? 0, at: now)
     }
