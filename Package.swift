@@ -59,8 +59,11 @@ let package = Package(
     library("KeyValue", on: "Etcd"),
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
+    // The building blocks of Kubernetes controllers.
+    library("Controllers", on: "Kubernetes", needs: ["SimKernel"]),
+
     // Clusters that exchange their objects.
-    library("Federation", on: "", needs: ["SimKernel", "KeyValue"]),
+    library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
     // Scenarios and reports.
     library("Text", on: "Scenarios", isHot: false),
@@ -69,16 +72,19 @@ let package = Package(
     library("Results", on: "Scenarios", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", isHot: false, needs: ["SimKernel"]),
     library(
-      "Plans", on: "Scenarios", isHot: false, needs: ["SimKernel", "Federation", "Results"]),
+      "Plans", on: "Scenarios", isHot: false,
+      needs: ["SimKernel", "Federation", "Controllers", "Results"]),
     library(
       "ScenarioFormat", on: "Scenarios", isHot: false, embeds: ["Gallery"],
       needs: [
-        "Text", "JSON", "SimKernel", "Promises", "Federation", "Regions", "Results", "Plans",
+        "Text", "JSON", "SimKernel", "Promises", "Federation", "Controllers", "Regions", "Results",
+        "Plans",
       ]),
     library(
       "Topologies", on: "Scenarios",
       needs: [
-        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results", "Plans",
+        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results",
+        "Plans",
         "ScenarioFormat",
       ]),
     library(
@@ -94,7 +100,7 @@ let package = Package(
       "Experiments", on: "Simulation",
       needs: [
         "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results", "Plans",
-        "RaftHost", "Workloads", "Federation",
+        "RaftHost", "Workloads", "Federation", "Controllers",
       ]),
 
     // Whether it can go wrong: hostile worlds for any protocol.
@@ -118,11 +124,14 @@ let package = Package(
       ]),
     library(
       "FederationSubject", on: "Evidence",
-      needs: ["SimKernel", "KeyValue", "Federation", "HostileWorld", "ConsensusTesting"]),
+      needs: [
+        "SimKernel", "KeyValue", "Federation", "Controllers", "HostileWorld", "ConsensusTesting",
+      ]),
     library(
       "FederationOracles", on: "Evidence",
       needs: [
-        "SimKernel", "KeyValue", "Federation", "Plans", "ScenarioFormat", "Statistics", "Results",
+        "SimKernel", "KeyValue", "Federation", "Controllers", "Plans", "ScenarioFormat",
+        "Statistics", "Results",
         "Experiments",
       ]),
     library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
@@ -138,7 +147,8 @@ let package = Package(
     library(
       "Commands", on: "Programs", isHot: false,
       needs: [
-        "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Regions", "Statistics",
+        "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Controllers", "Regions",
+        "Statistics",
         "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON",
         "Conformance", "Topologies", "Promises",
       ]),

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import SimKernel
 
@@ -99,7 +100,7 @@ extension FederationOracle {
 
   /// A key fails at once at each try during a cut longer than twice the longest backoff.
   private static func waitAfterHeal(
-    _ rule: RetryRule, expectedMean: Double, _ seed: UInt64, _ samples: Int
+    _ rule: RetryPolicy, expectedMean: Double, _ seed: UInt64, _ samples: Int
   ) -> OracleRow {
     let longest = rule.longest
     let waits = (0..<samples).map { n in

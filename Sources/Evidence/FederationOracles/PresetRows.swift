@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import Plans
 import ScenarioFormat
@@ -131,7 +132,7 @@ extension FederationOracle {
   /// A thousand calls at once: the first `burst` go, then one each 1 / rate.
   private static func limits() -> [OracleRow] {
     let kubefed = plan("kubefed").controllers
-    let table: [(name: String, limit: CallLimit?, rate: Double, burst: Double, source: String)] = [
+    let table: [(name: String, limit: RateLimit?, rate: Double, burst: Double, source: String)] = [
       ("KubeFed, to a member cluster", kubefed.limit, 20, 30, "KubeFed cluster_util.go"),
       (
         "KubeFed, to the hub's API server", kubefed.ownWrites, 100, 200,
@@ -142,7 +143,7 @@ extension FederationOracle {
       ("Consul, secondary", plan("consul-wan").watches.writes, 100, 1, "Consul config.go"),
     ]
     return table.map { row in
-      var bucket = TokenBucket(row.limit ?? CallLimit(perSecond: 1_000_000))
+      var bucket = TokenBucket(row.limit ?? RateLimit(perSecond: 1_000_000))
       let times = (0..<1_000).map { _ in seconds(bucket.reserve(at: .zero) - .zero) }
       let rest = 1_000 - row.burst
       return OracleRow(
@@ -159,20 +160,21 @@ extension FederationOracle {
   private static func retries() -> [OracleRow] {
     let clusternet = plan("clusternet").controllers.retry
     let karmada = plan("karmada-push").controllers.retry
-    let table: [(name: String, rule: RetryRule?, text: String, waits: [Double], source: String)] = [
-      (
-        "Clusternet", clusternet, "always 5 s", Array(repeating: 5, count: 10),
-        "Clusternet pkg/known/constant.go"
-      ),
-      (
-        "Karmada", karmada, "5 ms doubling",
-        [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
-      ),
-      (
-        "Linkerd", plan("linkerd").watches.copyRetry, "5, 10 and 20 ms, then no more retries",
-        [0.005, 0.01, 0.02], "linkerd2 multicluster/cmd/service-mirror/main.go"
-      ),
-    ]
+    let table: [(name: String, rule: RetryPolicy?, text: String, waits: [Double], source: String)] =
+      [
+        (
+          "Clusternet", clusternet, "always 5 s", Array(repeating: 5, count: 10),
+          "Clusternet pkg/known/constant.go"
+        ),
+        (
+          "Karmada", karmada, "5 ms doubling",
+          [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
+        ),
+        (
+          "Linkerd", plan("linkerd").watches.copyRetry, "5, 10 and 20 ms, then no more retries",
+          [0.005, 0.01, 0.02], "linkerd2 multicluster/cmd/service-mirror/main.go"
+        ),
+      ]
     return table.map { row in
       var backoff = row.rule.map { RetryBackoff($0) }
       var waits: [Double] = []

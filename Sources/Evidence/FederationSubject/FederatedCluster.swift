@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import HostileWorld
 import KeyValue
@@ -27,7 +28,7 @@ public struct FederatedCluster: SimulatedNode {
   let service: TrialService?
   var toldImports: UInt64?
   let setup: FederationSetup
-  var plane: ControlPlane
+  var plane: FederationAgent
   var store = Store()
   /// Under way, in order.
   var commits: [Commit] = []
@@ -62,7 +63,7 @@ public struct FederatedCluster: SimulatedNode {
     self.believed = believed
     let cluster = ClusterID(id.index)
     setup = options.setup(of: count, for: cluster, lot: io.uniform(below: 1 << 53))
-    plane = ControlPlane(cluster, setup, seed: io.uniform(below: 1 << 53))
+    plane = FederationAgent(cluster, setup, seed: io.uniform(below: 1 << 53))
     let sound = options.setup(of: count, withoutFault: true)
     calls = CallWatch(sound.agents, clusterCount: count)
     sends = SendWatch(sound.watches, clusterCount: count)
@@ -181,7 +182,7 @@ public struct FederatedCluster: SimulatedNode {
   }
 
   mutating func meet(
-    _ input: ControlPlane.Input, _ io: inout NodeIO<PlanePayload>, _ cache: Store? = nil
+    _ input: FederationAgent.Input, _ io: inout NodeIO<PlanePayload>, _ cache: Store? = nil
   ) {
     plane.step(
       input, store: cache ?? lagging ?? store, catalogue: believed, now: io.now, into: &effects)

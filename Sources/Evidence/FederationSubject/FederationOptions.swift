@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import HostileWorld
 import KeyValue
@@ -174,7 +175,7 @@ public struct FederationOptions: Sendable {
     return strategy.way.hasHub ? workload : nil
   }
 
-  private static let writes = CallLimit(perSecond: 60, burst: 6)
+  private static let writes = RateLimit(perSecond: 60, burst: 6)
 
   /// Waits are a fifteenth of those of real systems, as trials are short.
   var watches: PeerWatchSettings {
@@ -198,12 +199,12 @@ public struct FederationOptions: Sendable {
     let hub = ClusterID(0)
     let retry =
       strategy == .lastingBackoff
-      ? RetryRule(base: .seconds(20), longest: .seconds(20))
-      : RetryRule(
+      ? RetryPolicy(base: .seconds(20), longest: .seconds(20))
+      : RetryPolicy(
         base: .milliseconds(50), longest: .seconds(1),
         giveUpAfter: strategy == .threeTries ? 3 : nil)
     let controllers = ControllerSettings(
-      workers: 3, processing: .milliseconds(1), limit: CallLimit(perSecond: 100, burst: 20),
+      workers: 3, processing: .milliseconds(1), limit: RateLimit(perSecond: 100, burst: 20),
       retry: retry,
       callTimeout: .milliseconds(700))
     let members = (1..<max(1, count)).map {
@@ -268,7 +269,7 @@ public struct FederationOptions: Sendable {
   }
 
   /// What a hub may write where the subject itself sees to it, and drops the rest.
-  var dropsBeyond: CallLimit? { strategy == .droppedTurns ? Self.writes : nil }
+  var dropsBeyond: RateLimit? { strategy == .droppedTurns ? Self.writes : nil }
 
   /// Members that get each object, where there is a hub: all but one.
   func slots(of count: Int) -> Int? {

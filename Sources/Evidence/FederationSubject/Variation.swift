@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import HostileWorld
 import SimKernel
@@ -122,7 +123,7 @@ struct Variation: Sendable {
     if let size = self[.pageSize] { setup.watches.pageSize = size }
     if let bytes = self[.packetBytes] { setup.gossip.packetBytes = bytes }
     if let peers = self[.fanOut] { setup.gossip.fanOut = peers }
-    if let rate = self[.callRate] { setup.agents.limit = CallLimit(perSecond: rate, burst: 20) }
+    if let rate = self[.callRate] { setup.agents.limit = RateLimit(perSecond: rate, burst: 20) }
     if let burst = self[.callBurst] { setup.agents.limit?.burst = burst }
     if let workers = self[.workers] {
       setup.agents.workers = workers

@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The amount of work that a controller does at a time, and its behaviour after a failure.
@@ -10,10 +11,10 @@ public struct ControllerSettings: Hashable, Sendable {
   /// Time that one look at a key takes (assumed).
   public var processing: SimDuration
   /// Calls to each other cluster; nil for no limit.
-  public var limit: CallLimit?
+  public var limit: RateLimit?
   /// What all controllers of a hub together write into its own store; nil for no limit.
-  public var ownWrites: CallLimit?
-  public var retry: RetryRule
+  public var ownWrites: RateLimit?
+  public var retry: RetryPolicy
   /// Silence after which a call counts as failed (KubeFed: operation timeout 30 s).
   public var callTimeout: SimDuration
   /// The time between two checks of an agent for reports to send, each time up to 90 % later (Open
@@ -23,8 +24,8 @@ public struct ControllerSettings: Hashable, Sendable {
   public static let reportJitter: Int64 = 900
 
   public init(
-    workers: Int = 5, processing: SimDuration = .milliseconds(5), limit: CallLimit? = .karmada,
-    retry: RetryRule = .fedsim, callTimeout: SimDuration = .seconds(30)
+    workers: Int = 5, processing: SimDuration = .milliseconds(5), limit: RateLimit? = .karmada,
+    retry: RetryPolicy = .fedsim, callTimeout: SimDuration = .seconds(30)
   ) {
     precondition(workers > 0, "\(workers) workers")
     self.workers = workers

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -10,7 +11,7 @@ struct Outbox: Sendable {
   private var head = 0
 
   /// Without a `limit` nothing waits.
-  init(_ limit: CallLimit? = nil) { bucket = limit.map { TokenBucket($0) } }
+  init(_ limit: RateLimit? = nil) { bucket = limit.map { TokenBucket($0) } }
 
   mutating func add(_ token: PlaneToken, _ mutations: [Mutation]) {
     waiting.append((token, mutations))

@@ -33,7 +33,7 @@ extension HubPipeline {
   }
 }
 
-extension ControlPlane {
+extension FederationAgent {
   /// Objects that wait for a worker of this hub, or for leave to call a member; nil if it is none.
   public var backlog: Int? {
     guard let waiting = hub?.waitingCount else { return nil }

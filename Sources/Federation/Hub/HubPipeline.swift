@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -12,9 +13,9 @@ struct HubPipeline: Sendable {
   let settings: HubSettings
   /// The policy in force; operators can change it.
   private(set) var policy: HubPolicy
-  private(set) var scheduler: Scheduler
+  private(set) var scheduler: ClusterScheduler
   private var policyNumber = 0
-  private var worklist: Worklist
+  private var worklist: ControllerQueue
   /// By object, the members chosen; what the store has as works once they are committed.
   var targets: ContiguousArray<[ClusterID]> = []
   /// Members that still have a work but are not chosen any more, by object; looked up only.
@@ -53,8 +54,8 @@ struct HubPipeline: Sendable {
     self.hub = hub
     self.settings = settings
     policy = settings.policy(0)
-    scheduler = Scheduler(policy.placement, .deployment, among: settings.members)
-    worklist = Worklist(
+    scheduler = ClusterScheduler(policy.placement, .deployment, among: settings.members)
+    worklist = ControllerQueue(
       workers: settings.controllers.workers, retry: settings.controllers.retry)
   }
 
@@ -62,7 +63,7 @@ struct HubPipeline: Sendable {
     guard number != policyNumber else { return false }
     policyNumber = number
     policy = settings.policy(number)
-    scheduler = Scheduler(policy.placement, .deployment, among: settings.members)
+    scheduler = ClusterScheduler(policy.placement, .deployment, among: settings.members)
     return true
   }
 
@@ -76,7 +77,7 @@ struct HubPipeline: Sendable {
   mutating func start(
     _ store: Store, _ catalogue: ObjectCatalogue, isSettled: Bool, at now: SimTime
   ) {
-    worklist = Worklist(
+    worklist = ControllerQueue(
       workers: settings.controllers.workers, retry: settings.controllers.retry)
     open.removeAll()
     unsure.removeAll()

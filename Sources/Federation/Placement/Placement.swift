@@ -25,7 +25,7 @@ extension PlacementPolicy {
   public func place(
     _ kind: ResourceKind, among profiles: [ClusterProfile], current: ClusterSet = ClusterSet()
   ) -> PlacementOutcome {
-    Scheduler(self, kind, among: profiles).place(current: current)
+    ClusterScheduler(self, kind, among: profiles).place(current: current)
   }
 
   /// Whether `profile` passes every filter of `group` (the test of invariant F11).

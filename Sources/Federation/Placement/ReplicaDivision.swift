@@ -1,3 +1,5 @@
+import Controllers
+
 /// The number of replicas that each of several clusters gets.
 public struct ReplicaDivision: Hashable, Sendable {
   /// One cluster that may get replicas. Candidates stand in the order of their names, which is the

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -21,7 +22,7 @@ struct RemoteCalls: Sendable {
 
   let purpose: Purpose
   private let settings: ControllerSettings
-  private var worklist: Worklist
+  private var worklist: ControllerQueue
   private var items: ContiguousArray<Item> = []
   /// By target and object; looked up only.
   private var numbers: [UInt64: Int] = [:]
@@ -41,7 +42,7 @@ struct RemoteCalls: Sendable {
   init(_ purpose: Purpose, _ settings: ControllerSettings, epoch: UInt32) {
     self.purpose = purpose
     self.settings = settings
-    worklist = Worklist(workers: settings.workers, retry: settings.retry)
+    worklist = ControllerQueue(workers: settings.workers, retry: settings.retry)
     calls = UInt64(epoch) << 32
   }
 
@@ -116,7 +117,7 @@ struct RemoteCalls: Sendable {
     send(RemoteWrite(number: calls, content: content, stamp: stamp), item.target)
   }
 
-  private mutating func giveBack(_ number: Int, _ end: (inout Worklist) -> Void) {
+  private mutating func giveBack(_ number: Int, _ end: (inout ControllerQueue) -> Void) {
     items[number].allowedAt = nil
     end(&worklist)
   }

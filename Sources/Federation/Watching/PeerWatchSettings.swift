@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The settings of the watches between clusters, with defaults.
@@ -36,10 +37,10 @@ public struct PeerWatchSettings: Hashable, Sendable {
   public var keepsOrphans = false
   /// The rate at which all mirrors of a cluster write copies into its store, each by a call of its
   /// own; nil where they go together in transactions, without a limit.
-  public var writes: CallLimit?
+  public var writes: RateLimit?
   /// The waits after which a transaction of unknown outcome is tried again, until it is given up
   /// with all that was to be copied; nil for one each `commitRetryAfter`, for ever.
-  public var copyRetry: RetryRule?
+  public var copyRetry: RetryPolicy?
   /// The steps that the importer leaves out; none except for `naiveMirror`.
   public var habits = MirrorHabits()
 

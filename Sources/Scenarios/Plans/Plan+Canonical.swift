@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import SimKernel
 
@@ -192,7 +193,7 @@ extension ControllerSettings {
     let calls =
       limit.map { limit in
         limit.perSecondText
-          + (limit == CallLimit(rate: limit.rate) ? "" : " burst \(limit.burst)")
+          + (limit == RateLimit(rate: limit.rate) ? "" : " burst \(limit.burst)")
       } ?? "unlimited"
     return "workers \(workers) calls \(calls)"
       + writesText

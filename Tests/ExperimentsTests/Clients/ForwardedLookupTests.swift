@@ -16,7 +16,9 @@ final class ForwardedLookupTests: XCTestCase {
     try Experiment(plan: plan(endpoints, preset, load, faults)).run(seed: 1)
   }
 
-  private func plan(_ endpoints: String, _ preset: String, _ load: String, _ faults: String) throws -> Plan {
+  private func plan(_ endpoints: String, _ preset: String, _ load: String, _ faults: String) throws
+    -> Plan
+  {
     let text = """
       {
         "format": "fedsim.scenario/1", "duration": "100s", "warmup": "5s",

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import SimKernel
 import TestSupport
@@ -48,7 +49,7 @@ final class ControlTests: XCTestCase {
     XCTAssertEqual(waits, waits.sorted())
     backoff.succeed(3)
     XCTAssertEqual(backoff.fail(3, at: .zero), .milliseconds(50))
-    XCTAssertEqual(RetryRule.karmada.wait(afterFailures: 200), .seconds(1_000))
+    XCTAssertEqual(RetryPolicy.karmada.wait(afterFailures: 200), .seconds(1_000))
 
     var linkerd = RetryBackoff(.linkerd)
     XCTAssertEqual(
@@ -67,7 +68,7 @@ final class ControlTests: XCTestCase {
 
   func testTheQueueHoldsAKeyOnceAndFreshGoesFirst() {
     // The queue holds a key once, and one worker has it.
-    var queue = ReconcileQueue()
+    var queue = WorkQueue()
     queue.add(5, at: .zero)
     queue.add(5, at: .zero)
     queue.add(2, at: .zero)
@@ -82,7 +83,7 @@ final class ControlTests: XCTestCase {
     XCTAssertNil(queue.next(at: .zero))
 
     // A waiting key keeps the earlier time, and fresh ones go first.
-    queue = ReconcileQueue(prefersFresh: true)
+    queue = WorkQueue(prefersFresh: true)
     queue.add(1, at: .zero + .seconds(9), .routine)
     queue.add(1, at: .zero + .seconds(3), .routine)
     queue.add(1, at: .zero + .seconds(5), .routine)
@@ -104,7 +105,7 @@ final class ControlTests: XCTestCase {
   /// Against a list searched from end to end.
   func testTheQueueAgreesWithASlowOne() {
     forEverySeed(count: 100) { draws in
-      var queue = ReconcileQueue()
+      var queue = WorkQueue()
       var (waiting, inWork, again) = ([Int: SimTime](), Set<Int>(), [Int: SimTime]())
       var now = SimTime.zero
       for _ in 0..<80 {

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import KeyValue
 import SimKernel
@@ -14,7 +15,7 @@ final class HubConvergenceTests: XCTestCase {
     }
     let controllers = ControllerSettings(
       workers: draws.int(in: 1...4), processing: .milliseconds(Int64(draws.below(3))),
-      limit: CallLimit(perSecond: 100, burst: 5), callTimeout: .milliseconds(300))
+      limit: RateLimit(perSecond: 100, burst: 5), callTimeout: .milliseconds(300))
     let world = PlaneWorld(
       FederationSetup(
         strategy, clusterCount: 4, agents: controllers,

@@ -20,11 +20,11 @@ final class HubReturnTests: XCTestCase {
     _ = store.apply([
       .put(lease, Value(identity: UInt64(renewedAt.nanoseconds), sizeInBytes: 300))
     ])
-    var plane = ControlPlane(
+    var plane = FederationAgent(
       ClusterID(0), FederationSetup(.hubPull, clusterCount: 2, placement: settings), seed: 1)
     var effects: [PlaneEffect] = []
     for (input, time) in [
-      (ControlPlane.Input.started(epoch: 2, isSettled: false), SimTime.seconds(1_010)),
+      (FederationAgent.Input.started(epoch: 2, isSettled: false), SimTime.seconds(1_010)),
       (.wake(.health(member)), .seconds(1_010)), (.wake(.health(member)), .seconds(1_030)),
     ] {
       plane.step(input, store: store, catalogue: catalogue, now: time, into: &effects)

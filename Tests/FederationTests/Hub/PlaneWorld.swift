@@ -16,7 +16,7 @@ final class PlaneWorld {
   let setup: FederationSetup
   let catalogue: ObjectCatalogue
   private(set) var stores: [Store]
-  private(set) var planes: [ControlPlane]
+  private(set) var planes: [FederationAgent]
   /// Clusters that hear and say nothing.
   var isCut: [Bool]
   /// Whether wakes come to nothing, as for processes that are down.
@@ -42,7 +42,7 @@ final class PlaneWorld {
     }
     self.catalogue = catalogue
     stores = Array(repeating: Store(), count: n)
-    planes = (0..<n).map { ControlPlane(ClusterID($0), setup, seed: seed) }
+    planes = (0..<n).map { FederationAgent(ClusterID($0), setup, seed: seed) }
     isCut = Array(repeating: false, count: n)
     commits = Array(repeating: 0, count: n)
     agenda = Agenda(actorCount: n)
@@ -105,7 +105,7 @@ final class PlaneWorld {
     }
   }
 
-  private func meet(_ cluster: Int, _ input: ControlPlane.Input) {
+  private func meet(_ cluster: Int, _ input: FederationAgent.Input) {
     var effects: [PlaneEffect] = []
     planes[cluster].step(
       input, store: stores[cluster], catalogue: catalogue, now: now, into: &effects)

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import KeyValue
 import SimKernel
@@ -41,7 +42,7 @@ final class PushTests: XCTestCase {
   }
 
   func testAnObjectThatChangesFasterThanTheHubWritesStillArrives() {
-    let world = world { $0.placement?.controllers.ownWrites = CallLimit(perSecond: 10, burst: 1) }
+    let world = world { $0.placement?.controllers.ownWrites = RateLimit(perSecond: 10, burst: 1) }
     for version in 1...500 as ClosedRange<UInt64> {
       world.write(0, version, in: 0)
       world.run(for: .milliseconds(10))

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import KeyValue
 import SimKernel
@@ -18,7 +19,7 @@ final class WriteRateTests: XCTestCase {
 
   /// 15 copies at once, and 100 at 10 a second: 10 s.
   func testAnAgentWritesCopiesAtItsRate() {
-    let world = world(objects: 115) { $0.watches.writes = CallLimit(perSecond: 10, burst: 15) }
+    let world = world(objects: 115) { $0.watches.writes = RateLimit(perSecond: 10, burst: 15) }
     for number in 0..<115 { world.write(number, 7, in: 0) }
     func copies() -> Int { (0..<115).count { world.value(of: $0, in: 1) == 7 } }
     world.run(for: .seconds(5))

@@ -5,10 +5,10 @@ import XCTest
 
 /// Many objects on many equal clusters.
 final class SchedulerTests: XCTestCase {
-  private func scheduler(_ count: Int, places: Int) -> Scheduler {
+  private func scheduler(_ count: Int, places: Int) -> ClusterScheduler {
     var policy = PlacementPolicy()
     policy.clusters = places...places
-    return Scheduler(
+    return ClusterScheduler(
       policy, .deployment,
       among: (0..<count).map {
         ClusterProfile(

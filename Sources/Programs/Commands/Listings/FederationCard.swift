@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import Plans
 import ScenarioFormat
@@ -188,7 +189,7 @@ struct FederationCard {
       ? time(range.lowerBound) : "\(time(range.lowerBound)) to \(time(range.upperBound))"
   }
 
-  private func limit(_ limit: CallLimit?) -> String {
+  private func limit(_ limit: RateLimit?) -> String {
     limit.map { "\($0.perSecondText)/s, burst \($0.burst)" } ?? "unlimited"
   }
 }

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import Plans
 import SimKernel
@@ -87,7 +88,7 @@ package enum FederationPreset: String, CaseIterable {
     }
   }
 
-  var calls: CallLimit {
+  var calls: RateLimit {
     switch self {
     case .kubefed, .federationV1: .kubefed
     case .ocm: .ocm
@@ -97,18 +98,18 @@ package enum FederationPreset: String, CaseIterable {
 
   /// What its controllers write into the store of their own cluster: those of a hub, and the agents
   /// that write copies; nil for no limit.
-  var ownWrites: CallLimit? {
+  var ownWrites: RateLimit? {
     switch self {
     // --kube-api-qps and --cluster-api-qps, -burst.
     case .karmadaPush, .karmadaPull, .karmada111, .karmada111Operator: .karmada
     case .kubefed: .kubefedHost
     case .ocm: .ocm
     // ConfigReplicationApplyLimit, one after the other.
-    case .consulWAN: CallLimit(perSecond: 100, burst: 1)
+    case .consulWAN: RateLimit(perSecond: 100, burst: 1)
     // KVStoreMesh's etcd.qps, which is its burst, too.
-    case .clustermesh: CallLimit(perSecond: 100, burst: 100)
+    case .clustermesh: RateLimit(perSecond: 100, burst: 100)
     // Its agent leaves client-go's limit as it is.
-    case .lighthouse: CallLimit(perSecond: 5, burst: 10)
+    case .lighthouse: RateLimit(perSecond: 5, burst: 10)
     default: nil
     }
   }
@@ -195,7 +196,7 @@ package enum FederationPreset: String, CaseIterable {
 
   /// Waits of controllers after a call that failed: client-go's default limiter, where a system
   /// sets none.
-  var retry: RetryRule {
+  var retry: RetryPolicy {
     switch self {
     case .clusternet: .clusternet
     case .kubefed: .kubefed
@@ -248,7 +249,7 @@ package enum FederationPreset: String, CaseIterable {
   }
 
   /// The waits of who writes copies, where changes can be given up.
-  var copyRetry: RetryRule? { self == .linkerd ? .linkerd : nil }
+  var copyRetry: RetryPolicy? { self == .linkerd ? .linkerd : nil }
 
   /// The time after which copies are held against their originals again: for Linkerd the ResyncTime
   /// of its informers.

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import JSON
 import Plans
@@ -245,11 +246,11 @@ extension PlanBuilder {
     return least...max(least, most)
   }
 
-  private mutating func limit(_ view: ObjectView?, _ key: String, usual: CallLimit?) -> CallLimit? {
+  private mutating func limit(_ view: ObjectView?, _ key: String, usual: RateLimit?) -> RateLimit? {
     if view?.text(key) == "unlimited" { return nil }
     guard let view, let rate = view.grains(key) else { return usual }
     // Rates are in thousandths an hour.
-    if rate >= 1_000 { return CallLimit(rate: rate) }
+    if rate >= 1_000 { return RateLimit(rate: rate) }
     findings.add(
       .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
       help: "use \"unlimited\" to remove the limit")

@@ -36,8 +36,9 @@ extension FederationState {
     engine.members[readsFrom[cluster]].store
   }
 
-  mutating func step(plane cluster: ClusterID, _ input: ControlPlane.Input, _ engine: inout Engine)
-  {
+  mutating func step(
+    plane cluster: ClusterID, _ input: FederationAgent.Input, _ engine: inout Engine
+  ) {
     planes[cluster].step(
       input, store: engine.members[readsFrom[cluster]].store, catalogue: engine.keys.catalogue,
       now: engine.agenda.now, into: &effects)
@@ -199,7 +200,7 @@ extension FederationState {
   ) {
     guard let commit = takeCommit(number) else { return }
     noteWork(commit, at: engine.now)
-    let outcome: ControlPlane.Input =
+    let outcome: FederationAgent.Input =
       result.succeeded ? .committed(commit.token, at: result.revision) : .rejected(commit.token)
     step(plane: commit.cluster, outcome, &engine)
   }

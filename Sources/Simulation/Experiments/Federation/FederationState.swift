@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import KeyValue
 import SimKernel
@@ -19,7 +20,7 @@ struct FederationState: Sendable {
 
   let setup: FederationSetup
   let choice: EndpointChoice
-  var planes = PlaceTable<ClusterID, ControlPlane>()
+  var planes = PlaceTable<ClusterID, FederationAgent>()
   /// The number of times that each control plane has started.
   var epochs: PlaceTable<ClusterID, UInt32>
   /// The member whose store a cluster's control plane reads and writes.
@@ -87,7 +88,7 @@ struct FederationState: Sendable {
     self.choice = choice
     self.agents = agents
     self.readsFrom = readsFrom
-    for c in agents.indices { planes.append(ControlPlane(c, setup, seed: seed)) }
+    for c in agents.indices { planes.append(FederationAgent(c, setup, seed: seed)) }
     epochs = PlaceTable(repeating: 0, count: n)
     openCommits = PlaceTable(repeating: DeadlineQueue(), count: n)
     serverLags = PlaceTable(repeating: ServerLag(), count: n)

@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import SimKernel
 
@@ -49,7 +50,7 @@ struct SpareTime: Sendable {
 extension FederationState {
   /// A transaction of a control plane is applied.
   mutating func noteWork(_ commit: Commit, at now: SimTime) {
-    let (limit, workers): (CallLimit?, Int)
+    let (limit, workers): (RateLimit?, Int)
     switch commit.token.part {
     case .hub: (limit, workers) = (setup.agents.ownWrites, setup.agents.workers)
     case .mirror where commit.writes > 0: (limit, workers) = (setup.watches.writes, 1)

@@ -166,7 +166,8 @@ struct Telling {
       return isDelete
         ? .deleted(version: version)
         : .written(version: version, bytes: Int(mutation.valueSize))
-    case .binding: return isDelete ? nil : ControlPlane.isScheduled(mutation) ? .scheduled : .bound
+    case .binding:
+      return isDelete ? nil : FederationAgent.isScheduled(mutation) ? .scheduled : .bound
     case .work(let member):
       // Of a copy that is pushed, the order to remove it.
       let isGone = isDelete || mutation.isRemoval

@@ -1,7 +1,7 @@
 import KeyValue
 import SimKernel
 
-extension ControlPlane {
+extension FederationAgent {
   /// A hub begins to look after its members; a member to show that it lives, if it has to.
   mutating func startHealth(isSettled: Bool, _ context: inout Context) {
     if health != nil {

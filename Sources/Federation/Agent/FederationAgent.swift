@@ -1,12 +1,13 @@
+import Controllers
 import KeyValue
 import SimKernel
 
-/// All that a cluster does for its federation, as one value: it meets an input and says what it
-/// wants done. Runs, swarms of trials and tests drive the same one.
+/// The federation's processes in one cluster, as a state machine that takes an input and returns
+/// the actions to perform. Scenario runs, randomized trials and tests all drive this type.
 ///
-/// It reads the store of one member of its cluster, which may lag, and keeps nothing that matters:
-/// its process may die at any time and start again.
-public struct ControlPlane: Sendable {
+/// It reads the store of one etcd member of its cluster, which may lag. It keeps no durable state,
+/// so it can crash and restart at any time.
+public struct FederationAgent: Sendable {
   public enum Input: Sendable {
     /// The process starts, at first or again; `epoch` must be larger than at every earlier start.
     /// `isSettled`: everything is known to be where it belongs.

@@ -1,7 +1,7 @@
 import KeyValue
 import SimKernel
 
-extension ControlPlane {
+extension FederationAgent {
   mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout Context) {
     // What an earlier life was to be woken for never comes.
     alarms = (Alarm(), Alarm())

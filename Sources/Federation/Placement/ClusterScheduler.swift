@@ -2,7 +2,7 @@ import SimKernel
 
 /// A placement policy held against the clusters of a federation, for objects of one kind: filters
 /// and scores once, and then places object after object.
-public struct Scheduler: Sendable {
+public struct ClusterScheduler: Sendable {
   private struct Candidate: Sendable {
     var id: ClusterID
     var worth: Int64

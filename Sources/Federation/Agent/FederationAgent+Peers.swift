@@ -1,7 +1,7 @@
 import SimKernel
 
 // Which of the other clusters are there, where that is not told by whose watches are alive.
-extension ControlPlane {
+extension FederationAgent {
   mutating func startPeers(isSettled: Bool, _ context: inout Context) {
     peers = nil
     guard let rule = setup.peerHealth else { return }

@@ -13,7 +13,7 @@ public struct KnownObject: Hashable, Sendable {
 
 // S6: everybody tells some others what is new, and compares all it has with one of them now and
 // then. An owner's revisions order the versions of its objects; of a deletion the stamp stays.
-extension ControlPlane {
+extension FederationAgent {
   mutating func startGossip(isSettled: Bool, _ context: inout Context) {
     guard setup.strategy == .gossip else { return }
     var agent = GossipAgent(cluster, of: setup.clusterCount, rule: setup.gossip)

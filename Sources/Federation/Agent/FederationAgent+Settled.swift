@@ -2,7 +2,7 @@ import KeyValue
 
 // What stores hold when a federation has come to rest, for runs that begin there. Everything is
 // written by one transaction in each store, at the same `revision` of all.
-extension ControlPlane {
+extension FederationAgent {
   /// Whether a hub's binding, as `mutation` writes it, says where the object goes.
   public static func isScheduled(_ mutation: Mutation) -> Bool {
     guard case .put(_, let value) = mutation else { return false }

@@ -1,6 +1,6 @@
 import SimKernel
 
-extension ControlPlane {
+extension FederationAgent {
   /// The time from which it has every change of `origin` whose copies it fetches itself; nil if it
   /// does not know. What a product could show as staleness: now - this.
   public func reflects(_ origin: ClusterID) -> SimTime? {

@@ -2,7 +2,7 @@ import KeyValue
 import SimKernel
 
 // A member keeps its copies as the hub ordered them.
-extension ControlPlane {
+extension FederationAgent {
   /// The process looks at what happened while it was away, as far as its store remembers.
   mutating func startDriftWatch(isSettled: Bool, _ context: inout Context) {
     guard let placement = setup.placement, let hub = setup.authority, hub != cluster,

@@ -1,10 +1,10 @@
 import SimKernel
 
-/// Keys waiting for a controller's workers (client-go's workqueue). Holds a key once; a key that is
-/// being worked on and added again waits until that work is done, so no two workers have one key.
-/// Order is by priority, ready time, and order of adding; nothing is hashed.
-public struct ReconcileQueue: Sendable {
-  /// Real changes may go before what a resync or a restart brought in.
+/// A deduplicating queue of keys, like client-go's workqueue. A key that is added while it is being
+/// processed waits until that has finished, so no two workers process the same key. Keys are
+/// ordered by urgency, then ready time, then insertion.
+public struct WorkQueue: Sendable {
+  /// The priority of a key: `fresh` for a real change, `routine` for a resync or a restart.
   public enum Urgency: UInt8, Comparable, Sendable {
     case fresh, routine
     public static func < (a: Urgency, b: Urgency) -> Bool { a.rawValue < b.rawValue }
@@ -27,23 +27,23 @@ public struct ReconcileQueue: Sendable {
   }
 
   private struct Slot: Sendable {
-    /// Sequence of the entry that stands for the key, 0 when none waits.
+    /// The sequence number of the key's current heap entry, or 0 if the key is not queued.
     var waiting: UInt64 = 0
     var ready = SimTime.distantFuture
     var urgency = Urgency.routine
     var isInWork = false
-    /// Added while in work.
+    /// The pending entry of a key that was added while it was being processed.
     var again: (ready: SimTime, urgency: Urgency)?
   }
 
   private let prefersFresh: Bool
-  /// Not ready yet, by ready time.
+  /// The entries that are not ready yet, ordered by ready time.
   private var delayed: BinaryHeap<Entry>
-  /// Ready, in working order.
+  /// The entries that are ready, in processing order.
   private var ready: BinaryHeap<Entry>
   private var slots: ContiguousArray<Slot> = []
   private var sequence: UInt64 = 0
-  /// Keys waiting, ready or not.
+  /// The number of queued keys, whether they are ready or not.
   public private(set) var waitingCount = 0
 
   public init(prefersFresh: Bool = false) {
@@ -52,8 +52,8 @@ public struct ReconcileQueue: Sendable {
     ready = BinaryHeap { $0.precedes($1) }
   }
 
-  /// Adds `key`, to be worked on from `time` on. A key that waits keeps the earlier time and the
-  /// greater urgency. O(log n).
+  /// Queues `key` for processing from `time` on. A key that is already queued keeps the earlier
+  /// time and the higher urgency. O(log n).
   public mutating func add(_ key: Int, at time: SimTime, _ urgency: Urgency = .fresh) {
     while slots.count <= key { slots.append(Slot()) }
     let urgency = prefersFresh ? urgency : .routine
@@ -76,7 +76,7 @@ public struct ReconcileQueue: Sendable {
         urgency: slots[key].urgency, ready: slots[key].ready, sequence: sequence, key: key))
   }
 
-  /// Hands out the next key ready at `now`; give it back with `finish`. O(log n).
+  /// Dequeues the next key that is ready at `now`. Call `finish` when it is processed. O(log n).
   public mutating func next(at now: SimTime) -> Int? {
     while let first = delayed.first, first.ready <= now {
       _ = delayed.removeFirst()
@@ -92,7 +92,7 @@ public struct ReconcileQueue: Sendable {
     return nil
   }
 
-  /// Hands out `key` before its turn, if it is ready; give it back with `finish`.
+  /// Dequeues `key` out of order if it is ready, and returns whether it was.
   mutating func take(_ key: Int, at now: SimTime) -> Bool {
     guard key < slots.count, slots[key].waiting != 0, slots[key].ready <= now else { return false }
     slots[key].waiting = 0
@@ -101,7 +101,7 @@ public struct ReconcileQueue: Sendable {
     return true
   }
 
-  /// The work on `key` is done; it waits again if it was added meanwhile.
+  /// Marks `key` as processed, and queues it again if it was added in the meantime.
   public mutating func finish(_ key: Int, at now: SimTime) {
     precondition(slots[key].isInWork, "key \(key) is not in work")
     slots[key].isInWork = false
@@ -111,7 +111,7 @@ public struct ReconcileQueue: Sendable {
     }
   }
 
-  /// Returns the instant at which there is, or was, a key to hand out; nil when none waits.
+  /// Returns the ready time of the next key, which may be in the past; nil if the queue is empty.
   public mutating func earliest() -> SimTime? {
     while let first = ready.first {
       if isCurrent(first) { return first.ready }
@@ -120,8 +120,7 @@ public struct ReconcileQueue: Sendable {
     return nextReady()
   }
 
-  /// Returns the instant at which the next key that is not ready yet will be; nil when there is
-  /// none.
+  /// Returns the ready time of the first delayed key; nil if no key is delayed.
   public mutating func nextReady() -> SimTime? {
     while let first = delayed.first {
       if isCurrent(first) { return first.ready }
@@ -132,40 +131,5 @@ public struct ReconcileQueue: Sendable {
 
   private func isCurrent(_ entry: Entry) -> Bool {
     slots[entry.key].waiting == entry.sequence
-  }
-}
-
-/// A heap by a given order, least first.
-struct BinaryHeap<Element: Sendable>: Sendable {
-  private var elements: ContiguousArray<Element> = []
-  private let precedes: @Sendable (Element, Element) -> Bool
-
-  init(_ precedes: @escaping @Sendable (Element, Element) -> Bool) { self.precedes = precedes }
-
-  var first: Element? { elements.first }
-
-  mutating func insert(_ element: Element) {
-    elements.append(element)
-    var i = elements.count - 1
-    while i > 0, precedes(elements[i], elements[(i - 1) / 2]) {
-      elements.swapAt(i, (i - 1) / 2)
-      i = (i - 1) / 2
-    }
-  }
-
-  mutating func removeFirst() -> Element? {
-    guard let last = elements.popLast() else { return nil }
-    guard let first = elements.first else { return last }
-    elements[0] = last
-    var i = 0
-    while true {
-      var least = i
-      for child in [2 * i + 1, 2 * i + 2] where child < elements.count {
-        if precedes(elements[child], elements[least]) { least = child }
-      }
-      guard least != i else { return first }
-      elements.swapAt(i, least)
-      i = least
-    }
   }
 }

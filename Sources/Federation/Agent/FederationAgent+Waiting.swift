@@ -9,7 +9,7 @@ public enum Blocker: Sendable {
 }
 
 // Read-only views of a control plane's queues, for observers that explain replication lag.
-extension ControlPlane {
+extension FederationAgent {
   /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
   public var hubBlocker: Blocker? {
