@@ -1,5 +1,6 @@
 import JSON
 import Regions
+import Text
 
 /// A file of ours that was given in place of another kind.
 enum OtherFile: Equatable {
@@ -38,19 +39,26 @@ enum OtherFile: Equatable {
   /// Returns a finding that says what the file is, and who reads it. `wanted` is the kind of file
   /// that was expected, with its article.
   func finding(of name: String, at span: SourceSpan?, wanted: String) -> Finding {
-    let file = name == "-" ? "FILE" : harmless(name)
+    let file = name == "-" ? "FILE" : name
     let (message, help) =
       switch self {
-      case .scenario: ("this is a scenario, not a measurement of a cluster", "fedsim run \(file)")
+      case .scenario:
+        (
+          "this is a scenario, not a measurement of a cluster",
+          shellCommand("fedsim run", files: [file])
+        )
       case .measurement:
-        ("this is a measurement of a cluster, not a scenario", "fedsim calibrate \(file)")
+        (
+          "this is a measurement of a cluster, not a scenario",
+          shellCommand("fedsim calibrate", files: [file])
+        )
       case .saved(let kind): ("this is \(kind.phrase), not \(wanted)", kind.advice(for: file))
       case .yaml:
         ("this looks like YAML, but scenarios must be JSON", "convert it with: yq -o json FILE")
       case .matrix:
         (
           "this is a matrix of round-trip times, not \(wanted)",
-          "refer to it from a scenario: \"matrix\": \(quoted(file))"
+          "refer to it from a scenario: \"matrix\": \(JSONNode.string(file).text(.compact))"
         )
       }
     return Finding(

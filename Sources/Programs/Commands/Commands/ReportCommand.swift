@@ -1,6 +1,7 @@
 import Reporting
 import Results
 import ScenarioFormat
+import Text
 
 /// `fedsim report`: draws a saved result anew, without simulating.
 struct ReportCommand: Command {
@@ -40,7 +41,7 @@ struct ReportCommand: Command {
     try outputs.checkCreatable()
     let bytes = try InputFile.read(source, in: context.terminal)
     guard SavedResult.isOne(bytes) else { return try draw(numbersIn: bytes, in: context) }
-    let outcomes = try SavedResult.readAll(bytes, path: source)
+    let outcomes = try SavedResult.readAll(bytes, path: source).withDistinctNames(\.name)
     let report = RunCommand.Report(
       outcomes: outcomes, isList: outcomes.count > 1,
       isInterrupted: outcomes.contains { !$0.runs.allSatisfy(\.isComplete) }, shared: shared)

@@ -1,3 +1,5 @@
+import Text
+
 /// The kinds of JSON document that fedsim writes, by their names in "fedsim.<name>/<version>".
 package enum SavedFile: String {
   case result, compare, sweep, plan, failure, check, calibration
@@ -37,13 +39,13 @@ package enum SavedFile: String {
     }
   }
 
-  /// Returns what to do with such a file instead of simulating it; `file` is its name in a command.
+  /// Returns what to do with such a file instead of simulating it.
   func advice(for file: String) -> String {
     switch self {
-    case .result: "fedsim compare \(file) OTHER"
-    case .compare, .sweep: "fedsim report \(file)"
+    case .result: shellCommand("fedsim compare", files: [file, "OTHER"])
+    case .compare, .sweep: shellCommand("fedsim report", files: [file])
     case .plan: "\"fedsim plan --save FOLDER\" writes the scenarios of its layouts"
-    case .failure: "fedsim replay \(file)"
+    case .failure: shellCommand("fedsim replay", files: [file])
     case .check, .calibration: ""
     }
   }
