@@ -138,7 +138,7 @@ final class ReferenceTests: XCTestCase {
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
-      ("Runs of one `fedsim run` (scenarios x seeds)", RunCommand.mostRuns.grouped),
+      ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),
       ("Runs of one sweep", SweepCommand.mostRuns.grouped),
       ("User regions of a plan", "\(PlanningOptions.mostUsers)"),
       ("Candidate regions of a plan", "\(PlanningOptions.mostCandidates)"),
