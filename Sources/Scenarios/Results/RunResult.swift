@@ -71,7 +71,7 @@ public enum RunPhase: String, CaseIterable, Sendable {
 /// A metric's samples or number under one set of labels, over the whole run or a part of it.
 public struct MetricRecord: Sendable {
   public enum Value: Sendable {
-    case distribution(Histogram)
+    indirect case distribution(Histogram)
     /// In the metric's unit.
     case scalar(Int64)
   }
@@ -92,6 +92,11 @@ public struct MetricRecord: Sendable {
     self.window = window
     self.phase = phase
     self.value = value
+    // A command keeps the records of every seed until it has written its report.
+    if case .distribution(var histogram) = value {
+      histogram.pack()
+      self.value = .distribution(histogram)
+    }
   }
 
   /// Whether the record reports a cluster that could not keep up with its clients' requests.
@@ -107,7 +112,12 @@ public struct SeriesRecord: Sendable {
   public var statistic: Statistic
   /// Nanoseconds a step.
   public var step: Int64
-  public var values: [Int64?]
+  /// Decoded on every access, because a command keeps the series of every seed. O(steps).
+  public var values: [Int64?] {
+    get { packed.numbers }
+    set { packed = PackedIntegers(newValue) }
+  }
+  private var packed: PackedIntegers
 
   public init(
     metric: Metric, labels: Labels, statistic: Statistic, step: Int64, values: [Int64?]
@@ -116,7 +126,7 @@ public struct SeriesRecord: Sendable {
     self.labels = labels
     self.statistic = statistic
     self.step = step
-    self.values = values
+    packed = PackedIntegers(values)
   }
 }
 
