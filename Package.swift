@@ -66,10 +66,10 @@ let package = Package(
     library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
     // Scenarios and reports.
-    library("Text", on: "Scenarios", isHot: false),
-    library("JSON", on: "Scenarios", isHot: false, needs: ["Text"]),
-    library("Pages", on: "Scenarios", isHot: false, needs: ["Text", "JSON"]),
-    library("Results", on: "Scenarios", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
+    library("Text", on: "Formats", isHot: false),
+    library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
+    library("Pages", on: "Reports", isHot: false, needs: ["Text", "JSON"]),
+    library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", isHot: false, needs: ["SimKernel"]),
     library(
       "Plans", on: "Scenarios", isHot: false,
@@ -88,7 +88,7 @@ let package = Package(
         "ScenarioFormat",
       ]),
     library(
-      "Reporting", on: "Scenarios", isHot: false,
+      "Reporting", on: "Reports", isHot: false,
       needs: [
         "Text", "JSON", "Pages", "SimKernel", "Statistics", "Results", "Plans", "Topologies",
       ]),

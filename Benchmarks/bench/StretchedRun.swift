@@ -46,7 +46,7 @@ enum StretchedRun {
 
   /// Operations simulated: those offered, and as many in proportion during the warm-up, in which
   /// nothing is counted.
-  private static func operations(in result: RunResult, of plan: Plan) -> Double {
+  private static func operations(in result: SeedResult, of plan: Plan) -> Double {
     var offered = 0.0
     for record in result.records where record.metric == .operationsOffered && record.window == nil {
       if case .scalar(let count) = record.value { offered += Double(count) }

@@ -5,12 +5,12 @@ import ScenarioFormat
 
 /// One run of a plan, and how long it took.
 struct TimedRun {
-  let result: RunResult
+  let result: SeedResult
   let seconds: Double
 
   init(_ plan: Plan) {
     Stopwatch.forgetPeakMemory()
-    var result: RunResult?
+    var result: SeedResult?
     seconds = Stopwatch.seconds {
       do throws(ExperimentError) {
         result = try Experiment(plan: plan).run(seed: 1)

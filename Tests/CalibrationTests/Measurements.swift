@@ -48,7 +48,7 @@ enum Measurements {
     _ measurement: ClusterMeasurement, trials: Int, operations: Int = 25
   ) throws -> CalibrationReport {
     let machine = try XCTUnwrap(MachinePlan.preset("etcd-3.5-small"))
-    let model = Model(measurement, machine: machine)
+    let model = MeasuredCluster(measurement, machine: machine)
     let phases = model.phases(trials: trials)
     let results = try phases.map { try model.run($0, seed: 1, operations: operations) }
     return model.report(phases, results)

@@ -54,7 +54,7 @@ final class AccountingTests: XCTestCase {
       let (text, isOverloaded) = scenario(&draws)
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-      var world = try World(plan: plan, seed: draws.next())
+      var world = try Simulation(plan: plan, seed: draws.next())
       world.engine.probe = Probe(loadCount: plan.loads.count)
       world.start()
       var arrivals: Int64 = 0
@@ -105,7 +105,7 @@ final class AccountingTests: XCTestCase {
 
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
-  private func outdatedObjects(in world: inout World) -> Int64? {
+  private func outdatedObjects(in world: inout Simulation) -> Int64? {
     let engine = world.engine
     let members = engine.groups.indices.map { engine.groups[$0].members[0] }
     guard world.federation != nil, members.allSatisfy({ engine.members[$0].isUp }) else {

@@ -52,7 +52,7 @@ final class AwkwardNameTests: XCTestCase {
   private func publish(
     _ words: [String], as name: String, _ formats: [String], in folder: String
   ) throws {
-    let cache = Mutex<[String: RunResult]>([:])
+    let cache = Mutex<[String: SeedResult]>([:])
     let simulator = Simulator(
       run: { plan, seed, control throws(SimulatorBug) in
         let key = plan.digestText

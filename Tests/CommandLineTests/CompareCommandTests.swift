@@ -113,7 +113,7 @@ final class CompareCommandTests: XCTestCase {
       (undecided, true, .interrupted, #line),
     ]
     for (rules, isInterrupted, code, line) in table {
-      let comparison = Commands.Comparison(
+      let comparison = ComparedRuns(
         outcomes: outcomes, rules: rules, isInterrupted: isInterrupted)
       XCTAssertEqual(comparison.exitCode, code, line: line)
       let text = comparison.rendered(as: .text, ReportOptions())

@@ -64,8 +64,8 @@ final class FirstScreenTests: XCTestCase {
   }
 
   /// The result of a run, and the list of all its requests.
-  private func run(_ plan: Plan, seed: UInt64) throws -> (RunResult, Probe) {
-    var world = try World(plan: plan, seed: seed)
+  private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe) {
+    var world = try Simulation(plan: plan, seed: seed)
     world.engine.probe = Probe(loadCount: plan.loads.count)
     world.start()
     while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }

@@ -19,7 +19,7 @@ final class InterruptionTests: XCTestCase {
           return $0
         }
         while number >= 3, !control.isStopped {}
-        return RunResult.made(seed: seed, isComplete: number < 3, plan: plan)
+        return SeedResult.made(seed: seed, isComplete: number < 3, plan: plan)
       }, outcome: Simulator.quick.outcome)
     let interrupt = Interrupt(listen: {}, isRaised: { counter.runs.withLock { $0 >= 3 } })
     return Stage(simulator: simulator, interrupt: interrupt)

@@ -24,7 +24,7 @@ extension Outcome {
       roundTrips: [], estimatedLinks: [], sources: [], hasFederation: false, faults: [], rules: [],
       warnings: [],
       runs: values.enumerated().map { index, value in
-        RunResult(
+        SeedResult(
           seed: UInt64(index + 1), digest: "", isComplete: true, events: 1,
           endTime: 1_000_000_000,
           records: [MetricRecord(metric: metric, labels: .none, value: .scalar(value))],

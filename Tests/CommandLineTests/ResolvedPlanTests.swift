@@ -68,7 +68,7 @@ final class ResolvedPlanTests: XCTestCase {
         ServicePlan(name: $0, namespace: "default", backends: [.init(group: 1, endpoints: 1)])
       })
     federation.shares = [.init(resource: nil, namespace: nil, groups: [0])]
-    let cut = FaultPlan(
+    let cut = ScenarioFault(
       kind: .regionLoss(region: 0), start: .at(.seconds(1)), duration: nil, text: "lose a")
     let step = StepPlan(
       kind: .drainCluster(group: 1), start: .event(.at(.seconds(2))), text: "drain b")

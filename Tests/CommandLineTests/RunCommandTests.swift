@@ -38,9 +38,9 @@ final class RunCommandTests: XCTestCase {
     // A violation beats a failed expectation.
     let simulator = Simulator(
       run: { plan, seed, control throws(SimulatorBug) in
-        var run = RunResult.made(seed: seed, isComplete: true, plan: plan)
+        var run = SeedResult.made(seed: seed, isComplete: true, plan: plan)
         run.violations = [
-          Violation(invariant: "raft.election-safety", time: 1, text: "two leaders")
+          SafetyViolation(invariant: "raft.election-safety", time: 1, text: "two leaders")
         ]
         return run
       },
@@ -78,7 +78,7 @@ final class RunCommandTests: XCTestCase {
     let simulator = Simulator(
       run: { plan, seed, control throws(SimulatorBug) in
         while seed > 2, !control.isStopped { Thread.sleep(forTimeInterval: 0.001) }
-        return RunResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
+        return SeedResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
       },
       outcome: Simulator.experiments.outcome)
     let stage = Stage(

@@ -10,8 +10,8 @@ import XCTest
 final class SimulationRunsTests: XCTestCase {
   private func simulate(
     _ runs: SimulationRuns, threads: Int, on stage: Stage = Stage(),
-    isLast: @escaping @Sendable (RunResult) -> Bool = { _ in false }
-  ) throws -> [[RunResult]] {
+    isLast: @escaping @Sendable (SeedResult) -> Bool = { _ in false }
+  ) throws -> [[SeedResult]] {
     try runs.simulate(
       label: "run", noun: "runs", threads: threads, in: stage.context(),
       isLast: { isLast($1) }
@@ -45,7 +45,7 @@ final class SimulationRunsTests: XCTestCase {
           isRaised.withLock { $0 = true }
           while !control.isStopped { Thread.sleep(forTimeInterval: 0.001) }
         }
-        return RunResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
+        return SeedResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
       },
       outcome: Simulator.quick.outcome)
     let stage = Stage(

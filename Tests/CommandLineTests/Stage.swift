@@ -14,18 +14,18 @@ import XCTest
 final class Stage: Sendable {
   private let output = Mutex<[UInt8]>([])
   private let error = Mutex<[UInt8]>([])
-  let surroundings: Surroundings
+  let surroundings: ProcessEnvironment
   let input: [UInt8]
   let simulator: Simulator
   let interrupt: Interrupt
   let outputResult: Terminal.WriteResult
 
   init(
-    variables: [String: String] = [:], output: Surroundings.Stream = .pipe,
-    error: Surroundings.Stream = .pipe, input: String = "", simulator: Simulator = .quick,
+    variables: [String: String] = [:], output: ProcessEnvironment.Stream = .pipe,
+    error: ProcessEnvironment.Stream = .pipe, input: String = "", simulator: Simulator = .quick,
     interrupt: Interrupt = .never, outputResult: Terminal.WriteResult = .written
   ) {
-    surroundings = Surroundings(variables: variables, output: output, error: error)
+    surroundings = ProcessEnvironment(variables: variables, output: output, error: error)
     (self.input, self.simulator, self.interrupt) = (Array(input.utf8), simulator, interrupt)
     self.outputResult = outputResult
   }
@@ -82,14 +82,14 @@ extension Simulator {
   /// Ends at once; seed n has n failed operations and n ms of write p50.
   static let quick = Simulator(
     run: { plan, seed, control throws(SimulatorBug) in
-      RunResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
+      SeedResult.made(seed: seed, isComplete: !control.isStopped, plan: plan)
     },
     outcome: Simulator.experiments.outcome)
 }
 
-extension RunResult {
-  static func made(seed: UInt64, isComplete: Bool, plan: Plan) -> RunResult {
-    RunResult(
+extension SeedResult {
+  static func made(seed: UInt64, isComplete: Bool, plan: Plan) -> SeedResult {
+    SeedResult(
       seed: seed, digest: String(repeating: "ab", count: 16), isComplete: isComplete, events: 10,
       endTime: plan.duration.nanoseconds,
       records: [

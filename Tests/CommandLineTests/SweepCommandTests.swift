@@ -18,7 +18,7 @@ final class SweepCommandTests: XCTestCase {
     Simulator(
       run: { plan, seed, _ throws(SimulatorBug) in
         runs.count.withLock { $0 += 1 }
-        var result = RunResult.made(seed: seed, isComplete: true, plan: plan)
+        var result = SeedResult.made(seed: seed, isComplete: true, plan: plan)
         let failed = plan.duration.nanoseconds / 1_000_000_000 + 5 * Int64(seed)
         result.records = [
           MetricRecord(metric: .operationsFailed, labels: .none, value: .scalar(failed))
@@ -177,7 +177,7 @@ final class SweepCommandTests: XCTestCase {
       run: { plan, seed, _ throws(SimulatorBug) in
         let milliseconds = plan.groups[0].electionTimeout.nanoseconds / 1_000_000
         _ = timeouts.withLock { $0.insert(milliseconds) }
-        var result = RunResult.made(
+        var result = SeedResult.made(
           seed: milliseconds < 1_234 ? 9 : 0, isComplete: true, plan: plan)
         result.seed = seed
         return result

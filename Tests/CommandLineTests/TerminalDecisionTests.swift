@@ -4,7 +4,7 @@ import XCTest
 @testable import Commands
 
 final class TerminalDecisionTests: XCTestCase {
-  private let terminal = Surroundings.Stream(isTerminal: true, columns: 100)
+  private let terminal = ProcessEnvironment.Stream(isTerminal: true, columns: 100)
 
   private func variables(_ text: String) -> [String: String] {
     var found: [String: String] = [:]
@@ -41,11 +41,11 @@ final class TerminalDecisionTests: XCTestCase {
     for (choice, isTerminal, text, expected, line) in table {
       let stream = isTerminal ? terminal : .pipe
       let found = TerminalColor.decide(
-        choice, theme: .dark, for: stream, in: Surroundings(variables: variables(text)))
+        choice, theme: .dark, for: stream, in: ProcessEnvironment(variables: variables(text)))
       XCTAssertEqual(found, expected, "line \(line)")
     }
     XCTAssertEqual(
-      TerminalColor.decide(.always, theme: .mono, for: terminal, in: Surroundings()), .none)
+      TerminalColor.decide(.always, theme: .mono, for: terminal, in: ProcessEnvironment()), .none)
 
     do {
       let table: [(CharsetChoice, isTerminal: Bool, String, ReportOptions.Charset, line: Int)] = [
@@ -70,16 +70,16 @@ final class TerminalDecisionTests: XCTestCase {
       for (choice, isTerminal, text, expected, line) in table {
         let found = ReportOptions.Charset.decide(
           choice, for: isTerminal ? terminal : .pipe,
-          in: Surroundings(variables: variables(text)))
+          in: ProcessEnvironment(variables: variables(text)))
         XCTAssertEqual(found, expected, "line \(line)")
       }
     }
   }
 
   func testWidthAndProgress() {
-    let unknown = Surroundings.Stream(isTerminal: true, columns: nil)
-    let narrow = Surroundings.Stream(isTerminal: true, columns: 10)
-    let table: [(Int?, Surroundings.Stream, String, Int, line: Int)] = [
+    let unknown = ProcessEnvironment.Stream(isTerminal: true, columns: nil)
+    let narrow = ProcessEnvironment.Stream(isTerminal: true, columns: 10)
+    let table: [(Int?, ProcessEnvironment.Stream, String, Int, line: Int)] = [
       (nil, terminal, "", 100, #line),
       (nil, unknown, "", 80, #line),
       (nil, narrow, "", 40, #line),
@@ -94,7 +94,7 @@ final class TerminalDecisionTests: XCTestCase {
     ]
     for (choice, stream, text, expected, line) in table {
       let found = TerminalWidth.decide(
-        choice, for: stream, in: Surroundings(variables: variables(text)))
+        choice, for: stream, in: ProcessEnvironment(variables: variables(text)))
       XCTAssertEqual(found, expected, "line \(line)")
     }
 
@@ -117,7 +117,7 @@ final class TerminalDecisionTests: XCTestCase {
       for (choice, isTerminal, flags, text, expected, line) in table {
         let found = ProgressStyle.decide(
           choice, isAccessible: flags == "accessible", isQuiet: flags == "quiet",
-          in: Surroundings(variables: variables(text), error: isTerminal ? terminal : .pipe))
+          in: ProcessEnvironment(variables: variables(text), error: isTerminal ? terminal : .pipe))
         XCTAssertEqual(found, expected, "line \(line)")
       }
     }

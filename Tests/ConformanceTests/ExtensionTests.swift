@@ -46,7 +46,7 @@ final class ExtensionTests: XCTestCase {
     for row in rows {
       let result = run(three + row.directive)
       XCTAssertEqual(
-        result.diagnostic, Diagnostic(file: "a.txt", line: 5, problem: row.problem),
+        result.diagnostic, ScriptDiagnostic(file: "a.txt", line: 5, problem: row.problem),
         line: row.line)
       XCTAssertFalse(result.diagnostic?.problem.text.isEmpty ?? true, line: row.line)
     }

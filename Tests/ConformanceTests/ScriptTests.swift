@@ -180,7 +180,8 @@ final class ScriptTests: XCTestCase {
     for row in rows {
       let result = run(row.text)
       XCTAssertEqual(
-        result.diagnostic, Diagnostic(file: "dir/a.txt", line: row.line, problem: row.problem),
+        result.diagnostic,
+        ScriptDiagnostic(file: "dir/a.txt", line: row.line, problem: row.problem),
         row.text)
       XCTAssertFalse(result.isPassed)
       XCTAssertEqual(result.passed, row.line > 1 ? 1 : 0, row.text)

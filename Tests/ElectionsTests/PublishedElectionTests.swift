@@ -10,7 +10,7 @@ final class PublishedElectionTests: XCTestCase {
   private static let elections = 50
 
   func testFiguresLieInTheirBands() throws {
-    let verdicts = try ElectionChecks.run(elections: Self.elections, seed: 1)
+    let verdicts = try PublishedElections.run(elections: Self.elections, seed: 1)
     // Too few elections tell nothing of one in a thousand.
     let judged = verdicts.filter { $0.statistic != "p99.9" }
     XCTAssertEqual(judged.count, verdicts.count - 1)
@@ -34,7 +34,7 @@ final class PublishedElectionTests: XCTestCase {
       let ends = range.split(separator: "-").compactMap { Int64($0) }
       guard ends.count == 2, ends[0] < ends[1] else { continue }
       let sample = try ElectionSample(
-        ElectionChecks.logCabin(ends[0]...ends[1]), elections: 150, seed: 1)
+        PublishedElections.logCabin(ends[0]...ends[1]), elections: 150, seed: 1)
       // The curves of neighbouring ranges are 0.3 and more apart.
       XCTAssertLessThan(TwoSample(sample.elapsed, times)?.distance ?? 1, 0.15, range)
     }

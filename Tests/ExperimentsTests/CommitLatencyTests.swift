@@ -34,7 +34,7 @@ final class CommitLatencyTests: XCTestCase {
   }
 
   private func run(_ topology: Topology, _ operation: LoadPlan.Operation, seed: UInt64) throws
-    -> RunResult
+    -> SeedResult
   {
     var builder = PlanBuilder(oneWay: topology.oneWay)
     builder.groups = [

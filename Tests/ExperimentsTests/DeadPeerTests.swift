@@ -11,16 +11,16 @@ final class DeadPeerTests: XCTestCase {
   /// How a leader 20 ms away, which writes every 10 ms, sees the member in region 1 at `instants`
   /// after `fault` struck it.
   private func states(
-    after fault: FaultPlan.Kind, _ instants: [SimDuration]
+    after fault: ScenarioFault.Kind, _ instants: [SimDuration]
   ) throws -> [ReplicationState?] {
     var builder = PlanBuilder(roundTripsInMilliseconds: [[0, 40, 40], [40, 0, 40], [40, 40, 0]])
     let disks = Array(repeating: SimDuration.milliseconds(1), count: 3)
     builder.groups = [PlanBuilder.group(regions: [0, 1, 2], disks: disks, leader: 0)]
     builder.loads = [PlanBuilder.load(region: 0, .fixed(gap: .milliseconds(10)), .put)]
     builder.faults = [
-      FaultPlan(kind: fault, start: .at(.seconds(5)), duration: .seconds(10), text: "fault")
+      ScenarioFault(kind: fault, start: .at(.seconds(5)), duration: .seconds(10), text: "fault")
     ]
-    var world = try World(plan: builder.plan, seed: 3)
+    var world = try Simulation(plan: builder.plan, seed: 3)
     world.start()
     let struck = SimTime.zero + .seconds(5)
     return instants.map { instant in
@@ -32,7 +32,7 @@ final class DeadPeerTests: XCTestCase {
   /// Its host refuses the first append that comes, which takes at most the 10 ms between two writes
   /// and one round trip to be heard.
   func testTheHostOfADeadProcessRefusesAppends() throws {
-    let target = FaultPlan.MemberTarget.member(group: 0, member: 1)
+    let target = ScenarioFault.MemberTarget.member(group: 0, member: 1)
     let found = try states(
       after: .crash(target), [.milliseconds(19), .milliseconds(60), .seconds(9)])
     XCTAssertEqual(found, [.replicate, .probe, .probe])

@@ -11,9 +11,9 @@ final class FaultTests: XCTestCase {
   private let rtt: [[Int64]] = [[0, 40, 60], [40, 0, 50], [60, 50, 0]]
 
   private func run(
-    _ faults: [FaultPlan], rules: [ExpectRule] = [], from region: Int = 1,
+    _ faults: [ScenarioFault], rules: [ExpectRule] = [], from region: Int = 1,
     _ operation: LoadPlan.Operation = .put, isLostWithRegion: Bool = false
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     var builder = PlanBuilder(roundTripsInMilliseconds: rtt)
     builder.duration = .seconds(30)
     let fsync = SimDuration.milliseconds(1)
@@ -32,18 +32,18 @@ final class FaultTests: XCTestCase {
   }
 
   private func fault(
-    _ kind: FaultPlan.Kind, at seconds: Int64 = 10, for duration: Int64? = 8
-  ) -> FaultPlan {
-    FaultPlan(
+    _ kind: ScenarioFault.Kind, at seconds: Int64 = 10, for duration: Int64? = 8
+  ) -> ScenarioFault {
+    ScenarioFault(
       kind: kind, start: .at(.seconds(seconds)), duration: duration.map(SimDuration.seconds),
       text: "fault")
   }
 
-  private func leaders(_ result: RunResult) -> [String] {
+  private func leaders(_ result: SeedResult) -> [String] {
     result.timeline.filter { $0.kind == .leaderElected }.map(\.subject)
   }
 
-  private func scalar(_ result: RunResult, _ metric: Metric) -> Int64 {
+  private func scalar(_ result: SeedResult, _ metric: Metric) -> Int64 {
     result.records.filter { $0.metric == metric && $0.window == nil }.reduce(0) {
       if case .scalar(let value) = $1.value { return $0 + value }
       return $0
@@ -167,16 +167,16 @@ final class FaultTests: XCTestCase {
   }
 
   func testTriggersStrikeWhenTheirEventComes() throws {
-    let first = FaultPlan(
+    let first = ScenarioFault(
       kind: .crash(.leader(group: 0)), start: .leaderElected(1, group: 0),
       duration: .seconds(3), text: "first leader")
-    let next = FaultPlan(
+    let next = ScenarioFault(
       kind: .crash(.leader(group: 0)), start: .leaderElected(2, group: nil),
       duration: .seconds(3), text: "second leader")
-    let after = FaultPlan(
+    let after = ScenarioFault(
       kind: .slowDisk(.region(0), extra: .milliseconds(1)),
       start: .afterFault(1, delay: .seconds(4)), duration: .seconds(1), text: "after")
-    let commit = FaultPlan(
+    let commit = ScenarioFault(
       kind: .slowDisk(.region(1), extra: .milliseconds(1)),
       start: .commitReached(50, group: 0), duration: nil, text: "commit")
     let result = try run([first, next, after, commit])

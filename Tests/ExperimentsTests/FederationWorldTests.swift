@@ -25,7 +25,7 @@ final class FederationWorldTests: XCTestCase {
     return builder
   }
 
-  private func scalar(_ result: RunResult, _ metric: Metric, to name: LabelName, _ value: String)
+  private func scalar(_ result: SeedResult, _ metric: Metric, to name: LabelName, _ value: String)
     -> Int64
   {
     result.records.filter { $0.metric == metric && $0.labels[name] == value }.reduce(0) {
@@ -34,7 +34,7 @@ final class FederationWorldTests: XCTestCase {
     }
   }
 
-  private func convergence(_ result: RunResult) throws -> Int64 {
+  private func convergence(_ result: SeedResult) throws -> Int64 {
     let record = try XCTUnwrap(result.records.first { $0.metric == .convergence })
     guard case .scalar(let value) = record.value else { return -1 }
     return value
@@ -43,7 +43,7 @@ final class FederationWorldTests: XCTestCase {
   func testCutHealsWithoutAListAndEveryCopyArrives() throws {
     var builder = builder()
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .partition(from: [.region(1)], to: [.region(0), .region(2)], bothWays: true),
         start: .at(.seconds(8)), duration: .seconds(8), text: "cut r1")
     ]
@@ -70,7 +70,7 @@ final class FederationWorldTests: XCTestCase {
     var builder = builder()
     builder.duration = .seconds(42)
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .regionLoss(region: 2), start: .at(.seconds(4)), duration: .seconds(12),
         text: "lose r2")
     ]
@@ -106,11 +106,11 @@ final class FederationWorldTests: XCTestCase {
         "lookups", region: region, group: region, .fixed(gap: .milliseconds(20)), .resolve)
     }
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .endpoints(service: 0, group: 0, ready: 0), start: .at(.seconds(15)),
         duration: nil, text: "r0 endpoints gone"),
       // The nearest backend of r2 is r1's.
-      FaultPlan(
+      ScenarioFault(
         kind: .endpoints(service: 0, group: 1, ready: 0), start: .at(.seconds(22)),
         duration: nil, text: "r1 endpoints gone"),
     ]
@@ -144,7 +144,7 @@ final class FederationWorldTests: XCTestCase {
       load.timeout = .seconds(1)
       builder.loads = [load]
       builder.faults = [
-        FaultPlan(
+        ScenarioFault(
           kind: .regionLoss(region: 1), start: .at(.seconds(20)), duration: .seconds(60),
           text: "lose r1")
       ]

@@ -23,10 +23,10 @@ final class GroupHistoryTests: XCTestCase {
       PlanBuilder.load("other", region: 1, group: 1, .fixed(gap: .milliseconds(30))),
     ]
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .crash(.leader(group: 0)), start: .at(.seconds(1)), duration: .seconds(1),
         text: "crash leader"),
-      FaultPlan(
+      ScenarioFault(
         kind: .partition(from: [.region(0)], to: [.region(1)], bothWays: true),
         start: .at(.seconds(3)), duration: nil, text: "cut r0"),
     ]
@@ -34,9 +34,9 @@ final class GroupHistoryTests: XCTestCase {
   }
 
   func testWatchingChangesNothing() throws {
-    var plain = try World(plan: plan, seed: 3)
+    var plain = try Simulation(plan: plan, seed: 3)
     plain.start()
-    var watched = try World(plan: plan, seed: 3)
+    var watched = try Simulation(plan: plan, seed: 3)
     watched.engine.follow(group: ClusterID(0))
     watched.start()
     var steps = 0

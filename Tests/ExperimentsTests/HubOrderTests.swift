@@ -10,7 +10,7 @@ final class HubOrderTests: XCTestCase {
   private func run(
     _ federation: String, load: String = writes, _ rest: String, for duration: String = "60s",
     members: Int = 1
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     let text = """
       { "format": "fedsim.scenario/1", "duration": "\(duration)",
         "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:ap-northeast-1"],
@@ -31,7 +31,7 @@ final class HubOrderTests: XCTestCase {
       "service": "shop", "timeout": "1s" }
     """
 
-  private func scalar(_ result: RunResult, _ metric: Metric) -> Int64? {
+  private func scalar(_ result: SeedResult, _ metric: Metric) -> Int64? {
     result.records.first { $0.metric == metric }.flatMap { record in
       if case .scalar(let value) = record.value { value } else { nil }
     }

@@ -8,7 +8,7 @@ import XCTest
 final class NormalDayTests: XCTestCase {
   private func result(
     _ keys: String, regions: String = "\"a\"", rate: String = "20/s", for duration: String = "40s"
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     let text = """
       { "duration": "\(duration)", "regions": [\(regions)], \(keys),
         "load": [
@@ -19,7 +19,7 @@ final class NormalDayTests: XCTestCase {
     return try Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)")).run(seed: 3)
   }
 
-  private func value(_ result: RunResult, _ metric: Metric, _ phase: RunPhase? = nil) -> Int64 {
+  private func value(_ result: SeedResult, _ metric: Metric, _ phase: RunPhase? = nil) -> Int64 {
     (phase == nil ? result.records : result.phased).filter {
       $0.metric == metric && $0.phase == phase
     }

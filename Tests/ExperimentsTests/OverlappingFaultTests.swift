@@ -10,7 +10,7 @@ import XCTest
 
 /// Faults that meet: each ends by itself, and nothing outlasts the last one.
 final class OverlappingFaultTests: XCTestCase {
-  private func builder(_ faults: [(FaultPlan.Kind, at: Int64, for: Int64)]) -> PlanBuilder {
+  private func builder(_ faults: [(ScenarioFault.Kind, at: Int64, for: Int64)]) -> PlanBuilder {
     var builder = PlanBuilder(roundTripsInMilliseconds: [[0, 20, 20], [20, 0, 20], [20, 20, 0]])
     builder.duration = .seconds(60)
     builder.groups = [
@@ -19,14 +19,14 @@ final class OverlappingFaultTests: XCTestCase {
     ]
     builder.loads = [PlanBuilder.load(region: 0, .fixed(gap: .milliseconds(500)))]
     builder.faults = faults.map {
-      FaultPlan(
+      ScenarioFault(
         kind: $0.0, start: .at(.seconds($0.at)), duration: .seconds($0.for), text: "fault \($0.at)")
     }
     return builder
   }
 
-  private func world(_ builder: PlanBuilder, at second: Int64) throws -> World {
-    var world = try World(plan: builder.plan, seed: 1)
+  private func world(_ builder: PlanBuilder, at second: Int64) throws -> Simulation {
+    var world = try Simulation(plan: builder.plan, seed: 1)
     world.start()
     while let event = world.engine.agenda.next(by: .zero + .seconds(second)) { world.handle(event) }
     return world
@@ -49,8 +49,8 @@ final class OverlappingFaultTests: XCTestCase {
   }
 
   func testAMemberIsDownOrFrozenUntilTheLastFaultIsOver() throws {
-    let member = FaultPlan.MemberTarget.member(group: 0, member: 2)
-    let rows: [(FaultPlan.Kind, FaultPlan.Kind)] = [
+    let member = ScenarioFault.MemberTarget.member(group: 0, member: 2)
+    let rows: [(ScenarioFault.Kind, ScenarioFault.Kind)] = [
       (.crash(member), .regionLoss(region: 2)), (.crash(member), .crash(member)),
       (.pause(member), .pause(member)),
     ]

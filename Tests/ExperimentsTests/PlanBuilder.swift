@@ -13,7 +13,7 @@ struct PlanBuilder {
   var oneWay: [[SimDuration]]
   var groups: [GroupPlan] = []
   var loads: [LoadPlan] = []
-  var faults: [FaultPlan] = []
+  var faults: [ScenarioFault] = []
   var steps: [StepPlan] = []
   var rules: [ExpectRule] = []
   var federation: FederationPlan?
@@ -74,7 +74,7 @@ struct PlanBuilder {
   }
 }
 
-extension RunResult {
+extension SeedResult {
   func histogram(_ metric: Metric) -> (count: Int64, min: Int64, max: Int64) {
     let h = histogram(metric, filter: .none, window: nil)
     return (h?.count ?? 0, h?.min ?? 0, h?.max ?? 0)

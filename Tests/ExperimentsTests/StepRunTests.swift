@@ -11,8 +11,8 @@ final class StepRunTests: XCTestCase {
   /// Three members 40 to 60 ms apart, members that join later in region 1, and writes from there.
   private func run(
     _ steps: [StepPlan.Kind], every gap: Int64 = 10, later: Int = 1,
-    faults: [FaultPlan] = [], change: (inout PlanBuilder) -> Void = { _ in }
-  ) throws -> RunResult {
+    faults: [ScenarioFault] = [], change: (inout PlanBuilder) -> Void = { _ in }
+  ) throws -> SeedResult {
     var builder = PlanBuilder(
       roundTripsInMilliseconds: [[0, 40, 60], [40, 0, 50], [60, 50, 0]])
     builder.duration = .seconds(30 + max(0, Int64(steps.count) - 1) * gap)
@@ -39,17 +39,17 @@ final class StepRunTests: XCTestCase {
     return result
   }
 
-  private func ends(_ result: RunResult) -> [String] {
+  private func ends(_ result: SeedResult) -> [String] {
     result.timeline.filter { $0.kind == .stepEnded }.map(\.text)
   }
 
-  private func took(_ result: RunResult, _ step: Int) -> Int64 {
+  private func took(_ result: SeedResult, _ step: Int) -> Int64 {
     let begun = result.timeline.first { $0.kind == .stepStarted && $0.text == "step \(step)" }
     let ended = result.timeline.first { $0.kind == .stepEnded && $0.text == "step \(step)" }
     return (ended?.time ?? .max) - (begun?.time ?? 0)
   }
 
-  private func scalar(_ result: RunResult, _ metric: Metric) -> Int64? {
+  private func scalar(_ result: SeedResult, _ metric: Metric) -> Int64? {
     let values = result.records.filter { $0.metric == metric && $0.window == nil }.map(\.value)
     return values.isEmpty
       ? nil
@@ -118,7 +118,7 @@ final class StepRunTests: XCTestCase {
 
   /// A member that was cut off while it was removed learns of it from its peers.
   func testARemovedMemberThatWasCutOffStopsWhenItIsBack() throws {
-    let cut = FaultPlan(
+    let cut = ScenarioFault(
       kind: .partition(
         from: [.member(group: 0, member: 2)], to: [.region(0), .region(1)], bothWays: true),
       start: .at(.seconds(4)), duration: .seconds(20), text: "cut")
@@ -132,7 +132,7 @@ final class StepRunTests: XCTestCase {
   }
 
   func testAnUnhealthyClusterRefusesUntilTheOperatorGivesUp() throws {
-    let crash = FaultPlan(
+    let crash = ScenarioFault(
       kind: .crash(.member(group: 0, member: 2)), start: .at(.seconds(5)), duration: nil,
       text: "dead")
     let result = try run([.removeMember(.member(group: 0, member: 1))], faults: [crash]) {
@@ -176,8 +176,8 @@ final class StepRunTests: XCTestCase {
   func testAnUpgradeTurnsPreVoteOn() throws {
     var change = StepPlan.MemberChange()
     change.preVote = true
-    func cut(at second: Int64) -> FaultPlan {
-      FaultPlan(
+    func cut(at second: Int64) -> ScenarioFault {
+      ScenarioFault(
         kind: .partition(
           from: [.member(group: 0, member: 2)], to: [.region(0), .region(1)], bothWays: true),
         start: .at(.seconds(second)), duration: .seconds(4), text: "cut")

@@ -13,7 +13,7 @@ final class SystemHabitTests: XCTestCase {
   private func run(
     _ federation: String, faults: String = "", for duration: String, seed: UInt64 = 1,
     load: String = #""arrivals": { "fixed": "2/s" }, "keys": { "count": 5, "exist": true }"#
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     let text = """
       { "format": "fedsim.scenario/1", "duration": "\(duration)",
         "regions": ["aws:us-east-1", "aws:eu-west-1", "aws:ap-northeast-1"],

@@ -48,7 +48,7 @@ struct Story {
     for m in members.indices { use(m) { $0.tick(at: $1, books: &$2, output: &$3) } }
     let leader = members.firstIndex { $0.isLeader }
     let asked = step / 3 % 3
-    let request = RequestID(UInt64(step + 1))
+    let request = MemberRequestID(UInt64(step + 1))
     if step % 3 == 0 {
       let change = Mutation.put(KeyID(1), Value(identity: UInt64(step), sizeInBytes: 9))
       use(asked) { $0.propose([change], request: request, at: $1, books: &$2, output: &$3) }

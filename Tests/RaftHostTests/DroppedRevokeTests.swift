@@ -53,7 +53,9 @@ final class DroppedRevokeTests: XCTestCase {
   }
 
   private func propose(_ command: Command, _ number: UInt64) {
-    act { $0.propose(command, request: RequestID(number), at: now, books: &books, output: &$1) }
+    act {
+      $0.propose(command, request: MemberRequestID(number), at: now, books: &books, output: &$1)
+    }
   }
 
   /// While it waits for a successor that does not answer, a leader takes no proposals. More leases

@@ -21,8 +21,8 @@ struct HandGroup {
   struct Effect {
     var messages: [Message] = []
     var sync: SimDuration?
-    var writes: [RequestID] = []
-    var reads: [RequestID] = []
+    var writes: [MemberRequestID] = []
+    var reads: [MemberRequestID] = []
     var applied: [LogIndex] = []
     var readRetry: SimTime?
   }
@@ -40,12 +40,12 @@ struct HandGroup {
   var isApplying: [Bool]
   var isRemoved: [Bool]
   /// Answers to changes of the membership, by member, and removed members that were heard.
-  var membership: [[(request: RequestID, problem: MembershipError?)]]
+  var membership: [[(request: MemberRequestID, problem: MembershipError?)]]
   var strangers: [MemberID] = []
   /// Everything that members reported so far, by member.
   var writes: [[MemberOutput.AppliedWrite]]
   var reads: [[MemberOutput.ServedRead]]
-  var refusals: [[RequestID]]
+  var refusals: [[MemberRequestID]]
   var reasons: [[MemberOutput.Refusal]]
   var applied: [[MemberOutput.AppliedEntry]]
   var roles: [[MemberOutput.RoleChange]]
@@ -111,12 +111,13 @@ struct HandGroup {
     let value = Value(identity: request, sizeInBytes: 100)
     return act(m) {
       $0.propose(
-        [.put(KeyID(key), value)], request: RequestID(request), at: $1, books: &$2, output: &$3)
+        [.put(KeyID(key), value)], request: MemberRequestID(request), at: $1, books: &$2,
+        output: &$3)
     }
   }
 
   @discardableResult mutating func read(_ m: Int, _ request: UInt64) -> Effect {
-    act(m) { $0.readLinearizably(RequestID(request), at: $1, books: &$2, output: &$3) }
+    act(m) { $0.readLinearizably(MemberRequestID(request), at: $1, books: &$2, output: &$3) }
   }
 
   mutating func grant(_ m: Int, _ lease: KeyLeaseID, ttl: Int64) {
@@ -150,7 +151,7 @@ struct HandGroup {
   ) -> Effect {
     act(m) { member, now, books, output in
       member.propose(
-        change, request: RequestID(request),
+        change, request: MemberRequestID(request),
         connectedSince: {
           unreachable.contains(Int($0.rawValue) - 1) ? nil : now - .seconds(60)
         }, at: now, books: &books, output: &output)
@@ -277,6 +278,6 @@ struct HandGroup {
   }
 }
 
-extension RequestID: ExpressibleByIntegerLiteral {
+extension MemberRequestID: ExpressibleByIntegerLiteral {
   public init(integerLiteral value: UInt64) { self.init(value) }
 }

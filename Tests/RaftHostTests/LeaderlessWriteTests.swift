@@ -18,7 +18,7 @@ final class LeaderlessWriteTests: XCTestCase {
     group.campaign(0)
     group.settle()
     for m in 0..<3 {
-      XCTAssertEqual(group.writes[m].map(\.request), [RequestID(UInt64(10 + m))])
+      XCTAssertEqual(group.writes[m].map(\.request), [MemberRequestID(UInt64(10 + m))])
       XCTAssertEqual(group.refusals[m], [])
       XCTAssertEqual(group.members[m].store.keyCount, 3)
     }

@@ -23,7 +23,7 @@ final class ReadConfirmationTests: XCTestCase {
   /// Messages between two members keep their order. Returns what the deposed leader answered to a
   /// read that began after the new one had acknowledged a write.
   private func readAtTheDeposedLeader(reusesContext: Bool) throws -> (
-    reads: [RequestID], stale: Bool
+    reads: [MemberRequestID], stale: Bool
   ) {
     var group = try HandGroup(readRetryReusesContext: reusesContext)
     group.campaign(0)

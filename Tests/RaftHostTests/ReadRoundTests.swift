@@ -29,7 +29,7 @@ final class ReadRoundTests: XCTestCase {
     group.drop { $0.to == 2 }
     group.deliver(.heartbeat, to: 1)
     XCTAssertEqual(
-      group.deliver(.heartbeatResponse, to: 0).reads, (8...20).map { RequestID($0) })
+      group.deliver(.heartbeatResponse, to: 0).reads, (8...20).map { MemberRequestID($0) })
     XCTAssertEqual(group.mail.count, 0, "no round without a read")
 
     // A follower asks its leader.

@@ -72,7 +72,7 @@ final class ChartTests: XCTestCase {
 
   func testATableLosesNoCellAndCutsNoTitleAtAnyWidth() {
     forEverySeed(count: 200) { draws in
-      var table = Table(columns: [.init(title: "", alignment: .left)], fills: draws.oneIn(2))
+      var table = ReportTable(columns: [.init(title: "", alignment: .left)], fills: draws.oneIn(2))
       let count = draws.int(in: 1...12)
       table.columns += (0..<count).map {
         .init(title: "a rather-long t\($0)x", gap: 2, priority: draws.int(in: 0...3))

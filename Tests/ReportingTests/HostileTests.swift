@@ -46,7 +46,7 @@ final class HostileTests: XCTestCase {
     }
   }
 
-  private func run(_ seed: UInt64, _ random: inout SplitMix) -> RunResult {
+  private func run(_ seed: UInt64, _ random: inout SplitMix) -> SeedResult {
     let records = (0..<random.below(12)).map { _ -> MetricRecord in
       let metric = Metric.allCases[random.below(Metric.allCases.count)]
       let labels = Labels([.init(.region, name(&random)), .init(.to, name(&random))])
@@ -75,11 +75,11 @@ final class HostileTests: XCTestCase {
     }
     let found = SampleOutcome.attribution(
       name(&random), name(&random), total: 3_000_000 + random.anySize() >> 12)
-    return RunResult(
+    return SeedResult(
       seed: seed, digest: "", isComplete: random.below(4) > 0, events: 0, endTime: 0,
       records: records, attributions: [found], timeline: events, series: series,
       violations: (0..<random.below(2)).map { _ in
-        Violation(invariant: name(&random), time: 5, text: name(&random))
+        SafetyViolation(invariant: name(&random), time: 5, text: name(&random))
       })
   }
 

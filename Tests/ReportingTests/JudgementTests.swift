@@ -77,7 +77,7 @@ final class JudgementTests: XCTestCase {
         ExpectRule(subject: .invariant("raft.x")), ExpectRule(subject: .invariant("raft.y")),
       ])
     XCTAssertEqual(Judgement(broken).items.map(\.verdict), [.met, .met])
-    broken.runs[1].violations = [Violation(invariant: "raft.x", time: 5, text: "")]
+    broken.runs[1].violations = [SafetyViolation(invariant: "raft.x", time: 5, text: "")]
     let judgement = Judgement(broken)
     XCTAssertEqual(judgement.items.map(\.verdict), [.failed, .met])
     XCTAssertEqual(judgement.items.map(\.actual), [1, 0])
@@ -107,7 +107,7 @@ final class JudgementTests: XCTestCase {
     for (rules, code) in rows {
       var outcome = outcome([5], rules)
       XCTAssertEqual(Judgement(outcome).exitCode, code, "\(rules.count) rules")
-      outcome.runs[0].violations = [Violation(invariant: "any", time: 0, text: "")]
+      outcome.runs[0].violations = [SafetyViolation(invariant: "any", time: 0, text: "")]
       XCTAssertEqual(Judgement(outcome).exitCode, .violation)
     }
     XCTAssertEqual(ExitCode.combined([.undecided, .done, .expectationFailed]), .expectationFailed)

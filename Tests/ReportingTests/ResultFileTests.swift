@@ -30,7 +30,8 @@ final class ResultFileTests: XCTestCase {
     broken.runs[1].isComplete = false
     broken.published = PublishedClaim(text: "5 ms", source: "issue 7", note: "?")
     broken.runs[0].violations = [
-      Violation(invariant: "raft.leader-completeness", time: 41, text: "us-2 leads \"t7\"\n\u{1}é")
+      SafetyViolation(
+        invariant: "raft.leader-completeness", time: 41, text: "us-2 leads \"t7\"\n\u{1}é")
     ]
     broken.runs[0].records.append(
       MetricRecord(

@@ -5,7 +5,7 @@ import TestSupport
 extension SampleOutcome {
   private static let centers: [Int64] = [78_000_000, 155_000_000, 268_000_000]
 
-  static func stretchedRun(_ seed: UInt64) -> RunResult {
+  static func stretchedRun(_ seed: UInt64) -> SeedResult {
     var random = SplitMix(state: 1_000 + seed)
     var records: [MetricRecord] = []
     for (region, center) in zip(regions, centers) {
@@ -32,14 +32,14 @@ extension SampleOutcome {
       scalar(.leaderless, label(.cluster, "etcd"), 1_600_000_000 + Int64(random.below(90)) << 20),
     ]
     records += wanBytes(&random, 345_000_000)
-    return RunResult(
+    return SeedResult(
       seed: seed, digest: digest(seed), isComplete: true, events: 2_000_000 + seed,
       endTime: 90 * second, records: records,
       attributions: zip(regions, centers).map { attribution("etcd", $0, total: $1) },
       timeline: timeline, series: series(&random), violations: [])
   }
 
-  static func federatedRun(_ seed: UInt64) -> RunResult {
+  static func federatedRun(_ seed: UInt64) -> SeedResult {
     var random = SplitMix(state: 2_000 + seed)
     var records: [MetricRecord] = []
     for region in regions {
@@ -72,7 +72,7 @@ extension SampleOutcome {
     records.append(scalar(.staleReadRatio, .none, 24_000))
     records += wanBytes(&random, 142_000_000)
     records.append(scalar(.convergence, .none, 1_200_000_000 + Int64(random.below(9)) << 24))
-    return RunResult(
+    return SeedResult(
       seed: seed, digest: digest(100 + seed), isComplete: true, events: 1_500_000 + seed,
       endTime: 90 * second, records: records,
       attributions: regions.map { attribution($0, $0, total: 3_170_000) }, timeline: [],

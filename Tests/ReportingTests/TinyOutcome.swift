@@ -10,7 +10,7 @@ func tinyOutcome(
     loadSignature: "", duration: 10, warmup: 0, regions: [], clusters: [], roundTrips: [],
     estimatedLinks: [], sources: [], hasFederation: false, faults: [], rules: rules, warnings: [],
     runs: seeds.enumerated().map { index, records in
-      RunResult(
+      SeedResult(
         seed: UInt64(index + 1), digest: "", isComplete: true, events: 0, endTime: 10,
         records: records, attributions: [], timeline: [], series: [], violations: [])
     })

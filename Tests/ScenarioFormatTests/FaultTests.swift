@@ -9,13 +9,13 @@ final class FaultTests: XCTestCase {
      { "name": "side", "members": { "west": 3 } }]
     """
 
-  private func faults(_ text: String, groups: String? = nil) throws -> [FaultPlan] {
+  private func faults(_ text: String, groups: String? = nil) throws -> [ScenarioFault] {
     var parts = ["faults": "[\(text)]"]
     parts["groups"] = groups
     return try readPlan(parts).faults
   }
 
-  private func kind(_ keys: String, groups: String? = nil) throws -> FaultPlan.Kind {
+  private func kind(_ keys: String, groups: String? = nil) throws -> ScenarioFault.Kind {
     try faults("{ \"at\": \"1s\", \"for\": \"5s\", \(keys) }", groups: groups)[0].kind
   }
 
@@ -31,9 +31,9 @@ final class FaultTests: XCTestCase {
   }
 
   func testEveryKind() throws {
-    let east = FaultPlan.Endpoint.region(0)
-    let west = FaultPlan.Endpoint.region(1)
-    let rows: [(keys: String, expected: FaultPlan.Kind, line: UInt)] = [
+    let east = ScenarioFault.Endpoint.region(0)
+    let west = ScenarioFault.Endpoint.region(1)
+    let rows: [(keys: String, expected: ScenarioFault.Kind, line: UInt)] = [
       ("\"kind\": \"crash\", \"target\": \"leader\"", .crash(.leader(group: 0)), #line),
       ("\"kind\": \"crash\", \"target\": \"etcd/leader\"", .crash(.leader(group: 0)), #line),
       ("\"kind\": \"crash\", \"target\": \"west\"", .crash(.region(1)), #line),

@@ -8,7 +8,7 @@ final class LossRecoveryTests: XCTestCase {
   private func delays(
     oneWay: SimDuration, loss: Int64, gap: SimDuration, bytes: Int = 100, count: Int = 60_000
   ) throws -> [Double] {
-    let link = Link(oneWay: oneWay, lossPartsPerMillion: loss)
+    let link = RegionLink(oneWay: oneWay, lossPartsPerMillion: loss)
     var network = Network(
       links: Array(repeating: link, count: 4), withinZone: [.zero, .zero], seed: 7)
     let path = network.open(

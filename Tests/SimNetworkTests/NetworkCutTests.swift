@@ -9,7 +9,7 @@ final class NetworkCutTests: XCTestCase {
     seed: UInt64, jitter: QuantileTable = QuantileTable(constant: 1_000_000), loss: Int64 = 0,
     isReliable: Bool = true
   ) -> Network {
-    let link = Link(
+    let link = RegionLink(
       oneWay: .milliseconds(20), jitter: jitter, lossPartsPerMillion: loss, isReliable: isReliable)
     return Network(
       links: Array(repeating: link, count: 9),
@@ -83,7 +83,7 @@ final class NetworkCutTests: XCTestCase {
         let seed = draws.next()
         let (a, b, c) = (station(0), station(1), station(2))
         /// What becomes of the packets from a to b, amid `others`.
-        func verdicts(amid others: [(Station, Station)]) -> [Verdict] {
+        func verdicts(amid others: [(Station, Station)]) -> [SendOutcome] {
           var network = network(seed: seed, jitter: jitter, loss: 100_000, isReliable: false)
           let rest = others.map { network.open(from: $0, to: $1) }
           let path = network.open(from: a, to: b)

@@ -9,7 +9,7 @@ final class NetworkTests: XCTestCase {
     points: [(0, 900_000), (500_000, 1_000_000), (990_000, 1_400_000), (1_000_000, 3_000_000)])
 
   /// Two regions joined by `link` both ways.
-  private func network(_ link: Link, seed: UInt64 = 1) -> Network {
+  private func network(_ link: RegionLink, seed: UInt64 = 1) -> Network {
     Network(
       links: Array(repeating: link, count: 4),
       withinZone: [.microseconds(50), .microseconds(70)], seed: seed)
@@ -19,13 +19,13 @@ final class NetworkTests: XCTestCase {
     Station(region: region, zone: zone, key: key)
   }
 
-  private func arrival(_ verdict: Verdict) -> SimTime? {
+  private func arrival(_ verdict: SendOutcome) -> SimTime? {
     if case .arrives(let time) = verdict { time } else { nil }
   }
 
   func testDelaysFollowTheTableAndReliablePathsKeepTheirOrder() throws {
     // Without jitter, a packet takes the median.
-    var network = network(Link(oneWay: .milliseconds(30)))
+    var network = network(RegionLink(oneWay: .milliseconds(30)))
     let rows: [(from: Station, to: Station, delay: SimDuration, line: UInt)] = [
       (station(0, 1), station(1, 2), .milliseconds(30), #line),
       (station(0, zone: 0, 1), station(0, zone: 1, 3), .milliseconds(30), #line),
@@ -41,7 +41,7 @@ final class NetworkTests: XCTestCase {
     }
 
     // A reliable path neither loses nor reorders.
-    let link = Link(
+    let link = RegionLink(
       oneWay: .milliseconds(40), jitter: try XCTUnwrap(jitter), lossPartsPerMillion: 30_000)
     forEverySeed(count: 30) { draws in
       var network = self.network(link, seed: draws.next())
@@ -65,7 +65,7 @@ final class NetworkTests: XCTestCase {
     forEverySeed(count: 10) { draws in
       let seed = draws.next()
       var network = self.network(
-        Link(oneWay: .milliseconds(40), jitter: jitter, isReliable: false), seed: seed)
+        RegionLink(oneWay: .milliseconds(40), jitter: jitter, isReliable: false), seed: seed)
       let path = network.open(from: station(0, 11), to: station(1, 22))
       let keyed = Draws(seed: seed, .networkLatency, 11, 22)
       for n in 0..<200 as Range<UInt64> {
@@ -80,7 +80,7 @@ final class NetworkTests: XCTestCase {
   func testALossCostsTimeoutsUntilTheSenderGivesUp() throws {
     // A loss adds retransmission timeouts that double.
     forEverySeed(count: 30) { draws in
-      let link = Link(oneWay: .milliseconds(10), lossPartsPerMillion: 400_000)
+      let link = RegionLink(oneWay: .milliseconds(10), lossPartsPerMillion: 400_000)
       var network = self.network(link, seed: draws.next())
       let path = network.open(from: station(0, 1), to: station(1, 2))
       var seen: Set<Int64> = []
@@ -100,17 +100,17 @@ final class NetworkTests: XCTestCase {
     }
 
     // The timeout is the round trip and its spread, but at least 200 milliseconds.
-    XCTAssertEqual(Link(oneWay: .milliseconds(10)).retransmissionTimeout, .milliseconds(200))
-    XCTAssertEqual(Link(oneWay: .milliseconds(300)).retransmissionTimeout, .milliseconds(600))
+    XCTAssertEqual(RegionLink(oneWay: .milliseconds(10)).retransmissionTimeout, .milliseconds(200))
+    XCTAssertEqual(RegionLink(oneWay: .milliseconds(300)).retransmissionTimeout, .milliseconds(600))
     // Nine in ten round trips are at most 1.2 times the median: four fifths of a round trip more.
     let table = QuantileTable(
       points: [(0, 1_000_000), (900_000, 1_200_000), (1_000_000, 2_000_000)])
-    let link = Link(oneWay: .milliseconds(100), jitter: try XCTUnwrap(table))
+    let link = RegionLink(oneWay: .milliseconds(100), jitter: try XCTUnwrap(table))
     XCTAssertEqual(
       Double(link.retransmissionTimeout.nanoseconds), 200e6 + 4 * 0.2 * 200e6, accuracy: 1e3)
 
     // A sender gives up on a link that loses everything.
-    var network = network(Link(oneWay: .milliseconds(10), lossPartsPerMillion: 1_000_000))
+    var network = network(RegionLink(oneWay: .milliseconds(10), lossPartsPerMillion: 1_000_000))
     let path = network.open(from: station(0, 1), to: station(1, 2))
     XCTAssertEqual(network.send(on: path, bytes: 1, at: .zero), .lost)
     network.modifyLink(from: 0, to: 1) { $0.lossPartsPerMillion = 0 }
@@ -121,7 +121,8 @@ final class NetworkTests: XCTestCase {
   func testDatagramsAreLostAndMayOvertake() throws {
     // A datagram is lost as often as it says.
     forEverySeed(count: 5) { draws in
-      let link = Link(oneWay: .milliseconds(10), lossPartsPerMillion: 50_000, isReliable: false)
+      let link = RegionLink(
+        oneWay: .milliseconds(10), lossPartsPerMillion: 50_000, isReliable: false)
       var network = self.network(link, seed: draws.next())
       let path = network.open(from: station(0, 1), to: station(1, 2))
       var lost = 0
@@ -136,7 +137,7 @@ final class NetworkTests: XCTestCase {
     }
 
     var network = network(
-      Link(oneWay: .milliseconds(40), jitter: try XCTUnwrap(jitter), isReliable: false))
+      RegionLink(oneWay: .milliseconds(40), jitter: try XCTUnwrap(jitter), isReliable: false))
     let path = network.open(from: station(0, 1), to: station(1, 2))
     let times = (0..<100).compactMap {
       arrival(network.send(on: path, bytes: 1, at: SimTime(nanoseconds: $0)))
@@ -148,7 +149,7 @@ final class NetworkTests: XCTestCase {
   func testBandwidthAndChangesKeepTheOrder() {
     // A bandwidth sends one byte after the other.
     // A megabyte a second: a microsecond a byte; two streams share the link.
-    var network = network(Link(oneWay: .milliseconds(10), bytesPerSecond: 1_000_000))
+    var network = network(RegionLink(oneWay: .milliseconds(10), bytesPerSecond: 1_000_000))
     let paths = [2, 3].map { network.open(from: station(0, 1), to: station(1, $0)) }
     let back = network.open(from: station(1, 2), to: station(0, 1))
     let rows: [(path: PathID, bytes: Int, at: Int64, arrives: Int64, line: UInt)] = [
@@ -166,7 +167,7 @@ final class NetworkTests: XCTestCase {
     XCTAssertEqual(network.traffic[2].bytes, 100)
 
     // A link that changes keeps what is under way in order.
-    network = self.network(Link(oneWay: .milliseconds(50)))
+    network = self.network(RegionLink(oneWay: .milliseconds(50)))
     let path = network.open(from: station(0, 1), to: station(1, 2))
     XCTAssertEqual(arrival(network.send(on: path, bytes: 1, at: .zero)), .zero + .milliseconds(50))
     network.modifyLink(from: 0, to: 1) { $0.oneWay = .milliseconds(5) }

@@ -5,7 +5,7 @@ import XCTest
 /// A connection between members holds 4,096 messages, and drops what comes beyond.
 final class SendBufferTests: XCTestCase {
   func testWhatFindsNoRoomIsDroppedUntilOthersHaveLeft() {
-    let link = Link(oneWay: .milliseconds(10), bytesPerSecond: 1_000_000)
+    let link = RegionLink(oneWay: .milliseconds(10), bytesPerSecond: 1_000_000)
     var network = Network(links: [link, link, link, link], withinZone: [.zero, .zero], seed: 1)
     let ends = (Station(region: 0, zone: 0, key: 1), Station(region: 1, zone: 0, key: 2))
     let peers = network.open(from: ends.0, to: ends.1, redialling: .seconds(1))

@@ -6,7 +6,7 @@ import XCTest
 final class SendWindowTests: XCTestCase {
   private func network(window: Int64?, oneWay: SimDuration) -> Network {
     Network(
-      links: Array(repeating: Link(oneWay: oneWay, window: window), count: 4),
+      links: Array(repeating: RegionLink(oneWay: oneWay, window: window), count: 4),
       withinZone: [.zero, .zero], seed: 1)
   }
 
@@ -14,7 +14,7 @@ final class SendWindowTests: XCTestCase {
     Station(region: region, zone: 0, key: key)
   }
 
-  private func arrival(_ verdict: Verdict) -> SimTime {
+  private func arrival(_ verdict: SendOutcome) -> SimTime {
     if case .arrives(let time) = verdict { time } else { .distantFuture }
   }
 
@@ -60,7 +60,7 @@ final class SendWindowTests: XCTestCase {
   /// few, CUBIC's, 1.054 by the root of the root of (round trip / loss) cubed.
   func testLossesLeaveLittleOfAWindow() {
     for (loss, rate) in [(10_000, 88_000.0), (100, 2_280_000)] as [(Int64, Double)] {
-      let link = Link(oneWay: .milliseconds(100), lossPartsPerMillion: loss, window: 4 << 20)
+      let link = RegionLink(oneWay: .milliseconds(100), lossPartsPerMillion: loss, window: 4 << 20)
       var network = Network(links: [link, link, link, link], withinZone: [.zero, .zero], seed: 1)
       let path = network.open(from: station(0, 1), to: station(1, 2))
       let time = arrival(network.sendBulk(on: path, bytes: 1 << 30, at: .zero)) - SimTime.zero
@@ -71,7 +71,7 @@ final class SendWindowTests: XCTestCase {
   }
 
   func testWhereNothingPassesNothingArrives() {
-    let link = Link(oneWay: .milliseconds(10), lossPartsPerMillion: 1_000_000)
+    let link = RegionLink(oneWay: .milliseconds(10), lossPartsPerMillion: 1_000_000)
     var network = Network(links: [link, link, link, link], withinZone: [.zero, .zero], seed: 1)
     let path = network.open(from: station(0, 1), to: station(1, 2))
     for second in 0..<1_000 {

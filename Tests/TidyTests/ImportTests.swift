@@ -74,6 +74,23 @@ final class ImportTests: XCTestCase {
     return found
   }
 
+  func testTypeNamesAreUniqueAcrossModules() throws {
+    let kinds: Set<String> = ["struct", "class", "enum", "protocol"]
+    var modules: [String: String] = [:]
+    for file in try SwiftFile.all() where file.root == "Sources" {
+      // A declaration at the top level starts in the first column.
+      for line in file.code() where line.first != UInt8(ascii: " ") {
+        let words = line.words.map(\.text)
+        guard words.first != "private", let index = words.firstIndex(where: kinds.contains),
+          let name = words.dropFirst(index + 1).first
+        else { continue }
+        let other = modules.updateValue(file.target, forKey: name) ?? file.target
+        XCTAssertEqual(other, file.target, "two modules declare \(name)")
+      }
+    }
+    XCTAssertGreaterThan(modules.count, 500)
+  }
+
   func testAModuleNeverSharesItsNameWithAType() throws {
     let targets = Set(try table().keys)
     let kinds: Set = ["struct", "class", "enum", "protocol", "typealias"]

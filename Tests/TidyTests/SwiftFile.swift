@@ -24,7 +24,8 @@ struct SwiftFile: Sendable {
   /// The target that it belongs to: below Sources the folder on a floor, else the second one.
   var target: String {
     let folders = path.split(separator: "/")
-    return String(folders[root == "Sources" && folders[1] != "Federation" ? 2 : 1])
+    let isOwnLayer = ["Federation", "Results"].contains(folders[1])
+    return String(folders[root == "Sources" && !isOwnLayer ? 2 : 1])
   }
   /// The first folder.
   var root: String { String(path.split(separator: "/")[0]) }

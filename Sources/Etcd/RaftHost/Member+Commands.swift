@@ -6,7 +6,8 @@ extension Member {
   /// A client's command arrived, the `sequence`-th of its session if it has one. Its answer comes
   /// as a `writes` or `refusals` output.
   public mutating func propose(
-    _ command: Command, in session: SessionID = .none, sequence: UInt64 = 0, request: RequestID,
+    _ command: Command, in session: SessionID = .none, sequence: UInt64 = 0,
+    request: MemberRequestID,
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     var data = EntryHead.encode(
@@ -25,7 +26,7 @@ extension Member {
   /// A client wants a session, under which its commands take effect once however often it asks
   /// (thesis §6.3). The effect of the `writes` output names it.
   public mutating func openSession(
-    request: RequestID, at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
+    request: MemberRequestID, at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     var data = EntryHead.encode(
       request, server: id, incarnation: incarnation, capacity: CommandCoding.stride)
@@ -35,7 +36,7 @@ extension Member {
 
   /// Proposes a client's entry, or keeps it until a leader is known.
   mutating func submit(
-    _ entry: Entry, request: RequestID, at now: SimTime, books: inout GroupBooks,
+    _ entry: Entry, request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
     output: inout MemberOutput
   ) {
     if isOverrun {

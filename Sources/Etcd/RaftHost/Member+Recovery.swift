@@ -17,10 +17,10 @@ extension Member {
   public var readyUnderway: Ready { ready }
 
   /// The request whose entry this is; nil for entries that no client waits for.
-  public static func request(of entry: Entry) -> RequestID? {
+  public static func request(of entry: Entry) -> MemberRequestID? {
     guard entry.kind == .normal, entry.data.count >= EntryHead.size else { return nil }
     let request = EntryHead.request(in: entry.data)
-    return request.rawValue >= RequestID.leadership.rawValue ? nil : request
+    return request.rawValue >= MemberRequestID.leadership.rawValue ? nil : request
   }
 
   /// A member in life number `incarnation` with what its disk held, to be started by `restart`.

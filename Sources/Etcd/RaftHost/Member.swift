@@ -39,7 +39,7 @@ public struct Member: Sendable {
   var lease: LeaderLease
   /// Writes that came while no leader was known (etcd blocks them in Propose), and those that
   /// other members passed on (etcd rafthttp/peer.go, propc).
-  var leaderless: [(request: RequestID, entry: Entry, since: SimTime)] = []
+  var leaderless: [(request: MemberRequestID, entry: Entry, since: SimTime)] = []
   var heldProposals: [Message] = []
   /// When its loop last counted a tick, and when the log's write under way began.
   var lastTick = SimTime.zero
@@ -196,7 +196,7 @@ public struct Member: Sendable {
 
   /// A client's transaction arrived. Its answer comes as a `writes` or `refusals` output.
   public mutating func propose(
-    _ mutations: [Mutation], request: RequestID, at now: SimTime, books: inout GroupBooks,
+    _ mutations: [Mutation], request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
     output: inout MemberOutput
   ) {
     var data = EntryHead.encode(
@@ -214,7 +214,7 @@ public struct Member: Sendable {
 
   /// A client's linearizable read arrived. Its answer comes as a `reads` output.
   public mutating func readLinearizably(
-    _ request: RequestID, at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
+    _ request: MemberRequestID, at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     reads.next.append(request)
     beginReadRound(at: now, books: &books)
@@ -229,7 +229,7 @@ public struct Member: Sendable {
 
   /// Hands `entry` to the core; false if that drops it.
   @discardableResult mutating func propose(
-    _ entry: Entry, request: RequestID, at now: SimTime, books: inout GroupBooks,
+    _ entry: Entry, request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
     output: inout MemberOutput
   ) -> Bool {
     let last = node.lastIndex

@@ -12,12 +12,12 @@ public struct MemberOutput: Sendable {
     public var state: StateSnapshot?
   }
   public struct AppliedWrite: Sendable {
-    public var request: RequestID
+    public var request: MemberRequestID
     public var index: LogIndex
     public var result: Store.ApplyResult
   }
   public struct ServedRead: Sendable {
-    public var request: RequestID
+    public var request: MemberRequestID
     /// The index that it had to wait for.
     public var index: LogIndex
     public var trace: ReadTrace
@@ -44,9 +44,9 @@ public struct MemberOutput: Sendable {
   /// Writes of clients of this member that it applied.
   public var writes: [AppliedWrite] = []
   public var reads: [ServedRead] = []
-  public var refusals: [(request: RequestID, reason: Refusal)] = []
+  public var refusals: [(request: MemberRequestID, reason: Refusal)] = []
   /// Answers to operators' changes of the membership; nil when applied.
-  public var membership: [(request: RequestID, problem: MembershipError?)] = []
+  public var membership: [(request: MemberRequestID, problem: MembershipError?)] = []
   /// Members that sent a message though they were removed; they are to be told.
   public var strangers: [MemberID] = []
   /// It applied its own removal and is to stop a second later (etcd server.go, stopWithDelay).

@@ -14,9 +14,9 @@ struct ReadRounds: Sendable {
   }
 
   /// Reads for the next round.
-  var next: [RequestID] = []
+  var next: [MemberRequestID] = []
   /// Reads of the round under way.
-  var current: [RequestID] = []
+  var current: [MemberRequestID] = []
   var phase = Phase.idle
   /// Numbers the questions asked; unique in this life of the member.
   var question: UInt64 = 0

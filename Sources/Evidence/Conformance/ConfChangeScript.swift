@@ -10,10 +10,10 @@ struct ConfChangeScript {
   /// Grows with every command, so that progress tells which one made it.
   private var lastIndex: LogIndex = 0
 
-  mutating func run(_ directive: Directive, input: String) throws(Failure) -> String {
+  mutating func run(_ directive: Directive, input: String) throws(DirectiveFailure) -> String {
     defer { lastIndex = lastIndex + 1 }
     let steps: [ConfChangeSingle]
-    do throws(Failure) {
+    do throws(DirectiveFailure) {
       steps = try Conformance.steps(input)
     } catch {
       guard case .reported(let text) = error else { throw error }

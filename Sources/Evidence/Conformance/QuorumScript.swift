@@ -6,7 +6,7 @@ import RaftText
 struct QuorumScript {
   static let commands = ["committed", "vote"]
 
-  func run(_ directive: Directive) throws(Failure) -> String {
+  func run(_ directive: Directive) throws(DirectiveFailure) -> String {
     let test = try fatally { () throws(ScriptProblem) in try QuorumCase(directive) }
     if let mismatch = test.mismatch { return mismatch }
     return directive.command == "vote" ? test.voteText : test.committedText

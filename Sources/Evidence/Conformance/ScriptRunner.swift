@@ -24,7 +24,7 @@ public enum ScriptRunner {
       do throws(ScriptProblem) {
         output = try environment.run(test.directive, input: test.input)
       } catch {
-        result.diagnostic = Diagnostic(file: name, line: test.start + 1, problem: error)
+        result.diagnostic = ScriptDiagnostic(file: name, line: test.start + 1, problem: error)
         break
       }
       var actual = Array(output.utf8)
@@ -38,7 +38,7 @@ public enum ScriptRunner {
       }
     }
     if result.diagnostic == nil, let (problem, position) = script.problem {
-      result.diagnostic = Diagnostic(file: name, line: position + 1, problem: problem)
+      result.diagnostic = ScriptDiagnostic(file: name, line: position + 1, problem: problem)
     }
     result.rewrittenBytes = script.rewritten(actuals)
     return result
@@ -78,7 +78,7 @@ public struct FileResult: Equatable, Sendable {
   /// The others, in file order.
   public internal(set) var failures: [CaseFailure] = []
   /// The problem that ended the run before the end of the file, if there was one.
-  public internal(set) var diagnostic: Diagnostic?
+  public internal(set) var diagnostic: ScriptDiagnostic?
   /// The file with the actual output in place of what was expected, as far as the run came.
   public internal(set) var rewrittenBytes: [UInt8] = []
 
@@ -132,7 +132,7 @@ private struct ScriptEnvironment {
 
   /// Runs one case and returns its output; throws what ends the script.
   mutating func run(_ directive: Directive, input: String) throws(ScriptProblem) -> String {
-    do throws(Failure) {
+    do throws(DirectiveFailure) {
       switch family {
       case .interaction: return try interaction.run(directive, input: input)
       case .quorum: return try quorum.run(directive)

@@ -33,7 +33,7 @@ struct Tools {
 /// unless the member crashes in between.
 public struct Explorer {
   private struct Place {
-    var world: World
+    var world: SearchState
     var number: Int32
   }
 
@@ -59,13 +59,13 @@ public struct Explorer {
     let seats = try voters.map { id in
       var settings = RaftOptions(id: id)
       settings.mutations = options.mutations
-      var seat = Seat(
+      var seat = MemberState(
         try RawNode(
           options: settings, storage: MemoryStorage(confState: ConfState(voters: voters))))
       seat.seal(tools.relabelling)
       return seat
     }
-    let start = World(seats: seats, leaders: Array(repeating: 0, count: options.maxTerm + 1))
+    let start = SearchState(seats: seats, leaders: Array(repeating: 0, count: options.maxTerm + 1))
     _ = known.insert(start.digest(tools.relabelling))
     var frontier = [Place(world: start, number: 0)]
     while !frontier.isEmpty {
@@ -136,7 +136,8 @@ public struct Explorer {
   }
 
   private mutating func keep(
-    _ world: World, by step: @autoclosure () -> ExplorationStep, of seat: Int, from place: Place
+    _ world: SearchState, by step: @autoclosure () -> ExplorationStep, of seat: Int,
+    from place: Place
   ) {
     guard result.verdict == .complete, world.network.count <= options.inFlight else { return }
     result.transitions += 1
@@ -177,7 +178,7 @@ public struct Explorer {
   }
 }
 
-extension World {
+extension SearchState {
   fileprivate mutating func take(_ position: Int) {
     network.swapAt(position, network.count - 1)
     network.removeLast()

@@ -5,7 +5,7 @@ import SimKernel
 
 /// The messages that a core asked its host to send and that are not sent yet. Snapshots are sent
 /// separately and left out.
-struct Outbox: Sendable {
+struct UnsentMessages: Sendable {
   private var owed: [(ready: Int, message: Message)] = []
   /// Those before this place have left, as most do in order.
   private var first = 0

@@ -5,7 +5,7 @@ import SimKernel
 /// The rule for how long a leader may believe that nobody else is elected (thesis §6.4.1): from the
 /// instant at which the last heartbeats left that a quorum has answered, as long as the shortest
 /// promise lasts if both clocks are as wrong as they may be.
-struct LeaseRule: Sendable {
+struct LeaseReadCheck: Sendable {
   private struct Round: Sendable {
     var number: UInt32
     var sent: SimTime

@@ -12,8 +12,8 @@ public struct Conduct: Sendable {
 
   var due: PlainRaft
   var books: ReadyBooks
-  var outbox = Outbox()
-  var leases: LeaseRule
+  var outbox = UnsentMessages()
+  var leases: LeaseReadCheck
   /// The indexes that the reads under way were given, and must wait for.
   var readIndexes: [LogIndex] = []
   private var hasStarted = false
@@ -26,7 +26,7 @@ public struct Conduct: Sendable {
   public init(
     _ options: RaftOptions, lease: LeaderLeaseOptions?, from storage: MemoryStorage
   ) {
-    leases = LeaseRule(lease, electionTick: options.electionTick)
+    leases = LeaseReadCheck(lease, electionTick: options.electionTick)
     due = PlainRaft(options, storage)
     books = ReadyBooks(due)
   }

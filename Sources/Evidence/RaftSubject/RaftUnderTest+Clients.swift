@@ -4,8 +4,8 @@ import RaftCore
 import RaftHost
 import SimKernel
 
-typealias ClientID = HostileWorld.RequestID
-typealias EntryRequest = RaftHost.RequestID
+typealias ClientID = RequestID
+typealias EntryRequest = MemberRequestID
 
 /// Clients' calls that wait for their answer at this member.
 struct PendingRequests: Sendable {

@@ -2,7 +2,7 @@ import KeyValue
 import SimKernel
 
 /// A list on its way from the origin's pages into the importer's store.
-struct Listing: Sendable {
+struct PagedList: Sendable {
   /// The revision all pages are of; nil before the first.
   var revision: Revision?
   var asOf = SimTime.zero
@@ -112,7 +112,7 @@ extension PeerMirror {
       .observe(
         .listed(objects: listing.keys.count, swept: listing.swept, revision: revision), of: origin))
     mustList = nil
-    listing = Listing()
+    listing = PagedList()
     inbox = FrameInbox(after: revision, limit: settings.windowFrames)
     if settings.fetchesLists {
       phase = .backingOff(until: now + settings.listEvery)

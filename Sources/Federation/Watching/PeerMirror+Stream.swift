@@ -13,7 +13,7 @@ extension PeerMirror {
     if let reason = listingReason {
       phase = .fetching
       listsSinceWatch += 1
-      listing = Listing()
+      listing = PagedList()
       inbox = FrameInbox(after: cursor.floor, limit: settings.windowFrames)
       effects.append(.observe(.listing(reason), of: origin))
     } else {

@@ -64,7 +64,7 @@ public struct PeerMirror: Sendable {
 
   // What waits to be committed.
   var inbox: FrameInbox
-  var listing = Listing()
+  var listing = PagedList()
   var pending: PendingCommit?
   /// The end of the last frame that takes several transactions: before the cursor is there, it says
   /// nothing about the copies of their first.
@@ -188,7 +188,7 @@ public struct PeerMirror: Sendable {
     cursorModRevision = record?.modRevision ?? Revision(0)
     (mustList, withdrawn) = (nil, nil)
     tornUntil = Revision(0)
-    listing = Listing()
+    listing = PagedList()
     inbox = FrameInbox(after: cursor.reflected ?? cursor.floor, limit: settings.windowFrames)
   }
 

@@ -6,7 +6,7 @@ import Text
 /// One start of the program: words in, an exit status out.
 package struct Invocation: Sendable {
   /// The commands that `fedsim` executes itself; `EvidenceProgram.commands` are the others.
-  package static let commands: [any Command.Type] = [
+  package static let commands: [any Subcommand.Type] = [
     PlanCommand.self, NewCommand.self, RunCommand.self, CompareCommand.self, SweepCommand.self,
     ReportCommand.self, ExplainCommand.self, ValidateCommand.self, ListCommand.self,
     TraceCommand.self, SchemaCommand.self, HelpCommand.self, VersionCommand.self,
@@ -80,7 +80,7 @@ package struct Invocation: Sendable {
   }
 
   private func perform(
-    _ type: any Command.Type, _ arguments: ParsedArguments, _ words: [String]
+    _ type: any Subcommand.Type, _ arguments: ParsedArguments, _ words: [String]
   ) throws(UsageError) -> ExitCode {
     let options = try GlobalOptions(arguments)
     let format = options.toolFormat?.rawValue ?? options.format.rawValue
@@ -134,7 +134,7 @@ package struct Invocation: Sendable {
 
 extension Invocation {
   /// A process that is one start of the program, with its own streams and signals.
-  package static func main(_ commands: [any Command.Type] = commands) -> Never {
+  package static func main(_ commands: [any Subcommand.Type] = commands) -> Never {
     signal(SIGPIPE, SIG_IGN)
     let terminal = Terminal.system()
     CrashNotice.install(in: terminal.surroundings)

@@ -3,7 +3,7 @@ import Commands
 /// The program that `fedsim` starts for the commands that prove it.
 @main
 enum FedsimEvidence {
-  static let commands: [any Command.Type] = [
+  static let commands: [any Subcommand.Type] = [
     ConformanceCommand.self, CalibrateCommand.self, ValidateElectionsCommand.self,
     ValidateFederationCommand.self, CheckCommand.self, ReplayCommand.self, ExploreCommand.self,
     ExplainTrialCommand.self, ListEvidenceCommand.self,

@@ -229,7 +229,7 @@ extension FederationPlan.Placement {
   }
 }
 
-extension FaultPlan {
+extension ScenarioFault {
   fileprivate var canonicalText: String {
     let length = duration.map { "\($0.nanoseconds)" } ?? "-"
     return "fault \(start.canonicalText) for \(length) \(kind.canonicalText)"
@@ -237,7 +237,7 @@ extension FaultPlan {
   }
 }
 
-extension FaultPlan.MemberTarget {
+extension ScenarioFault.MemberTarget {
   var canonicalText: String {
     switch self {
     case .member(let group, let member): "m\(group).\(member)"
@@ -247,7 +247,7 @@ extension FaultPlan.MemberTarget {
   }
 }
 
-extension FaultPlan.Start {
+extension ScenarioFault.Start {
   var canonicalText: String {
     func watched(_ group: Int?) -> String { group.map { "\($0)" } ?? "any" }
     return switch self {
@@ -260,9 +260,9 @@ extension FaultPlan.Start {
   }
 }
 
-extension FaultPlan.Kind {
+extension ScenarioFault.Kind {
   fileprivate var canonicalText: String {
-    func side(_ ends: [FaultPlan.Endpoint]) -> String {
+    func side(_ ends: [ScenarioFault.Endpoint]) -> String {
       ends.map { end in
         switch end {
         case .region(let region): "r\(region)"

@@ -4,7 +4,7 @@ import SimKernel
 
 extension Plan {
   /// The results of all seeds, with what a report must say of the scenario.
-  public func outcome(of runs: [RunResult]) -> Outcome {
+  public func outcome(of runs: [SeedResult]) -> Outcome {
     var outcome = Outcome(
       name: name, title: title, question: question, summary: summary,
       scenarioDigest: scenarioDigest, document: document,
@@ -120,7 +120,7 @@ extension Plan {
     }
   }
 
-  private func summary(of fault: FaultPlan) -> Outcome.FaultSummary {
+  private func summary(of fault: ScenarioFault) -> Outcome.FaultSummary {
     let clause = clause(of: fault.kind)
     guard case .at(let start) = fault.start else {
       return Outcome.FaultSummary(text: fault.text, start: nil, end: nil, clause: clause)

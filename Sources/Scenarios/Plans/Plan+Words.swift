@@ -39,7 +39,7 @@ extension Plan {
   }
 
   /// "aws:eu-central-1 is lost", to stand behind "when".
-  func clause(of kind: FaultPlan.Kind) -> String {
+  func clause(of kind: ScenarioFault.Kind) -> String {
     switch kind {
     case .crash(let target):
       if case .region(let region) = target { return "all members in \(regions[region].name) crash" }
@@ -78,7 +78,7 @@ extension Plan {
   }
 
   private func cut(
-    _ from: [FaultPlan.Endpoint], _ to: [FaultPlan.Endpoint], bothWays: Bool
+    _ from: [ScenarioFault.Endpoint], _ to: [ScenarioFault.Endpoint], bothWays: Bool
   ) -> String {
     let (one, other) = (names(of: from), names(of: to))
     if bothWays, from.count + to.count >= regions.count {
@@ -87,7 +87,7 @@ extension Plan {
     return bothWays ? "\(one) and \(other) cannot reach each other" : "\(one) cannot reach \(other)"
   }
 
-  private func names(of side: [FaultPlan.Endpoint]) -> String {
+  private func names(of side: [ScenarioFault.Endpoint]) -> String {
     side.map { endpoint in
       switch endpoint {
       case .region(let region): regions[region].name
@@ -96,7 +96,7 @@ extension Plan {
     }.joined(separator: ", ")
   }
 
-  private func name(of target: FaultPlan.MemberTarget) -> String {
+  private func name(of target: ScenarioFault.MemberTarget) -> String {
     switch target {
     case .member(let group, let member): groups[group].members[member].name
     case .leader(let group):

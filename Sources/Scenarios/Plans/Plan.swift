@@ -23,7 +23,7 @@ public struct Plan: Sendable {
   public var loads: [LoadPlan]
   public var federation: FederationPlan?
   /// In the file's order.
-  public var faults: [FaultPlan]
+  public var faults: [ScenarioFault]
   /// The steps of operators, in the file's order.
   public var steps: [StepPlan]
   public var rules: [ExpectRule]
@@ -37,7 +37,7 @@ public struct Plan: Sendable {
   public init(
     name: String, title: String, question: String, duration: SimDuration, warmup: SimDuration,
     seed: UInt64, regions: [RegionPlan], links: [LinkPlan], groups: [GroupPlan],
-    loads: [LoadPlan], federation: FederationPlan?, faults: [FaultPlan], steps: [StepPlan] = [],
+    loads: [LoadPlan], federation: FederationPlan?, faults: [ScenarioFault], steps: [StepPlan] = [],
     rules: [ExpectRule], warnings: [String], document: String
   ) {
     self.name = name

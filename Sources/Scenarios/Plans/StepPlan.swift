@@ -5,7 +5,7 @@ import SimKernel
 public struct StepPlan: Hashable, Sendable {
   public enum Start: Hashable, Sendable {
     /// At an instant, or with the events that faults begin with.
-    case event(FaultPlan.Start)
+    case event(ScenarioFault.Start)
     /// This long after another step ended (index in the plan).
     case afterStep(Int, delay: SimDuration)
   }
@@ -15,7 +15,7 @@ public struct StepPlan: Hashable, Sendable {
     case addMember(group: Int, member: Int, isLearner: Bool)
     /// A learner gets a vote, as soon as it has caught up (etcdctl member promote).
     case promoteMember(group: Int, member: Int)
-    case removeMember(FaultPlan.MemberTarget)
+    case removeMember(ScenarioFault.MemberTarget)
     /// Removes one member, adds another as a learner, and promotes that when it has caught up.
     case replaceMember(group: Int, old: Int, new: Int)
     /// Leadership is handed over (etcdctl move-leader).
@@ -32,7 +32,7 @@ public struct StepPlan: Hashable, Sendable {
     /// alone.
     case saveSnapshot(group: Int, members: [Int])
     /// Members that are lost with their disks.
-    case loseForever(FaultPlan.MemberTarget)
+    case loseForever(ScenarioFault.MemberTarget)
     /// A new cluster of `members` begins with the last snapshot saved, which takes `takes`. One is
     /// saved every `savedEvery` from the start of the run (etcdctl snapshot save and restore).
     case restoreSnapshot(

@@ -38,7 +38,7 @@ enum OtherFile: Equatable {
 
   /// Returns a finding that says what the file is, and who reads it. `wanted` is the kind of file
   /// that was expected, with its article.
-  func finding(of name: String, at span: SourceSpan?, wanted: String) -> Finding {
+  func finding(of name: String, at span: SourceSpan?, wanted: String) -> UnlocatedDiagnostic {
     let file = name == "-" ? "FILE" : name
     let (message, help) =
       switch self {
@@ -61,7 +61,7 @@ enum OtherFile: Equatable {
           "refer to it from a scenario: \"matrix\": \(JSONNode.string(file).text(.compact))"
         )
       }
-    return Finding(
+    return UnlocatedDiagnostic(
       code: self == .yaml ? .syntax : .unknownFormat, message: message,
       span: span ?? SourceSpan(0..<1, in: .file),
       help: help)

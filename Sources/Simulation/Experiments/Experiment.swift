@@ -16,8 +16,8 @@ public struct Experiment: Sendable {
   /// `control` may stop it between two events; the result then covers what was simulated.
   public func run(
     seed: UInt64, control: RunControl = RunControl()
-  ) throws(ExperimentError) -> RunResult {
-    var world = try World(plan: plan, seed: seed)
+  ) throws(ExperimentError) -> SeedResult {
+    var world = try Simulation(plan: plan, seed: seed)
     world.start()
     var countdown = 4_096
     var isComplete = true
@@ -42,5 +42,5 @@ public struct Experiment: Sendable {
   }
 
   /// The results of all seeds, with what a report must say of the scenario.
-  public func outcome(of runs: [RunResult]) -> Outcome { plan.outcome(of: runs) }
+  public func outcome(of runs: [SeedResult]) -> Outcome { plan.outcome(of: runs) }
 }

@@ -24,7 +24,7 @@ struct LossRecovery: Sendable {
   /// Notes a message of `bytes` that is sent `now`, and returns what losses add to its delay; nil
   /// when the sender gives up.
   mutating func delay(
-    bytes: Int, over link: Link, roundTrip: SimDuration, at now: SimTime, _ draws: inout Draws
+    bytes: Int, over link: RegionLink, roundTrip: SimDuration, at now: SimTime, _ draws: inout Draws
   ) -> SimDuration? {
     if let lastSent { gap += (min(now - lastSent, .seconds(1)) - gap) / 8 }
     lastSent = now
@@ -34,7 +34,7 @@ struct LossRecovery: Sendable {
     var (delay, timeout) = (SimDuration.zero, link.retransmissionTimeout)
     var losses = 0
     while draws.chance(partsPerMillion: chance) {
-      if losses == Link.retransmissions {
+      if losses == RegionLink.retransmissions {
         stalledUntil = .zero
         return nil
       }

@@ -22,7 +22,7 @@ public struct Station: Hashable, Sendable {
 }
 
 /// What becomes of a packet.
-@frozen public enum Verdict: Hashable, Sendable {
+@frozen public enum SendOutcome: Hashable, Sendable {
   case arrives(at: SimTime)
   /// It never arrives: the path is cut, or it was lost on a path without retransmission, or so
   /// often that the sender gave up.
@@ -36,7 +36,7 @@ public struct Station: Hashable, Sendable {
 public struct Network: Sendable {
   public let regionCount: Int
   /// Row-major by (from, to); the diagonal describes the paths between a region's zones.
-  public private(set) var links: [Link]
+  public private(set) var links: [RegionLink]
   /// One-way delay inside one zone, by region.
   let withinZone: [SimDuration]
   let seed: UInt64
@@ -73,13 +73,13 @@ public struct Network: Sendable {
     /// Packets lost beyond those of its link, in parts per million.
     var extraLoss: Int64 = 0
     var recovery = LossRecovery()
-    var window = SendWindow()
+    var window = TCPWindow()
     /// Used where it is kept open for good.
     var buffer = SendBuffer()
   }
 
   /// A network of `withinZone.count` regions. `links` is row-major by (from, to).
-  public init(links: [Link], withinZone: [SimDuration], seed: UInt64) {
+  public init(links: [RegionLink], withinZone: [SimDuration], seed: UInt64) {
     precondition(links.count == withinZone.count * withinZone.count, "links must be square")
     regionCount = withinZone.count
     self.links = links
@@ -103,7 +103,7 @@ public struct Network: Sendable {
         drawing: streams.count,
         latency: Draws(seed: seed, .networkLatency, source.key, target.key),
         loss: Draws(seed: seed, .networkLoss, source.key, target.key),
-        redial: attempt.map { Redial(attempt: $0) }, window: SendWindow(isAlwaysOpen: isAlwaysOpen))
+        redial: attempt.map { Redial(attempt: $0) }, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
     )
     return PathID(streams.count - 1)
   }
@@ -121,7 +121,7 @@ public struct Network: Sendable {
   /// connections at once.
   public mutating func send(
     on id: PathID, bytes: Int, connections: Int = 1, at now: SimTime
-  ) -> Verdict {
+  ) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
     traffic[link].packets += 1
@@ -192,7 +192,7 @@ public struct Network: Sendable {
   /// the delay of one packet. It has a connection of its own: packets of the stream pass beside it.
   ///
   /// Deviation: real connections share a link, so that packets beside a transfer wait a little.
-  public mutating func sendBulk(on id: PathID, bytes: Int, at now: SimTime) -> Verdict {
+  public mutating func sendBulk(on id: PathID, bytes: Int, at now: SimTime) -> SendOutcome {
     let i = Int(id.index)
     let link = streams[i].link
     traffic[link].packets += 1
@@ -207,8 +207,8 @@ public struct Network: Sendable {
     }
     if let window = links[link].window {
       let trip = roundTrip(of: i)
-      let kept = SendWindow.kept(of: window, loss: loss(of: i), roundTrip: trip)
-      let length = SendWindow.time(of: bytes, window: kept, roundTrip: trip) - trip
+      let kept = TCPWindow.kept(of: window, loss: loss(of: i), roundTrip: trip)
+      let length = TCPWindow.time(of: bytes, window: kept, roundTrip: trip) - trip
       congestion.record(length, by: loss(of: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))
     }
@@ -273,7 +273,7 @@ public struct Network: Sendable {
   }
 
   /// Changes a link; packets under way keep their arrival.
-  public mutating func modifyLink(from: Int, to: Int, _ change: (inout Link) -> Void) {
+  public mutating func modifyLink(from: Int, to: Int, _ change: (inout RegionLink) -> Void) {
     change(&links[from * regionCount + to])
   }
 }

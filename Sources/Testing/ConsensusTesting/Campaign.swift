@@ -32,7 +32,7 @@ struct Campaign {
     store = configuration.fixtures.path(besides: site.filePath).map { FixtureStore(folder: $0) }
     guarded = GuardedRunner(
       runner: runner, catchesTraps: configuration.catchesTraps && surroundings.catchesTraps,
-      progress: Progress(site.key))
+      progress: CampaignProgress(site.key))
   }
 
   /// Replays what failed before, then runs `runs` trials. Throws the first counterexample.

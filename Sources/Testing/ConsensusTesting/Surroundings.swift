@@ -94,7 +94,7 @@ struct Stopwatch {
 }
 
 /// Says on stderr what takes long: every ten seconds, with the time since the beginning.
-final class Progress {
+final class CampaignProgress {
   private let name: String
   private let clock = Stopwatch()
   private var last = Duration.zero

@@ -12,7 +12,7 @@ import XCTest
 final class ForwardedLookupTests: XCTestCase {
   private func run(
     _ endpoints: String, preset: String = "consul-wan", load: String = "", faults: String = ""
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     try Experiment(plan: plan(endpoints, preset, load, faults)).run(seed: 1)
   }
 
@@ -44,13 +44,13 @@ final class ForwardedLookupTests: XCTestCase {
   }
 
   func testFinishedLookupsLeaveNoStateBehind() throws {
-    var world = try World(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
+    var world = try Simulation(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
     world.start()
     while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
     XCTAssertLessThanOrEqual(world.services.calls.count, 1, "of 1,000 lookups")
   }
 
-  private func milliseconds(_ result: RunResult) throws -> ClosedRange<Int64> {
+  private func milliseconds(_ result: SeedResult) throws -> ClosedRange<Int64> {
     let histogram = try XCTUnwrap(result.histogram(.resolveLatency))
     return histogram.min / 1_000_000...histogram.max / 1_000_000
   }

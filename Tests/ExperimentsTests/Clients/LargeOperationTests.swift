@@ -21,7 +21,7 @@ final class LargeOperationTests: XCTestCase {
     return builder
   }
 
-  private func errors(_ result: RunResult) -> [String: Int64] {
+  private func errors(_ result: SeedResult) -> [String: Int64] {
     var found: [String: Int64] = [:]
     for record in result.records where record.metric == .errors && record.window == nil {
       guard case .scalar(let count) = record.value, let kind = record.labels[.kind] else {
@@ -108,11 +108,11 @@ final class LargeOperationTests: XCTestCase {
   }
 
   func testAFullBackendRaisesTheAlarmAndRefusesWritesOnly() throws {
-    var world = try World(plan: builder(.put).plan, seed: 1)
+    var world = try Simulation(plan: builder(.put).plan, seed: 1)
     XCTAssertEqual(Set(world.engine.members.map(\.options.store.quotaInBytes)), [2 << 30])
     var builder = builder(.put)
     builder.groups[0].quota = 20_000
-    world = try World(plan: builder.plan, seed: 1)
+    world = try Simulation(plan: builder.plan, seed: 1)
     world.start()
     while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
     let result = world.result(isComplete: true)
@@ -133,7 +133,7 @@ final class LargeOperationTests: XCTestCase {
             kind: .disarmAlarm(group: 0), start: .event(.at(.seconds(20))), text: "disarm")
         ]
       }
-      var world = try World(plan: builder.plan, seed: 1)
+      var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
       while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
       let alarms = world.engine.members.map(\.store.alarms.isEmpty)
@@ -148,7 +148,7 @@ final class LargeOperationTests: XCTestCase {
     builder.duration = .seconds(40)
     builder.groups[0].preferredLeaderRegion = 0
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .partition(from: [.region(0)], to: [.region(1), .region(2)], bothWays: true),
         start: .at(.seconds(10)), duration: .seconds(15), text: "cut")
     ]
@@ -169,7 +169,7 @@ final class LargeOperationTests: XCTestCase {
     }
     builder.duration = .seconds(40)
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .crash(.leader(group: 0)), start: .at(.seconds(10)), duration: .seconds(15),
         text: "crash")
     ]

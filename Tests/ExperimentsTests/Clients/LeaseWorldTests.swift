@@ -26,7 +26,7 @@ final class LeaseWorldTests: XCTestCase {
     return builder
   }
 
-  private func value(_ result: RunResult, _ metric: Metric) -> Int64? {
+  private func value(_ result: SeedResult, _ metric: Metric) -> Int64? {
     result.records.first { $0.metric == metric }.flatMap {
       if case .scalar(let value) = $0.value { value } else { nil }
     }
@@ -64,7 +64,7 @@ final class LeaseWorldTests: XCTestCase {
       var builder = builder(holders: 1, ttl: 4)
       builder.duration = .seconds(30)
       builder.faults = [
-        FaultPlan(
+        ScenarioFault(
           kind: .crash(.leader(group: 0)), start: .at(.seconds(10)), duration: .seconds(8),
           text: "crash")
       ]
@@ -85,10 +85,10 @@ final class LeaseWorldTests: XCTestCase {
       var builder = builder(holders: 3, ttl: 6)
       builder.duration = end
       builder.faults = [
-        FaultPlan(
+        ScenarioFault(
           kind: .regionLoss(region: 3), start: .at(lost), duration: nil, text: "loss")
       ]
-      var world = try World(plan: builder.plan, seed: 5)
+      var world = try Simulation(plan: builder.plan, seed: 5)
       world.start()
       while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
       XCTAssertEqual(Array(world.engine.recorder.keysExpired), [expired])

@@ -8,9 +8,9 @@ import XCTest
 final class MemberChoiceTests: XCTestCase {
   /// Clients in r1, beside a follower, 40 ms from the leader in r0 and 50 ms from r2.
   private func run(
-    _ operation: LoadPlan.Operation, _ fault: FaultPlan.Kind? = nil,
+    _ operation: LoadPlan.Operation, _ fault: ScenarioFault.Kind? = nil,
     _ change: (inout LoadPlan) -> Void
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     var builder = PlanBuilder(roundTripsInMilliseconds: [[0, 40, 60], [40, 0, 50], [60, 50, 0]])
     builder.duration = .seconds(26)
     builder.groups = [
@@ -21,7 +21,7 @@ final class MemberChoiceTests: XCTestCase {
     change(&builder.loads[0])
     if let fault {
       builder.faults = [
-        FaultPlan(kind: fault, start: .at(.seconds(10)), duration: .seconds(14), text: "fault")
+        ScenarioFault(kind: fault, start: .at(.seconds(10)), duration: .seconds(14), text: "fault")
       ]
     }
     let result = try Experiment(plan: builder.plan).run(seed: 3)
@@ -29,7 +29,7 @@ final class MemberChoiceTests: XCTestCase {
     return result
   }
 
-  private func scalar(_ result: RunResult, _ metric: Metric) -> Int64 {
+  private func scalar(_ result: SeedResult, _ metric: Metric) -> Int64 {
     result.records.filter { $0.metric == metric && $0.window == nil }.reduce(0) {
       if case .scalar(let value) = $1.value { return $0 + value }
       return $0
@@ -47,7 +47,7 @@ final class MemberChoiceTests: XCTestCase {
   /// A follower that hears the others but not its leader answers no write, and is nobody's choice
   /// once its clients find that another knows the leader.
   func testClientsLeaveAMemberThatHasLostItsLeader() throws {
-    let cut = FaultPlan.Kind.partition(
+    let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.member(group: 0, member: 0)], bothWays: true)
     for timeout in [SimDuration.seconds(3), .seconds(9)] {
       let outage = scalar(try run(.put, cut) { $0.timeout = timeout }, .outage)
@@ -90,7 +90,7 @@ final class MemberChoiceTests: XCTestCase {
 
   /// A member that vanishes without a word is asked until its silence is noticed.
   func testASilentConnectionIsLeftWhenItsKeepaliveEnds() throws {
-    let cut = FaultPlan.Kind.partition(
+    let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
     )
     let rows: [(keepAlive: SimDuration?, outage: ClosedRange<Double>)] = [
@@ -108,7 +108,7 @@ final class MemberChoiceTests: XCTestCase {
 
   /// Requests need not time out for that: reads go elsewhere with the connection, writes fail.
   func testWithItsConnectionARequestEnds() throws {
-    let cut = FaultPlan.Kind.partition(
+    let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
     )
     for operation in [LoadPlan.Operation.serializableGet, .put] {

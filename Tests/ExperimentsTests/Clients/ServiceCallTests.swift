@@ -14,7 +14,7 @@ import XCTest
 final class ServiceCallTests: XCTestCase {
   private func run(
     _ services: String, choice: String = "nearest", load: String, faults: String = ""
-  ) throws -> RunResult {
+  ) throws -> SeedResult {
     let text = """
       {
         "format": "fedsim.scenario/1", "duration": "30s", "warmup": "5s",
@@ -41,7 +41,7 @@ final class ServiceCallTests: XCTestCase {
   }
 
   /// Least and most milliseconds of a call that was answered.
-  private func latency(_ result: RunResult) throws -> [Int64] {
+  private func latency(_ result: SeedResult) throws -> [Int64] {
     let calls = result.records.compactMap { record -> Histogram? in
       guard record.metric == .callLatency, record.window == nil,
         case .distribution(let histogram) = record.value
@@ -54,7 +54,7 @@ final class ServiceCallTests: XCTestCase {
     ]
   }
 
-  private func failures(_ result: RunResult, _ text: String? = nil) -> Int64 {
+  private func failures(_ result: SeedResult, _ text: String? = nil) -> Int64 {
     let metric = text == nil ? Metric.operationsFailed : .errors
     return result.records.reduce(0) { sum, record in
       guard record.metric == metric, record.window == nil,

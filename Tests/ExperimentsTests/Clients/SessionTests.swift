@@ -8,7 +8,7 @@ import XCTest
 
 /// Clients that are not to see less than they have seen.
 final class SessionTests: XCTestCase {
-  private func run(_ changes: [String]) throws -> RunResult {
+  private func run(_ changes: [String]) throws -> SeedResult {
     let text = try Repository.text(of: "scenarios/read-your-writes.json")
     let result = ScenarioReader.read(
       bytes: Array(text.utf8), name: "s.json",
@@ -19,7 +19,7 @@ final class SessionTests: XCTestCase {
     return try Experiment(plan: XCTUnwrap(result.plan, "\(result.diagnostics)")).run(seed: 1)
   }
 
-  private func behind(_ result: RunResult) -> Int64 {
+  private func behind(_ result: SeedResult) -> Int64 {
     result.records.reduce(0) { sum, record in
       guard record.metric == .behindSession, case .scalar(let value) = record.value else {
         return sum
@@ -28,7 +28,7 @@ final class SessionTests: XCTestCase {
     }
   }
 
-  private func slowestRead(_ result: RunResult) throws -> Int64 {
+  private func slowestRead(_ result: SeedResult) throws -> Int64 {
     try XCTUnwrap(result.histogram(.staleReadLatency)?.max)
   }
 

@@ -31,7 +31,7 @@ final class WatchWorldTests: XCTestCase {
     return builder
   }
 
-  private func count(_ result: RunResult, _ metric: Metric) -> Int64 {
+  private func count(_ result: SeedResult, _ metric: Metric) -> Int64 {
     result.records.reduce(0) { sum, record in
       guard record.metric == metric, case .scalar(let value) = record.value else { return sum }
       return sum + value
@@ -54,7 +54,7 @@ final class WatchWorldTests: XCTestCase {
   func testAWatchGoesOnAtAnotherMemberWithoutAGap() throws {
     var builder = builder(watchers: 1, gap: .milliseconds(30))
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .crash(.member(group: 0, member: 1)), start: .at(.seconds(6)),
         duration: .seconds(5), text: "crash")
     ]
@@ -78,13 +78,13 @@ final class WatchWorldTests: XCTestCase {
       builder.loads[1].shape.progressEvery = nil
       builder.loads[1].keepAlive = patience
       builder.faults = [
-        FaultPlan(
+        ScenarioFault(
           kind: .partition(
             from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)],
             bothWays: true),
           start: .at(.seconds(10)), duration: row.cut, text: "cut")
       ]
-      var world = try World(plan: builder.plan, seed: 1)
+      var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
       while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
       XCTAssertEqual(world.watches.watchers[0].member != MemberPlace(1), row.hasLeft, "\(row)")
@@ -97,7 +97,7 @@ final class WatchWorldTests: XCTestCase {
     builder.groups[0].compactEvery = .seconds(5)
     builder.loads[1].member = 0
     builder.faults = [
-      FaultPlan(
+      ScenarioFault(
         kind: .partition(from: [.region(1)], to: [.region(0), .region(2)], bothWays: true),
         start: .at(.seconds(10)), duration: .seconds(45), text: "cut")
     ]
@@ -140,8 +140,8 @@ final class WatchWorldTests: XCTestCase {
 
   /// A world whose only watcher has begun, and whose log holds puts of key 0 at revisions 2 to 5,
   /// the last beside one of key 1.
-  private func observed() throws -> World {
-    var world = try World(plan: builder(watchers: 0, count: 1).plan, seed: 1)
+  private func observed() throws -> Simulation {
+    var world = try Simulation(plan: builder(watchers: 0, count: 1).plan, seed: 1)
     world.start()
     var log = ChangeLog(memberCount: 3)
     let first = world.watches.watchers[0].range.lower

@@ -135,8 +135,8 @@ enum Family: String, CaseIterable, Sendable {
     return builder.plan
   }
 
-  private static var struckFaults: [FaultPlan] {
-    let bothSides: [FaultPlan.Endpoint] = [.region(0), .region(2)]
+  private static var struckFaults: [ScenarioFault] {
+    let bothSides: [ScenarioFault.Endpoint] = [.region(0), .region(2)]
     return [
       fault(.crash(.leader(group: 0)), at: 700, for: 900),
       fault(.slowDisk(.member(group: 0, member: 1), extra: .milliseconds(30)), at: 900, for: 500),
@@ -188,15 +188,15 @@ enum Family: String, CaseIterable, Sendable {
   }
 
   private static func fault(
-    _ kind: FaultPlan.Kind, at milliseconds: Int64, for duration: Int64?
-  ) -> FaultPlan {
+    _ kind: ScenarioFault.Kind, at milliseconds: Int64, for duration: Int64?
+  ) -> ScenarioFault {
     fault(kind, when: .at(.milliseconds(milliseconds)), for: duration)
   }
 
   private static func fault(
-    _ kind: FaultPlan.Kind, when start: FaultPlan.Start, for milliseconds: Int64?
-  ) -> FaultPlan {
-    FaultPlan(
+    _ kind: ScenarioFault.Kind, when start: ScenarioFault.Start, for milliseconds: Int64?
+  ) -> ScenarioFault {
+    ScenarioFault(
       kind: kind, start: start, duration: milliseconds.map { .milliseconds($0) }, text: "fault")
   }
 }

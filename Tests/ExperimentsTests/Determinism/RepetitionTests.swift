@@ -10,7 +10,7 @@ import XCTest
 /// has runs beside each other, on all cores, that give the digests of runs alone (T5).
 final class RepetitionTests: XCTestCase {
   func testTheSameSeedGivesTheSameEverythingWhoeverWatches() throws {
-    var results: [Family: RunResult] = [:]
+    var results: [Family: SeedResult] = [:]
     for family in Family.allCases {
       let plain = family.plan
       let expected = try Experiment(plan: plain).run(seed: 1)
@@ -32,7 +32,7 @@ final class RepetitionTests: XCTestCase {
   }
 
   /// The families are worth pinning.
-  private func checkThatTheyProvokeWhatTheyAreFor(_ results: [Family: RunResult]) {
+  private func checkThatTheyProvokeWhatTheyAreFor(_ results: [Family: SeedResult]) {
     for (family, result) in results {
       XCTAssertGreaterThan(result.events, 1_000, "\(family)")
       XCTAssertEqual(result.violations, [], "\(family)")
@@ -48,7 +48,7 @@ final class RepetitionTests: XCTestCase {
     XCTAssertGreaterThan(results[.federated]?.histogram(.syncLag)?.count ?? 0, 20)
   }
 
-  private func assertSame(_ a: RunResult, _ b: RunResult, _ name: String) {
+  private func assertSame(_ a: SeedResult, _ b: SeedResult, _ name: String) {
     XCTAssertEqual(a.digest, b.digest, name)
     XCTAssertEqual(a.events, b.events, name)
     XCTAssertEqual(a.records.map(\.labels), b.records.map(\.labels), name)

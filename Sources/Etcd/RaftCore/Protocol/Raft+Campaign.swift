@@ -1,7 +1,7 @@
 // Elections, from the side of the one who wants to be elected.
 
 /// The reason why a member campaigns.
-enum Campaign: Sendable {
+enum CampaignType: Sendable {
   /// To learn whether it would win (thesis §9.6).
   case preElection
   case election
@@ -11,7 +11,7 @@ enum Campaign: Sendable {
 
 extension Raft {
   /// Campaigns unless it must not (etcd raft.go, hup).
-  mutating func hup(_ campaign: Campaign) {
+  mutating func hup(_ campaign: CampaignType) {
     if role == .leader { return journal.note(.election(.alreadyLeader)) }
     if !isPromotable { return journal.note(.election(.unpromotable)) }
     if boundTicks > 0, campaign != .transfer {
@@ -35,7 +35,7 @@ extension Raft {
   }
 
   /// Asks all voters; its own vote counts when it is durable.
-  private mutating func campaign(_ campaign: Campaign) {
+  private mutating func campaign(_ campaign: CampaignType) {
     if !isPromotable { journal.note(.election(.campaignedUnpromotable)) }
     let isPre = campaign == .preElection
     if isPre { becomePreCandidate() } else { becomeCandidate() }

@@ -31,7 +31,7 @@ extension Member {
   /// Proposes a joint change. The answer comes as a `membership` output: an error at once, or nil
   /// when it is applied here.
   public mutating func propose(
-    _ change: JointChange, request: RequestID, at now: SimTime, books: inout GroupBooks,
+    _ change: JointChange, request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
     output: inout MemberOutput
   ) {
     let head = EntryHead.encode(request, server: id, incarnation: incarnation, capacity: 1)

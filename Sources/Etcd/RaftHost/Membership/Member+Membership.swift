@@ -11,7 +11,7 @@ extension Member {
   /// once, or nil when the change is applied here. `connectedSince` tells for a peer since when it
   /// has been connected, nil if it is not.
   public mutating func propose(
-    _ change: MembershipChange, request: RequestID, connectedSince: (MemberID) -> SimTime?,
+    _ change: MembershipChange, request: MemberRequestID, connectedSince: (MemberID) -> SimTime?,
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     if let problem = problem(of: change, connectedSince: connectedSince, at: now) {

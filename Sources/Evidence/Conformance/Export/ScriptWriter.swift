@@ -8,7 +8,7 @@ import RaftText
 /// passes, and does what the group did.
 public struct ScriptWriter: Sendable {
   var environment = InteractionScript()
-  var vocabulary = Vocabulary()
+  var vocabulary = PayloadNames()
   /// Election timeouts as the group's cores drew them, by position.
   private var timeouts: [Int?]
   private var text = ""
@@ -108,7 +108,7 @@ public struct ScriptWriter: Sendable {
   private mutating func run(_ line: String, input: String = "") throws(ExportProblem) -> String {
     do throws(ScriptProblem) {
       let directive = try Directive(parsing: line)
-      do throws(Failure) {
+      do throws(DirectiveFailure) {
         return try environment.run(directive, input: input)
       } catch {
         switch error {

@@ -5,12 +5,12 @@ import RaftText
 
 extension InteractionScript {
   /// Fails, as far as the script can see, where a node is down.
-  func requireUp(_ node: Int) throws(Failure) {
+  func requireUp(_ node: Int) throws(DirectiveFailure) {
     if nodes[node].isDown { throw .reported("node \(node + 1) is down") }
   }
 
   /// Fails likewise where a node is down or still writes.
-  func requireIdle(_ node: Int) throws(Failure) {
+  func requireIdle(_ node: Int) throws(DirectiveFailure) {
     try requireUp(node)
     if nodes[node].taken != nil {
       throw .reported("node \(node + 1) has a Ready that is not finished")
@@ -19,7 +19,7 @@ extension InteractionScript {
 
   /// Takes a Ready whose write takes its time. A leader may send while it still writes (thesis
   /// §10.2.1), as etcd's server lets it.
-  mutating func takeReady(_ node: Int) throws(Failure) {
+  mutating func takeReady(_ node: Int) throws(DirectiveFailure) {
     try requireIdle(node)
     if nodes[node].member.options.asyncStorageWrites {
       throw .reported("node \(node + 1) writes by its storage threads")
@@ -41,7 +41,7 @@ extension InteractionScript {
     }
   }
 
-  mutating func finishReady(_ node: Int) throws(Failure) {
+  mutating func finishReady(_ node: Int) throws(DirectiveFailure) {
     try requireUp(node)
     guard let ready = nodes[node].taken else {
       throw .reported("node \(node + 1) has no Ready to finish")
@@ -56,7 +56,7 @@ extension InteractionScript {
   }
 
   /// The write of a Ready is durable, before the node is told.
-  mutating func storeReady(_ node: Int) throws(Failure) {
+  mutating func storeReady(_ node: Int) throws(DirectiveFailure) {
     try requireUp(node)
     guard let ready = nodes[node].taken else {
       throw .reported("node \(node + 1) has no Ready to store")
@@ -64,13 +64,13 @@ extension InteractionScript {
     try store(ready, of: node)
   }
 
-  private mutating func store(_ ready: Ready, of node: Int) throws(Failure) {
+  private mutating func store(_ ready: Ready, of node: Int) throws(DirectiveFailure) {
     if nodes[node].isTakenStored { return }
     try nodes[node].store(ready.hardState, ready.entries, ready.snapshot)
     nodes[node].isTakenStored = true
   }
 
-  mutating func crash(_ directive: Directive) throws(Failure) {
+  mutating func crash(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...1000)
     let positions = try positions(directive)
     for node in positions {
@@ -85,7 +85,7 @@ extension InteractionScript {
     messages.removeAll { $0.to == id && ($0.from.isStorageThread || $0.from == id) }
   }
 
-  mutating func restart(_ directive: Directive) throws(Failure) {
+  mutating func restart(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...1000, keys: ["applied"] + NodePlan.optionKeys)
     let positions = try positions(directive)
     for node in positions {

@@ -6,7 +6,7 @@ import RaftText
 extension InteractionScript {
   static let extensionPrefix = "x-"
 
-  mutating func performExtension(_ directive: Directive) throws(Failure) {
+  mutating func performExtension(_ directive: Directive) throws(DirectiveFailure) {
     switch directive.command {
     case "x-add-nodes": try addNodes(directive, isExtended: true)
     case "x-apply": try applyHeld(directive)
@@ -41,7 +41,7 @@ extension InteractionScript {
 
   // MARK: Inputs
 
-  private mutating func tickSingly(_ directive: Directive) throws(Failure) {
+  private mutating func tickSingly(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...2)
     let node = try node(directive)
     var count: UInt64 = 1
@@ -53,7 +53,7 @@ extension InteractionScript {
     for _ in 0..<count { try step(node) { $0.tick() } }
   }
 
-  private mutating func proposeTogether(_ directive: Directive) throws(Failure) {
+  private mutating func proposeTogether(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 2...1000, keys: ["size"])
     let node = try node(directive)
     let entries = try fatally { () throws(ScriptProblem) in
@@ -67,13 +67,13 @@ extension InteractionScript {
     try step(node) { member throws(StepError) in try member.propose(entries) }
   }
 
-  private mutating func read(_ directive: Directive) throws(Failure) {
+  private mutating func read(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 2...2)
     let context = directive.arguments[1].keyBytes
     try step(try node(directive)) { $0.readIndex(context: context) }
   }
 
-  private mutating func reportSnapshot(_ directive: Directive) throws(Failure) {
+  private mutating func reportSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 3...3)
     let (peer, succeeded) = try fatally { () throws(ScriptProblem) in
       let peer = try directive.node(at: 1)
@@ -97,7 +97,7 @@ extension InteractionScript {
         + "Commit:\(member.commit) Applied:\(member.applied) Last:\(last)/\(member.lastIndex)\n")
   }
 
-  private mutating func writeDisk(_ directive: Directive) throws(Failure) {
+  private mutating func writeDisk(_ directive: Directive) throws(DirectiveFailure) {
     let node = try onlyNode(directive)
     let storage = nodes[node].member.storage
     output.write("HardState \(storage.hardState.text)\nFirstIndex \(storage.firstIndex)\n")
@@ -115,7 +115,7 @@ extension InteractionScript {
   /// with one value have one of `keys`, each at most once.
   func expect(
     _ directive: Directive, positional: ClosedRange<Int>, keys: [String] = []
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     var seen: [String] = []
     var count = 0
     for argument in directive.arguments {
@@ -141,13 +141,13 @@ extension InteractionScript {
   }
 
   /// The node that the only argument names.
-  func onlyNode(_ directive: Directive) throws(Failure) -> Int {
+  func onlyNode(_ directive: Directive) throws(DirectiveFailure) -> Int {
     try expect(directive, positional: 1...1)
     return try node(directive)
   }
 
   /// The nodes that the arguments name, or all if there are none.
-  func nodesOrAll(_ directive: Directive) throws(Failure) -> [Int] {
+  func nodesOrAll(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
     try expect(directive, positional: 0...1000)
     let named = try positions(directive)
     return named.isEmpty ? Array(nodes.indices) : named

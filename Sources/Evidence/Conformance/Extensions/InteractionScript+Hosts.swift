@@ -6,7 +6,7 @@ import RaftText
 
 extension InteractionScript {
   /// Puts a configuration change that is held back in force, or refuses it, and applies on.
-  mutating func applyHeld(_ directive: Directive) throws(Failure) {
+  mutating func applyHeld(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...2)
     let node = try node(directive)
     try requireUp(node)
@@ -24,7 +24,7 @@ extension InteractionScript {
     try apply([], on: node)
   }
 
-  mutating func storeSnapshot(_ directive: Directive) throws(Failure) {
+  mutating func storeSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...1, keys: ["index", "compact"])
     let node = try node(directive)
     try requireUp(node)
@@ -46,7 +46,7 @@ extension InteractionScript {
     output.write("Snapshot \(storage.snapshot.text)\nFirstIndex \(storage.firstIndex)\n")
   }
 
-  mutating func mergeSnapshot(_ directive: Directive) throws(Failure) {
+  mutating func mergeSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     try expect(directive, positional: 1...1, keys: ["from", "nth", "index"])
     let index = try fatally { () throws(ScriptProblem) in
       try directive.number("index", in: 1...largestCount)

@@ -4,7 +4,7 @@ import RaftText
 // Proposals, and messages between nodes.
 
 extension InteractionScript {
-  mutating func propose(_ directive: Directive) throws(Failure) {
+  mutating func propose(_ directive: Directive) throws(DirectiveFailure) {
     let data = try fatally { () throws(ScriptProblem) in
       _ = try directive.key(at: 1, meaning: "data")
       if directive.arguments.count > 2 { throw .unknownArgument(directive.arguments[2].key) }
@@ -16,7 +16,7 @@ extension InteractionScript {
   /// Proposes the change that `input` says; as our own directive does if it may have a size.
   mutating func proposeConfChange(
     _ directive: Directive, input: String, hasSize: Bool = false
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     let node = try node(directive)
     var change = ConfChange()
     let (settings, size) = try fatally { () throws(ScriptProblem) in
@@ -39,7 +39,7 @@ extension InteractionScript {
 
   private static func set(
     _ key: String, _ value: String, _ change: inout ConfChange
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     switch (key, value) {
     case ("v1", _):
       change.isV1 = try fatally { () throws(ScriptProblem) in try boolean(value, of: key) }
@@ -52,7 +52,7 @@ extension InteractionScript {
   }
 
   /// Sends a snapshot of the newest state from one node to another, unknown to both cores.
-  mutating func sendSnapshot(_ directive: Directive) throws(Failure) {
+  mutating func sendSnapshot(_ directive: Directive) throws(DirectiveFailure) {
     let node = try node(directive)
     let to = try fatally { () throws(ScriptProblem) in try directive.node(at: 1) }
     _ = try position(of: to)
@@ -63,7 +63,7 @@ extension InteractionScript {
     output.write(message.text)
   }
 
-  mutating func deliverMessages(_ directive: Directive) throws(Failure) {
+  mutating func deliverMessages(_ directive: Directive) throws(DirectiveFailure) {
     let (recipients, type) = try fatally { () throws(ScriptProblem) in
       try Self.delivery(directive)
     }
@@ -113,7 +113,7 @@ extension InteractionScript {
   /// many there were. What that brings forth has to wait.
   mutating func deliver(
     to id: MemberID, type: MessageType? = nil, isDrop: Bool = false
-  ) throws(Failure) -> Int {
+  ) throws(DirectiveFailure) -> Int {
     var taken: [Message] = []
     messages.removeAll { message in
       let isTaken =
@@ -133,10 +133,10 @@ extension InteractionScript {
   }
 
   /// Hands one message to its node, unless it is lost on the way.
-  mutating func deliver(_ message: Message) throws(Failure) {
+  mutating func deliver(_ message: Message) throws(DirectiveFailure) {
     if isLost(message) { return output.write("lost: \(message.text)\n") }
     output.write(message.text + "\n")
-    do throws(Failure) {
+    do throws(DirectiveFailure) {
       try step(try position(of: message.to)) { member throws(StepError) in
         try member.step(message)
       }

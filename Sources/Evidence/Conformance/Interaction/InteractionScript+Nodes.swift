@@ -8,7 +8,8 @@ extension InteractionScript {
   private static let nodeLimit: UInt64 = 1000
 
   /// Creates nodes; `isExtended` as our own directive does, which takes more.
-  mutating func addNodes(_ directive: Directive, isExtended: Bool = false) throws(Failure) {
+  mutating func addNodes(_ directive: Directive, isExtended: Bool = false) throws(DirectiveFailure)
+  {
     let (count, plan) = try fatally { () throws(ScriptProblem) in
       let text = try directive.key(at: 0, meaning: "count")
       let room = Self.nodeLimit - UInt64(nodes.count)
@@ -34,7 +35,7 @@ extension InteractionScript {
 
   // MARK: Looking
 
-  mutating func compact(_ directive: Directive) throws(Failure) {
+  mutating func compact(_ directive: Directive) throws(DirectiveFailure) {
     let node = try node(directive)
     let index = try fatally { () throws(ScriptProblem) in
       LogIndex(try unsigned(try directive.key(at: 1, meaning: "index"), of: "index"))
@@ -48,7 +49,7 @@ extension InteractionScript {
   }
 
   /// Writes the stored entries; what is not durable yet is not shown.
-  mutating func writeLog(of node: Int) throws(Failure) {
+  mutating func writeLog(of node: Int) throws(DirectiveFailure) {
     let storage = nodes[node].member.storage
     if storage.entries.isEmpty {
       output.write(

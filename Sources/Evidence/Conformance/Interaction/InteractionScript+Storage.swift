@@ -5,7 +5,7 @@ import RaftText
 
 extension InteractionScript {
   /// Takes a Ready and does all that it asks for; with asynchronous writes, only hands it on.
-  mutating func processReady(_ node: Int) throws(Failure) {
+  mutating func processReady(_ node: Int) throws(DirectiveFailure) {
     try requireIdle(node)
     let ready = nodes[node].takeReady()
     try writeEvents(of: node)
@@ -27,7 +27,7 @@ extension InteractionScript {
   }
 
   /// Applies entries, up to a configuration change on a node that holds those back.
-  mutating func apply(_ entries: [Entry], on node: Int) throws(Failure) {
+  mutating func apply(_ entries: [Entry], on node: Int) throws(DirectiveFailure) {
     var entries = entries[...]
     if nodes[node].holdsConfChanges {
       let all = nodes[node].waiting + entries
@@ -42,7 +42,7 @@ extension InteractionScript {
   }
 
   /// Does the first piece of work of the append thread.
-  mutating func processAppendThread(_ node: Int) throws(Failure) {
+  mutating func processAppendThread(_ node: Int) throws(DirectiveFailure) {
     if nodes[node].appendWork.isEmpty { return output.write("no append work to perform") }
     var work = nodes[node].appendWork.removeFirst()
     let responses = begin(&work)
@@ -52,7 +52,7 @@ extension InteractionScript {
   }
 
   /// Does the first piece of work of the apply thread.
-  mutating func processApplyThread(_ node: Int) throws(Failure) {
+  mutating func processApplyThread(_ node: Int) throws(DirectiveFailure) {
     if nodes[node].applyWork.isEmpty { return output.write("no apply work to perform") }
     var work = nodes[node].applyWork.removeFirst()
     let responses = begin(&work)
@@ -75,7 +75,7 @@ extension InteractionScript {
 
   // MARK: Stabilizing
 
-  mutating func stabilize(_ directive: Directive) throws(Failure) {
+  mutating func stabilize(_ directive: Directive) throws(DirectiveFailure) {
     let old = output.level
     defer { output.level = old }
     for argument in directive.arguments {
@@ -94,18 +94,18 @@ extension InteractionScript {
   }
 
   /// One pass over the nodes; false if there was nothing to do.
-  private mutating func stabilizeOnce(_ chosen: [Int]) throws(Failure) -> Bool {
+  private mutating func stabilizeOnce(_ chosen: [Int]) throws(DirectiveFailure) -> Bool {
     var isBusy = false
     for node in chosen where nodes[node].member.hasReady && !nodes[node].isDown {
       isBusy = true
-      try indented("> \(node + 1) handling Ready\n") { script throws(Failure) in
+      try indented("> \(node + 1) handling Ready\n") { script throws(DirectiveFailure) in
         try script.processReady(node)
       }
     }
     for node in chosen where hasMessages(for: nodes[node].member.id) {
       isBusy = true
       let id = nodes[node].member.id
-      try indented("> \(node + 1) receiving messages\n") { script throws(Failure) in
+      try indented("> \(node + 1) receiving messages\n") { script throws(DirectiveFailure) in
         _ = try script.deliver(to: id)
       }
     }
@@ -113,14 +113,14 @@ extension InteractionScript {
       isBusy = true
       output.write("> \(node + 1) processing append thread\n")
       while !nodes[node].appendWork.isEmpty {
-        try indented("") { script throws(Failure) in try script.processAppendThread(node) }
+        try indented("") { script throws(DirectiveFailure) in try script.processAppendThread(node) }
       }
     }
     for node in chosen where !nodes[node].applyWork.isEmpty {
       isBusy = true
       output.write("> \(node + 1) processing apply thread\n")
       while !nodes[node].applyWork.isEmpty {
-        try indented("") { script throws(Failure) in try script.processApplyThread(node) }
+        try indented("") { script throws(DirectiveFailure) in try script.processApplyThread(node) }
       }
     }
     return isBusy

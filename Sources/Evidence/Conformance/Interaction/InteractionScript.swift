@@ -21,9 +21,9 @@ struct InteractionScript {
   var cuts: [CutLink] = []
 
   /// Runs one command and returns what it prints.
-  mutating func run(_ directive: Directive, input: String) throws(Failure) -> String {
+  mutating func run(_ directive: Directive, input: String) throws(DirectiveFailure) -> String {
     output.clear()
-    do throws(Failure) {
+    do throws(DirectiveFailure) {
       try perform(directive, input: input)
     } catch {
       guard case .reported(let text) = error else { throw error }
@@ -34,7 +34,7 @@ struct InteractionScript {
     return output.text.isEmpty ? "ok" : output.text
   }
 
-  private mutating func perform(_ directive: Directive, input: String) throws(Failure) {
+  private mutating func perform(_ directive: Directive, input: String) throws(DirectiveFailure) {
     switch directive.command {
     case "_breakpoint": break
     case "add-nodes": try addNodes(directive)
@@ -46,15 +46,15 @@ struct InteractionScript {
       }
       output.level = try OutputBuffer.Level(name: name)
     case "process-append-thread":
-      try eachNode(directive, "processing append thread") { script, node throws(Failure) in
+      try eachNode(directive, "processing append thread") { script, node throws(DirectiveFailure) in
         try script.processAppendThread(node)
       }
     case "process-apply-thread":
-      try eachNode(directive, "processing apply thread") { script, node throws(Failure) in
+      try eachNode(directive, "processing apply thread") { script, node throws(DirectiveFailure) in
         try script.processApplyThread(node)
       }
     case "process-ready":
-      try eachNode(directive, "handling Ready") { script, node throws(Failure) in
+      try eachNode(directive, "handling Ready") { script, node throws(DirectiveFailure) in
         try script.processReady(node)
       }
     case "propose": try propose(directive)
@@ -73,7 +73,7 @@ struct InteractionScript {
   }
 
   /// The commands that are one call of one member.
-  private mutating func performStep(_ directive: Directive) throws(Failure) {
+  private mutating func performStep(_ directive: Directive) throws(DirectiveFailure) {
     switch directive.command {
     case "campaign": try step(try node(directive)) { $0.campaign() }
     case "forget-leader": try step(try node(directive)) { $0.forgetLeader() }
@@ -106,7 +106,7 @@ struct InteractionScript {
 
   private mutating func tick(
     _ directive: Directive, _ count: (RaftOptions) -> Int
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     let node = try node(directive)
     for _ in 0..<count(nodes[node].member.options) { try step(node) { $0.tick() } }
   }
@@ -114,11 +114,11 @@ struct InteractionScript {
   // MARK: Nodes
 
   /// The position of the node that the first argument names.
-  func node(_ directive: Directive) throws(Failure) -> Int {
+  func node(_ directive: Directive) throws(DirectiveFailure) -> Int {
     try position(of: try fatally { () throws(ScriptProblem) in try directive.node() })
   }
 
-  func position(of id: MemberID) throws(Failure) -> Int {
+  func position(of id: MemberID) throws(DirectiveFailure) -> Int {
     guard id.rawValue >= 1, id.rawValue <= UInt64(nodes.count) else {
       throw .fatal(.noSuchNode(id, count: nodes.count))
     }
@@ -126,7 +126,7 @@ struct InteractionScript {
   }
 
   /// The nodes that the arguments name, in their order.
-  func positions(_ directive: Directive) throws(Failure) -> [Int] {
+  func positions(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
     let ids = try fatally { () throws(ScriptProblem) in try directive.nodes() }
     var positions: [Int] = []
     for id in ids { positions.append(try position(of: id)) }
@@ -136,7 +136,7 @@ struct InteractionScript {
   /// Lets one member do something, and writes what it logs.
   mutating func step(
     _ node: Int, _ action: (inout RawNode) throws(StepError) -> Void
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     try requireUp(node)
     var refusal: StepError?
     do throws(StepError) {
@@ -149,7 +149,7 @@ struct InteractionScript {
   }
 
   /// Writes what a member logged since the last time; ends the script if the member stopped.
-  mutating func writeEvents(of node: Int) throws(Failure) {
+  mutating func writeEvents(of node: Int) throws(DirectiveFailure) {
     let id = nodes[node].member.id
     for event in nodes[node].member.takeEvents() { output.log(event, by: id) }
     if let fault = nodes[node].member.fault { throw .fatal(.faulted(id, fault)) }
@@ -159,14 +159,14 @@ struct InteractionScript {
   /// several.
   private mutating func eachNode(
     _ directive: Directive, _ what: String,
-    _ action: (inout InteractionScript, Int) throws(Failure) -> Void
-  ) throws(Failure) {
+    _ action: (inout InteractionScript, Int) throws(DirectiveFailure) -> Void
+  ) throws(DirectiveFailure) {
     let positions = try positions(directive)
     for node in positions {
       if positions.count == 1 {
         try action(&self, node)
       } else {
-        try indented("> \(node + 1) \(what)\n") { script throws(Failure) in
+        try indented("> \(node + 1) \(what)\n") { script throws(DirectiveFailure) in
           try action(&script, node)
         }
       }
@@ -175,8 +175,8 @@ struct InteractionScript {
 
   /// Writes `header`, then what `action` writes, indented.
   mutating func indented(
-    _ header: String, _ action: (inout InteractionScript) throws(Failure) -> Void
-  ) throws(Failure) {
+    _ header: String, _ action: (inout InteractionScript) throws(DirectiveFailure) -> Void
+  ) throws(DirectiveFailure) {
     output.write(header)
     output.indent()
     defer { output.outdent() }

@@ -59,7 +59,7 @@ struct ScriptNode {
   var stateIndex: LogIndex { states.lastIndex }
 
   /// The content of the state machine after `index`.
-  func state(at index: LogIndex) throws(Failure) -> Snapshot {
+  func state(at index: LogIndex) throws(DirectiveFailure) -> Snapshot {
     guard let state = states.state(at: index) else {
       throw .reported("node \(member.id) does not know its state at \(index)")
     }
@@ -81,7 +81,7 @@ struct ScriptNode {
   /// Writes what a `Ready` or a message to the append thread holds.
   mutating func store(
     _ hardState: HardState?, _ entries: [Entry], _ snapshot: Snapshot?
-  ) throws(Failure) {
+  ) throws(DirectiveFailure) {
     if let snapshot, !snapshot.isEmpty, !entries.isEmpty {
       throw .reported("can't apply snapshot and entries at the same time")
     }
@@ -94,7 +94,7 @@ struct ScriptNode {
   }
 
   /// Applies an entry; a configuration change comes into force, or is refused.
-  mutating func apply(_ entry: Entry, isRefused: Bool = false) throws(Failure) {
+  mutating func apply(_ entry: Entry, isRefused: Bool = false) throws(DirectiveFailure) {
     var added = entry.data
     var confState = history.lastConfState
     if entry.kind.isConfChange {
@@ -113,9 +113,9 @@ struct ScriptNode {
   }
 }
 
-extension Failure {
+extension DirectiveFailure {
   /// Errors that the reference returns belong to the output; those for which it panics do not.
-  static func storage(_ error: StorageError) -> Failure {
+  static func storage(_ error: StorageError) -> DirectiveFailure {
     switch error {
     case .compacted, .unavailable, .snapshotOutOfDate: .reported(error.text)
     case .gap, .beyondEnd: .fatal(.storage(error))

@@ -69,7 +69,7 @@ public enum ScriptProblem: Error, Hashable, Sendable {
 }
 
 /// A problem and where it is; lines count from 1.
-public struct Diagnostic: Hashable, Sendable, CustomStringConvertible {
+public struct ScriptDiagnostic: Hashable, Sendable, CustomStringConvertible {
   public var file: String
   public var line: Int
   public var problem: ScriptProblem

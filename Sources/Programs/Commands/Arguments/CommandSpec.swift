@@ -40,7 +40,8 @@ package struct CommandSpec: Sendable {
   package init(
     name: String, purpose: CommandPurpose = .decision, summary: String, overview: String,
     usage: String, arguments: [Argument] = [], count: ClosedRange<Int> = 0...0,
-    options: [OptionSpec] = [], examples: [String] = [], tables: [Table] = [], note: String = ""
+    options: [OptionSpec] = [], examples: [String] = [], tables: [Table] = [],
+    note: String = ""
   ) {
     (self.name, self.purpose, self.summary) = (name, purpose, summary)
     (self.overview, self.usage) = (overview, usage)

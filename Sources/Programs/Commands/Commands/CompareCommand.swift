@@ -4,7 +4,7 @@ import Results
 import ScenarioFormat
 
 /// `fedsim compare`: scenarios or saved results side by side; the first is the baseline.
-struct CompareCommand: Command {
+struct CompareCommand: Subcommand {
   static let spec = CommandSpec(
     name: "compare",
     summary: "Compare scenarios or saved results.",
@@ -74,7 +74,7 @@ struct CompareCommand: Command {
     try checkLoads(contenders, in: context)
     SeedRange.explainSingle(own.seeds, in: context)
     let (outcomes, isInterrupted) = try simulate(contenders, in: context)
-    let comparison = Comparison(
+    let comparison = ComparedRuns(
       outcomes: outcomes, rules: own.failOn, isInterrupted: isInterrupted)
     for (contender, outcome) in zip(contenders, outcomes) where contender.plan != nil {
       guard let folder = own.saveFolder else { break }
@@ -157,7 +157,7 @@ struct CompareCommand: Command {
   }
 
   private func report(
-    _ comparison: Comparison, in context: CommandContext
+    _ comparison: ComparedRuns, in context: CommandContext
   ) throws(CommandFailure) {
     func options(_ isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)

@@ -6,7 +6,7 @@ import SimKernel
 
 /// `fedsim explain`: a reference entry, the history of one object of a federation, or the steps of
 /// a failing trial.
-package struct ExplainCommand: Command {
+package struct ExplainCommand: Subcommand {
   /// Nodes of a trial at most.
   package static let mostNodes = 64
   package static let node = ValueOption<Int>(
@@ -116,7 +116,7 @@ package struct ExplainCommand: Command {
     try context.deliver(
       entries.count > 3
         ? "'\(path)' matches several entries:\n\n"
-          + Table.list(entries.map { [$0.name, $0.summary] }, in: width)
+          + ReportTable.list(entries.map { [$0.name, $0.summary] }, in: width)
         : entries.map { $0.text(width: width) }.joined(separator: "\n"))
     return .done
   }

@@ -2,7 +2,7 @@ import Results
 import Text
 
 /// `fedsim help`: the page of a subcommand or topic.
-struct HelpCommand: Command {
+struct HelpCommand: Subcommand {
   static let topics: [(name: String, text: @Sendable () -> String)] = [
     ("exit-codes", exitCodes)
   ]

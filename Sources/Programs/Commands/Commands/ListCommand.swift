@@ -3,7 +3,7 @@ import Results
 import ScenarioFormat
 
 /// `fedsim list`: what names there are to be used in scenarios and options.
-package struct ListCommand: Command {
+package struct ListCommand: Subcommand {
   private static let topics = ListTopic.allCases.map(\.rawValue).joined(separator: ", ")
 
   package static let spec = CommandSpec(

@@ -4,7 +4,7 @@ import ScenarioFormat
 import Text
 
 /// `fedsim new`: a starter scenario, on standard output or in a new file.
-struct NewCommand: Command {
+struct NewCommand: Subcommand {
   static let force = Flag("--force", "Overwrite the --output file if it exists.")
 
   static let spec = CommandSpec(

@@ -5,7 +5,7 @@ import Text
 import Topologies
 
 /// `fedsim plan`: finds the layout that best meets the user's requirements.
-struct PlanCommand: Command {
+struct PlanCommand: Subcommand {
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>", "Seeds to simulate each layout with. (default: 1..4)", read: SeedRange.read)
   static let save = ValueOption<String>(

@@ -4,7 +4,7 @@ import ScenarioFormat
 import Text
 
 /// `fedsim report`: draws a saved result anew, without simulating.
-struct ReportCommand: Command {
+struct ReportCommand: Subcommand {
   static let spec = CommandSpec(
     name: "report",
     summary: "Render a saved result as text or as a web page.",

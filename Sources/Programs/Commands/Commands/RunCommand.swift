@@ -4,7 +4,7 @@ import Results
 import ScenarioFormat
 
 /// `fedsim run`: simulates scenarios, reports, and judges their expectations.
-package struct RunCommand: Command {
+package struct RunCommand: Subcommand {
   package static let seed = ValueOption<UInt64>(
     "--seed <n>", "Random seed, 0 to 2^53-1. (default: the scenario's seed, or 1)",
     read: SeedRange.readSeed)
@@ -159,7 +159,7 @@ package struct RunCommand: Command {
   }
 
   private func say(
-    _ results: [[RunResult]], of runs: SimulationRuns, isInterrupted: Bool,
+    _ results: [[SeedResult]], of runs: SimulationRuns, isInterrupted: Bool,
     in context: CommandContext
   ) {
     let (done, wanted) = (results.joined().count, runs.runs.count)

@@ -3,7 +3,7 @@ import Results
 import ScenarioFormat
 
 /// `fedsim schema`: the JSON Schema of a file format.
-struct SchemaCommand: Command {
+struct SchemaCommand: Subcommand {
   enum Subject: String, CaseIterable, Sendable { case scenario, result, sweep, plan }
 
   static let spec = CommandSpec(

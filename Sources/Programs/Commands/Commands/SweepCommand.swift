@@ -4,12 +4,12 @@ import Results
 import ScenarioFormat
 
 /// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.
-struct SweepCommand: Command {
-  static let vary = ValueOption<Variation>(
+struct SweepCommand: Subcommand {
+  static let vary = ValueOption<SweepDimension>(
     "--vary <path=values>",
     "A setting and its values: a list, such as 'heartbeat=50ms,100ms', or a range, such as "
       + "'rtt=1ms..300ms'. Use it once or twice.",
-    read: Variation.read)
+    read: SweepDimension.read)
   static let find = ValueOption<String>(
     "--find <rule>",
     "Search the --vary range for the limit at which an expectation stops being met, such as "
@@ -44,7 +44,7 @@ struct SweepCommand: Command {
   static let toolFormats = ToolFormat.severalRuns
 
   private let source: ScenarioSource
-  private let variations: [Variation]
+  private let variations: [SweepDimension]
   private let rule: String?
   private let seeds: SeedRange
   private let overrides: [String]

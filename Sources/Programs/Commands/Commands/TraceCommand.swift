@@ -5,7 +5,7 @@ import ScenarioFormat
 import SimKernel
 
 /// `fedsim trace`: what happens in a simulation, written in another tool's format.
-struct TraceCommand: Command {
+struct TraceCommand: Subcommand {
   enum Form: String, CaseIterable, Sendable { case datadriven, mermaid }
 
   static let to = ValueOption<Form>(

@@ -5,7 +5,7 @@ import ScenarioFormat
 import Text
 
 /// `fedsim validate`: everything that is wrong with scenario files, without simulating them.
-struct ValidateCommand: Command {
+struct ValidateCommand: Subcommand {
   static let strict = Flag("--strict", "Treat warnings as errors.")
   static let diagnostics = ValueOption<Diagnostic.Form>(
     oneOf: "--diagnostics <form>",

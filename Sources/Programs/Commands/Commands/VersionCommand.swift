@@ -1,7 +1,7 @@
 import Results
 
 /// `fedsim version`: the same as `--version`.
-struct VersionCommand: Command {
+struct VersionCommand: Subcommand {
   static let spec = CommandSpec(
     name: "version", purpose: .program, summary: "Show the version.",
     overview: "Show the version, as 'fedsim --version' does.", usage: "")

@@ -10,7 +10,7 @@ struct CompletionFinder {
 
   /// - Parameter words: the words after the program's name; the last one, perhaps empty, is still
   ///   being typed.
-  func completions(of words: [String]) -> [Completion] {
+  func completions(of words: [String]) -> [ShellCompletion] {
     let typed = words.last.map({ TypedWord($0).text }) ?? ""
     var before = words.dropLast().map({ TypedWord($0).text })[...]
     let root = CommandSpec(name: "", summary: "", overview: "", usage: "")
@@ -23,7 +23,7 @@ struct CompletionFinder {
     guard let name = before.popFirst() else {
       return typed.hasPrefix("-")
         ? options(typed, root, [])
-        : specs.map { Completion($0.name, $0.summary) }.completing(typed)
+        : specs.map { ShellCompletion($0.name, $0.summary) }.completing(typed)
     }
     guard let spec = specs.first(where: { $0.name == name }) else { return [] }
     return completions(typed, after: before, spec)
@@ -32,7 +32,7 @@ struct CompletionFinder {
   /// The same within a command.
   private func completions(
     _ typed: String, after words: ArraySlice<String>, _ spec: CommandSpec
-  ) -> [Completion] {
+  ) -> [ShellCompletion] {
     var (rest, arguments, isOver) = (words, [String](), false)
     while let word = rest.popFirst() {
       if isOver || !word.hasPrefix("-") || word == "-" {
@@ -62,20 +62,20 @@ struct CompletionFinder {
   /// The names of options, or behind `--name=` the values of one.
   private func options(
     _ typed: String, _ spec: CommandSpec, _ arguments: [String]
-  ) -> [Completion] {
+  ) -> [ShellCompletion] {
     if let equals = typed.firstIndex(of: "=") {
       let (name, value) = (typed[..<equals], typed[typed.index(after: equals)...])
       return values(after: String(name), String(value), spec, arguments).map {
-        Completion("\(name)=\($0.word)", $0.meaning)
+        ShellCompletion("\(name)=\($0.word)", $0.meaning)
       }
     }
-    return (spec.options + GlobalOptions.all).map { Completion($0.name, $0.help) }
+    return (spec.options + GlobalOptions.all).map { ShellCompletion($0.name, $0.help) }
       .completing(typed)
   }
 
   private func values(
     after name: String, _ typed: String, _ spec: CommandSpec, _ arguments: [String]
-  ) -> [Completion] {
+  ) -> [ShellCompletion] {
     guard let option = spec.option(named: name), let label = option.valueName else { return [] }
     let form = ValueForm(label: label, words: option.words)
     return form.completions(of: typed, among: arguments, read: read)

@@ -2,7 +2,7 @@ import Results
 import Text
 
 /// `fedsim completions`: what makes a shell complete fedsim's command lines.
-struct CompletionsCommand: Command {
+struct CompletionsCommand: Subcommand {
   static let spec = CommandSpec(
     name: "completions", purpose: .program,
     summary: "Generate shell completions for bash, zsh or fish.",

@@ -2,7 +2,7 @@ import Foundation
 
 /// Files and folders whose path begins with what is typed.
 enum FileNames {
-  static func completions(of typed: String) -> [Completion] {
+  static func completions(of typed: String) -> [ShellCompletion] {
     let folder = typed.lastIndex(of: "/").map { String(typed[...$0]) } ?? ""
     let name = typed.dropFirst(folder.count)
     let isHome = folder.hasPrefix("~/")
@@ -10,6 +10,6 @@ enum FileNames {
     let names = (try? FileManager.default.contentsOfDirectory(atPath: place)) ?? []
     return names.filter { $0.hasPrefix(name) && (name.hasPrefix(".") || !$0.hasPrefix(".")) }
       .sorted()
-      .map { Completion(folder + $0 + (InputFile.isFolder("\(place)/\($0)") ? "/" : "")) }
+      .map { ShellCompletion(folder + $0 + (InputFile.isFolder("\(place)/\($0)") ? "/" : "")) }
   }
 }

@@ -6,15 +6,15 @@ import ScenarioFormat
 struct SettingPath {
   let document: JSONNode?
 
-  func completions(of typed: String) -> [Completion] {
+  func completions(of typed: String) -> [ShellCompletion] {
     if let equals = typed.firstIndex(of: "=") {
       guard let place = place(of: typed[..<equals]) else { return [] }
-      return values(of: place.type).map { Completion(typed[...equals] + $0) }.completing(typed)
+      return values(of: place.type).map { ShellCompletion(typed[...equals] + $0) }.completing(typed)
     }
     let start = typed.lastIndex(of: ".").map { typed[...$0] } ?? ""
     guard let place = place(of: start) else { return [] }
     return children(of: place).map { child in
-      Completion(start + child.name + (Self.isPlain(child.type) ? "=" : "."), child.summary)
+      ShellCompletion(start + child.name + (Self.isPlain(child.type) ? "=" : "."), child.summary)
     }.completing(typed)
   }
 

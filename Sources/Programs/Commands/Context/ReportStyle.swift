@@ -4,7 +4,7 @@ extension CommandContext {
   /// Returns the options for drawing reports to a file or to standard output.
   package func reportOptions(isFile: Bool) -> ReportOptions {
     let surroundings = terminal.surroundings
-    let stream = isFile ? Surroundings.Stream.pipe : surroundings.output
+    let stream = isFile ? ProcessEnvironment.Stream.pipe : surroundings.output
     let color = TerminalColor.decide(
       isFile && options.color == .auto ? .never : options.color, theme: options.theme,
       for: stream, in: surroundings)

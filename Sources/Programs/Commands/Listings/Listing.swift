@@ -40,8 +40,8 @@ package struct Listing: Sendable {
       noted.append(cell)
     }
     func mark(_ cell: String) -> String { noted.firstIndex(of: cell).map { "[\($0 + 1)]" } ?? cell }
-    return Table.list(textRows.map { $0.map(mark) }, in: width)
-      + (noted.isEmpty ? "" : "\n" + Table.list(noted.map { [mark($0), $0] }, in: width))
+    return ReportTable.list(textRows.map { $0.map(mark) }, in: width)
+      + (noted.isEmpty ? "" : "\n" + ReportTable.list(noted.map { [mark($0), $0] }, in: width))
   }
 
   private var json: String {

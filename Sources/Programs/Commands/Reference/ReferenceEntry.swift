@@ -29,8 +29,9 @@ struct ReferenceEntry: Sendable {
     let all =
       [(kind.rawValue, name)] + facts + [("Also accepted", aliases.joined(separator: ", "))]
     let head = all.filter { !$0.1.isEmpty }.map { ["\($0.0.uppercased()):", $0.1] }
-    return Table.list(head, in: width) + "\n"
+    return ReportTable.list(head, in: width) + "\n"
       + summary.folded(to: width).map { $0 + "\n" }.joined()
-      + (children.isEmpty ? "" : "\n" + Table.list(children.map { ["  \($0)", $1] }, in: width))
+      + (children.isEmpty
+        ? "" : "\n" + ReportTable.list(children.map { ["  \($0)", $1] }, in: width))
   }
 }

@@ -5,7 +5,7 @@ import ScenarioFormat
 import SimKernel
 
 extension ResolvedPlan {
-  func fault(_ fault: FaultPlan) -> JSONNode {
+  func fault(_ fault: ScenarioFault) -> JSONNode {
     let head: JSONNode = [
       "text": .string(fault.text), "start": start(fault.start),
       "for": time(fault.duration, orElse: "the rest of the run"),
@@ -13,7 +13,7 @@ extension ResolvedPlan {
     return head + kind(fault.kind) + (fault.refuses ? ["refuse": .bool(true)] : [:])
   }
 
-  func start(_ start: FaultPlan.Start) -> JSONNode {
+  func start(_ start: ScenarioFault.Start) -> JSONNode {
     switch start {
     case .at(let instant): ["at": time(instant)]
     case .leaderElected(let number, let group):
@@ -31,7 +31,7 @@ extension ResolvedPlan {
     number.map { .string(plan.groups[$0].name) } ?? "any"
   }
 
-  private func kind(_ kind: FaultPlan.Kind) -> JSONNode {
+  private func kind(_ kind: ScenarioFault.Kind) -> JSONNode {
     switch kind {
     case .crash(let target): ["kind": "crash", "target": name(target)]
     case .regionLoss(let region):
@@ -73,7 +73,7 @@ extension ResolvedPlan {
     ]
   }
 
-  func name(_ target: FaultPlan.MemberTarget) -> JSONNode {
+  func name(_ target: ScenarioFault.MemberTarget) -> JSONNode {
     switch target {
     case .member(let group, let member): .string(memberName(group, member))
     case .leader(let group): .string("leader of \(plan.groups[group].name)")
@@ -81,7 +81,7 @@ extension ResolvedPlan {
     }
   }
 
-  private func name(_ endpoint: FaultPlan.Endpoint) -> JSONNode {
+  private func name(_ endpoint: ScenarioFault.Endpoint) -> JSONNode {
     switch endpoint {
     case .region(let region): .string(regionName(region))
     case .member(let group, let member): .string(memberName(group, member))

@@ -19,7 +19,7 @@ package enum CrashNotice {
 
   /// Ends the process with the notice and the exit code of a bug, where it would have died of a
   /// signal; leaves the backtrace to Swift when the user asked for one.
-  package static func install(in surroundings: Surroundings) {
+  package static func install(in surroundings: ProcessEnvironment) {
     guard surroundings.filled("SWIFT_BACKTRACE") == nil else { return }
     // A handler must not be the first to ask: what is made then takes memory.
     _ = CrashSeeds.areUnderTest

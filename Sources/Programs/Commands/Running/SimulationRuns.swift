@@ -30,7 +30,7 @@ struct SimulationRuns: Sendable {
   }
 
   /// Returns the number of runs that `results` lack or hold only in part.
-  func unfinishedCount(_ results: [[RunResult]]) -> Int {
+  func unfinishedCount(_ results: [[SeedResult]]) -> Int {
     runs.count - results.joined().count(where: \.isComplete)
   }
 
@@ -42,13 +42,13 @@ struct SimulationRuns: Sendable {
   func simulate(
     label: String, noun: String, threads: Int, in context: CommandContext,
     news: () -> String = { "" },
-    isLast: @escaping @Sendable (Plan, RunResult) -> Bool = { _, _ in false }
-  ) throws(CommandFailure) -> (results: [[RunResult]], isInterrupted: Bool) {
+    isLast: @escaping @Sendable (Plan, SeedResult) -> Bool = { _, _ in false }
+  ) throws(CommandFailure) -> (results: [[SeedResult]], isInterrupted: Bool) {
     let (plans, runs, simulator) = (plans, runs, context.simulator)
     let controls = runs.map { _ in RunControl() }
     let pool = WorkerPool(
       count: runs.count,
-      work: { number throws(SimulatorBug) -> RunResult in
+      work: { number throws(SimulatorBug) -> SeedResult in
         let run = runs[number]
         return try simulator.run(plans[run.scenario], run.seed, controls[number])
       },
@@ -70,7 +70,7 @@ struct SimulationRuns: Sendable {
       meter.interrupted(by: news()) + meter.update(simulated(state), elapsed: elapsed)
     }
     context.printProgress(meter.interrupted(by: news()))
-    var found: [[RunResult]] = plans.map { _ in [] }
+    var found: [[SeedResult]] = plans.map { _ in [] }
     for case (let run, let result?) in zip(runs, values)
     where result.isComplete || result.events > 0 {
       found[run.scenario].append(result)

@@ -6,9 +6,9 @@ import ScenarioFormat
 /// The functions that turn plans into results; tests put quick ones in their place.
 package struct Simulator: Sendable {
   /// One run; it throws only what is a bug of ours.
-  package var run: @Sendable (Plan, _ seed: UInt64, RunControl) throws(SimulatorBug) -> RunResult
+  package var run: @Sendable (Plan, _ seed: UInt64, RunControl) throws(SimulatorBug) -> SeedResult
   /// All runs of one scenario, in ascending order of seed.
-  package var outcome: @Sendable (Plan, [RunResult]) -> Outcome
+  package var outcome: @Sendable (Plan, [SeedResult]) -> Outcome
 }
 
 /// A checked plan that could not be run.

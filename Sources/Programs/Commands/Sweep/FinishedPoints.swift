@@ -6,7 +6,7 @@ import Synchronization
 /// The points of a sweep whose runs have all ended, to be told while others go on.
 final class FinishedPoints: Sendable {
   private struct State {
-    var results: [String: [RunResult]] = [:]
+    var results: [String: [SeedResult]] = [:]
     var lines = ""
   }
 
@@ -18,7 +18,7 @@ final class FinishedPoints: Sendable {
     (self.variants, self.sweep) = (variants, sweep)
   }
 
-  func note(_ result: RunResult, of plan: Plan) {
+  func note(_ result: SeedResult, of plan: Plan) {
     guard let (variant, seeds) = variants.first(where: { $0.variant.plan.name == plan.name })
     else { return }
     let all = state.withLock { state in

@@ -57,7 +57,7 @@ final class RunCache: Sendable {
   }
 
   /// Returns the run in the file at `path` if this version made it from `plan` and `seed`.
-  private static func run(in path: String, of plan: Plan, seed: UInt64) -> RunResult? {
+  private static func run(in path: String, of plan: Plan, seed: UInt64) -> SeedResult? {
     guard case .success(let bytes) = InputFile.bytes(of: path),
       let outcome = try? ResultFile.decode(bytes),
       outcome.savedByVersion == Tool.version, outcome.scenarioDigest == plan.scenarioDigest

@@ -5,7 +5,7 @@ import ScenarioFormat
 
 /// The runs of a sweep: a grid of values first, then those that narrow a limit.
 struct Sweep {
-  let variations: [Variation]
+  let variations: [SweepDimension]
   let jobs: Int
   /// The metrics to show; nil for the usual ones.
   let metrics: [Metric]?
@@ -108,7 +108,7 @@ struct Sweep {
   /// Returns the results of each variant, and the number of runs that an interruption prevented.
   private func simulate(
     _ wanted: [(variant: SweepReader.Variant, seeds: [UInt64])], label: String
-  ) throws(CommandFailure) -> (results: [[RunResult]], unfinished: Int) {
+  ) throws(CommandFailure) -> (results: [[SeedResult]], unfinished: Int) {
     let seeds = Dictionary(
       wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
     let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
@@ -135,7 +135,7 @@ struct Sweep {
   }
 
   private func record(
-    _ variant: SweepReader.Variant, _ results: [RunResult], in searches: inout [Search]
+    _ variant: SweepReader.Variant, _ results: [SeedResult], in searches: inout [Search]
   ) {
     guard let (index, setting) = searched,
       let value = setting.asked.value(of: variant.values[index]),

@@ -15,7 +15,7 @@ struct SweepReader {
   let source: ScenarioSource
   let bytes: [UInt8]
   let overrides: [String]
-  let variations: [Variation]
+  let variations: [SweepDimension]
   let rule: String?
   let context: CommandContext
 

@@ -5,7 +5,8 @@ extension ReportOptions.Charset {
   /// in Japanese, Korean and Chinese locales, where line and block glyphs may be two columns wide;
   /// no braille on the kernel's console and the VT family, whose fonts lack it.
   package static func decide(
-    _ choice: CharsetChoice, for stream: Surroundings.Stream, in surroundings: Surroundings
+    _ choice: CharsetChoice, for stream: ProcessEnvironment.Stream,
+    in surroundings: ProcessEnvironment
   ) -> ReportOptions.Charset {
     switch choice {
     case .braille: return .braille
@@ -19,7 +20,7 @@ extension ReportOptions.Charset {
   }
 
   /// The locale in force for characters: the first variable that is set and not empty (POSIX 8.2).
-  private static func locale(in surroundings: Surroundings) -> String {
+  private static func locale(in surroundings: ProcessEnvironment) -> String {
     surroundings.filled("LC_ALL") ?? surroundings.filled("LC_CTYPE")
       ?? surroundings.filled("LANG") ?? "C"
   }

@@ -11,7 +11,7 @@ package enum ProgressStyle: Sendable, Hashable {
   /// Nothing unless standard error is a terminal or the user asked for lines; never a redrawn line
   /// on a dumb terminal. Forcing colour does not count as asking.
   package static func decide(
-    _ choice: ProgressChoice, isAccessible: Bool, isQuiet: Bool, in surroundings: Surroundings
+    _ choice: ProgressChoice, isAccessible: Bool, isQuiet: Bool, in surroundings: ProcessEnvironment
   ) -> ProgressStyle {
     if isQuiet { return .none }
     switch choice {

@@ -4,7 +4,7 @@ extension Terminal {
   /// The streams of this process.
   package static func system() -> Terminal {
     Terminal(
-      surroundings: Surroundings(
+      surroundings: ProcessEnvironment(
         variables: ProcessInfo.processInfo.environment,
         output: stream(STDOUT_FILENO), error: stream(STDERR_FILENO)),
       writeOutput: { write($0, to: STDOUT_FILENO) },
@@ -12,11 +12,11 @@ extension Terminal {
       readInput: { InputFile.bytes(from: STDIN_FILENO, limit: $0) })
   }
 
-  private static func stream(_ descriptor: Int32) -> Surroundings.Stream {
+  private static func stream(_ descriptor: Int32) -> ProcessEnvironment.Stream {
     guard isatty(descriptor) == 1 else { return .pipe }
     var window = winsize()
     let isKnown = unsafe ioctl(descriptor, UInt(TIOCGWINSZ), &window) == 0 && window.ws_col > 0
-    return Surroundings.Stream(
+    return ProcessEnvironment.Stream(
       isTerminal: true, columns: isKnown ? Int(window.ws_col) : nil,
       rows: isKnown ? Int(window.ws_row) : nil)
   }

@@ -1,6 +1,6 @@
 /// The streams that text comes from and goes to.
 package struct Terminal: Sendable {
-  package var surroundings: Surroundings
+  package var surroundings: ProcessEnvironment
   /// Writes all bytes to standard output; false when they could not be written.
   package var writeOutput: @Sendable ([UInt8]) -> WriteResult
   package var writeError: @Sendable ([UInt8]) -> WriteResult

@@ -8,15 +8,15 @@ package enum TerminalColor: Sendable, Hashable {
   /// beats `CLICOLOR=0` and `TERM=dumb` (https://bixense.com/clicolors) beats whether it is a
   /// terminal. The mono theme has no colours.
   package static func decide(
-    _ choice: When, theme: ReportOptions.Theme, for stream: Surroundings.Stream,
-    in surroundings: Surroundings
+    _ choice: When, theme: ReportOptions.Theme, for stream: ProcessEnvironment.Stream,
+    in surroundings: ProcessEnvironment
   ) -> TerminalColor {
     guard theme != .mono, isOn(choice, for: stream, in: surroundings) else { return .none }
     return depth(in: surroundings)
   }
 
   private static func isOn(
-    _ choice: When, for stream: Surroundings.Stream, in surroundings: Surroundings
+    _ choice: When, for stream: ProcessEnvironment.Stream, in surroundings: ProcessEnvironment
   ) -> Bool {
     switch choice {
     case .always: return true
@@ -34,7 +34,7 @@ package enum TerminalColor: Sendable, Hashable {
   }
 
   /// Sixteen colours for the terminals known to have no more.
-  private static func depth(in surroundings: Surroundings) -> TerminalColor {
+  private static func depth(in surroundings: ProcessEnvironment) -> TerminalColor {
     guard surroundings.filled("COLORTERM") == nil else { return .twoHundredFiftySix }
     let small = ["linux", "ansi", "cygwin", "xterm", "screen", "rxvt"]
     let terminal = surroundings.variables["TERM"] ?? ""

@@ -8,7 +8,7 @@ package enum TerminalWidth {
   ///
   /// A pipe or file always gets 80 columns, so that its bytes do not depend on who started it.
   package static func decide(
-    _ choice: Int?, for stream: Surroundings.Stream, in surroundings: Surroundings
+    _ choice: Int?, for stream: ProcessEnvironment.Stream, in surroundings: ProcessEnvironment
   ) -> Int {
     if let choice { return hold(choice) }
     guard stream.isTerminal else { return standard }

@@ -13,7 +13,7 @@ struct CalibrationWork {
 
   /// A report of each model of which some phase was simulated.
   func reports(
-    _ models: [Model], trials: Int
+    _ models: [MeasuredCluster], trials: Int
   ) throws(CommandFailure) -> (reports: [CalibrationReport], isInterrupted: Bool) {
     let phases = models.map { $0.phases(trials: trials) }
     let (results, isInterrupted) = try pool(models, phases, operations: 400)
@@ -24,7 +24,7 @@ struct CalibrationWork {
   /// Returns a report of each model. `results` holds the results of all phases in order, nil for
   /// what was not done.
   static func reports(
-    _ models: [Model], _ phases: [[Phase]], _ results: [PhaseResult?]
+    _ models: [MeasuredCluster], _ phases: [[Phase]], _ results: [PhaseResult?]
   ) -> [CalibrationReport] {
     var rest = results[...]
     return models.indices.compactMap { m in
@@ -37,7 +37,9 @@ struct CalibrationWork {
   }
 
   /// The simulations of these phases.
-  func pool(_ models: [Model], _ phases: [[Phase]], operations: Int) -> WorkerPool<PhaseResult> {
+  func pool(_ models: [MeasuredCluster], _ phases: [[Phase]], operations: Int) -> WorkerPool<
+    PhaseResult
+  > {
     let tasks = models.indices.flatMap { m in phases[m].map { (model: m, phase: $0) } }
     let seed = seed
     return WorkerPool(count: tasks.count) { number throws(SimulatorBug) -> PhaseResult in

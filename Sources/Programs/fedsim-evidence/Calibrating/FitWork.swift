@@ -24,7 +24,7 @@ struct FitWork {
   /// Searches from the models' machine; an interruption ends it with the best so far.
   ///
   /// - Throws: `.interrupted` when not even the first machine was through.
-  mutating func perform(_ models: [Model]) throws(CommandFailure) -> FitOutcome {
+  mutating func perform(_ models: [MeasuredCluster]) throws(CommandFailure) -> FitOutcome {
     guard let first = models.first?.machine else { throw CommandFailure(.noInput) }
     work.context.interrupt.listen()
     let begin = try cost(models, first, evaluations: 0)
@@ -58,7 +58,7 @@ struct FitWork {
   }
 
   private mutating func cost(
-    _ models: [Model], _ machine: MachinePlan, evaluations: Int
+    _ models: [MeasuredCluster], _ machine: MachinePlan, evaluations: Int
   ) throws(CommandFailure) -> Double {
     let tried = models.map { model in
       var model = model

@@ -40,7 +40,7 @@ extension TrialRunner {
   /// A trial that cannot be run is a bug of the generator.
   func result(
     of trial: Trial, recording: Bool = false
-  ) throws(SimulatorBug) -> HostileWorld.RunResult {
+  ) throws(SimulatorBug) -> RunResult {
     CrashSeeds.enter(trial.seed)
     defer { CrashSeeds.leave() }
     do throws(InvalidTrial) {

@@ -27,7 +27,7 @@ struct KeptFailure {
     check = try Suspect(of: file)
   }
 
-  func run(recording: Bool) throws(CommandFailure) -> HostileWorld.RunResult {
+  func run(recording: Bool) throws(CommandFailure) -> RunResult {
     do throws(InvalidTrial) {
       return try check.runner.run(file.trial, recording: recording)
     } catch {
@@ -37,7 +37,7 @@ struct KeptFailure {
     }
   }
 
-  func example(_ finding: Finding, _ result: HostileWorld.RunResult) -> Counterexample {
+  func example(_ finding: Finding, _ result: RunResult) -> Counterexample {
     Counterexample(
       finding: finding, trial: file.trial, result: result, site: FailureStory.site)
   }

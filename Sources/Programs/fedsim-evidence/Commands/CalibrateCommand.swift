@@ -7,7 +7,7 @@ import Results
 import ScenarioFormat
 
 /// `fedsim calibrate`: measurements of a real etcd beside their simulation.
-struct CalibrateCommand: Command {
+struct CalibrateCommand: Subcommand {
   static let trials = ValueOption<Int>(
     "--trials <n>",
     "Failovers to simulate for each file that has failover measurements. (default: 1000)"
@@ -135,7 +135,7 @@ struct CalibrateCommand: Command {
       let parts = change.split(separator: "=", maxSplits: 1).map(String.init)
       return parts.count == 2 ? machine.setting(parts[0], to: parts[1]) ?? machine : machine
     }
-    let models = try measurements(in: context).map { Model($0, machine: machine) }
+    let models = try measurements(in: context).map { MeasuredCluster($0, machine: machine) }
     let work = CalibrationWork(seed: seed, jobs: jobs, context: context)
     if isFitting {
       var search = FitWork(work, limit: evaluations)

@@ -9,7 +9,7 @@ import Swarm
 import Text
 
 /// `fedsim check`: our Raft, with its host and its store, in hostile worlds.
-struct CheckCommand: Command {
+struct CheckCommand: Subcommand {
   static let runs = ValueOption<Int>(
     "--runs <n>", "Number of trials, 1 to 10000000. (default: 1000; 2000 with --mutants)"
   ) { text throws(BadValue) in try readCount(text, atMost: 10_000_000) }
@@ -167,7 +167,7 @@ struct CheckCommand: Command {
   private func tell(
     _ trial: Trial, _ check: Suspect, in context: CommandContext
   ) throws(CommandFailure) -> ExitCode {
-    let result: HostileWorld.RunResult
+    let result: RunResult
     do throws(SimulatorBug) {
       result = try check.runner.result(of: trial)
     } catch {

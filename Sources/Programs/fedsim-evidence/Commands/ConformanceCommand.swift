@@ -4,7 +4,7 @@ import Results
 import Text
 
 /// `fedsim conformance`: etcd-io/raft's data-driven files against the Raft core.
-struct ConformanceCommand: Command {
+struct ConformanceCommand: Subcommand {
   static let rewrite = Flag(
     "--rewrite",
     "Replace the expected output in the files with the actual output. Comments are kept, and files "

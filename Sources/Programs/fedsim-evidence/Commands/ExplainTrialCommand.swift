@@ -8,7 +8,7 @@ import SimKernel
 import Text
 
 /// `fedsim explain` of a failing trial: what happened, step by step.
-struct ExplainTrialCommand: Command {
+struct ExplainTrialCommand: Subcommand {
   static let spec = ExplainCommand.spec
   static let formats: [GlobalOptions.Format] = [.text]
 
@@ -41,7 +41,7 @@ struct ExplainTrialCommand: Command {
   }
 
   private func text(
-    _ kept: KeptFailure, _ result: HostileWorld.RunResult, width: Int
+    _ kept: KeptFailure, _ result: RunResult, width: Int
   ) -> String {
     var lines: [String] = []
     var time = around ?? result.endedAt

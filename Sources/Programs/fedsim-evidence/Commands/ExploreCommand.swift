@@ -4,7 +4,7 @@ import RaftSubject
 import Results
 
 /// `fedsim explore`: every history of a small group.
-struct ExploreCommand: Command {
+struct ExploreCommand: Subcommand {
   static let members = count("--members <n>", "Number of members, 1 to 8. (default: 3)", 1...8)
   static let proposals = count(
     "--proposals <n>", "Total client proposals, 0 to 9. (default: 1)", 0...9)

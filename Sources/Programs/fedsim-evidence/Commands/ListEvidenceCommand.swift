@@ -6,7 +6,7 @@ import RaftSubject
 import Results
 
 /// `fedsim list`, for the topics that only this program knows.
-struct ListEvidenceCommand: Command {
+struct ListEvidenceCommand: Subcommand {
   static let spec = ListCommand.spec
 
   private let topic: ListTopic

@@ -7,7 +7,7 @@ import Results
 import Text
 
 /// `fedsim replay`: a failing trial that was kept, once more.
-struct ReplayCommand: Command {
+struct ReplayCommand: Subcommand {
   static let spec = CommandSpec(
     name: "replay", purpose: .protocolTest,
     summary: EvidenceProgram.summary(of: "replay"),
@@ -57,7 +57,7 @@ struct ReplayCommand: Command {
         + (isSame
           ? "The failure reproduced exactly.\n"
           : "The run differs from the saved one (digest \(kept.file.digest ?? "")).\n"
-            + (kept.file.traceFormat == HostileWorld.RunResult.traceFormat
+            + (kept.file.traceFormat == RunResult.traceFormat
               ? "The code under test has changed since the trial was saved.\n"
               : "The trial was saved by a different version of fedsim.\n"))
     }

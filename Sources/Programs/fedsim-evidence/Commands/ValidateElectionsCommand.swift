@@ -4,7 +4,7 @@ import Results
 import Text
 
 /// `fedsim validate-elections`: our core against published leader elections.
-struct ValidateElectionsCommand: Command {
+struct ValidateElectionsCommand: Subcommand {
   static let elections = ValueOption<Int>(
     "--elections <n>", "Elections per setup, 1 to 1000000. (default: 10000)"
   ) { text throws(BadValue) in
@@ -72,7 +72,7 @@ struct ValidateElectionsCommand: Command {
   }
 
   private func validate(in context: CommandContext) throws -> ExitCode {
-    let verdicts = try ElectionChecks.run(elections: elections, seed: seed) {
+    let verdicts = try PublishedElections.run(elections: elections, seed: seed) {
       context.explain("running \($0)")
     }
     let rows = verdicts.map {

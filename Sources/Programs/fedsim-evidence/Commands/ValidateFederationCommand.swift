@@ -4,7 +4,7 @@ import Results
 import Text
 
 /// `fedsim validate-federation`: the parts of the federation against known figures.
-struct ValidateFederationCommand: Command {
+struct ValidateFederationCommand: Subcommand {
   static let samples = ValueOption<Int>(
     "--samples <n>", "Samples per figure, 1 to 100000. (default: 2000)"
   ) { text throws(BadValue) in

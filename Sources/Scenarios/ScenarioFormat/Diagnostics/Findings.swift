@@ -2,7 +2,7 @@ import JSON
 import Plans
 
 /// A diagnostic before its place is worked out.
-struct Finding {
+struct UnlocatedDiagnostic {
   var code: DiagnosticCode
   var message: String
   var span: SourceSpan
@@ -19,10 +19,10 @@ struct Findings {
   /// Findings kept at most, so that hostile input stays cheap.
   private static let capacity = 2_000
 
-  private(set) var all: [Finding] = []
+  private(set) var all: [UnlocatedDiagnostic] = []
   private(set) var errorCount = 0
 
-  mutating func add(_ finding: Finding) {
+  mutating func add(_ finding: UnlocatedDiagnostic) {
     guard all.count < Self.capacity else { return }
     // One shorthand may give many links or groups, each with the same mistake.
     let isKnown = all.contains {
@@ -38,7 +38,7 @@ struct Findings {
     related: [(span: SourceSpan, label: String)] = [], note: String = "", help: String = ""
   ) {
     add(
-      Finding(
+      UnlocatedDiagnostic(
         code: code, message: message, span: span, label: label, related: related, note: note,
         help: help))
   }
@@ -87,7 +87,7 @@ struct Findings {
   }
 }
 
-extension Finding {
+extension UnlocatedDiagnostic {
   func diagnostic(in texts: [SourceSpan.Origin: SourceText]) -> Diagnostic {
     func place(_ span: SourceSpan) -> Diagnostic.Place {
       let text = texts[span.origin] ?? SourceText(name: "", bytes: [])

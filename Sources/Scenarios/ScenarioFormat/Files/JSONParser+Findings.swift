@@ -14,12 +14,12 @@ extension JSONParser {
   ) -> Document {
     let document = parse(
       bytes, from: start, origin: origin, mistakeLimit: Findings.errorLimit - findings.errorCount)
-    for mistake in document.mistakes { findings.add(Finding(mistake)) }
+    for mistake in document.mistakes { findings.add(UnlocatedDiagnostic(mistake)) }
     return document
   }
 }
 
-extension Finding {
+extension UnlocatedDiagnostic {
   fileprivate init(_ mistake: JSONMistake) {
     self.init(
       code: DiagnosticCode(mistake.kind), message: mistake.message, span: mistake.span,

@@ -18,11 +18,13 @@ enum QuantityProblem: Error, Equatable {
 extension QuantityProblem {
   /// Returns the finding for `node`. A unit is never guessed: whoever took a hint of another unit
   /// would be off by its factor.
-  func finding(_ node: JSONNode, _ units: UnitTable, isNumber: Bool) -> Finding {
+  func finding(_ node: JSONNode, _ units: UnitTable, isNumber: Bool) -> UnlocatedDiagnostic {
     let written = node.string ?? node.number?.text ?? ""
     let names = "units: \(units.unitNames.joined(separator: ", "))"
-    func finding(_ code: DiagnosticCode, _ message: String, _ label: String = "") -> Finding {
-      Finding(code: code, message: message, span: node.span, label: label, help: names)
+    func finding(_ code: DiagnosticCode, _ message: String, _ label: String = "")
+      -> UnlocatedDiagnostic
+    {
+      UnlocatedDiagnostic(code: code, message: message, span: node.span, label: label, help: names)
     }
     switch self {
     case .missingUnit:

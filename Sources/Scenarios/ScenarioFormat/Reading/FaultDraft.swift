@@ -3,7 +3,7 @@ import Plans
 
 /// A fault of the plan, and where in the file its parts stand.
 struct FaultDraft {
-  var plan: FaultPlan
+  var plan: ScenarioFault
   var span: SourceSpan
   /// The instant as written, or where the fault begins.
   var startSpan: SourceSpan

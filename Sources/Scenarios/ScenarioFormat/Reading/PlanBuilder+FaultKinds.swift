@@ -3,7 +3,7 @@ import Plans
 import SimKernel
 
 extension PlanBuilder {
-  mutating func faultKind(_ view: ObjectView) -> FaultPlan.Kind? {
+  mutating func faultKind(_ view: ObjectView) -> ScenarioFault.Kind? {
     switch view.text("kind") {
     case "crash": return target(view).map { .crash($0) }
     case "pause": return target(view).map { .pause($0) }
@@ -42,7 +42,7 @@ extension PlanBuilder {
 
   // MARK: - Targets
 
-  mutating func target(_ view: ObjectView) -> FaultPlan.MemberTarget? {
+  mutating func target(_ view: ObjectView) -> ScenarioFault.MemberTarget? {
     guard let node = view.node("target"), let text = node.string else { return nil }
     let chosen = view.node("group")
     if text == "leader" {
@@ -96,7 +96,7 @@ extension PlanBuilder {
     return nil
   }
 
-  mutating func transfer(_ view: ObjectView) -> FaultPlan.Kind? {
+  mutating func transfer(_ view: ObjectView) -> ScenarioFault.Kind? {
     guard let node = view.node("target"), let text = node.string else { return nil }
     let chosen = view.node("group")
     var found: (group: Int, member: Int)?
@@ -129,7 +129,7 @@ extension PlanBuilder {
     return .transferLeader(group: found.group, member: found.member)
   }
 
-  private mutating func endpoints(_ view: ObjectView) -> FaultPlan.Kind? {
+  private mutating func endpoints(_ view: ObjectView) -> ScenarioFault.Kind? {
     let found = service(view.node("service"))
     guard let number = found, let node = view.node("group"), let name = node.string,
       let group = groupOrRegion(named: name, at: node.span), let ready = view.integer("ready"),
@@ -144,7 +144,7 @@ extension PlanBuilder {
     return .endpoints(service: number, group: group, ready: ready)
   }
 
-  private mutating func overreach(_ view: ObjectView) -> FaultPlan.Kind? {
+  private mutating func overreach(_ view: ObjectView) -> ScenarioFault.Kind? {
     guard let group = group(view.node("group")) else { return nil }
     if federation?.shares.contains(where: { !$0.groups.contains(group) }) != true {
       findings.add(
@@ -175,7 +175,7 @@ extension PlanBuilder {
     }
   }
 
-  private mutating func memberLoss(_ view: ObjectView) -> FaultPlan.Kind? {
+  private mutating func memberLoss(_ view: ObjectView) -> ScenarioFault.Kind? {
     let ends = ends(view)
     guard ends.count == 2, let loss = view.grains("loss") else {
       if ends.count != 2 {
@@ -193,7 +193,7 @@ extension PlanBuilder {
 
   // MARK: - Partitions
 
-  private mutating func partition(_ view: ObjectView) -> FaultPlan.Kind? {
+  private mutating func partition(_ view: ObjectView) -> ScenarioFault.Kind? {
     let bothWays = !(view.flag("oneWay") ?? false)
     let (from, to) = (view.node("from"), view.node("to"))
     if let isolated = view.node("isolate") {
@@ -231,8 +231,8 @@ extension PlanBuilder {
     return .partition(from: sides.0, to: sides.1, bothWays: bothWays)
   }
 
-  private mutating func places(_ node: JSONNode) -> [FaultPlan.Endpoint] {
-    var found: [FaultPlan.Endpoint] = []
+  private mutating func places(_ node: JSONNode) -> [ScenarioFault.Endpoint] {
+    var found: [ScenarioFault.Endpoint] = []
     for name in node.elements ?? [node] {
       guard let text = name.string else { continue }
       if let index = regionIndex[text] {
@@ -246,17 +246,17 @@ extension PlanBuilder {
 
   /// Everything else. One member alone is cut off from its own region too; of several, a region
   /// that they share keeps its clients on both sides, so that they stay together.
-  private func complement(of inside: [FaultPlan.Endpoint]) -> [FaultPlan.Endpoint] {
+  private func complement(of inside: [ScenarioFault.Endpoint]) -> [ScenarioFault.Endpoint] {
     if inside.count == 1, case .member = inside[0] {
       return regions.indices.map { .region($0) }
     }
-    var outside: [FaultPlan.Endpoint] = []
+    var outside: [ScenarioFault.Endpoint] = []
     for region in regions.indices where !inside.contains(.region(region)) {
       var isShared = false
-      var others: [FaultPlan.Endpoint] = []
+      var others: [ScenarioFault.Endpoint] = []
       for (group, draft) in groups.enumerated() {
         for (member, plan) in draft.plan.members.enumerated() where plan.region == region {
-          let endpoint = FaultPlan.Endpoint.member(group: group, member: member)
+          let endpoint = ScenarioFault.Endpoint.member(group: group, member: member)
           if inside.contains(endpoint) { isShared = true } else { others.append(endpoint) }
         }
       }

@@ -3,7 +3,7 @@ import SimKernel
 
 extension PlanBuilder {
   /// A short name for charts: "cut eu-west-1".
-  func faultText(_ kind: FaultPlan.Kind) -> String {
+  func faultText(_ kind: ScenarioFault.Kind) -> String {
     switch kind {
     case .crash(let target): "crash \(text(of: target))"
     case .pause(let target): "pause \(text(of: target))"
@@ -26,7 +26,7 @@ extension PlanBuilder {
     }
   }
 
-  private func cutText(_ from: [FaultPlan.Endpoint], _ to: [FaultPlan.Endpoint]) -> String {
+  private func cutText(_ from: [ScenarioFault.Endpoint], _ to: [ScenarioFault.Endpoint]) -> String {
     let names = from.map(text(of:)).joined(separator: "+")
     let isWhole = from.count + to.count >= regions.count
     return isWhole
@@ -37,7 +37,7 @@ extension PlanBuilder {
     regions[from].shortName + (bothWays ? " - " : " to ") + regions[to].shortName
   }
 
-  func text(of target: FaultPlan.MemberTarget) -> String {
+  func text(of target: ScenarioFault.MemberTarget) -> String {
     switch target {
     case .member(let group, let member): memberText(group, member)
     case .leader(let group): groups.count == 1 ? "leader" : "\(groups[group].plan.name)/leader"
@@ -45,7 +45,7 @@ extension PlanBuilder {
     }
   }
 
-  func text(of endpoint: FaultPlan.Endpoint) -> String {
+  func text(of endpoint: ScenarioFault.Endpoint) -> String {
     switch endpoint {
     case .region(let region): regions[region].shortName
     case .member(let group, let member): memberText(group, member)

@@ -24,7 +24,7 @@ extension PlanBuilder {
         faultsAfterSteps.append((faults.count, name, delay, span))
       }
       let (duration, durationSpan) = faultDuration(view, kind)
-      var plan = FaultPlan(
+      var plan = ScenarioFault(
         kind: kind, start: start.plain, duration: duration,
         text: id ?? faultText(kind))
       if case .partition = kind { plan.refuses = view.flag("refuse") ?? false }
@@ -41,11 +41,11 @@ extension PlanBuilder {
 
   /// The start of a fault, before names of other faults are resolved.
   private enum Start {
-    case known(FaultPlan.Start)
+    case known(ScenarioFault.Start)
     case after(String, delay: SimDuration, SourceSpan)
     case afterStep(String, delay: SimDuration, SourceSpan)
 
-    var plain: FaultPlan.Start {
+    var plain: ScenarioFault.Start {
       if case .known(let start) = self { start } else { .at(.zero) }
     }
   }
@@ -98,7 +98,7 @@ extension PlanBuilder {
   }
 
   /// Adds the later occurrences of a fault that comes again and again.
-  private mutating func repeatFault(_ view: ObjectView, _ plan: FaultPlan) {
+  private mutating func repeatFault(_ view: ObjectView, _ plan: ScenarioFault) {
     guard let every = view.duration("every") else {
       if let times = view.node("times") {
         findings.add(.conflictingKeys, "\"times\" requires \"every\"", at: times.caret)
@@ -164,7 +164,7 @@ extension PlanBuilder {
   }
 
   private mutating func faultDuration(
-    _ view: ObjectView, _ kind: FaultPlan.Kind
+    _ view: ObjectView, _ kind: ScenarioFault.Kind
   ) -> (SimDuration?, SourceSpan?) {
     var node = view.node("for")
     var duration = view.duration("for")

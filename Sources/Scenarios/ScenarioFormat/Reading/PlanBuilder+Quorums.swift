@@ -40,7 +40,7 @@ extension PlanBuilder {
   }
 
   /// The groups that a fault can take voters from.
-  private func groupsConcerned(by kind: FaultPlan.Kind) -> [Int] {
+  private func groupsConcerned(by kind: ScenarioFault.Kind) -> [Int] {
     func inside(_ region: Int) -> [Int] {
       groups.indices.filter { groups[$0].plan.members.contains { $0.region == region } }
     }
@@ -57,7 +57,7 @@ extension PlanBuilder {
     }
   }
 
-  private func touches(_ kind: FaultPlan.Kind) -> Bool {
+  private func touches(_ kind: ScenarioFault.Kind) -> Bool {
     switch kind {
     case .crash, .pause, .regionLoss, .partition: true
     case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach:
@@ -81,7 +81,7 @@ extension PlanBuilder {
     let voters = members.indices.filter { !members[$0].isLearner }
     var alive = voters
     var victims = 0
-    var cuts: [(from: [FaultPlan.Endpoint], to: [FaultPlan.Endpoint])] = []
+    var cuts: [(from: [ScenarioFault.Endpoint], to: [ScenarioFault.Endpoint])] = []
     for fault in active {
       switch faults[fault].plan.kind {
       case .crash(let target), .pause(let target):
@@ -93,7 +93,7 @@ extension PlanBuilder {
       default: break
       }
     }
-    func contains(_ side: [FaultPlan.Endpoint], _ member: Int) -> Bool {
+    func contains(_ side: [ScenarioFault.Endpoint], _ member: Int) -> Bool {
       side.contains(.region(members[member].region))
         || side.contains(.member(group: group, member: member))
     }
@@ -108,7 +108,7 @@ extension PlanBuilder {
     return max(0, largest - victims)
   }
 
-  private func isHit(_ member: Int, of group: Int, by target: FaultPlan.MemberTarget) -> Bool {
+  private func isHit(_ member: Int, of group: Int, by target: ScenarioFault.MemberTarget) -> Bool {
     switch target {
     case .member(let hitGroup, let hit): hitGroup == group && hit == member
     case .region(let region): groups[group].plan.members[member].region == region

@@ -161,7 +161,7 @@ extension PlanBuilder {
 
   private mutating func stepTarget(
     _ view: ObjectView, regions allowsRegions: Bool = false
-  ) -> FaultPlan.MemberTarget? {
+  ) -> ScenarioFault.MemberTarget? {
     guard let found = target(view) else { return nil }
     if case .region = found, !allowsRegions {
       findings.add(

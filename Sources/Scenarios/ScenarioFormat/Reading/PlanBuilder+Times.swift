@@ -18,7 +18,7 @@ extension PlanBuilder {
   }
 
   private mutating func warnIfLate(
-    _ start: FaultPlan.Start, _ what: String, at span: SourceSpan
+    _ start: ScenarioFault.Start, _ what: String, at span: SourceSpan
   ) {
     guard case .at(let time) = start, time.nanoseconds >= duration else { return }
     findings.addOnce(
@@ -99,7 +99,7 @@ extension PlanBuilder {
   }
 }
 
-extension FaultPlan.Kind {
+extension ScenarioFault.Kind {
   /// The one member that it is about, where it names one.
   fileprivate var member: (group: Int, member: Int)? {
     switch self {

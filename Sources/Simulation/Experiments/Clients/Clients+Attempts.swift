@@ -79,8 +79,8 @@ extension Clients {
     }
   }
 
-  /// Registers an operation of load `l` that is due now, and returns its ID. `World.finish` hands
-  /// it back to `owner`.
+  /// Registers an operation of load `l` that is due now, and returns its ID.
+  /// `Simulation.finish` hands it back to `owner`.
   mutating func begin(
     _ kind: LoadPlan.Operation, _ l: LoadPlace, _ key: KeyID, _ value: Value,
     for owner: OperationOwner, _ engine: inout Engine
@@ -115,7 +115,7 @@ extension Clients {
       operations[id.slot]?.seen = loads[l].session.place(of: key)
     }
     let payload = payload(of: id)
-    if payload >= Failure.largestRequest {
+    if payload >= RequestFailure.largestRequest {
       operations[id.slot]?.failure = .tooLargeToSend
       engine.agenda.schedule(
         .failureArrived(id), at: now, .client, actor: engine.actors.clients(of: l))

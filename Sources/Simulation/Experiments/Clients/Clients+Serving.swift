@@ -37,7 +37,9 @@ extension Clients {
   /// Returns the timeout error for a request that a member gives up. A write that began within two
   /// election timeouts before this member was elected may have failed with the old leader, or with
   /// a connection that was lost since (etcd v3_server.go, parseProposeCtxErr).
-  mutating func timeout(of id: OperationID, at m: MemberPlace, _ engine: inout Engine) -> Failure {
+  mutating func timeout(of id: OperationID, at m: MemberPlace, _ engine: inout Engine)
+    -> RequestFailure
+  {
     guard let operation = operations[id.slot], operation.kind.isWrite else { return .timedOut }
     let start = operation.way.processed
     if let elected = engine.runtimes[m].electedAt {

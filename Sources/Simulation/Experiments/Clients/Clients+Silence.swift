@@ -42,7 +42,7 @@ extension Clients {
   }
 }
 
-extension World {
+extension Simulation {
   /// Clients of load `l` close their connection to member `m` if it has been silent all the time.
   mutating func loseConnection(of l: LoadPlace, to m: MemberPlace) {
     guard clients.loads[l].silentSince[m] != nil,

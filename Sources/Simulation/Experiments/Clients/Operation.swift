@@ -39,7 +39,7 @@ struct Operation: Sendable {
   /// The phase in which it was intended.
   var phase = RunPhase.normal
   var isAnswered = false
-  var failure: Failure?
+  var failure: RequestFailure?
   /// Bytes of an answer that has yet to leave the member; else 0.
   var unsent = 0
   var way = OperationWay()

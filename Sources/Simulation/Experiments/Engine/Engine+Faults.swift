@@ -5,7 +5,7 @@ import SimNetwork
 
 extension Engine {
   /// Returns the regions in which the fault may stop something or cut it off.
-  mutating func regionsStruck(by kind: FaultPlan.Kind) -> [Int] {
+  mutating func regionsStruck(by kind: ScenarioFault.Kind) -> [Int] {
     switch kind {
     case .regionLoss(let region): [region]
     case .partition(let from, _, _):
@@ -23,7 +23,7 @@ extension Engine {
   }
 
   /// The members a target means at this instant.
-  mutating func strikeTargets(_ target: FaultPlan.MemberTarget) -> [MemberPlace] {
+  mutating func strikeTargets(_ target: ScenarioFault.MemberTarget) -> [MemberPlace] {
     switch target {
     case .member(let group, let member): [groups[ClusterID(group)].member(at: member)]
     case .leader(let group): groups[ClusterID(group)].watch.leader.map { [$0] } ?? []
@@ -43,7 +43,7 @@ extension Engine {
   }
 
   mutating func cut(
-    _ from: [FaultPlan.Endpoint], _ to: [FaultPlan.Endpoint], bothWays: Bool, _ isCut: Bool
+    _ from: [ScenarioFault.Endpoint], _ to: [ScenarioFault.Endpoint], bothWays: Bool, _ isCut: Bool
   ) {
     if !isCut { faults.lastHeal = now }
     let sources = PartitionSide(from, groups, runtimes)
@@ -79,7 +79,9 @@ extension Engine {
     }
   }
 
-  private static func change(_ link: inout Link, from a: Int, to b: Int, by kind: FaultPlan.Kind) {
+  private static func change(
+    _ link: inout RegionLink, from a: Int, to b: Int, by kind: ScenarioFault.Kind
+  ) {
     func concerns(_ from: Int, _ to: Int, _ bothWays: Bool) -> Bool {
       (a, b) == (from, to) || bothWays && (a, b) == (to, from)
     }

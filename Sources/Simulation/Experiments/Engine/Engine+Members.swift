@@ -144,7 +144,7 @@ extension Engine {
   /// Proposes a write that no client waits for. It may come while another output of the same member
   /// is being processed, so it has an event of its own.
   mutating func proposeAside(
-    _ command: Command, request: RequestID, at m: MemberPlace, after work: SimDuration = .zero
+    _ command: Command, request: MemberRequestID, at m: MemberPlace, after work: SimDuration = .zero
   ) {
     let slot = proposals.insert(Proposal(command: command, request: request))
     agenda.schedule(

@@ -18,13 +18,13 @@ struct Engine {
   let plan: Plan
   let seed: UInt64
   let end: SimTime
-  let actors: Actors
+  let actors: ActorTable
   var agenda: Agenda<Event>
   var digest = RunDigest()
   var network: Network
   /// Regions that are lost with everything in them.
   var lostRegions: [Bool]
-  var faults: FaultState
+  var faults: ActiveFaults
 
   var groups: PlaceTable<ClusterID, Group>
   var members: PlaceTable<MemberPlace, Member>

@@ -22,7 +22,7 @@ struct Group: Sendable {
   var databaseSize: Int64 = 0
   /// The last snapshot saved.
   var backup: StateSnapshot?
-  var recovery = Recovery(isWatched: false)
+  var recovery = RecoveryMeter(isWatched: false)
   /// The processors that its members share, where they do.
   var pool: ProcessorPool?
   /// Store revision at the last compaction: what the next one forgets.

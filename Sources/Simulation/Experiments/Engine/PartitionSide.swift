@@ -8,7 +8,7 @@ struct PartitionSide {
   private var stations: Set<UInt64> = []
 
   init(
-    _ endpoints: [FaultPlan.Endpoint], _ groups: PlaceTable<ClusterID, Group>,
+    _ endpoints: [ScenarioFault.Endpoint], _ groups: PlaceTable<ClusterID, Group>,
     _ runtimes: PlaceTable<MemberPlace, MemberRuntime>
   ) {
     for endpoint in endpoints {

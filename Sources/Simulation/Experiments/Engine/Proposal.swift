@@ -4,10 +4,10 @@ import RaftHost
 /// A write that no client waits for, on its way to a member.
 struct Proposal: Sendable {
   var command: Command
-  var request: RequestID
+  var request: MemberRequestID
 }
 
-extension RequestID {
+extension MemberRequestID {
   private static let mark: UInt64 = 1 << 63
 
   /// The request of a control plane's transaction; the top bit distinguishes it from a client's.

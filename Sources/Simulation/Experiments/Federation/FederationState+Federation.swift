@@ -183,7 +183,7 @@ extension FederationState {
     let deadline = engine.now + engine.groups[cluster].plan.requestTimeout
     openCommits[cluster].append(number, deadline: deadline)
     if isFirst { scheduleExpiry(ofCommitsIn: cluster, at: deadline, &engine) }
-    engine.proposeAside(.mutations(mutations), request: RequestID(number), at: m, after: work)
+    engine.proposeAside(.mutations(mutations), request: MemberRequestID(number), at: m, after: work)
   }
 
   private mutating func scheduleExpiry(

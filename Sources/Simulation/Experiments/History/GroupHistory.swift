@@ -9,7 +9,7 @@ import SimKernel
 /// The steps contain every input of its cores, and the fate of every message. Watching changes
 /// nothing in the run.
 public struct GroupHistory: Sendable {
-  private var world: World
+  private var world: Simulation
   private let group: ClusterID
   private let until: SimTime
   private var steps: [GroupStep] = []
@@ -19,7 +19,7 @@ public struct GroupHistory: Sendable {
   public init(
     of plan: Plan, group: Int, seed: UInt64, until: SimDuration? = nil
   ) throws(ExperimentError) {
-    world = try World(plan: plan, seed: seed)
+    world = try Simulation(plan: plan, seed: seed)
     self.group = ClusterID(group)
     self.until = min(world.engine.end, until.map { .zero + $0 } ?? world.engine.end)
     world.engine.follow(group: self.group)

@@ -99,7 +99,7 @@ public struct Probe: Sendable {
 extension Experiment {
   /// Simulates the plan under `seed` and gives back the probe with what it saw.
   public func watch(seed: UInt64, with probe: Probe) throws(ExperimentError) -> Probe {
-    var world = try World(plan: plan, seed: seed)
+    var world = try Simulation(plan: plan, seed: seed)
     world.engine.probe = probe
     world.start()
     while world.engine.probe?.isDone(at: world.engine.now) == false,

@@ -80,7 +80,7 @@ struct Recorder: Sendable {
   var keysExpired: PlaceTable<ClusterID, Int64>
   var leaseExpiry: PlaceTable<ClusterID, LeaseExpiries>
   var events: [TimelineEvent] = []
-  var violations: [Violation] = []
+  var violations: [SafetyViolation] = []
   var promises = PromiseCounts()
   /// The duration of each step, and whether it failed; nil for one that did not end.
   var stepResults: [(took: SimDuration, failed: Bool)?] = []
@@ -110,7 +110,7 @@ struct Recorder: Sendable {
     var completed: Int64 = 0
     var completedWrites: Int64 = 0
     /// Failures by the error that the client received.
-    var errors: [Failure: Int64] = [:]
+    var errors: [RequestFailure: Int64] = [:]
     var conflicts: Int64 = 0
   }
 
@@ -348,7 +348,7 @@ struct Recorder: Sendable {
 
   mutating func violated(_ invariant: String, at now: SimTime, _ text: String) {
     guard violations.count < 100 else { return }
-    violations.append(Violation(invariant: invariant, time: now.nanoseconds, text: text))
+    violations.append(SafetyViolation(invariant: invariant, time: now.nanoseconds, text: text))
   }
 
   static func metricIndex(of kind: LoadPlan.Operation) -> Int {

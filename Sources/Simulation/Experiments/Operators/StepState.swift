@@ -38,10 +38,10 @@ struct StepRequest: Sendable {
     self.token = token
   }
 
-  init(_ id: RequestID) {
+  init(_ id: MemberRequestID) {
     step = Int((id.rawValue & ~Self.mark) >> 32)
     token = UInt32(truncatingIfNeeded: id.rawValue)
   }
 
-  var id: RequestID { RequestID(Self.mark | UInt64(step) << 32 | UInt64(token)) }
+  var id: MemberRequestID { MemberRequestID(Self.mark | UInt64(step) << 32 | UInt64(token)) }
 }

@@ -109,7 +109,7 @@ struct WatchRecords: Sendable {
 
 extension Recorder {
   /// A watch was ended, or not begun, with this error.
-  mutating func watchFailed(_ load: LoadPlace, _ failure: Failure, at now: SimTime) {
+  mutating func watchFailed(_ load: LoadPlace, _ failure: RequestFailure, at now: SimTime) {
     for w in 0...windows.count
     where w == 0 ? now >= measuredFrom : windows[w - 1].contains(now.nanoseconds) {
       counts[load][w].errors[failure, default: 0] += 1

@@ -41,7 +41,7 @@ extension Watches {
     }
     var origin = ChangeLog.Origin(revision: entry.revision)
     origin.commit = engine.groups[g].books.commits.trace(of: entry.index) ?? CommitTrace()
-    let request = RequestID(CommandCoding.word(entry.data, 0, 8))
+    let request = MemberRequestID(CommandCoding.word(entry.data, 0, 8))
     let id = OperationID(word: request.rawValue)
     if request.commitNumber == nil, let server = clients.servingMember(of: id),
       engine.runtimes[server].group == g, let operation = clients.operations[id.slot]

@@ -22,7 +22,7 @@ struct GuardedRunner {
   let runner: TrialRunner
   /// Whether traps are findings; else they end the process.
   let catchesTraps: Bool
-  let progress: Progress
+  let progress: CampaignProgress
 
   /// Runs the trials that `draw` makes of `seeds` on one thread, at least one, and ends with the
   /// first that does not pass. With a `limit` nothing reaches the terminal. Throws `InvalidTrial`

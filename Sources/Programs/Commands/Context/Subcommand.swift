@@ -1,0 +1,21 @@
+import Reporting
+import Results
+
+/// A subcommand: a table of what it takes, and what it does.
+package protocol Subcommand: Sendable {
+  static var spec: CommandSpec { get }
+  /// The forms of `--format` that it can give; the first is that of plain text.
+  static var formats: [GlobalOptions.Format] { get }
+  /// Those for other tools.
+  static var toolFormats: [ToolFormat] { get }
+
+  /// Takes the values out of a parsed command line, and refuses those that do not fit together.
+  init(_ arguments: ParsedArguments) throws(UsageError)
+
+  func run(in context: CommandContext) throws(CommandFailure) -> ExitCode
+}
+
+extension Subcommand {
+  package static var formats: [GlobalOptions.Format] { GlobalOptions.Format.allCases }
+  package static var toolFormats: [ToolFormat] { [] }
+}

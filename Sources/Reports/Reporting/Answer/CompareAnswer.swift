@@ -1,0 +1,188 @@
+import Results
+import Statistics
+import Text
+
+/// The differences between outcomes: usual latency, the effect of faults, and the trade-off.
+struct CompareAnswer {
+  let facts: [ServiceFacts]
+  /// Whether to leave out the details that the table or `--chart why` also shows.
+  let isBrief: Bool
+
+  init(_ outcomes: [Outcome], isBrief: Bool = false) {
+    (facts, self.isBrief) = (outcomes.map { ServiceFacts(outcome: $0) }, isBrief)
+  }
+
+  func sentences() -> [String] {
+    let overloads = facts.enumerated().flatMap { index, facts in
+      [Overload(ofRequestsIn: facts.outcome), Overload(ofChangesIn: facts.outcome)]
+        .compactMap { $0.map { "In \(letter(index)), \($0.sentence.uncapitalizedFirst)" } }
+    }
+    let losses = Decision(facts.map(\.outcome))?.sentences ?? []
+    let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
+    let found = overloads + losses + rest.compactMap(\.self)
+    return found.isEmpty ? ["No difference was found."] : found
+  }
+
+  /// The cause of the worst number of each outcome. Outcomes with the same cause share a sentence.
+  var causes: [String] {
+    let firsts = facts.map { Diagnosis(facts: $0, isBrief: isBrief).sentences.first }
+    return firsts.indices.compactMap { index in
+      guard let text = firsts[index], firsts.firstIndex(of: text) == index else { return nil }
+      return "\(Self.list(firsts.indices.filter { firsts[$0] == text }.map(letter))): \(text)"
+    }
+  }
+
+  /// "B (a cluster in each of three regions)" where that tells them apart, else "B (federated)".
+  private func subject(_ index: Int) -> String {
+    let texts = facts.map(\.outcome.topology)
+    guard !texts.contains(""), Set(texts).count == texts.count, texts.count == 2 else {
+      return name(index)
+    }
+    return "\(letter(index)) (\(facts[index].plain(texts[index])))"
+  }
+
+  private func name(_ index: Int) -> String {
+    "\(letter(index)) (\(facts[index].outcome.name.cut(to: 40)))"
+  }
+
+  // MARK: Usual latency
+
+  private var normalDay: String? {
+    if let older = facts.firstIndex(where: \.isOlder), !facts.allSatisfy(\.isOlder) {
+      return "\(name(older)) was saved by an older fedsim, which did not separate outages from "
+        + "normal operation. Simulate it again to compare latencies."
+    }
+    // An overloaded cluster has no usual latency, and its own sentence says so.
+    if facts.contains(where: { !$0.hasFaults && Overload(ofRequestsIn: $0.outcome) != nil }) {
+      return nil
+    }
+    let kinds = ServiceKind.allCases.filter { kind in facts.allSatisfy { $0.usual(kind) != nil } }
+    guard let first = kinds.first else { return nil }
+    let ranges = facts.compactMap { $0.range(of: first) }
+    let texts = ranges.map(PlainNumber.span)
+    var text =
+      "\(facts.contains(where: \.isBeforeFaults) ? "Before the fault, a" : "A") \(first.noun) "
+      + "takes "
+    text +=
+      Set(texts).count == 1
+      ? "\(texts[0]) in \(facts.count == 2 ? "both" : "all of them")"
+      : Self.list(facts.indices.map { "\(texts[$0]) in \(subject($0))" })
+    if ranges.contains(where: PlainNumber.differs) { text += ", depending on the client's region" }
+    return text + (kinds.dropFirst().first.map { remark(on: $0, beside: ranges) } ?? "") + "."
+  }
+
+  /// Mentions a second kind of request if it favors another outcome than the `first` kind does.
+  private func remark(on kind: ServiceKind, beside first: [ClosedRange<Int64>]) -> String {
+    let ranges = facts.compactMap { $0.range(of: kind) }
+    func faster(_ ranges: [ClosedRange<Int64>]) -> Int? {
+      let (a, b) = (ranges[0].upperBound, ranges[1].upperBound)
+      return PlainNumber.differs(min(a, b)...max(a, b)) ? (a < b ? 0 : 1) : nil
+    }
+    guard facts.count == 2, let winner = faster(ranges), winner != faster(first) else { return "" }
+    return "; a \(kind.noun) takes \(Self.each(ranges.map(PlainNumber.span)))"
+  }
+
+  // MARK: An outage
+
+  private var outage: String? {
+    guard facts.contains(where: { $0.hasTrouble || $0.hasFaults }) else { return nil }
+    let conditions = facts.map { EventWords(outcome: $0.outcome).condition }
+    let isShared = Set(conditions).count == 1
+    if facts.count > 2 { return longestGaps(isShared ? conditions[0] : nil) }
+    let texts = facts.map { facts in
+      let words = ServiceWords(facts: facts)
+      return words.briefTrouble + (isBrief ? "" : words.slower)
+    }
+    if let shared = conditions.first, isShared {
+      return (shared.map { "Then \($0.dropFirst("When ".count)). " } ?? "") + Self.sentences(texts)
+    }
+    let each = zip(conditions, texts).map { condition, text in
+      condition.map { "\(text) \($0.uncapitalizedFirst)" } ?? text
+    }
+    return Self.sentences(each)
+  }
+
+  /// Of several outcomes the longest time alone; the table has the places.
+  private func longestGaps(_ condition: String?) -> String {
+    let texts = facts.map { facts in
+      facts.gaps.first?.text ?? "none"
+    }
+    let text = "the longest downtime is \(Self.each(texts))."
+    return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
+  }
+
+  /// "3 s in A and B and 5 s in C".
+  static func each(_ texts: [String?]) -> String {
+    var distinct: [String] = []
+    for case let text? in texts where !distinct.contains(text) { distinct.append(text) }
+    return list(
+      distinct.map { text in
+        "\(text) in \(list(texts.indices.filter { texts[$0] == text }.map(letter)))"
+      })
+  }
+
+  /// Returns one sentence for each distinct text, with the letters of the scenarios that have it.
+  private static func sentences(_ texts: [String]) -> String {
+    texts.indices.filter { texts.firstIndex(of: texts[$0]) == $0 }.map { index in
+      let letters = texts.indices.filter { texts[$0] == texts[index] }.map(letter)
+      return "In \(letters.count < texts.count ? list(letters) : "both"), \(texts[index])."
+    }.joined(separator: " ")
+  }
+
+  // MARK: The price
+
+  private var price: String? {
+    if facts.count > 2 { return staleReads ?? detection }
+    let texts = facts.enumerated().compactMap { index, facts -> String? in
+      guard facts.outcome.hasFederation else { return nil }
+      let replication = ReplicationFacts(facts.outcome)
+      let stale = replication?.isCutShort == true ? nil : StaleReadSummary(facts.outcome)
+      return (stale.map { $0.text + "." } ?? replication?.sentence).map {
+        "In \(letter(index)), \($0.uncapitalizedFirst)"
+      }
+    }
+    return texts.isEmpty ? traffic : texts.joined(separator: " ")
+  }
+
+  /// "A hub notices a lost cluster after 42 s in A and 79 s in B; in C there is none that looks."
+  private var detection: String? {
+    let times = facts.map { FailoverStage.detected.time(in: $0.outcome) }
+    let found = times.indices.compactMap { index in
+      times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
+    }
+    let others = times.indices.filter { times[$0] == nil }.map(letter)
+    guard !found.isEmpty else { return nil }
+    return "The hub detects a lost cluster after \(Self.list(found))"
+      + (others.isEmpty ? "." : "; it is not detected in \(Self.list(others)).")
+  }
+
+  private var staleReads: String? {
+    let parts = facts.enumerated().compactMap { index, facts in
+      StaleReadSummary(facts.outcome).flatMap { found in
+        found.share > 0 ? "\(letter(index)) (\(PlainNumber.share(found.share)))" : nil
+      }
+    }
+    return parts.isEmpty ? nil : "Some reads are stale in \(Self.list(parts))."
+  }
+
+  /// The sentence that names the outcome with much more traffic between regions, if there is one.
+  private var traffic: String? {
+    let bytes = facts.map { facts in
+      Measure.traffic.values(of: facts.outcome).interval?.median ?? 0
+    }
+    guard facts.count == 2, let most = bytes.max(), let least = bytes.min(), least > 0,
+      most * 2 >= least * 3, let times = PlainNumber.times(most, least)
+    else { return nil }
+    let index = bytes[0] == most ? 0 : 1
+    return "\(letter(index)) sends \(times) as much traffic between regions."
+  }
+
+  static func list(_ parts: [String]) -> String {
+    guard let last = parts.last, parts.count > 1 else { return parts.joined() }
+    return parts.dropLast().joined(separator: ", ") + " and " + last
+  }
+}
+
+extension String {
+  var uncapitalizedFirst: String { prefix(1).lowercased() + dropFirst() }
+}

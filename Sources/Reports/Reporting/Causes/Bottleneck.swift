@@ -1,0 +1,119 @@
+import Results
+import Statistics
+import Text
+
+/// The queue in which work waited longest.
+struct Bottleneck {
+  let cause: Cause
+
+  /// Finds the queue with the largest total wait among those whose mean wait is `least` nanoseconds
+  /// or more, and that existed for `lasting` nanoseconds per run. `isWanted` can restrict the
+  /// kinds.
+  init?(
+    in outcome: Outcome, waitingAtLeast least: Int64, lasting: Int64 = 500_000_000,
+    where isWanted: (QueueKind) -> Bool = { _ in true }
+  ) {
+    var waits: [Labels: Histogram] = [:]
+    for record in outcome.runs.lazy.flatMap(\.records) where record.metric == .queueWait {
+      if case .distribution(let samples) = record.value {
+        waits[record.labels, default: Histogram()].merge(samples)
+      }
+    }
+    let longest = waits.sorted { $0.key < $1.key }.filter { labels, samples in
+      // Queues are sampled every 100 ms.
+      samples.count >= lasting / 100_000_000 * Int64(outcome.runs.count) && samples.mean >= least
+        && labels[.kind].flatMap(QueueKind.init).map(isWanted) == true
+    }.max { $0.value.sum < $1.value.sum }
+    guard let labels = longest?.key, let kind = labels[.kind].flatMap(QueueKind.init) else {
+      return nil
+    }
+    let names = [labels[.from], labels[.to]].map { ServiceFacts(outcome: outcome).plain($0 ?? "") }
+    let cause = kind.cause(
+      at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])")
+    let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
+    self.cause = isFault ? Cause(cause.text, "faults.loss") : cause
+  }
+}
+
+extension QueueKind {
+  /// Returns the cause that the queue stands for. `location` is " in x", " from x to y" or empty.
+  func cause(at location: String) -> Cause {
+    switch self {
+    case .processor: Cause("the CPU of the etcd members\(location)", "groups.processing.request")
+    case .largeValues: Cause("the CPU time for large values\(location)", "load.valueSize")
+    case .apply: Cause("the apply loop of the etcd members\(location)", "groups.processing.apply")
+    case .diskThroughput: Cause("disk throughput\(location)", "groups.diskThroughput")
+    case .slowDisk: Cause("the slowed-down disk\(location)", "faults.extra")
+    case .bandwidth: Cause("the bandwidth of the link\(location)", "bandwidth")
+    case .window: Cause("the TCP window of the link\(location)", "window")
+    case .packetLoss: Cause("packet loss on the link\(location)", "loss")
+    }
+  }
+}
+
+/// A period in which work was offered faster than it was completed.
+struct Overload {
+  /// Thousandths of a request or change per second, from the run with the median offered rate.
+  let offered: Int64
+  let achieved: Int64
+  let cause: Cause
+  /// The summary: what is overloaded, both rates, and the bottleneck.
+  let sentence: String
+
+  /// Finds the cluster that fell furthest behind its clients' requests.
+  init?(ofRequestsIn outcome: Outcome) { self.init(outcome, ofRequests: true) }
+
+  /// Finds a federation that fell behind the changes that it has to replicate.
+  init?(ofChangesIn outcome: Outcome) { self.init(outcome, ofRequests: false) }
+
+  private init?(_ outcome: Outcome, ofRequests: Bool) {
+    let found = outcome.runs.compactMap { Self.worst(in: $0, ofRequests: ofRequests) }
+      .sorted { $0.offered < $1.offered }
+    guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
+    else { return nil }
+    let queue = QueueKind(rawValue: kind).map { queue in
+      Bottleneck(in: outcome, waitingAtLeast: 0, lasting: 0) { $0 == queue }?.cause
+        ?? queue.cause(at: "")
+    }
+    guard let cause = queue ?? LagCause(rawValue: kind)?.cause(in: outcome) else { return nil }
+    (offered, achieved, self.cause) = (median.offered, median.achieved, cause)
+    let subject =
+      !ofRequests
+      ? "Replication"
+      : outcome.clusters.count == 1 ? "The cluster" : "Cluster \(median.labels[.cluster] ?? "")"
+    let runs =
+      found.count < outcome.runs.count ? " in \(found.count) of \(outcome.runs.count) runs" : ""
+    // The backlog of the warm-up is served first, and the totals of a report leave it out.
+    let counted =
+      outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
+    let expected = Int128(achieved) * Int128(outcome.duration - outcome.warmup) / 1_000_000_000_000
+    let isEarlier = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
+    sentence =
+      "\(subject) is overloaded\(runs): \(Self.rate(offered)) "
+      + (ofRequests ? "requests per second are offered" : "changes per second are made")
+      + " and \(Self.rate(achieved)) are \(ofRequests ? "answered" : "delivered")"
+      + (isEarlier ? ", including the backlog from the warm-up. " : ". ")
+      + "The bottleneck is \(cause.described(in: outcome))."
+  }
+
+  private typealias Rates = (labels: Labels, offered: Int64, achieved: Int64)
+
+  private static func worst(in run: SeedResult, ofRequests: Bool) -> Rates? {
+    let offered = run.records.filter {
+      $0.metric == .overloadOffered && $0.isRequestOverload == ofRequests
+    }
+    let rates: [Rates] = offered.map { record in
+      let achieved = run.records.first {
+        $0.metric == .overloadAchieved && $0.labels == record.labels
+      }
+      return (record.labels, record.scalar, achieved?.scalar ?? 0)
+    }
+    return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
+  }
+
+  /// Formats thousandths per second: "1.6", "17,100".
+  static func rate(_ thousandths: Int64) -> String {
+    thousandths < 100_000
+      ? PlainNumber.number(thousandths, per: 1_000) : ((thousandths + 500) / 1_000).grouped
+  }
+}

@@ -1,0 +1,135 @@
+/// All runs of one scenario, and what the report must say of it.
+public struct Outcome: Sendable {
+  /// Name of the scenario: its file name without folder and extension.
+  public var name: String
+  public var title: String
+  public var question: String
+  /// One line for the table's head, such as "1 cluster, 5 voters over 3 regions".
+  public var summary: String
+  /// Digest of the resolved scenario: 32 hexadecimal digits.
+  public var scenarioDigest: String
+  /// The resolved scenario document as it was given, for the result file; may be empty.
+  public var document: String
+  /// Canonical text of load, duration and warm-up; equal texts are comparable loads.
+  public var loadSignature: String
+  /// Simulated nanoseconds asked for, and how many at the start are not measured.
+  public var duration: Int64
+  public var warmup: Int64
+  public var regions: [String]
+  public var clusters: [ClusterSummary]
+  /// Round trips in force between regions, one row per region, nanoseconds.
+  public var roundTrips: [[Int64]]
+  /// Pairs of regions whose round trip is estimated and not measured, such as "lab to aws:x".
+  public var estimatedLinks: [String]
+  /// Sources of the round trips used, one sentence each.
+  public var sources: [String]
+  public var hasFederation: Bool
+  public var faults: [FaultSummary]
+  public var rules: [ExpectRule]
+  /// Domain warnings of the scenario, one sentence each.
+  public var warnings: [String]
+  /// In ascending order of seed.
+  public var runs: [SeedResult]
+  /// "one cluster over three regions"; empty in results of old versions.
+  public var topology = ""
+  /// "clients use the nearest member"; empty where they differ, and in results of old versions.
+  public var clients = ""
+  /// The steps of operators.
+  public var steps: [FaultSummary] = []
+  /// What the scenario is held against, if anything.
+  public var published: PublishedClaim?
+  /// nil without a federation, and in results of old versions.
+  public var system: FederationSummary?
+  /// The values of the settings that a report may name as a cause, by key. A value is empty if it
+  /// differs between loads or clusters. Results of older versions have none.
+  public var settings: [String: String] = [:]
+  /// The version of fedsim that saved it; nil if it was not read from a file.
+  public var savedByVersion: String?
+  /// The trace format of that version; nil if the file does not state it.
+  public var savedTraceFormat: Int?
+
+  public struct ClusterSummary: Hashable, Sendable {
+    public var name: String
+    /// Names of its members, such as "us-east-1a".
+    public var members: [String]
+    public init(name: String, members: [String]) {
+      self.name = name
+      self.members = members
+    }
+  }
+  public struct FaultSummary: Hashable, Sendable {
+    /// Short name, such as "cut eu-west-1".
+    public var text: String
+    /// Nanoseconds; nil when started by a trigger, or never ending.
+    public var start: Int64?
+    public var end: Int64?
+    /// "eu-west-1 is cut off", to stand behind "when"; empty in results of old versions.
+    public var clause: String
+    public init(text: String, start: Int64?, end: Int64?, clause: String = "") {
+      self.text = text
+      self.start = start
+      self.end = end
+      self.clause = clause
+    }
+  }
+
+  public init(
+    name: String, title: String, question: String, summary: String, scenarioDigest: String,
+    document: String, loadSignature: String, duration: Int64, warmup: Int64, regions: [String],
+    clusters: [ClusterSummary], roundTrips: [[Int64]], estimatedLinks: [String],
+    sources: [String], hasFederation: Bool, faults: [FaultSummary], rules: [ExpectRule],
+    warnings: [String], runs: [SeedResult]
+  ) {
+    self.name = name
+    self.title = title
+    self.question = question
+    self.summary = summary
+    self.scenarioDigest = scenarioDigest
+    self.document = document
+    self.loadSignature = loadSignature
+    self.duration = duration
+    self.warmup = warmup
+    self.regions = regions
+    self.clusters = clusters
+    self.roundTrips = roundTrips
+    self.estimatedLinks = estimatedLinks
+    self.sources = sources
+    self.hasFederation = hasFederation
+    self.faults = faults
+    self.rules = rules
+    self.warnings = warnings
+    self.runs = runs
+  }
+}
+
+extension Outcome {
+  /// This outcome with the runs that came to their end: figures of others cover less time.
+  public var complete: Outcome {
+    var complete = self
+    complete.runs = runs.filter(\.isComplete)
+    return complete
+  }
+
+  /// The same, but all runs where none came to its end: they say what they can.
+  public var completeOrAll: Outcome { complete.runs.isEmpty ? self : complete }
+
+  /// The number of runs that the command did not finish because it was interrupted.
+  public var unfinishedRuns: Int {
+    Int(runs.first?.scalar(.unfinishedRuns, filter: .none, window: nil)?.value ?? 0)
+  }
+
+  /// Returns this outcome marked as part of a command that left `count` runs unfinished. The mark
+  /// is a metric of every run, so it survives in all formats that hold metrics.
+  public func interrupted(leaving count: Int) -> Outcome {
+    var marked = self
+    let record = MetricRecord(metric: .unfinishedRuns, labels: .none, value: .scalar(Int64(count)))
+    for index in runs.indices where count > 0 {
+      marked.runs[index].records.removeAll { $0.metric == .unfinishedRuns }
+      let position = marked.runs[index].records.count {
+        $0.metric.rawValue < record.metric.rawValue
+      }
+      marked.runs[index].records.insert(record, at: position)
+    }
+    return marked
+  }
+}
