@@ -83,8 +83,7 @@ let package = Package(
     library(
       "Topologies", on: "Scenarios",
       needs: [
-        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results",
-        "Plans",
+        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results", "Plans",
         "ScenarioFormat",
       ]),
     library(
@@ -131,8 +130,7 @@ let package = Package(
       "FederationOracles", on: "Evidence",
       needs: [
         "SimKernel", "KeyValue", "Federation", "Controllers", "Plans", "ScenarioFormat",
-        "Statistics", "Results",
-        "Experiments",
+        "Statistics", "Results", "Experiments",
       ]),
     library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
     library("Conformance", on: "Evidence", isHot: false, needs: ["RaftCore", "RaftText"]),
@@ -145,18 +143,20 @@ let package = Package(
 
     // The programs.
     library(
+      "Runner", on: "Programs", isHot: false,
+      needs: ["SimKernel", "Results", "Plans", "ScenarioFormat", "Experiments"]),
+    library(
       "Commands", on: "Programs", isHot: false,
       needs: [
         "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Controllers", "Regions",
-        "Statistics",
-        "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON",
-        "Conformance", "Topologies", "Promises",
+        "Statistics", "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text",
+        "JSON", "Conformance", "Topologies", "Promises", "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
       "fedsim-evidence",
       needs: [
-        "Commands", "SimKernel", "Promises", "Regions", "Statistics", "Results", "Plans",
+        "Commands", "Runner", "SimKernel", "Promises", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",

@@ -4,6 +4,7 @@ import JSON
 import Plans
 import Reporting
 import Results
+import Runner
 import SimKernel
 import Synchronization
 import TestSupport

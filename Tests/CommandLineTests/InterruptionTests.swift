@@ -1,5 +1,6 @@
 import Experiments
 import Results
+import Runner
 import SimKernel
 import Synchronization
 import XCTest

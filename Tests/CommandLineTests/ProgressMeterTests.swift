@@ -1,3 +1,4 @@
+import Runner
 import XCTest
 
 @testable import Commands

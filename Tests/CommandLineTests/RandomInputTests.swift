@@ -2,6 +2,7 @@ import Experiments
 import Foundation
 import Plans
 import Results
+import Runner
 import SimKernel
 import TestSupport
 import XCTest

@@ -1,6 +1,7 @@
 import Foundation
 import Plans
 import Results
+import Runner
 import XCTest
 
 @testable import Commands

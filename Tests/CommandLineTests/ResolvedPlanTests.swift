@@ -2,6 +2,7 @@ import Controllers
 import Federation
 import Plans
 import Results
+import ScenarioFormat
 import SimKernel
 import XCTest
 

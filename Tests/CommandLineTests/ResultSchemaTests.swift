@@ -1,5 +1,6 @@
 import Foundation
 import Results
+import Runner
 import XCTest
 
 @testable import Commands

@@ -1,6 +1,7 @@
 import Experiments
 import Foundation
 import Results
+import Runner
 import XCTest
 
 @testable import Commands

@@ -2,6 +2,7 @@ import Experiments
 import Foundation
 import Plans
 import Results
+import Runner
 import ScenarioFormat
 import SimKernel
 import Synchronization

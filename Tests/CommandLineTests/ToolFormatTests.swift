@@ -2,6 +2,7 @@ import Experiments
 import Foundation
 import Reporting
 import Results
+import Runner
 import TestSupport
 import XCTest
 

@@ -28,6 +28,7 @@ final class ImportTests: XCTestCase {
       "Experiments": ["Synchronization"],
       "Commands": ["Foundation", "Synchronization", "Dispatch", "Glibc", "Darwin", "Musl"],
       "fedsim-evidence": ["Foundation", "Synchronization", "Dispatch"],
+      "Runner": ["Foundation", "Synchronization"],
       "bench": ["Foundation"],
       "ConsensusTesting": ["Foundation", "Glibc"],
     ]

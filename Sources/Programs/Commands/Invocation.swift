@@ -1,6 +1,7 @@
 import Foundation
 import Reporting
 import Results
+import Runner
 import Text
 
 /// One start of the program: words in, an exit status out.

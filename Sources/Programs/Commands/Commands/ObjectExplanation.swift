@@ -1,6 +1,7 @@
 import Experiments
 import Plans
 import Results
+import Runner
 import ScenarioFormat
 import SimKernel
 import Text

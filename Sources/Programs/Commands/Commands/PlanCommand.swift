@@ -1,6 +1,7 @@
 import Plans
 import Reporting
 import Results
+import Runner
 import Text
 import Topologies
 

@@ -1,6 +1,7 @@
 import Plans
 import Reporting
 import Results
+import Runner
 import ScenarioFormat
 
 /// `fedsim run`: simulates scenarios, reports, and judges their expectations.

@@ -1,6 +1,7 @@
 import Plans
 import Reporting
 import Results
+import Runner
 import ScenarioFormat
 
 /// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.

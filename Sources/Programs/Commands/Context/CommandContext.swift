@@ -1,5 +1,6 @@
 import Reporting
 import Results
+import Runner
 import Text
 
 /// All that a command can reach: streams, global options, and the way to stop it.

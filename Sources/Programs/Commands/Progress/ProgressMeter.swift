@@ -1,4 +1,5 @@
 import JSON
+import Runner
 import Text
 
 /// Says when progress is to be shown, and how: a function of the state and the wall clock, which

@@ -1,5 +1,6 @@
 import Plans
 import Results
+import Runner
 import ScenarioFormat
 import Text
 

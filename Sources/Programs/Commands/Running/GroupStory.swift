@@ -4,6 +4,7 @@ import Plans
 import RaftCore
 import RaftHost
 import Results
+import Runner
 import ScenarioFormat
 import SimKernel
 import Text

@@ -1,6 +1,7 @@
 import Plans
 import Reporting
 import Results
+import Runner
 import Synchronization
 
 /// The points of a sweep whose runs have all ended, to be told while others go on.

@@ -1,6 +1,7 @@
 import Plans
 import Reporting
 import Results
+import Runner
 import ScenarioFormat
 
 /// The runs of a sweep: a grid of values first, then those that narrow a limit.

@@ -3,6 +3,7 @@ import Commands
 import Experiments
 import Plans
 import Results
+import Runner
 import ScenarioFormat
 
 /// Carries out the phases of several measurements on several threads.

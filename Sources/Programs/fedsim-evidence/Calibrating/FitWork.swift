@@ -3,6 +3,7 @@ import Commands
 import Dispatch
 import Plans
 import Results
+import Runner
 import ScenarioFormat
 import Text
 

@@ -1,6 +1,7 @@
 import Commands
 import ConsensusTesting
 import HostileWorld
+import Runner
 import Swarm
 
 /// A campaign of trials on several threads; what it comes to does not depend on how many.

@@ -3,6 +3,7 @@ import ConsensusTesting
 import HostileWorld
 import RaftSubject
 import Results
+import Runner
 import Swarm
 
 /// A failing trial, made small, and everything that reports of it need.

@@ -4,6 +4,7 @@ import FederationSubject
 import HostileWorld
 import RaftSubject
 import Results
+import Runner
 import SimKernel
 import Swarm
 import Text

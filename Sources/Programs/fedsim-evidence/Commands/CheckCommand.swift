@@ -5,6 +5,7 @@ import HostileWorld
 import RaftSubject
 import Reporting
 import Results
+import Runner
 import Swarm
 import Text
 

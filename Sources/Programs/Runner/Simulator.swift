@@ -1,17 +1,23 @@
 import Experiments
 import Plans
 import Results
-import ScenarioFormat
 
-/// The functions that turn plans into results; tests put quick ones in their place.
+/// The functions that turn plans into results; a cache wraps them, and tests replace them.
 package struct Simulator: Sendable {
-  /// One run; it throws only what is a bug of ours.
+  /// Simulates a plan with one seed.
   package var run: @Sendable (Plan, _ seed: UInt64, RunControl) throws(SimulatorBug) -> SeedResult
-  /// All runs of one scenario, in ascending order of seed.
+  /// Merges the results of one scenario, which are in ascending order of seed.
   package var outcome: @Sendable (Plan, [SeedResult]) -> Outcome
+
+  package init(
+    run: @escaping @Sendable (Plan, UInt64, RunControl) throws(SimulatorBug) -> SeedResult,
+    outcome: @escaping @Sendable (Plan, [SeedResult]) -> Outcome
+  ) {
+    (self.run, self.outcome) = (run, outcome)
+  }
 }
 
-/// A checked plan that could not be run.
+/// The failure to run a plan that passed validation, which is always a bug in fedsim.
 package struct SimulatorBug: Error {
   package let scenario: String
   package let seed: UInt64
@@ -20,17 +26,10 @@ package struct SimulatorBug: Error {
   package init(scenario: String, seed: UInt64, reason: String) {
     (self.scenario, self.seed, self.reason) = (scenario, seed, reason)
   }
-
-  package var failure: CommandFailure {
-    CommandFailure(
-      .simulatorBug,
-      "This is a bug in fedsim: \(reason). Please report it with the scenario '\(scenario)', "
-        + "seed \(seed) and version \(Tool.version).")
-  }
 }
 
 extension Simulator {
-  /// The simulator proper.
+  /// The real simulator.
   package static let experiments = Simulator(
     run: { plan, seed, control throws(SimulatorBug) in
       do throws(ExperimentError) {

@@ -1,7 +1,6 @@
 import JSON
 import Plans
 import Results
-import ScenarioFormat
 import SimKernel
 
 extension ResolvedPlan {

@@ -2,7 +2,6 @@ import Controllers
 import Federation
 import JSON
 import Plans
-import ScenarioFormat
 import SimKernel
 
 extension ResolvedPlan {

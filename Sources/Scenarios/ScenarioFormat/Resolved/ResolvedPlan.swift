@@ -2,14 +2,15 @@ import Federation
 import JSON
 import Plans
 import Results
-import ScenarioFormat
 import SimKernel
 
 /// A plan as text: every default filled in, every delay looked up, with names for numbers.
-struct ResolvedPlan {
+public struct ResolvedPlan {
   let plan: Plan
 
-  var text: String { document.text(.fitted) + "\n" }
+  public init(plan: Plan) { self.plan = plan }
+
+  public var text: String { document.text(.fitted) + "\n" }
 
   private var document: JSONNode {
     [

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import ScenarioFormat
 import SimKernel
 
 extension ResolvedPlan {
