@@ -70,7 +70,7 @@ let package = Package(
     library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
     library("Pages", on: "Reports", isHot: false, needs: ["Text", "JSON"]),
     library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
-    library("Regions", on: "Scenarios", isHot: false, needs: ["SimKernel"]),
+    library("Regions", on: "Scenarios", needs: ["SimKernel"]),
     library(
       "Plans", on: "Scenarios", isHot: false,
       needs: ["SimKernel", "Federation", "Controllers", "Results"]),

@@ -30,12 +30,12 @@ final class CompareCommandTests: XCTestCase {
       let words = ["compare", "builtin:three-regions", folder + "/long.json"] + calm
       let stage = Stage()
       XCTAssertEqual(stage.run(words), .badInput)
-      XCTAssertTrue(stage.complained.contains("only in long: duration 77s"), stage.complained)
+      XCTAssertTrue(stage.complained.contains("\n  only in long: duration 77s"), stage.complained)
       XCTAssertEqual(stage.printed, "")
       let allowed = Stage()
       XCTAssertEqual(allowed.run(words + ["--allow-mismatch"]), .done)
       XCTAssertTrue(
-        allowed.complained.contains("warning: the scenarios have different loads"),
+        allowed.complained.contains("warning: the scenarios have different loads:\n  "),
         allowed.complained)
     }
   }

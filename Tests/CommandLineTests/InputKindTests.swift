@@ -60,6 +60,19 @@ final class InputKindTests: XCTestCase {
     }
   }
 
+  func testAConformanceScriptRunsWithAByteOrderMark() throws {
+    let trace = Stage()
+    trace.run("trace", scenario, "--to", "datadriven", "--until", "300ms")
+    XCTAssertTrue(trace.printed.contains("trace format"))
+    try withFolder { folder in
+      for encoding in [String.Encoding.utf8, .utf16LittleEndian] {
+        let data = try XCTUnwrap(("\u{FEFF}" + trace.printed).data(using: encoding))
+        try data.write(to: URL(fileURLWithPath: folder + "/raft.txt"))
+        XCTAssertEqual(Stage().run("conformance", folder + "/raft.txt"), .done)
+      }
+    }
+  }
+
   func testYAMLFilesInAFolderAreReportedAsSkipped() throws {
     try withFolder { folder in
       try write("duration: 9s\n", to: folder + "/a.yaml")

@@ -98,6 +98,14 @@ final class ProcessTests: XCTestCase {
     XCTAssertTrue(try signalled("ILL", "This is a bug in fedsim").hasSuffix("=70\n"))
   }
 
+  func testRunningOutOfMemoryIsNotReportedAsABug() throws {
+    let result = try Programs.release().run(
+      "ulimit -v 1000000; fedsim run builtin:three-regions --jobs 1 --set load.0.timeout=1ms "
+        + "--set load.0.arrivals.poisson=1000000000/s")
+    XCTAssertEqual(result.status, 70, result.output)
+    XCTAssertTrue(result.output.contains("fedsim ran out of memory"), result.output)
+  }
+
   /// What a command that waits for its input prints, and "=" with its status, after a signal.
   private func signalled(_ signal: String, _ words: String) throws -> String {
     var output = ""

@@ -136,6 +136,7 @@ final class ReferenceTests: XCTestCase {
       ("Size of any other input file", "\(InputLimit.other.bytes >> 20) MiB"),
       ("Size of a matrix file", "\(CSVText.maximumSize >> 20) MiB"),
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),
+      ("Lines of a matrix file", RoundTripMatrix.maximumLines.grouped),
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
       ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),

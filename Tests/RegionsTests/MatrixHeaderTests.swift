@@ -23,6 +23,7 @@ final class MatrixHeaderTests: XCTestCase {
       ("0.04", ["rtt_seconds", "RTT (s)", "rtt [sec]", "Latency in seconds", "rttSeconds"]),
       ("0.04", ["ping_rtt_seconds_avg", "RTT/s", "mean_s"]),
       ("40000", ["latency_us", "RTT_US", "rtt (µs)", "avg-usec", "rttus", "p50 (microseconds)"]),
+      ("40000", ["rtt_microsecs", "rttMicrosec", "rtt_micro", "rtt (useconds)"]),
       ("40000000", ["rtt_ns", "latencyNanos"]),
       ("40", ["rtt", "Round-trip time (ms)", "RTTs", "rtt_millis", "rtt over 60 seconds"]),
       ("20", ["owd", "One-way delay (ms)", "one_way_latency", "oneWay", "RTT/2"]),
@@ -57,6 +58,12 @@ final class MatrixHeaderTests: XCTestCase {
     for text in lists { XCTAssertEqual(first(text), "40000", text) }
   }
 
+  func testASeparatorBeforeThreeDigitsIsAmbiguousInTheUnitOfTheHeader() {
+    for text in ["from,to,rtt_us\na,b,\"20,000\"", "from;to;rtt_us\na;b;20.000"] {
+      XCTAssertTrue(first(text).contains("is ambiguous"), first(text))
+    }
+  }
+
   func testCellsBeyondTheHeaderAreRefused() {
     let rows = [
       ("from,to,rtt\na,b,40,5", 8), ("from,to,rtt,\na,b,1,280", 7), ("from,to,rtt\na,b,40,us", 8),
@@ -76,6 +83,8 @@ final class MatrixHeaderTests: XCTestCase {
       ("a,b,c\na,0,7,9\nb,7,0,8", "the header has no cell for the column that names the rows"),
       ("a,b,7\na,c,9\nb,c,8", pairs), ("here,there,ms\na,b,7\na,c,9\nb,c,8", pairs),
       ("src,dst,min,max\na,b,1,2\nb,a,1,2", "the header names no column of round-trip times"),
+      ("src,dst,rtt_count,rtt_sum\na,b,9,360", "the header names no column of round-trip times"),
+      (",a (us),b (us)\na,0,7\nb,7,0", "no row begins with a region that this row names"),
       ("src,dst,mean_mbps\na,b,1\nb,a,1", "the header names no column of round-trip times"),
       ("src,dst,ping,delay\na,b,1,2", "the round-trip times could be in \"ping\" or in \"delay\""),
       ("one-way rtt,a,b\na,,7", "\"one-way rtt\" could mean round trips or one-way delays"),

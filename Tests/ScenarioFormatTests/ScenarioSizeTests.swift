@@ -24,7 +24,17 @@ final class ScenarioSizeTests: XCTestCase {
     let regions = (0..<11).map { "{ \"name\": \"r\($0)\" }" }.joined(separator: ",")
     let existing = "\"clients\": 1, \"keys\": { \"count\": 10000000, \"exist\": true }"
     let leases = "\"clients\": 1000000, \"operation\": \"lease\", \"lease\": { \"keys\": 100000 }"
+    let skewed = "\"clients\": 1, \"keys\": { \"count\": 1000000, \"choice\": \"zipf\" }"
+    func services(_ count: Int, endpoints: Int) -> String {
+      let all = (0..<count).map {
+        "{ \"name\": \"s\($0)\", \"endpoints\": { \"east\": \(endpoints) } }"
+      }
+      return "{ \"strategy\": \"peerWatch\", \"services\": [\(all.joined(separator: ","))] }"
+    }
     return switch limit {
+    case .zipfKeys: ["load": load(skewed, times: 51)]
+    case .serviceImports: ["groups": clusters(101), "federation": services(1_000, endpoints: 1)]
+    case .endpoints: ["groups": clusters(1), "federation": services(101, endpoints: 100_000)]
     case .clusters: ["groups": clusters(5_001)]
     case .members: ["groups": clusters(500, of: 51)]
     case .peerClusters: ["groups": clusters(257), "federation": "{ \"strategy\": \"peerWatch\" }"]
@@ -44,8 +54,9 @@ final class ScenarioSizeTests: XCTestCase {
   func testEveryLimitIsEnforcedAndNamed() {
     for limit in SizeLimit.allCases {
       let result = read(scenario(exceeding(limit)))
-      XCTAssertEqual(codes(result), ["E109"], "\(limit)")
-      let message = result.diagnostics.first?.message.filter { $0 != "," } ?? ""
+      XCTAssertEqual(codes(result).filter { $0 != "W213" }, ["E109"], "\(limit)")
+      let message =
+        result.diagnostics.first { $0.code.rawValue == "E109" }?.message.filter { $0 != "," } ?? ""
       XCTAssertTrue(
         message.hasSuffix("\(limit.noun) but the limit is \(limit.most)"), message)
     }
@@ -60,6 +71,12 @@ final class ScenarioSizeTests: XCTestCase {
     for setting in ["load.0.arrivals.poisson=10000000/s", "groups.0.clusters=10000"] {
       XCTAssertEqual(codes(read(scenario(parts), set: [setting])), ["E109"], setting)
     }
+  }
+
+  func testAScenarioNearALimitWarnsOfItsMemory() {
+    let result = read(scenario(["load": load("\"clients\": 1000000", times: 2)]))
+    XCTAssertNotNil(result.plan)
+    XCTAssertTrue(codes(result).contains("W213"), "\(result.diagnostics)")
   }
 
   func testAFaultThatStopsRepeatingEarlyIsReported() {

@@ -53,14 +53,15 @@ extension FederationOracle {
           draws: draws(seed, 350 + UInt64(row.n), n))
         return trial.run().everyone == nil
       }
+      // Five standard errors of the highest accepted fraction, and one run.
+      let error =
+        (5 * (Double(row.count) * (row.share + row.tolerance)).squareRoot() + 1) / Double(row.count)
+      // With 20 expected misses, there is practically always one.
+      let least = Double(row.count) * row.share >= 20 ? 1 / Double(row.count) : 0
       return OracleRow(
         name: "gossip: fraction of runs that miss a member, n = \(row.n)",
-        rule:
-          "the same gossip rule; with fewer than 10,000 runs, the fraction must only be at most 1%",
-        unit: "share",
-        expected: row.count < 10_000
-          ? .init(range: 0...0.01)
-          : .init(mean: row.share, tolerance: row.tolerance, isAbsolute: true),
+        rule: "the same gossip rule; the bound allows for the sampling error of a rare event",
+        unit: "share", expected: .init(range: least...row.share + row.tolerance + error),
         simulated: .init([Double(missed.count) / Double(max(1, row.count))]),
         source: row.n == 10
           ? "arithmetic: 9 x (5/9)^18" : "Monte Carlo estimate: 0.2 to 0.5%")

@@ -109,15 +109,17 @@ struct CompareCommand: Subcommand {
     if sentences.isEmpty { return }
     let advice =
       Set(heads.map { Set($0.regions) }).count > 1
-      ? "\n  The scenarios declare different regions. Declare the same regions in each;"
-        + "\n  a region does not need to have etcd members." : ""
-    let list = sentences.map { "\n  \($0)" }.joined() + advice
+      ? [
+        "The scenarios declare different regions. Declare the same regions in each;",
+        "a region does not need to have etcd members.",
+      ] : []
     if own.allowsMismatch {
-      context.warn("the scenarios have different loads:\(list)")
+      context.warn("the scenarios have different loads:", details: sentences + advice)
     } else {
       throw CommandFailure(
         .badInput,
-        "The scenarios have different loads. Use --allow-mismatch to compare them anyway.\(list)")
+        "The scenarios have different loads. Use --allow-mismatch to compare them anyway.",
+        details: sentences + advice)
     }
   }
 

@@ -112,7 +112,7 @@ struct PlanCommand: Subcommand {
       result.layouts.map { ($0.name, $0.impacts[0].scenario.document) }
       + worst.map { ("\($0.name)-worst-outage", $0.worstImpact.scenario.document) }
     do throws(CommandFailure) {
-      let (path, paths) = try folder.write(files, warn: context.warn)
+      let (path, paths) = try folder.write(files, warn: { context.warn($0) })
       let chosen = rivals.compactMap { name in
         files.firstIndex { $0.name == name }.map { paths[$0] }
       }

@@ -100,7 +100,8 @@ struct SweepCommand: Subcommand {
     try outputs.checkCreatable()
     if let folder {
       context = context.with(
-        try RunCache(folder: folder, warn: context.warn).around(context.simulator))
+        try RunCache(folder: folder, warn: { [context] in context.warn($0) }).around(
+          context.simulator))
     }
     let reader = SweepReader(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,

@@ -50,8 +50,8 @@ package struct CommandContext: Sendable {
   }
 
   /// The same, for what is worth attention.
-  package func warn(_ line: String) {
-    if !options.isQuiet { printError("warning: \(terminalSafe(line))\n") }
+  package func warn(_ line: String, details: [String] = []) {
+    if !options.isQuiet { printError("warning: \(safeLines(line, details))\n") }
   }
 
   /// Reports what is being done and why, with `--verbose`.

@@ -56,9 +56,9 @@ extension PlanningOptions {
       }
       return matrix
     } catch {
-      let problems = error.problems.map { "\n  \(matrixPath):\($0)" }.joined()
       throw CommandFailure(
-        .badInput, "'\(matrixPath)' is not a valid matrix of round-trip times:\(problems)")
+        .badInput, "'\(matrixPath)' is not a valid matrix of round-trip times:",
+        details: error.problems.map { "\(matrixPath):\($0)" })
     }
   }
 

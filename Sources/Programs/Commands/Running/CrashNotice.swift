@@ -13,6 +13,12 @@ package enum CrashNotice {
 
     """
 
+  private static let outOfMemory: StaticString = """
+    Error: fedsim ran out of memory. Use fewer --jobs, or reduce the scenario's rates, clients, \
+    keys or clusters.
+
+    """
+
   private static func say(_ text: StaticString) {
     _ = unsafe write(STDERR_FILENO, text.utf8Start, text.utf8CodeUnitCount)
   }
@@ -25,6 +31,10 @@ package enum CrashNotice {
     _ = CrashSeeds.areUnderTest
     for number in [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT] {
       signal(number) { _ in
+        if errno == ENOMEM {
+          CrashNotice.say(CrashNotice.outOfMemory)
+          _exit(70)
+        }
         // In a trial it is a finding like any other.
         let isTried = CrashSeeds.areUnderTest
         CrashNotice.say(isTried ? CrashNotice.trap : CrashNotice.text)

@@ -15,7 +15,9 @@ extension GroupStory {
   /// without heartbeats. Nil when it was stopped.
   func diagram(isStopped: () -> Bool) throws(CommandFailure) -> String? {
     var history = try history()
-    var lines = ["sequenceDiagram"]
+    var lines = [
+      "sequenceDiagram", "  %% fedsim \(Tool.version), trace format \(Release.traceFormat)",
+    ]
     lines += members.enumerated().map { "  participant m\($0 + 1) as \(Self.escaped($1.name))" }
     var (count, roles) = (0, members.map { _ in (role: Role.follower, term: Term(0)) })
     while let step = history.next() {

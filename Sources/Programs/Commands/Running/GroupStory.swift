@@ -62,7 +62,8 @@ struct GroupStory: Sendable {
       "etcd cluster '\(plan.groups[group].name)' of the scenario '\(terminalSafe(plan.name))', "
         + "seed \(seed), up to "
         + "\(SimDuration(nanoseconds: until).compactText),",
-      "as simulated by fedsim \(Tool.version). Members: \(ids.joined(separator: ", ")).",
+      "as simulated by fedsim \(Tool.version), trace format \(Release.traceFormat).",
+      "Members: \(ids.joined(separator: ", ")).",
     ]
   }
 

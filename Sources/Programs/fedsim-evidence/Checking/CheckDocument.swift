@@ -2,6 +2,7 @@ import Commands
 import ConsensusTesting
 import HostileWorld
 import JSON
+import Results
 import Swarm
 
 /// A campaign as JSON, "fedsim.check/1".
@@ -18,7 +19,7 @@ enum CheckDocument {
     }
     let counts = summary.counts
     var document: JSONNode = [
-      "format": "fedsim.check/1", "campaign": .number(campaign),
+      "format": "fedsim.check/1", "tool": ResultFile.tool, "campaign": .number(campaign),
       "counts": [
         "configurationChanges": .number(counts.configurationChanges),
         "crashes": .number(counts.crashes), "faults": .number(counts.faultsBegun),

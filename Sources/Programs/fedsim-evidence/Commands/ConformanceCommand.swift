@@ -1,6 +1,7 @@
 import Commands
 import Conformance
 import Results
+import ScenarioFormat
 import Text
 
 /// `fedsim conformance`: etcd-io/raft's data-driven files against the Raft core.
@@ -87,11 +88,12 @@ struct ConformanceCommand: Subcommand {
     var scripts: [(path: String, bytes: [UInt8])] = []
     for argument in arguments {
       guard InputFile.isFolder(argument) else {
-        scripts.append((argument, try InputFile.read(argument, in: context.terminal)))
+        scripts.append(
+          (argument, FileText(try InputFile.read(argument, in: context.terminal)).bytes))
         continue
       }
       for path in try InputFile.files(in: argument, extensions: ["txt"]) {
-        let bytes = try InputFile.read(path, in: context.terminal)
+        let bytes = FileText(try InputFile.read(path, in: context.terminal)).bytes
         let folders = path.dropFirst(argument.count).split(separator: "/").dropLast()
         if ScriptRunner.hasCases(bytes) || folders.contains("testdata") {
           scripts.append((path, bytes))

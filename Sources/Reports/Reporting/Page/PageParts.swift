@@ -1,5 +1,6 @@
 import Pages
 import Results
+import SimKernel
 import Text
 
 /// The parts that pages of one scenario and of several have in common.
@@ -208,8 +209,9 @@ struct PageParts {
     return [
       "The median (p50) is the typical value, and p99 is the value that 99% of requests stay "
         + "below.",
-      "Simulated with fedsim \(ResultFile.toolVersion)\(text). A seed determines the random events "
-        + "of a run, so the same input always gives the same page.",
+      "Simulated with fedsim \(ResultFile.toolVersion) (trace format \(Release.traceFormat))"
+        + "\(text). A seed determines the random events of a run, so the same input always gives "
+        + "the same page.",
     ]
   }
 }

@@ -53,7 +53,13 @@ struct CSVText {
     } catch {
       throw refusal(at: error.byteOffsets.lowerBound, "this is not UTF-8", "UTF-8")
     }
-    for line in lines() where line.bytes.count > CSVText.maximumLine {
+    for line in lines() {
+      guard line.number <= RoundTripMatrix.maximumLines else {
+        throw Refusal(
+          line: line, index: line.bytes.startIndex, message: "the file has too many lines",
+          expected: "at most \(RoundTripMatrix.maximumLines)")
+      }
+      guard line.bytes.count > CSVText.maximumLine else { continue }
       throw Refusal(
         line: line, index: line.bytes.startIndex, message: "the line has \(line.bytes.count) bytes",
         expected: "at most \(CSVText.maximumLine) bytes")

@@ -16,17 +16,16 @@ struct ColumnHeading {
   /// Words for a column that describes the measurement and is no delay.
   private static let spreads: Set<String> = [
     "std", "stdev", "stddev", "sd", "dev", "mdev", "deviation", "var", "variance", "jitter", "loss",
-    "count", "samples", "unit", "units",
+    "count", "sum", "bucket", "samples", "unit", "units",
   ]
   private static let fillers: Set<String> = [
     "in", "value", "percentile", "network", "tcp", "icmp", "half",
   ]
   /// The spellings of each unit that `RoundTripCell` reads.
   private static let units: [(unit: String, spellings: Set<String>)] = [
-    ("ns", ["ns", "nsec", "nsecs", "nanos", "nanosecond", "nanoseconds"]),
-    ("us", ["us", "µs", "μs", "usec", "usecs", "µsec", "μsec", "micros"]),
-    ("us", ["microsecond", "microseconds"]),
-    ("ms", ["ms", "msec", "msecs", "millis", "millisecond", "milliseconds"]),
+    ("ns", spellings(of: ["n"], ["nano"])),
+    ("us", spellings(of: ["u", "µ", "μ", "mu"], ["micro"])),
+    ("ms", spellings(of: ["m"], ["milli"])),
     ("s", ["s", "sec", "secs", "second", "seconds"]),
   ]
   static let sources: Set<String> = ["from", "source", "src", "origin", "sending", "sender"]
@@ -37,6 +36,11 @@ struct ColumnHeading {
   private static let places: [String] = [
     "", "region", "site", "dc", "datacenter", "location", "city", "name", "zone", "host", "node",
   ]
+
+  private static func spellings(of symbols: [String], _ prefixes: [String]) -> Set<String> {
+    let endings = ["s", "sec", "secs", "second", "seconds"]
+    return Set((symbols + prefixes).flatMap { start in endings.map { start + $0 } } + prefixes)
+  }
 
   init(_ text: String) {
     self.text = text

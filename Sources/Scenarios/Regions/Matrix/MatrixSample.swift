@@ -67,7 +67,7 @@ struct MatrixSample {
       // A row of values can look like a header, because names and numbers recur.
       let numbers = heads.filter(Self.isNumber)
       if !numbers.isEmpty, !numbers.contains(where: rowNames.contains) { continue }
-      if numbers.count == heads.count, followsNames(number) { continue }
+      if !numbers.isEmpty, numbers.count >= heads.count - 1, followsNames(number) { continue }
       let corner = key(row[column])
       guard !corner.isEmpty, rowNames.contains(corner), !heads.map(key).contains(corner) else {
         return .table(names: column)
@@ -79,10 +79,11 @@ struct MatrixSample {
     return nil
   }
 
-  /// Whether an earlier row has a name for every cell of row `number`.
+  /// Whether an earlier row has a name for every cell of row `number` but the first.
   private func followsNames(_ number: Int) -> Bool {
     rows[..<number].contains { row in
-      row.count == rows[number].count && row.allSatisfy { !$0.isEmpty && !Self.isNumber($0) }
+      row.count == rows[number].count
+        && row.dropFirst().allSatisfy { !$0.isEmpty && !Self.isNumber($0) }
     }
   }
 

@@ -27,7 +27,8 @@ struct NumeralStyle {
     if seen.contains(text) { return }
     if seen.count < Self.cacheLimit { seen.insert(text) }
     let numeral = Numeral(text)
-    guard let sign = numeral.decimalSign, !numeral.mayBeGrouped || numeral.isTooLongForThousands
+    guard let sign = numeral.decimalSign,
+      !numeral.mayBeGrouped || numeral.isTooLongForThousands(in: unit)
     else { return }
     if sign == "." { hasDecimalPoint = true } else { hasDecimalComma = true }
   }
@@ -126,7 +127,8 @@ private struct Numeral {
   }
 
   /// Whether the number without its sign would be more than any round trip takes.
-  var isTooLongForThousands: Bool {
+  func isTooLongForThousands(in defaultUnit: String) -> Bool {
+    let unit = unit.isEmpty ? defaultUnit : unit
     guard let plain, (try? RoundTripCell.parse(plain + unit)) != nil else { return false }
     return (try? RoundTripCell.parse(plain.filter { $0 != "." } + unit)) == nil
   }

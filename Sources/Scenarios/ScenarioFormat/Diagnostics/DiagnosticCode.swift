@@ -48,6 +48,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   case fasterThanLight = "W210"
   case contradictoryRoundTrips = "W211"
   case doubtfulMatrix = "W212"
+  case costlyScenario = "W213"
 
   static let warnings = allCases.filter { $0.severity == .warning }
 
@@ -118,6 +119,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
       "The matrix file has very different round-trip times for the two directions of a link."
     case .doubtfulMatrix:
       "The values in the matrix file look like seconds or like one-way delays."
+    case .costlyScenario: "The scenario is so large that a run may need gigabytes of memory."
     }
   }
 }

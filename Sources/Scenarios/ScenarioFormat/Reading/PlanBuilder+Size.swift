@@ -34,7 +34,9 @@ extension PlanBuilder {
       (Int128(occurrences(of: $0)), $0.node("times")?.caret ?? $0.caret("every"))
     }
     let memberCount = members.reduce(0) { $0 + $1.count }
+    let services = root.view("federation", ScenarioSchema.federation)?.elements("services").count
     return fits(clusters, .clusters) && fits(members, .members) && fits(faults, .faults)
+      && fits(clusters.map { ($0.count * Int128(services ?? 0), $0.span) }, .serviceImports)
       && fits(streams, .streams)
       && fits(streams.map { ($0.count * memberCount, $0.span) }, .routes)
   }
@@ -62,6 +64,8 @@ extension PlanBuilder {
     if let strategy = federation?.strategy {
       let share = (Int128(groups.count), root.caret("groups"))
       _ = fits([share], strategy.mirrorsPeers ? .peerClusters : .federatedClusters)
+      let endpoints = (federation?.services ?? []).flatMap(\.backends).map(\.endpoints)
+      _ = fits([(Int128(endpoints.reduce(0, +)), root.caret("federation"))], .endpoints)
     }
     let views = root.views("load", ScenarioSchema.load)
     let viewsByName = Dictionary(zip(loadNames, views), uniquingKeysWith: { first, _ in first })
@@ -73,6 +77,8 @@ extension PlanBuilder {
       (inFlight(load, timeout: load.timeout ?? usualTimeout), span(load, "arrivals", "clients"))
     }
     _ = fits(requests, .requestsInFlight)
+    let skewed = loads.filter { $0.keyChoice == .zipf }
+    _ = fits(skewed.map { (Int128($0.keyCount), span($0, "keys")) }, .zipfKeys)
 
     // Each resource in each namespace has as many keys in every region as its largest load uses.
     let users = loads.filter { !$0.mix.allSatisfy(\.operation.namesService) }
@@ -106,14 +112,15 @@ extension PlanBuilder {
   /// Returns whether the shares add up to no more than `limit`, and reports them otherwise.
   private mutating func fits(_ shares: [Share], _ limit: SizeLimit) -> Bool {
     let total = shares.reduce(0) { $0 + $1.count }
-    guard total > limit.most, let largest = shares.max(by: { $0.count < $1.count }) else {
-      return true
-    }
+    guard total > limit.costly ?? limit.most, let largest = shares.max(by: { $0.count < $1.count })
+    else { return true }
+    let fits = total <= limit.most
     findings.add(
-      .inputTooLarge,
-      "the scenario can have \(Int(clamping: total).grouped) \(limit.noun), but the limit is "
-        + limit.most.grouped, at: largest.span, note: "this count is \(limit.formula)",
-      help: "reduce one of these factors")
-    return false
+      fits ? .costlyScenario : .inputTooLarge,
+      "the scenario can have \(Int(clamping: total).grouped) \(limit.noun), "
+        + (fits
+          ? "so a run may need gigabytes of memory" : "but the limit is \(limit.most.grouped)"),
+      at: largest.span, note: "this count is \(limit.formula)", help: "reduce one of these factors")
+    return fits
   }
 }

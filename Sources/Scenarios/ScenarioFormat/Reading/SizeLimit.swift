@@ -2,7 +2,7 @@
 /// near the size at which a run needs gigabytes of memory.
 package enum SizeLimit: CaseIterable {
   case clusters, members, peerClusters, federatedClusters, faults, streams, routes
-  case requestsInFlight, keys, existingCopies
+  case requestsInFlight, keys, existingCopies, zipfKeys, serviceImports, endpoints
 
   package var most: Int {
     switch self {
@@ -16,6 +16,19 @@ package enum SizeLimit: CaseIterable {
     case .requestsInFlight: 10_000_000
     case .keys: 30_000_000
     case .existingCopies: 100_000_000
+    case .zipfKeys: 100_000_000
+    case .serviceImports: 200_000
+    case .endpoints: 10_000_000
+    }
+  }
+
+  /// The count above which a run is likely to need a gigabyte or more; nil if that is the limit.
+  package var costly: Int? {
+    switch self {
+    case .members, .requestsInFlight, .keys, .existingCopies, .endpoints: most / 4
+    case .clusters, .peerClusters, .federatedClusters, .faults, .streams, .routes, .zipfKeys,
+      .serviceImports:
+      nil
     }
   }
 
@@ -32,6 +45,9 @@ package enum SizeLimit: CaseIterable {
     case .requestsInFlight: "requests in flight"
     case .keys: "keys"
     case .existingCopies: "copies of existing keys"
+    case .zipfKeys: "keys in Zipf distributions"
+    case .serviceImports: "service imports"
+    case .endpoints: "service endpoints"
     }
   }
 
@@ -46,6 +62,9 @@ package enum SizeLimit: CaseIterable {
     case .requestsInFlight: "rate x timeout, or clients, over all loads and regions"
     case .keys: "keys x regions with clients, over all resources and namespaces"
     case .existingCopies: "keys that exist at the start x clusters that receive them"
+    case .zipfKeys: "keys x regions, over all loads that choose keys by Zipf's law"
+    case .serviceImports: "services x clusters"
+    case .endpoints: "ready endpoints at the start, over all services and clusters"
     }
   }
 }
