@@ -73,6 +73,22 @@ final class InputKindTests: XCTestCase {
     }
   }
 
+  /// A crash can leave a file whose later blocks are zeros. Parsing must stop at the first of them.
+  func testAFileThatEndsInZerosIsRefused() throws {
+    let saved = Stage()
+    saved.run("run", scenario, "--format", "json")
+    try withFolder { folder in
+      let end = try XCTUnwrap(saved.printed.firstRange(of: "digest")).upperBound
+      let head = Data(saved.printed[..<end].utf8)
+      try (head + Data(count: 3 << 20)).write(to: URL(fileURLWithPath: folder + "/cut.json"))
+      for command in ["report", "validate"] {
+        let stage = Stage()
+        XCTAssertEqual(stage.run(command, folder + "/cut.json"), .badInput)
+        XCTAssertTrue(stage.complained.contains("cut.json"), String(stage.complained.prefix(500)))
+      }
+    }
+  }
+
   func testYAMLFilesInAFolderAreReportedAsSkipped() throws {
     try withFolder { folder in
       try write("duration: 9s\n", to: folder + "/a.yaml")

@@ -139,6 +139,11 @@ extension JSONParser {
     offset += 1
     var content: [UInt8] = []
     while offset < bytes.count {
+      // A damaged file can have a mistake in every byte of a very long string.
+      guard mistakes.count < mistakeLimit else {
+        isReliable = false
+        return nil
+      }
       let byte = bytes[offset]
       if byte == quote {
         offset += 1

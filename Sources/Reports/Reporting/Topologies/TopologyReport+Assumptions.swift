@@ -74,7 +74,8 @@ extension TopologyReport {
       ? ". On top of that rate come 20% more requests that read another region's objects" : ""
     let floor =
       request.rates.contains(PlanningRequest.leastRate * 1_000)
-      ? " No region sends fewer than \(PlanningRequest.leastRate) requests per second." : ""
+      ? " The total includes a minimum of \(PlanningRequest.leastRate) per second for each region."
+      : ""
     let prices = request.prices
     return [
       request.needsLinearizableReads
