@@ -45,12 +45,12 @@ package enum InputFile {
       return limit.isCheckedByReader
         ? .success(bytes) : .failure(CommandFailure(.badInput, reason: reason))
     }
-    // No text has a null character, so its reader finds an error in what has been read.
-    if bytes.suffix(8).allSatisfy({ $0 == 0 }) { return .success(bytes) }
     let most = InputLimit.savedBytes
     let excess = CommandFailure(.noInput, reason: "it is larger than \(most >> 30) GiB")
     var status = stat()
     if unsafe fstat(descriptor, &status) == 0, status.st_size > most { return .failure(excess) }
+    // No text has a null character, so its reader finds an error in what has been read.
+    if bytes.suffix(8).allSatisfy({ $0 == 0 }) { return .success(bytes) }
     if let failure = fill(&bytes, from: descriptor, upTo: most + 1) { return .failure(failure) }
     return bytes.count > most ? .failure(excess) : .success(bytes)
   }
