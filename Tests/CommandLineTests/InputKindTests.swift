@@ -95,9 +95,9 @@ final class InputKindTests: XCTestCase {
       try write("duration: 9s\n", to: folder + "/b.yml")
       for isAlone in [true, false] {
         if !isAlone { Stage().run("new", "three-regions", "-o", folder + "/c.json") }
-        for command in ["validate", "run"] {
+        for command in ["validate", "run", "compare"] {
           let stage = Stage()
-          XCTAssertEqual(stage.run(command, folder) == .noInput, isAlone)
+          XCTAssertEqual(stage.run(command, folder) == .noInput, isAlone && command != "compare")
           XCTAssertTrue(stage.complained.contains("a.yaml' and 1 more in YAML"), stage.complained)
         }
       }

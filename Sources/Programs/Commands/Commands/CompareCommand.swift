@@ -36,12 +36,14 @@ struct CompareCommand: Subcommand {
   static let toolFormats = ToolFormat.severalRuns
 
   private let sources: [ScenarioSource]
+  /// Remarks about the files of a folder that were skipped.
+  private var notes: [String] = []
   private let own: CompareOptions
   private let shared: SimulationOptions
   private let outputs: OutputPlan
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    sources = try Self.sources(parsed)
+    sources = try Self.sources(parsed, notes: &notes)
     own = try CompareOptions(parsed)
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
     let output = try GlobalOptions(parsed).output
@@ -49,7 +51,9 @@ struct CompareCommand: Subcommand {
     try outputs.check(against: sources.filter(\.isFile).map(\.argument), parsed)
   }
 
-  private static func sources(_ parsed: ParsedArguments) throws(UsageError) -> [ScenarioSource] {
+  private static func sources(_ parsed: ParsedArguments, notes: inout [String]) throws(UsageError)
+    -> [ScenarioSource]
+  {
     let given = parsed.positional
     guard given.count == 1 else { return given.map(ScenarioSource.init) }
     guard InputFile.isFolder(given[0]) else {
@@ -57,10 +61,11 @@ struct CompareCommand: Subcommand {
       throw parsed.error(
         isMistyped ? "There is no folder '\(given[0])'." : "Missing expected argument '<other>'.")
     }
-    let found = (try? ScenarioSource.all(given)) ?? []
+    let found = (try? ScenarioSource.all(given) { notes.append($0) }) ?? []
     guard (2...4).contains(found.count) else {
       throw parsed.error(
         "A comparison needs 2 to 4 scenarios, but the folder '\(given[0])' contains \(found.count)."
+          + notes.map { " fedsim \($0)." }.joined()
       )
     }
     return found
@@ -69,6 +74,7 @@ struct CompareCommand: Subcommand {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
     try context.checkFormats(shared.exports, scenarios: sources.count)
+    for note in notes { context.note(note) }
     if let folder = own.saveFolder { try OutputFolder(folder).prepare() }
     let loader = ScenarioLoader(context: context, overrides: shared.overrides)
     let contenders = try baselineFirst(Contender.load(sources, loader))
