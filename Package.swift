@@ -96,9 +96,16 @@ let package = Package(
     library("SimNetwork", on: "Simulation", needs: ["SimKernel"]),
     library("Workloads", on: "Simulation", needs: ["SimKernel", "Plans"]),
     library(
+      "SimEngine", on: "Simulation",
+      needs: [
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Federation", "Results", "Plans",
+        "SimNetwork",
+      ]),
+    library(
       "Experiments", on: "Simulation",
       needs: [
-        "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results", "Plans",
+        "SimEngine", "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results",
+        "Plans",
         "RaftHost", "Workloads", "Federation", "Controllers",
       ]),
 

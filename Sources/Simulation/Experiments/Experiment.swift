@@ -1,46 +1,29 @@
 import Plans
 import Results
+@_exported import enum SimEngine.ExperimentError
+import SimEngine
 import SimKernel
 
 /// A plan that can be run under any seed. A run is a pure function of plan and seed.
 public struct Experiment: Sendable {
-  /// Version of the history that a plan and a seed give; a digest can only be compared within one.
+  /// The version of the event history. Digests can be compared only within one version.
   public static let traceFormat: Int = Release.traceFormat
 
   public let plan: Plan
 
   public init(plan: Plan) { self.plan = plan }
 
-  /// Simulates the plan under `seed`.
-  ///
-  /// `control` may stop it between two events; the result then covers what was simulated.
+  /// Simulates the plan under `seed`. If `control` stops the run, the result covers what was
+  /// simulated until then.
   public func run(
     seed: UInt64, control: RunControl = RunControl()
   ) throws(ExperimentError) -> SeedResult {
-    var world = try Simulation(plan: plan, seed: seed)
-    world.start()
-    var countdown = 4_096
-    var isComplete = true
-    while let event = world.engine.agenda.next(by: world.engine.end) {
-      world.handle(event)
-      countdown -= 1
-      if countdown == 0 {
-        countdown = 4_096
-        control.report(
-          simulatedNanoseconds: world.engine.now.nanoseconds, events: world.engine.agenda.delivered)
-        if control.isStopped {
-          isComplete = false
-          break
-        }
-      }
-    }
-    control.report(
-      simulatedNanoseconds: isComplete
-        ? world.engine.end.nanoseconds : world.engine.now.nanoseconds,
-      events: world.engine.agenda.delivered)
-    return world.result(isComplete: isComplete)
+    var simulation = try Simulation(plan: plan, seed: seed)
+    simulation.start()
+    let isComplete = simulation.run(control: control)
+    return simulation.result(isComplete: isComplete)
   }
 
-  /// The results of all seeds, with what a report must say of the scenario.
+  /// Merges the results of several seeds, and adds what reports need to know of the scenario.
   public func outcome(of runs: [SeedResult]) -> Outcome { plan.outcome(of: runs) }
 }

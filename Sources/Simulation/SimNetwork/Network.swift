@@ -117,6 +117,12 @@ public struct Network: Sendable {
     return PathID(streams.count - 1)
   }
 
+  /// Returns the index in `links` of the link that `id` uses; nil if it stays within a region.
+  public func interRegionLink(of id: PathID) -> Int? {
+    let i = Int(id.index)
+    return streams[i].source.region == streams[i].target.region ? nil : streams[i].link
+  }
+
   /// Hands a packet of `bytes` to the stream at `now`; it may stand for the same on so many
   /// connections at once.
   public mutating func send(

@@ -1,25 +1,26 @@
 import KeyValue
+import RaftCore
 import SimKernel
 
-/// A guarded update under way: a read, then transactions that put if the key is as it was read, and
-/// read it anew otherwise (Kubernetes etcd3 store, GuaranteedUpdate).
+/// A read-modify-write in flight: a read, and then transactions that put the key if it is unchanged
+/// and read it again otherwise (Kubernetes etcd3 store, GuaranteedUpdate).
 struct GuardedUpdate: Sendable {
-  /// Whether the read is done, so that the next request is a transaction.
-  var hasRead = false
-  /// Revision of the key's last change as read; 0 when it does not exist.
-  var expected = Revision(0)
-  /// The transaction just answered found the key changed.
-  var foundConflict = false
+  /// Whether the initial read is done, so that the next request is a transaction.
+  var hasRead: Bool = false
+  /// The key's `modRevision` as last read; 0 if the key did not exist.
+  var expected: Revision = Revision(0)
+  /// Whether the latest transaction found that the key had changed.
+  var foundConflict: Bool = false
   /// The time at which the current request was due.
   var since: SimTime
-  /// Latency parts of the requests before it, by `LatencyPart.rawValue`; empty before the first.
-  var earlier: [Int64] = []
+  /// The latency of the finished requests, by `LatencyPart.rawValue`; empty before the first.
+  private(set) var latency: [Int64] = []
 
-  mutating func add(_ parts: [Int64]) {
-    if earlier.isEmpty {
-      earlier = parts
-      return
-    }
-    for i in parts.indices { earlier[i] += parts[i] }
+  init(since: SimTime) { self.since = since }
+
+  /// Adds the latency of the current request, which `server` served and which ended at `end`.
+  mutating func addLatency(of times: RequestTimes, server: MemberID, until end: SimTime) {
+    let parts = LatencySplit.parts(times, isRead: !hasRead, from: since, server: server, until: end)
+    latency = latency.isEmpty ? parts : zip(latency, parts).map(+)
   }
 }

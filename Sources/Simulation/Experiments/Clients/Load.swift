@@ -1,60 +1,157 @@
 import Federation
 import KeyValue
 import Plans
+import SimEngine
 import SimKernel
 import SimNetwork
 import Workloads
 
-/// One stream of operations while it runs.
+/// The index of a load in the plan.
+struct LoadIndex: TypedIndex {
+  let number: Int
+
+  init(_ number: Int) { self.number = number }
+}
+
+extension [LoadPlan] {
+  subscript(load: LoadIndex) -> LoadPlan { self[load.number] }
+}
+
+/// The state of one load's clients: their random streams, connections and operations in flight.
 struct Load: Sendable {
   let plan: LoadPlan
-  let name: String
-  /// Group it talks to.
-  var group: ClusterID
-  /// Where clients outside of all clusters look names up, the nearest first; else empty.
-  var nameServers: [NameServer] = []
-  var endpoints: Endpoints<MemberPlace>
-  /// With `keepAlive`: the time since which each member has been unresponsive.
-  var silentSince: [MemberPlace: SimTime] = [:]
-  /// The members to which it has paths, in ascending order without gaps: those of its cluster, or
-  /// of all clusters if its clients can switch.
-  let members: [MemberPlace]
-  /// The path to each of `members`, and back.
-  var toMember: [PathID]
-  var fromMember: [PathID]
-  /// Delays between wire and process: of requests at a member, and of answers at the client.
-  var hopThere: Hop
-  var hopBack: Hop
+  let station: Station
+  /// Whether the clients hold a lease or a watch for the whole run.
+  let isHeld: Bool
+  let timeout: SimDuration
+  /// The key of the random streams that must differ between seeds and loads.
+  let salt: UInt64
+
+  /// The cluster to which the clients currently send their requests.
+  var cluster: ClusterID
+  var endpoints: Endpoints<MemberIndex>
+  /// The clusters that clients outside of all clusters can ask for names, nearest first.
+  let nameServers: [(cluster: ClusterID, endpoints: Endpoints<MemberIndex>)]
+  /// The members to which the clients have paths: a contiguous, ascending range.
+  let members: [MemberIndex]
+  private let paths: [RoundTripPath]
+  /// The delays that hosts add to requests at a member and to responses at a client.
+  var requestHop: Hop
+  var responseHop: Hop
+  /// The time since which each member has not answered keepalive pings. Never iterated.
+  var unresponsiveSince: [MemberIndex: SimTime] = [:]
+
   var arrivals: ArrivalProcess
   var mix: WeightedChoice<LoadPlan.Operation>
-  var keys: KeyChooser
-  /// The keys it reads and writes.
   let keyBlock: KeySpace.Block
-  var owners: WeightedChoice<Int>
-  var open = DeadlineQueue<OperationID>()
-  var hasExpiry = false
-  let timeout: SimDuration
-  /// Values written so far: identities count up within a load.
-  var written: UInt64 = 0
-  /// Keys the values of this load.
-  let salt: UInt64
-  /// Keys its other draws.
-  let key: UInt64
+  private var keys: KeyChooser
+  /// Chooses the region whose object the next operation uses.
+  private var objectRegions: WeightedChoice<Int>
+  private var valueCount: UInt64 = 0
+  var deadlines: DeadlineQueue<OperationID> = DeadlineQueue()
+  var hasDeadlineEvent: Bool = false
+  /// The number of the newest version of each object that the clients have seen. Never iterated.
+  var session: [KeyID: UInt32] = [:]
 
-  /// Whether its clients hold a lease or a watch all the time.
-  let isHeld: Bool
-  var holders: [LeaseHolder] = []
-  var leasesAsked: UInt64 = 0
+  /// Creates the clients of `plan` and opens their paths.
+  init(_ plan: LoadPlan, _ engine: inout Engine) throws(ExperimentError) {
+    let (seed, key) = (engine.seed, streamKey("load", plan.name, engine.plan.regions[plan.region].name))
+    let station = Station(region: plan.region, zone: 0, key: key)
+    let (whole, groups, runtimes) = (engine.plan, engine.groups, engine.runtimes)
+    func byDistance(_ members: [MemberIndex]) -> [MemberIndex] {
+      members.map { (whole.delay(from: station, to: runtimes[$0].station), $0) }.sorted(by: <)
+        .map(\.1)
+    }
+    let home: ClusterID =
+      if case .group(let number) = plan.target { ClusterID(number) } else {
+        runtimes.nearestCluster(to: plan.region, in: whole)
+      }
+    let asksOtherClusters =
+      plan.target == .nearest && plan.mix.contains { $0.operation.namesService }
+      && engine.region(of: home) != plan.region
+    var usable = [home]
+    if asksOtherClusters || plan.failsOver {
+      usable += byDistance(groups.map(\.firstMember)).map { runtimes[$0].cluster }
+        .filter { $0 != home }
+    }
+    var candidates =
+      plan.member.map { [groups[home].member(at: $0)] }
+      ?? (plan.failsOver ? usable : [home]).flatMap { byDistance(groups[$0].members) }
+    func joinsLater(_ member: MemberIndex) -> Bool {
+      groups[runtimes[member].cluster].joinsLater(member)
+    }
+    if plan.memberChoice == .own, let own = candidates.first(where: { !joinsLater($0) }) {
+      candidates = [own]
+    }
+    (self.plan, self.station, cluster, salt) = (plan, station, home, mixed(seed ^ key))
+    isHeld = plan.mix.contains { $0.operation.isHeld }
+    timeout = plan.timeout ?? groups[home].plan.requestTimeout + .seconds(2)
+    members = usable.sorted().flatMap { groups[$0].members }
+    paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }
+    endpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)
+    for member in members where joinsLater(member) { endpoints.disable(member) }
+    nameServers = (asksOtherClusters ? usable : []).map {
+      ($0, Endpoints(nearestFirst: byDistance(groups[$0].members)))
+    }
+    let machine = groups[home].plan.machine
+    let spread = try QuantileTable(machine.hopSpread)
+    requestHop = Hop(
+      machine.clientHop, spread, Draws(seed: seed, .machineHop, key, 1), keepsOrder: false)
+    responseHop = Hop(
+      machine.clientHop, spread, Draws(seed: seed, .machineHop, key, 2), keepsOrder: false)
+    arrivals = ArrivalProcess(plan.arrivals, draws: Draws(seed: seed, .arrivals, key))
+    mix = WeightedChoice(
+      plan.mix.map { ($0.operation, $0.weight) }, draws: Draws(seed: seed, .operations, key))
+    keyBlock = engine.keys.block(of: plan)
+    keys = KeyChooser(plan.keyChoice, count: plan.keyCount, draws: Draws(seed: seed, .keys, key))
+    objectRegions = WeightedChoice(
+      whole.objectRegions(of: plan).map { ($0, 1) }, draws: Draws(seed: seed, .keys, key, 1))
+  }
 
-  var caller: ServiceClient
-  var session = ClientSession()
+  func path(to member: MemberIndex) -> RoundTripPath { paths[member.number - members[0].number] }
 
-  /// Returns the index of member `m` in `toMember` and `fromMember`.
-  func pathIndex(of m: MemberPlace) -> Int { m.number - members[0].number }
+  /// Returns whether the clients go down when `region` is lost.
+  func isLost(with region: Int) -> Bool { plan.isLostWithRegion && plan.region == region }
+
+  mutating func nextKey(in space: KeySpace) -> KeyID {
+    space.key(keys.next(), block: keyBlock, region: objectRegions.next())
+  }
 
   mutating func nextValue() -> Value {
-    written += 1
-    return Value(
-      identity: mixed(salt &+ written), sizeInBytes: UInt32(clamping: plan.valueSize))
+    valueCount += 1
+    return Value(identity: mixed(salt &+ valueCount), sizeInBytes: UInt32(clamping: plan.valueSize))
+  }
+
+  /// Returns the keys that a range request or watch of this load covers, given its first `key`.
+  func range(from key: KeyID, in space: KeySpace) -> KeyRange {
+    space.range(from: key, span: plan.shape.span, of: keyBlock, allRegions: plan.ownership == .any)
+  }
+}
+
+/// The path from a client to a server, and the path back.
+typealias RoundTripPath = (out: PathID, back: PathID)
+
+extension Engine {
+  mutating func openPaths(between client: Station, and server: Station) -> RoundTripPath {
+    (openPath(from: client, to: server), openPath(from: server, to: client))
+  }
+
+  /// Returns whether a partition cuts `path` in either direction.
+  func isCut(_ path: RoundTripPath) -> Bool { network.isCut(path.out) || network.isCut(path.back) }
+}
+
+extension Plan {
+  /// Returns the regions whose objects `load` uses. If no other region qualifies, it uses its own.
+  fileprivate func objectRegions(of load: LoadPlan) -> [Int] {
+    let writers = loads.filter { $0.ownership == .own }
+    let others = writers.filter { $0.region != load.region }
+    let neighbors = others.filter { $0.namespace == load.namespace }
+    let chosen: [LoadPlan] =
+      switch load.ownership {
+      case .own: []
+      case .any: writers
+      case .others: neighbors.isEmpty ? others : neighbors
+      }
+    return chosen.isEmpty ? [load.region] : Set(chosen.map(\.region)).sorted()
   }
 }

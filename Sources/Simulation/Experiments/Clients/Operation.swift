@@ -1,83 +1,129 @@
+import Federation
 import KeyValue
 import Plans
 import RaftHost
-import Results
+import SimEngine
 import SimKernel
 
-/// The component that starts an operation, keeps any further state for it, and receives its result.
-enum OperationOwner: Sendable {
-  /// A load, for a read or write that needs no further state.
-  case load
-  /// A read followed by compare-and-swap transactions.
-  case guardedUpdate
-  /// A lookup or call of a service.
-  case service
-  /// A client that grants or renews its lease, or attaches a key to it.
-  case lease
-  /// A watcher that relists after a compaction.
-  case watch
+/// Identifies one client operation. It is not reused after the operation has ended.
+struct OperationID: Hashable, Sendable {
+  var slot: UInt32
+  var generation: UInt32
+
+  /// The ID under which members know the operation's requests.
+  var request: MemberRequestID { MemberRequestID(UInt64(generation) << 32 | UInt64(slot)) }
 }
 
-/// One operation of a client, from its intended start until its answer.
+enum OperationOutcome: Sendable {
+  case succeeded, failed
+  /// The client was lost with its region, so the operation counts as neither.
+  case abandoned
+}
+
+/// One operation of a client, from the time at which it was due until its last response.
 struct Operation: Sendable {
-  var load: LoadPlace
-  var owner: OperationOwner = .load
+  var load: LoadIndex
+  /// The kind of client that owns the operation; nil for a plain read or write of a load.
+  var owner: OwnerID?
   var kind: LoadPlan.Operation
   var key: KeyID
   var value: Value
-  /// The time at which the client meant to start it.
+  /// The time at which the operation was due, from which its latency is measured.
   var intended: SimTime
-  /// The member that serves this attempt.
-  var member: MemberPlace
-  var attempts: UInt8 = 1
-  /// Requests that are to follow this one.
-  var requestsLeft: UInt16 = 0
-  /// The member of the client's own cluster that forwarded it to the one that owns the object.
-  var forwarder: MemberPlace?
-  /// Whether it may be counted: intended after the warm-up.
+  /// Whether the operation was due in the measured period.
   var isMeasured: Bool
-  /// The phase in which it was intended.
-  var phase = RunPhase.normal
-  var isAnswered = false
-  var failure: RequestFailure?
-  /// Bytes of an answer that has yet to leave the member; else 0.
-  var unsent = 0
-  var way = OperationWay()
-  /// In a session: the place of the object's newest version that its clients had seen when this
-  /// attempt left, and of the one that it shows or wrote.
-  var seen: UInt32 = 0
-  var shown: UInt32 = 0
-  /// Whether it found less than they had seen.
-  var isBehind = false
+  /// The number of requests of a chain that are still to follow the current one.
+  var requestsLeft: UInt16 = 0
+  var attempts: UInt8 = 1
 
-  /// Another attempt leaves for `member` at `now`.
-  mutating func beginAttempt(at member: MemberPlace, _ now: SimTime) -> LoadPlan.Operation {
-    self.member = member
-    forwarder = nil
-    isAnswered = false
-    failure = nil
-    unsent = 0
-    way = OperationWay()
-    way.sent = now
-    return kind
+  /// The member that serves the current attempt.
+  var member: MemberIndex = MemberIndex(0)
+  /// The member that forwarded the current attempt from the client's cluster to another.
+  var forwarder: MemberIndex?
+  /// Whether the member has produced a response or an error for the current attempt.
+  var isAnswered: Bool = false
+  var failure: RequestFailure?
+  /// The size of a response that has not left the member yet; 0 if there is none.
+  var unsentBytes: Int = 0
+  var times: RequestTimes = RequestTimes()
+  /// The store's revision in the response to a range request.
+  var revision: Revision = Revision(0)
+  /// The service whose endpoint was called, and for how long that endpoint had been dead, if it was.
+  var call: (service: ServiceID, deadFor: SimDuration?)?
+
+  /// The number of the newest version of the object that the session had seen at this attempt.
+  var sessionVersion: UInt32 = 0
+  /// The number of the version that the operation read or wrote, if its load has a session.
+  var observedVersion: UInt32 = 0
+  /// Whether a member was found to have an older version than `sessionVersion`.
+  var isBehindSession: Bool = false
+
+  /// Resets the state of the previous attempt, for a new one that leaves for `member` at `now`.
+  mutating func beginAttempt(at member: MemberIndex, _ now: SimTime) {
+    (self.member, forwarder, isAnswered, failure, unsentBytes) = (member, nil, false, nil, 0)
+    times = RequestTimes(sent: now)
+  }
+
+  /// Ends the current attempt on the client's side, so that the member no longer responds to it.
+  mutating func abort(_ failure: RequestFailure) {
+    (isAnswered, unsentBytes, self.failure) = (true, 0, failure)
   }
 }
 
-/// The times at which an operation passed its stations.
-struct OperationWay: Sendable {
-  /// The attempt that succeeded left the client.
-  var sent = SimTime.zero
-  var arrived = SimTime.zero
-  /// The serving member's processor is done with the request.
-  var processed = SimTime.zero
-  /// The member answered.
-  var answered = SimTime.zero
-  var commit = CommitTrace()
-  var read = ReadTrace()
-  /// The write was proposed by the serving member (it knew a leader).
-  var proposed = SimTime.zero
-  /// The times at which the serving member, if it does not lead, passed the request on and learned
-  /// the outcome.
-  var passedOn = SimTime.zero
-  var told = SimTime.zero
+/// The times at which one request passed each stage; zero for a stage that it did not pass.
+struct RequestTimes: Sendable {
+  var sent: SimTime = .zero
+  var arrived: SimTime = .zero
+  /// The request left the queue of the member's processor.
+  var processed: SimTime = .zero
+  /// The member proposed the write while it knew a leader.
+  var proposed: SimTime = .zero
+  /// A follower forwarded the request to its leader.
+  var forwardedToLeader: SimTime = .zero
+  /// That follower learned that the write was committed or the read was confirmed.
+  var leaderReplied: SimTime = .zero
+  var responded: SimTime = .zero
+  var commit: CommitTrace = CommitTrace()
+  var read: ReadTrace = ReadTrace()
+}
+
+/// The operations in flight.
+struct OperationTable: Sendable {
+  private var slab: Slab<Operation> = Slab()
+
+  func contains(_ id: OperationID) -> Bool { slab.generation(of: id.slot) == id.generation }
+
+  /// Accesses the operation `id`, which must be in flight.
+  subscript(id: OperationID) -> Operation {
+    @inline(__always) _read {
+      precondition(contains(id), "the operation has ended")
+      // swift-format-ignore: NeverForceUnwrap
+      yield slab[id.slot]!
+    }
+    @inline(__always) _modify {
+      precondition(contains(id), "the operation has ended")
+      // swift-format-ignore: NeverForceUnwrap
+      yield &slab[id.slot]!
+    }
+  }
+
+  mutating func insert(_ operation: Operation) -> OperationID {
+    let slot = slab.insert(operation)
+    return OperationID(slot: slot, generation: slab.generation(of: slot))
+  }
+
+  mutating func remove(_ id: OperationID) -> Operation {
+    guard contains(id), let operation = slab.remove(id.slot) else {
+      preconditionFailure("an operation ended twice")
+    }
+    return operation
+  }
+
+  /// Returns the member that serves the current attempt of `id`; nil if the operation has ended.
+  func member(serving id: OperationID) -> MemberIndex? { contains(id) ? self[id].member : nil }
+
+  /// Returns whether `id` is in flight and still waits for the response of `member`.
+  func isWaiting(_ id: OperationID, at member: MemberIndex) -> Bool {
+    self.member(serving: id) == member && !self[id].isAnswered
+  }
 }

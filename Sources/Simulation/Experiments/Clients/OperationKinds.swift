@@ -1,13 +1,13 @@
 import Plans
 
 extension LoadPlan.Operation {
-  /// Whether a member without a vote serves it (etcd v3rpc/util.go, isRPCSupportedForLearner).
+  /// Whether a learner serves the operation (etcd v3rpc/util.go, isRPCSupportedForLearner).
   var isServedByLearners: Bool {
     self == .serializableGet || self == .serializableRange || namesService
   }
 
-  /// A constant of each kind, for the digest.
-  var code: UInt64 {
+  /// A constant for each operation, which is added to the run's digest.
+  var digestCode: UInt64 {
     switch self {
     case .put: 1
     case .linearizableGet: 2
@@ -26,7 +26,10 @@ extension LoadPlan.Operation {
     }
   }
 
-  /// Whether repeating it changes nothing.
+  /// Whether the operation may change an object, so that the object's owner must execute it.
+  var changesObjects: Bool { !isRead && self != .lease }
+
+  /// Whether the operation only reads, so that it is safe to repeat.
   var isRead: Bool {
     switch self {
     case .linearizableGet, .serializableGet, .resolve, .linearizableRange, .serializableRange,

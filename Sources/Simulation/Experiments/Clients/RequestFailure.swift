@@ -1,57 +1,61 @@
 import KeyValue
+import RaftHost
 import SimKernel
 
-/// The reason why an operation failed, as reported to its client.
+/// The reason why an operation failed, as its client sees it.
 enum RequestFailure: Hashable, Sendable {
-  /// Nobody listens; the request was not executed.
+  /// No process is listening, so the request was not executed.
   case refused
-  /// The member died with the request; a write may or may not have happened.
+  /// The member crashed with the request, so a write may or may not have happened.
   case reset
-  /// The client gave up the connection, on which nothing came; a write may have happened.
+  /// The client's keepalive ping timed out, so a write may or may not have happened.
   case silent
-  /// The member has no vote, and serves this only where it has.
+  /// The member is a learner, which does not serve this kind of request.
   case learner
-  /// The member gave up waiting.
+  /// The member's request timeout expired.
   case timedOut
-  /// The same, where the wait began before this member's last election was won.
+  /// The member's request timeout expired for a write that began just before it became leader.
   case timedOutAfterLeaderFailure
-  /// The same, where the member lost its leader's connection, or a leader its quorum's, meanwhile.
+  /// The member's request timeout expired after it lost its connection to the leader or a quorum.
   case timedOutAfterConnectionLoss
   /// Raft dropped the proposal.
   case dropped
-  /// A read was under way when the leader changed: worth asking again.
+  /// The leader changed while a linearizable read was in flight.
   case leaderChanged
-  /// The member knows no leader.
   case noLeader
-  /// Commit runs too far ahead of apply at the member.
+  /// The member's applied index is too far behind its commit index.
   case tooManyRequests
   /// Another cluster of the federation owns the object.
   case notOwner
-  /// There is no such object.
   case notFound
-  /// The name of the service stands for no endpoint.
+  /// The name of the service resolves to no endpoint.
   case noEndpoint
-  /// An ingress had nobody to pass the request on to.
+  /// An ingress had no backend for the request.
   case unavailable
-  /// The client gave up waiting.
+  /// The client's own timeout expired.
   case deadline
-  /// Still open at the end of the run, after a second or more.
+  /// The operation was still in flight at the end of the run, after a second or more.
   case unanswered
   case etcd(EtcdError)
-  /// The client's own gRPC does not send what is larger than `largestRequest`.
+  /// The request is larger than `largestRequest`, so the client did not send it.
   case tooLargeToSend
 
-  /// Bytes of the largest request that clients send, the key among them (client/v3/options.go,
-  /// defaultMaxCallSendMsgSize).
+  /// The size limit of a request in bytes (client/v3/options.go, defaultMaxCallSendMsgSize).
   static let largestRequest: Int64 = 2 << 20
 
-  /// Whether clients of etcd repeat a read that ended so (client/v3/retry.go,
+  init(_ refusal: MemberOutput.Refusal) {
+    switch refusal {
+    case .proposalDropped: self = .dropped
+    case .tooManyRequests: self = .tooManyRequests
+    case .leaderChanged: self = .leaderChanged
+    case .timedOut: self = .timedOut
+    }
+  }
+
+  /// Whether etcd's client retries a read after this error (client/v3/retry.go,
   /// isSafeRetryImmutable).
   var isRepeatable: Bool {
-    switch self {
-    case .timedOut, .timedOutAfterLeaderFailure, .noLeader: true
-    default: false
-    }
+    self == .timedOut || self == .timedOutAfterLeaderFailure || self == .noLeader
   }
 
   /// The error text that the client sees (etcd api/v3rpc/rpctypes/error.go; gRPC's own where the

@@ -36,13 +36,14 @@ struct OverloadMeter: Sendable {
     worst = (length, offered, max(0, offered - growth), bottleneck)
   }
 
-  /// Returns the offered and achieved rates of the worst overload; nothing if there was none.
-  func records(cluster: String) -> [MetricRecord] {
-    guard let worst else { return [] }
-    let labels = Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)])
-    return [(Metric.overloadOffered, worst.offered), (.overloadAchieved, worst.completed)].map {
-      let rate = Int128($1) * 1_000_000_000_000 / Int128(worst.length.nanoseconds)
-      return MetricRecord(metric: $0, labels: labels, value: .scalar(Int64(clamping: rate)))
+  /// Adds the offered and achieved rates of the worst overload, if there was one.
+  func addMetrics(cluster: String, to records: inout RunRecords) {
+    guard let worst else { return }
+    func rate(_ count: Int64) -> Int64 {
+      Int64(clamping: Int128(count) * 1_000_000_000_000 / Int128(worst.length.nanoseconds))
     }
+    records.add(
+      Labels([.init(.cluster, cluster), .init(.kind, worst.bottleneck)]),
+      [.overloadOffered: rate(worst.offered), .overloadAchieved: rate(worst.completed)])
   }
 }

@@ -37,23 +37,24 @@ struct QueueMonitor: Sendable {
 
   /// Records the longest queues of the clusters that have clients, and of all links. While
   /// `isUnderMaintenance`, a busy disk is the operator's doing and does not count as an overload.
-  mutating func sample(_ engine: inout Engine, isUnderMaintenance: Bool) {
-    let links = Self.linkQueues(&engine)
+  mutating func sample(_ context: borrowing ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool) {
+    let plan = context.engine.plan
+    let links = Self.linkQueues(context.engine)
     for (queue, wait) in links { waits[queue, default: Histogram()].record(wait.nanoseconds) }
     for (cluster, loads) in clients {
       // A federation with one owner executes all writes in the owner's cluster.
-      let owner = engine.plan.federation?.owner ?? cluster
-      var queues = Self.memberQueues(of: cluster, &engine)
-      if owner != cluster { queues += Self.memberQueues(of: owner, &engine) }
+      let owner = plan.federation?.owner ?? cluster
+      var queues = Self.memberQueues(of: cluster, context)
+      if owner != cluster { queues += Self.memberQueues(of: owner, context) }
       for (queue, wait) in queues { waits[queue, default: Histogram()].record(wait.nanoseconds) }
-      if !links.isEmpty, engine.groups[cluster].leadership.leader != nil {
-        let regions = engine.plan.groups[cluster].members.map(\.region)
+      if !links.isEmpty, context.engine.groups[cluster].reachableLeader != nil {
+        let regions = plan.groups[cluster].members.map(\.region)
         queues += links.filter { regions.contains($0.queue.from) || regions.contains($0.queue.to) }
       }
-      var totals = OverloadMeter.Totals(time: engine.now, offered: 0, completed: 0)
+      var totals = OverloadMeter.Totals(time: context.now, offered: 0, completed: 0)
       for load in loads {
-        totals.offered += engine.recorder.counts[load][0].offered
-        totals.completed += engine.recorder.counts[load][0].completed
+        totals.offered += metrics.loads[load].counts[0].offered
+        totals.completed += metrics.loads[load].counts[0].completed
       }
       // Slow disks and packet loss delay requests at any rate, so they are not an overload.
       let longest = queues.filter {
@@ -66,31 +67,31 @@ struct QueueMonitor: Sendable {
 
   /// Returns the queues of a millisecond or more at the running members of `cluster`.
   private static func memberQueues(
-    of cluster: ClusterID, _ engine: inout Engine
+    of cluster: ClusterID, _ context: borrowing ClientContext
   ) -> [(queue: Queue, wait: SimDuration)] {
     var queues: [(queue: Queue, wait: SimDuration)] = []
-    let (now, applyCost) = (engine.now, engine.plan.groups[cluster].machine.apply)
-    for m in engine.groups[cluster].members where engine.members[m].isUp {
-      let region = engine.runtimes[m].station.region
+    let (now, applyCost) = (context.now, context.engine.plan.groups[cluster].machine.apply)
+    for member in context.engine.groups[cluster].members where context.engine.members[member].isUp {
+      let region = context.engine.region(of: member)
       func add(_ kind: QueueKind, _ wait: SimDuration) {
         if wait >= .milliseconds(1) {
           queues.append((Queue(kind: kind, from: region, to: region), wait))
         }
       }
-      add(.processor, engine.runtimes[m].processor.backlog(at: now))
-      add(.largeValues, engine.runtimes[m].copying.backlog(at: now))
-      add(.diskThroughput, engine.members[m].disk.backlog(at: now))
-      add(.slowDisk, engine.members[m].disk.extra)
+      add(.processor, context.engine.runtimes[member].processor.backlog(at: now))
+      add(.largeValues, context.servers[member].copying.backlog(at: now))
+      add(.diskThroughput, context.engine.members[member].disk.backlog(at: now))
+      add(.slowDisk, context.engine.members[member].disk.extra)
       let unapplied =
-        Int64(engine.members[m].committedIndex.rawValue)
-        - Int64(engine.members[m].appliedIndex.rawValue)
+        Int64(context.engine.members[member].committedIndex.rawValue)
+        - Int64(context.engine.members[member].appliedIndex.rawValue)
       add(.apply, applyCost * unapplied)
     }
     return queues
   }
 
   /// Returns the queues of a millisecond or more on all links.
-  private static func linkQueues(_ engine: inout Engine) -> [(queue: Queue, wait: SimDuration)] {
+  private static func linkQueues(_ engine: borrowing Engine) -> [(queue: Queue, wait: SimDuration)] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
     let kinds: [(Congestion.Cause, QueueKind)] = [
@@ -107,13 +108,13 @@ struct QueueMonitor: Sendable {
     return queues
   }
 
-  func records(_ plan: Plan) -> [MetricRecord] {
-    waits.sorted { $0.key < $1.key }.map { queue, histogram in
-      let labels = Labels([
-        .init(.kind, queue.kind.rawValue), .init(.from, plan.regions[queue.from].name),
-        .init(.to, plan.regions[queue.to].name),
-      ])
-      return MetricRecord(metric: .queueWait, labels: labels, value: .distribution(histogram))
-    } + clients.flatMap { overloads[$0.cluster].records(cluster: plan.groups[$0.cluster].name) }
+  func addMetrics(_ plan: Plan, to records: inout RunRecords) {
+    for (queue, histogram) in waits.sorted(by: { $0.key < $1.key }) {
+      let labels = plan.labels(from: queue.from, to: queue.to, kind: queue.kind.rawValue)
+      records.add(.queueWait, labels, histogram)
+    }
+    for (cluster, _) in clients {
+      overloads[cluster].addMetrics(cluster: plan.groups[cluster].name, to: &records)
+    }
   }
 }

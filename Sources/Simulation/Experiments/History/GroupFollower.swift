@@ -1,25 +1,59 @@
 import Federation
 import KeyValue
+import Plans
 import RaftCore
 import RaftHost
+import Results
+import SimEngine
 
-/// Gathers what happens to one Raft group, for `GroupHistory`.
+/// Collects the steps of one Raft group for `GroupHistory`.
 struct GroupFollower: Sendable {
-  let group: ClusterID
+  private let cluster: ClusterID
   private var steps: [GroupStep] = []
 
-  init(group: ClusterID) { self.group = group }
+  init(cluster: ClusterID) { self.cluster = cluster }
 
-  mutating func append(_ step: GroupStep) { steps.append(step) }
+  mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+    switch observation {
+    case .raft(let member, let activity):
+      let event: GroupStep.Event =
+        switch activity {
+        case .stepped(let note): .core(note)
+        case .lost(let message): .lost(message)
+        case .missed(let message): .missed(message)
+        case .crashed: .crashed
+        case .deferredProposal: .intruded("a federation controller writes to the cluster")
+        case .preloaded: .intruded("the member's log has entries from before the run")
+        }
+      steps.append(GroupStep(time: engine.now, member: engine.position(of: member), event: event))
+    case .timeline(let event):
+      guard let text = remark(on: event, engine.plan) else { return }
+      steps.append(GroupStep(time: engine.now, member: nil, event: .remarked(text)))
+    default: break
+    }
+  }
 
-  mutating func take() -> [GroupStep] {
+  /// Returns the steps that have been collected since the last call.
+  mutating func takeSteps() -> [GroupStep] {
     defer { steps = [] }
     return steps
+  }
+
+  /// Returns the text for a fault or a step that concerns the cluster; nil for other events.
+  private func remark(on event: TimelineEvent, _ plan: Plan) -> String? {
+    switch event.kind {
+    case _ where !["", plan.groups[cluster].name].contains(event.cluster): nil
+    case .faultStarted: "fault: \(event.text)"
+    case .faultEnded where !plan.faults[event.fault].kind.isInstant: "fault: \(event.text) ends"
+    case .stepStarted: "step: \(event.text)"
+    case .stepEnded: "step: \(event.text) ends"
+    default: nil
+    }
   }
 }
 
 extension GroupStep {
-  /// Returns words for the payload of a request: "put-k17"; several changes are joined by "+".
+  /// Returns a label for the payload of `request`, such as "put-k17". Several are joined by "+".
   public static func words(of request: Message) -> String {
     if request.type == .readIndex { return "read" }
     if request.entries.first?.kind.isConfChange == true { return "change-members" }

@@ -2,54 +2,57 @@ import Federation
 import Plans
 import RaftCore
 import RaftHost
+import SimEngine
 import SimKernel
 
 /// The history of one Raft group in a run, step by step: `while let step = history.next()`.
 ///
-/// The steps contain every input of its cores, and the fate of every message. Watching changes
-/// nothing in the run.
-public struct GroupHistory: Sendable {
-  private var world: Simulation
-  private let group: ClusterID
+/// The steps contain every input of its Raft nodes and the fate of every message. Recording them
+/// does not change the run.
+public struct GroupHistory: ~Copyable {
+  private var simulation: Simulation
+  private let members: [MemberIndex]
   private let until: SimTime
-  private var steps: [GroupStep] = []
-  private var position = 0
+  /// The steps that have been simulated but not yet returned.
+  private var pending: ArraySlice<GroupStep> = []
 
-  /// The history of `plan.groups[group]` under `seed`, up to `until` and the plan's end.
+  /// Starts the history of `plan.groups[group]` under `seed`, up to `until` or the end of the plan.
   public init(
     of plan: Plan, group: Int, seed: UInt64, until: SimDuration? = nil
   ) throws(ExperimentError) {
-    world = try Simulation(plan: plan, seed: seed)
-    self.group = ClusterID(group)
-    self.until = min(world.engine.end, until.map { .zero + $0 } ?? world.engine.end)
-    world.engine.follow(group: self.group)
-    world.start()
-    steps = world.engine.follower?.take() ?? []
+    var simulation = try Simulation(plan: plan, seed: seed)
+    simulation.follow(ClusterID(group))
+    simulation.start()
+    members = simulation.system.engine.groups[ClusterID(group)].members
+    self.until = .zero + min(plan.duration, until ?? plan.duration)
+    self.simulation = simulation
   }
 
-  /// The configuration with which the members start. All members are alike but for their ids and
-  /// election timeouts.
-  public var confState: ConfState { first.options.confState }
+  /// The configuration with which all members start.
+  public var confState: ConfState { simulation.system.engine.members[members[0]].options.confState }
 
-  /// The options of the members' cores; the id is that of the first.
-  public var raftOptions: RaftOptions { first.node.options }
+  /// The options of the first member's Raft node. The others differ only in ID and election timeout.
+  public var raftOptions: RaftOptions { simulation.system.engine.members[members[0]].node.options }
 
-  private var first: Member { world.engine.members[world.engine.groups[group].firstMember] }
-
-  /// The entries on each member's disk at present, by position.
+  /// The entries that are on each member's disk now, by position.
   public var logs: [[Entry]] {
-    world.engine.groups[group].members.map { world.engine.members[$0].node.storage.entries }
+    members.map { simulation.system.engine.members[$0].node.storage.entries }
   }
 
-  /// Simulates up to the next step; nil when there is none before the end.
+  /// Simulates up to the next step and returns it; nil when there is none before the end.
   public mutating func next() -> GroupStep? {
-    while position == steps.count {
-      guard let event = world.engine.agenda.next(by: until) else { return nil }
-      world.handle(event)
-      position = 0
-      steps = world.engine.follower?.take() ?? []
+    while pending.isEmpty {
+      pending = ArraySlice(simulation.observers.follower?.takeSteps() ?? [])
+      if pending.isEmpty, !simulation.handleNextEvent(until: until) { return nil }
     }
-    position += 1
-    return steps[position - 1]
+    return pending.popFirst()
+  }
+}
+
+extension Simulation {
+  /// Records the history of `cluster` from now on. Call it before `start`.
+  mutating func follow(_ cluster: ClusterID) {
+    system.engine.emitRaftActivity(of: cluster)
+    observers.follower = GroupFollower(cluster: cluster)
   }
 }

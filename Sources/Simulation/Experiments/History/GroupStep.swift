@@ -5,21 +5,21 @@ import SimKernel
 /// One thing that happened to a Raft group.
 public struct GroupStep: Sendable {
   public enum Event: Sendable {
-    /// A member took a step with its core.
+    /// The member's Raft node handled an input.
     case core(CoreNote)
-    /// A message that was sent does not reach the member.
+    /// The network lost a message to the member.
     case lost(Message)
     /// A message reached the member while it was down.
     case missed(Message)
     case crashed
-    /// Something from outside of the group reaches the member's core, as a reader would call it.
+    /// The Raft node got an input that a test script cannot express; the text describes it.
     case intruded(String)
-    /// A fault or an operator's step begins or ends; all that it does to the group follows.
+    /// A fault or an operator's step begins or ends. Its effects are the steps that follow.
     case remarked(String)
   }
 
   public var time: SimTime
-  /// Position in the group, from 0; nil when it concerns no member alone.
+  /// The member's position in the group, from 0; nil if the step concerns the whole group.
   public var member: Int?
   public var event: Event
 }

@@ -2,118 +2,97 @@ import Federation
 import Plans
 import RaftCore
 import Results
+import SimEngine
 import SimKernel
 import SimNetwork
 import Workloads
 
-/// Splits the latencies of a finished run into their causes, and computes how low they could have
-/// been.
+/// Summarizes where the latency of a finished run was spent, and computes its lower bound from
+/// distances and median disks.
 struct Attributor {
-  let plan: Plan
-  let groups: PlaceTable<ClusterID, Group>
-  let runtimes: PlaceTable<MemberPlace, MemberRuntime>
-  let loads: PlaceTable<LoadPlace, Load>
-  let recorder: Recorder
-  /// The cluster that writes go to, if there is one for all.
-  let authority: ClusterID?
+  private let plan: Plan
+  private let groups: IndexedTable<ClusterID, Group>
+  private let runtimes: IndexedTable<MemberIndex, MemberRuntime>
+  private let loads: IndexedTable<LoadIndex, Load>
+  private let clients: ClientMetrics
+  private let clusters: ClusterMetrics
+  private let watchRoutes: [(key: WatchRoute, value: Int64)]
 
-  /// The split of every kind of operation, by cluster and client region.
-  func attributions() -> [Attribution] { attributions(RunPhase.allCases) }
+  init(
+    _ context: borrowing ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
+    watchRoutes: [WatchRoute: Int64]
+  ) {
+    (plan, groups, runtimes) = (context.engine.plan, context.engine.groups, context.engine.runtimes)
+    (loads, self.clients, self.clusters) = (context.loads, clients, clusters)
+    self.watchRoutes = watchRoutes.byDescendingCount
+  }
 
-  /// The same for each phase of a run with faults.
-  func phasedAttributions() -> [Attribution] {
-    guard !recorder.service.disturbances.isEmpty else { return [] }
-    return RunPhase.allCases.flatMap { phase in
-      attributions([phase]).map { found in
-        var found = found
-        found.phase = phase
-        return found
-      }
+  /// Returns the attribution of each kind of operation, by cluster and client region, in `phase` or
+  /// in the whole run.
+  func attributions(in phase: RunPhase?) -> [Attribution] {
+    let byLocation = Dictionary(grouping: loads.indices) { [loads[$0].cluster.number, loads[$0].plan.region] }
+      .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+    return Attribution.Operation.allCases.flatMap { operation in
+      byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase) }
     }
   }
 
-  private func attributions(_ phases: [RunPhase]) -> [Attribution] {
-    var result: [Attribution] = []
-    for (o, operation) in Attribution.Operation.allCases.enumerated() {
-      for (g, group) in zip(groups.indices, groups) {
-        for region in plan.regions.indices {
-          let own = loads.indices.filter {
-            loads[$0].group == g && loads[$0].plan.region == region
-          }
-          let ways = phases.flatMap { phase in own.map { recorder.ways[phase.index][$0][o] } }
-          var merged = PartHistogram()
-          for way in ways { merged.merge(way.parts) }
-          guard let all = merged.mean(from: 0, to: 1_000_000),
-            let tail = merged.mean(from: 985_000, to: 995_000)
-          else { continue }
-          result.append(
-            Attribution(
-              operation: operation, cluster: group.plan.name,
-              region: plan.regions[region].name, count: merged.count,
-              meanLatency: all.latency, meanParts: all.parts, p99Latency: tail.latency,
-              p99Parts: tail.parts, deciders: deciders(ways, server(of: operation, own[0])),
-              floor: floor(of: operation, loads: own, ways)))
-        }
+  /// Returns the attribution of `operation` for loads with the same cluster and region; nil if they
+  /// completed no such operation.
+  private func attribution(
+    of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?
+  ) -> Attribution? {
+    var sum = ClientMetrics.Breakdown()
+    for phase in phase.map({ [$0] }) ?? RunPhase.allCases {
+      for part in own.map({ clients.loads[$0].phases[phase.index].breakdowns[operation.index] }) {
+        sum.parts.merge(part.parts)
+        sum.deciders.merge(part.deciders, uniquingKeysWith: +)
+        sum.leaders.merge(part.leaders, uniquingKeysWith: +)
       }
     }
+    guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
+      let tail = sum.parts.mean(from: 985_000, to: 995_000)
+    else { return nil }
+    let load = loads[own[0]]
+    let isWrite = operation == .write || operation == .update
+    let group = groups[(isWrite ? plan.federation?.owner : nil) ?? load.cluster]
+    let decided = max(1, sum.deciders.byDescendingCount.reduce(0) { $0 + $1.value })
+    let deciders = sum.deciders.byDescendingCount.map { id, count in
+      Attribution.Decider(
+        member: runtimes[group.member(of: id)].name,
+        shareInPartsPerMillion: count * 1_000_000 / decided)
+    }
+    var leaders = sum.leaders.byDescendingCount.map { (group.member(of: $0.key), $0.value) }
+    if leaders.isEmpty { leaders = [(clusters.usualLeader(of: group), 1)] }
+    let bounds =
+      operation == .watch
+      ? watchRoutes.filter { own.contains($0.key.watcher) }.map { (lowerBound(of: $0.key), $0.value) }
+      : leaders.map { (lowerBound(of: operation, load, in: group, leader: $0.0), $0.1) }
+    var result = Attribution(
+      operation: operation, cluster: groups[load.cluster].plan.name,
+      region: plan.regions[load.plan.region].name, count: sum.parts.count, meanLatency: mean.latency,
+      meanParts: mean.parts, p99Latency: tail.latency, p99Parts: tail.parts, deciders: deciders,
+      floor: Self.weightedMean(bounds))
+    result.phase = phase
     return result
   }
 
-  /// The group that executes the operation for the clients of load `l`.
-  private func server(of operation: Attribution.Operation, _ l: LoadPlace) -> Group {
-    guard operation == .write || operation == .update, let authority
-    else { return groups[loads[l].group] }
-    return groups[authority]
-  }
-
-  private func deciders(
-    _ ways: [Recorder.OperationWays], _ group: Group
-  ) -> [Attribution.Decider] {
-    var merged: [MemberID: Int64] = [:]
-    for way in ways { merged.merge(way.deciders) { $0 + $1 } }
-    let counts = merged.sorted {
-      $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key
-    }
-    let total = max(1, counts.reduce(0) { $0 + $1.value })
-    return counts.map { id, count in
-      Attribution.Decider(
-        member: runtimes[group.member(of: id)].name,
-        shareInPartsPerMillion: count * 1_000_000 / total)
-    }
-  }
-
-  /// The latency that distance and median disks alone allow: the mean over the operations, each
-  /// with the leader it had.
-  private func floor(
-    of operation: Attribution.Operation, loads own: [LoadPlace], _ ways: [Recorder.OperationWays]
-  ) -> Attribution.Floor {
-    if operation == .watch { return watchFloor(loads: own) }
-    var counts: [MemberID: Int64] = [:]
-    for way in ways { counts.merge(way.leaders) { $0 + $1 } }
-    let group = server(of: operation, own[0])
-    if counts.isEmpty { counts = [group.memberID(of: usualLeader(of: group)): 1] }
-    let leaders = counts.sorted {
-      $0.value != $1.value ? $0.value > $1.value : $0.key < $1.key
-    }
-    let floors = leaders.map { id, count in
-      (floor(of: operation, load: own[0], leader: group.member(of: id)), count)
-    }
-    let total = leaders.reduce(0) { $0 + $1.value }
+  /// Returns the mean of `bounds`, with the members of the first, which must be the most frequent.
+  private static func weightedMean(_ bounds: [(Attribution.Floor, Int64)]) -> Attribution.Floor {
+    let total = Int128(max(1, bounds.reduce(0) { $0 + $1.1 }))
     func mean(_ part: (Attribution.Floor) -> Int64) -> Int64 {
-      Int64(floors.reduce(Int128(0)) { $0 + Int128(part($1.0)) * Int128($1.1) } / Int128(total))
+      Int64(bounds.reduce(Int128(0)) { $0 + Int128(part($1.0)) * Int128($1.1) } / total)
     }
     return Attribution.Floor(
       clientRoundTrip: mean(\.clientRoundTrip), leaderRoundTrip: mean(\.leaderRoundTrip),
       quorumRoundTrip: mean(\.quorumRoundTrip), disk: mean(\.disk),
-      leader: floors[0].0.leader, decider: floors[0].0.decider)
+      leader: bounds.first?.0.leader ?? "", decider: bounds.first?.0.decider ?? "")
   }
 
-  private func floor(
-    of operation: Attribution.Operation, load l: LoadPlace, leader: MemberPlace
+  /// Returns the lowest possible latency of `operation` for `load` while `leader` leads `group`.
+  private func lowerBound(
+    of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex
   ) -> Attribution.Floor {
-    let load = loads[l]
-    let group = server(of: operation, l)
-    let client = Station(region: load.plan.region, zone: 0, key: 0)
     var servers = load.endpoints.members.filter { group.members.contains($0) }
     if servers.isEmpty { servers = [group.firstMember] }
     switch load.plan.memberChoice {
@@ -121,57 +100,58 @@ struct Attributor {
     case .leader: servers = [leader]
     case .nearest, .own: servers = [servers[0]]
     }
-    // An update is a read and a write; a keepalive asks the leader alone.
+    // An update is a read and a write, and a keepalive needs no quorum.
     let requests: Int64 = operation == .update ? 2 : 1
-    let path = quorumPath(
-      from: leader, group, needsDisk: operation == .write || operation == .update)
-    let asksQuorum = operation != .keepAlive
-    let count = Int64(servers.count)
-    let toClient = servers.reduce(0) { $0 + roundTrip(client, runtimes[$1].station) } / count
-    let toLeader =
-      servers.reduce(0) {
-        $0 + ($1 == leader ? 0 : roundTrip(runtimes[$1].station, runtimes[leader].station))
-      } / count
+    let quorum = quorumPath(from: leader, needsDisk: operation == .write || operation == .update)
+    let toServer = servers.reduce(0) { sum, server in
+      sum + plan.delay(from: load.station, to: runtimes[server].station)
+        + plan.delay(from: runtimes[server].station, to: load.station)
+    }
+    let toLeader = servers.reduce(0) { $0 + delay($1, leader) + delay(leader, $1) }
     return Attribution.Floor(
-      clientRoundTrip: toClient * requests,
-      leaderRoundTrip: toLeader * requests,
-      quorumRoundTrip: asksQuorum ? path.roundTrip * requests : 0,
-      disk: asksQuorum ? path.disk : 0, leader: runtimes[leader].name,
-      decider: runtimes[path.decider].name)
+      clientRoundTrip: toServer / Int64(servers.count) * requests,
+      leaderRoundTrip: toLeader / Int64(servers.count) * requests,
+      quorumRoundTrip: operation == .keepAlive ? 0 : quorum.roundTrip * requests, disk: quorum.disk,
+      leader: runtimes[leader].name, decider: runtimes[quorum.decider].name)
   }
 
-  private func roundTrip(_ a: Station, _ b: Station) -> Int64 {
-    plan.delay(from: a, to: b) + plan.delay(from: b, to: a)
+  /// Returns the lowest possible delay of a watch event. Its client round trip is the writer's way
+  /// to its member plus the event's way to the watcher, and its leader round trip is the way from
+  /// the writer's member through the leader to the watcher's member.
+  private func lowerBound(of route: WatchRoute) -> Attribution.Floor {
+    let quorum = quorumPath(from: route.leader, needsDisk: true)
+    let toMember = plan.delay(from: loads[route.writer].station, to: runtimes[route.writeMember].station)
+    let toWatcher = plan.delay(from: runtimes[route.watchMember].station, to: loads[route.watcher].station)
+    return Attribution.Floor(
+      clientRoundTrip: toMember + toWatcher,
+      leaderRoundTrip: delay(route.writeMember, route.leader) + delay(route.leader, route.watchMember),
+      quorumRoundTrip: quorum.roundTrip, disk: quorum.disk, leader: runtimes[route.leader].name,
+      decider: runtimes[quorum.decider].name)
   }
 
-  private func usualLeader(of group: Group) -> MemberPlace {
-    let longest = group.watch.ledFor.max {
-      ($0.value, $1.key) < ($1.value, $0.key)
+  /// Returns the median one-way delay between two members in nanoseconds.
+  private func delay(_ from: MemberIndex, _ to: MemberIndex) -> Int64 {
+    from == to ? 0 : plan.delay(from: runtimes[from].station, to: runtimes[to].station)
+  }
+
+  /// Returns the voter whose acknowledgment completes the quorum of `leader` at median delays, with
+  /// its round trip and, if it `needsDisk`, its median fsync.
+  private func quorumPath(
+    from leader: MemberIndex, needsDisk: Bool
+  ) -> (roundTrip: Int64, disk: Int64, decider: MemberIndex) {
+    let group = groups[runtimes[leader].cluster]
+    let paths = group.members.filter { !group.plan(of: $0).isLearner }.map { member in
+      let fsync = try? QuantileTable(group.plan(of: member).disk).quantile(partsPerMillion: 500_000)
+      let roundTrip = delay(leader, member) + delay(member, leader)
+      return (roundTrip: roundTrip, disk: needsDisk ? fsync ?? 0 : 0, decider: member)
     }
-    return longest?.key ?? group.firstMember
+    return paths.sorted { $0.roundTrip + $0.disk < $1.roundTrip + $1.disk }[paths.count / 2]
   }
+}
 
-  /// The k-th smallest of the leader's own fsync and each voter's round trip and fsync, k being
-  /// the quorum.
-  func quorumPath(
-    from leader: MemberPlace, _ group: Group, needsDisk: Bool
-  ) -> (roundTrip: Int64, disk: Int64, decider: MemberPlace) {
-    var paths: [(total: Int64, roundTrip: Int64, disk: Int64, member: MemberPlace)] = []
-    for m in group.members where !group.plan.members[group.position(of: m)].isLearner {
-      let disk = needsDisk ? medianDisk(of: m, group) : 0
-      let trip = m == leader ? 0 : roundTrip(runtimes[leader].station, runtimes[m].station)
-      paths.append((trip + disk, trip, disk, m))
-    }
-    paths.sort { ($0.total, $0.member) < ($1.total, $1.member) }
-    let decisive = paths[paths.count / 2]
-    return (decisive.roundTrip, decisive.disk, decisive.member)
-  }
-
-  private func medianDisk(of m: MemberPlace, _ group: Group) -> Int64 {
-    let points = group.plan.members[group.position(of: m)].disk.points.map {
-      ($0.partsPerMillion, $0.value)
-    }
-    guard points.count > 1 else { return points.first?.1 ?? 0 }
-    return QuantileTable(points: points)?.quantile(partsPerMillion: 500_000) ?? 0
+extension Dictionary where Key: Comparable, Value == Int64 {
+  /// The entries with the highest count first, and in order of their keys where counts are equal.
+  fileprivate var byDescendingCount: [(key: Key, value: Int64)] {
+    sorted { ($1.value, $0.key) < ($0.value, $1.key) }
   }
 }

@@ -4,97 +4,94 @@ import RaftHost
 import Results
 import SimKernel
 
-/// Splits an operation's latency into its parts. The stations are brought into order first, so the
-/// parts telescope: they add up to the latency exactly, whatever was missed.
-enum LatencySplit {
-  static func parts(
-    of operation: Operation, server: UInt64, finished: SimTime
-  ) -> [Int64] {
-    if operation.kind == .lease {
-      return partsOfKeepAlive(operation.way, from: operation.intended, finished: finished)
-    }
-    return parts(
-      operation.way, isRead: operation.kind.isLinearizableRead, from: operation.intended,
-      server: server, finished: finished)
+/// Divides a latency into parts, indexed by `LatencyPart.rawValue`. Timestamps are clamped into
+/// ascending order, so the parts add up to the latency exactly even if a stage was skipped.
+struct LatencySplit {
+  private var position: SimTime
+  private let end: SimTime
+  private var parts: [Int64] = Array(repeating: 0, count: LatencyPart.allCases.count)
+
+  /// Starts a split at `start`, with the stages that every request passes before it is executed.
+  private init(_ times: RequestTimes, from start: SimTime, until end: SimTime) {
+    (position, self.end) = (start, end)
+    advance(to: times.sent, .clientWait)
+    advance(to: times.arrived, .clientLink)
+    advance(to: times.processed, .serving)
   }
 
-  /// The same for one request that was due at `start`.
+  /// Returns the parts of an operation that `server` served and that ended at `end`.
+  static func parts(of operation: Operation, server: MemberID, until end: SimTime) -> [Int64] {
+    let (times, start) = (operation.times, operation.intended)
+    guard operation.kind == .lease else {
+      let isRead = operation.kind.isLinearizableRead
+      return parts(times, isRead: isRead, from: start, server: server, until: end)
+    }
+    // The leader's lessor answers a keepalive without Raft.
+    var split = LatencySplit(times, from: start, until: end)
+    split.advance(to: times.read.roundStarted, .noLeader)
+    split.advance(to: times.read.atLeader, .forwarding)
+    split.advance(to: times.read.indexKnown, .commitNotice)
+    split.advance(to: times.responded, .apply)
+    split.advance(to: end, .reply)
+    return split.parts
+  }
+
+  /// Returns the parts of one linearizable read or write that was due at `start`.
   static func parts(
-    _ way: OperationWay, isRead: Bool, from start: SimTime, server: UInt64, finished: SimTime
+    _ times: RequestTimes, isRead: Bool, from start: SimTime, server: MemberID, until end: SimTime
   ) -> [Int64] {
-    var meter = Meter(at: start, end: finished)
-    meter.advance(to: way.sent, .clientWait)
-    meter.advance(to: way.arrived, .clientLink)
-    meter.advance(to: way.processed, .serving)
+    var split = LatencySplit(times, from: start, until: end)
+    // Once the leader's reply has arrived, a follower waits only for its own disk.
+    let afterReply: LatencyPart = times.leaderReplied > .zero ? .memberDisk : .commitNotice
     if isRead {
-      meter.advance(to: way.read.roundStarted, .readBatch)
-      meter.advance(to: way.passedOn, .memberDisk)
-      meter.advance(to: way.read.atLeader, .forwarding)
-      meter.advance(to: way.read.confirmed, .replication)
-      meter.advance(to: way.told, .commitNotice)
-      meter.advance(to: way.read.indexKnown, way.told > .zero ? .memberDisk : .commitNotice)
-    } else if way.commit.index != 0 {
-      splitCommit(way, server: server, &meter)
+      split.advance(to: times.read.roundStarted, .readBatch)
+      split.advance(to: times.forwardedToLeader, .memberDisk)
+      split.advance(to: times.read.atLeader, .forwarding)
+      split.advance(to: times.read.confirmed, .replication)
+      split.advance(to: times.leaderReplied, .commitNotice)
+      split.advance(to: times.read.indexKnown, afterReply)
+    } else if times.commit.index != 0 {
+      split.addReplication(times, times.commit)
+      if times.commit.leader != server {
+        split.advance(to: times.leaderReplied, .commitNotice)
+        split.advance(to: times.responded, afterReply)
+      }
     }
-    meter.advance(to: way.answered, .apply)
-    meter.advance(to: finished, .reply)
-    return meter.parts
+    split.advance(to: times.responded, .apply)
+    split.advance(to: end, .reply)
+    return split.parts
   }
 
-  /// A keepalive is answered by the leader's lessor, without Raft.
-  private static func partsOfKeepAlive(
-    _ way: OperationWay, from start: SimTime, finished: SimTime
+  /// Returns the parts of a change's delay to a watcher whose member, `server`, applied the change
+  /// at `applied` and sent the event at `sent`.
+  static func parts(
+    of origin: ChangeLog.Origin, applied: SimTime, sent: SimTime, server: MemberID,
+    until end: SimTime
   ) -> [Int64] {
-    var meter = Meter(at: start, end: finished)
-    meter.advance(to: way.sent, .clientWait)
-    meter.advance(to: way.arrived, .clientLink)
-    meter.advance(to: way.processed, .serving)
-    meter.advance(to: way.read.roundStarted, .noLeader)
-    meter.advance(to: way.read.atLeader, .forwarding)
-    meter.advance(to: way.read.indexKnown, .commitNotice)
-    meter.advance(to: way.answered, .apply)
-    meter.advance(to: finished, .reply)
-    return meter.parts
+    var split = LatencySplit(origin.times, from: origin.intended, until: end)
+    split.addReplication(origin.times, origin.commit)
+    split.advance(to: applied, origin.commit.leader == server ? .apply : .commitNotice)
+    split.advance(to: sent, .fanOut)
+    split.advance(to: end, .eventLink)
+    return split.parts
   }
 
-  private static func splitCommit(_ way: OperationWay, server: UInt64, _ meter: inout Meter) {
-    splitReplication(way, way.commit, &meter)
-    if way.commit.leader.rawValue == server { return meter.advance(to: way.answered, .apply) }
-    meter.advance(to: way.told, .commitNotice)
-    meter.advance(to: way.answered, way.told > .zero ? .memberDisk : .commitNotice)
+  /// Adds the stages of a write from its proposal until the leader has committed it.
+  private mutating func addReplication(_ times: RequestTimes, _ commit: CommitTrace) {
+    advance(to: times.proposed, .noLeader)
+    advance(to: times.forwardedToLeader, .memberDisk)
+    advance(to: commit.proposed, .forwarding)
+    if commit.decider == commit.leader { return advance(to: commit.committed, .leaderQueueAndDisk) }
+    advance(to: commit.sent, .leaderQueueAndDisk)
+    advance(to: commit.received, .replication)
+    advance(to: commit.acknowledged, .followerDisk)
+    advance(to: commit.committed, .replication)
   }
 
-  /// Adds the parts from the member that was asked until the leader has committed.
-  static func splitReplication(
-    _ way: OperationWay, _ commit: CommitTrace, _ meter: inout Meter
-  ) {
-    meter.advance(to: way.proposed, .noLeader)
-    meter.advance(to: way.passedOn, .memberDisk)
-    meter.advance(to: commit.proposed, .forwarding)
-    if commit.decider == commit.leader {
-      meter.advance(to: commit.committed, .leaderQueueAndDisk)
-    } else {
-      meter.advance(to: commit.sent, .leaderQueueAndDisk)
-      meter.advance(to: commit.received, .replication)
-      meter.advance(to: commit.acknowledged, .followerDisk)
-      meter.advance(to: commit.committed, .replication)
-    }
-  }
-
-  struct Meter {
-    var at: SimTime
-    let end: SimTime
-    var parts = [Int64](repeating: 0, count: LatencyPart.allCases.count)
-
-    init(at start: SimTime, end: SimTime) {
-      at = start
-      self.end = end
-    }
-
-    mutating func advance(to time: SimTime, _ part: LatencyPart) {
-      let time = min(max(time, at), end)
-      parts[part.rawValue] += (time - at).nanoseconds
-      at = time
-    }
+  /// Attributes the time from the previous stage until `time` to `part`.
+  private mutating func advance(to time: SimTime, _ part: LatencyPart) {
+    let time = min(max(time, position), end)
+    parts[part.rawValue] += (time - position).nanoseconds
+    position = time
   }
 }

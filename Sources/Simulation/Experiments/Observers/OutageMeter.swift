@@ -1,39 +1,40 @@
-import Results
+import Plans
+import SimEngine
 import SimKernel
 
-/// The periods in which requests were offered in a region and none succeeded.
+/// Measures the gaps in which requests were offered in a region and none succeeded.
 struct OutageMeter: Sendable {
-  /// The shortest time without success that counts as an outage; anything shorter is latency.
-  static let least = SimDuration.seconds(1)
+  /// The shortest gap that counts as an outage; anything shorter is latency.
+  static let shortestOutage: SimDuration = .seconds(1)
 
   private var lastSuccess: SimTime
-  /// First offer since the last success.
+  /// The time of the first offer since the last success; nil if there has been none.
   private var firstOffer: SimTime?
-  /// The usual latency of a request: an estimate of the median that moves in small steps.
-  private var usual = SimDuration.zero
-  private(set) var longest = SimDuration.zero
-  /// The sum of all periods that were long for this service.
-  private(set) var unserved = SimDuration.zero
-  /// The stages of `unserved`.
-  private(set) var stages = DowntimeTally()
+  /// An estimate of the median latency, which moves in small steps.
+  private var typicalLatency: SimDuration = .zero
+  private(set) var longestGap: SimDuration = .zero
+  /// The sum of the gaps that counted as outages.
+  private(set) var downtime: SimDuration = .zero
+  /// The division of `downtime` into stages.
+  private(set) var stages: DowntimeTally = DowntimeTally()
   /// The request that was offered last.
   private(set) var newest: RequestSnapshot?
 
   init(from start: SimTime) { lastSuccess = start }
 
-  /// The time without an answer that counts as an outage.
-  var patience: SimDuration { max(Self.least, usual * 3) }
+  /// The shortest gap that counts as an outage for clients with this latency.
+  var threshold: SimDuration { max(Self.shortestOutage, typicalLatency * 3) }
 
   /// The time since which clients have been waiting for a success; nil if they are not waiting.
   var gapStart: SimTime? { firstOffer.map { max($0, lastSuccess) } }
 
-  mutating func offered(_ request: RequestSnapshot, at time: SimTime) {
+  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime) {
     if firstOffer == nil { firstOffer = time }
     newest = request
   }
 
-  mutating func failed(_ id: OperationID, _ operation: Operation, call: ServiceCall?) {
-    if newest?.id == id { newest?.update(from: operation, call: call) }
+  mutating func recordFailure(_ id: OperationID, _ operation: Operation) {
+    if newest?.id == id { newest = RequestSnapshot(id, operation) }
   }
 
   /// Attributes the current gap to `wait` from `now` on.
@@ -41,90 +42,51 @@ struct OutageMeter: Sendable {
     if let gapStart { stages.enter(wait, at: now, gapStart: gapStart) }
   }
 
-  mutating func succeeded(at time: SimTime, after latency: SimDuration) {
-    if usual == .zero { usual = latency }
-    close(at: time)
+  mutating func recordSuccess(at time: SimTime, latency: SimDuration) {
+    if typicalLatency == .zero { typicalLatency = latency }
+    endGap(at: time)
     lastSuccess = time
-    if latency != usual {
-      let step = SimDuration(nanoseconds: usual.nanoseconds / 32 + 1)
-      usual = latency > usual ? usual + step : usual - step
-    }
+    guard latency != typicalLatency else { return }
+    let step = SimDuration(nanoseconds: typicalLatency.nanoseconds / 32 + 1)
+    typicalLatency = latency > typicalLatency ? typicalLatency + step : typicalLatency - step
   }
 
-  /// Nobody asks any more.
-  mutating func abandon(at time: SimTime) { close(at: time) }
-
-  mutating func finish(at end: SimTime) { close(at: end) }
-
-  private mutating func close(at time: SimTime) {
+  /// Ends the current gap, if there is one, and counts it as an outage if it is long enough.
+  mutating func endGap(at time: SimTime) {
     guard let gapStart else { return }
     let gap = time - gapStart
-    longest = max(longest, gap)
-    firstOffer = nil
-    guard gap >= patience, let member = newest?.member else { return stages.discard() }
-    unserved += gap
+    (longestGap, firstOffer) = (max(longestGap, gap), nil)
+    guard gap >= threshold, let member = newest?.member else { return stages.discard() }
+    downtime += gap
     stages.count(from: gapStart, to: time, fallback: .init(stage: .slowRequests, member: member))
   }
 }
 
-/// The outages of a region's clients: of reads, of writes, and of all that they ask for.
+/// The outages of one region's clients: of their reads, of their writes, and of both together.
 struct RegionOutages: Sendable {
-  enum Scope: CaseIterable { case reads, writes, all }
+  /// The meters of reads, writes and all operations, in that order.
+  var meters: [OutageMeter]
 
-  private(set) var reads: OutageMeter
-  private(set) var writes: OutageMeter
-  private(set) var all: OutageMeter
+  var reads: OutageMeter { meters[0] }
+  var writes: OutageMeter { meters[1] }
+  var all: OutageMeter { meters[2] }
 
-  init(from start: SimTime) {
-    (reads, writes) = (OutageMeter(from: start), OutageMeter(from: start))
-    all = OutageMeter(from: start)
+  init(from start: SimTime) { meters = Array(repeating: OutageMeter(from: start), count: 3) }
+
+  mutating func recordOffer(_ request: RequestSnapshot, at time: SimTime) {
+    meters[request.kind.isRead ? 0 : 1].recordOffer(request, at: time)
+    meters[2].recordOffer(request, at: time)
   }
 
-  subscript(scope: Scope) -> OutageMeter {
-    _read {
-      switch scope {
-      case .reads: yield reads
-      case .writes: yield writes
-      case .all: yield all
-      }
-    }
-    _modify {
-      switch scope {
-      case .reads: yield &reads
-      case .writes: yield &writes
-      case .all: yield &all
-      }
-    }
+  mutating func recordFailure(_ id: OperationID, _ operation: Operation) {
+    for i in meters.indices { meters[i].recordFailure(id, operation) }
   }
 
-  mutating func offered(_ request: RequestSnapshot, at time: SimTime) {
-    self[request.kind.isRead ? .reads : .writes].offered(request, at: time)
-    all.offered(request, at: time)
+  mutating func recordSuccess(isRead: Bool, at time: SimTime, latency: SimDuration) {
+    meters[isRead ? 0 : 1].recordSuccess(at: time, latency: latency)
+    meters[2].recordSuccess(at: time, latency: latency)
   }
 
-  mutating func failed(_ id: OperationID, _ operation: Operation, call: ServiceCall?) {
-    self[operation.kind.isRead ? .reads : .writes].failed(id, operation, call: call)
-    all.failed(id, operation, call: call)
-  }
-
-  mutating func succeeded(isRead: Bool, at time: SimTime, after latency: SimDuration) {
-    if isRead {
-      reads.succeeded(at: time, after: latency)
-    } else {
-      writes.succeeded(at: time, after: latency)
-    }
-    all.succeeded(at: time, after: latency)
-  }
-
-  mutating func abandon(at time: SimTime) {
-    reads.abandon(at: time)
-    writes.abandon(at: time)
-    all.abandon(at: time)
-  }
-
-  mutating func finish(at end: SimTime) {
-    reads.finish(at: end)
-    writes.finish(at: end)
-    all.finish(at: end)
-  }
+  /// Ends the current gaps because the clients are lost or the run is over.
+  mutating func endGaps(at time: SimTime) { for i in meters.indices { meters[i].endGap(at: time) } }
 }

@@ -1,112 +1,121 @@
+import Plans
 import RaftCore
+import RaftHost
+import SimEngine
 import SimKernel
 
-/// The observations that a measurement needs beyond a run's metrics: every operation, every change
-/// of role, and when members applied entries and learned of leaders. It watches; nothing in a run
-/// reads it except to stop early.
+/// Records the details that a comparison with measurements needs beyond a run's metrics: every
+/// operation, every change of role, and when members applied entries and learned of leaders. It can
+/// also end the run early. Members are identified by their index among all members.
 public struct Probe: Sendable {
+  /// An operation that has ended.
   public struct Finished: Hashable, Sendable {
-    /// Position among the plan's loads.
+    /// The index of the operation's load in the plan.
     public var load: Int
     public var intended: SimTime
     public var ended: SimTime
     public var succeeded: Bool
-    /// Log index of a write; 0 for a read.
+    /// The log index of a write; 0 for a read.
     public var index: UInt64
     public var latency: SimDuration { ended - intended }
   }
+  /// A member's change to a new role.
   public struct Role: Hashable, Sendable {
     public enum Kind: Hashable, Sendable { case preCandidate, candidate, leader }
     public var time: SimTime
-    /// Dense number of the member.
     public var member: Int
     public var kind: Kind
     public var term: UInt64
   }
+  /// The application of one entry by one member.
   public struct Applied: Hashable, Sendable {
     public var member: Int
     public var index: UInt64
     public var time: SimTime
   }
+  /// A change of the leader that a member knows; `leader` is nil when it knows none.
   public struct LeaderKnown: Hashable, Sendable {
     public var member: Int
-    /// Dense number of the leader; nil for none.
     public var leader: Int?
     public var time: SimTime
   }
 
-  /// Whether applied entries are kept.
-  public let keepsApplied: Bool
-  /// Ends the run when every load had a success that it intended at this instant or later.
-  public let successSince: SimTime?
-  /// Ends the run so long after all members of the only group first had applied something under one
-  /// leader: no member serves before.
-  public let agreementAndThen: SimDuration?
-  /// The time at which they did.
+  /// The time at which all members had first applied an entry under the same leader; nil before.
   public private(set) var agreed: SimTime?
-  private var known: [Int?] = []
-  /// The leader under which each member applied something, since it knows that leader.
-  private var appliedUnder: [Int?] = []
-  public internal(set) var finished: [Finished] = []
-  public internal(set) var roles: [Role] = []
+  public private(set) var finished: [Finished] = []
+  public private(set) var roles: [Role] = []
   public private(set) var applied: [Applied] = []
   public private(set) var leaders: [LeaderKnown] = []
-  /// Loads that had such a success.
-  private var satisfied: Set<Int> = []
-  private let loadCount: Int
+  private let keepsApplied: Bool
+  private let successSince: SimTime?
+  private let agreementAndThen: SimDuration?
+  /// The loads that have not had a success since `successSince`.
+  private var waitingLoads: Set<Int>
+  /// The leader that each member knows, and whether it has applied an entry since it learned of it.
+  private var views: [(leader: MemberIndex?, hasApplied: Bool)] = []
 
+  /// Creates a probe that fills `applied` only if it `keepsApplied`. It ends the run when each of
+  /// `loadCount` loads has completed an operation that was due at `successSince` or later, or
+  /// `agreementAndThen` after the time `agreed`.
   public init(
     loadCount: Int, keepsApplied: Bool = false, successSince: SimTime? = nil,
     agreementAndThen: SimDuration? = nil
   ) {
-    self.agreementAndThen = agreementAndThen
-    self.loadCount = loadCount
-    self.keepsApplied = keepsApplied
-    self.successSince = successSince
+    (self.keepsApplied, self.successSince) = (keepsApplied, successSince)
+    (self.agreementAndThen, waitingLoads) = (agreementAndThen, Set(0..<loadCount))
   }
 
   func isDone(at now: SimTime) -> Bool {
-    if successSince != nil, satisfied.count == loadCount { return true }
-    guard let wait = agreementAndThen, let agreed else { return false }
-    return now >= agreed + wait
+    if successSince != nil, waitingLoads.isEmpty { return true }
+    guard let agreementAndThen, let agreed else { return false }
+    return now >= agreed + agreementAndThen
   }
 
-  mutating func note(_ change: LeaderKnown, memberCount: Int) {
-    leaders.append(change)
-    if known.isEmpty {
-      known = Array(repeating: nil, count: memberCount)
-      appliedUnder = known
+  mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+    let now = engine.now
+    if views.isEmpty { views = Array(repeating: (nil, false), count: engine.members.count) }
+    func addRole(_ kind: Role.Kind, _ member: MemberIndex, _ term: Term) {
+      roles.append(Role(time: now, member: member.number, kind: kind, term: term.rawValue))
     }
-    (known[change.member], appliedUnder[change.member]) = (change.leader, nil)
+    switch observation {
+    case .roleChanged(let member, .leader(let term), _): addRole(.leader, member, term)
+    case .roleChanged(let member, .candidate(let term), _): addRole(.candidate, member, term)
+    case .roleChanged(let member, .preCandidate(let term), _): addRole(.preCandidate, member, term)
+    case .knownLeaderChanged(let member, let leader):
+      leaders.append(LeaderKnown(member: member.number, leader: leader?.number, time: now))
+      views[member.number] = (leader, false)
+    case .applied(let member, let index):
+      if keepsApplied {
+        applied.append(Applied(member: member.number, index: index.rawValue, time: now))
+      }
+      guard agreed == nil, let leader = views[member.number].leader else { return }
+      views[member.number].hasApplied = true
+      if views.allSatisfy({ $0 == (leader, true) }) { agreed = now }
+    default: break
+    }
   }
 
-  mutating func note(_ entry: Applied) {
-    if keepsApplied { applied.append(entry) }
-    guard agreed == nil, known.indices.contains(entry.member), let leader = known[entry.member]
-    else { return }
-    appliedUnder[entry.member] = leader
-    if appliedUnder.allSatisfy({ $0 == leader }) { agreed = entry.time }
-  }
-
-  mutating func note(_ operation: Finished) {
-    finished.append(operation)
-    if let since = successSince, operation.succeeded, operation.intended >= since {
-      satisfied.insert(operation.load)
+  mutating func recordEnd(of operation: Operation, succeeded: Bool, at now: SimTime) {
+    finished.append(
+      Finished(
+        load: operation.load.number, intended: operation.intended, ended: now, succeeded: succeeded,
+        index: operation.times.commit.index.rawValue))
+    if succeeded, let successSince, operation.intended >= successSince {
+      waitingLoads.remove(operation.load.number)
     }
   }
 }
 
 extension Experiment {
-  /// Simulates the plan under `seed` and gives back the probe with what it saw.
+  /// Simulates the plan under `seed`, and returns `probe` with what it has recorded.
   public func watch(seed: UInt64, with probe: Probe) throws(ExperimentError) -> Probe {
-    var world = try Simulation(plan: plan, seed: seed)
-    world.engine.probe = probe
-    world.start()
-    while world.engine.probe?.isDone(at: world.engine.now) == false,
-      let event = world.engine.agenda.next(by: world.engine.end)
-    {
-      world.handle(event)
-    }
-    return world.engine.probe ?? probe
+    var simulation = try Simulation(plan: plan, seed: seed)
+    simulation.observers.probe = probe
+    simulation.system.engine.emitDetails()
+    simulation.start()
+    while simulation.observers.probe?.isDone(at: simulation.system.engine.now) == false,
+      simulation.handleNextEvent(until: .zero + plan.duration)
+    {}
+    return simulation.observers.probe ?? probe
   }
 }

@@ -28,12 +28,12 @@ struct StepSeries: Sendable {
     let count = Int(((end - start).nanoseconds + step.nanoseconds - 1) / step.nanoseconds)
     let groups = splitsRegions ? regions.count : 1
     succeeded = Array(repeating: 0, count: max(1, count))
-    latencies = Array(repeating: Recorder.latencyMetrics.map { _ in [] }, count: groups)
+    latencies = Array(repeating: ClientMetrics.latencyMetrics.map { _ in [] }, count: groups)
     failed = Array(repeating: succeeded, count: groups)
     staleness = Array(repeating: succeeded.map { _ in nil }, count: regions.count * regions.count)
   }
 
-  /// Records a successful request. `metric` is an index into `Recorder.latencyMetrics`.
+  /// Records a successful request. `metric` is an index into `ClientMetrics.latencyMetrics`.
   mutating func record(
     latency: Int64, metric: Int, of operation: Operation, in region: Int, at now: SimTime
   ) {
@@ -73,7 +73,7 @@ struct StepSeries: Sendable {
   private func records(of groups: [Int], _ labels: Labels) -> [SeriesRecord] {
     var result: [SeriesRecord] = []
     var answered = succeeded.map { _ in Int64(0) }
-    for (index, metric) in Recorder.latencyMetrics.enumerated() {
+    for (index, metric) in ClientMetrics.latencyMetrics.enumerated() {
       let parts = groups.map { latencies[$0][index] }.filter { !$0.isEmpty }
       guard var merged = parts.first else { continue }
       for i in merged.indices {

@@ -1,4 +1,172 @@
-/// The steps of operators in a run, and the progress of each.
-struct Operators {
-  var steps: [StepState]
+import Federation
+import Plans
+import RaftHost
+import Results
+import SimEngine
+import SimKernel
+
+enum OperatorEvent: EventPayload {
+  /// The fault with this index in the plan begins or ends.
+  case fault(Int, begins: Bool)
+  /// The step with this index begins or continues, unless a later event has replaced `token`.
+  case step(Int, token: UInt32)
+  /// The periodic snapshot of a cluster is due.
+  case backup(ClusterID)
+
+  var digestCode: UInt8 {
+    switch self {
+    case .fault: 1
+    case .step: 26
+    case .backup: 27
+    }
+  }
+}
+
+/// Something in the simulated system for which a fault or a step may be waiting.
+enum OperatorNotice: Sendable {
+  /// An election was won or an index was committed.
+  case reached(ScenarioFault.Start)
+  /// A member responded to a step's change of the membership; the error is nil on success.
+  case membershipResponse(step: Int, token: UInt32, MembershipError?)
+}
+
+/// Injects the faults of a plan and carries out its operators' steps, each at its start condition.
+struct Operators: Sendable {
+  private let plan: Plan
+  private var faults: [InjectedFault]
+  private var steps: [OperatorStep]
+  /// The latest snapshot of each cluster that a step will restore. Never iterated.
+  private var backups: [ClusterID: StateSnapshot] = [:]
+
+  var isAnyStepRunning: Bool { steps.contains { $0.phase == .running } }
+
+  init(plan: Plan) {
+    self.plan = plan
+    faults = plan.faults.enumerated().map { InjectedFault(index: $0, plan: $1) }
+    steps = plan.steps.enumerated().map { OperatorStep(index: $0, plan: $1) }
+  }
+
+  mutating func start(_ engine: inout Engine) {
+    startAll(&engine) { if case .at(let offset) = $0 { offset } else { nil } }
+    for cluster in engine.groups.indices { scheduleBackup(of: cluster, &engine) }
+  }
+
+  mutating func handle(_ event: OperatorEvent, _ system: inout SimulatedSystem) {
+    switch event {
+    case .fault(let index, begins: true):
+      guard !faults[index].hasBegun else { return }
+      if let duration = plan.faults[index].duration {
+        system.engine.scheduleFault(index, begins: false, after: duration)
+      }
+      startAll(&system.engine) { if case .afterFault(index, let delay) = $0 { delay } else { nil } }
+      faults[index].inject(begins: true, &system)
+    case .fault(let index, begins: false): faults[index].inject(begins: false, &system)
+    case .step(let index, let token):
+      guard steps[index].token == token, steps[index].phase != .ended else { return }
+      let backup = plan.steps[index].group.flatMap { backups[ClusterID($0)] }
+      steps[index].advance(backup: backup, &system)
+      startFollowersIfEnded(index, &system.engine)
+    case .backup(let cluster):
+      scheduleBackup(of: cluster, &system.engine)
+      let group = system.engine.groups[cluster]
+      if let member = group.leader ?? group.members.first(where: { system.engine.isRunning($0) }) {
+        backups[cluster] = system.engine.members[member].savedState
+      }
+    }
+  }
+
+  mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
+    switch notice {
+    case .reached(let milestone):
+      startAll(skipsBegunFaults: true, &system.engine) { $0.isMet(by: milestone) ? .zero : nil }
+    case .membershipResponse(let index, let token, let error):
+      guard steps[index].token == token, steps[index].isAwaitingResponse else { return }
+      steps[index].handleMembershipResponse(error, &system.engine)
+      startFollowersIfEnded(index, &system.engine)
+    }
+  }
+
+  /// Counts the steps that have not ended as failed.
+  func finish(_ engine: inout Engine) {
+    for step in steps where step.phase != .ended {
+      engine.emit(.count(.stepsFailed, plan.labels(of: step.plan), 1))
+    }
+  }
+
+  /// Schedules every fault and waiting step for whose start condition `delay` returns a delay.
+  private mutating func startAll(
+    skipsBegunFaults: Bool = false, _ engine: inout Engine,
+    delay: (ScenarioFault.Start) -> SimDuration?
+  ) {
+    for fault in faults where !(skipsBegunFaults && fault.hasBegun) {
+      guard let delay = delay(fault.plan.start) else { continue }
+      engine.scheduleFault(fault.index, begins: true, after: delay)
+    }
+    for index in steps.indices where steps[index].phase == .waiting {
+      guard case .event(let condition) = plan.steps[index].start, let delay = delay(condition)
+      else { continue }
+      steps[index].wait(delay, &engine)
+    }
+  }
+
+  /// Schedules the faults and steps that follow the step `index`, if it has just ended.
+  private mutating func startFollowersIfEnded(_ index: Int, _ engine: inout Engine) {
+    guard steps[index].phase == .ended else { return }
+    startAll(&engine) { if case .afterStep(index, let delay) = $0 { delay } else { nil } }
+    for other in steps.indices where steps[other].phase == .waiting {
+      if case .afterStep(index, let delay) = plan.steps[other].start {
+        steps[other].wait(delay, &engine)
+      }
+    }
+  }
+
+  /// Schedules the next snapshot of `cluster`, if a step restores one.
+  private func scheduleBackup(of cluster: ClusterID, _ engine: inout Engine) {
+    for case .restoreSnapshot(cluster.number, _, let period, _) in plan.steps.map(\.kind) {
+      return engine.schedule(
+        OperatorEvent.backup(cluster), at: engine.now + period, .control,
+        actor: engine.operatorActor)
+    }
+  }
+}
+
+extension ScenarioFault.Start {
+  /// Returns whether this start condition waits for the election or commit in `milestone`.
+  fileprivate func isMet(by milestone: ScenarioFault.Start) -> Bool {
+    switch (self, milestone) {
+    case (.leaderElected(let wanted, let group), .leaderElected(let count, let actual)),
+      (.commitReached(let wanted, let group), .commitReached(let count, let actual)):
+      wanted == count && (group == nil || group == actual)
+    default: false
+    }
+  }
+}
+
+extension Engine {
+  fileprivate mutating func scheduleFault(_ index: Int, begins: Bool, after delay: SimDuration) {
+    schedule(OperatorEvent.fault(index, begins: begins), at: now + delay, .fault, actor: operatorActor)
+  }
+
+  /// Returns the members that `target` refers to at this moment.
+  func members(matching target: ScenarioFault.MemberTarget) -> [MemberIndex] {
+    switch target {
+    case .member(let group, let position): [groups[ClusterID(group)].member(at: position)]
+    case .leader(let group): groups[ClusterID(group)].leader.map { [$0] } ?? []
+    case .region(let wanted): members.indices.filter { region(of: $0) == wanted }
+    }
+  }
+}
+
+extension Plan {
+  /// The start conditions of all faults, and of the steps that do not follow another step.
+  var startConditions: [ScenarioFault.Start] {
+    faults.map(\.start) + steps.compactMap { if case .event(let start) = $0.start { start } else { nil } }
+  }
+
+  /// Returns the labels of the metrics of `step`: its kind, and its cluster, region or hub.
+  func labels(of step: StepPlan) -> Labels {
+    var subject = groups[step.group ?? federation?.hub ?? 0].name
+    if case .loseForever(.region(let region)) = step.kind { subject = regions[region].name }
+    return Labels([.init(.cluster, subject), .init(.kind, step.word)])
+  }
 }

@@ -1,9 +1,10 @@
 import KeyValue
 import RaftHost
+import SimEngine
 import SimKernel
 
-/// The changes of a group's stores in the order of their first application, which every watch must
-/// deliver, and the times that they took until then. Observers keep it; nothing in a run reads it.
+/// The changes of one cluster's store in revision order, which every watch must deliver, and the
+/// times at which each was written, committed and applied.
 struct ChangeLog: Sendable {
   /// The value of a key after a change and before it.
   struct Content: Sendable {
@@ -12,38 +13,38 @@ struct ChangeLog: Sendable {
     var previous: Value?
   }
 
-  /// The origin of a revision.
+  /// The write that created a revision.
   struct Origin: Sendable {
     var revision: Revision
-    var commit = CommitTrace()
-    /// The load whose client wrote it, and the member that took the request; nil for nobody's.
-    var load: LoadPlace?
-    var server: MemberPlace?
-    var intended = SimTime.zero
-    var way = OperationWay()
+    var commit: CommitTrace = CommitTrace()
+    /// The load whose client wrote it and the member that served it; nil if no client did.
+    var writer: (load: LoadIndex, member: MemberIndex)?
+    /// The time at which the write was due.
+    var intended: SimTime = .zero
+    var times: RequestTimes = RequestTimes()
   }
 
   private let memberCount: Int
   private(set) var history: WatchHistory
-  /// By position, from the start of the history on.
+  /// The content of each change in `history`.
   private var contents: ContiguousArray<Content> = []
   private var origins: ContiguousArray<Origin> = []
   /// The time at which each member applied each revision of `origins`, row by row.
   private var appliedAt: ContiguousArray<SimTime> = []
-  /// Looked up only.
+  /// The latest value of each key. Never iterated.
   private var current: [KeyID: Value] = [:]
 
-  /// Creates the log of a group whose stores are still as `store`.
+  /// Creates the log of a cluster whose members all begin with the contents of `store`.
   init(memberCount: Int, of store: Store = Store()) {
     self.memberCount = memberCount
     history = WatchHistory(revision: store.revision, compacted: store.compactedRevision)
     for (key, record) in store.all() { current[key] = record.value }
   }
 
-  /// What the change at `position` of the history did.
+  /// Returns the content of the change at `position` of the history.
   subscript(position: Int) -> Content { contents[position - history.start] }
 
-  /// Somebody applied a revision first.
+  /// Appends a new revision and its events.
   mutating func append(_ origin: Origin, _ events: [WatchEvent]) {
     origins.append(origin)
     appliedAt.append(contentsOf: repeatElement(.zero, count: memberCount))
@@ -56,12 +57,12 @@ struct ChangeLog: Sendable {
     history.revision = origin.revision
   }
 
-  /// A member compacted its store up to `revision`.
+  /// Records that a member compacted its store up to `revision`.
   mutating func compacted(upTo revision: Revision) {
     history.compacted = max(history.compacted, revision)
   }
 
-  /// The member at `position` of the group applied `revision`.
+  /// Records that the member at `position` of the cluster applied `revision`.
   mutating func applied(_ revision: Revision, by position: Int, at now: SimTime) {
     guard let row = row(of: revision) else { return }
     appliedAt[row * memberCount + position] = now
@@ -69,15 +70,15 @@ struct ChangeLog: Sendable {
 
   func origin(of revision: Revision) -> Origin? { row(of: revision).map { origins[$0] } }
 
-  /// Returns the time at which the member applied `revision`; nil when it did not, having got it
-  /// with a snapshot.
+  /// Returns the time at which the member applied `revision`; nil if it received the revision
+  /// in a snapshot.
   func applied(_ revision: Revision, by position: Int) -> SimTime? {
     guard let row = row(of: revision) else { return nil }
     let time = appliedAt[row * memberCount + position]
     return time == .zero ? nil : time
   }
 
-  /// Forgets what lies before `position`.
+  /// Discards the changes before `position` of the history.
   mutating func forget(before position: Int) {
     guard position > history.start, position <= history.end else { return }
     let kept =

@@ -1,135 +1,105 @@
 import KeyValue
+import Plans
+import SimEngine
 import SimKernel
 import SimNetwork
 import Workloads
 
-/// A client that holds a watch: what it has read, and its connection (etcd clientv3/watch.go).
+/// One client that holds a watch: its progress and its connection (etcd clientv3/watch.go).
 struct WatchClient: Sendable {
-  /// The time that a client takes to find a silent connection dead: a ping after 30 s without news,
-  /// and 10 s for its answer (Kubernetes storage/storagebackend/factory, keepaliveTime and
-  /// Timeout).
-  static let silence = SimDuration.seconds(40)
-  /// The time for which it tries to connect (the same file, dialTimeout).
-  static let dialTimeout = SimDuration.seconds(20)
-  /// Bytes under way to a client that does not read. Assumed: gRPC's window as it grows on a path
-  /// with some bandwidth.
-  static let window = 1 << 20
-  /// The wait of a client that a member refused for want of a leader, and the number of refusals
-  /// that it bears before it turns to another (assumed: a member's client outlasts an election).
-  static let patience = SimDuration.milliseconds(500)
-  static let refusalsBorne = 5
-  /// First wait before a segment is sent again (RFC 6298, Linux's least).
-  static let retransmission = SimDuration.milliseconds(200)
+  /// The time that a client tries to connect (Kubernetes storagebackend/factory, dialTimeout).
+  static let dialTimeout: SimDuration = .seconds(20)
+  /// The flow-control window in bytes (assumed: gRPC's, once it has grown on a fast path).
+  static let window: Int = 1 << 20
+  /// The pause after a member without a leader has refused the watch, and the number of refusals
+  /// after which the client tries another member (assumed: long enough to outlast an election).
+  static let refusalPause: SimDuration = .milliseconds(500)
+  static let maxRefusals: Int = 5
 
-  let load: LoadPlace
-  /// Key of its station.
-  let station: UInt64
+  /// The state of one connection, which is discarded when it closes.
+  struct Connection: Sendable {
+    /// The number of the connection. Events of earlier connections are ignored.
+    var number: UInt32 = 0
+    /// The watch stream at the member; nil until the member has accepted the watch.
+    var stream: WatchStreamID?
+    /// The events of a fragmented response whose last fragment has not arrived.
+    var fragments: [KeyEvent] = []
+    /// The time at which the client will close the connection, unless it recovers first.
+    var closesAt: SimTime?
+    /// The time at which a keepalive ping will time out; nil while the member is responsive.
+    var pingTimeoutAt: SimTime?
+    /// The responses that count against the window, and when the member learns that each was read.
+    var unacknowledged: [(bytes: Int, until: SimTime)] = []
+    var unacknowledgedBytes: Int = 0
+    var isWaitingForWindow: Bool = false
+    /// The responses that TCP cannot deliver while the link is cut.
+    var stalled: [WatchResponse] = []
+    /// The pause before the next retransmission. It starts at Linux's minimum (RFC 6298).
+    var retransmissionTimeout: SimDuration = .milliseconds(200)
+
+    /// Frees the window of the responses that are acknowledged by `now`.
+    mutating func acknowledge(at now: SimTime) {
+      let read = unacknowledged.prefix { $0.until <= now }.count
+      for i in 0..<read { unacknowledgedBytes -= unacknowledged[i].bytes }
+      if read > 0 { unacknowledged.removeFirst(read) }
+    }
+  }
+
+  let load: LoadIndex
   let key: KeyID
   let range: KeyRange
-  var endpoints: Endpoints<MemberPlace>
-  /// By position in the group.
-  let toMember: [PathID]
-  let fromMember: [PathID]
-  var hopThere: Hop
-  var hopBack: Hop
+  /// The time in which the client detects a dead connection. The default is a ping after 30 s and
+  /// a timeout of 10 s (Kubernetes storagebackend/factory, keepaliveTime and keepaliveTimeout).
+  let keepAlive: SimDuration
+  /// The paths to the members of the load's cluster, by position.
+  let paths: [RoundTripPath]
+  var endpoints: Endpoints<MemberIndex>
+  var requestHop: Hop
+  var responseHop: Hop
 
-  /// Counts its connections; what belongs to an earlier one is void.
-  var connection: UInt32 = 0
-  /// The member it asks or is connected to, and its stream there.
-  var member: MemberPlace?
-  var stream: WatchStreamID?
-  /// The first revision it has not read; 0 before it ever watched.
-  var next = Revision(0)
-  /// Events of a response whose rest has not come.
-  var partial: [KeyEvent] = []
-  /// It has connected anew, and read nothing since.
-  var isResuming = false
-  /// The time since which it knows that its revision was compacted.
-  var behindSince: SimTime?
-  var failures = 0
-  /// Times in a row that a member without a leader refused it.
-  var refusals = 0
-  /// The time at which it finds its connection dead, unless that comes to life before.
-  var brokenAt: SimTime?
-  /// The time of its connection's last news, and that at which a ping without an answer ends it.
-  var heardAt = SimTime.zero
-  var silentUntil: SimTime?
+  var connection: Connection = Connection()
+  /// The member of the current or last connection; nil before the first.
+  var member: MemberIndex?
+  /// The first revision that the client has not received; 0 if it has no state yet.
+  var nextRevision: Revision = Revision(0)
+  /// Whether the client has reconnected and has received nothing since.
+  var isResuming: Bool = false
+  /// The time at which the client learned that `nextRevision` was compacted; nil unless it relists.
+  var relistingSince: SimTime?
+  /// The number of connections in a row on which nothing arrived.
+  var failures: Int = 0
+  /// The number of times in a row that a member without a leader refused the watch.
+  var refusals: Int = 0
+  var lastReceived: SimTime = .zero
+  /// The time at which the client will have processed everything that was sent to it.
+  var busyUntil: SimTime = .zero
 
-  /// Sizes of the responses that the member does not yet know to be read, and the times at which it
-  /// will.
-  var unread: [(bytes: Int, known: SimTime)] = []
-  var unreadBytes = 0
-  var pumpAt: SimTime?
-  /// The time at which it has processed all that it was sent.
-  var readFree = SimTime.zero
-  /// Responses that cannot leave the member's host while the link is cut.
-  var stalled: [WatchResponse] = []
-  var resendAfter = Self.retransmission
-
-  /// What it was promised, for the observers.
-  var contract: WatchContract
-
-  /// The time at which its pings find out that nothing has come through since `cut`: it sends one
-  /// after three quarters of `patience` without news, and waits for the answer for the rest.
-  func end(ofSilenceSince cut: SimTime, patience: SimDuration) -> SimTime {
-    let pause = max(1, patience.nanoseconds / 4 * 3)
-    let pings = (cut - min(heardAt, cut)).nanoseconds / pause + 1
-    return heardAt + SimDuration(nanoseconds: pings * pause + patience.nanoseconds / 4)
-  }
-
-  /// Everything of the connection is over.
-  mutating func disconnect() {
-    connection += 1
-    stream = nil
-    partial.removeAll()
-    (brokenAt, silentUntil) = (nil, nil)
-    unread.removeAll()
-    unreadBytes = 0
-    pumpAt = nil
-    stalled.removeAll()
-    resendAfter = Self.retransmission
-  }
-
-  /// Forgets what the member knows at `now` to be read.
-  mutating func acknowledge(at now: SimTime) {
-    var read = 0
-    while read < unread.count, unread[read].known <= now {
-      unreadBytes -= unread[read].bytes
-      read += 1
+  /// Creates the watcher with this `number` in its load, and opens its paths.
+  init(_ number: Int, of index: LoadIndex, _ context: inout ClientContext) {
+    key = context.loads[index].nextKey(in: context.engine.keys)
+    let (load, seed) = (context.loads[index], context.engine.seed)
+    let stationKey = mixed(load.station.key &+ UInt64(number))
+    let station = Station(region: load.plan.region, zone: 0, key: stationKey)
+    if !load.plan.isLostWithRegion { context.survivingStations.insert(stationKey) }
+    let delay = context.engine.plan.groups[load.cluster].machine.clientHop
+    func hop(_ direction: UInt64) -> Hop {
+      let draws = Draws(seed: seed, .machineHop, stationKey, direction)
+      return Hop(delay, load.responseHop.spread, draws, keepsOrder: true)
     }
-    if read > 0 { unread.removeFirst(read) }
+    (self.load, range) = (index, load.range(from: key, in: context.engine.keys))
+    keepAlive = load.plan.keepAlive ?? .seconds(40)
+    paths = context.engine.groups[load.cluster].members.map {
+      context.engine.openPaths(between: station, and: context.engine.runtimes[$0].station)
+    }
+    (requestHop, responseHop, endpoints) = (hop(1), hop(2), load.endpoints)
+    endpoints.skip(number)
   }
-}
 
-/// A response on its way to a client.
-struct WatchFrame: Sendable {
-  var client: Int32
-  var connection: UInt32
-  var response: WatchResponse
-  /// The time at which it left the member.
-  var sent: SimTime
-}
-
-/// A step of a watch; the event's index is a client's, a member's or a frame's.
-enum WatchStep: UInt8, Sendable {
-  /// A client connects.
-  case open = 1
-  /// Its request reached the member.
-  case request
-  /// A client reads a response.
-  case frame
-  /// A client finds its connection dead.
-  case broken
-  /// A client's window opens.
-  case pump
-  /// A member's host tries again to send.
-  case resend
-  /// A member's watchers catch up from history; those with full streams are tried again.
-  case catchUp
-  case victims
-  case progress
-  /// A member looks whether it has had a leader lately.
-  case monitor
-  /// A client lists anew.
-  case list
+  /// Returns when the client detects a connection that has been silent since `cut`. It pings after
+  /// three quarters of `keepAlive` without a response, and waits for the remaining quarter.
+  func pingTimeout(ofSilenceSince cut: SimTime) -> SimTime {
+    let interval = max(1, keepAlive.nanoseconds / 4 * 3)
+    let pings = (cut - min(lastReceived, cut)).nanoseconds / interval + 1
+    return lastReceived + SimDuration(nanoseconds: pings * interval) + keepAlive / 4
+  }
 }

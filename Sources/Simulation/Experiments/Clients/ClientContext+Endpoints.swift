@@ -1,0 +1,95 @@
+import Plans
+import RaftCore
+import RaftHost
+import SimEngine
+import SimKernel
+import Workloads
+
+// How clients choose a member, and how they detect that one is unusable.
+extension ClientContext {
+  /// Returns the member to which the clients of `load` send their next request.
+  mutating func nextEndpoint(of load: LoadIndex) -> MemberIndex {
+    redial(load)
+    if loads[load].plan.memberChoice == .leader,
+      let leader = engine.groups[loads[load].cluster].leader, canConnect(load, to: leader)
+    {
+      return leader
+    }
+    return loads[load].endpoints.next(at: engine.now)
+  }
+
+  /// Probes the members that `load` is avoiding and whose backoff has expired.
+  mutating func redial(_ load: LoadIndex) {
+    let now = now
+    for member in loads[load].endpoints.dialled(at: now) {
+      if isUnusable(member, for: load) {
+        loads[load].endpoints.failed(member, at: now)
+      } else {
+        loads[load].endpoints.answered(member)
+      }
+    }
+  }
+
+  func canConnect(_ load: LoadIndex, to member: MemberIndex) -> Bool {
+    engine.isServing(member) && !engine.isCut(loads[load].path(to: member))
+  }
+
+  /// Makes `load` avoid `member` after a failed request, if the next request would fail too.
+  mutating func avoidIfUnusable(_ member: MemberIndex, for load: LoadIndex) {
+    guard loads[load].endpoints.members.contains(member), !isAwaitingPing(load, member),
+      isUnusable(member, for: load)
+    else { return }
+    loads[load].endpoints.failed(member, at: engine.now)
+    // Clients that fail over address a cluster as a whole, as they would through its load balancer.
+    let peers = engine.groups[engine.cluster(of: member)].members
+    if loads[load].plan.failsOver, peers.allSatisfy({ isUnusable($0, for: load) }) {
+      for peer in peers { loads[load].endpoints.failed(peer, at: engine.now) }
+    }
+  }
+
+  /// Returns whether `member` is unresponsive, or knows no leader while another endpoint does.
+  private func isUnusable(_ member: MemberIndex, for load: LoadIndex) -> Bool {
+    if !canConnect(load, to: member) || engine.runtimes[member].isPaused { return true }
+    guard engine.members[member].knownLeader == .none else { return false }
+    // A learner never campaigns, so it keeps naming a leader that is gone.
+    return loads[load].endpoints.members.contains { other in
+      canConnect(load, to: other) && engine.members[other].knownLeader != .none
+        && !engine.members[other].node.isLearner
+    }
+  }
+
+  /// Starts or cancels the keepalive timeouts of all connections after a fault has begun or ended.
+  mutating func updateKeepAliveTimeouts() {
+    for load in loads.indices {
+      guard let timeout = loads[load].plan.keepAlive else { continue }
+      for member in loads[load].members {
+        if !engine.runtimes[member].isPaused, !engine.isCut(loads[load].path(to: member)) {
+          loads[load].unresponsiveSince[member] = nil
+        } else if loads[load].unresponsiveSince[member] == nil {
+          loads[load].unresponsiveSince[member] = now
+          schedule(ClientEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
+        }
+      }
+    }
+  }
+
+  /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
+  private func isAwaitingPing(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
+    guard let timeout = loads[load].plan.keepAlive,
+      let since = loads[load].unresponsiveSince[member]
+    else { return false }
+    return now - since < timeout
+  }
+
+  /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
+  /// operations that were waiting on it, oldest first.
+  mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex) -> [OperationID] {
+    guard loads[load].unresponsiveSince[member] != nil, !isAwaitingPing(load, member) else {
+      return []
+    }
+    loads[load].endpoints.failed(member, at: engine.now)
+    return loads[load].deadlines.all.filter {
+      operations.member(serving: $0) == member && !operations[$0].kind.namesService
+    }
+  }
+}

@@ -1,0 +1,134 @@
+import Federation
+import Plans
+import Results
+import SimEngine
+import SimKernel
+
+/// Everything that a kind of client works with: the engine, the federation, and the path that a
+/// request takes from etcd's client library (folder `Clients`) through a member (folder `Serving`).
+struct ClientContext: ~Copyable {
+  var engine: Engine
+  var federation: FederationState?
+  var loads: IndexedTable<LoadIndex, Load> = IndexedTable()
+  var servers: IndexedTable<MemberIndex, RequestServer>
+  var operations: OperationTable = OperationTable()
+  /// The guarded updates in flight. Never iterated.
+  var updates: [OperationID: GuardedUpdate] = [:]
+  /// The acknowledged versions that each member of the only cluster lacks; nil if there are several
+  /// clusters or no read can be stale.
+  var memberLedger: StalenessLedger?
+  /// The keys of the stations whose clients keep running when their region is lost.
+  var survivingStations: Set<UInt64> = []
+  /// The linearizable reads to start when no member output is pending.
+  var pendingReads: [(id: OperationID, member: MemberIndex)] = []
+  /// The operations that their owners have ended during this event, to be completed after it.
+  var finishedOperations: [(id: OperationID, outcome: OperationOutcome)] = []
+  /// The observations of this event, in order. Those still in the engine come after them.
+  private(set) var observations: ContiguousArray<RunObservation> = []
+
+  var now: SimTime { engine.now }
+  var hasObservations: Bool { !observations.isEmpty || engine.hasObservations }
+
+  /// Creates the engine, the loads and the federation of `plan`, and fills the members' stores.
+  init(plan: Plan, seed: UInt64) throws(ExperimentError) {
+    let engine = try Engine(
+      plan: plan, seed: seed, ownerActors: plan.loads.count + plan.groups.count + 1,
+      objectOwner: plan.federation?.owner)
+    servers = IndexedTable(engine.runtimes.map { RequestServer($0, in: plan, seed: seed) })
+    self.engine = engine
+    for load in plan.loads { loads.append(try Load(load, &self.engine)) }
+    survivingStations = Set(loads.filter { !$0.plan.isLostWithRegion }.map(\.station.key))
+    if let federation = plan.federation {
+      self.federation = FederationState(federation, &self.engine)
+    }
+    resetMemberLedger()
+    fillStores()
+  }
+
+  mutating func emit(_ observation: consuming RunObservation) {
+    if engine.hasObservations {
+      for earlier in engine.observations { observations.append(.engine(earlier)) }
+      engine.clearObservations()
+    }
+    observations.append(observation)
+  }
+
+  /// Emits an `amount` for a counter that is labeled with the region of `load`.
+  func count(_ metric: Metric, of load: LoadIndex, by amount: Int64) {
+    engine.emit(.count(metric, engine.plan.labels(region: loads[load].plan.region), amount))
+  }
+
+  mutating func clearObservations() {
+    if !observations.isEmpty { observations.removeAll(keepingCapacity: true) }
+    if engine.hasObservations { engine.clearObservations() }
+  }
+
+  /// Schedules an event that happens at the clients of `load`.
+  mutating func schedule(_ event: some EventPayload, for load: LoadIndex, at time: SimTime) {
+    engine.schedule(event, at: time, .client, actor: engine.clientActor(load))
+  }
+
+  /// Schedules an event of the request path that happens at `member`.
+  mutating func schedule(_ event: some EventPayload, for member: MemberIndex, at time: SimTime) {
+    engine.schedule(event, at: time, .client, actor: ActorID(member))
+  }
+}
+
+/// An event on the path of a client's request.
+enum ClientEvent: EventPayload {
+  /// An open-loop load, or one client of a closed-loop load, is due to start an operation.
+  case arrival(LoadIndex), thinkTimeEnded(LoadIndex)
+  /// The client's pause before its next attempt is over.
+  case retry(OperationID)
+  /// The request reached its member, or has left the queue of the member's processor.
+  case requestArrived(OperationID), requestProcessed(OperationID)
+  /// The member has copied the large values of the response.
+  case responseReady(OperationID)
+  /// The response of another cluster reached the member that forwarded the request.
+  case forwardedResponseArrived(OperationID, isFailure: Bool)
+  case responseArrived(OperationID), failureArrived(OperationID)
+  /// The oldest request at a member, or the oldest operation of a load, may have timed out.
+  case serverDeadline(MemberIndex), clientDeadline(LoadIndex)
+  /// A load's keepalive pings to a member may have gone unanswered for too long.
+  case keepAliveTimeout(LoadIndex, MemberIndex)
+
+  /// The operation that the event is about; nil if it concerns none in particular.
+  var operation: OperationID? {
+    switch self {
+    case .retry(let id), .requestArrived(let id), .requestProcessed(let id), .responseReady(let id),
+      .forwardedResponseArrived(let id, _), .responseArrived(let id), .failureArrived(let id):
+      id
+    case .arrival, .thinkTimeEnded, .serverDeadline, .clientDeadline, .keepAliveTimeout: nil
+    }
+  }
+
+  var digestCode: UInt8 {
+    switch self {
+    case .serverDeadline: 7
+    case .requestArrived: 9
+    case .requestProcessed: 10
+    case .responseArrived: 11
+    case .failureArrived: 12
+    case .arrival: 13
+    case .thinkTimeEnded: 14
+    case .clientDeadline: 15
+    case .forwardedResponseArrived: 29
+    case .retry: 35
+    case .responseReady: 38
+    case .keepAliveTimeout: 39
+    }
+  }
+}
+
+extension TrafficKind {
+  static var client: TrafficKind { TrafficKind(index: 1) }
+  /// Requests that one cluster forwards to another, and their responses.
+  static var forward: TrafficKind { TrafficKind(index: 2) }
+
+  static func federation(_ cause: TrafficCause) -> TrafficKind {
+    TrafficKind(index: 3 + Int(cause.rawValue))
+  }
+
+  /// The label of each kind in the traffic metrics, by index.
+  static let names: [String] = ["raft", "client", "forward"] + TrafficCause.allCases.map { "\($0)" }
+}

@@ -1,0 +1,94 @@
+import Plans
+import SimEngine
+
+/// A kind of client with a state and a protocol of its own, such as lease holders or watchers.
+///
+/// It owns the events that it schedules and the operations that it begins. To add a kind, write a
+/// conforming type in a folder of its own and list it in `SimulatedSystem.clientKinds`. It reports
+/// its metrics with `EngineObservation.count` and `sample`.
+protocol ClientKind: Sendable {
+  associatedtype Event: EventPayload
+
+  /// The operations in a load's mix that this kind is responsible for.
+  static var operations: [LoadPlan.Operation] { get }
+
+  /// Creates the kind's state. It is called only if a load of the plan uses the kind.
+  init(_ context: inout ClientContext)
+
+  /// Starts the `count` clients of a load whose operation is held for the whole run.
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext)
+
+  mutating func handle(_ event: Event, _ context: inout ClientContext)
+
+  /// Acts on one of the kind's operations at `stage`. Returns true to replace the default behavior.
+  mutating func intercept(
+    _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
+  ) -> Bool
+
+  /// Receives one of the kind's operations when it has ended. It is called exactly once for each.
+  mutating func complete(
+    _ id: OperationID, _ operation: Operation, _ outcome: OperationOutcome,
+    _ context: inout ClientContext)
+
+  mutating func handle(_ change: SystemChange, _ context: inout ClientContext)
+}
+
+/// A point in the life of an operation at which its owner can replace the default behavior.
+enum OperationStage: Sendable {
+  /// A load has begun the operation. By default it is sent to the load's next endpoint.
+  case started
+  /// The member is ready to serve the request. By default it executes the read or write.
+  case admitted(MemberIndex)
+  /// The response to a forwarded request is back. By default it is relayed to the client.
+  case forwardedResponse
+  /// The client has received the response. By default the operation succeeds.
+  case responded
+  /// The operation is about to fail with a timeout. By default its member is checked for health.
+  case timedOut
+}
+
+/// A change of the simulated system of which every kind of client is notified.
+enum SystemChange: Sendable {
+  /// `Engine.output` holds the member's output, and nothing of it has been sent yet.
+  case memberStepped(MemberIndex)
+  /// The messages and responses in `Engine.output` have been sent.
+  case memberResponded(MemberIndex)
+  case memberCrashed(MemberIndex, hostSurvives: Bool)
+  /// A fault has begun or ended.
+  case faultChanged
+  case regionChanged(Int, isLost: Bool)
+}
+
+extension ClientKind {
+  var id: OwnerID { OwnerID(Event.self) }
+
+  static func generatesOperations(of load: LoadPlan) -> Bool {
+    load.mix.contains { operations.contains($0.operation) }
+  }
+
+  /// Unwraps `event`, which this kind must have scheduled, and handles it.
+  mutating func handle(wrapped event: OwnerEvent, _ context: inout ClientContext) {
+    guard let event = event.payload(as: Event.self) else {
+      preconditionFailure("an event was passed to the wrong owner")
+    }
+    handle(event, &context)
+  }
+
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) {}
+
+  mutating func intercept(
+    _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext
+  ) -> Bool { false }
+
+  mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {}
+}
+
+extension Dictionary where Key == OperationID {
+  /// Removes and returns the state that an owner keeps for its operation `id`.
+  mutating func take(_ id: OperationID) -> Value {
+    guard let state = removeValue(forKey: id) else {
+      preconditionFailure("an owner does not know its operation")
+    }
+    return state
+  }
+}

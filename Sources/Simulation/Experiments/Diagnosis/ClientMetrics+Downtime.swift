@@ -1,0 +1,109 @@
+import Federation
+import Plans
+import RaftCore
+import RaftHost
+import Results
+import SimEngine
+import SimKernel
+import SimNetwork
+import Workloads
+
+/// The state of a request, kept so that it can still be examined after the request has failed.
+struct RequestSnapshot: Sendable {
+  let id: OperationID
+  let load: LoadIndex
+  let kind: LoadPlan.Operation
+  let member: MemberIndex
+  let forwarder: MemberIndex?
+  let sent: SimTime
+  let failure: RequestFailure?
+  let call: (service: ServiceID, deadFor: SimDuration?)?
+
+  init(_ id: OperationID, _ operation: Operation) {
+    (self.id, load, kind, member) = (id, operation.load, operation.kind, operation.member)
+    (forwarder, sent) = (operation.forwarder, operation.times.sent)
+    (failure, call) = (operation.failure, operation.call)
+  }
+}
+
+extension ClientMetrics {
+  /// Gaps shorter than this are not examined. They are attributed to the first stage found later.
+  private static let shortestGap: SimDuration = .milliseconds(100)
+
+  /// Updates the stage of every region whose clients have been without an answer for a while.
+  mutating func sampleDowntime(_ context: borrowing ClientContext, _ clusters: ClusterMetrics) {
+    let now = context.now
+    for load in (0..<loads.count).lazy.map(LoadIndex.init) {
+      let (cluster, region) = (loads[load].cluster, loads[load].region)
+      for i in outages[cluster][region].meters.indices {
+        guard let start = outages[cluster][region].meters[i].gapStart,
+          now - start >= Self.shortestGap,
+          var request = outages[cluster][region].meters[i].newest, request.load == load
+        else { continue }
+        if context.operations.contains(request.id) {
+          request = RequestSnapshot(request.id, context.operations[request.id])
+        }
+        let stage = context.downtimeStage(of: request, clusters)
+        outages[cluster][region].meters[i].enter(.init(stage: stage, member: request.member), at: now)
+      }
+    }
+  }
+}
+
+extension ClientContext {
+  /// Returns what keeps `request`, the newest of its region, from succeeding.
+  fileprivate func downtimeStage(
+    of request: RequestSnapshot, _ clusters: ClusterMetrics
+  ) -> DowntimeStage {
+    switch request.failure {
+    case .noEndpoint, .unavailable: return .noEndpoints
+    case .etcd, .tooLargeToSend, .notOwner, .notFound: return .rejected
+    default: break
+    }
+    if let call = request.call {
+      guard call.deadFor != nil else { return .unreachable }
+      return hasReadyEndpoint(call.service) ? .deadEndpoints : .noEndpoints
+    }
+    let (member, load, entry) = (request.member, request.load, request.forwarder ?? request.member)
+    let cluster = engine.cluster(of: member)
+    let (peers, leader) = (engine.groups[cluster].members, engine.groups[cluster].reachableLeader)
+    let needsLeader = !request.kind.isSerializableRead && !request.kind.namesService
+    let hasAlternative = loads[load].endpoints.members.contains { other in
+      other != entry && canServe(other, load, needsLeader: needsLeader)
+    }
+    if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
+      if peers.contains(where: { engine.reachesQuorum($0) }) {
+        return clusters.electionStage(of: cluster)
+      }
+      return peers.contains { engine.runtimes[$0].startsAt != nil } ? .startUp : .noQuorum
+    }
+    if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
+      if hasAlternative { return .clientTimeout }
+      if engine.runtimes[entry].startsAt != nil { return .startUp }
+      return loads[load].endpoints.members.count < peers.count ? .pinnedMember : .unreachable
+    }
+    if entry != member, let path = federation?.path(from: engine.cluster(of: entry), to: cluster),
+      engine.network.isCut(path) || !engine.members[member].isUp
+    {
+      return .unreachable
+    }
+    if needsLeader, engine.members[member].node.lead == .none {
+      return engine.members[member].options.preVote ? .election : .forcedElection
+    }
+    if engine.runtimes[member].catchUp != nil { return .catchUp }
+    if engine.members[member].backendHeldUntil > now { return .backendBlocked }
+    if needsLeader, let leader, request.sent < engine.runtimes[leader].electedAt ?? .zero {
+      return .lostRequest
+    }
+    if request.failure != nil { return .clientPause }
+    return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  /// Returns whether `member` would answer a request of `load` now.
+  private func canServe(_ member: MemberIndex, _ load: LoadIndex, needsLeader: Bool) -> Bool {
+    guard canConnect(load, to: member), !engine.runtimes[member].isPaused else { return false }
+    guard needsLeader else { return true }
+    guard let leader = engine.groups[engine.cluster(of: member)].reachableLeader else { return false }
+    return !engine.members[member].node.isLearner && engine.reaches(member, from: leader)
+  }
+}

@@ -1,0 +1,104 @@
+import Federation
+import Plans
+import RaftHost
+import SimEngine
+import SimKernel
+
+/// The engine together with its clients and federation. It passes every event, member output and
+/// finished operation to its owner, and notifies the owners when members or regions fail.
+struct SimulatedSystem: ~Copyable {
+  /// All kinds of client that need more than the plain reads and writes of a load.
+  private static let clientKinds: [any ClientKind.Type] = [
+    LeaseClients.self, WatchClients.self, ServiceClients.self,
+  ]
+
+  var context: ClientContext
+  /// The kinds of client that the plan uses.
+  var kinds: [any ClientKind] = []
+  /// What operators may be waiting for, in the order in which it happened during this event.
+  var notices: [OperatorNotice] = []
+  /// Whether a fault or step of the plan starts when a certain index is committed.
+  let reportsCommits: Bool
+
+  var engine: Engine {
+    @_transparent _read { yield context.engine }
+    @_transparent _modify { yield &context.engine }
+  }
+
+  init(plan: Plan, seed: UInt64) throws(ExperimentError) {
+    context = try ClientContext(plan: plan, seed: seed)
+    reportsCommits = plan.startConditions.contains {
+      if case .commitReached = $0 { true } else { false }
+    }
+    for kind in Self.clientKinds where plan.loads.contains(where: kind.generatesOperations) {
+      kinds.append(kind.init(&context))
+    }
+  }
+
+  mutating func startMembersAndClients() {
+    engine.start()
+    for load in context.loads.indices {
+      let plan = context.loads[load].plan
+      guard context.loads[load].isHeld, case .closed(let count, _) = plan.arrivals,
+        let kind = kinds.firstIndex(where: { type(of: $0).generatesOperations(of: plan) })
+      else {
+        context.scheduleFirstOperations(of: load)
+        continue
+      }
+      kinds[kind].startClients(of: load, count: count, &context)
+    }
+  }
+
+  mutating func startLeadersAndFederation() {
+    for group in engine.groups {
+      let preferred = group.members.first {
+        !group.plan(of: $0).isLearner && group.plan(of: $0).region == group.plan.preferredLeaderRegion
+      }
+      guard let preferred else { continue }
+      engine.campaign(preferred)
+      dispatchPending()
+    }
+    context.federation?.startFederation(&context.engine)
+  }
+
+  /// Passes an event to the clients or to the federation, whichever scheduled it.
+  mutating func handle(_ event: OwnerEvent) {
+    if let event = event.payload(as: ClientEvent.self) { return handle(event) }
+    if let event = event.payload(as: FederationEvent.self) {
+      context.federation?.handle(event, &context.engine)
+    } else {
+      kinds[kindIndex(of: event.owner)].handle(wrapped: event, &context)
+    }
+  }
+
+  /// Returns the index in `kinds` of the kind of client that `owner` identifies.
+  func kindIndex(of owner: OwnerID) -> Int {
+    guard let index = kinds.firstIndex(where: { $0.id == owner }) else {
+      preconditionFailure("an event or operation has an unregistered owner")
+    }
+    return index
+  }
+
+  mutating func notifyClients(of change: SystemChange) {
+    for index in kinds.indices { kinds[index].handle(change, &context) }
+  }
+
+  /// Dispatches the member output, reads and finished operations that owners have left pending.
+  mutating func dispatchPending() {
+    if let member = engine.steppedMember { dispatchOutput(of: member) }
+    while !context.pendingReads.isEmpty {
+      let (id, member) = context.pendingReads.removeFirst()
+      engine.read(request: id.request, at: member)
+      dispatchOutput(of: member)
+    }
+    while !context.finishedOperations.isEmpty {
+      let (id, outcome) = context.finishedOperations.removeFirst()
+      complete(id, outcome)
+    }
+  }
+
+  mutating func finish(at end: SimTime) {
+    engine.finish(at: end)
+    context.federation?.close(at: end, &context.engine)
+  }
+}

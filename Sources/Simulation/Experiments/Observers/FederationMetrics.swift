@@ -1,0 +1,82 @@
+import Federation
+import Plans
+import Results
+import SimEngine
+import SimKernel
+import Statistics
+
+/// Measures replication lag and its causes, and attributes the impact of faults to their regions.
+struct FederationMetrics: Sendable {
+  private let windows: Windows
+  private let regionCount: Int
+  /// The replication lag by window, and then by source region * region count + target region.
+  private var lag: [[Histogram]]
+  private var lagCauses: LagSampler?
+  /// The fault to which impact without a fault of its own is attributed; nil before the first.
+  private var latestFault: RegionalFault?
+  /// The durations of each kind of impact, by the region of the fault that caused it.
+  private var impacts: [(region: Int?, kind: String, times: Histogram)] = []
+  /// Whether the run has reached a situation in which each invariant could be violated.
+  private var isTested: [Bool] = FederationInvariant.allCases.map { _ in false }
+
+  init(_ plan: Plan) {
+    (windows, regionCount) = (Windows(plan, of: .syncLag), plan.regions.count)
+    let pairs = Array(repeating: Histogram(), count: regionCount * regionCount)
+    lag = Array(repeating: pairs, count: windows.all.count)
+  }
+
+  /// The names of the invariants that nothing in the run could have violated.
+  var untestedInvariants: [String] {
+    FederationInvariant.allCases.filter { !isTested[$0.rawValue] }.map(\.name)
+  }
+
+  mutating func consume(_ observation: FederationObservation, at now: SimTime) {
+    switch observation {
+    case .tested(let invariant): isTested[invariant.rawValue] = true
+    case .replicated(let from, let to, let duration, let acknowledged):
+      for window in windows.all.indices where windows.contain(acknowledged, window) {
+        lag[window][from * regionCount + to].record(duration.nanoseconds)
+      }
+    case .faultBegan(let fault) where fault != latestFault:
+      latestFault = fault
+      record(.struck, at: fault.at)
+    case .impact(let kind, let duration, let fault):
+      if let fault = fault ?? latestFault { record(kind, duration, of: fault) }
+    case .impactSince(let kind, let fault):
+      if let fault = fault ?? latestFault { record(kind, now - fault.at, of: fault) }
+    case .faultBegan, .story, .lookup: break
+    }
+  }
+
+  /// Records `harm` with the time since the latest fault, if there has been one.
+  mutating func record(_ harm: Harm, at now: SimTime) {
+    if let latestFault { record(harm.rawValue, now - latestFault.at, of: latestFault) }
+  }
+
+  private mutating func record(_ kind: String, _ duration: SimDuration, of fault: RegionalFault) {
+    let known = impacts.firstIndex { $0.region == fault.region && $0.kind == kind }
+    if known == nil { impacts.append((fault.region, kind, Histogram())) }
+    impacts[known ?? impacts.count - 1].times.record(duration.nanoseconds)
+  }
+
+  mutating func sampleLag(_ context: borrowing ClientContext) {
+    guard let federation = context.federation else { return }
+    if lagCauses == nil { lagCauses = LagSampler(federation) }
+    lagCauses?.sample(federation.transport, federation.replication.ledger, context.engine)
+  }
+
+  func addMetrics(_ context: borrowing ClientContext, to records: inout RunRecords) {
+    let plan = context.engine.plan
+    lagCauses?.addMetrics(to: &records)
+    for (window, pairs) in zip(windows.all, lag) {
+      for (pair, histogram) in pairs.enumerated() {
+        let (from, to) = pair.quotientAndRemainder(dividingBy: regionCount)
+        records.add(.syncLag, plan.labels(from: from, to: to), histogram, window: window)
+      }
+    }
+    for (region, kind, times) in impacts {
+      let name = region.map { plan.regions[$0].name } ?? "-"
+      records.add(.aftermath, Labels([.init(.region, name), .init(.kind, kind)]), times)
+    }
+  }
+}

@@ -1,0 +1,180 @@
+import Federation
+import Plans
+import Results
+import SimEngine
+import SimKernel
+import SimNetwork
+
+/// Everything that measures or checks a run. Observers receive the observations of each event after
+/// it has been handled, and get only read access to the system, so they cannot change the run.
+struct Observers: Sendable {
+  /// The interval between samples of queues. Samples follow events and schedule none.
+  private static let sampleInterval: SimDuration = .milliseconds(100)
+
+  var probe: Probe?
+  var story: StoryTeller?
+  var follower: GroupFollower?
+  private var records: RunRecords = RunRecords()
+  private var clusters: ClusterMetrics
+  private var clients: ClientMetrics
+  private var reads: ReadMetrics
+  private var leases: LeaseObserver
+  private var watches: WatchObserver
+  private var federation: FederationMetrics
+  private var queues: QueueMonitor
+  private var nextSample: SimTime = .zero
+  /// Whether a leader, a role or a fault has changed since downtime was last sampled.
+  private var hasStateChanged: Bool = false
+
+  init(_ context: borrowing ClientContext) {
+    let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
+    clusters = ClusterMetrics(context.engine)
+    clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
+    reads = ReadMetrics(regionCount: plan.regions.count)
+    leases = LeaseObserver(context)
+    watches = WatchObserver(context)
+    federation = FederationMetrics(plan)
+    queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
+  }
+
+  mutating func consumeObservations(of context: borrowing ClientContext) {
+    for i in context.observations.indices { consume(context.observations[i], context) }
+    for observation in context.engine.observations { consume(observation, context.engine) }
+  }
+
+  private mutating func consume(_ observation: RunObservation, _ context: borrowing ClientContext) {
+    let now = context.now
+    switch observation {
+    case .engine(let observation): consume(observation, context.engine)
+    case .operationOffered(let request): clients.recordOffer(request, at: now)
+    case .operationEnded(let id, let operation, .abandoned, _): clients.withdraw(id, operation)
+    case .operationEnded(let id, let operation, let outcome, let update):
+      recordEnd(id, operation, succeeded: outcome == .succeeded, update, context.engine)
+    case .updateConflicted(let operation): clients.recordConflict(of: operation)
+    case .clientsLost(let load): clients.setLost(true, load, at: now)
+    case .clientsReturned(let load): clients.setLost(false, load, at: now)
+    case .read(let key, let staleness, let member, let from, let to):
+      reads.recordRead(staleness, from: from, to: to)
+      if from != to, context.engine.plan.federation != nil {
+        clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
+      }
+      story?.recordRead(of: key, staleness, at: member, in: to, context.engine)
+    case .resolved(let region, let isLocal, let deadFor):
+      reads.recordLookup(in: region, isLocal: isLocal, deadFor: deadFor)
+      if deadFor != nil { federation.record(.wrongAnswer, at: now) }
+    case .lease(let observation): leases.consume(observation, context.engine, into: &records)
+    case .watch(let watcher, let observation):
+      watches.consume(observation, of: watcher, context, &clients, into: &records)
+    case .watchRefused(let load): clients.recordError(.noLeader, of: load, at: now)
+    case .revisionCommitted(let member, let origin):
+      watches.append(origin, at: member, context.engine)
+    case .revisionApplied(let member, let revision):
+      watches.recordApplied(revision, by: member, context.engine)
+    case .storeCompacted(let member): watches.recordCompaction(at: member, context.engine)
+    }
+  }
+
+  private mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+    clusters.consume(observation, engine, into: &records)
+    probe?.consume(observation, engine)
+    follower?.consume(observation, engine)
+    switch observation {
+    case .measuringBegan: clients.beginMeasuring(at: engine.now)
+    case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
+    case .disruptionBegan(let isTemporary):
+      clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
+    case .disruptionEnded: clients.phases.endDisruption(at: engine.now)
+    case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
+    case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
+    case .timeline(let event):
+      records.addToTimeline(event)
+      if event.fault >= 0 { hasStateChanged = true }
+    case .violation(let violation): records.addViolation(violation)
+    case .custom(let observation as FederationObservation):
+      federation.consume(observation, at: engine.now)
+      story?.consume(observation, engine)
+    default: break
+    }
+  }
+
+  private mutating func recordEnd(
+    _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
+    _ engine: borrowing Engine
+  ) {
+    clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
+    probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
+    if succeeded, !operation.kind.isRead { clusters.recordAcknowledged(operation, engine) }
+    guard operation.isMeasured else { return }
+    if let call = operation.call {
+      reads.recordCall(in: engine.plan.loads[operation.load].region, deadFor: call.deadFor)
+      if call.deadFor != nil { federation.record(.wrongAnswer, at: engine.now) }
+    }
+    guard !succeeded else { return }
+    federation.record(operation.kind == .call ? .failedCall : .failedRequest, at: engine.now)
+  }
+
+  /// Samples what waiting clients are waiting for, and at each interval also the queues and the
+  /// causes of replication lag.
+  @inline(__always) mutating func sampleIfDue(
+    _ context: borrowing ClientContext, isUnderMaintenance: @autoclosure () -> Bool
+  ) {
+    guard hasStateChanged || context.now >= nextSample else { return }
+    hasStateChanged = false
+    guard context.engine.isMeasuring else { return }
+    clients.sampleDowntime(context, clusters)
+    guard context.now >= nextSample else { return }
+    nextSample = context.now + Self.sampleInterval
+    queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance())
+    federation.sampleLag(context)
+  }
+
+  /// Closes all measurements at `end`, and returns the result of the run.
+  mutating func result(
+    of context: borrowing ClientContext, at end: SimTime, isComplete: Bool
+  ) -> SeedResult {
+    let plan = context.engine.plan
+    clients.finish(at: end, context)
+    clusters.finish(at: end, context.engine, into: &records)
+    leases.finish(at: end, context.engine, into: &records)
+    watches.finish(at: end, context.engine, into: &records)
+    addTraffic(at: end, context.engine)
+    reads.addMetrics(plan, to: &records)
+    queues.addMetrics(plan, to: &records)
+    federation.addMetrics(context, to: &records)
+    clients.addMetrics(until: end, hadLeaderTrouble: clusters.hadLeaderTrouble, to: &records)
+    let attributor = Attributor(context, clients, clusters, watchRoutes: watches.routes)
+    var result = SeedResult(
+      seed: context.engine.seed, digest: context.engine.digest.description, isComplete: isComplete,
+      events: context.engine.eventCount, endTime: end.nanoseconds, records: records.sortedMetrics(),
+      attributions: attributor.attributions(in: nil), timeline: records.timeline,
+      series: clients.series.records, violations: records.violations)
+    if plan.federation != nil { result.untested = federation.untestedInvariants }
+    if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
+    result.disturbances = clients.phases.disturbances
+    guard !result.disturbances.isEmpty else { return result }
+    result.phased = clients.metricsByPhase()
+    result.phasedAttributions = RunPhase.allCases.flatMap { attributor.attributions(in: $0) }
+    return result
+  }
+
+  /// Adds the traffic between regions, and checks that it accounts for all that the links carried.
+  private mutating func addTraffic(at end: SimTime, _ engine: borrowing Engine) {
+    let (plan, traffic) = (engine.plan, engine.traffic)
+    if traffic.measured.allSatisfy({ $0.allSatisfy { $0.messages == 0 } }) {
+      records.add(.none, [.wanBytes: 0, .wanMessages: 0])
+    }
+    for (link, carried) in engine.network.traffic.enumerated() {
+      let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)
+      for (kind, counts) in zip(TrafficKind.names, traffic.measured) where counts[link].messages > 0 {
+        let labels = plan.labels(from: from, to: to, kind: kind)
+        records.add(labels, [.wanBytes: counts[link].bytes, .wanMessages: counts[link].messages])
+      }
+      let known = traffic.measured.reduce(traffic.earlierBytes[link]) { $0 + $1[link].bytes }
+      guard from != to, known != carried.bytes else { continue }
+      records.addViolation(
+        of: "network.accounted", at: end,
+        "\(plan.regions[from].name) sent \(carried.bytes) bytes to \(plan.regions[to].name), but "
+          + "the traffic metrics account for \(known)")
+    }
+  }
+}

@@ -1,0 +1,34 @@
+import Federation
+import KeyValue
+import SimEngine
+import SimKernel
+
+/// Something that the engine or the clients report to the observers of a run.
+enum RunObservation: Sendable {
+  case engine(EngineObservation)
+
+  /// An operation of the measured period began.
+  case operationOffered(RequestSnapshot)
+  /// An operation ended. A guarded update comes with its state.
+  case operationEnded(OperationID, Operation, OperationOutcome, GuardedUpdate?)
+  /// A transaction of a guarded update found that its key had changed.
+  case updateConflicted(Operation)
+  /// The clients of a load were lost with their region, or came back.
+  case clientsLost(LoadIndex), clientsReturned(LoadIndex)
+  /// A client in region `to` read an object of region `from` at `member`.
+  case read(KeyID, Staleness, member: MemberIndex, from: Int, to: Int)
+  /// A lookup returned its endpoints. `deadFor` is the longest time for which one of them had been
+  /// dead, and nil if all were alive.
+  case resolved(region: Int, isLocal: Bool, deadFor: SimDuration?)
+
+  case lease(LeaseObservation)
+  /// Something happened to the watcher with this index.
+  case watch(Int, WatchObservation)
+  /// A member without a leader refused or ended a watch.
+  case watchRefused(LoadIndex)
+  /// A member was the first to apply a revision. This and the next two are emitted only in runs
+  /// with watchers.
+  case revisionCommitted(MemberIndex, ChangeLog.Origin)
+  case revisionApplied(MemberIndex, Revision)
+  case storeCompacted(MemberIndex)
+}

@@ -1,0 +1,96 @@
+import Plans
+import Results
+import SimKernel
+import Statistics
+
+/// The metrics, timeline and violations of a run, as its observers collect them.
+struct RunRecords: Sendable {
+  private struct Series: Hashable {
+    var metric: Metric
+    var labels: Labels
+  }
+
+  /// The finished records, which do not include the counters and distributions below.
+  private(set) var metrics: [MetricRecord] = []
+  private(set) var timeline: [TimelineEvent] = []
+  private(set) var violations: [SafetyViolation] = []
+  private var counters: [Series: Int64] = [:]
+  private var distributions: [Series: Histogram] = [:]
+
+  /// Adds `amount` to a counter, which starts at zero.
+  mutating func count(_ metric: Metric, _ labels: Labels, _ amount: Int64) {
+    counters[Series(metric: metric, labels: labels), default: 0] += amount
+  }
+
+  /// Adds one value to a distribution.
+  mutating func sample(_ metric: Metric, _ labels: Labels, _ value: Int64) {
+    distributions[Series(metric: metric, labels: labels), default: Histogram()].record(value)
+  }
+
+  /// Adds one finished record for each of `values` that is not nil.
+  mutating func add(
+    _ labels: Labels, _ values: KeyValuePairs<Metric, Int64?>, window: ExpectRule.Window? = nil,
+    phase: RunPhase? = nil
+  ) {
+    for case (let metric, let value?) in values {
+      metrics.append(
+        MetricRecord(
+          metric: metric, labels: labels, window: window, phase: phase, value: .scalar(value)))
+    }
+  }
+
+  /// Adds a finished distribution, unless it is empty.
+  mutating func add(
+    _ metric: Metric, _ labels: @autoclosure () -> Labels, _ histogram: Histogram,
+    window: ExpectRule.Window? = nil, phase: RunPhase? = nil
+  ) {
+    guard histogram.count > 0 else { return }
+    metrics.append(
+      MetricRecord(
+        metric: metric, labels: labels(), window: window, phase: phase,
+        value: .distribution(histogram)))
+  }
+
+  /// Adds an event to the timeline. The limit keeps a storm of pre-votes from filling the memory.
+  mutating func addToTimeline(_ event: TimelineEvent) {
+    if timeline.count < 20_000 { timeline.append(event) }
+  }
+
+  /// Adds a violation, unless there are 100 already.
+  mutating func addViolation(_ violation: SafetyViolation) {
+    if violations.count < 100 { violations.append(violation) }
+  }
+
+  mutating func addViolation(of invariant: String, at time: SimTime, _ text: String) {
+    addViolation(SafetyViolation(invariant: invariant, time: time.nanoseconds, text: text))
+  }
+
+  /// Returns all metrics, ordered by name, labels and window.
+  func sortedMetrics() -> [MetricRecord] {
+    // Each series occurs once, so the sort makes the order of the dictionaries irrelevant.
+    var all = self
+    for (series, value) in counters { all.add(series.labels, [series.metric: value]) }
+    for (series, histogram) in distributions { all.add(series.metric, series.labels, histogram) }
+    return all.metrics.sorted { a, b in
+      if a.metric != b.metric { return a.metric.rawValue < b.metric.rawValue }
+      if a.labels != b.labels { return a.labels < b.labels }
+      guard let first = a.window else { return b.window != nil }
+      return b.window.map { first < $0 } ?? false
+    }
+  }
+}
+
+/// The periods for which a metric is recorded: the whole run, and each time window that an
+/// expectation names.
+struct Windows: Sendable {
+  /// The windows. The first is nil, which stands for the whole run.
+  let all: [ExpectRule.Window?]
+
+  /// Creates the windows of `metric`, or of the clients' metrics if it is nil.
+  init(_ plan: Plan, of metric: Metric? = nil) { all = [nil] + plan.recordedWindows(of: metric) }
+
+  /// Returns whether the window at `index` contains `time`.
+  func contain(_ time: SimTime, _ index: Int) -> Bool {
+    all[index]?.contains(time.nanoseconds) ?? true
+  }
+}

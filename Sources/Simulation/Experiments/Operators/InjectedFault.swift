@@ -1,0 +1,100 @@
+import Federation
+import Plans
+import RaftCore
+import RaftHost
+import Results
+import SimEngine
+import SimKernel
+
+/// One fault of the plan, and the members that it has affected.
+struct InjectedFault: Sendable {
+  let index: Int
+  let plan: ScenarioFault
+  private(set) var hasBegun: Bool = false
+  /// The members that the fault's target referred to when it began.
+  private var members: [MemberIndex] = []
+
+  init(index: Int, plan: ScenarioFault) { (self.index, self.plan) = (index, plan) }
+
+  /// Begins or ends the fault.
+  mutating func inject(begins: Bool, _ system: inout SimulatedSystem) {
+    hasBegun = true
+    let affectsMembers = if case .endpoints = plan.kind { false } else { true }
+    for region in affectedRegions(system.engine) {
+      system.engine.markFault(in: region, begins: begins, affectsMembers: affectsMembers)
+    }
+    if begins {
+      system.engine.beginDisruption(plan.kind.isInstant ? .instant : .temporary)
+    } else {
+      system.engine.endDisruption()
+    }
+    emit(begins ? .faultStarted : .faultEnded, &system.engine)
+    system.context.federation?.reviewStrikes(&system.context.engine)
+    apply(begins: begins, &system)
+    system.notifyClients(of: .faultChanged)
+    system.context.updateKeepAliveTimeouts()
+    if plan.kind.isInstant { emit(.faultEnded, &system.engine) }
+    if !begins { system.context.federation?.faultEnded(&system.context.engine) }
+  }
+
+  private func emit(_ kind: TimelineEvent.Kind, _ engine: inout Engine) {
+    let event = TimelineEvent(time: engine.now.nanoseconds, kind: kind, fault: index, text: plan.text)
+    engine.emit(.timeline(event))
+  }
+
+  private mutating func apply(begins: Bool, _ system: inout SimulatedSystem) {
+    switch plan.kind {
+    case .crash(let target), .pause(let target), .slowDisk(let target, _):
+      if begins { members = system.engine.members(matching: target) }
+      for member in members { apply(begins: begins, to: member, &system) }
+    case .regionLoss(let region): system.setRegion(region, isLost: begins)
+    case .linkDelay, .linkLoss, .memberLoss, .partition:
+      system.engine.setNetworkFault(index, begins: begins)
+      for region in affectedRegions(system.engine) {
+        system.context.federation?.tell(
+          begins ? .cut : .joined, ofRegion: region, &system.context.engine)
+      }
+    case .transferLeader(let group, let position):
+      guard begins, let leader = system.engine.groups[ClusterID(group)].leader else { return }
+      system.engine.transferLeadership(from: leader, to: MemberID(position: position))
+      system.dispatchPending()
+    case .overreach(let group):
+      if begins { system.context.federation?.overreach(by: ClusterID(group), &system.context.engine) }
+    case .endpoints(let service, let group, let ready):
+      let backends = system.engine.plan.federation?.services[service].backends
+      let (service, cluster) = (ServiceID(service), ClusterID(group))
+      let normal =
+        backends?.first { $0.group == group }?.endpoints
+        ?? system.context.federation?.pods.wanted[service][cluster] ?? 0
+      system.context.federation?.setEndpoints(
+        service, cluster, ready: begins ? ready : normal, &system.context.engine)
+    }
+  }
+
+  private func apply(begins: Bool, to member: MemberIndex, _ system: inout SimulatedSystem) {
+    switch plan.kind {
+    case .slowDisk(_, let delay):
+      system.engine.withMember(member) { $0.disk.extra += begins ? delay : .zero - delay }
+    case .pause: if begins { system.engine.pause(member) } else { system.engine.resume(member) }
+    default: system.setDown(member, begins, hostSurvives: true)
+    }
+  }
+
+  /// Returns the regions in which the fault may stop something or cut it off.
+  private func affectedRegions(_ engine: borrowing Engine) -> [Int] {
+    switch plan.kind {
+    case .regionLoss(let region): [region]
+    case .partition(let sources, _, _):
+      sources.map { endpoint in
+        switch endpoint {
+        case .region(let region): region
+        case .member(let group, let position): engine.plan.groups[group].members[position].region
+        }
+      }
+    case .crash(let target), .pause(let target):
+      engine.members(matching: target).map { engine.region(of: $0) }
+    case .endpoints(_, let group, _): [engine.region(of: ClusterID(group))]
+    case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .overreach: []
+    }
+  }
+}

@@ -1,0 +1,122 @@
+import Federation
+import Plans
+import SimEngine
+import SimKernel
+import SimNetwork
+import Workloads
+
+// The way of a call from its client to an endpoint, possibly through an ingress, and back.
+extension ServiceClients {
+  /// The time that a proxy waits before it tries another site.
+  private static let proxyTimeout: SimDuration = .seconds(1)
+
+  mutating func handle(_ event: Event, _ context: inout ClientContext) {
+    // A proxy that has made its second attempt ignores the first.
+    let id = event.id
+    guard let call = calls[id], call.attempt == event.attempt, let site = call.site else { return }
+    let (load, now) = (context.operations[id].load, context.now)
+    let service = context.engine.resolveAlias(call.service)
+    let backend = resolvers[load].backends[service]
+    let isSiteUp = context.readyEndpoints(of: call.service, at: site) > 0
+    switch event.stage {
+    case .atSite:
+      if isSiteUp, let backend { return route(id, to: backend, fromIngressAt: site, &context) }
+      if !isSiteUp { context.operations[id].failure = .refused }
+      send(id, to: .backAtClient, &context)
+    case .atBackend:
+      let count = backend.map { context.readyEndpoints(of: $0, at: call.backendSite ?? site) }
+      if count ?? 0 == 0 { context.operations[id].failure = .unavailable }
+      send(id, to: .backAtIngress, &context)
+    case .backAtIngress: if isSiteUp { send(id, to: .backAtClient, &context) }
+    case .backAtClient where context.operations[id].failure == nil:
+      resolvers[load].chooser.outliers?.succeeded(site)
+      let (target, region) = (context.engine.resolveAlias(backend ?? service), context.loads[load].plan.region)
+      context.federation?.noteFailover(
+        .reached, of: target, in: ClusterID(call.backendSite ?? site), by: region, &context.engine)
+      context.finishedOperations.append((id, .succeeded))
+    case .backAtClient, .proxyTimeout:
+      resolvers[load].chooser.outliers?.failed(site, at: now)
+      // A proxy tries one other site, if there is one.
+      if resolvers[load].chooser.outliers != nil, call.attempt == 0, let endpoints = call.endpoints,
+        endpoints.contains(where: { $0.site != site })
+      {
+        calls[id]?.attempt = 1
+        context.operations[id].failure = nil
+        connect(id, to: endpoints, &context)
+      } else if event.stage == .backAtClient {
+        context.finishedOperations.append((id, .failed))
+      }
+    }
+  }
+
+  /// Sends the call `id` to one of `endpoints`, other than the site that it has already tried.
+  mutating func connect(
+    _ id: OperationID, to endpoints: [SiteEndpoints], _ context: inout ClientContext
+  ) {
+    guard let call = calls[id] else { preconditionFailure("an owner does not know its operation") }
+    let (load, untried) = (context.operations[id].load, endpoints.filter { $0.site != call.site })
+    guard let site = choose(call.service, for: id, from: call.caller, among: untried, &context)
+    else {
+      context.operations[id].failure = .noEndpoint
+      return context.finishedOperations.append((id, .failed))
+    }
+    calls[id]?.endpoints = endpoints
+    calls[id]?.site = site
+    send(id, to: .atSite, &context)
+    if resolvers[load].chooser.outliers != nil, call.attempt == 0 {
+      let timeout = Event(id: id, stage: .proxyTimeout, attempt: 0)
+      context.schedule(timeout, for: load, at: context.now + Self.proxyTimeout)
+    }
+  }
+
+  /// Routes the call `id` from the ingress at `site` to an endpoint of `backend`.
+  private mutating func route(
+    _ id: OperationID, to backend: ServiceID, fromIngressAt site: Int,
+    _ context: inout ClientContext
+  ) {
+    let member = context.federation?.readsFrom[ClusterID(site)] ?? MemberIndex(0)
+    let known = context.knownEndpoints(of: backend, at: member, in: nil)
+    guard let next = choose(backend, for: id, from: .ingress(site: site), among: known, &context)
+    else {
+      context.operations[id].failure = .unavailable
+      return send(id, to: .backAtClient, &context)
+    }
+    calls[id]?.backendSite = next
+    send(id, to: .atBackend, &context)
+  }
+
+  /// Chooses a site of `service` for the call `id`, and records in the operation if it is dead.
+  private mutating func choose(
+    _ service: ServiceID, for id: OperationID, from caller: ServiceCaller,
+    among endpoints: [SiteEndpoints], _ context: inout ClientContext
+  ) -> Int? {
+    let target = context.engine.resolveAlias(service)
+    let site = resolvers[context.operations[id].load].chooser.choose(
+      target, for: caller, among: endpoints,
+      affinity: context.engine.plan.federation?.services[target].affinity, at: context.now)
+    guard let site else { return nil }
+    let earlier = context.operations[id].call
+    let deadFor = context.timeWithoutEndpoints(of: service, at: site) ?? earlier?.deadFor
+    context.operations[id].call = (earlier?.service ?? service, deadFor)
+    return site
+  }
+
+  private mutating func send(
+    _ id: OperationID, to stage: Event.Stage, _ context: inout ClientContext
+  ) {
+    guard let call = calls[id], let site = call.site else {
+      preconditionFailure("a call was sent before its site was chosen")
+    }
+    let (load, backendSite) = (context.operations[id].load, call.backendSite ?? site)
+    let path: PathID =
+      switch stage {
+      case .atSite, .proxyTimeout: resolvers[load].paths[site].out
+      case .atBackend: resolvers[load].ingressPaths[site][backendSite].out
+      case .backAtIngress: resolvers[load].ingressPaths[site][backendSite].back
+      case .backAtClient: resolvers[load].paths[site].back
+      }
+    guard let arrival = context.engine.send(bytes: Engine.requestBytes, on: path, as: .client)
+    else { return }
+    context.schedule(Event(id: id, stage: stage, attempt: call.attempt), for: load, at: arrival)
+  }
+}

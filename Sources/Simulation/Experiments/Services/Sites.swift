@@ -1,0 +1,76 @@
+import Federation
+import Plans
+import SimEngine
+import SimKernel
+import SimNetwork
+
+extension ServiceID: TypedIndex {
+  public var number: Int { Int(index) }
+}
+
+extension [ServicePlan] {
+  subscript(service: ServiceID) -> ServicePlan { self[service.number] }
+}
+
+extension Engine {
+  /// The network location of each site, in the order that `SiteEndpoints` describes.
+  var siteStations: [Station] {
+    groups.map { group in
+      let first = runtimes[group.firstMember].station
+      return Station(
+        region: first.region, zone: first.zone, key: streamKey("services", group.plan.name))
+    }
+      + plan.regions.enumerated().map { Station(region: $0, zone: 0, key: streamKey("outside", $1.name)) }
+  }
+
+  func region(ofSite site: Int) -> Int {
+    site < groups.count ? region(of: ClusterID(site)) : site - groups.count
+  }
+
+  /// Returns the service of which `service` is an alias, or `service` itself.
+  func resolveAlias(_ service: ServiceID) -> ServiceID {
+    plan.federation?.services[service].alias.map { ServiceID($0) } ?? service
+  }
+}
+
+extension ClientContext {
+  /// Returns how many endpoints of `service` are really serving at `site`.
+  func readyEndpoints(of service: ServiceID, at site: Int) -> Int {
+    if engine.lostRegions[engine.region(ofSite: site)] { return 0 }
+    guard site < engine.groups.count else { return 1 }
+    return federation?.ready[engine.resolveAlias(service)][ClusterID(site)] ?? 0
+  }
+
+  /// Returns whether `service` has a ready endpoint anywhere.
+  func hasReadyEndpoint(_ service: ServiceID) -> Bool {
+    let outside = engine.plan.federation?.services[engine.resolveAlias(service)].outside ?? []
+    let sites = Array(0..<engine.groups.count) + outside.map { engine.groups.count + $0 }
+    return sites.contains { readyEndpoints(of: service, at: $0) > 0 }
+  }
+
+  /// Returns for how long `service` has had no ready endpoint at `site`; nil if it has one.
+  func timeWithoutEndpoints(of service: ServiceID, at site: Int) -> SimDuration? {
+    guard readyEndpoints(of: service, at: site) == 0 else { return nil }
+    let since =
+      site < engine.groups.count
+      ? federation?.pods.emptySince[engine.resolveAlias(service)][ClusterID(site)] : nil
+    return now - (since ?? engine.disruptions.faultStart[engine.region(ofSite: site)] ?? now)
+  }
+
+  /// Returns the endpoints of `service` as `member` knows them, in one `cluster` or in all.
+  mutating func knownEndpoints(
+    of service: ServiceID, at member: MemberIndex, in cluster: ClusterID?
+  ) -> [SiteEndpoints] {
+    guard let services = engine.plan.federation?.services, service.number < services.count else {
+      return []
+    }
+    let outside = services[engine.resolveAlias(service)].outside
+    guard outside.isEmpty else {
+      return outside.map { SiteEndpoints(site: engine.groups.count + $0, count: 1) }
+    }
+    let answer = federation?.endpoints(of: service, at: member, in: cluster, &engine)
+    return (answer?.backends ?? []).map {
+      SiteEndpoints(site: $0.cluster.number, count: $0.readyEndpoints)
+    }
+  }
+}

@@ -1,0 +1,141 @@
+import Federation
+import KeyValue
+import Plans
+import RaftHost
+import Results
+import SimEngine
+import SimKernel
+
+// Stale reads, and the sessions that protect clients from them. A replica in the staleness ledger
+// is a cluster if there is a federation, and otherwise a member of the only cluster.
+extension ClientContext {
+  /// The acknowledged versions that each replica lacks; nil if no read can be stale.
+  private var ledger: StalenessLedger? { federation?.replication.ledger ?? memberLedger }
+
+  /// Creates an empty `memberLedger`, if the run needs one.
+  mutating func resetMemberLedger() {
+    let canReadStale = engine.plan.loads.contains { load in
+      load.mix.contains {
+        $0.operation == .serializableGet || load.ownership != .own && $0.operation.isRead
+      }
+    }
+    guard engine.groups.count == 1, federation == nil, canReadStale else { return }
+    memberLedger = StalenessLedger(replicaCount: engine.members.count)
+  }
+
+  /// Updates the ledger and the federation with the entries in the output of `member`, and retries
+  /// the reads that were waiting for them.
+  mutating func handleAppliedEntries(at member: MemberIndex) {
+    if federation != nil {
+      federation?.handleAppliedEntries(at: member, &engine)
+    } else if memberLedger != nil {
+      for entry in engine.output.applied { record(entry, at: member) }
+    }
+    guard !servers[member].heldReads.isEmpty else { return }
+    let held = servers[member].heldReads
+    servers[member].heldReads = []
+    for id in held where operations.isWaiting(id, at: member) { respond(to: id, from: member) }
+  }
+
+  private mutating func record(_ entry: MemberOutput.AppliedEntry, at member: MemberIndex) {
+    let (now, replica, isFirst) = (now, replica(of: member), engine.isFirstToApply(entry.index))
+    var lags: [LagSample] = []
+    for mutation in AppliedMutations(entry)
+    where engine.keys.catalogue.owner(of: mutation.key) != nil {
+      if isFirst {
+        memberLedger?.committed(
+          mutation.key, identity: mutation.identity, revision: entry.revision, from: replica,
+          at: now)
+      } else {
+        memberLedger?.served(mutation.key, .source(entry.revision), at: replica, now: now, into: &lags)
+      }
+    }
+  }
+
+  private func replica(of member: MemberIndex) -> ReplicaID {
+    engine.plan.federation != nil
+      ? ReplicaID(engine.cluster(of: member)) : ReplicaID(engine.position(of: member))
+  }
+
+  /// Returns whether the replica of `member` owns `key` or is supposed to have a copy of it.
+  private func isExpected(_ key: KeyID, at member: MemberIndex, _ ledger: StalenessLedger) -> Bool {
+    ledger.isPlaced(key, at: replica(of: member))
+      || engine.keys.catalogue.owner(of: key) == engine.cluster(of: member)
+  }
+
+  /// Returns the version of `key` that a reader sees at `member`.
+  private func visibleVersion(of key: KeyID, at member: MemberIndex) -> Sighting {
+    let (store, cluster) = (engine.members[member].store, engine.cluster(of: member))
+    return federation?.sighting(of: key, in: store, of: cluster, engine.keys.catalogue)
+      ?? .source(store.revision)
+  }
+
+  /// Emits the staleness of the read `id`: the age, when the read was sent, of the oldest
+  /// acknowledged version that `member` lacks.
+  mutating func measureStaleness(of id: OperationID, at member: MemberIndex) {
+    let key = operations[id].key
+    guard let ledger, let writer = engine.keys.writerRegion(of: key), isExpected(key, at: member, ledger)
+    else { return }
+    let replica = replica(of: member)
+    var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
+    if federation?.shared != nil {
+      // The read also lacks what other clusters wrote to the same object.
+      for other in engine.keys.sharing(key) where other != key {
+        let part = ledger.read(other, visibleVersion(of: other, at: member), at: replica, now: now)
+        staleness.age = max(staleness.age, part.age)
+        staleness.versionsBehind += part.versionsBehind
+      }
+    } else {
+      federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
+    }
+    staleness.age = max(.zero, staleness.age - (now - operations[id].times.sent))
+    if staleness.age == .zero { staleness.versionsBehind = 0 }
+    let source = engine.plan.federation?.owner.map { engine.region(of: $0) } ?? writer
+    let reader = loads[operations[id].load].plan.region
+    emit(.read(key, staleness, member: member, from: source, to: reader))
+    if operations[id].kind == .linearizableGet, federation == nil, staleness.age > .zero {
+      engine.emitViolation(
+        of: "client.linearizable-read",
+        "\(engine.runtimes[member].name) served a linearizable read that was stale by "
+          + "\(staleness.age.nanoseconds) ns")
+    }
+  }
+
+  /// Returns whether `member` may respond to `id` now. If its version is older than what the
+  /// client's session has seen, the read waits or goes to the object's owner, as the load chooses.
+  mutating func sessionAllowsResponse(to id: OperationID, at member: MemberIndex) -> Bool {
+    let (load, key, kind) = (operations[id].load, operations[id].key, operations[id].kind)
+    guard let policy = loads[load].plan.session, let ledger, isExpected(key, at: member, ledger) else {
+      return true
+    }
+    let version: Sighting =
+      kind == .put || kind == .compareAndSwap
+      ? .value(operations[id].value.identity) : visibleVersion(of: key, at: member)
+    let number = ledger.place(of: key, version, at: replica(of: member), now: now)
+    operations[id].observedVersion = number
+    guard kind.isRead, number < operations[id].sessionVersion else { return true }
+    let isFirstTime = !operations[id].isBehindSession
+    operations[id].isBehindSession = true
+    if isFirstTime, operations[id].isMeasured { count(.behindSession, of: load, by: 1) }
+    switch policy {
+    case .accept: return true
+    case .askOwner where isFirstTime: readFromOwner(id, at: member)
+    case .askOwner, .wait: servers[member].heldReads.append(id)
+    }
+    return false
+  }
+
+  /// Repeats the read `id` where the newest version is: at the owning cluster, or at the leader.
+  private mutating func readFromOwner(_ id: OperationID, at member: MemberIndex) {
+    let cluster = engine.cluster(of: member)
+    let owner = federation?.setup.authority ?? engine.keys.catalogue.owner(of: operations[id].key)
+    guard federation != nil, let owner, owner != cluster else {
+      return pendingReads.append((id, member))
+    }
+    // Clusters that share a broker have no path to each other, so the read waits for the copy.
+    guard federation?.path(from: cluster, to: owner) != nil else {
+      return servers[member].heldReads.append(id)
+    }
+    forward(id, from: member, to: owner)
+  }
+}

@@ -1,0 +1,158 @@
+import Federation
+import Plans
+import SimKernel
+import SimNetwork
+
+/// A summary of the faults and operators' steps that have disturbed the run so far.
+public struct Disruptions: Sendable {
+  /// How long a disruption stays in force.
+  public enum Persistence: Sendable { case instant, temporary, permanent }
+
+  public internal(set) var hasOccurred: Bool = false
+  /// The number of disruptions that are in force.
+  public internal(set) var activeCount: Int = 0
+  public internal(set) var lastEnded: SimTime = .zero
+  /// The time at which the last partition healed or the last lost region came back.
+  public internal(set) var lastHeal: SimTime = .beforeRun
+  /// The start of the fault that currently affects each region. Never iterated.
+  public internal(set) var faultStart: [Int: SimTime] = [:]
+  /// The last period in which each region's members may have been unreachable. Never iterated.
+  public internal(set) var lastOutage: [Int: (began: SimTime, ended: SimTime)] = [:]
+}
+
+/// The network faults that are in force, by their index in the plan.
+struct NetworkFaults: Sendable {
+  /// The faults that change the delay or loss of links, in the order in which they began.
+  var linkChanges: [Int] = []
+  /// The links as they are without those faults; empty until the first one begins.
+  var originalLinks: [RegionLink] = []
+  /// The partitions that refuse connections instead of dropping packets.
+  var refusals: [(fault: Int, paths: PathFilter)] = []
+}
+
+/// The paths between two sets of regions or members.
+struct PathFilter: Sendable {
+  var from: (regions: Set<Int>, stations: Set<UInt64>) = ([], [])
+  var to: (regions: Set<Int>, stations: Set<UInt64>) = ([], [])
+  var bothWays: Bool
+
+  func contains(from source: Station, to target: Station) -> Bool {
+    func matches(_ a: Station, _ b: Station) -> Bool {
+      (from.regions.contains(a.region) || from.stations.contains(a.key))
+        && (to.regions.contains(b.region) || to.stations.contains(b.key))
+    }
+    return matches(source, target) || bothWays && matches(target, source)
+  }
+}
+
+extension Engine {
+  public mutating func beginDisruption(_ persistence: Disruptions.Persistence) {
+    disruptions.hasOccurred = true
+    if persistence != .instant { disruptions.activeCount += 1 }
+    emit(.disruptionBegan(isTemporary: persistence == .temporary))
+  }
+
+  /// Ends a temporary disruption.
+  public mutating func endDisruption() {
+    disruptions.activeCount -= 1
+    disruptions.lastEnded = now
+    emit(.disruptionEnded)
+  }
+
+  /// Records that a fault in `region` begins or ends, and whether it can make members unreachable.
+  public mutating func markFault(in region: Int, begins: Bool, affectsMembers: Bool) {
+    let now = now
+    disruptions.faultStart[region] = begins ? now : nil
+    if !begins { disruptions.lastOutage[region]?.ended = now }
+    if begins, affectsMembers { disruptions.lastOutage[region] = (now, .distantFuture) }
+  }
+
+  /// Whether a fault, an operator or packet loss may have delayed anything so far.
+  public var isDisturbed: Bool {
+    disruptions.hasOccurred || network.links.contains { $0.lossPartsPerMillion > 0 }
+  }
+
+  /// Returns whether no disruption has been in force for more than `time`.
+  public func isQuiet(for time: SimDuration) -> Bool {
+    disruptions.activeCount == 0 && now - disruptions.lastEnded > time
+  }
+
+  /// Returns whether a partition refuses connections from `source` to `target`.
+  public func refusesConnection(from source: Station, to target: Station) -> Bool {
+    networkFaults.refusals.contains { $0.paths.contains(from: source, to: target) }
+  }
+
+  /// Disconnects everything in `region` except the stations with the keys `survivors`, or connects
+  /// it again. The caller stops or starts the region's members.
+  public mutating func setRegion(_ region: Int, isLost: Bool, survivors: Set<UInt64>) {
+    lostRegions[region] = isLost
+    if !isLost { disruptions.lastHeal = now }
+    func isAffected(_ station: Station) -> Bool {
+      station.region == region && !survivors.contains(station.key)
+    }
+    network.setCut(isLost, at: now) { isAffected($0) || isAffected($1) }
+  }
+
+  /// Begins or ends `plan.faults[index]`, which must be a partition or change delay or loss.
+  public mutating func setNetworkFault(_ index: Int, begins: Bool) {
+    switch plan.faults[index].kind {
+    case .partition(let from, let to, let bothWays):
+      let paths = paths(from: from, to: to, bothWays: bothWays)
+      network.setCut(begins, at: now, where: paths.contains)
+      for cluster in groups.indices { updateReachableLeader(of: cluster) }
+      if begins, plan.faults[index].refuses { networkFaults.refusals.append((index, paths)) }
+      if begins { return }
+      networkFaults.refusals.removeAll { $0.fault == index }
+      disruptions.lastHeal = now
+      for member in members.indices { beginCatchUp(of: member, since: now) }
+    case .memberLoss(let from, let to, let loss, let bothWays):
+      let paths = paths(from: from, to: to, bothWays: bothWays)
+      network.addLoss(begins ? loss : -loss, where: paths.contains)
+    case .linkDelay(let from, let to, _, let bothWays),
+      .linkLoss(let from, let to, _, let bothWays):
+      if networkFaults.originalLinks.isEmpty { networkFaults.originalLinks = network.links }
+      networkFaults.linkChanges.removeAll { $0 == index }
+      if begins { networkFaults.linkChanges.append(index) }
+      updateLink(from: from, to: to)
+      if bothWays { updateLink(from: to, to: from) }
+    default: preconditionFailure("fault \(index) is not a network fault")
+    }
+  }
+
+  /// Sets the delay and loss of a link. If several faults change it, the latest one wins.
+  private mutating func updateLink(from source: Int, to target: Int) {
+    func matches(_ from: Int, _ to: Int, _ bothWays: Bool) -> Bool {
+      (source, target) == (from, to) || bothWays && (source, target) == (to, from)
+    }
+    let original = networkFaults.originalLinks[source * network.regionCount + target]
+    var (delay, loss) = (original.oneWay, original.lossPartsPerMillion)
+    for index in networkFaults.linkChanges {
+      switch plan.faults[index].kind {
+      case .linkDelay(let from, let to, let new, let both) where matches(from, to, both):
+        delay = new
+      case .linkLoss(let from, let to, let new, let both) where matches(from, to, both): loss = new
+      default: break
+      }
+    }
+    network.modifyLink(from: source, to: target) {
+      ($0.oneWay, $0.lossPartsPerMillion) = (delay, loss)
+    }
+  }
+
+  private func paths(
+    from sources: [ScenarioFault.Endpoint], to targets: [ScenarioFault.Endpoint], bothWays: Bool
+  ) -> PathFilter {
+    var filter = PathFilter(bothWays: bothWays)
+    for (endpoints, side) in [(sources, \PathFilter.from), (targets, \.to)] {
+      for endpoint in endpoints {
+        switch endpoint {
+        case .region(let region): filter[keyPath: side].regions.insert(region)
+        case .member(let group, let position):
+          let member = groups[ClusterID(group)].member(at: position)
+          filter[keyPath: side].stations.insert(runtimes[member].station.key)
+        }
+      }
+    }
+    return filter
+  }
+}

@@ -1,0 +1,68 @@
+import SimKernel
+import SimNetwork
+
+/// A category under which the traffic between regions is counted. Owners define their own.
+public struct TrafficKind: Hashable, Sendable {
+  public let index: Int
+
+  public init(index: Int) { self.index = index }
+
+  /// Messages between the members of one cluster.
+  @inlinable public static var raft: TrafficKind { TrafficKind(index: 0) }
+}
+
+/// The messages and bytes sent between regions. A link's index is `from * regionCount + to`.
+public struct TrafficCounters: Sendable {
+  /// The traffic of the measured period, by kind and then by link. Unused kinds may be missing.
+  public internal(set) var measured: [[(messages: Int64, bytes: Int64)]] = []
+  /// The bytes that were sent over each link before the measured period.
+  public internal(set) var earlierBytes: [Int64]
+}
+
+extension Engine {
+  /// Opens a one-way path. See `Network.open` for `isAlwaysOpen`.
+  public mutating func openPath(
+    from source: Station, to target: Station, isAlwaysOpen: Bool = false
+  ) -> PathID {
+    network.open(from: source, to: target, isAlwaysOpen: isAlwaysOpen)
+  }
+
+  /// Sends `bytes` over `path`, and returns when they arrive, or nil if they are lost. The bytes
+  /// may stand for the same message on several `connections`. A bulk transfer shares the link with
+  /// later messages instead of delaying them.
+  public mutating func send(
+    bytes: Int, on path: PathID, as kind: TrafficKind, connections: Int = 1, isBulk: Bool = false
+  ) -> SimTime? {
+    if let link = network.interRegionLink(of: path) {
+      count(bytes: bytes, messages: connections, on: link, as: kind)
+    }
+    let outcome =
+      isBulk
+      ? network.sendBulk(on: path, bytes: bytes, at: now)
+      : network.send(on: path, bytes: bytes, connections: max(1, connections), at: now)
+    guard case .arrives(let arrival) = outcome else { return nil }
+    return arrival
+  }
+
+  /// Sends `bytes` from one member to another of its cluster, over the connection that carries
+  /// heartbeats. Returns when they reach the receiving process, or nil if they are lost.
+  public mutating func send(bytes: Int, from member: MemberIndex, to peer: MemberIndex) -> SimTime?
+  {
+    let position = position(of: peer)
+    guard let arrival = send(bytes: bytes, on: runtimes[member].toPeer[position], as: .raft)
+    else { return nil }
+    return runtimes[member].toPeerHops[position].delivery(of: arrival)
+  }
+
+  private mutating func count(bytes: Int, messages: Int, on link: Int, as kind: TrafficKind) {
+    guard isMeasuring else {
+      traffic.earlierBytes[link] += Int64(bytes)
+      return
+    }
+    while traffic.measured.count <= kind.index {
+      traffic.measured.append(traffic.earlierBytes.map { _ in (0, 0) })
+    }
+    traffic.measured[kind.index][link].messages += Int64(messages)
+    traffic.measured[kind.index][link].bytes += Int64(bytes)
+  }
+}

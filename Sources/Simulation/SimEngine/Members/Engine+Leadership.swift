@@ -1,0 +1,87 @@
+import Federation
+import RaftCore
+import RaftHost
+import Results
+import SimKernel
+import SimNetwork
+
+extension Engine {
+  mutating func changeRole(of member: MemberIndex, _ change: MemberOutput.RoleChange) {
+    let cluster = cluster(of: member)
+    emit(.roleChanged(member, change, leader: groups[cluster].reachableLeader))
+    switch change {
+    case .leader(let term):
+      runtimes[member].electedAt = now
+      groups[cluster].electionCount += 1
+      if term > groups[cluster].term {
+        (groups[cluster].leader, groups[cluster].term) = (member, term)
+        emit(.leaderChanged(cluster, member))
+      }
+      emitTimeline(.leaderElected, member, term: term)
+      if let leader = groups[cluster].leader, !reachesQuorum(leader) {
+        emitTimeline(.leaderLost, leader, term: groups[cluster].term)
+      }
+      updateReachableLeader(of: cluster, addsToTimeline: false)
+    case .steppedDown: clearLeader(member)
+    case .preCandidate(let term): emitTimeline(.preVote, member, term: term)
+    case .candidate: break
+    }
+  }
+
+  /// Records that `member` does not lead its cluster, because it stepped down or crashed.
+  mutating func clearLeader(_ member: MemberIndex) {
+    let cluster = cluster(of: member)
+    if groups[cluster].leader == member {
+      groups[cluster].leader = nil
+      emit(.leaderChanged(cluster, nil))
+    }
+    updateReachableLeader(of: cluster)
+  }
+
+  /// Recomputes `Group.reachableLeader`. Call it after a change of connectivity or membership.
+  public mutating func updateReachableLeader(of cluster: ClusterID, addsToTimeline: Bool = true) {
+    let (previous, term) = (groups[cluster].reachableLeader, groups[cluster].term)
+    let leader = groups[cluster].leader.flatMap { reachesQuorum($0) ? $0 : nil }
+    guard leader != previous else { return }
+    groups[cluster].reachableLeader = leader
+    emit(.reachableLeaderChanged(cluster, leader))
+    if addsToTimeline, let subject = leader ?? previous {
+      emitTimeline(leader == nil ? .leaderLost : .leaderRegained, subject, term: term)
+    }
+  }
+
+  /// Returns whether `member` is running and connected to a majority of the voters that it knows.
+  public func reachesQuorum(_ member: MemberIndex) -> Bool {
+    guard isRunning(member) else { return false }
+    let votes = Votes(
+      byPosition: groups[cluster(of: member)].members.map { reaches($0, from: member) })
+    return members[member].node.configuration.voters.result(of: votes) == .won
+  }
+
+  /// Returns whether `peer` is `member` itself, or is running and can exchange messages with it.
+  public func reaches(_ peer: MemberIndex, from member: MemberIndex) -> Bool {
+    peer == member || isRunning(peer) && !isCut(between: member, and: peer)
+  }
+
+  /// Returns since when each member of the cluster has been connected to `member`, by position; nil
+  /// for those that are down or cut off.
+  public func connectionTimes(of member: MemberIndex) -> [SimTime?] {
+    groups[cluster(of: member)].members.map { peer in
+      guard members[peer].isUp, !isCut(between: member, and: peer) else { return nil }
+      return max(runtimes[member].upSince, runtimes[peer].upSince, disruptions.lastHeal)
+    }
+  }
+
+  private func isCut(between member: MemberIndex, and peer: MemberIndex) -> Bool {
+    network.isCut(runtimes[member].toPeer[position(of: peer)])
+      || network.isCut(runtimes[peer].toPeer[position(of: member)])
+  }
+
+  private struct Votes: CastVotes {
+    let byPosition: [Bool]
+
+    func vote(of voter: MemberID) -> Bool? {
+      byPosition.indices.contains(voter.position) && byPosition[voter.position]
+    }
+  }
+}

@@ -1,0 +1,40 @@
+import RaftCore
+import SimKernel
+
+/// The times at which a follower forwarded reads to its leader and learned of commits. They let a
+/// request's latency be split between the network and the follower's own disk.
+public struct ForwardingTimes: Sendable {
+  /// The time at which the latest ReadIndex request was first sent to the leader.
+  public private(set) var readForwarded: SimTime = .zero
+  /// The time at which the latest ReadIndex response arrived.
+  public private(set) var readConfirmed: SimTime = .zero
+  private var readContext: [UInt8] = []
+  /// The commit indexes that the leader has announced, ascending. Those before `head` are spent.
+  private var commits: [(index: LogIndex, time: SimTime)] = []
+  private var head: Int = 0
+  private var highestCommit: LogIndex?
+
+  /// Records a ReadIndex request, unless it repeats the previous one.
+  mutating func forwardedRead(context: [UInt8], at now: SimTime) {
+    if context != readContext { (readContext, readForwarded) = (context, now) }
+  }
+
+  mutating func received(_ message: borrowing Message, at now: SimTime) {
+    if message.type == .readIndexResponse { readConfirmed = now }
+    guard message.type == .append || message.type == .heartbeat else { return }
+    if let highestCommit, highestCommit >= message.commit { return }
+    highestCommit = message.commit
+    commits.append((message.commit, now))
+    if commits.count - head > 1_024 { head += 512 }
+    if head >= 1_024 {
+      commits.removeSubrange(..<head)
+      head = 0
+    }
+  }
+
+  /// Returns when the commit of `index` was announced, and forgets earlier announcements.
+  mutating func takeCommitNotice(of index: LogIndex) -> SimTime {
+    while head < commits.count, commits[head].index < index { head += 1 }
+    return head < commits.count ? commits[head].time : .zero
+  }
+}

@@ -1,0 +1,153 @@
+import Federation
+import KeyValue
+import Plans
+
+/// The numbering of the loads' keys. Each pair of resource kind and namespace has one block of
+/// keys, which is divided evenly among the regions that have clients.
+public struct KeySpace: Sendable {
+  /// A contiguous range of keys for one resource kind in one namespace.
+  public struct Block: Hashable, Sendable {
+    /// The index of the block's first key.
+    public var first: Int
+    public var keysPerRegion: Int
+  }
+
+  private struct Scope: Hashable, Sendable {
+    var kind: ResourceKind
+    var namespace: String
+
+    init(of load: LoadPlan) { (kind, namespace) = (load.resource, load.namespace) }
+  }
+
+  public internal(set) var catalogue: ObjectCatalogue
+  /// The objects that exist when the run begins.
+  public private(set) var existing: [(key: KeyID, sizeInBytes: UInt32)] = []
+  /// The blocks, in ascending order of their keys.
+  private var blocks: [(scope: Scope, block: Block)] = []
+  /// The region whose clients write each key; `UInt16.max` for keys that belong to no load.
+  private var writers: ContiguousArray<UInt16> = []
+  /// The position of each region's keys within a block; nil for a region without keys.
+  private var positions: [Int?]
+
+  /// Numbers the objects of `plan`. `homes` is the cluster that owns the objects of each region.
+  init(plan: Plan, homes: [ClusterID]) {
+    catalogue = ObjectCatalogue(clusterCount: max(1, plan.groups.count))
+    let loads = plan.loads.filter { !$0.mix.allSatisfy(\.operation.namesService) }
+    // Clients that fail over may write to any cluster, so the regions of all clusters need keys.
+    let standby =
+      plan.loads.contains(where: \.failsOver) ? plan.groups.map { $0.members[0].region } : []
+    let regions = Set(loads.map(\.region) + standby).sorted()
+    positions = homes.indices.map { regions.firstIndex(of: $0) }
+    for scope in Self.scopes(of: loads) {
+      let users = loads.filter { Scope(of: $0) == scope }
+      guard let count = users.map(\.keyCount).max(), count > 0 else { continue }
+      blocks.append((scope, Block(first: catalogue.keyCount, keysPerRegion: count)))
+      writers.append(contentsOf: repeatElement(.max, count: catalogue.keyCount - writers.count))
+      let preloading = users.filter(\.keysExist)
+      let existingCount = preloading.map(\.keyCount).max() ?? 0
+      let size = UInt32(clamping: preloading.map(\.valueSize).max() ?? 0)
+      for region in regions {
+        writers.append(contentsOf: repeatElement(UInt16(region), count: count))
+        for number in 0..<count {
+          let key = catalogue.intern(
+            ObjectKey(
+              kind: scope.kind, namespace: scope.namespace, name: "object-\(region)-\(number)",
+              origin: homes[region]))
+          if number < existingCount { existing.append((key, size)) }
+        }
+      }
+    }
+  }
+
+  /// Returns the scopes that `loads` use, ordered by kind and then by namespace.
+  private static func scopes(of loads: [LoadPlan]) -> [Scope] {
+    let used = Set(loads.map { Scope(of: $0) })
+    return ResourceKind.allCases.flatMap { kind in
+      used.filter { $0.kind == kind }.sorted { $0.namespace < $1.namespace }
+    }
+  }
+
+  /// Returns the block that `load` writes and reads.
+  public func block(of load: LoadPlan) -> Block {
+    blocks.first { $0.scope == Scope(of: load) }?.block ?? Block(first: 0, keysPerRegion: 1)
+  }
+
+  /// Returns the key with the number `index` among those that `region` has in `block`.
+  public func key(_ index: Int, block: Block, region: Int) -> KeyID {
+    let offset = (positions[region] ?? 0) * block.keysPerRegion + index % block.keysPerRegion
+    return KeyID(UInt32(block.first + offset))
+  }
+
+  /// Returns the keys of the region that `key` belongs to, or of `allRegions`, in `block`. With a
+  /// `span`, it returns at most that many of them, starting at `key`.
+  public func range(from key: KeyID, span: Int?, of block: Block, allRegions: Bool) -> KeyRange {
+    let blockSize = block.keysPerRegion * max(1, positions.count { $0 != nil })
+    let size = allRegions ? blockSize : block.keysPerRegion
+    let lower = block.first + (Int(key.index) - block.first) / size * size
+    let upper = min(lower + size, block.first + blockSize)
+    guard let span else { return KeyRange(KeyID(UInt32(lower)), to: KeyID(UInt32(upper))) }
+    return KeyRange(key, to: KeyID(UInt32(min(Int(key.index) + span, upper))))
+  }
+
+  /// Returns the region whose clients write `key`; nil for a key that belongs to no load.
+  public func writerRegion(of key: KeyID) -> Int? {
+    guard Int(key.index) < writers.count, writers[Int(key.index)] != .max else { return nil }
+    return Int(writers[Int(key.index)])
+  }
+
+  /// Returns the block and region of `key`, and its number among that region's keys in the block.
+  /// Returns nil for a key that belongs to no load.
+  public func location(of key: KeyID) -> (block: Block, region: Int, number: Int)? {
+    guard let region = writerRegion(of: key),
+      let block = blocks.last(where: { $0.block.first <= Int(key.index) })?.block
+    else { return nil }
+    return (block, region, (Int(key.index) - block.first) % block.keysPerRegion)
+  }
+
+  /// The keys of all loads, ascending.
+  public var loadKeys: some Sequence<KeyID> {
+    writers.indices.lazy.filter { writers[$0] != .max }.map { KeyID(UInt32($0)) }
+  }
+
+  /// Returns the number of `key` among all keys of its region. When every cluster writes the same
+  /// objects, keys with equal numbers are one object, and each holds what one cluster wrote.
+  public func sharedNumber(of key: KeyID) -> Int? {
+    guard let (own, _, number) = location(of: key) else { return nil }
+    return blocks.prefix { $0.block != own }.reduce(number) { $0 + $1.block.keysPerRegion }
+  }
+
+  /// Returns the keys of all regions that have the same `sharedNumber` as `key`.
+  public func sharing(_ key: KeyID) -> [KeyID] {
+    guard let (block, _, number) = location(of: key) else { return [key] }
+    return positions.indices.filter { positions[$0] != nil }
+      .map { self.key(number, block: block, region: $0) }
+  }
+
+  /// Returns the key among `sharing(key)` that `cluster` owns, or `key` if it owns none.
+  public func key(_ key: KeyID, writtenIn cluster: ClusterID) -> KeyID {
+    if catalogue.owner(of: key) == cluster { return key }
+    return sharing(key).first { catalogue.owner(of: $0) == cluster } ?? key
+  }
+
+  /// The number of objects that each region with clients has.
+  public var objectsPerRegion: Int { blocks.reduce(0) { $0 + $1.block.keysPerRegion } }
+
+  /// Returns the name that reports use for `key`: its region and its number there, from 1.
+  public func name(of key: KeyID, in plan: Plan) -> String {
+    guard let region = writerRegion(of: key), let number = sharedNumber(of: key) else {
+      return "\(key.index)"
+    }
+    return "\(plan.regions[region].name)/\(number + 1)"
+  }
+
+  /// Returns the key with the given `name`, whose region may omit the provider.
+  public func key(named name: String, in plan: Plan) -> KeyID? {
+    let parts = name.split(separator: "/")
+    guard parts.count == 2, let number = Int(parts[1]), number > 0,
+      let region = plan.regions.firstIndex(where: {
+        $0.name == parts[0] || $0.name.hasSuffix(":" + parts[0])
+      })
+    else { return nil }
+    return loadKeys.filter { writerRegion(of: $0) == region }.dropFirst(number - 1).first
+  }
+}
