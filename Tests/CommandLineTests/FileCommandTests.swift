@@ -120,7 +120,7 @@ final class FileCommandTests: XCTestCase {
       for match in try read(path).matches(of: /\(\s*"([a-z]+\.[^" ]+)",/) {
         found.insert(String(match.1))
       }
-      for match in try read(path).matches(of: /broken\(\s*\.(\w+)/) {
+      for match in try read(path).matches(of: /reportViolation\(\s*\.(\w+)/) {
         found.insert("federation.\(match.1)")
       }
     }

@@ -85,14 +85,16 @@ final class SystemHabitTests: XCTestCase {
 
   func testThePromisesClockStandsOnlyUnderFullUse() {
     for (work, span) in [(Int64(50), Int64(15)), (100, 75)] {
-      var spare = SpareTime(clusterCount: 1)
+      var spare = UnsaturatedClock(clusterCount: 1)
       for tenth in Int64(0)..<600 {
         spare.use(
           .writes, of: ClusterID(0), for: .milliseconds(work),
           at: .zero + .milliseconds(100 * tenth))
       }
-      XCTAssertEqual(spare.span(of: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
-      XCTAssertEqual(spare.span(of: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
+      XCTAssertEqual(
+        spare.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
+      XCTAssertEqual(
+        spare.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
     }
   }
 

@@ -33,7 +33,7 @@ extension FederationWorld {
   }
 
   func stepServer(_ input: WatchServer.Input, _ origin: Int, _ importer: Int) {
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     servers[origin][importer].step(
       input, store: serving(origin), catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
@@ -51,7 +51,7 @@ extension FederationWorld {
   }
 
   func stepMirror(_ input: PeerMirror.Input, _ importer: Int, _ origin: Int) {
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     mirrors[importer][origin].step(
       input, local: serving(importer), catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
@@ -72,7 +72,7 @@ extension FederationWorld {
   }
 
   private func propose(
-    _ mutations: [Mutation], _ token: PlaneToken, _ importer: Int, _ origin: Int
+    _ mutations: [Mutation], _ token: CommitToken, _ importer: Int, _ origin: Int
   ) {
     var transaction = Transaction(
       mutations: mutations, token: token, origin: origin, epoch: epochs[importer][origin])

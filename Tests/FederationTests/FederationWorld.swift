@@ -44,7 +44,7 @@ final class FederationWorld {
     case wakeMirror(origin: Int, importer: Int)
     case write(cluster: Int)
     case apply(cluster: Int, Transaction)
-    case unknown(PlaneToken, origin: Int, importer: Int)
+    case unknown(CommitToken, origin: Int, importer: Int)
     case catchUp(cluster: Int)
     case compact(cluster: Int)
     case disturb(cluster: Int)
@@ -53,7 +53,7 @@ final class FederationWorld {
   struct Transaction {
     var mutations: [Mutation]
     /// The mirror's token, if a mirror asked and is to be answered.
-    var token: PlaneToken?
+    var token: CommitToken?
     var origin: Int?
     var epoch: UInt32 = 0
   }

@@ -54,7 +54,7 @@ struct ServerHarness {
   @discardableResult
   mutating func step(_ input: WatchServer.Input, at time: SimTime? = nil) -> [FederationMessage] {
     now = time ?? now
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     server.step(input, store: store, catalogue: catalogue, now: now, into: &effects)
     var sent: [FederationMessage] = []
     for effect in effects {
@@ -96,7 +96,7 @@ struct MirrorHarness {
   var now = SimTime.zero
   var wakes: [SimTime] = []
   var sent: [FederationMessage] = []
-  var commits: [(token: PlaneToken, mutations: [Mutation])] = []
+  var commits: [(token: CommitToken, mutations: [Mutation])] = []
   var observed: [MirrorObservation] = []
 
   var cursorKey: KeyID { catalogue.cursorKey(of: ClusterID(0)) }
@@ -111,7 +111,7 @@ struct MirrorHarness {
 
   mutating func step(_ input: PeerMirror.Input, at time: SimTime? = nil) {
     now = time ?? now
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     mirror.step(input, local: store, catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
       switch effect {

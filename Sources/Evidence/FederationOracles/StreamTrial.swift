@@ -85,7 +85,7 @@ struct StreamTrial {
     var input = WatchServer.Input.message(.open(stream, request))
     var (time, wakes, heard) = (SimTime.zero, [SimTime](), SimTime.zero)
     while time < Self.end {
-      var effects: [PlaneEffect] = []
+      var effects: [AgentEffect] = []
       server.step(input, store: store, catalogue: catalogue, now: time, into: &effects)
       for effect in effects {
         switch effect {
@@ -115,7 +115,7 @@ struct StreamTrial {
   }
 
   private mutating func step(_ input: PeerMirror.Input) {
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     mirror.step(input, local: store, catalogue: catalogue, now: now, into: &effects)
     for effect in effects {
       switch effect {

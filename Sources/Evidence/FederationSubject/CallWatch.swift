@@ -17,13 +17,13 @@ struct CallWatch: Sendable {
     buckets = limit.map { Array(repeating: TokenBucket($0), count: clusterCount) } ?? []
   }
 
-  mutating func sent(to peer: ClusterID, _ io: inout NodeIO<PlanePayload>) {
+  mutating func sent(to peer: ClusterID, _ io: inout NodeIO<AgentPayload>) {
     guard !buckets.isEmpty, buckets[Int(peer.index)].take(at: io.now) != nil else { return }
     io.broke("F20", "rate", "exceeded its rate limit for requests to n\(peer.index + 1)")
   }
 
   mutating func received(
-    _ write: RemoteWrite, from caller: NodeID, _ io: inout NodeIO<PlanePayload>
+    _ write: RemoteWrite, from caller: NodeID, _ io: inout NodeIO<AgentPayload>
   ) {
     guard UInt32(truncatingIfNeeded: write.number) <= 8 else { return }
     guard

@@ -5,7 +5,7 @@ import SimKernel
 
 // What clients and operators do.
 extension FederatedCluster {
-  mutating func serve(_ request: ClientRequest, _ io: inout NodeIO<PlanePayload>) {
+  mutating func serve(_ request: ClientRequest, _ io: inout NodeIO<AgentPayload>) {
     let number: Int
     switch request.command {
     case .get(let key), .put(let key, _): number = key % options.objects
@@ -40,7 +40,7 @@ extension FederatedCluster {
   }
 
   /// Somebody overwrites or deletes a copy, where the hub is to put that right.
-  mutating func changeByHand(_ io: inout NodeIO<PlanePayload>) {
+  mutating func changeByHand(_ io: inout NodeIO<AgentPayload>) {
     guard io.now - .zero < Variation.unrest, options.variation[.cools] == nil || io.incarnation == 0
     else { return }
     io.setTimer(Self.handTimer, after: io.uniform(in: .milliseconds(1) ... .seconds(1)))
@@ -58,7 +58,7 @@ extension FederatedCluster {
       && now - .zero > Variation.unrest / 2
   }
 
-  mutating func withdraw(_ io: inout NodeIO<PlanePayload>) {
+  mutating func withdraw(_ io: inout NodeIO<AgentPayload>) {
     let keys = service?.export(from: plane.cluster, counter: 1).map(\.key) ?? []
     let left = keys.filter { store.record(of: $0)?.value.isRemoval == false && !isBeingWritten($0) }
     if !left.isEmpty { commit(left.map { .delete($0) }, .nobody, &io) }

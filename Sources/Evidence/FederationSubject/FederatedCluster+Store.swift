@@ -6,9 +6,9 @@ import SimKernel
 // The store below the control plane.
 extension FederatedCluster {
   enum Waiting {
-    case plane(PlaneToken)
+    case plane(CommitToken)
     /// The control plane is told that nobody knows the outcome.
-    case inVain(PlaneToken)
+    case inVain(CommitToken)
     case client(RequestID)
     /// Nobody waits for the result, such as after a timeout; the commit takes effect all the same.
     case nobody
@@ -22,7 +22,7 @@ extension FederatedCluster {
 
   /// Hands the store a transaction of the control plane's.
   mutating func propose(
-    _ mutations: [Mutation], _ token: PlaneToken, _ io: inout NodeIO<PlanePayload>
+    _ mutations: [Mutation], _ token: CommitToken, _ io: inout NodeIO<AgentPayload>
   ) {
     if strikes(.lostCommits, &io) {
       io.mark(.commitLost)
@@ -36,7 +36,7 @@ extension FederatedCluster {
   }
 
   mutating func commit(
-    _ mutations: [Mutation], _ waiting: Waiting, _ io: inout NodeIO<PlanePayload>
+    _ mutations: [Mutation], _ waiting: Waiting, _ io: inout NodeIO<AgentPayload>
   ) {
     if !mutations.isEmpty { io.append(CommitLog.record(mutations), to: CommitLog.file) }
     if commits.isEmpty { io.setTimer(Self.patienceTimer, after: Self.patience) }
@@ -47,8 +47,8 @@ extension FederatedCluster {
   }
 
   /// Control planes hear of transactions that take too long, and know nothing of their outcome.
-  mutating func giveUp(_ io: inout NodeIO<PlanePayload>) {
-    var late: [PlaneToken] = []
+  mutating func giveUp(_ io: inout NodeIO<AgentPayload>) {
+    var late: [CommitToken] = []
     for i in commits.indices where commits[i].deadline <= io.now {
       guard case .plane(let token) = commits[i].waiting else { continue }
       io.mark(.commitTimedOut)
@@ -62,7 +62,7 @@ extension FederatedCluster {
   }
 
   /// All that was written before the sync is committed, in order.
-  mutating func synced(_ ticket: DiskTicket, _ io: inout NodeIO<PlanePayload>) {
+  mutating func synced(_ ticket: DiskTicket, _ io: inout NodeIO<AgentPayload>) {
     guard let last = commits.firstIndex(where: { $0.ticket == ticket }) else { return }
     let lateness = options.variation[.lateNews] ?? 0
     if lateness > 0, last < 3, last + 1 < commits.count { return }
@@ -92,7 +92,7 @@ extension FederatedCluster {
   }
 
   private mutating func tell(
-    _ waiting: Waiting, _ result: Store.ApplyResult, _ io: inout NodeIO<PlanePayload>
+    _ waiting: Waiting, _ result: Store.ApplyResult, _ io: inout NodeIO<AgentPayload>
   ) {
     switch waiting {
     case .nobody: break
@@ -103,7 +103,7 @@ extension FederatedCluster {
       if !result.succeeded { io.mark(.commitRejected) }
       meet(result.succeeded ? .committed(token, at: result.revision) : .rejected(token), &io)
       if case .mirror(let origin) = token.part, setup.strategy.mirrorsPeers,
-        let time = plane.reflects(origin)
+        let time = plane.lastSyncTime(with: origin)
       {
         io.note(.told(Told.reflects - Int(origin.index), UInt64(time.nanoseconds)))
       }

@@ -7,7 +7,7 @@ import SimKernel
 extension FederatedCluster {
   /// F9: whatever leaves is looked at, not only what arrives.
   func checkIsolation(
-    _ message: PlaneMessage, _ peer: ClusterID, _ io: inout NodeIO<PlanePayload>
+    _ message: AgentMessage, _ peer: ClusterID, _ io: inout NodeIO<AgentPayload>
   ) {
     for key in message.objects {
       let object = catalogue.meaning(of: key).object
@@ -21,7 +21,7 @@ extension FederatedCluster {
 
   /// `message` arrives.
   mutating func watch(
-    _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
+    _ message: AgentMessage, from peer: NodeID, _ io: inout NodeIO<AgentPayload>
   ) {
     switch message {
     case .probed(let number), .probedHub(let number, _):
@@ -35,7 +35,7 @@ extension FederatedCluster {
 
   /// `message` leaves.
   mutating func watch(
-    _ message: PlaneMessage, to peer: ClusterID, isRepeated: Bool, _ io: inout NodeIO<PlanePayload>
+    _ message: AgentMessage, to peer: ClusterID, isRepeated: Bool, _ io: inout NodeIO<AgentPayload>
   ) {
     switch message {
     case .write: calls.sent(to: peer, &io)
@@ -54,7 +54,7 @@ extension FederatedCluster {
   }
 
   /// A hub is about to write.
-  func watchOrders(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
+  func watchOrders(_ mutations: [Mutation], _ io: inout NodeIO<AgentPayload>) {
     guard let silence else { return }
     for mutation in mutations where store.record(of: mutation.key) == nil {
       guard case .work(let member) = catalogue.meaning(of: mutation.key).role else { continue }
@@ -64,7 +64,7 @@ extension FederatedCluster {
   }
 
   /// Looks the service up as a client here would.
-  mutating func tellOfService(_ io: inout NodeIO<PlanePayload>) {
+  mutating func tellOfService(_ io: inout NodeIO<AgentPayload>) {
     guard let service else { return }
     let lost = options.strategy == .deadEndpoints ? ClusterSet() : plane.unheardSources(at: io.now)
     let answer = service.answer(from: plane.cluster, store, lost: lost)
@@ -92,7 +92,7 @@ extension FederatedCluster {
   }
 
   /// Tells of the objects that it shows, and of a hub's books, by its revision.
-  func note(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
+  func note(_ mutations: [Mutation], _ io: inout NodeIO<AgentPayload>) {
     if mutations.count == 1, let hub = setup.authority, hub != plane.cluster,
       catalogue.owner(of: mutations[0].key) == hub
     {
@@ -121,7 +121,7 @@ extension FederatedCluster {
   }
 
   /// Tells how far the copies reach that came with the transaction.
-  private func noteCursors(_ mutations: [Mutation], _ io: inout NodeIO<PlanePayload>) {
+  private func noteCursors(_ mutations: [Mutation], _ io: inout NodeIO<AgentPayload>) {
     for mutation in mutations where Int(mutation.key.index) < catalogue.clusterCount {
       guard let reached = MirrorCursor(store.record(of: mutation.key)).reflected else { continue }
       io.note(.told(Int(mutation.key.index), UInt64(reached.rawValue)))

@@ -9,7 +9,7 @@ import SimKernel
 ///
 /// Key k of its clients is the object k. Every fifth value stands for a deletion.
 public struct FederatedCluster: SimulatedNode {
-  public typealias Payload = PlanePayload
+  public typealias Payload = AgentPayload
   public typealias Options = FederationOptions
 
   private static let compactionTimer = TimerKey(-1)
@@ -40,17 +40,17 @@ public struct FederatedCluster: SimulatedNode {
   var sends: SendWatch
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
-  private var effects: [PlaneEffect] = []
+  private var effects: [AgentEffect] = []
   private var compactsNext = Revision(0)
   /// Of a hub with that fault: what it may still write, and the members that it gave up.
   private var turns: TokenBucket?
   private var givenUp = ClusterSet()
   /// The instants at which each part is to be woken; looked up only.
-  private var wakes: [PlanePart: [SimTime]] = [:]
+  private var wakes: [AgentComponent: [SimTime]] = [:]
 
   public init(
     id: NodeID, peers: [NodeID], options: Options, image: DurableImage,
-    io: inout NodeIO<PlanePayload>
+    io: inout NodeIO<AgentPayload>
   ) {
     self.id = id
     self.options = options
@@ -118,7 +118,7 @@ public struct FederatedCluster: SimulatedNode {
   }
 
   /// Whether the mishap of `word` strikes now.
-  func strikes(_ word: Variation.Word, _ io: inout NodeIO<PlanePayload>) -> Bool {
+  func strikes(_ word: Variation.Word, _ io: inout NodeIO<AgentPayload>) -> Bool {
     guard let odds = options.variation[word], io.now - .zero < Variation.unrest else {
       return false
     }
@@ -128,7 +128,7 @@ public struct FederatedCluster: SimulatedNode {
   /// Light loss spares the end of a stream, which nobody repeats: to miss that is a silent cut.
   /// So it is to miss a hub's probes.
   private mutating func loses(
-    _ message: PlaneMessage, from peer: NodeID, _ io: inout NodeIO<PlanePayload>
+    _ message: AgentMessage, from peer: NodeID, _ io: inout NodeIO<AgentPayload>
   ) -> Bool {
     // Rumours are not sent again; they count on the other links.
     let link = setup.strategy == .gossip ? 0 : peer.index
@@ -141,7 +141,7 @@ public struct FederatedCluster: SimulatedNode {
   }
 
   public mutating func step(
-    _ event: NodeEvent<PlanePayload>, io: inout NodeIO<PlanePayload>
+    _ event: NodeEvent<AgentPayload>, io: inout NodeIO<AgentPayload>
   ) {
     switch event {
     case .message(let payload, let peer):
@@ -150,7 +150,7 @@ public struct FederatedCluster: SimulatedNode {
       watch(payload.message, from: peer, &io)
       if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
         io.mark(.callRefused)
-        return io.send(PlanePayload(message: refusal), to: peer)
+        return io.send(AgentPayload(message: refusal), to: peer)
       }
       meet(.message(payload.message, from: ClusterID(peer.index)), &io)
     case .timer(Self.compactionTimer):
@@ -169,7 +169,7 @@ public struct FederatedCluster: SimulatedNode {
       if isHub || options.variation.isFenced(setup.strategy) { silence?.round(isHub: isHub, &io) }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
-      guard let part = PlanePart(code: UInt64(key.number)) else { return }
+      guard let part = AgentComponent(code: UInt64(key.number)) else { return }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
@@ -182,7 +182,7 @@ public struct FederatedCluster: SimulatedNode {
   }
 
   mutating func meet(
-    _ input: FederationAgent.Input, _ io: inout NodeIO<PlanePayload>, _ cache: Store? = nil
+    _ input: FederationAgent.Input, _ io: inout NodeIO<AgentPayload>, _ cache: Store? = nil
   ) {
     plane.step(
       input, store: cache ?? lagging ?? store, catalogue: believed, now: io.now, into: &effects)
@@ -193,7 +193,7 @@ public struct FederatedCluster: SimulatedNode {
       case .send(let message, let peer, let reason):
         checkIsolation(message, peer, &io)
         watch(message, to: peer, isRepeated: reason == .retry, &io)
-        io.send(PlanePayload(message: message), to: NodeID(Int(peer.index)))
+        io.send(AgentPayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = kept(mutations, of: token, at: io.now) else { continue }
         if token.part == .hub { watchOrders(mutations, &io) }
@@ -216,14 +216,14 @@ public struct FederatedCluster: SimulatedNode {
     effects.removeAll(keepingCapacity: true)
   }
 
-  private func setTimer(for part: PlanePart, _ io: inout NodeIO<PlanePayload>) {
+  private func setTimer(for part: AgentComponent, _ io: inout NodeIO<AgentPayload>) {
     guard let time = wakes[part]?.min() else { return }
     io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
   }
 
   /// What is left of a transaction by the fault that the strategy has; nil for nothing at all.
   private mutating func kept(
-    _ mutations: [Mutation], of token: PlaneToken, at now: SimTime
+    _ mutations: [Mutation], of token: CommitToken, at now: SimTime
   ) -> [Mutation]? {
     switch (options.strategy, token.part) {
     case (.unwrittenLeases, .health): return nil

@@ -29,7 +29,7 @@ public enum FederationMark: Int, CaseIterable, Sendable {
   }
 
   /// The mark that `effect` shows, if any.
-  init?(_ effect: PlaneEffect) {
+  init?(_ effect: AgentEffect) {
     switch effect {
     case .send(.stream(.nextPage), _, _): self = .listOfSeveralPages
     case .send(.stream(.acknowledge(_, _, true)), _, _): self = .frameMissing
@@ -43,6 +43,6 @@ public enum FederationMark: Int, CaseIterable, Sendable {
   }
 }
 
-extension NodeIO<PlanePayload> {
+extension NodeIO<AgentPayload> {
   mutating func mark(_ mark: FederationMark) { note(.mark(mark.rawValue)) }
 }

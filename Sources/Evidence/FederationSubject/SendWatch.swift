@@ -29,7 +29,7 @@ struct SendWatch: Sendable {
 
   mutating func sent(
     _ frame: EventFrame, of stream: StreamID, to peer: ClusterID, isRepeated: Bool,
-    _ io: inout NodeIO<PlanePayload>
+    _ io: inout NodeIO<AgentPayload>
   ) {
     let i = Int(peer.index)
     if peers[i].stream != stream { peers[i] = Peer(stream: stream) }
@@ -56,7 +56,7 @@ struct SendWatch: Sendable {
   }
 
   /// Rumours leave that everybody may hear.
-  mutating func gossiped(to peer: ClusterID, _ io: inout NodeIO<PlanePayload>) {
+  mutating func gossiped(to peer: ClusterID, _ io: inout NodeIO<AgentPayload>) {
     for i in peers.indices where i != io.id.index {
       peers[i].passedOver = i == peer.index ? 0 : peers[i].passedOver + 1
       guard peers[i].passedOver > Self.mostPassedOver else { continue }

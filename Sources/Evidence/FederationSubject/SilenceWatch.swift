@@ -52,7 +52,7 @@ struct SilenceWatch: Sendable {
     peers[Int(peer.index)].heardAt = now
   }
 
-  mutating func saw(_ effect: PlaneEffect, _ io: inout NodeIO<PlanePayload>) {
+  mutating func saw(_ effect: AgentEffect, _ io: inout NodeIO<AgentPayload>) {
     switch effect {
     case .send(.probe(let number), let peer, _):
       peers[Int(peer.index)].probes = peers[Int(peer.index)].probes.suffix(7) + [(number, io.now)]
@@ -88,14 +88,14 @@ struct SilenceWatch: Sendable {
 
   /// The hub orders of `member` an object that this has no work for. What was decided before the
   /// member was given up may still wait for its turn.
-  func placed(on member: ClusterID, _ io: inout NodeIO<PlanePayload>) {
+  func placed(on member: ClusterID, _ io: inout NodeIO<AgentPayload>) {
     let peer = peers[Int(member.index)]
     guard peer.isGivenUp, rounds - peer.givenUpAt > 2 else { return }
     io.broke("K6", "placed", "placed an object on n\(member.index + 1) after evicting that cluster")
   }
 
   /// A round has passed, at the hub or at a member that is fenced.
-  mutating func round(isHub: Bool, _ io: inout NodeIO<PlanePayload>) {
+  mutating func round(isHub: Bool, _ io: inout NodeIO<AgentPayload>) {
     rounds += 1
     for i in isHub ? 1..<peers.count : 0..<1 {
       peers[i].silentRounds += 1

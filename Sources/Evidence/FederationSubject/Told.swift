@@ -40,7 +40,7 @@ struct ToldChange {
   }
 }
 
-extension NodeIO<PlanePayload> {
+extension NodeIO<AgentPayload> {
   /// Tells of a broken promise that only the cluster itself can see.
   mutating func broke(_ promise: String, _ site: String, _ text: String) {
     note(.misconduct(Misconduct(.answer, site: "\(promise)/\(site)", text)))

@@ -134,7 +134,7 @@ extension FederationAgent {
     for (object, mutations) in commits {
       hubCommitCount += 1
       hubCommits[hubCommitCount] = object
-      outbox.add(PlaneToken(part: .hub, number: hubCommitCount), mutations)
+      outbox.add(CommitToken(part: .hub, number: hubCommitCount), mutations)
     }
     while let (token, mutations) = outbox.next(at: context.now) {
       context.effects.append(.commit(token, mutations, after: processing))
@@ -182,7 +182,7 @@ extension FederationAgent {
     switch step {
     case .commit(let number, let mutations):
       context.effects.append(
-        .commit(PlaneToken(part: .writer, number: number), mutations, after: .zero))
+        .commit(CommitToken(part: .writer, number: number), mutations, after: .zero))
     case .answer(let caller, let number) where number != 0:
       context.effects.append(.send(.written(number), to: caller, .control))
     case .answer, nil: break
@@ -190,7 +190,7 @@ extension FederationAgent {
   }
 
   /// Handles the outcome of a local transaction.
-  mutating func ended(_ token: PlaneToken, _ outcome: Outcome, _ context: inout Context) {
+  mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout Context) {
     switch token.part {
     case .mirror(let origin):
       guard let i = mirror(of: origin) else { return }

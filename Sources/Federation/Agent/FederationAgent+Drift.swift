@@ -67,7 +67,7 @@ extension FederationAgent {
           sizeInBytes: MirrorCursor.sizeInBytes)
         context.effects.append(
           .commit(
-            PlaneToken(part: .drift, number: UInt64(drift.copy.index)),
+            CommitToken(part: .drift, number: UInt64(drift.copy.index)),
             [
               .put(context.catalogue.key(.stamp, of: drift.copy), stamp),
               .compareAndSwap(drift.copy, expected: drift.changedAt, drift.ordered),

@@ -71,7 +71,7 @@ extension FederationAgent {
       guard context.store.record(of: first.key) == nil, context.store.record(of: stamp) != nil
       else { continue }
       context.effects.append(
-        .commit(PlaneToken(part: .gossip, number: 0), [.delete(stamp)], after: .zero))
+        .commit(CommitToken(part: .gossip, number: 0), [.delete(stamp)], after: .zero))
     }
   }
 

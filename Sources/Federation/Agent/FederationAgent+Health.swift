@@ -40,7 +40,7 @@ extension FederationAgent {
     return context.now + ahead - (setup.clockOffsets[cluster] ?? .zero)
   }
 
-  func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> PlaneMessage {
+  func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> AgentMessage {
     guard isServing else { return .refused(number) }
     guard hub != nil, let i = server(for: peer) else { return .probed(number) }
     return .probedHub(number, ordersUpTo: servers[i].lastNews(in: store))
@@ -79,7 +79,7 @@ extension FederationAgent {
     let key = context.catalogue.key(.lease, of: context.catalogue.cursorKey(of: member))
     context.effects.append(
       .commit(
-        PlaneToken(part: .health(member), number: number),
+        CommitToken(part: .health(member), number: number),
         [.put(key, ClusterLease.value(renewedAt: number))], after: .zero))
   }
 
@@ -97,7 +97,7 @@ extension FederationAgent {
     ownStatus?.look(isServing: isServing, at: context.now)
     let isReady = ownStatus?.isReady ?? isServing
     if isReady || ownStatus != nil {
-      let sign: PlaneMessage = isReady ? .renewal(clock) : .unready(clock)
+      let sign: AgentMessage = isReady ? .renewal(clock) : .unready(clock)
       context.effects.append(.send(sign, to: peer, .heartbeat))
     }
     // Who may have to stop wants an answer.

@@ -12,16 +12,16 @@ public struct FederationAgent: Sendable {
     /// The process starts, at first or again; `epoch` must be larger than at every earlier start.
     /// `isSettled`: everything is known to be where it belongs.
     case started(epoch: UInt32, isSettled: Bool)
-    case message(PlaneMessage, from: ClusterID)
+    case message(AgentMessage, from: ClusterID)
     /// The transaction was applied at this revision of the own store.
-    case committed(PlaneToken, at: Revision)
+    case committed(CommitToken, at: Revision)
     /// Its comparison failed.
-    case rejected(PlaneToken)
+    case rejected(CommitToken)
     /// Nobody knows whether it was or will be applied.
-    case outcomeUnknown(PlaneToken)
+    case outcomeUnknown(CommitToken)
     /// The member it reads from has applied more, or it reads from another member now.
     case storeAdvanced
-    case wake(PlanePart)
+    case wake(AgentComponent)
   }
 
   public let cluster: ClusterID
@@ -115,7 +115,7 @@ public struct FederationAgent: Sendable {
   /// Meets `input`. `store` is that of the member it reads. O(what is new).
   public mutating func step(
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,
-    into effects: inout [PlaneEffect]
+    into effects: inout [AgentEffect]
   ) {
     var context = Context(store: store, catalogue: catalogue, now: now, effects: [])
     swap(&effects, &context.effects)
@@ -185,7 +185,7 @@ public struct FederationAgent: Sendable {
     let store: Store
     let catalogue: ObjectCatalogue
     let now: SimTime
-    var effects: [PlaneEffect]
+    var effects: [AgentEffect]
   }
 
   enum Outcome {
@@ -223,7 +223,7 @@ public struct FederationAgent: Sendable {
       into: &context.effects)
   }
 
-  private mutating func wake(_ part: PlanePart, _ context: inout Context) {
+  private mutating func wake(_ part: AgentComponent, _ context: inout Context) {
     switch part {
     case .mirror(let origin):
       if let i = mirror(of: origin) { step(mirror: i, .wake, &context) }

@@ -6,19 +6,19 @@ import SimKernel
 /// only so often.
 struct Outbox: Sendable {
   private var bucket: TokenBucket?
-  private var waiting: ContiguousArray<(token: PlaneToken, mutations: [Mutation])> = []
+  private var waiting: ContiguousArray<(token: CommitToken, mutations: [Mutation])> = []
   /// Those before it have gone.
   private var head = 0
 
   /// Without a `limit` nothing waits.
   init(_ limit: RateLimit? = nil) { bucket = limit.map { TokenBucket($0) } }
 
-  mutating func add(_ token: PlaneToken, _ mutations: [Mutation]) {
+  mutating func add(_ token: CommitToken, _ mutations: [Mutation]) {
     waiting.append((token, mutations))
   }
 
   /// The next one that may go at `now`. Each of its mutations is a call.
-  mutating func next(at now: SimTime) -> (token: PlaneToken, mutations: [Mutation])? {
+  mutating func next(at now: SimTime) -> (token: CommitToken, mutations: [Mutation])? {
     guard head < waiting.count, bucket.map({ $0.nextToken <= now }) ?? true else { return nil }
     let first = waiting[head]
     bucket?.take(first.mutations.count, at: now)

@@ -5,7 +5,7 @@ import SimKernel
 /// The one local transaction of a mirror whose outcome is awaited.
 struct PendingCommit: Sendable {
   /// Nil until it is proposed; each try has its own.
-  var token: PlaneToken?
+  var token: CommitToken?
   var copies: [Mutation]
   /// The cursor once the transaction is applied.
   var cursor: MirrorCursor
@@ -30,7 +30,7 @@ extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
   mutating func proposeNext(
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard pending == nil, phase != .stopped else { return }
     let room = min(settings.batchLimit, allowance?.available(at: now) ?? .max)
@@ -59,9 +59,9 @@ extension PeerMirror {
   /// Whether it has copies to write.
   private var hasWork: Bool { listing.revision != nil || inbox.first != nil || !missing.isEmpty }
 
-  private mutating func propose(_ commit: PendingCommit, _ effects: inout [PlaneEffect]) {
+  private mutating func propose(_ commit: PendingCommit, _ effects: inout [AgentEffect]) {
     nextToken += 1
-    let token = PlaneToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
+    let token = CommitToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
     effects.append(.commit(token, commit.mutations, after: .zero))
     pending = commit
     pending?.token = token
@@ -69,7 +69,7 @@ extension PeerMirror {
 
   /// Whole frames up to `room` copies, or part of a larger one.
   private mutating func nextWatchCommit(
-    _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
+    _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
     guard let first = inbox.first else { return nil }
     if settings.habits.contains(.cursorRunsAhead), cursor.floor < inbox.received {
@@ -97,7 +97,7 @@ extension PeerMirror {
   }
 
   private mutating func nextPart(
-    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
+    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
   ) -> PendingCommit {
     let start = inbox.takenOfFirst
     if start == 0, frame.events.count > settings.batchLimit {
@@ -139,8 +139,8 @@ extension PeerMirror {
   }
 
   mutating func commitSucceeded(
-    _ token: PlaneToken, _ revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ revision: Revision, _ now: SimTime,
+    _ effects: inout [AgentEffect]
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -150,7 +150,7 @@ extension PeerMirror {
 
   private mutating func finish(
     _ commit: PendingCommit, at revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     cursor = commit.cursor
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
@@ -174,8 +174,8 @@ extension PeerMirror {
 
   /// Either an earlier try of this very transaction was applied after all, or someone else wrote.
   mutating func commitRejected(
-    _ token: PlaneToken, _ record: Store.KeyRecord?, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ record: Store.KeyRecord?, _ now: SimTime,
+    _ effects: inout [AgentEffect]
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -191,7 +191,7 @@ extension PeerMirror {
     connect(now, &effects)
   }
 
-  mutating func commitUnknown(_ token: PlaneToken, _ now: SimTime) {
+  mutating func commitUnknown(_ token: CommitToken, _ now: SimTime) {
     guard let commit = pending, commit.token == token else { return }
     guard let rule = settings.copyRetry, listing.revision == nil else {
       pending?.retryAt = now + settings.commitRetryAfter
@@ -207,7 +207,7 @@ extension PeerMirror {
     pending?.retryAt = now + rule.wait(afterFailures: commit.failures)
   }
 
-  mutating func retryCommit(_ effects: inout [PlaneEffect]) {
+  mutating func retryCommit(_ effects: inout [AgentEffect]) {
     guard var commit = pending else { return }
     commit.retryAt = nil
     propose(commit, &effects)

@@ -7,7 +7,7 @@ extension PeerMirror {
   /// they are held against that, and listed anew if they are something else.
   mutating func compareCopies(
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard let frame = comparison, phase == .watching, pending == nil,
       let reached = cursor.reflected, reached >= frame.through
@@ -21,7 +21,7 @@ extension PeerMirror {
     listAgain(now, &effects)
   }
 
-  mutating func listAgain(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func listAgain(_ now: SimTime, _ effects: inout [AgentEffect]) {
     mustList = .differed
     if phase == .watching || phase == .opening { connect(now, &effects) }
   }
@@ -29,7 +29,7 @@ extension PeerMirror {
   /// The transaction that brings back the `missing` copies. It is the mirror's, behind the fence of
   /// its cursor, as a key that is absent cannot be compared with what it was.
   mutating func nextRestoration(
-    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
     guard !missing.isEmpty, mustList == nil, let reached = cursor.reflected,
       local.revision >= cursorModRevision

@@ -22,7 +22,7 @@ struct PagedList: Sendable {
 
 extension PeerMirror {
   mutating func receivePage(
-    _ page: ListPage, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ page: ListPage, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     guard phase == .fetching, page.index == listing.nextPage else { return }
     if listing.revision == nil {
@@ -106,7 +106,7 @@ extension PeerMirror {
 
   /// The last transaction of the listing was applied: watch from there.
   mutating func finishListing(
-    at revision: Revision, _ now: SimTime, _ effects: inout [PlaneEffect]
+    at revision: Revision, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     effects.append(
       .observe(

@@ -3,7 +3,7 @@ import SimKernel
 
 extension PeerMirror {
   /// Opens a new stream for what the mirror needs: a list, or the changes since its cursor.
-  mutating func connect(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func connect(_ now: SimTime, _ effects: inout [AgentEffect]) {
     inbox.endStream()
     attempts += 1
     stream = StreamID(epoch: epoch, attempt: attempts)
@@ -33,7 +33,7 @@ extension PeerMirror {
     }
   }
 
-  private func sendRequest(_ effects: inout [PlaneEffect]) {
+  private func sendRequest(_ effects: inout [AgentEffect]) {
     if phase == .fetching, listing.nextPage > 0 {
       effects.append(.send(.stream(.nextPage(stream, index: listing.nextPage)), to: origin, .list))
       return
@@ -52,14 +52,14 @@ extension PeerMirror {
   }
 
   /// Asks for the page that is due.
-  mutating func requestNextPage(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func requestNextPage(_ now: SimTime, _ effects: inout [AgentEffect]) {
     patience.reset()
     resendAt = now + patience.next()
     sendRequest(&effects)
   }
 
   /// The watch was granted, however that became known.
-  mutating func watchRuns(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func watchRuns(_ now: SimTime, _ effects: inout [AgentEffect]) {
     if phase == .opening {
       phase = .watching
       if settings.backoffLasts == nil { reconnect.reset() }
@@ -77,7 +77,7 @@ extension PeerMirror {
     firstPing = nil
   }
 
-  mutating func receiveFrame(_ frame: EventFrame, _ effects: inout [PlaneEffect]) {
+  mutating func receiveFrame(_ frame: EventFrame, _ effects: inout [AgentEffect]) {
     guard phase == .watching else { return }
     if frame.events.isEmpty {
       bookmark = frame
@@ -94,7 +94,7 @@ extension PeerMirror {
   }
 
   /// Lets the sender go on if there is more to acknowledge than was.
-  mutating func acknowledge(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func acknowledge(_ now: SimTime, _ effects: inout [AgentEffect]) {
     guard phase == .watching, inbox.acknowledgeable > acknowledged else { return }
     acknowledged = inbox.acknowledgeable
     effects.append(.send(.stream(acknowledgement), to: origin, .control))
@@ -119,7 +119,7 @@ extension PeerMirror {
   }
 
   /// Waits before opening again.
-  mutating func backOff(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func backOff(_ now: SimTime, _ effects: inout [AgentEffect]) {
     if let span = settings.backoffLasts, now - waitedUntil >= span { reconnect.reset() }
     if settings.habits.contains(.startsAfresh) { mustList = mustList ?? .silent }
     let until =
@@ -129,7 +129,7 @@ extension PeerMirror {
     effects.append(.observe(.backingOff(until: until), of: origin))
   }
 
-  mutating func meetDeadlines(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func meetDeadlines(_ now: SimTime, _ effects: inout [AgentEffect]) {
     if let waiting = pending?.retryAt, now >= waiting { retryCommit(&effects) }
     if now >= sweepAt { sweepAt = .distantFuture }
     if now >= listsAt {

@@ -19,11 +19,11 @@ public struct PeerMirror: Sendable {
     case started(cursor: Store.KeyRecord?, epoch: UInt32, isSettled: Bool = false)
     case message(FederationMessage)
     /// The transaction was applied at this revision of the importer's store.
-    case committed(PlaneToken, at: Revision)
+    case committed(CommitToken, at: Revision)
     /// Its comparison failed; the cursor's record as it was where it was applied.
-    case rejected(PlaneToken, cursor: Store.KeyRecord?)
+    case rejected(CommitToken, cursor: Store.KeyRecord?)
     /// Nobody knows whether it was or will be applied (no leader, no answer).
-    case outcomeUnknown(PlaneToken)
+    case outcomeUnknown(CommitToken)
     case wake
   }
 
@@ -133,7 +133,7 @@ public struct PeerMirror: Sendable {
   /// lag.
   public mutating func step(
     _ input: Input, local: Store, catalogue: ObjectCatalogue, now: SimTime,
-    into effects: inout [PlaneEffect]
+    into effects: inout [AgentEffect]
   ) {
     switch input {
     case .started(let record, let newEpoch, let isSettled):
@@ -163,7 +163,7 @@ public struct PeerMirror: Sendable {
 
   private mutating func start(
     _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     precondition(phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
     alarm = Alarm()
@@ -193,7 +193,7 @@ public struct PeerMirror: Sendable {
   }
 
   private mutating func receive(
-    _ message: FederationMessage, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ message: FederationMessage, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     lastHeard = now
     // A refusal may come from anybody on the way.

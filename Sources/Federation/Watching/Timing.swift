@@ -6,7 +6,7 @@ struct Alarm: Sendable {
 
   /// Makes sure that `part` is woken by `deadline`.
   mutating func plan(
-    _ part: PlanePart, at deadline: SimTime, now: SimTime, into effects: inout [PlaneEffect]
+    _ part: AgentComponent, at deadline: SimTime, now: SimTime, into effects: inout [AgentEffect]
   ) {
     guard deadline < planned else { return }
     planned = deadline

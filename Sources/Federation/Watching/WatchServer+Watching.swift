@@ -5,7 +5,7 @@ extension WatchServer {
   /// Sends what the store has that was not sent, as far as the window allows.
   mutating func sendNews(
     _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard mode == .watching, let stream else { return }
     while !window.isFull, scanned < store.revision {
@@ -44,7 +44,7 @@ extension WatchServer {
 
   private mutating func send(
     _ events: [WatchEvent], _ store: Store, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard let stream else { return }
     let frame = EventFrame(
@@ -58,7 +58,7 @@ extension WatchServer {
 
   mutating func meetDeadlines(
     _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard mode != .idle, let stream else { return }
     if now >= lastHeard + settings.serverForgetsAfter { return forget() }
@@ -76,7 +76,7 @@ extension WatchServer {
   /// Says what the importer must have, once it was told of everything.
   private mutating func sendDigest(
     _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     guard let stream, let pause = settings.compareEvery else { return }
     guard scanned == sent, let time = asOf(store, now) else {
@@ -95,7 +95,7 @@ extension WatchServer {
   /// One that moves the importer on must arrive and is sent like events; the others are signs of
   /// life.
   private mutating func sendBookmark(
-    _ store: Store, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ store: Store, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     guard let stream else { return }
     if scanned > sent, !window.isFull { return send([], store, now, &effects) }
@@ -117,7 +117,7 @@ extension WatchServer {
     return min(min(forgetting, expiresAt, compareAt), min(window.retransmitAt, bookmarkAt))
   }
 
-  mutating func planWake(_ now: SimTime, _ effects: inout [PlaneEffect]) {
+  mutating func planWake(_ now: SimTime, _ effects: inout [AgentEffect]) {
     alarm.plan(.server(importer), at: nextDeadline(), now: now, into: &effects)
   }
 }

@@ -73,7 +73,7 @@ public struct WatchServer: Sendable {
   /// Meets `input`, given the member's `store` as it is now. O(new history).
   public mutating func step(
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,
-    into effects: inout [PlaneEffect]
+    into effects: inout [AgentEffect]
   ) {
     switch input {
     case .message(let message): receive(message, store, catalogue, now, &effects)
@@ -93,7 +93,7 @@ public struct WatchServer: Sendable {
 
   private mutating func receive(
     _ message: FederationMessage, _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     if case .open(let asked, let request) = message {
       return open(asked, request, store, catalogue, now, &effects)
@@ -122,7 +122,7 @@ public struct WatchServer: Sendable {
 
   private mutating func open(
     _ asked: StreamID, _ request: OpenRequest, _ store: Store, _ catalogue: ObjectCatalogue,
-    _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     if let stream, asked < stream { return }
     let isRepeated = stream == asked && mode != .idle
@@ -164,7 +164,7 @@ public struct WatchServer: Sendable {
   /// Lists everything if there is something new to see.
   private mutating func listNews(
     _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     if case .events(let events, let through) = store.events(after: newsSince),
       !events.contains(where: { view.arrival(of: $0.key, catalogue) != nil })
@@ -188,7 +188,7 @@ public struct WatchServer: Sendable {
   }
 
   private mutating func sendPage(
-    _ index: Int, _ store: Store, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ index: Int, _ store: Store, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
     guard mode == .listing, let stream else { return }
     // etcd answers a range at a compacted revision with an error, so the list must begin anew.
@@ -202,7 +202,7 @@ public struct WatchServer: Sendable {
     effects.append(.send(.stream(.page(stream, page)), to: importer, .list))
   }
 
-  func resend(_ frame: EventFrame, _ effects: inout [PlaneEffect]) {
+  func resend(_ frame: EventFrame, _ effects: inout [AgentEffect]) {
     guard let stream else { return }
     effects.append(.send(.stream(Self.message(stream, frame)), to: importer, .retry))
   }

@@ -22,7 +22,7 @@ final class HubReturnTests: XCTestCase {
     ])
     var plane = FederationAgent(
       ClusterID(0), FederationSetup(.hubPull, clusterCount: 2, placement: settings), seed: 1)
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     for (input, time) in [
       (FederationAgent.Input.started(epoch: 2, isSettled: false), SimTime.seconds(1_010)),
       (.wake(.health(member)), .seconds(1_010)), (.wake(.health(member)), .seconds(1_030)),

@@ -5,9 +5,9 @@ import SimKernel
 /// Control planes on stores that commit after a fixed time, one way of 50 ms apart.
 final class PlaneWorld {
   private enum Event {
-    case deliver(PlaneMessage, from: Int)
-    case commit(PlaneToken?, [Mutation])
-    case wake(PlanePart)
+    case deliver(AgentMessage, from: Int)
+    case commit(CommitToken?, [Mutation])
+    case wake(AgentComponent)
   }
 
   static let commitTime = SimDuration.milliseconds(5)
@@ -106,7 +106,7 @@ final class PlaneWorld {
   }
 
   private func meet(_ cluster: Int, _ input: FederationAgent.Input) {
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     planes[cluster].step(
       input, store: stores[cluster], catalogue: catalogue, now: now, into: &effects)
     for effect in effects {

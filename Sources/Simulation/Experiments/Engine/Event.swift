@@ -28,7 +28,7 @@ enum Event: Sendable {
   /// A write that no client waits for reached its member.
   case proposal(UInt32)
   case federationArrived(UInt32)
-  case federationWake(cluster: ClusterID, PlanePart)
+  case federationWake(cluster: ClusterID, AgentComponent)
   case federationExpiry(cluster: ClusterID)
   case podStarted(service: ServiceID, cluster: ClusterID)
   /// A cluster begins to export a service.

@@ -5,103 +5,122 @@ import RaftHost
 import Results
 import SimKernel
 
+// The events of pods and services.
 extension FederationState {
-  /// Clusters that do not export a service from the start will.
-  mutating func scheduleExports(_ engine: inout Engine) {
-    for (service, plan) in (engine.plan.federation?.services ?? []).enumerated() {
-      for cluster in plan.exportedAt.keys.sorted() {
-        guard let time = plan.exportedAt[cluster] else { continue }
-        engine.agenda.schedule(
-          .exported(service: ServiceID(service), cluster: ClusterID(cluster)), at: .zero + time,
-          .control, actor: engine.actors.agents(of: ClusterID(cluster)))
+  /// Makes `cluster` export `service`, with the endpoints that are ready now.
+  mutating func export(_ service: ServiceID, from cluster: ClusterID, _ engine: inout Engine) {
+    let mutations = discovery.export(service, from: cluster, ready: ready[service][cluster])
+    transport.proposeUntracked(mutations, in: cluster, &engine)
+  }
+
+  /// Sets the number of ready endpoints of `service` in `cluster`, and publishes it at once.
+  mutating func setEndpoints(
+    _ service: ServiceID, _ cluster: ClusterID, ready: Int, _ engine: inout Engine
+  ) {
+    pods.setReady(ready, of: service, in: cluster, at: engine.now)
+    impact.updateCapacity(of: service, pods, &engine)
+    if tracedService(&engine) == service { engine.trace(.running(pods: ready), in: cluster) }
+    let mutations = discovery.publish(service, from: cluster, ready: ready)
+    if !mutations.isEmpty { transport.proposeUntracked(mutations, in: cluster, &engine) }
+  }
+
+  /// Returns the answer of member `m` to a lookup of `service`. With a `cluster`, the lookup is for
+  /// the pods in that cluster only.
+  mutating func endpoints(
+    of service: ServiceID, at m: MemberPlace, in cluster: ClusterID?, _ engine: inout Engine
+  ) -> ServiceAnswer {
+    let (local, service) = (engine.runtimes[m].group, engine.finalService(service))
+    if let cluster {
+      return discovery.resolve(service, in: cluster, from: local, engine.members[m].store)
+    }
+    let withdraws = plan.staleEndpoints != .keep
+    let lost = withdraws ? transport.agents[local].unheardSources(at: engine.now) : ClusterSet()
+    let answer = discovery.resolve(service, from: local, omitting: lost, engine.members[m].store)
+    if withdraws { checker.checkLookup(answer, omitted: lost, in: local, transport, &engine) }
+    if let key = engine.tracedObject, let owner = engine.keys.catalogue.owner(of: key),
+      directory.endpoints(of: service, in: owner) == key
+    {
+      engine.traceLookup(omitsObject: lost.contains(owner), in: local)
+    }
+    return answer
+  }
+
+  /// Returns the hub's workload object that runs the pods of `service`; nil if there is none.
+  func pods(of service: ServiceID, _ engine: inout Engine) -> KeyID? {
+    engine.keys.catalogue.keys(ownedBy: setup.center).first { pods.services[$0] == service }
+  }
+
+  /// Handles the end of a pod's startup time.
+  mutating func podStarted(_ service: ServiceID, in cluster: ClusterID, _ engine: inout Engine) {
+    guard pods.finishStart(of: service, in: cluster, &engine) else { return }
+    setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
+    noteFailover(.started, of: service, in: cluster, by: cluster.number, &engine)
+    guard let object = pods(of: service, &engine) else {
+      preconditionFailure("a pod started without a workload")
+    }
+    failover.recordReadyPod(of: object, .init(service: service, cluster: cluster), &engine)
+  }
+
+  /// Removes the pods of a failed region, which cannot publish that change.
+  mutating func losePods(in region: Int, _ engine: inout Engine) {
+    for cluster in engine.groups.indices where engine.groupRegion(cluster) == region {
+      for service in engine.servicesWithPods() where ready[service][cluster] > 0 {
+        pods.setReady(0, of: service, in: cluster, at: engine.now)
       }
     }
   }
 
-  mutating func export(_ service: ServiceID, from cluster: ClusterID, _ engine: inout Engine) {
-    let counter = versions[service][cluster] + 1
-    versions[service][cluster] = counter
-    let mutations = directory.export(
-      service, from: cluster, readyEndpoints: ready[service][cluster], counter: counter)
-    engine.proposeAside(.mutations(mutations), request: .none, at: readsFrom[cluster])
-  }
-
-  /// The endpoint controller of `cluster` writes what is ready now.
-  private mutating func publish(_ service: ServiceID, _ cluster: ClusterID, _ engine: inout Engine)
-  {
-    let counter = versions[service][cluster] + 1
-    versions[service][cluster] = counter
-    let mutations = directory.publish(
-      service, from: cluster, readyEndpoints: ready[service][cluster], counter: counter)
-    guard !mutations.isEmpty else { return }
-    engine.proposeAside(.mutations(mutations), request: .none, at: readsFrom[cluster])
-  }
-
-  /// A fault changes how many endpoints are ready; the controller follows at once.
-  mutating func setEndpoints(
-    _ service: ServiceID, _ cluster: ClusterID, ready: Int, _ engine: inout Engine
+  /// Sets the desired number of pods of `service` in `cluster`, and starts or stops pods to match.
+  mutating func setReplicas(
+    _ replicas: Int, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    let since = ready > 0 ? nil : pods.emptySince[service][cluster] ?? engine.now
-    self.ready[service][cluster] = ready
-    pods.emptySince[service][cluster] = since
-    reviewRun(of: service, &engine)
-    if let key = engine.story?.key, pods.services[key] == service {
-      tellOfPods(.running(pods: ready), in: cluster, &engine)
-    }
-    publish(service, cluster, &engine)
+    pods.wanted[service][cluster] = replicas
+    reconcilePods(of: service, in: cluster, &engine)
+    // A cluster that recovers without its pods still has the endpoints that it published before.
+    let published = directory.readyEndpoints(
+      of: service, in: cluster, seenBy: localStore(cluster, &engine))
+    let ready = ready[service][cluster]
+    if published != ready { setEndpoints(service, cluster, ready: ready, &engine) }
   }
 
-  /// `cluster` restarts, and with it, in some systems, goes what it knew of the services of others.
-  mutating func forgetServices(in cluster: ClusterID, _ engine: inout Engine) {
-    guard engine.plan.federation?.system.forgetsServices == true else { return }
-    let origins = engine.groups.indices.filter { origin in
-      setup.source(ofCopiesFrom: origin, at: cluster) == origin
-        && ready.indices.contains { ready[$0][origin] > 0 }
+  /// Stops all pods of `cluster` because it has lost its hub, or lets them start again.
+  mutating func fencePods(_ isFenced: Bool, in cluster: ClusterID, _ engine: inout Engine) {
+    pods.isFenced[cluster] = isFenced
+    if isFenced, let service = tracedService(&engine), pods.wanted[service][cluster] > 0 {
+      engine.trace(.stopped, in: cluster)
     }
-    forgotten[cluster] = (ClusterSet(origins), engine.now)
+    reconcilePods(in: cluster, &engine)
   }
 
-  /// `cluster` has a list of `origin`, or the run is over.
-  mutating func learnServices(
-    of origin: ClusterID, in cluster: ClusterID, at time: SimTime, _ engine: inout Engine
+  /// Starts the missing pods of every service in `cluster`, and stops the surplus ones.
+  mutating func reconcilePods(in cluster: ClusterID, _ engine: inout Engine) {
+    for service in engine.servicesWithPods() { reconcilePods(of: service, in: cluster, &engine) }
+  }
+
+  private mutating func reconcilePods(
+    of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    guard let (origins, since) = forgotten[cluster], origins.contains(origin) else { return }
-    forgotten[cluster]?.origins.remove(origin)
-    engine.recorder.federation.aftermath.record(
-      Harm.forgotten.rawValue, time - since,
-      after: .init(region: engine.groupRegion(cluster), at: since))
+    let target = pods.target(of: service, in: cluster)
+    if ready[service][cluster] > target { setEndpoints(service, cluster, ready: target, &engine) }
+    pods.startMissing(of: service, in: cluster, &engine)
   }
 
-  /// Returns the answer of member `m` to a lookup of `service`, or of its pods in `cluster`.
-  mutating func endpoints(
-    of service: ServiceID, at m: MemberPlace, in cluster: ClusterID?, _ engine: inout Engine
-  ) -> ServiceAnswer {
-    let g = engine.runtimes[m].group
-    let unknown = forgotten[g]?.origins ?? ClusterSet()
-    if let cluster {
-      if unknown.contains(cluster) { return .nxdomain }
-      return directory.resolve(
-        engine.finalService(service), in: cluster, view: engine.members[m].store)
+  /// Records that the failover of `service` to `cluster` has reached `stage`, as seen by
+  /// `observer`: the index of a cluster, or of a client's region for `found` and `reached`.
+  mutating func noteFailover(
+    _ stage: FailoverMonitor.Stage, of service: ServiceID, in cluster: ClusterID, by observer: Int,
+    _ engine: inout Engine
+  ) {
+    let target = FailoverMonitor.Target(service: service, cluster: cluster)
+    guard failover.recordFirst(stage, of: target, seenBy: observer, &engine),
+      tracedService(&engine) == service
+    else { return }
+    switch stage {
+    case .published:
+      engine.trace(.published(place: engine.clusterName(cluster)), in: ClusterID(observer))
+    case .found: engine.trace(.found(region: engine.plan.regions[observer].name), in: cluster)
+    case .reached: engine.trace(.reached(region: engine.plan.regions[observer].name), in: cluster)
+    case .detected, .evicted, .placed, .shown, .started, .returned, .mistaken: break
     }
-    let treatment = engine.plan.federation?.staleEndpoints ?? .keep
-    let isWithdrawn = treatment != .keep
-    let final = engine.finalService(service)
-    let isHeadless = engine.plan.federation?.services[final].isHeadless == true
-    let choice = (isHeadless ? engine.plan.federation?.headlessChoice : nil) ?? choice
-    let lost = isWithdrawn ? planes[g].unheardSources(at: engine.now) : ClusterSet()
-    var answer = directory.resolve(
-      final, from: g, view: engine.members[m].store, choice: choice, lost: lost,
-      trustsLosses: treatment == .withdrawAll, unknown: unknown)
-    if engine.plan.federation?.system.takesClustersAlike == true, !isHeadless,
-      case .endpoints(let backends) = answer
-    {
-      answer = .endpoints(
-        backends.map { ServiceBackend(cluster: $0.cluster, readyEndpoints: 1) })
-    }
-    if isWithdrawn { checkWithdrawal(answer, lost: lost, in: g, &engine) }
-    if engine.story != nil {
-      tellLookup(of: final, lost: lost, in: g, &engine)
-    }
-    return answer
   }
 }

@@ -5,132 +5,104 @@ import SimKernel
 import SimNetwork
 
 extension FederationState {
-  /// The federation of `plan`, whose control planes stand beside the first members.
+  /// Creates the federation of `plan`. Each agent runs next to the first member of its cluster.
   init(
     _ federation: FederationPlan, _ plan: Plan, groups: PlaceTable<ClusterID, Group>,
     _ runtimes: PlaceTable<MemberPlace, MemberRuntime>,
     keys: inout KeySpace, network: inout Network, seed: UInt64
   ) {
-    let agents = PlaceTable<ClusterID, Station>(
+    let stations = PlaceTable<ClusterID, Station>(
       groups.map {
-        let beside = runtimes[$0.firstMember].station
-        return Station(region: beside.region, zone: beside.zone, key: mixed(beside.key))
+        let member = runtimes[$0.firstMember].station
+        return Station(region: member.region, zone: member.zone, key: mixed(member.key))
       })
-    // Who has services asks for the nearest.
-    let distances =
-      federation.services.isEmpty
-      ? []
-      : agents.map { a in
-        agents.map { SimDuration(nanoseconds: plan.delay(from: a, to: $0)) }
-      }
-    let workloads = Self.workloads(of: federation, &keys)
-    var setup = FederationSetup(federation, plan, agents: agents, seed: seed)
-    for (object, service) in workloads {
-      let plan = federation.services[service]
-      var workload = Workload(replicas: plan.replicas ?? 1, hasVolumes: plan.hasVolumes)
-      workload.divide(as: federation.placement, among: agents.count)
-      setup.placement?.workloads[object] = workload
+    var setup = FederationSetup(federation, plan, agents: stations, seed: seed)
+    let workloads = federation.addWorkloads(to: &setup, &keys)
+    federation.applySharingRules(to: &keys)
+    // Only service lookups need the distances between all clusters.
+    let distances = (federation.services.isEmpty ? [] : Array(stations)).map { a in
+      stations.map { SimDuration(nanoseconds: plan.delay(from: a, to: $0)) }
     }
-    self.init(
-      setup: setup, choice: federation.endpointChoice,
-      agents: agents, readsFrom: PlaceTable(groups.map(\.firstMember)),
-      directory: ServiceDirectory(
-        distances: distances,
-        sites: zip(groups, agents).map {
-          ServiceDirectory.Site(name: $0.plan.name, region: $1.region)
-        }), seed: seed, network: &network)
-    if let rule = federation.conflicts {
-      shared = SharedObjects(
-        rule, offsets: agents.indices.map { self.setup.clockOffsets[$0] ?? .zero })
+    let sites = zip(groups, stations).map {
+      ServiceDirectory.Site(name: $0.plan.name, region: $1.region)
     }
-    for share in federation.shares {
-      keys.extend {
-        $0.share(
-          share.resource, in: share.namespace,
-          onlyWith: ClusterSet(share.groups.map { ClusterID($0) }))
-      }
+    (self.plan, self.setup) = (federation, setup)
+    transport = FederationTransport(
+      setup, stations: stations, localMembers: PlaceTable(groups.map(\.firstMember)),
+      watchers: federation.watchers, seed: seed, network: &network)
+    pods = PodState(
+      federation.services, workloads: workloads, clusterCount: groups.count, seed: seed)
+    discovery = ServiceDiscovery(
+      federation, setup, directory: ServiceDirectory(distances: distances, sites: sites),
+      keys: &keys)
+    let hasManualEdits = plan.loads.contains(where: \.isByHand)
+    replication = ReplicationMonitor(setup)
+    lag = LagMonitor(setup, hasServices: !federation.services.isEmpty)
+    failover = FailoverMonitor(hub: setup.center)
+    drift = hasManualEdits ? DriftMonitor() : nil
+    shared = federation.conflicts.map {
+      SharedObjects($0, offsets: groups.indices.map { setup.clockOffsets[$0] ?? .zero })
     }
-    if federation.keepsServicesHome {
-      for kind in [ResourceKind.service, .serviceExport, .endpointSlice] {
-        keys.extend { $0.share(kind, onlyWith: ClusterSet()) }
-      }
-    }
-    for (object, service) in workloads { pods.services[object] = service }
-    addServices(federation.services, clusterCount: groups.count, keys: &keys)
+    checker = FederationChecker(
+      federation, setup, workloads: workloads, hasManualEdits: hasManualEdits)
+  }
+}
+
+extension FederationPlan {
+  /// The hub; nil if the strategy has none.
+  var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
+
+  /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
+  /// others fetch. Nil if each cluster has its own objects.
+  var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
+
+  /// Whether services are not replicated, because lookups are forwarded and no service has routes.
+  var keepsServicesHome: Bool {
+    system.forwardsLookups && services.allSatisfy(\.routes.isEmpty)
   }
 
-  /// The objects that a hub places for services, with the services.
-  private static func workloads(
-    of federation: FederationPlan, _ keys: inout KeySpace
-  ) -> [(object: KeyID, service: ServiceID)] {
-    guard let hub = federation.authority else { return [] }
-    var result: [(object: KeyID, service: ServiceID)] = []
-    for (i, service) in federation.services.enumerated() where service.replicas != nil {
+  /// Gives the hub a workload object for each service with pods, and returns each one's service.
+  fileprivate func addWorkloads(
+    to setup: inout FederationSetup, _ keys: inout KeySpace
+  ) -> [KeyID: ServiceID] {
+    var result: [KeyID: ServiceID] = [:]
+    for (index, service) in services.enumerated() {
+      guard let hub = authority, let replicas = service.replicas else { continue }
+      var workload = Workload(replicas: replicas, hasVolumes: service.hasVolumes)
+      workload.division = placement.division
+      let clusters = 0..<setup.clusterCount
+      if !placement.weights.isEmpty {
+        workload.weights = clusters.map { placement.weights[$0] ?? 1 }
+      }
+      if !placement.room.isEmpty {
+        workload.rooms = clusters.map { placement.room[$0] ?? replicas }
+      }
       keys.extend {
         let object = $0.intern(
           ObjectKey(
             kind: service.hasVolumes ? .statefulSet : .deployment, namespace: service.namespace,
             name: "pods-\(service.name)", origin: hub))
-        result.append((object, ServiceID(i)))
+        setup.placement?.workloads[object] = workload
+        result[object] = ServiceID(index)
       }
     }
     return result
   }
 
-  private mutating func addServices(
-    _ services: [ServicePlan], clusterCount: Int, keys: inout KeySpace
-  ) {
-    for service in services {
-      guard let name = try? ServiceName(namespace: service.namespace, name: service.name) else {
-        continue
-      }
-      let id = directory.add(name)
-      var row = PlaceTable<ClusterID, Int>(repeating: 0, count: clusterCount)
-      // Any member may come to run it.
-      let everywhere = (0..<clusterCount).filter { ClusterID($0) != setup.authority }
-      let backends =
-        service.replicas.map { replicas in
-          everywhere.map { ServicePlan.Backend(group: $0, endpoints: replicas) }
-        } ?? service.backends
-      for backend in backends {
-        let cluster = ClusterID(backend.group)
-        row[cluster] = service.replicas == nil ? backend.endpoints : 0
-        keys.extend {
-          directory.addBacking(
-            of: id, in: cluster, capacity: max(1, backend.endpoints),
-            isIngress: !service.routes.isEmpty, catalogue: &$0)
-        }
-        // By the clock of the exporter, in whole seconds.
-        let created =
-          (service.exportedAt[backend.group] ?? .zero) + (setup.clockOffsets[cluster] ?? .zero)
-        directory.describe(
-          id, in: cluster, port: service.ports[backend.group] ?? ServicePlan.usualPort,
-          createdAtSecond: created.nanoseconds / 1_000_000_000)
-      }
-      ready.append(row)
-      versions.append(PlaceTable(repeating: 0, count: clusterCount))
-      pods.wanted.append(PlaceTable(repeating: 0, count: clusterCount))
-      pods.starting.append(PlaceTable(repeating: 0, count: clusterCount))
-      pods.emptySince.append(PlaceTable(repeating: nil, count: clusterCount))
+  /// Restricts the objects in `keys` to the clusters with which they are shared.
+  fileprivate func applySharingRules(to keys: inout KeySpace) {
+    for share in shares {
+      let clusters = ClusterSet(share.groups.map { ClusterID($0) })
+      keys.extend { $0.share(share.resource, in: share.namespace, onlyWith: clusters) }
+    }
+    for kind in [ResourceKind.service, .serviceExport, .endpointSlice] where keepsServicesHome {
+      keys.extend { $0.share(kind, onlyWith: ClusterSet()) }
     }
   }
 }
 
-extension FederationPlan {
-  /// The cluster that owns what all clients write: a hub, or the primary whose lists the others
-  /// fetch.
-  var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
-
-  /// Whether no cluster hears of the services of others. Those that pass requests on do.
-  var keepsServicesHome: Bool {
-    system.forwardsLookups && services.allSatisfy(\.routes.isEmpty)
-  }
-
-  /// The hub, where there is one.
-  var authority: ClusterID? { strategy.hasHub ? ClusterID(hub ?? 0) : nil }
-}
-
 extension FederationSetup {
+  /// Creates the configuration of the agents, which run at the network locations `agents`.
   init(
     _ federation: FederationPlan, _ plan: Plan, agents: PlaceTable<ClusterID, Station>, seed: UInt64
   ) {
@@ -156,7 +128,7 @@ extension FederationSetup {
         PlacementPolicy($0, clusterCount: agents.count), addedBytes: $0.bytes(by: agents.count))
     }
     hub.rules = federation.system
-    // Its endpoint must be known, too.
+    // The additional 5 s let the endpoint of a new pod reach the other clusters.
     hub.startTime = (federation.services.map(\.startTime).max() ?? .seconds(5)) + .seconds(5)
     hub.health = federation.health.preset == .none ? nil : federation.health
     self.init(
@@ -171,12 +143,14 @@ extension FederationSetup {
 }
 
 extension FederationPlan.Placement {
+  /// Returns the bytes that overrides add to the copies in each cluster.
   fileprivate func bytes(by groupCount: Int) -> [Int] {
     (0..<groupCount).map { addedBytes[$0] ?? 0 }
   }
 }
 
 extension PlacementPolicy {
+  /// Creates the scheduler's policy for the placement settings of a scenario.
   init(_ plan: FederationPlan.Placement, clusterCount: Int) {
     self.init()
     if let count = plan.clusters { clusters = count...count }
@@ -186,21 +160,11 @@ extension PlacementPolicy {
     }
     if !plan.preferred.isEmpty {
       score.staticWeights = Array(repeating: 0, count: clusterCount)
-      for (place, group) in plan.preferred.enumerated().reversed() {
-        score.staticWeights[group] = Int64(plan.preferred.count - place)
+      for (rank, group) in plan.preferred.enumerated().reversed() {
+        score.staticWeights[group] = Int64(plan.preferred.count - rank)
       }
     }
-    // What has a place keeps it when an earlier one comes back.
+    // A placed object does not move when a more preferred cluster recovers.
     score.steadiness = Int64(plan.preferred.count) + 1
-  }
-}
-
-extension Workload {
-  fileprivate mutating func divide(
-    as plan: FederationPlan.Placement, among clusterCount: Int
-  ) {
-    division = plan.division
-    if !plan.weights.isEmpty { weights = (0..<clusterCount).map { plan.weights[$0] ?? 1 } }
-    if !plan.room.isEmpty { rooms = (0..<clusterCount).map { plan.room[$0] ?? replicas } }
   }
 }

@@ -36,7 +36,7 @@ struct FederationRecords: Sendable {
   /// By region.
   private var drifts: [Histogram]
   private var failover = Array(
-    repeating: Histogram(), count: FailoverWatch.Stage.allCases.count)
+    repeating: Histogram(), count: FailoverMonitor.Stage.allCases.count)
 
   private var calls: [Calls]
 
@@ -106,8 +106,8 @@ struct FederationRecords: Sendable {
     calls[region].toDeadFor = max(calls[region].toDeadFor, time)
   }
 
-  mutating func failedOver(_ stage: FailoverWatch.Stage, after time: SimDuration) {
-    failover[FailoverWatch.Stage.allCases.firstIndex(of: stage) ?? 0].record(time.nanoseconds)
+  mutating func failedOver(_ stage: FailoverMonitor.Stage, after time: SimDuration) {
+    failover[FailoverMonitor.Stage.allCases.firstIndex(of: stage) ?? 0].record(time.nanoseconds)
   }
 
   /// An object was run by one cluster too many for `time`.
@@ -129,7 +129,7 @@ struct FederationRecords: Sendable {
     }
     for region in 0..<regionCount { appendRegion(plan, region, &result) }
     result += aftermath.records(plan)
-    for (stage, times) in zip(FailoverWatch.Stage.allCases, failover) where times.count > 0 {
+    for (stage, times) in zip(FailoverMonitor.Stage.allCases, failover) where times.count > 0 {
       result.append(
         MetricRecord(
           metric: .failover, labels: Labels([.init(.kind, stage.rawValue)]),

@@ -59,7 +59,7 @@ extension Simulation {
     }
     let now = engine.now
     if !begins, federation != nil, let mark = engine.ledger?.markConvergence(at: now) {
-      federation?.marks.append((mark, now))
+      federation?.replication.lastRecovery = (mark, now)
     }
   }
 

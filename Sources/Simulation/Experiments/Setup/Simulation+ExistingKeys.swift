@@ -92,7 +92,7 @@ extension Simulation {
     for case .put(let key, let value) in mutations {
       guard let service = federation?.pods.services[key] else { continue }
       federation?.pods.wanted[service][cluster] = value.replicas
-      federation?.ready[service][cluster] = value.replicas
+      federation?.pods.ready[service][cluster] = value.replicas
     }
   }
 
@@ -106,7 +106,7 @@ extension Simulation {
         let mutations = state.directory.export(
           service, from: cluster, readyEndpoints: state.ready[service][cluster], counter: 1)
         for case .put(let key, let value) in mutations { result.append((key, value)) }
-        federation?.versions[service][cluster] = 1
+        federation?.discovery.versions[service][cluster] = 1
       }
     }
     return result

@@ -59,7 +59,6 @@ extension Simulation {
       FederationState(
         $0, plan, groups: groups, runtimes, keys: &keys, network: &network, seed: seed)
     }
-    if plan.loads.contains(where: \.isByHand) { federation?.drifts = [] }
     var recorder = Recorder(plan: plan)
     recorder.groupOfLoad = PlaceTable(loads.map(\.group))
     queues = QueueMonitor(clusterCount: groups.count, clusters: recorder.groupOfLoad)

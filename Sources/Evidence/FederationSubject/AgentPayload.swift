@@ -3,8 +3,8 @@ import HostileWorld
 import SimKernel
 
 /// A message between control planes in a hostile world.
-public struct PlanePayload: SimPayload {
-  public var message: PlaneMessage
+public struct AgentPayload: SimPayload {
+  public var message: AgentMessage
 
   public func combine(into digest: inout RunDigest) {
     digest.combine(message.digestWord)

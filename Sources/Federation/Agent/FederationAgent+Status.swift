@@ -8,8 +8,20 @@ public enum Blocker: Sendable {
   case silence(since: SimTime)
 }
 
-// Read-only views of a control plane's queues, for observers that explain replication lag.
+// Read-only views of an agent's state, for service lookups and observers.
 extension FederationAgent {
+  /// Returns the time up to which this cluster is known to have every change of `origin`. Returns
+  /// nil if it has no mirror of `origin`, or if that mirror has not synchronized yet.
+  public func lastSyncTime(with origin: ClusterID) -> SimTime? {
+    mirror(of: origin).flatMap { mirrors[$0].reflectsAsOf }
+  }
+
+  /// Returns the clusters that this one considers unreachable: according to its failure detector,
+  /// or without one, those whose watch streams have timed out.
+  public func unheardSources(at now: SimTime) -> ClusterSet {
+    peers?.gone ?? ClusterSet(mirrors.filter { !$0.hears(at: now) }.map(\.origin))
+  }
+
   /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
   public var hubBlocker: Blocker? {

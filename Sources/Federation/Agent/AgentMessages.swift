@@ -2,7 +2,7 @@ import KeyValue
 import SimKernel
 
 /// One of the controllers of a control plane.
-public enum PlanePart: Hashable, Sendable {
+public enum AgentComponent: Hashable, Sendable {
   /// The copies of what another cluster shows.
   case mirror(ClusterID)
   /// The data that another cluster is shown.
@@ -63,13 +63,13 @@ public enum PlanePart: Hashable, Sendable {
 }
 
 /// Names a local transaction of a control plane until its outcome is known.
-public struct PlaneToken: Hashable, Sendable {
-  public var part: PlanePart
+public struct CommitToken: Hashable, Sendable {
+  public var part: AgentComponent
   var number: UInt64
 }
 
 /// A message between control planes.
-public enum PlaneMessage: Hashable, Sendable {
+public enum AgentMessage: Hashable, Sendable {
   /// Of a watch, for its server or its mirror.
   case stream(FederationMessage)
   case write(RemoteWrite)
@@ -120,7 +120,7 @@ public enum PlaneMessage: Hashable, Sendable {
   }
 
   /// The answer that its sender gets where connections are refused; nil if none.
-  public var refusal: PlaneMessage? {
+  public var refusal: AgentMessage? {
     switch self {
     case .stream(let message) where message.isForServer:
       .stream(.closed(message.stream, .refused))
@@ -178,13 +178,13 @@ public enum PlaneMessage: Hashable, Sendable {
 }
 
 /// An action that a control plane requests.
-public enum PlaneEffect: Hashable, Sendable {
+public enum AgentEffect: Hashable, Sendable {
   /// Send it to that cluster, as bytes of this cause.
-  case send(PlaneMessage, to: ClusterID, TrafficCause)
+  case send(AgentMessage, to: ClusterID, TrafficCause)
   /// Propose the mutations to the own group as one transaction, after so much time of work.
-  case commit(PlaneToken, [Mutation], after: SimDuration)
+  case commit(CommitToken, [Mutation], after: SimDuration)
   /// Be woken then, or a little earlier or oftener: a needless wake does nothing.
-  case wake(PlanePart, at: SimTime)
+  case wake(AgentComponent, at: SimTime)
   /// Nothing to do; something for the observers.
   case observe(MirrorObservation, of: ClusterID)
   /// The same, of what a hub thinks of a member.

@@ -1,0 +1,162 @@
+import Controllers
+import Federation
+import KeyValue
+import Plans
+import RaftHost
+import Results
+import SimKernel
+
+// The inputs of the federation agents, and the execution of their effects.
+extension FederationState {
+  /// Starts the agents in their steady state, and schedules the services that are exported later.
+  mutating func startFederation(_ engine: inout Engine) {
+    for cluster in engine.groups.indices { startAgent(cluster, isSettled: true, &engine) }
+    discovery.scheduleExports(&engine)
+  }
+
+  /// Restarts the agents and pods of a region that has recovered. They have lost their memory.
+  mutating func restartAgents(in region: Int, _ engine: inout Engine) {
+    for cluster in engine.groups.indices where engine.groupRegion(cluster) == region {
+      chooseReader(cluster, &engine)
+      checker.checkAllCursors(in: cluster, transport, &engine)
+      discovery.forgetRemoteServices(in: cluster, pods, at: engine.now)
+      startAgent(cluster, isSettled: false, &engine)
+      reconcilePods(in: cluster, &engine)
+    }
+  }
+
+  private mutating func startAgent(_ cluster: ClusterID, isSettled: Bool, _ engine: inout Engine) {
+    checker.resetCallRate(of: cluster)
+    let epoch = transport.beginEpoch(of: cluster, at: engine.now)
+    step(cluster, .started(epoch: epoch, isSettled: isSettled), &engine)
+  }
+
+  /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
+  mutating func receiveFederation(_ slot: UInt32, _ engine: inout Engine) {
+    let packet = transport.takePacket(slot, &engine)
+    guard transport.prepareForInput(packet.to, &engine) else { return }
+    step(packet.to, .message(packet.message, from: packet.from), &engine)
+  }
+
+  /// Fires the timer of `component` in the agent of `cluster`, unless the agent is down.
+  mutating func wakeFederation(
+    _ cluster: ClusterID, _ component: AgentComponent, _ engine: inout Engine
+  ) {
+    if transport.prepareForInput(cluster, &engine) { step(cluster, .wake(component), &engine) }
+  }
+
+  /// Passes the result of a transaction to its agent, unless the agent has stopped waiting.
+  mutating func answerFederation(
+    _ number: CommitNumber, _ result: Store.ApplyResult, _ engine: inout Engine
+  ) {
+    guard let commit = transport.takeCommit(number) else { return }
+    checker.clock.recordCommit(commit, setup, at: engine.now)
+    let outcome: FederationAgent.Input =
+      result.succeeded ? .committed(commit.token, at: result.revision) : .rejected(commit.token)
+    step(commit.cluster, outcome, &engine)
+  }
+
+  /// Tells the agent that waits for a transaction, if any, that the outcome is unknown.
+  mutating func loseCommit(_ number: CommitNumber, _ engine: inout Engine) {
+    guard let commit = transport.takeCommit(number) else { return }
+    step(commit.cluster, .outcomeUnknown(commit.token), &engine)
+  }
+
+  /// Times out the transactions of `cluster` whose deadline has passed.
+  mutating func expireCommits(in cluster: ClusterID, _ engine: inout Engine) {
+    while let number = transport.popExpiredCommit(of: cluster, at: engine.now) {
+      loseCommit(number, &engine)
+    }
+    transport.scheduleCommitTimeout(in: cluster, &engine)
+  }
+
+  /// Handles the crash of member `m`: its cluster's agent loses its transactions in flight, and
+  /// switches to another member if necessary.
+  mutating func federationLost(member m: MemberPlace, _ engine: inout Engine) {
+    let cluster = engine.runtimes[m].group
+    let inFlight = transport.removeCommitDeadlines(of: cluster)
+    chooseReader(cluster, &engine)
+    for number in inFlight { loseCommit(number, &engine) }
+  }
+
+  /// Connects the agent of `cluster` to the cluster's first running member.
+  mutating func chooseReader(_ cluster: ClusterID, _ engine: inout Engine) {
+    if let member = transport.switchMember(of: cluster, &engine) { storeAdvanced(member, &engine) }
+  }
+
+  /// Notifies the agent that reads member `m`, if there is one, that the store has changed.
+  mutating func storeAdvanced(_ m: MemberPlace, _ engine: inout Engine) {
+    let cluster = engine.runtimes[m].group
+    guard transport.localMembers[cluster] == m, !engine.isRegionLost(of: cluster) else { return }
+    step(cluster, .storeAdvanced, &engine)
+  }
+
+  /// Makes the compromised agent of `cluster` request from each peer all objects that are shared
+  /// with that peer but not with `cluster`.
+  mutating func overreach(by cluster: ClusterID, _ engine: inout Engine) {
+    let catalogue = engine.keys.catalogue
+    let hidden = engine.groups.indices.flatMap { catalogue.keys(ownedBy: $0) }
+      .filter { !catalogue.isShared($0, with: cluster) }
+    for peer in setup.peers(of: cluster) {
+      let wanted = hidden.filter { catalogue.isShared($0, with: peer) }
+      if !wanted.isEmpty { execute(.send(.wanted(wanted), to: peer, .control), cluster, &engine) }
+    }
+  }
+
+  /// Passes `input` to the agent of `cluster` and executes the resulting effects.
+  private mutating func step(
+    _ cluster: ClusterID, _ input: FederationAgent.Input, _ engine: inout Engine
+  ) {
+    transport.step(cluster, input, into: &effects, &engine)
+    if effects.isEmpty { return }
+    // An effect can cause a nested step, which needs an empty buffer.
+    var pending: [AgentEffect] = []
+    swap(&pending, &effects)
+    for i in pending.indices { execute(pending[i], cluster, &engine) }
+    pending.removeAll(keepingCapacity: true)
+    effects = pending
+  }
+
+  /// Executes one effect of the agent of `cluster`.
+  private mutating func execute(
+    _ effect: AgentEffect, _ cluster: ClusterID, _ engine: inout Engine
+  ) {
+    switch effect {
+    case .send(let message, let peer, let cause):
+      checker.checkMessage(message, from: cluster, to: peer, &engine)
+      let arrival = transport.send(message, from: cluster, to: peer, cause, &engine)
+      if case .write = message, let arrival {
+        checker.clock.recordCall(from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
+      }
+    case .commit(let token, let mutations, let work):
+      let isProposed = transport.propose(mutations, token, in: cluster, after: work, &engine)
+      if !isProposed { step(cluster, .outcomeUnknown(token), &engine) }
+    case .wake(let component, let time):
+      engine.schedule(.federationWake(cluster: cluster, component), at: time, in: cluster)
+    case .observe(.listing(let reason), let origin) where reason != .first && reason != .polled:
+      replication.beginRelist(on: FederationLink(origin: origin, importer: cluster))
+    case .observe(.listed, let origin):
+      replication.endRelist(on: FederationLink(origin: origin, importer: cluster))
+      discovery.relearnServices(of: origin, in: cluster, at: engine.now, &engine)
+    case .observe(.streamDead, let peer) where setup.peerHealth == nil && setup.authority == nil,
+      .judged(let peer, .bad) where setup.authority == nil:
+      impact.recordDetection(of: peer, by: cluster, &engine)
+    case .judged(let member, let verdict) where setup.authority != nil:
+      checker.recordChange(at: engine.now)
+      guard verdict == .bad else { return }
+      tellOfPods(.missed(cluster: engine.clusterName(member)), in: setup.center, &engine)
+      failover.recordDetection(of: member, &engine)
+    case .evicted(let member):
+      checker.recordChange(at: engine.now)
+      tellOfPods(.givenUp(cluster: engine.clusterName(member)), in: cluster, &engine)
+      failover.recordEviction(of: member, transport, &engine)
+    case .stopped(let isFenced):
+      engine.markTested(.fenced)
+      guard failover.recordFencing(isFenced, of: cluster, at: engine.now) else { return }
+      fencePods(isFenced, in: cluster, &engine)
+    case .refused(let count, let peer):
+      engine.record(.refused(region: engine.groupRegion(peer), count: count))
+    case .observe, .judged: break
+    }
+  }
+}

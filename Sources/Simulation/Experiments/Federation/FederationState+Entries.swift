@@ -1,0 +1,146 @@
+import Federation
+import KeyValue
+import RaftHost
+import Results
+import SimKernel
+
+// The dispatch of applied log entries to the pods, the monitors and the checker.
+extension FederationState {
+  /// Handles an entry that member `m` has applied. A change counts as visible in a cluster as soon
+  /// as the first member has applied it, which `isFirst` indicates.
+  mutating func observe(
+    _ entry: MemberOutput.AppliedEntry, by m: MemberPlace, isFirst: Bool, _ engine: inout Engine
+  ) {
+    let cluster = engine.runtimes[m].group
+    if transport.localMembers[cluster] == m {
+      checker.memberLags[cluster].localMemberApplied(entry.revision, at: engine.now)
+    } else if isFirst {
+      checker.memberLags[cluster].otherMemberApplied(entry.revision, at: engine.now)
+    }
+    guard isFirst else { return }
+    // An agent writes a cursor or a version stamp in the same transaction as its copies.
+    var (hasCopies, hasMetadata) = (false, false)
+    for mutation in AppliedMutations(entry) {
+      let owner = engine.keys.catalogue.owner(of: mutation.key)
+      if owner == nil { hasMetadata = true } else if owner != cluster { hasCopies = true }
+    }
+    if hasCopies, drift != nil {
+      drift?.recordWrites(entry, in: cluster, isManual: !hasMetadata, &engine)
+      guard hasMetadata else { return }
+    }
+    for mutation in AppliedMutations(entry) {
+      dispatch(
+        AppliedChange(mutation: mutation, cluster: cluster, member: m, revision: entry.revision),
+        &engine)
+    }
+    if hasCopies { checker.checkWriter(in: cluster, isAgent: hasMetadata, &engine) }
+  }
+
+  private mutating func dispatch(_ change: AppliedChange, _ engine: inout Engine) {
+    if engine.isTracing { trace(change, &engine) }
+    guard let owner = engine.keys.catalogue.owner(of: change.key) else {
+      return handleMetadata(change, &engine)
+    }
+    if shared != nil, let object = engine.keys.sharedNumber(of: change.key),
+      let identity = change.identity
+    {
+      if owner == change.cluster {
+        shared?.update(object, at: owner, identity: identity, now: engine.now)
+      } else {
+        shared?.arrive(object, identity: identity, from: owner, at: change.cluster, now: engine.now)
+      }
+    }
+    guard owner == change.cluster else { return handleCopy(change, from: owner, &engine) }
+    if engine.keys.catalogue.isSecret(change.key) { engine.markTested(.isolation) }
+    checker.recordChange(at: engine.now)
+    replication.recordWrite(change, transport, &engine)
+    lag.recordWrite(in: owner, &engine)
+  }
+
+  /// Handles a change to a cluster's copy of an object that belongs to `owner`.
+  private mutating func handleCopy(
+    _ change: AppliedChange, from owner: ClusterID, _ engine: inout Engine
+  ) {
+    let (object, cluster, service) = (change.key, change.cluster, pods.services[change.key])
+    if change.identity != nil {
+      failover.recordCopy(of: object, in: cluster, runsPods: service != nil, &engine)
+    }
+    if let service { setReplicas(change.value.replicas, of: service, in: cluster, &engine) }
+    // The copies of a workload differ only in their replica counts.
+    let version = change.identity.map { service == nil ? $0 : change.value.template.identity }
+    if let version {
+      checker.checkVersionOrder(of: object, version, in: cluster, &engine)
+    } else {
+      checker.checkCopyDeletion(change, transport, &engine)
+    }
+    replication.recordCopy(change, version: version, from: owner, &engine)
+    for target in failover.newTargets(in: owner, visibleTo: cluster) {
+      let endpoints = directory.readyEndpoints(
+        of: target.service, in: owner, seenBy: engine.members[change.member].store)
+      guard endpoints ?? 0 > 0 else { continue }
+      noteFailover(.published, of: target.service, in: owner, by: cluster.number, &engine)
+    }
+    guard version == nil, let hub = setup.authority,
+      !localStore(hub, &engine).hasWork(on: object, for: cluster, engine.keys.catalogue)
+    else { return }
+    replication.stopExpecting(object, in: cluster, &engine)
+    guard change.replacesLiveValue(in: engine.members[change.member].store),
+      let run = failover.recordRemoval(of: object, from: cluster, transport, &engine)
+    else { return }
+    checker.checkFencing(run, &engine)
+  }
+
+  /// Handles a change to a replication cursor, or to a record that a hub keeps about an object.
+  private mutating func handleMetadata(_ change: AppliedChange, _ engine: inout Engine) {
+    let (role, object) = engine.keys.catalogue.meaning(of: change.key)
+    // Keys that concern a whole cluster are derived from the cursor key of that cluster.
+    var subject: ClusterID { ClusterID(Int(object.index)) }
+    switch role {
+    case .object:
+      guard Int(object.index) < engine.groups.count, change.identity != nil else { return }
+      replication.recordCursor(change, of: subject, &engine)
+      checker.checkCursor(change, of: subject, transport, &engine)
+    case .work(let member):
+      handleWork(change, on: object, for: member, &engine)
+      checker.checkHubWrite(&engine)
+    case .status:
+      checker.checkStatus(change, of: object, &engine)
+      checker.checkHubWrite(&engine)
+    case .binding: checker.checkHubWrite(&engine)
+    case .deletion where change.identity != nil: lag.beginDeletion(of: object, at: engine.now)
+    case .deletion:
+      engine.markTested(.deleted)
+      lag.endDeletion(of: object, &engine)
+    case .cluster:
+      let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
+      let name = engine.clusterName(subject)
+      traceOperation(
+        isDrained ? .drained(cluster: name) : .uncordoned(cluster: name), change.cluster, &engine)
+    case .policy:
+      checker.recordPlacementPolicy(Int(change.value.identity) - 1, &engine)
+      traceOperation(.rearranged, change.cluster, &engine)
+    case .stamp, .report, .lease: break
+    }
+  }
+
+  /// Handles a change to the hub's Work that assigns `object` to the cluster `member`.
+  private mutating func handleWork(
+    _ change: AppliedChange, on object: KeyID, for member: ClusterID, _ engine: inout Engine
+  ) {
+    let exists = engine.members[change.member].store.record(of: object) != nil
+    guard change.identity != nil else {
+      guard exists else { return }
+      checker.checkRemoval(change, of: object, from: member, &engine)
+      return replication.stopExpecting(object, in: member, &engine)
+    }
+    // An object that fits nowhere under a new policy may stay, so only new placements are checked.
+    let isNew = !engine.copyLedger.isPlaced(object, at: ReplicaID(member))
+    if isNew { checker.checkEligibility(of: member, for: object, &engine) }
+    let addsPods = pods.services[object].map { change.value.replicas > pods.wanted[$0][member] }
+    if isNew || addsPods == true {
+      failover.recordPlacement(of: object, in: member, transport, pods, &engine)
+    }
+    // No cluster is expected to show an object that has been deleted in the meantime.
+    if exists { replication.expect(object, in: member, transport, &engine) }
+  }
+}

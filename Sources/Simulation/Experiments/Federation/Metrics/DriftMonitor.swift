@@ -1,0 +1,44 @@
+import Federation
+import KeyValue
+import RaftHost
+import Results
+import SimKernel
+
+/// Measures how long manually edited copies differ from the hub's desired state.
+struct DriftMonitor: Sendable {
+  private typealias Edit = (copy: KeyID, cluster: ClusterID, since: SimTime)
+
+  /// The manual edits that no agent has overwritten yet, oldest first.
+  private var edits: [Edit] = []
+
+  /// Starts timing the copies that `entry` writes if it is a manual edit, and otherwise stops.
+  mutating func recordWrites(
+    _ entry: MemberOutput.AppliedEntry, in cluster: ClusterID, isManual: Bool,
+    _ engine: inout Engine
+  ) {
+    for mutation in AppliedMutations(entry) {
+      let (copy, now) = (mutation.key, engine.now)
+      guard let owner = engine.keys.catalogue.owner(of: copy), owner != cluster else { continue }
+      let index = edits.firstIndex { $0.copy == copy && $0.cluster == cluster }
+      if isManual, index == nil {
+        edits.append((copy, cluster, now))
+        if engine.tracedObject == copy { engine.trace(.drifted, in: cluster) }
+      } else if !isManual, let index {
+        let edit = edits.remove(at: index)
+        record(edit, until: now, &engine)
+        guard engine.tracedObject == copy else { continue }
+        engine.trace(.corrected(after: (now - edit.since).nanoseconds), in: cluster)
+      }
+    }
+  }
+
+  /// Records the edits that are still uncorrected at `end`.
+  func finish(at end: SimTime, _ engine: inout Engine) {
+    for edit in edits { record(edit, until: end, &engine) }
+  }
+
+  private func record(_ edit: Edit, until end: SimTime, _ engine: inout Engine) {
+    guard edit.since >= engine.measuredFrom else { return }
+    engine.record(.drifted(region: engine.groupRegion(edit.cluster), for: end - edit.since))
+  }
+}

@@ -1,0 +1,222 @@
+import Federation
+import KeyValue
+import Results
+import SimKernel
+
+/// Times the stages in which a hub moves objects away from a failed member cluster.
+struct FailoverMonitor: Sendable {
+  /// The stages of a failover, in order. Each is measured from the start of the fault.
+  enum Stage: String, CaseIterable, Sendable {
+    /// The hub detects the failure, evicts the cluster and creates a Work elsewhere, and the new
+    /// cluster has the copy.
+    case detected, evicted, placed, shown
+    /// A new pod is ready, another cluster has its endpoint, a client's lookup returns it, and it
+    /// answers a client's call.
+    case started, published, found, reached
+    /// An evicted object runs in its original cluster again.
+    case returned
+    /// The hub marks a healthy cluster as failed, for example because the stored heartbeats are old
+    /// after the hub's own outage.
+    case mistaken
+  }
+
+  /// A service, and a cluster to which its pods fail over.
+  struct Target: Hashable, Sendable {
+    let service: ServiceID
+    let cluster: ClusterID
+  }
+
+  /// The time for which `cluster` kept running `object` after another cluster had taken it over.
+  typealias DoubleRun = (object: KeyID, cluster: ClusterID, time: SimDuration)
+
+  private struct Copy: Hashable, Sendable {
+    let object: KeyID
+    let cluster: ClusterID
+  }
+
+  private struct Milestone: Hashable, Sendable {
+    let target: Target
+    let stage: Stage
+    /// The index of the observing cluster, or of the observing client's region.
+    let observer: Int
+  }
+
+  /// The first object that arrived in a new cluster; nil if none has.
+  private(set) var firstMoved: KeyID?
+  private let hub: ClusterID
+  /// The fault behind the last detection; nil if the regions concerned have had none.
+  private var cause: Aftermath.Strike?
+  /// The start of that fault; nil if the detection was a false positive.
+  private var faultStart: SimTime?
+  /// The hub's revision at the last eviction; nil before the first. Newer objects do not fail over.
+  private var evictionRevision: Revision?
+  /// The time of each cluster's last eviction.
+  private var evictedAt: [ClusterID: SimTime] = [:]
+  /// The copies that the hub has assigned to new clusters, and that have not arrived yet.
+  private var moving: Set<Copy> = []
+  /// The copies that the hub has assigned to evicted clusters again, and that do not run yet.
+  private var returning: Set<Copy> = []
+  /// The time since which each moved object has been running in its new cluster.
+  private var takenOverAt: [KeyID: SimTime] = [:]
+  /// The intervals in which each cluster was fenced.
+  private var fencedIntervals: [ClusterID: [(from: SimTime, to: SimTime)]] = [:]
+  /// The clusters that were assigned more pods of a service, in order of assignment.
+  private var targets: [Target] = []
+  /// The targets that had no pods of the service before.
+  private var newTargets: [Target] = []
+  private var milestones: Set<Milestone> = []
+
+  init(hub: ClusterID) { self.hub = hub }
+
+  /// Records that the hub has marked `member` as failed.
+  mutating func recordDetection(of member: ClusterID, _ engine: inout Engine) {
+    let memberFault = engine.faults.strikes[engine.groupRegion(member)]
+    let hubFault = engine.faults.strikes[engine.groupRegion(hub)]
+    // A cluster that has just recovered can be marked as failed before its next heartbeat arrives.
+    let hasFailed = memberFault.map { engine.now - $0.ended < .seconds(30) } ?? false
+    let fault = hasFailed ? memberFault : hubFault
+    cause = fault.map { .init(region: engine.groupRegion(hasFailed ? member : hub), at: $0.began) }
+    faultStart = hasFailed || fault?.ended == .distantFuture ? fault?.began : nil
+    if faultStart == nil {
+      engine.record(.failover(.mistaken, after: engine.now - (hubFault?.began ?? .zero)))
+    }
+    record(.detected, &engine)
+  }
+
+  /// Records that the hub has started to move the objects of `member` elsewhere.
+  mutating func recordEviction(
+    of member: ClusterID, _ transport: FederationTransport, _ engine: inout Engine
+  ) {
+    evictionRevision = transport.store(of: hub, &engine).revision
+    evictedAt[member] = engine.now
+    record(.evicted, &engine)
+  }
+
+  /// Records that the hub has assigned `object`, or more of its pods, to `member`.
+  mutating func recordPlacement(
+    of object: KeyID, in member: ClusterID, _ transport: FederationTransport, _ pods: PodState,
+    _ engine: inout Engine
+  ) {
+    guard let evictionRevision, let stored = transport.store(of: hub, &engine).record(of: object),
+      stored.createRevision <= evictionRevision
+    else { return }
+    guard evictedAt[member] == nil else {
+      returning.insert(Copy(object: object, cluster: member))
+      return
+    }
+    moving.insert(Copy(object: object, cluster: member))
+    if let target = pods.services[object].map({ Target(service: $0, cluster: member) }),
+      !targets.contains(target)
+    {
+      targets.append(target)
+      if pods.wanted[target.service][member] == 0 { newTargets.append(target) }
+    }
+    record(.placed, &engine)
+  }
+
+  /// Records that `cluster` has stored a copy of `object`. An object without pods runs from now on.
+  mutating func recordCopy(
+    of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: inout Engine
+  ) {
+    let copy = Copy(object: object, cluster: cluster)
+    if !runsPods, returning.remove(copy) != nil { record(.returned, &engine) }
+    guard !moving.isEmpty, moving.remove(copy) != nil else { return }
+    if !runsPods { takenOverAt[object] = engine.now }
+    firstMoved = firstMoved ?? object
+    record(.shown, &engine)
+  }
+
+  /// Records that a pod of the workload `object` has become ready in the cluster of `target`.
+  mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: inout Engine) {
+    let copy = Copy(object: object, cluster: target.cluster)
+    if returning.remove(copy) != nil { record(.returned, &engine) }
+    if targets.contains(target), takenOverAt[object] == nil { takenOverAt[object] = engine.now }
+  }
+
+  /// Returns the failover targets in `cluster` that are new to their service. Returns none to an
+  /// evicted `observer`, whose view is delayed by its own outage.
+  func newTargets(in cluster: ClusterID, visibleTo observer: ClusterID) -> [Target] {
+    newTargets.filter { $0.cluster == cluster && evictedAt[observer] == nil }
+  }
+
+  /// Records `stage` if `target` is part of a failover and `observer` sees the stage for the first
+  /// time. Returns whether it did so.
+  mutating func recordFirst(
+    _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: inout Engine
+  ) -> Bool {
+    guard (stage == .started ? targets : newTargets).contains(target),
+      milestones.insert(Milestone(target: target, stage: stage, observer: observer)).inserted
+    else { return false }
+    record(stage, &engine)
+    return true
+  }
+
+  /// Records that `cluster` has fenced itself or resumed. Returns false if it was fenced already,
+  /// as when it restarts without having reached the hub.
+  mutating func recordFencing(_ isFenced: Bool, of cluster: ClusterID, at now: SimTime) -> Bool {
+    if isFenced {
+      guard fencedIntervals[cluster]?.last?.to != .distantFuture else { return false }
+      fencedIntervals[cluster, default: []].append((now, .distantFuture))
+    } else if let last = fencedIntervals[cluster]?.indices.last {
+      fencedIntervals[cluster]?[last].to = now
+    }
+    return true
+  }
+
+  /// Records that `cluster` has deleted its copy of `object` after an eviction. Returns how long
+  /// the object ran twice; nil if no other cluster had taken it over.
+  func recordRemoval(
+    of object: KeyID, from cluster: ClusterID, _ transport: FederationTransport,
+    _ engine: inout Engine
+  ) -> DoubleRun? {
+    let hubStore = transport.store(of: hub, &engine)
+    guard evictedAt[cluster] != nil, hubStore.record(of: object) != nil else { return nil }
+    if takenOverAt[object] == nil, let cause, !hubStore.isTerminating(object, engine.keys.catalogue)
+    {
+      let existsElsewhere = engine.groups.indices.contains {
+        $0 != hub && $0 != cluster
+          && transport.store(of: $0, &engine).liveIdentity(of: object) != nil
+      }
+      if !existsElsewhere { engine.record(.impactSince(Harm.lastCopyDeleted.rawValue, cause)) }
+    }
+    return recordDoubleRun(of: object, in: cluster, until: engine.now, transport, &engine)
+  }
+
+  /// Records and returns the objects that still run in their old cluster at `end`.
+  func finish(
+    at end: SimTime, _ transport: FederationTransport, _ engine: inout Engine
+  ) -> [DoubleRun] {
+    var runs: [DoubleRun?] = []
+    for object in engine.keys.catalogue.keys(ownedBy: hub) where takenOverAt[object] != nil {
+      for cluster in engine.groups.indices
+      where cluster != hub && !engine.isRegionLost(of: cluster)
+        && !engine.copyLedger.isPlaced(object, at: ReplicaID(cluster))
+        && transport.store(of: cluster, &engine).liveIdentity(of: object) != nil
+      {
+        runs.append(recordDoubleRun(of: object, in: cluster, until: end, transport, &engine))
+      }
+    }
+    return runs.compactMap(\.self)
+  }
+
+  private func recordDoubleRun(
+    of object: KeyID, in cluster: ClusterID, until end: SimTime, _ transport: FederationTransport,
+    _ engine: inout Engine
+  ) -> DoubleRun? {
+    guard let takeover = takenOverAt[object] else { return nil }
+    // The time before the eviction, and the time that the cluster was down or fenced, do not count.
+    let since = max(takeover, transport.startedAt[cluster], evictedAt[cluster] ?? .zero)
+    let fenced = (fencedIntervals[cluster] ?? []).reduce(SimDuration.zero) {
+      $0 + max(.zero, min($1.to, end) - max($1.from, since))
+    }
+    let time = max(.zero, end - since - fenced)
+    engine.record(.ranTwice(time))
+    if time > .zero { engine.record(.impact(Harm.doubleRun.rawValue, time, of: cause)) }
+    return (object, cluster, time)
+  }
+
+  private func record(_ stage: Stage, _ engine: inout Engine) {
+    engine.record(.impactSince(stage.rawValue, cause))
+    if let faultStart { engine.record(.failover(stage, after: engine.now - faultStart)) }
+  }
+}
