@@ -60,7 +60,7 @@ let package = Package(
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
     // The building blocks of Kubernetes controllers.
-    library("Controllers", on: "Kubernetes", needs: ["SimKernel"]),
+    library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
 
     // Clusters that exchange their objects.
     library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),

@@ -46,7 +46,7 @@ final class SwarmTests: XCTestCase {
   }
 
   /// Seeds as `fedsim check --federation` draws them.
-  private static let varied: [FederationOptions.Strategy: (seed: UInt64, promise: String)] = [
+  private static let varied: [FederationMutant: (seed: UInt64, promise: String)] = [
     .wavesAtOnce: (8_631_888_207_412_748, "K5"), .lostPod: (1_400_416_832_657_618, "K2"),
     .endlessPatience: (3_478_180_272_081_167, "K6"), .driftStays: (264_067_193_367_164, "F1"),
     .neverFenced: (594_116_602_543_408, "F12"), .lateResends: (2_752_470_544_333_067, "L8"),
@@ -57,7 +57,9 @@ final class SwarmTests: XCTestCase {
 
   func testVariedTrialsFindEachFaultByItsPromise() throws {
     for strategy in FederationOptions.Strategy.allCases {
-      guard let (seed, promise) = Self.varied[strategy], let sound = strategy.sound else {
+      guard let (seed, promise) = strategy.mutant.flatMap({ Self.varied[$0] }),
+        let sound = strategy.sound
+      else {
         continue
       }
       let trial = FederationCheck.trial(seed: seed)
@@ -71,7 +73,7 @@ final class SwarmTests: XCTestCase {
   }
 
   func testCarelessnessIsFound() throws {
-    let seeds: [FederationOptions.Strategy: UInt64] = [
+    let seeds: [FederationMutant: UInt64] = [
       .naiveMirror: 7_961_533_290_948_888,
       .gullibleGossip: 2_973_361_203_022_229, .gulliblePush: 6_978_315_891_411_973,
       .mirrorKeepsUnlisted: 6_739_504_696_133_290, .mirrorStopsWhenGone: 8_051_886_964_090_598,
@@ -89,8 +91,9 @@ final class SwarmTests: XCTestCase {
       .hastyFinalizers: 4_238_687_804_918_992, .lostOrphans: 4_238_687_804_918_992,
     ]
     for strategy in FederationOptions.Strategy.allCases {
-      guard let sound = strategy.sound, Self.varied[strategy] == nil else { continue }
-      let seed = try XCTUnwrap(seeds[strategy], "\(strategy)")
+      guard let sound = strategy.sound, let mutant = strategy.mutant, Self.varied[mutant] == nil
+      else { continue }
+      let seed = try XCTUnwrap(seeds[mutant], "\(strategy)")
       XCTAssertNotEqual(try verdicts(strategy, seeds: seed...seed), [nil], "\(strategy)")
       XCTAssertEqual(try verdicts(sound, seeds: seed...seed), [nil], "\(sound)")
     }

@@ -3,8 +3,9 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-// What clients and operators do.
+// The actions of clients and operators.
 extension FederatedCluster {
+  /// Answers a client's get, or commits its put as a write or a deletion of the object.
   mutating func serve(_ request: ClientRequest, _ io: inout NodeIO<AgentPayload>) {
     let number: Int
     switch request.command {
@@ -18,7 +19,7 @@ extension FederatedCluster {
       return io.reply(
         .value(isThere ? found.map { Int64(bitPattern: $0.identity) } : nil), to: request.id)
     }
-    if case .notOwner(let owner)? = catalogue.refusal(ofWriteTo: key, by: plane.cluster) {
+    if case .notOwner(let owner)? = catalogue.refusal(ofWriteTo: key, by: agent.cluster) {
       return io.reply(.notLeader(hint: NodeID(Int(owner.index))), to: request.id)
     }
     if options.variation[.cools] != nil, number > 0,
@@ -26,67 +27,61 @@ extension FederatedCluster {
     {
       return io.reply(.unsupported, to: request.id)
     }
-    // Whether it is there to be marked is not known before that.
-    if isBeingWritten(key) {
-      return io.reply(.refused, to: request.id)
-    }
-    // The lowest byte of a workload is for its pods.
+    // A deletion depends on whether the object exists, which a pending write can change.
+    if hasPendingWrite(key) { return io.reply(.refused, to: request.id) }
+    // The lowest byte of a workload's identity holds its replica count.
     let identity = UInt64(bitPattern: value) << (options.workload(number) == nil ? 0 : 8)
     let mutation: Mutation =
       value % (options.variation[.deletes] == nil ? 5 : 2) == 0
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
       : .put(key, Value(identity: identity, sizeInBytes: 100))
-    commit([mutation] + order(value), .client(request.id), &io)
+    commit([mutation] + drainRequest(value), .client(request.id), &io)
   }
 
-  /// Somebody overwrites or deletes a copy, where the hub is to put that right.
-  mutating func changeByHand(_ io: inout NodeIO<AgentPayload>) {
-    guard io.now - .zero < Variation.unrest, options.variation[.cools] == nil || io.incarnation == 0
+  /// Overwrites or deletes a random copy, which the federation must then restore.
+  mutating func editCopyManually(_ io: inout NodeIO<AgentPayload>) {
+    guard io.now - .zero < TrialVariation.disturbedPeriod,
+      options.variation[.cools] == nil || io.incarnation == 0
     else { return }
-    io.setTimer(Self.handTimer, after: io.uniform(in: .milliseconds(1) ... .seconds(1)))
+    io.setTimer(Self.manualEditTimer, after: io.uniform(in: .milliseconds(1) ... .seconds(1)))
     let key = KeyID(
       UInt32(catalogue.clusterCount) + UInt32(io.uniform(below: UInt64(options.objects))))
-    guard store.record(of: key)?.value.isRemoval == false, !isBeingWritten(key) else { return }
+    guard store.record(of: key)?.value.isRemoval == false, !hasPendingWrite(key) else { return }
     io.mark(.copyChangedByHand)
     let scribble = Value(identity: 1, sizeInBytes: 100)
     commit([io.uniform(below: 2) == 0 ? .delete(key) : .put(key, scribble)], .nobody, &io)
   }
 
-  /// Whether it is the cluster that exports its service no more.
+  /// Returns whether this cluster should have deleted its service by `now`.
   func hasWithdrawn(at now: SimTime) -> Bool {
     options.variation[.withdraws] != nil && id.index == catalogue.clusterCount - 1
-      && now - .zero > Variation.unrest / 2
+      && now - .zero > TrialVariation.disturbedPeriod / 2
   }
 
+  /// Deletes the objects with which this cluster exports its service.
   mutating func withdraw(_ io: inout NodeIO<AgentPayload>) {
-    let keys = service?.export(from: plane.cluster, counter: 1).map(\.key) ?? []
-    let left = keys.filter { store.record(of: $0)?.value.isRemoval == false && !isBeingWritten($0) }
+    let keys = service?.export(from: agent.cluster, counter: 1).map(\.key) ?? []
+    let left = keys.filter {
+      store.record(of: $0)?.value.isRemoval == false && !hasPendingWrite($0)
+    }
     if !left.isEmpty { commit(left.map { .delete($0) }, .nobody, &io) }
   }
 
-  private func isBeingWritten(_ key: KeyID) -> Bool {
+  private func hasPendingWrite(_ key: KeyID) -> Bool {
     commits.contains { $0.mutations.contains { $0.key == key } }
   }
 
-  /// Now and then the operator of a hub has one of its members emptied, or takes that back.
-  private func order(_ value: Int64) -> [Mutation] {
-    guard value % 7 == 0, setup.authority == plane.cluster, let placement = setup.placement,
-      placement.members.count > 1
-    else {
-      return []
+  /// For every seventh `value` at a hub, returns the mutation that drains or uncordons a cluster.
+  private func drainRequest(_ value: Int64) -> [Mutation] {
+    guard value % 7 == 0, setup.authority == agent.cluster else { return [] }
+    let members = (setup.placement?.members ?? []).map {
+      catalogue.key(.cluster, of: catalogue.cursorKey(of: $0.id))
     }
-    let members = placement.members.map { member in
-      catalogue.key(.cluster, of: catalogue.cursorKey(of: member.id))
+    guard members.count > 1, !members.contains(where: hasPendingWrite) else { return [] }
+    let drained = ClusterRecord(isDrained: true).value
+    if let member = members.first(where: { store.record(of: $0)?.value == drained }) {
+      return [.put(member, ClusterRecord(isDrained: false).value)]
     }
-    guard !members.contains(where: isBeingWritten) else {
-      return []
-    }
-    let (empty, full) = (
-      ClusterRecord(isDrained: true).value, ClusterRecord(isDrained: false).value
-    )
-    if let drained = members.first(where: { store.record(of: $0)?.value == empty }) {
-      return [.put(drained, full)]
-    }
-    return [.put(members[Int(value / 7) % members.count], empty)]
+    return [.put(members[Int(value / 7) % members.count], drained)]
   }
 }

@@ -3,109 +3,113 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-// The store below the control plane.
+// The cluster's store, which commits a transaction as soon as the disk has synced it.
 extension FederatedCluster {
-  enum Waiting {
-    case plane(CommitToken)
-    /// The control plane is told that nobody knows the outcome.
-    case inVain(CommitToken)
+  /// The recipient of the result of a transaction.
+  enum Waiter {
+    case agent(CommitToken)
+    /// The agent, which is told that the outcome is unknown.
+    case agentWithoutResult(CommitToken)
     case client(RequestID)
     /// Nobody waits for the result, such as after a timeout; the commit takes effect all the same.
     case nobody
   }
+  /// A transaction that waits for its disk sync.
   struct Commit {
     var ticket: DiskTicket
     var mutations: [Mutation]
-    var waiting: Waiting
+    var waiter: Waiter
     var deadline: SimTime
   }
 
-  /// Hands the store a transaction of the control plane's.
+  /// Commits a transaction of the agent, unless the trial loses it or its result.
   mutating func propose(
     _ mutations: [Mutation], _ token: CommitToken, _ io: inout NodeIO<AgentPayload>
   ) {
-    if strikes(.lostCommits, &io) {
+    if injects(.lostCommits, &io) {
       io.mark(.commitLost)
-      commit([], .inVain(token), &io)
-    } else if strikes(.unheardCommits, &io) {
+      commit([], .agentWithoutResult(token), &io)
+    } else if injects(.unheardCommits, &io) {
       io.mark(.commitUnheard)
-      commit(mutations, .inVain(token), &io)
+      commit(mutations, .agentWithoutResult(token), &io)
     } else {
-      commit(mutations, .plane(token), &io)
+      commit(mutations, .agent(token), &io)
     }
   }
 
+  /// Appends `mutations` to the commit log and starts a sync.
   mutating func commit(
-    _ mutations: [Mutation], _ waiting: Waiting, _ io: inout NodeIO<AgentPayload>
+    _ mutations: [Mutation], _ waiter: Waiter, _ io: inout NodeIO<AgentPayload>
   ) {
     if !mutations.isEmpty { io.append(CommitLog.record(mutations), to: CommitLog.file) }
-    if commits.isEmpty { io.setTimer(Self.patienceTimer, after: Self.patience) }
+    if commits.isEmpty { io.setTimer(Self.commitTimer, after: Self.commitTimeout) }
     commits.append(
       Commit(
-        ticket: io.sync(CommitLog.file), mutations: mutations, waiting: waiting,
-        deadline: io.now + Self.patience))
+        ticket: io.sync(CommitLog.file), mutations: mutations, waiter: waiter,
+        deadline: io.now + Self.commitTimeout))
   }
 
-  /// Control planes hear of transactions that take too long, and know nothing of their outcome.
-  mutating func giveUp(_ io: inout NodeIO<AgentPayload>) {
+  /// Tells the agent that the outcome of its overdue transactions is unknown.
+  mutating func timeOutCommits(_ io: inout NodeIO<AgentPayload>) {
     var late: [CommitToken] = []
     for i in commits.indices where commits[i].deadline <= io.now {
-      guard case .plane(let token) = commits[i].waiting else { continue }
+      guard case .agent(let token) = commits[i].waiter else { continue }
       io.mark(.commitTimedOut)
       late.append(token)
-      commits[i].waiting = .nobody
+      commits[i].waiter = .nobody
     }
     if let next = commits.first(where: { io.now < $0.deadline }) {
-      io.setTimer(Self.patienceTimer, after: next.deadline - io.now)
+      io.setTimer(Self.commitTimer, after: next.deadline - io.now)
     }
-    for token in late { meet(.outcomeUnknown(token), &io) }
+    for token in late { stepAgent(.outcomeUnknown(token), &io) }
   }
 
-  /// All that was written before the sync is committed, in order.
+  /// Applies, in order, the transactions that were written before the sync `ticket`.
   mutating func synced(_ ticket: DiskTicket, _ io: inout NodeIO<AgentPayload>) {
     guard let last = commits.firstIndex(where: { $0.ticket == ticket }) else { return }
     let lateness = options.variation[.lateNews] ?? 0
     if lateness > 0, last < 3, last + 1 < commits.count { return }
     let done = commits[...last]
     commits.removeFirst(last + 1)
-    var untold: [(Waiting, Store.ApplyResult)] = []
+    var delayed: [(Waiter, Store.ApplyResult)] = []
     for commit in done {
       let result = store.apply(commit.mutations)
-      if result.succeeded { note(commit.mutations, &io) }
+      if result.succeeded { reportCommit(commit.mutations, &io) }
       guard lateness == 0 else {
-        untold.append((commit.waiting, result))
+        delayed.append((commit.waiter, result))
         continue
       }
-      meet(.storeAdvanced, &io)
-      tell(commit.waiting, result, &io)
+      stepAgent(.storeAdvanced, &io)
+      deliver(commit.waiter, result, &io)
     }
-    // A change by hand in a gap of the history stays until copies are compared.
-    if lateness > 1, options.variation[.byHand] == nil, untold.count > 1,
-      io.now - .zero < Variation.unrest, io.uniform(below: 8) == 0
+    // A manual edit in a compacted part of the history would stay until copies are compared.
+    if lateness > 1, options.variation[.byHand] == nil, delayed.count > 1,
+      io.now - .zero < TrialVariation.disturbedPeriod, io.uniform(below: 8) == 0
     {
-      // As when the member that it reads from is sent a snapshot.
+      // This is what the agent sees when its etcd member receives a snapshot.
       io.mark(.newsCompacted)
       store.compact(upTo: store.revision)
     }
-    if !untold.isEmpty { meet(.storeAdvanced, &io) }
-    for (waiting, result) in untold { tell(waiting, result, &io) }
+    if !delayed.isEmpty { stepAgent(.storeAdvanced, &io) }
+    for (waiter, result) in delayed { deliver(waiter, result, &io) }
   }
 
-  private mutating func tell(
-    _ waiting: Waiting, _ result: Store.ApplyResult, _ io: inout NodeIO<AgentPayload>
+  /// Passes the result of a transaction to its `waiter`.
+  private mutating func deliver(
+    _ waiter: Waiter, _ result: Store.ApplyResult, _ io: inout NodeIO<AgentPayload>
   ) {
-    switch waiting {
+    switch waiter {
     case .nobody: break
     case .client(let request): io.reply(.done, to: request)
-    case .inVain(let token): meet(.outcomeUnknown(token), &io)
-    case .plane(let token):
-      if case .health(let member) = token.part { silence?.heard(member, at: io.now) }
+    case .agentWithoutResult(let token): stepAgent(.outcomeUnknown(token), &io)
+    case .agent(let token):
+      if case .health(let member) = token.part { health?.recordHeartbeat(of: member, at: io.now) }
       if !result.succeeded { io.mark(.commitRejected) }
-      meet(result.succeeded ? .committed(token, at: result.revision) : .rejected(token), &io)
+      stepAgent(result.succeeded ? .committed(token, at: result.revision) : .rejected(token), &io)
       if case .mirror(let origin) = token.part, setup.strategy.mirrorsPeers,
-        let time = plane.lastSyncTime(with: origin)
+        let time = agent.lastSyncTime(with: origin)
       {
-        io.note(.told(Told.reflects - Int(origin.index), UInt64(time.nanoseconds)))
+        io.note(.told(ReportKey.reflects - Int(origin.index), UInt64(time.nanoseconds)))
       }
     }
   }

@@ -13,37 +13,40 @@ public struct FederatedCluster: SimulatedNode {
   public typealias Options = FederationOptions
 
   private static let compactionTimer = TimerKey(-1)
-  static let patienceTimer = TimerKey(-2)
+  static let commitTimer = TimerKey(-2)
   private static let serviceTimer = TimerKey(-3)
-  static let handTimer = TimerKey(-4)
+  static let manualEditTimer = TimerKey(-4)
   private static let lagTimer = TimerKey(-5)
-  /// The time for which a control plane waits for a transaction.
-  static let patience = SimDuration.milliseconds(50)
+  /// The time after which the agent is told that the outcome of a transaction is unknown.
+  static let commitTimeout = SimDuration.milliseconds(50)
 
   let id: NodeID
   let options: Options
   let catalogue: ObjectCatalogue
   /// The catalogue that the control plane takes for the true one.
-  private let believed: ObjectCatalogue
+  private let agentCatalogue: ObjectCatalogue
   let service: TrialService?
-  var toldImports: UInt64?
+  var reportedImports: UInt64?
   let setup: FederationSetup
-  var plane: FederationAgent
+  var agent: FederationAgent
   var store = Store()
   /// Under way, in order.
   var commits: [Commit] = []
   /// What the control plane reads while that is behind the store.
   private var lagging: Store?
-  /// Where a hub looks after its members.
-  var silence: SilenceWatch?
-  var calls: CallWatch
-  var sends: SendWatch
+  /// Nil unless the hub monitors the health of its member clusters.
+  var health: HealthChecker?
+  var calls: CallChecker
+  var sends: ResendChecker
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
   private var effects: [AgentEffect] = []
   private var compactsNext = Revision(0)
-  /// Of a hub with that fault: what it may still write, and the members that it gave up.
-  private var turns: TokenBucket?
+  /// Nil unless the mutant alters the agent's steps.
+  private var saboteur: AgentSaboteur?
+  /// The writes that the mutant `droppedTurns` lets through.
+  private var writeBudget = TokenBucket(FederationOptions.writeLimit)
+  /// The evicted clusters whose heartbeats the mutant `givenUpForGood` ignores.
   private var givenUp = ClusterSet()
   /// The instants at which each part is to be woken; looked up only.
   private var wakes: [AgentComponent: [SimTime]] = [:]
@@ -56,21 +59,22 @@ public struct FederatedCluster: SimulatedNode {
     self.options = options
     let count = peers.count + 1
     (catalogue, service) = options.content(of: count)
-    var believed = catalogue
-    if options.strategy == .secretsForAll {
-      believed.share(.secret, onlyWith: ClusterSet((0..<count).map { ClusterID($0) }))
+    var agentCatalogue = catalogue
+    if options.mutant == .secretsForAll {
+      agentCatalogue.share(.secret, onlyWith: ClusterSet((0..<count).map { ClusterID($0) }))
     }
-    self.believed = believed
+    self.agentCatalogue = agentCatalogue
     let cluster = ClusterID(id.index)
-    setup = options.setup(of: count, for: cluster, lot: io.uniform(below: 1 << 53))
-    plane = FederationAgent(cluster, setup, seed: io.uniform(below: 1 << 53))
-    let sound = options.setup(of: count, withoutFault: true)
-    calls = CallWatch(sound.agents, clusterCount: count)
-    sends = SendWatch(sound.watches, clusterCount: count)
-    turns = options.dropsBeyond.map { TokenBucket($0) }
+    var setup = options.setup(of: count, tieSeed: io.uniform(below: 1 << 53))
+    calls = CallChecker(setup.agents, clusterCount: count)
+    sends = ResendChecker(setup.watches, clusterCount: count)
+    options.mutant?.inject(into: &setup, isHub: cluster == setup.center)
+    self.setup = setup
+    agent = FederationAgent(cluster, setup, seed: io.uniform(below: 1 << 53))
+    saboteur = options.mutant?.agentBug.map { AgentSaboteur($0) }
     nextLoss = Array(repeating: .zero, count: count)
-    if options.strategy.isKarmada {
-      silence = SilenceWatch(clusterCount: count, probes: setup.strategy == .hubPush, at: io.now)
+    if options.design.isKarmada {
+      health = HealthChecker(clusterCount: count, probes: setup.strategy == .hubPush, at: io.now)
     }
     let transactions = CommitLog.transactions(in: image)
     // What its controllers see first is the cache of a server that is behind.
@@ -80,7 +84,7 @@ public struct FederatedCluster: SimulatedNode {
     var cache = store
     for (number, transaction) in transactions.enumerated() {
       // Some may be news to those who watch: it died before it could tell of them.
-      if store.apply(transaction).succeeded { note(transaction, &io) }
+      if store.apply(transaction).succeeded { reportCommit(transaction, &io) }
       if number == known - 1 { cache = store }
     }
     // What follows a torn record would never be read again.
@@ -93,11 +97,11 @@ public struct FederatedCluster: SimulatedNode {
       lagging = cache
       io.setTimer(Self.lagTimer, after: lag)
     }
-    let epoch = options.strategy == .numbersAnew ? 1 : UInt32(io.incarnation + 1)
-    meet(.started(epoch: epoch, isSettled: false), &io, cache)
-    meet(.storeAdvanced, &io)
-    if options.variation[.byHand] != nil, options.strategy.correctsDrift, cluster != setup.center {
-      changeByHand(&io)
+    let epoch = options.mutant == .numbersAnew ? 1 : UInt32(io.incarnation + 1)
+    stepAgent(.started(epoch: epoch, isSettled: false), &io, cache)
+    stepAgent(.storeAdvanced, &io)
+    if options.variation[.byHand] != nil, options.design.correctsDrift, cluster != setup.center {
+      editCopyManually(&io)
     }
     guard let service else { return }
     let counter = UInt64(io.incarnation + 1)
@@ -113,13 +117,14 @@ public struct FederatedCluster: SimulatedNode {
 
   /// Who compacts faster than others list is never caught up with: that ends with the unrest.
   private func compactEvery(at now: SimTime) -> SimDuration {
-    (now - .zero < Variation.unrest ? options.variation.duration(.compactMs) : nil)
+    (now - .zero < TrialVariation.disturbedPeriod ? options.variation.duration(.compactMs) : nil)
       ?? options.compactEvery
   }
 
-  /// Whether the mishap of `word` strikes now.
-  func strikes(_ word: Variation.Word, _ io: inout NodeIO<AgentPayload>) -> Bool {
-    guard let odds = options.variation[word], io.now - .zero < Variation.unrest else {
+  /// Returns whether to inject the store or network error of `option` now.
+  func injects(_ option: TrialVariation.Option, _ io: inout NodeIO<AgentPayload>) -> Bool {
+    guard let odds = options.variation[option], io.now - .zero < TrialVariation.disturbedPeriod
+    else {
       return false
     }
     return io.uniform(below: UInt64(odds)) == 0
@@ -132,10 +137,10 @@ public struct FederatedCluster: SimulatedNode {
   ) -> Bool {
     // Rumours are not sent again; they count on the other links.
     let link = setup.strategy == .gossip ? 0 : peer.index
-    guard nextLoss[link] <= io.now, strikes(.lostMessages, &io) else { return false }
+    guard nextLoss[link] <= io.now, injects(.lostMessages, &io) else { return false }
     switch message {
     case .stream(.closed), .stream(.gone), .probe, .probed, .probedHub: return false
-    default: nextLoss[link] = io.now + Variation.lossPause
+    default: nextLoss[link] = io.now + TrialVariation.lossPause
     }
     return true
   }
@@ -147,33 +152,35 @@ public struct FederatedCluster: SimulatedNode {
     case .message(let payload, let peer):
       if case .renewal = payload.message, givenUp.contains(ClusterID(peer.index)) { return }
       if loses(payload.message, from: peer, &io) { return }
-      watch(payload.message, from: peer, &io)
-      if let refusal = payload.message.refusal, strikes(.refusedCalls, &io) {
+      checkIncoming(payload.message, from: peer, &io)
+      if let refusal = payload.message.refusal, injects(.refusedCalls, &io) {
         io.mark(.callRefused)
         return io.send(AgentPayload(message: refusal), to: peer)
       }
-      meet(.message(payload.message, from: ClusterID(peer.index)), &io)
+      stepAgent(.message(payload.message, from: ClusterID(peer.index)), &io)
     case .timer(Self.compactionTimer):
       _ = store.compact(upTo: compactsNext)
       compactsNext = store.revision
       io.setTimer(Self.compactionTimer, after: compactEvery(at: io.now))
     case .timer(Self.lagTimer):
       lagging = nil
-      meet(.storeAdvanced, &io)
-    case .timer(Self.handTimer): changeByHand(&io)
-    case .timer(Self.patienceTimer): giveUp(&io)
+      stepAgent(.storeAdvanced, &io)
+    case .timer(Self.manualEditTimer): editCopyManually(&io)
+    case .timer(Self.commitTimer): timeOutCommits(&io)
     case .timer(Self.serviceTimer):
       if hasWithdrawn(at: io.now) { withdraw(&io) }
-      tellOfService(&io)
-      let isHub = plane.cluster == setup.center
-      if isHub || options.variation.isFenced(setup.strategy) { silence?.round(isHub: isHub, &io) }
+      reportServiceLookup(&io)
+      let isHub = agent.cluster == setup.center
+      if isHub || options.variation.isFenced(setup.strategy) {
+        health?.finishRound(isHub: isHub, &io)
+      }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
       guard let part = AgentComponent(code: UInt64(key.number)) else { return }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
-      meet(.wake(part), &io)
+      stepAgent(.wake(part), &io)
     case .disk(let ticket, .synced): synced(ticket, &io)
     case .disk(_, .failed): io.halt("its disk failed")
     case .disk: break
@@ -181,25 +188,30 @@ public struct FederatedCluster: SimulatedNode {
     }
   }
 
-  mutating func meet(
+  /// Passes `input` to the agent and executes its effects. With a `cache`, the agent reads that.
+  mutating func stepAgent(
     _ input: FederationAgent.Input, _ io: inout NodeIO<AgentPayload>, _ cache: Store? = nil
   ) {
-    plane.step(
-      input, store: cache ?? lagging ?? store, catalogue: believed, now: io.now, into: &effects)
+    let view = cache ?? lagging ?? store
+    if saboteur == nil {
+      agent.step(input, store: view, catalogue: agentCatalogue, now: io.now, into: &effects)
+    } else {
+      saboteur?.step(
+        &agent, input, store: view, catalogue: agentCatalogue, now: io.now, into: &effects)
+    }
     for effect in effects {
       if let mark = FederationMark(effect) { io.mark(mark) }
-      silence?.saw(effect, &io)
+      health?.check(effect, &io)
       switch effect {
       case .send(let message, let peer, let reason):
-        checkIsolation(message, peer, &io)
-        watch(message, to: peer, isRepeated: reason == .retry, &io)
+        checkOutgoing(message, to: peer, isRepeated: reason == .retry, &io)
         io.send(AgentPayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
-        guard let mutations = kept(mutations, of: token, at: io.now) else { continue }
-        if token.part == .hub { watchOrders(mutations, &io) }
-        if options.strategy == .halfTransactions, case .mirror = token.part {
+        guard let mutations = mutated(mutations, of: token, at: io.now) else { continue }
+        if token.part == .hub { checkNewWorks(mutations, &io) }
+        if options.mutant == .halfTransactions, case .mirror = token.part {
           // The cursor comes last.
-          commit(mutations.suffix(1), .plane(token), &io)
+          commit(mutations.suffix(1), .agent(token), &io)
           if mutations.count > 1 { commit(mutations.dropLast(), .nobody, &io) }
           continue
         }
@@ -209,8 +221,8 @@ public struct FederatedCluster: SimulatedNode {
         wakes[part, default: []].append(time)
         if isFirst { setTimer(for: part, &io) }
       case .evicted(let member):
-        if options.strategy == .givenUpForGood { givenUp.insert(member) }
-      case .observe, .judged, .refused, .stopped: break
+        if options.mutant == .givenUpForGood { givenUp.insert(member) }
+      case .observe, .judged, .refused, .stopped, .ignoredWrite: break
       }
     }
     effects.removeAll(keepingCapacity: true)
@@ -221,13 +233,13 @@ public struct FederatedCluster: SimulatedNode {
     io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
   }
 
-  /// What is left of a transaction by the fault that the strategy has; nil for nothing at all.
-  private mutating func kept(
+  /// Returns the part of a transaction that the mutant lets through; nil if it drops all of it.
+  private mutating func mutated(
     _ mutations: [Mutation], of token: CommitToken, at now: SimTime
   ) -> [Mutation]? {
-    switch (options.strategy, token.part) {
+    switch (options.mutant, token.part) {
     case (.unwrittenLeases, .health): return nil
-    case (.droppedTurns, .hub): return turns?.take(at: now) == nil ? mutations : nil
+    case (.droppedTurns, .hub): return writeBudget.take(at: now) == nil ? mutations : nil
     case (.keptOnReturn, .mirror):
       return mutations.filter { mutation in
         guard catalogue.isObject(mutation.key) else { return true }

@@ -48,17 +48,17 @@ public enum FederationCheck {
       let kind = draws.below(8)
       if kind == 2 {
         trial.faults = FaultPlan([])
-        trial.options = [OptionWord(Variation.Word.lostMessages.rawValue, 8)]
-        if draws.isOne(in: 2) { trial.options += Variation.narrowWindow }
+        trial.options = [OptionWord(TrialVariation.Option.lostMessages.rawValue, 8)]
+        if draws.isOne(in: 2) { trial.options += TrialVariation.narrowWindow }
       }
-      if kind > 2 { trial.options = Variation.words(&draws) }
-      if kind == 3 { Variation.tighten(&trial.options) }
+      if kind > 2 { trial.options = TrialVariation.randomOptions(&draws) }
+      if kind == 3 { TrialVariation.tighten(&trial.options) }
       if kind > 4, configuration.faultKinds.contains(.crashAtStep), configuration.maximumFaults > 0
       {
         addCrashes(to: &trial, &draws)
       }
-      for habit in Variation.habits where kind > 2 && draws.isOne(in: 2) {
-        trial.options.append(OptionWord(habit.rawValue, 1))
+      for option in TrialVariation.clientOptions where kind > 2 && draws.isOne(in: 2) {
+        trial.options.append(OptionWord(option.rawValue, 1))
       }
       return trial
     }

@@ -1,34 +1,35 @@
+import Controllers
 import Federation
 import HostileWorld
 
-/// Limits and mishaps that a campaign of a federation should come to.
+/// The coverage points that a campaign of federation trials is expected to reach.
 public enum FederationMark: Int, CaseIterable, Sendable {
   case commitLost, commitUnheard, commitTimedOut, commitRejected, newsCompacted, callRefused
   case listOfSeveralPages, copiesSwept, streamDead
   case watchCompacted, watchExpired, frameMissing
   case copyChangedByHand, memberGivenUp
 
-  /// The names, in the order of the numbers.
+  /// The names of all marks, indexed by raw value.
   public static var names: [String] { allCases.map { "\($0)" } }
 
-  /// The names of those that `strategy` can come to.
+  /// Returns the names of the marks that trials of `strategy` can reach.
   public static func names(of strategy: FederationOptions.Strategy) -> [String] {
-    allCases.filter { $0.concerns(strategy) }.map { "\($0)" }
+    allCases.filter { $0.isReachable(in: strategy.design) }.map { "\($0)" }
   }
 
-  private func concerns(_ strategy: FederationOptions.Strategy) -> Bool {
-    let lists = strategy.way != .gossip && strategy.way != .hubPush
+  private func isReachable(in design: FederationDesign) -> Bool {
+    let lists = design.strategy != .gossip && design.strategy != .hubPush
     return switch self {
     case .commitLost, .commitUnheard, .commitTimedOut, .commitRejected, .newsCompacted: true
-    case .callRefused: strategy.way != .gossip
+    case .callRefused: design.strategy != .gossip
     case .listOfSeveralPages, .copiesSwept, .streamDead: lists
-    case .watchCompacted, .watchExpired, .frameMissing: lists && strategy.way != .snapshotDiff
-    case .copyChangedByHand: strategy.correctsDrift
-    case .memberGivenUp: strategy.isKarmada
+    case .watchCompacted, .watchExpired, .frameMissing: lists && design.strategy != .snapshotDiff
+    case .copyChangedByHand: design.correctsDrift
+    case .memberGivenUp: design.isKarmada
     }
   }
 
-  /// The mark that `effect` shows, if any.
+  /// Creates the mark that `effect` reaches; nil if it reaches none.
   init?(_ effect: AgentEffect) {
     switch effect {
     case .send(.stream(.nextPage), _, _): self = .listOfSeveralPages
@@ -44,5 +45,6 @@ public enum FederationMark: Int, CaseIterable, Sendable {
 }
 
 extension NodeIO<AgentPayload> {
+  /// Reports that the trial has reached `mark`.
   mutating func mark(_ mark: FederationMark) { note(.mark(mark.rawValue)) }
 }

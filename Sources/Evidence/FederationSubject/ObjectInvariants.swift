@@ -44,8 +44,7 @@ public struct ObjectInvariants: WorldObserver {
   private var written: [[UInt64]]
   /// Whether the cursors of mirrors speak of the owners' stores.
   private let hasCursors: Bool
-  /// Members that operators want emptied.
-  private var drained = ClusterSet()
+  private var contract = HubContract()
   private var hasOrders = false
   /// The instant at which a hub last wrote a record.
   private var lastBooked = SimTime.zero
@@ -71,7 +70,7 @@ public struct ObjectInvariants: WorldObserver {
   /// Objects that are marked to go.
   private var isMarked: [Bool]
   /// By cluster, the last revision that it told of. After a restart it tells all again.
-  private var toldOf: [UInt64]
+  private var lastRevisions: [UInt64]
 
   public init(_ trial: Trial, _ options: FederationOptions) {
     let catalogue = options.content(of: trial.members).catalogue
@@ -83,13 +82,13 @@ public struct ObjectInvariants: WorldObserver {
     owners = (0..<count).map { number in Int(catalogue.owner(ofObject: number)?.index ?? 0) }
     history = Array(repeating: [nil], count: count)
     written = Array(repeating: [0], count: count)
-    hasCursors = options.setup(of: trial.members).strategy.mirrorsPeers
+    hasCursors = options.design.strategy.mirrorsPeers
     shown = Array(repeating: Array(repeating: Sight(), count: count), count: trial.members)
     self.options = options.varied(by: trial)
-    deletion = options.strategy.deletion
-    mayBeNowhere = options.strategy.isKarmada
+    deletion = options.design.deletion
+    mayBeNowhere = options.design.isKarmada
     isMarked = Array(repeating: false, count: count)
-    toldOf = Array(repeating: 0, count: trial.members)
+    lastRevisions = Array(repeating: 0, count: trial.members)
   }
 
   public mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
@@ -101,27 +100,21 @@ public struct ObjectInvariants: WorldObserver {
     if hasCursors, case .told(let origin, let revision) = note, origin >= 0 {
       return reached(origin, revision, at: node, time)
     }
-    guard
-      case .store(.applied(let revision, .operation(let operation), _)) = note,
-      revision >= toldOf[node.index]
-    else { return }
-    let isRepeated = revision == toldOf[node.index]
-    toldOf[node.index] = revision
-    let (object, version): (Int, Version)
-    switch operation {
-    case .put(let key, let value, _):
-      (object, version) = (Int(key), options.workload(Int(key)) == nil ? value : value >> 8)
-    case .delete(let keys): (object, version) = (Int(keys.low), nil)
-    default: return
+    guard let change = ReportedChange(note), change.revision >= lastRevisions[node.index] else {
+      return
     }
+    let (object, revision) = (change.number, change.revision)
+    let isRepeated = revision == lastRevisions[node.index]
+    lastRevisions[node.index] = revision
+    let version = change.written.map { options.workload(object) == nil ? $0 : $0 >> 8 }
     guard object < owners.count else {
-      return booked(object, version, at: node, UInt64(revision), time)
+      return handleHubRecord(object, version, at: node, revision, time)
     }
     if owners[object] == node.index {
-      revisions[object].newest = UInt64(revision)
+      revisions[object].newest = revision
       if isRepeated, history[object].last == .some(version) { return }
       history[object].append(version)
-      written[object].append(UInt64(revision))
+      written[object].append(revision)
       if version == nil { finished(object, at: node, time) }
     } else {
       copied(object, version, at: node, time)
@@ -129,7 +122,7 @@ public struct ObjectInvariants: WorldObserver {
   }
 
   /// A hub wrote something about an object, under the number `key`.
-  private mutating func booked(
+  private mutating func handleHubRecord(
     _ key: Int, _ version: Version, at node: NodeID, _ revision: UInt64, _ time: SimTime
   ) {
     let meaning = catalogue.meaning(of: KeyID(UInt32(key + catalogue.clusterCount)))
@@ -162,18 +155,15 @@ public struct ObjectInvariants: WorldObserver {
     case .deletion: isMarked[object] = version != nil
     case .status:
       revisions[object].observed = UInt64(bitPattern: version ?? 0)
-      if revisions[object].observed > revision {
+      if HubContract.isStatusAhead(revisions[object].observed, of: Revision(Int64(revision))) {
         report(
           "K1", "ahead", "the status of k\(object) refers to a future revision", node, time)
       }
       if version != nil { checkStatus(of: object, at: node, time) }
     case .cluster:
       let member = ClusterID(Int(meaning.object.index))
-      if version == Int64(bitPattern: ClusterRecord(isDrained: true).value.identity) {
-        drained.insert(member)
+      if contract.recordClusterState(version.map(UInt64.init(bitPattern:)), of: member) {
         hasOrders = true
-      } else {
-        drained.remove(member)
       }
     case .object, .binding, .stamp, .lease, .policy: break
     }
@@ -195,7 +185,7 @@ public struct ObjectInvariants: WorldObserver {
       let place = written[object].lastIndex(of: revisions[object].observed)
     else { return }
     let count = works[object].members.count { shown[Int($0.index)][object].place >= place }
-    guard count < min(slots, candidates(for: object)) else { return }
+    guard count < min(slots, contract.availableCount(of: eligible(for: object))) else { return }
     report(
       "K1", "early",
       "the status of k\(object) reports it as applied everywhere, but only \(count) member "
@@ -345,31 +335,29 @@ public struct ObjectInvariants: WorldObserver {
     if isMarked[object] {
       return report("F14", "stuck", "the deletion of k\(object) never completed", hub, time)
     }
-    // What fits nowhere else stays on a member that is to be emptied.
-    let wanted = isGone ? 0...0 : min(slots, candidates(for: object))...slots
-    if !wanted.contains(works[object].count) {
+    let (count, wanted, eligible) = (works[object].count, isGone ? 0 : slots, eligible(for: object))
+    if !contract.isPlacementComplete(works: count, wanted: wanted, eligible: eligible) {
       return report(
-        "K2", "slots",
-        "the hub has \(works[object].count) Work objects for k\(object); expected "
-          + "\(wanted.upperBound)",
-        hub, time)
+        "K2", "slots", "the hub has \(count) Work objects for k\(object); expected \(wanted)", hub,
+        time)
     }
-    if candidates(for: object) >= slots, works[object].members.contains(where: drained.contains) {
-      return report(
-        "K2", "drained", "k\(object) is still on a drained cluster", hub, time)
+    if contract.availableCount(of: eligible) >= slots,
+      works[object].members.contains(where: contract.drained.contains)
+    {
+      return report("K2", "drained", "k\(object) is still on a drained cluster", hub, time)
     }
-    if !isGone, works[object].count > 0, revisions[object].observed != revisions[object].newest {
+    let (newest, observed) = revisions[object]
+    if HubContract.isStatusBehind(observed, Revision(Int64(newest)), works: count) {
       report(
         "K1", "behind", "the status of k\(object) on the hub never reached the latest version", hub,
         time)
     }
   }
 
-  /// Returns the number of members that may have `object`.
-  private func candidates(for object: Int) -> Int {
-    shown.indices.count { node in
-      node != owners[object] && !drained.contains(ClusterID(node))
-        && isShared(object, with: NodeID(node))
+  /// Returns the member clusters with which `object` is shared.
+  private func eligible(for object: Int) -> [ClusterID] {
+    shown.indices.filter { $0 != owners[object] && isShared(object, with: NodeID($0)) }.map {
+      ClusterID($0)
     }
   }
 

@@ -44,8 +44,8 @@ public struct ServiceInvariants: WorldObserver {
   private var (hasLateMail, hasLostMail) = (false, false)
 
   public init(_ trial: Trial, _ options: FederationOptions) {
-    hasHub = options.strategy.isKarmada
-    isJudged = hasHub || options.strategy.way == .peerWatch
+    hasHub = options.design.isKarmada
+    isJudged = hasHub || options.design.strategy == .peerWatch
     let withdrawn = options.varied(by: trial).variation[.withdraws] == nil ? 0 : 1
     serving = UInt64(1) << UInt64(trial.members - withdrawn) - (hasHub ? 2 : 1)
     upSince = Array(repeating: .zero, count: trial.members)
@@ -77,8 +77,8 @@ public struct ServiceInvariants: WorldObserver {
   public mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard finding == nil, case .told(let what, let value) = note else { return }
     switch what {
-    case Told.imports: imports[node.index] = value
-    case Told.answer:
+    case ReportKey.imports: imports[node.index] = value
+    case ReportKey.answer:
       named[node.index] = value
       judge(value, by: node, at: time)
     default: break
@@ -95,7 +95,9 @@ public struct ServiceInvariants: WorldObserver {
     guard hearsSomebody, !hasLostMail else { return }
     for other in others {
       guard let since = downSince[other],
-        time - max(since, upSince[node.index]) > Self.withdrawal
+        FederationContract.mustOmitCluster(
+          downSince: since, resolverUpSince: upSince[node.index], timeout: Self.withdrawal, at: time
+        )
       else { continue }
       if answer >> UInt64(other) & 1 == 0 {
         witnessed.withdrawn += 1
@@ -124,7 +126,7 @@ public struct ServiceInvariants: WorldObserver {
           + "service",
         NodeID(node), time)
     }
-    for node in imports.indices where imports[node] != imports[0] {
+    if let node = FederationContract.firstDisagreement(among: imports) {
       return report(
         "F16", "imports",
         "\(NodeID(node)) and n1 derived different ServiceImports from the same ServiceExports",

@@ -4,54 +4,53 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-/// What a hub orders of its members, and what they make of it: pods add up (K2), changes go out in
-/// waves that soak (K5), an agent has what its cursor says (F21), and copies are what was ordered,
-/// whoever changed them (F1). Watches `FederatedCluster`.
+/// Checks a hub's Works against the copies in its member clusters: replica counts add up (K2),
+/// rollouts keep their wave size and soak time (K5), cursors are accurate (F21), and copies
+/// converge to their Works even after manual edits (F1).
 struct WorkInvariants: WorldObserver {
-  /// One object in one member.
-  private struct Place {
-    /// The contents that are ordered, and those that it has; 0 for none.
+  /// The state of one object in one member cluster.
+  private struct Assignment {
+    /// The values of the Work and of the copy; 0 if absent.
     var (work, copy): (Int64, Int64) = (0, 0)
-    var isChangedByHand = false
-    /// The hub's revision of the work, and that which the member has reported.
-    var (ordered, reported): (UInt64, UInt64) = (0, 0)
-    /// The instant at which the hub first had the report of that work.
+    var isManuallyEdited = false
+    /// The hub's revision of the Work, and the revision that the member cluster has reported.
+    var (workRevision, reported): (UInt64, UInt64) = (0, 0)
+    /// The time at which the hub stored the report for the current Work; nil before that.
     var doneAt: SimTime?
-    var orderedAt = SimTime.zero
-    /// Whether the object was deleted since the member last had what was ordered.
+    var workWrittenAt = SimTime.zero
+    /// Whether the object has been deleted since the copy last matched a Work.
     var mayBeOrphan = false
   }
 
   private(set) var finding: Finding?
   private let options: FederationOptions
   private let catalogue: ObjectCatalogue
-  /// By object and cluster; empty without a hub.
-  private var places: [[Place]] = []
-  /// By object, the revision since which the hub has it, and whether a client has marked it for
-  /// deletion.
+  /// Indexed by object and cluster; empty without a hub.
+  private var assignments: [[Assignment]] = []
+  /// For each object, the hub's revision that created it, and whether it is marked for deletion.
   private var templates: [(since: UInt64?, isMarked: Bool)] = []
-  /// The last revision that the hub told of. After a restart it tells all again.
-  private var toldOf: UInt64 = 0
-  /// Whether objects may be on their way off a member, which no wave waits for.
+  /// The last revision that the hub has reported. A restarted hub repeats its reports.
+  private var hubRevision: UInt64 = 0
+  /// Whether objects may be moving between clusters, which rollout waves do not wait for.
   private var mayMove: Bool
-  /// By cluster, whether its fence is down.
-  private var isStopped: [Bool]
-  private var areClocksTrue = true
+  /// Whether each cluster has stopped its workloads.
+  private var isFenced: [Bool]
+  private var areClocksAccurate = true
   private var witnessed = (workloads: 0, waves: 0)
 
   init(_ trial: Trial, _ options: FederationOptions) {
     self.options = options.varied(by: trial)
     catalogue = options.content(of: trial.members).catalogue
-    isStopped = Array(repeating: false, count: trial.members)
-    mayMove = options.strategy.isKarmada
-    guard options.strategy.way.hasHub else { return }
-    places = Array(
-      repeating: Array(repeating: Place(), count: trial.members), count: options.objects)
+    isFenced = Array(repeating: false, count: trial.members)
+    mayMove = options.design.isKarmada
+    guard options.design.strategy.hasHub else { return }
+    assignments = Array(
+      repeating: Array(repeating: Assignment(), count: trial.members), count: options.objects)
     templates = Array(repeating: (nil, false), count: options.objects)
   }
 
   var witnesses: [Witness] {
-    guard !places.isEmpty else { return [] }
+    guard !assignments.isEmpty else { return [] }
     return [
       Witness("workloads whose pod counts were checked", witnessed.workloads),
       Witness("Work updates rolled out in waves", witnessed.waves),
@@ -59,70 +58,73 @@ struct WorkInvariants: WorldObserver {
   }
 
   mutating func stopped(_ node: NodeID, at time: SimTime) {
-    // A hub that starts again places anew what it had not ordered everywhere.
+    // A restarted hub reschedules the objects whose Works it had not all created.
     if node.index == 0 { mayMove = true }
   }
 
   mutating func clockChanged(_ node: NodeID, _ clock: NodeClock, at time: SimTime) {
-    areClocksTrue = false
+    areClocksAccurate = false
   }
 
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
-    guard !places.isEmpty else { return }
+    guard !assignments.isEmpty else { return }
     switch note {
-    case .told(Told.stopped, let isDown):
-      isStopped[node.index] = isDown == 1
-      if isDown == 0 { resumed(node, at: time) }
-    case .told(0, let revision) where node.index > 0: reached(revision, by: node, at: time)
-    case .told(Told.deletedByHand, let object):
-      places[Int(object)][node.index].copy = 0
+    case .told(ReportKey.stopped, let isDown):
+      isFenced[node.index] = isDown == 1
+      if isDown == 0 { checkResumption(node, at: time) }
+    case .told(0, let revision) where node.index > 0: checkCursor(revision, by: node, at: time)
+    case .told(ReportKey.manuallyDeleted, let object):
+      assignments[Int(object)][node.index].copy = 0
       fallthrough
-    case .told(Told.changedByHand, let object):
-      places[Int(object)][node.index].isChangedByHand = true
-    default: if let change = ToldChange(note) { changed(change, by: node, at: time) }
+    case .told(ReportKey.manuallyChanged, let object):
+      assignments[Int(object)][node.index].isManuallyEdited = true
+    default: if let change = ReportedChange(note) { handleChange(change, by: node, at: time) }
     }
   }
 
-  private mutating func changed(_ change: ToldChange, by node: NodeID, at time: SimTime) {
+  private mutating func handleChange(_ change: ReportedChange, by node: NodeID, at time: SimTime) {
     if node.index == 0 {
-      guard change.revision >= toldOf else { return }
-      toldOf = change.revision
-      booked(change.number, change.value, at: time)
-    } else if change.number < places.count {
-      var place = places[change.number][node.index]
-      (place.copy, place.isChangedByHand) = (change.value, false)
-      if place.work != 0, place.copy == place.work,
-        place.ordered > templates[change.number].since ?? .max
+      guard change.revision >= hubRevision else { return }
+      hubRevision = change.revision
+      handleHubRecord(change.number, change.value, at: time)
+    } else if change.number < assignments.count {
+      var assignment = assignments[change.number][node.index]
+      (assignment.copy, assignment.isManuallyEdited) = (change.value, false)
+      if assignment.work != 0, assignment.copy == assignment.work,
+        assignment.workRevision > templates[change.number].since ?? .max
       {
-        place.mayBeOrphan = false
+        assignment.mayBeOrphan = false
       }
-      places[change.number][node.index] = place
+      assignments[change.number][node.index] = assignment
     }
   }
 
-  private mutating func booked(_ key: Int, _ value: Int64, at time: SimTime) {
+  /// Tracks a change to the hub's store, and checks the size of rollout waves (K5).
+  private mutating func handleHubRecord(_ key: Int, _ value: Int64, at time: SimTime) {
     let meaning = catalogue.meaning(of: KeyID(UInt32(key + catalogue.clusterCount)))
     let object = Int(meaning.object.index) - catalogue.clusterCount
     switch meaning.role {
     case .cluster: mayMove = true
     case .deletion: if value != 0 { templates[object].isMarked = true }
     case .object where templates.indices.contains(object):
-      guard value != 0 else { return deleted(object, at: time) }
-      templates[object].since = templates[object].since ?? toldOf
+      guard value != 0 else { return handleDeletion(object, at: time) }
+      templates[object].since = templates[object].since ?? hubRevision
     case .report(let member):
-      var place = places[object][Int(member.index)]
-      place.reported = UInt64(bitPattern: value)
-      if place.doneAt == nil, place.reported >= place.ordered { place.doneAt = time }
-      places[object][Int(member.index)] = place
+      var assignment = assignments[object][Int(member.index)]
+      assignment.reported = UInt64(bitPattern: value)
+      if assignment.doneAt == nil, assignment.reported >= assignment.workRevision {
+        assignment.doneAt = time
+      }
+      assignments[object][Int(member.index)] = assignment
     case .work(let member):
-      places[object][Int(member.index)].work = value
-      places[object][Int(member.index)].ordered = toldOf
-      places[object][Int(member.index)].doneAt = nil
-      places[object][Int(member.index)].orderedAt = time
+      var assignment = assignments[object][Int(member.index)]
+      (assignment.work, assignment.workRevision) = (value, hubRevision)
+      (assignment.doneAt, assignment.workWrittenAt) = (nil, time)
+      assignments[object][Int(member.index)] = assignment
       guard value != 0, let wave = options.variation[.wave] else { return }
       witnessed.waves += 1
       if wave == 1 { checkSoak(of: object, value, at: time) }
-      let open = places[object].count { $0.work != 0 && $0.reported < $0.ordered }
+      let open = assignments[object].count { $0.work != 0 && $0.reported < $0.workRevision }
       guard open > wave, !mayMove else { return }
       report(
         "K5", "wave",
@@ -132,39 +134,43 @@ struct WorkInvariants: WorldObserver {
     }
   }
 
-  private mutating func deleted(_ object: Int, at time: SimTime) {
+  /// Checks that the hub deletes an object only on request (F15), and allows orphans of it.
+  private mutating func handleDeletion(_ object: Int, at time: SimTime) {
     let (since, isMarked) = templates[object]
-    if options.strategy.deletion == .foreground, since != nil, !isMarked {
+    if options.design.deletion == .foreground, since != nil, !isMarked {
       report(
         "F15", "unasked", "the hub deleted k\(object), although no client requested that", 0, time)
     }
     templates[object] = (nil, false)
-    for member in places[object].indices { places[object][member].mayBeOrphan = true }
+    for member in assignments[object].indices { assignments[object][member].mayBeOrphan = true }
   }
 
-  /// Another member gets the version `value`.
+  /// Checks that the previous wave has soaked before another cluster gets version `value` (K5).
   private mutating func checkSoak(of object: Int, _ value: Int64, at time: SimTime) {
-    guard !mayMove, areClocksTrue,
-      let last = places[object].filter({ $0.work == value }).compactMap(\.doneAt).max(),
-      time - last < Variation.soak
+    guard !mayMove, areClocksAccurate,
+      let last = assignments[object].filter({ $0.work == value }).compactMap(\.doneAt).max(),
+      time - last < TrialVariation.soak
     else { return }
     report(
       "K5", "soak",
       "the rollout of k\(object) continued after \((time - last).text); the soak time is "
-        + "\(Variation.soak.text)",
+        + "\(TrialVariation.soak.text)",
       0,
       time)
   }
 
-  /// A fence goes up by a word of the hub that is younger than the fence, so the member can know of
-  /// all that was ordered before.
-  private mutating func resumed(_ node: NodeID, at time: SimTime) {
-    for object in places.indices where areClocksTrue {
-      let place = places[object][node.index]
-      guard place.work == 0, place.copy != 0, time - place.orderedAt > SilenceWatch.fence else {
+  /// Checks that `node` resumes without the objects removed from it earlier than the fencing
+  /// timeout (F12). Resuming needs more recent contact with the hub, so it must know of those
+  /// removals.
+  private mutating func checkResumption(_ node: NodeID, at time: SimTime) {
+    for object in assignments.indices where areClocksAccurate {
+      let assignment = assignments[object][node.index]
+      guard assignment.work == 0, assignment.copy != 0,
+        time - assignment.workWrittenAt > HealthChecker.fence
+      else {
         continue
       }
-      let age = (time - place.orderedAt).text
+      let age = (time - assignment.workWrittenAt).text
       report(
         "F12", "taken off",
         "\(node) resumed running k\(object), which the hub removed from it \(age) ago",
@@ -172,13 +178,14 @@ struct WorkInvariants: WorldObserver {
     }
   }
 
-  /// The cursor of an agent has come to `revision` of its hub.
-  private mutating func reached(_ revision: UInt64, by node: NodeID, at time: SimTime) {
-    guard options.strategy.way == .hubPull, options.strategy.deletion != .orphan else { return }
-    for object in places.indices {
-      let place = places[object][node.index]
-      guard place.ordered > 0, place.ordered <= revision, place.copy != place.work,
-        !place.isChangedByHand
+  /// Checks that `node` has applied every Work up to its cursor's `revision` (F21).
+  private mutating func checkCursor(_ revision: UInt64, by node: NodeID, at time: SimTime) {
+    guard options.design.strategy == .hubPull, options.design.deletion != .orphan else { return }
+    for object in assignments.indices {
+      let assignment = assignments[object][node.index]
+      guard assignment.workRevision > 0, assignment.workRevision <= revision,
+        assignment.copy != assignment.work,
+        !assignment.isManuallyEdited
       else {
         continue
       }
@@ -191,23 +198,23 @@ struct WorkInvariants: WorldObserver {
   }
 
   mutating func settled(at time: SimTime) {
-    if let member = isStopped.firstIndex(of: true) {
+    if let member = isFenced.firstIndex(of: true) {
       report(
         "F1", "stopped",
         "after all faults ended, \(NodeID(member)) is still fenced and runs no workloads", member,
         time)
     }
-    for (object, members) in places.enumerated() {
-      for (member, place) in members.enumerated() where place.work != 0 {
-        guard place.isChangedByHand || place.copy != place.work else { continue }
+    for (object, members) in assignments.enumerated() {
+      for (member, assignment) in members.enumerated() where assignment.work != 0 {
+        guard assignment.isManuallyEdited || assignment.copy != assignment.work else { continue }
         report(
-          "F1", place.isChangedByHand ? "drifted" : "unlike",
+          "F1", assignment.isManuallyEdited ? "drifted" : "unlike",
           "after all faults ended, k\(object) on \(NodeID(member)) does not match its Work on the "
             + "hub",
           member, time)
       }
-      // Orphans are nobody's any more.
-      let keepsOrphans = options.strategy.deletion == .orphan
+      // An orphaned copy needs no Work.
+      let keepsOrphans = options.design.deletion == .orphan
       if let member = members.firstIndex(where: {
         $0.work == 0 && $0.copy != 0 && !(keepsOrphans && $0.mayBeOrphan)
       }) {

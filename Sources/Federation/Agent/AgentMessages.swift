@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -191,6 +192,8 @@ public enum AgentEffect: Hashable, Sendable {
   case judged(ClusterID, HealthVerdict)
   /// The cluster asked for so many objects that are not shared with it, and got none of them.
   case refused(Int, to: ClusterID)
+  /// For observers: a remote write was not applied, because the store has it or a newer version.
+  case ignoredWrite(RemoteWrite, from: ClusterID)
   /// The hub places the member's objects elsewhere.
   case evicted(ClusterID)
   /// The cluster stops what it runs for its hub, or runs it again.

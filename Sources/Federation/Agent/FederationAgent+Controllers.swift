@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -18,10 +19,9 @@ extension FederationAgent {
     } else if setup.strategy == .hubPull, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
       reportLooks = setup.agents.reportEvery.map { period in
-        let phase = draws.below(UInt64(period.nanoseconds))
-        return PollSchedule(
+        PollSchedule(
           period: period, jitterPerMille: ControllerSettings.reportJitter,
-          first: context.now + SimDuration(nanoseconds: Int64(phase)))
+          first: context.now + draws.duration(below: period))
       }
     }
     if !isSettled { callForAll(&context) }
@@ -185,6 +185,9 @@ extension FederationAgent {
         .commit(CommitToken(part: .writer, number: number), mutations, after: .zero))
     case .answer(let caller, let number) where number != 0:
       context.effects.append(.send(.written(number), to: caller, .control))
+    case .superseded(let write, let caller):
+      context.effects.append(.ignoredWrite(write, from: caller))
+      carryOut(.answer(to: caller, number: write.number), &context)
     case .answer, nil: break
     }
   }
@@ -192,15 +195,6 @@ extension FederationAgent {
   /// Handles the outcome of a local transaction.
   mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout Context) {
     switch token.part {
-    case .mirror(let origin):
-      guard let i = mirror(of: origin) else { return }
-      switch outcome {
-      case .committed(let revision): step(mirror: i, .committed(token, at: revision), &context)
-      case .rejected:
-        let cursor = context.store.record(of: context.catalogue.cursorKey(of: origin))
-        step(mirror: i, .rejected(token, cursor: cursor), &context)
-      case .unknown: step(mirror: i, .outcomeUnknown(token), &context)
-      }
     case .hub:
       guard let object = hubCommits.removeValue(forKey: token.number) else { return }
       var hasSucceeded = false
@@ -225,7 +219,7 @@ extension FederationAgent {
       guard case .committed = outcome else { return }
       let time = SimTime(nanoseconds: Int64(bitPattern: token.number))
       judge(member, .renewed(sentAt: time), &context)
-    case .server, .calls, .gossip, .fence, .drift, .peers, .peer: break
+    case .mirror, .server, .calls, .gossip, .fence, .drift, .peers, .peer: break
     }
   }
 }

@@ -44,7 +44,6 @@ extension FederationAgent {
       unstamped[event.key] = event.revision
       bury(event.key, at: event.revision, &context)
     }
-    if event.value == nil, setup.tombstoneTTL != nil { burials.append((event.key, context.now)) }
     var sharers: ClusterSet?
     if context.catalogue.hasSecrets {
       let catalogue = context.catalogue
@@ -60,19 +59,6 @@ extension FederationAgent {
   mutating func bury(_ key: KeyID, at revision: Revision, _ context: inout Context) {
     let write = RemoteWrite(number: 0, content: .tombstone(key), stamp: revision)
     carryOut(writer.receive(write, from: cluster, context.store, context.catalogue), &context)
-  }
-
-  /// Drops the stamps of deletions that are old enough, where that is the rule.
-  mutating func forgetBurials(_ context: inout Context) {
-    guard let age = setup.tombstoneTTL else { return }
-    while let first = burials.first, first.at + age <= context.now {
-      burials.removeFirst()
-      let stamp = context.catalogue.key(.stamp, of: first.key)
-      guard context.store.record(of: first.key) == nil, context.store.record(of: stamp) != nil
-      else { continue }
-      context.effects.append(
-        .commit(CommitToken(part: .gossip, number: 0), [.delete(stamp)], after: .zero))
-    }
   }
 
   mutating func tellGossip(_ input: GossipInput, _ context: inout Context) {

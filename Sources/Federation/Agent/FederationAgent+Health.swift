@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -15,9 +16,8 @@ extension FederationAgent {
     } else if let hub = setup.authority, hub != cluster,
       let renewals = setup.placement?.health?.renewals
     {
-      let phase = draws.below(UInt64(renewals.period.nanoseconds))
-      context.effects.append(
-        .wake(.health(hub), at: context.now + SimDuration(nanoseconds: Int64(phase))))
+      let phase = draws.duration(below: renewals.period)
+      context.effects.append(.wake(.health(hub), at: context.now + phase))
       if isSettled {
         fence?.heardAt = context.now
         raiseFence(&context)

@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 // Which of the other clusters are there, where that is not told by whose watches are alive.
@@ -9,8 +10,7 @@ extension FederationAgent {
     switch rule {
     case .swim(let rule):
       var swim = SwimMember(cluster, of: setup.clusterCount, rule: rule, draws: &draws)
-      let phase = SimDuration(
-        nanoseconds: Int64(draws.below(UInt64(rule.probeInterval.nanoseconds))))
+      let phase = draws.duration(below: rule.probeInterval)
       var effects: [SwimEffect] = []
       swim.start(at: context.now, phase: phase, into: &effects)
       roster.swim = swim

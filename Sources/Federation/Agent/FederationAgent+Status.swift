@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -35,12 +36,14 @@ extension FederationAgent {
   public func mirrorBlocker(of source: ClusterID) -> Blocker? {
     guard let i = mirror(of: source) else { return nil }
     if mirrors[i].allowedAt < .distantFuture { return .writeLimit }
-    switch mirrors[i].phase {
+    switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff
     case .fetching, .settling: return .listing
     case .opening, .watching:
-      guard mirrors[i].inbox.first != nil else { return .silence(since: mirrors[i].lastHeard) }
+      guard mirrors[i].inbox.first != nil else {
+        return .silence(since: mirrors[i].reflector.lastActivity)
+      }
       // A transaction holds the copies and the cursor.
       let copies = (mirrors[i].pending?.mutations.count ?? 0) - 1
       return copies * 2 > mirrors[i].settings.batchLimit ? .batchLimit : nil
@@ -56,7 +59,7 @@ extension FederationAgent {
   /// still missing: the mirror has stopped, or has already passed that revision.
   public func hasDropped(_ revision: Revision, of source: ClusterID) -> Bool {
     guard let i = mirror(of: source) else { return false }
-    return mirrors[i].phase == .stopped
+    return mirrors[i].reflector.phase == .stopped
       || mirrors[i].cursor.reflected.map { $0 >= revision } == true
   }
 

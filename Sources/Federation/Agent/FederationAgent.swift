@@ -43,15 +43,13 @@ public struct FederationAgent: Sendable {
   var ownStatus: OwnStatus?
   var drift: DriftWatch?
   var gossip: GossipAgent?
-  /// Deletions that will be forgotten, the oldest first.
-  var burials: ContiguousArray<(key: KeyID, at: SimTime)> = []
   /// Own deletions whose stamps the store does not show yet; looked up only.
   var unstamped: [KeyID: Revision] = [:]
   /// Deletions whose stamps may not have been written; they are, with the next round.
   var unburied: ContiguousArray<(key: KeyID, at: Revision)> = []
   /// Phases and jitter of its signs of life.
   var draws: Draws
-  var writer: RemoteWriter
+  var writer = RemoteWriter()
   /// The copies that its mirrors may still write; nil for any number.
   private var copies: TokenBucket?
   /// A hub's transactions that wait until it may write them, the first first.
@@ -95,7 +93,6 @@ public struct FederationAgent: Sendable {
     }
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
-    writer = RemoteWriter(isGullible: setup.isGullible)
     copies = setup.watches.writes.map { TokenBucket($0) }
     if let authority = setup.authority, authority != cluster {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
@@ -120,18 +117,46 @@ public struct FederationAgent: Sendable {
     var context = Context(store: store, catalogue: catalogue, now: now, effects: [])
     swap(&effects, &context.effects)
     defer { swap(&effects, &context.effects) }
+    handle(input, &context)
+    work(&context)
+  }
+
+  /// Returns the index of the mirror that `input` is for, and the input for that mirror; nil if
+  /// `input` is for another component.
+  func mirrorInput(for input: Input, _ context: Context) -> (index: Int, input: PeerMirror.Input)? {
+    let (component, result): (AgentComponent, PeerMirror.Input)
+    switch input {
+    case .message(.stream(let message), let peer) where !message.isForServer:
+      (component, result) = (.mirror(peer), .message(message))
+    case .wake(let woken): (component, result) = (woken, .wake)
+    case .committed(let token, let at):
+      (component, result) = (token.part, .committed(token, at: at))
+    case .outcomeUnknown(let token): (component, result) = (token.part, .outcomeUnknown(token))
+    case .rejected(let token):
+      guard case .mirror(let origin) = token.part else { return nil }
+      let cursor = context.store.record(of: context.catalogue.cursorKey(of: origin))
+      (component, result) = (token.part, .rejected(token, cursor: cursor))
+    default: return nil
+    }
+    guard case .mirror(let origin) = component else { return nil }
+    return mirror(of: origin).map { ($0, result) }
+  }
+
+  /// Passes `input` to the component that it is for.
+  mutating func handle(_ input: Input, _ context: inout Context) {
+    if let (i, input) = mirrorInput(for: input, context) {
+      return step(mirror: i, input, &context)
+    }
     switch input {
     case .started(let epoch, let isSettled): start(epoch, isSettled: isSettled, &context)
     case .message(.stream(let message), let peer):
-      if message.isForServer {
-        if let i = server(for: peer) { step(server: i, .message(message), &context) }
-      } else if let i = mirror(of: peer) {
-        step(mirror: i, .message(message), &context)
+      if message.isForServer, let i = server(for: peer) {
+        step(server: i, .message(message), &context)
       }
     case .message(.write(let write), let peer):
-      carryOut(writer.receive(write, from: peer, store, catalogue), &context)
+      carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
     case .message(.written(let number), _): answered(number, &context)
-    case .message(.unwritten(let number), _): calls?.refused(number, at: now)
+    case .message(.unwritten(let number), _): calls?.refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
       // The hub's own clock says how old that is.
       renewLease(of: peer, sentAt: time - (setup.clockOffsets[cluster] ?? .zero), &context)
@@ -155,20 +180,21 @@ public struct FederationAgent: Sendable {
       tellSwim(.acknowledged(target, round: round), &context)
     case .message(.hearsay(let rumour), _): tellSwim(.heard(rumour), &context)
     case .message(.rumours(let writes), let peer):
-      for write in writes where catalogue.owner(of: write.object) != cluster {
-        carryOut(writer.receive(write, from: peer, store, catalogue), &context)
+      for write in writes where context.catalogue.owner(of: write.object) != cluster {
+        carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
       }
     case .message(.summary(let known), let peer): compare(known, of: peer, &context)
     case .message(.wanted(let keys), let peer):
-      let refused = keys.count { !catalogue.isShared($0, with: peer) }
+      let refused = keys.count { !context.catalogue.isShared($0, with: peer) }
       if refused > 0 { context.effects.append(.refused(refused, to: peer)) }
       if calls?.purpose == .copies {
-        for key in keys { calls?.add(key, for: peer, at: now) }
+        for key in keys { calls?.add(key, for: peer, at: context.now) }
       } else {
         tell(peer, keys, .antiEntropy, &context)
       }
     case .message(.probe(let number), let peer):
-      context.effects.append(.send(answer(toProbe: number, of: peer, store), to: peer, .heartbeat))
+      context.effects.append(
+        .send(answer(toProbe: number, of: peer, context.store), to: peer, .heartbeat))
       remind(peer, &context)
     case .committed(let token, let revision): ended(token, .committed(at: revision), &context)
     case .rejected(let token): ended(token, .rejected, &context)
@@ -176,8 +202,6 @@ public struct FederationAgent: Sendable {
     case .storeAdvanced: readNews(&context)
     case .wake(let part): wake(part, &context)
     }
-    if fence?.isDown == true { resumeIfCaughtUp(&context) }
-    work(&context)
   }
 
   /// The context in which one input is handled.
@@ -225,15 +249,13 @@ public struct FederationAgent: Sendable {
 
   private mutating func wake(_ part: AgentComponent, _ context: inout Context) {
     switch part {
-    case .mirror(let origin):
-      if let i = mirror(of: origin) { step(mirror: i, .wake, &context) }
     case .server(let importer):
       if let i = server(for: importer) { step(server: i, .wake, &context) }
     case .hub: alarms.hub.rang(at: context.now)
     case .calls:
       alarms.calls.rang(at: context.now)
       calls?.meetDeadlines(at: context.now)
-    case .writer: break
+    case .mirror, .writer: break
     case .health(let peer): wakeHealth(peer, &context)
     case .fence: lookAtFence(&context)
     case .drift:
@@ -243,13 +265,13 @@ public struct FederationAgent: Sendable {
     case .peer(let peer): probePeer(peer, .wake, &context)
     case .gossip:
       while let (key, revision) = unburied.popLast() { bury(key, at: revision, &context) }
-      forgetBurials(&context)
       tellGossip(.wake, &context)
     }
   }
 
   /// Lets the controllers begin what they can, and be woken for the rest.
-  private mutating func work(_ context: inout Context) {
+  mutating func work(_ context: inout Context) {
+    if fence?.isDown == true { resumeIfCaughtUp(&context) }
     workAsHub(&context)
     workOnCalls(&context)
     // Where its store is behind what it has seen, it goes on once that has caught up.

@@ -11,11 +11,6 @@ public struct FederationSetup: Hashable, Sendable {
   public var watches: PeerWatchSettings
   public var agents: ControllerSettings
   public var gossip = GossipRule.wan
-  /// With gossip, how long a deletion is remembered; nil for ever. Whoever was away for longer
-  /// brings the object back (Serf: 24 h, Consul: 15 min).
-  public var tombstoneTTL: SimDuration?
-  /// Whether clusters write what others tell them without a look at its age: a planted fault.
-  public var isGullible = false
   /// The time by which each cluster's clock is ahead of true time; those not named are right.
   public var clockOffsets: [ClusterID: SimDuration] = [:]
   /// The method by which clusters notice who is gone; nil where their watches tell.
@@ -45,10 +40,9 @@ public struct FederationSetup: Hashable, Sendable {
   public var authority: ClusterID? { strategy.hasHub ? center : nil }
 
   /// Whether copies never go back to an older version, nor come back once deleted: not where
-  /// mirrors have bad habits or give changes up, or deletions are forgotten.
+  /// mirrors have bad habits or give changes up.
   public var keepsOrder: Bool {
     watches.habits.isDisjoint(with: .careless) && watches.copyRetry?.giveUpAfter == nil
-      && !isGullible && tombstoneTTL == nil
   }
 
   /// Whose stores `cluster` watches, and for what; ascending.

@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The rules of a federated system that only its preset sets, never a single key of a scenario.
@@ -54,12 +55,9 @@ public struct SystemRules: Hashable, Sendable {
   /// draw, so that a long wait is met more often.
   public func timeToLook(draws: inout Draws) -> SimDuration {
     guard let looks = driftLooks else { return driftDelay }
-    let (least, most) = (looks.lowerBound.nanoseconds, looks.upperBound.nanoseconds)
     while true {
-      let wait = least + Int64(draws.below(UInt64(most - least) + 1))
-      if Int64(draws.below(UInt64(most))) < wait {
-        return SimDuration(nanoseconds: Int64(draws.below(UInt64(wait))))
-      }
+      let wait = draws.duration(in: looks)
+      if draws.duration(below: looks.upperBound) < wait { return draws.duration(below: wait) }
     }
   }
 

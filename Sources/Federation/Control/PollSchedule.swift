@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// Looks taken at a steady pace, each a little late by a draw of its own.
@@ -16,9 +17,7 @@ public struct PollSchedule: Hashable, Sendable {
   /// The look now due is taken; true when one was due.
   public mutating func poll(at now: SimTime, draws: inout Draws) -> Bool {
     guard next <= now else { return false }
-    let most = period.nanoseconds / 1_000 * jitterPerMille
-    let jitter = most > 0 ? Int64(draws.below(UInt64(most) + 1)) : 0
-    next = next + period + SimDuration(nanoseconds: jitter)
+    next = next + draws.jittered(period, perMille: jitterPerMille)
     return true
   }
 }

@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The schedule of the renewals that a cluster sends to observers that listen.
@@ -16,9 +17,7 @@ public struct RenewalRule: Hashable, Sendable {
 
   /// The wait until the next renewal.
   public func wait(draws: inout Draws) -> SimDuration {
-    let most = period.nanoseconds / 1_000 * jitterPerMille
-    guard most > 0 else { return period }
-    return period + SimDuration(nanoseconds: Int64(draws.below(UInt64(most) + 1)))
+    draws.jittered(period, perMille: jitterPerMille)
   }
 }
 

@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The rule by which an active prober probes and judges the answers.
@@ -132,9 +133,7 @@ public struct ProbeDetector: Sendable {
   private mutating func planNext(
     after now: SimTime, _ draws: inout Draws, into effects: inout [HealthEffect]
   ) {
-    let most = rule.period.nanoseconds / 1_000 * rule.jitterPerMille
-    let jitter = most > 0 ? Int64(draws.below(UInt64(most) + 1)) : 0
-    nextProbe = now + rule.period + SimDuration(nanoseconds: jitter)
+    nextProbe = now + draws.jittered(rule.period, perMille: rule.jitterPerMille)
     effects.append(.wake(at: nextProbe))
   }
 

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -68,8 +69,8 @@ public struct GossipAgent: Sendable {
   public mutating func start(
     at now: SimTime, draws: inout Draws, into effects: inout [GossipEffect]
   ) {
-    nextRound = now + Self.part(of: rule.interval, &draws)
-    nextExchange = now + Self.part(of: exchangePeriod, &draws)
+    nextRound = now + draws.duration(below: rule.interval)
+    nextExchange = now + draws.duration(below: exchangePeriod)
     effects.append(.wake(at: nextRound))
     effects.append(.wake(at: nextExchange))
   }
@@ -139,9 +140,5 @@ public struct GossipAgent: Sendable {
       if !chosen.contains(peer) { chosen.append(peer) }
     }
     return chosen
-  }
-
-  private static func part(of period: SimDuration, _ draws: inout Draws) -> SimDuration {
-    SimDuration(nanoseconds: Int64(draws.below(UInt64(period.nanoseconds))))
   }
 }

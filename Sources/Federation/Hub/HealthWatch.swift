@@ -1,3 +1,4 @@
+import Controllers
 import SimKernel
 
 /// The rule by which a hub notices that a member is gone, and the time for which it tolerates that.
@@ -94,7 +95,7 @@ struct HealthWatch: Sendable {
   ) {
     // A process that starts looks at everybody soon.
     let span = isSettled ? rule.detector.period : .seconds(1)
-    let phase = SimDuration(nanoseconds: Int64(draws.below(UInt64(span.nanoseconds))))
+    let phase = draws.duration(below: span)
     members[Int(member.index)].detector = rule.detector
     members[Int(member.index)].evictedAt = .distantFuture
     members[Int(member.index)].detector.start(

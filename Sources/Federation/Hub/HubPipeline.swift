@@ -81,7 +81,7 @@ struct HubPipeline: Sendable {
       workers: settings.controllers.workers, retry: settings.controllers.retry)
     open.removeAll()
     unsure.removeAll()
-    isCurrent = isSettled || settings.trustsCache
+    isCurrent = isSettled
     if isCurrent {
       learn(from: store, catalogue, isSettled: isSettled, at: now)
     } else {

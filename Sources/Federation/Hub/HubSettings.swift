@@ -30,9 +30,6 @@ public struct HubSettings: Hashable, Sendable {
   /// Whether members put right what others change in their copies. They never do where copies may
   /// outlive their object, as nobody could tell whose they are.
   public var correctsDrift = true
-  /// Whether the controllers take what their cache shows at their start for all there is: a planted
-  /// fault.
-  public var trustsCache = false
   /// The rules of the system that it stands for.
   public var rules = SystemRules()
   /// Draws that break ties between equal clusters, object by object.

@@ -8,28 +8,51 @@ struct RemoteWriter: Sendable {
     var caller: ClusterID
   }
 
-  /// Whether it writes what it is told, be it older than what it has: a planted fault.
-  let isGullible: Bool
   /// By number of the transaction; never iterated.
   private var jobs: [UInt64: Job] = [:]
   private var transactions: UInt64 = 0
-
-  init(isGullible: Bool = false) { self.isGullible = isGullible }
 
   /// The next step for a request.
   enum Step: Sendable {
     /// To be proposed under this number.
     case commit(UInt64, [Mutation])
-    /// It holds: now, or since before.
+    /// The write is done, and its caller can be told so.
     case answer(to: ClusterID, number: UInt64)
+    /// The store already has this write or a newer one.
+    case superseded(RemoteWrite, from: ClusterID)
   }
 
+  /// Returns the step that applies `write`, unless its version is not newer than the stored one. A
+  /// write of the stored version is applied again if the copy has been edited since.
   mutating func receive(
     _ write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
   ) -> Step {
-    guard let mutations = mutations(for: write, from: caller, store, catalogue) else {
-      return .answer(to: caller, number: write.number)
+    let stored = store.record(of: versionKey(of: write, from: caller, catalogue))?.value.identity
+    let version = UInt64(bitPattern: write.stamp.rawValue)
+    return stored ?? 0 < version || stored == version && hasDrifted(from: write.content, store)
+      ? apply(write, from: caller, store, catalogue) : .superseded(write, from: caller)
+  }
+
+  /// Returns the step that applies `write` and stores its version, provided that no other write of
+  /// the record commits first.
+  mutating func apply(
+    _ write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
+  ) -> Step {
+    var (mutations, size): ([Mutation], UInt32) = ([], MirrorCursor.sizeInBytes)
+    switch write.content {
+    case .copy(let key, let value): mutations = [value.map { .put(key, $0) } ?? .delete(key)]
+    case .tombstone: break
+    case .report(let key):
+      // A deleted Work needs no report.
+      guard store.record(of: catalogue.key(.work(caller), of: key)) != nil else {
+        return .answer(to: caller, number: write.number)
+      }
+      size = RemoteWrite.reportBytes
     }
+    let key = versionKey(of: write, from: caller, catalogue)
+    let version = Value(identity: UInt64(bitPattern: write.stamp.rawValue), sizeInBytes: size)
+    mutations.append(
+      .compareAndSwap(key, expected: store.record(of: key)?.modRevision ?? Revision(0), version))
     transactions += 1
     jobs[transactions] = Job(write: write, caller: caller)
     return .commit(transactions, mutations)
@@ -62,33 +85,11 @@ struct RemoteWriter: Sendable {
     return store.record(of: key)?.value != value
   }
 
-  /// Returns the mutations that fulfil the request; nil if the store has it, or something newer.
-  private func mutations(
-    for write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [Mutation]? {
-    let (object, role): (KeyID, ObjectRole) =
-      switch write.content {
-      case .copy(let key, _), .tombstone(let key): (key, .stamp)
-      case .report(let key): (key, .report(caller))
-      }
-    let guardKey = catalogue.key(role, of: object)
-    let guarding = store.record(of: guardKey)
-    let stamp = UInt64(bitPattern: write.stamp.rawValue)
-    guard
-      guarding?.value.identity ?? 0 < stamp || isGullible
-        || guarding?.value.identity == stamp && hasDrifted(from: write.content, store)
-    else { return nil }
-    let size = role == .stamp ? MirrorCursor.sizeInBytes : RemoteWrite.reportBytes
-    let fence = Mutation.compareAndSwap(
-      guardKey, expected: guarding?.modRevision ?? Revision(0),
-      Value(identity: stamp, sizeInBytes: size))
-    switch write.content {
-    case .copy(let key, let value?): return [.put(key, value), fence]
-    case .copy(let key, nil): return [.delete(key), fence]
-    case .tombstone: return [fence]
-    case .report:
-      // A work that is gone needs no report.
-      return store.record(of: catalogue.key(.work(caller), of: object)) == nil ? nil : [fence]
-    }
+  /// Returns the key that stores the version of the record that `write` changes.
+  private func versionKey(
+    of write: RemoteWrite, from caller: ClusterID, _ catalogue: ObjectCatalogue
+  ) -> KeyID {
+    if case .report(let key) = write.content { return catalogue.key(.report(caller), of: key) }
+    return catalogue.key(.stamp, of: write.object)
   }
 }

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 
 /// The reason why bytes cross the WAN.

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -51,33 +52,6 @@ public struct EventFrame: Hashable, Sendable {
     self.through = through
     self.asOf = asOf
     self.events = events
-  }
-}
-
-/// Part of a list, all parts as of one revision, keys ascending.
-public struct ListPage: Hashable, Sendable {
-  public struct Entry: Hashable, Sendable {
-    public var key: KeyID
-    public var value: Value
-    public init(key: KeyID, value: Value) {
-      self.key = key
-      self.value = value
-    }
-  }
-  public var revision: Revision
-  /// The instant at which the origin read its store.
-  public var asOf: SimTime
-  /// 0 for the first page.
-  public var index: Int
-  public var isLast: Bool
-  public var entries: [Entry]
-
-  public init(revision: Revision, asOf: SimTime, index: Int, isLast: Bool, entries: [Entry]) {
-    self.revision = revision
-    self.asOf = asOf
-    self.index = index
-    self.isLast = isLast
-    self.entries = entries
   }
 }
 

@@ -10,9 +10,6 @@ public struct MirrorHabits: OptionSet, Hashable, Sendable {
   public static let forgetsCursor = MirrorHabits(rawValue: 2)
   /// It ends without a word when the history that it needs is compacted.
   public static let stopsWhenGone = MirrorHabits(rawValue: 4)
-
-  /// It says that it has what it received, before the copies show it.
-  public static let cursorRunsAhead = MirrorHabits(rawValue: 8)
   /// After a stream that fell silent it lists, though it knows how far it was. Where a connection
   /// was refused, or ended in order, it goes on from there.
   public static let listsAfterSilence = MirrorHabits(rawValue: 16)
@@ -23,7 +20,7 @@ public struct MirrorHabits: OptionSet, Hashable, Sendable {
   /// client-go's informers: all errors of a watch but refused connections and 429 make them list
   /// (tools/cache/reflector.go, isWatchErrorRetriable), and their cache dies with them.
   public static let informer: MirrorHabits = [.forgetsCursor, .listsAfterSilence]
-  public static let careless: MirrorHabits = [.keepsUnlisted, .stopsWhenGone, .cursorRunsAhead]
+  public static let careless: MirrorHabits = [.keepsUnlisted, .stopsWhenGone]
 
   /// The behavior of etcdctl make-mirror (etcd#9569, #13271, #9359).
   public static let makeMirror: MirrorHabits = [.keepsUnlisted, .forgetsCursor, .stopsWhenGone]

@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -7,7 +8,7 @@ public enum MirrorObservation: Hashable, Sendable {
   case watching(after: Revision)
   /// A listing begins, because nothing was copied yet, the history was compacted, or an earlier
   /// listing did not finish.
-  case listing(ListingReason)
+  case listing(ListReason)
   /// A listing is committed: this many objects, this many copies swept.
   case listed(objects: Int, swept: Int, revision: Revision)
   /// A list from before what the copies show was refused (a lagging server).
@@ -22,13 +23,4 @@ public enum MirrorObservation: Hashable, Sendable {
   /// Someone else moved the cursor since; the mirror goes on from there.
   case commitRejected
 
-  public enum ListingReason: Hashable, Sendable {
-    case first, compacted, unfinished
-    /// A new process does not know how far the last one was; a stream fell silent.
-    case restarted, silent
-    /// The copies were not what the source says that they are.
-    case differed
-    /// It is what the mirror does in place of watching.
-    case polled
-  }
 }

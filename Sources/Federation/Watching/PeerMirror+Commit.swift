@@ -18,12 +18,6 @@ struct PendingCommit: Sendable {
   var retryAt: SimTime?
   /// Tries whose outcome is unknown.
   var failures: UInt32 = 0
-
-  init(copies: [Mutation], cursor: MirrorCursor, asOf: SimTime?) {
-    self.copies = copies
-    self.cursor = cursor
-    self.asOf = asOf
-  }
 }
 
 extension PeerMirror {
@@ -32,7 +26,7 @@ extension PeerMirror {
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
     _ effects: inout [AgentEffect]
   ) {
-    guard pending == nil, phase != .stopped else { return }
+    guard pending == nil, reflector.phase != .stopped else { return }
     let room = min(settings.batchLimit, allowance?.available(at: now) ?? .max)
     allowedAt = .distantFuture
     if room == 0, hasWork {
@@ -40,10 +34,20 @@ extension PeerMirror {
       return
     }
     let next =
-      listing.revision != nil
-      ? nextListingCommit(room, local, catalogue, now)
-      : nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
-    guard var commit = next else { return }
+      if let revision = reflector.list.revision {
+        nextListingCommit(at: revision, room, local, catalogue, now)
+      } else {
+        nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
+      }
+    if let next { submit(next, catalogue, now, &effects) }
+  }
+
+  /// Proposes the copies of `commit` and its cursor in one transaction.
+  mutating func submit(
+    _ commit: PendingCommit, _ catalogue: ObjectCatalogue, _ now: SimTime,
+    _ effects: inout [AgentEffect]
+  ) {
+    var commit = commit
     noteOrders(commit.copies)
     allowance?.take(commit.copies.count, at: now)
     let key = catalogue.cursorKey(of: origin)
@@ -57,7 +61,9 @@ extension PeerMirror {
   }
 
   /// Whether it has copies to write.
-  private var hasWork: Bool { listing.revision != nil || inbox.first != nil || !missing.isEmpty }
+  private var hasWork: Bool {
+    reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
+  }
 
   private mutating func propose(_ commit: PendingCommit, _ effects: inout [AgentEffect]) {
     nextToken += 1
@@ -72,9 +78,6 @@ extension PeerMirror {
     _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
     guard let first = inbox.first else { return nil }
-    if settings.habits.contains(.cursorRunsAhead), cursor.floor < inbox.received {
-      return PendingCommit(copies: [], cursor: .watching(inbox.received), asOf: nil)
-    }
     if inbox.takenOfFirst > 0 || first.events.count > room {
       return nextPart(of: first, room, local, &effects)
     }
@@ -91,9 +94,9 @@ extension PeerMirror {
       // Where the copies are to be compared, they stop for it.
       if through == comparison?.through { break }
     }
-    if settings.habits.contains(.cursorRunsAhead) { through = max(through, cursor.floor) }
+    // The cursor never moves backward.
     return PendingCommit(
-      copies: copies(of: events, local), cursor: .watching(through), asOf: seen)
+      copies: copies(of: events, local), cursor: .watching(max(through, cursor.floor)), asOf: seen)
   }
 
   private mutating func nextPart(
@@ -115,7 +118,7 @@ extension PeerMirror {
     }
     let last = frame.events[end - 1].revision
     let reached: MirrorCursor = last < frame.events[end].revision ? .watching(last) : .torn(last)
-    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached, asOf: nil)
+    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached)
   }
 
   /// The last change of each key, in the order of these; etcd refuses a key twice in one
@@ -157,8 +160,7 @@ extension PeerMirror {
     meetBookmark()
     switch commit.cursor {
     case .none, .watching, .torn: break
-    case .listing:
-      if listing.fence == nil { listing.fence = revision }
+    case .listing: listFence = listFence ?? revision
     case .listed(let through): finishListing(at: through, now, &effects)
     }
   }
@@ -193,7 +195,7 @@ extension PeerMirror {
 
   mutating func commitUnknown(_ token: CommitToken, _ now: SimTime) {
     guard let commit = pending, commit.token == token else { return }
-    guard let rule = settings.copyRetry, listing.revision == nil else {
+    guard let rule = settings.copyRetry, reflector.list.revision == nil else {
       pending?.retryAt = now + settings.commitRetryAfter
       return
     }

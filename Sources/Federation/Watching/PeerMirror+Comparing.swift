@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -9,7 +10,7 @@ extension PeerMirror {
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
     _ effects: inout [AgentEffect]
   ) {
-    guard let frame = comparison, phase == .watching, pending == nil,
+    guard let frame = comparison, reflector.phase == .watching, pending == nil,
       let reached = cursor.reflected, reached >= frame.through
     else { return }
     comparison = nil
@@ -22,8 +23,8 @@ extension PeerMirror {
   }
 
   mutating func listAgain(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    mustList = .differed
-    if phase == .watching || phase == .opening { connect(now, &effects) }
+    reflector.relistReason = .differed
+    if reflector.phase == .watching || reflector.phase == .opening { connect(now, &effects) }
   }
 
   /// The transaction that brings back the `missing` copies. It is the mirror's, behind the fence of
@@ -31,7 +32,7 @@ extension PeerMirror {
   mutating func nextRestoration(
     _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
-    guard !missing.isEmpty, mustList == nil, let reached = cursor.reflected,
+    guard !missing.isEmpty, reflector.relistReason == nil, let reached = cursor.reflected,
       local.revision >= cursorModRevision
     else { return nil }
     guard let withdrawn else {
@@ -40,7 +41,7 @@ extension PeerMirror {
     }
     let copies = missing.filter { !withdrawn.contains($0.key) }.prefix(room)
     let same = cursor.isExact ? .watching(reached) : cursor
-    return copies.isEmpty ? nil : PendingCommit(copies: Array(copies), cursor: same, asOf: nil)
+    return copies.isEmpty ? nil : PendingCommit(copies: Array(copies), cursor: same)
   }
 
   /// Notes which orders a transaction ends, and which it gives.

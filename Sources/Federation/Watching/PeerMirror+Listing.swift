@@ -1,123 +1,71 @@
+import Controllers
 import KeyValue
 import SimKernel
 
-/// A list on its way from the origin's pages into the importer's store.
-struct PagedList: Sendable {
-  /// The revision all pages are of; nil before the first.
-  var revision: Revision?
-  var asOf = SimTime.zero
-  var nextPage = 0
-  /// Every key of the list, ascending.
-  var keys: ContiguousArray<KeyID> = []
-  /// Entries received, the first `taken` of them proposed.
-  var entries: ContiguousArray<ListPage.Entry> = []
-  var taken = 0
-  /// Revision of the importer's store at which this listing's first transaction was applied. From
-  /// then on nobody else can write copies of the origin.
-  var fence: Revision?
-  /// Copies to sweep, once known, the first `swept` of them proposed.
-  var sweep: ContiguousArray<KeyID>?
-  var swept = 0
-}
-
+// How a list of the origin's objects replaces the copies in the importer's store.
 extension PeerMirror {
-  mutating func receivePage(
-    _ page: ListPage, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
-    guard phase == .fetching, page.index == listing.nextPage else { return }
-    if listing.revision == nil {
-      // A member that lags behind what our copies show would take them back in time.
-      guard page.revision >= floor else {
-        effects.append(
-          .observe(.oldListRefused(revision: page.revision, floor: floor), of: origin))
-        endStream()
-        return backOff(now, &effects)
-      }
-      (listing.revision, listing.asOf) = (page.revision, page.asOf)
+  /// The interval at which a mirror checks whether a lagging local member has reached `listFence`.
+  static let sweepPoll = SimDuration.milliseconds(100)
+
+  /// Adds `page` to the list in progress, and requests the next page if there is one.
+  mutating func receivePage(_ page: ListPage, _ now: SimTime, _ effects: inout [AgentEffect]) {
+    guard reflector.phase == .fetching, page.index == reflector.list.nextPage else { return }
+    // A list from a member that lags behind the copies would revert them.
+    guard reflector.list.revision != nil || page.revision >= floor else {
+      effects.append(.observe(.oldListRefused(revision: page.revision, floor: floor), of: origin))
+      endStream()
+      return backOff(now, &effects)
     }
-    // A server that started again has answered a repeated request with another list.
-    guard page.revision == listing.revision else { return connect(now, &effects) }
-    listing.nextPage += 1
-    listing.entries.append(contentsOf: page.entries)
-    listing.keys.append(contentsOf: page.entries.lazy.map(\.key))
-    if page.isLast {
-      phase = .settling
-      resendAt = .distantFuture
-    } else {
-      requestNextPage(now, &effects)
-    }
+    guard reflector.accept(page) else { return connect(now, &effects) }
+    if page.isLast { resendAt = .distantFuture } else { startRequest(now, &effects) }
   }
 
-  /// The next transaction of a listing, if one can be made: first the listed objects, then the
-  /// sweep, and the cursor reaches the list's revision with the very last.
+  /// Returns the next transaction of the list at `revision`, with at most `limit` copies; nil if it
+  /// must wait. The cursor reaches that revision only with the last transaction.
   mutating func nextListingCommit(
-    _ room: Int, _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime
+    at revision: Revision, _ limit: Int, _ local: Store, _ catalogue: ObjectCatalogue,
+    _ now: SimTime
   ) -> PendingCommit? {
-    guard let revision = listing.revision else { return nil }
-    let waiting = listing.entries.count - listing.taken
-    if waiting > 0 || (listing.fence == nil && phase == .settling) {
-      let count = min(waiting, room)
-      let chunk = listing.entries[listing.taken..<listing.taken + count]
-      listing.taken += count
+    if reflector.list.hasPuts || listFence == nil && reflector.phase == .settling {
       return PendingCommit(
-        copies: chunk.map { .put($0.key, $0.value) }, cursor: .listing(revision), asOf: nil)
+        copies: reflector.list.takePuts(limit: limit), cursor: .listing(revision))
     }
-    guard phase == .settling, let fence = listing.fence else { return nil }
-    if listing.sweep == nil {
-      guard local.revision >= fence else {
+    guard reflector.phase == .settling, let listFence else { return nil }
+    if reflector.list.unlisted == nil {
+      guard local.revision >= listFence else {
         sweepAt = now + Self.sweepPoll
         return nil
       }
-      listing.sweep = unlisted(in: local, catalogue)
+      reflector.list.planDeletions(from: deletableCopies(in: local, catalogue))
       if view.scope.hasWorks {
-        withdrawn = Set(catalogue.keys(ownedBy: origin)).subtracting(listing.keys)
+        let listed = reflector.list.entries.lazy.map(\.key)
+        withdrawn = Set(catalogue.keys(ownedBy: origin)).subtracting(listed)
       }
     }
-    let all = listing.sweep ?? []
-    let end = min(listing.swept + room, all.count)
-    let chunk = all[listing.swept..<end]
-    listing.swept = end
-    let isLast = end == all.count
-    return PendingCommit(
-      copies: chunk.map { .delete($0) },
-      cursor: isLast ? .listed(revision) : .listing(revision),
-      asOf: isLast ? listing.asOf : nil)
+    let deletions = reflector.list.takeDeletions(limit: limit)
+    return reflector.list.hasDeletions
+      ? PendingCommit(copies: deletions, cursor: .listing(revision))
+      : PendingCommit(copies: deletions, cursor: .listed(revision), asOf: reflector.list.asOf)
   }
 
-  /// The time between two checks whether a lagging local member knows the listing's first
-  /// transaction.
-  static let sweepPoll = SimDuration.milliseconds(100)
-
-  /// Copies that came by this watch, and no other, that the list does not have. O(objects that it
-  /// may show).
-  private func unlisted(
-    in local: Store, _ catalogue: ObjectCatalogue
-  ) -> ContiguousArray<KeyID> {
+  /// Returns the stored copies that this mirror deletes if a list omits them, in ascending order.
+  private func deletableCopies(in local: Store, _ catalogue: ObjectCatalogue) -> [KeyID] {
     if settings.habits.contains(.keepsUnlisted) { return [] }
-    var result: ContiguousArray<KeyID> = []
-    var place = 0
+    var copies: [KeyID] = []
     view.forEachCopy(catalogue) { key in
-      while place < listing.keys.count, listing.keys[place] < key { place += 1 }
-      let isListed = place < listing.keys.count && listing.keys[place] == key
-      if !isListed, local.record(of: key) != nil, !isOrphan(key, local) { result.append(key) }
+      if local.record(of: key) != nil, !isOrphan(key, local) { copies.append(key) }
     }
-    return result
+    return copies
   }
 
-  /// The last transaction of the listing was applied: watch from there.
-  mutating func finishListing(
-    at revision: Revision, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
+  /// Ends a list whose last transaction has committed, and watches or polls from its `revision`.
+  mutating func finishListing(at revision: Revision, _ now: SimTime, _ effects: inout [AgentEffect])
+  {
+    let (objects, swept) = (reflector.list.entries.count, reflector.list.deletionsTaken)
     effects.append(
-      .observe(
-        .listed(objects: listing.keys.count, swept: listing.swept, revision: revision), of: origin))
-    mustList = nil
-    listing = PagedList()
-    inbox = FrameInbox(after: revision, limit: settings.windowFrames)
-    if settings.fetchesLists {
-      phase = .backingOff(until: now + settings.listEvery)
-    } else {
-      connect(now, &effects)
-    }
+      .observe(.listed(objects: objects, swept: swept, revision: revision), of: origin))
+    reflector.finishList(pollAt: settings.fetchesLists ? now + settings.listEvery : nil)
+    resetInbox(after: revision)
+    if !settings.fetchesLists { connect(now, &effects) }
   }
 }

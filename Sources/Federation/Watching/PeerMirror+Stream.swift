@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -7,39 +8,36 @@ extension PeerMirror {
     inbox.endStream()
     attempts += 1
     stream = StreamID(epoch: epoch, attempt: attempts)
-    lastHeard = now
-    patience.reset()
-    resendAt = now + patience.next()
-    if let reason = listingReason {
-      phase = .fetching
-      listsSinceWatch += 1
-      listing = PagedList()
-      inbox = FrameInbox(after: cursor.floor, limit: settings.windowFrames)
+    let reason = listingReason
+    reflector.open(isList: reason != nil, at: now)
+    if let reason {
+      resetInbox(after: cursor.floor)
       effects.append(.observe(.listing(reason), of: origin))
     } else {
-      phase = .opening
       acknowledged = inbox.received
     }
-    sendRequest(&effects)
+    startRequest(now, &effects)
     hasConnection = true
   }
 
-  private var listingReason: MirrorObservation.ListingReason? {
-    if let mustList, cursor != .none { return mustList }
-    return switch cursor {
+  /// The reason why the next stream must list; nil if it can resume the watch.
+  private var listingReason: ListReason? {
+    switch cursor {
     case .none: .first
-    case .listing: .unfinished
-    case .listed, .watching, .torn: settings.fetchesLists ? .polled : nil
+    case .listing: reflector.relistReason ?? .unfinished
+    case .listed, .watching, .torn:
+      reflector.relistReason ?? (settings.fetchesLists ? .polled : nil)
     }
   }
 
   private func sendRequest(_ effects: inout [AgentEffect]) {
-    if phase == .fetching, listing.nextPage > 0 {
-      effects.append(.send(.stream(.nextPage(stream, index: listing.nextPage)), to: origin, .list))
+    if reflector.phase == .fetching, reflector.list.nextPage > 0 {
+      effects.append(
+        .send(.stream(.nextPage(stream, index: reflector.list.nextPage)), to: origin, .list))
       return
     }
     let start: OpenRequest.Start =
-      if phase != .fetching {
+      if reflector.phase != .fetching {
         .watch(after: inbox.received)
       } else if listingReason == .polled {
         .news(since: cursor.floor)
@@ -51,8 +49,8 @@ extension PeerMirror {
     effects.append(.send(.stream(message), to: origin, message.cause))
   }
 
-  /// Asks for the page that is due.
-  mutating func requestNextPage(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  /// Sends the request that the current phase needs, and restarts its retransmission timer.
+  mutating func startRequest(_ now: SimTime, _ effects: inout [AgentEffect]) {
     patience.reset()
     resendAt = now + patience.next()
     sendRequest(&effects)
@@ -60,10 +58,7 @@ extension PeerMirror {
 
   /// The watch was granted, however that became known.
   mutating func watchRuns(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    if phase == .opening {
-      phase = .watching
-      if settings.backoffLasts == nil { reconnect.reset() }
-      listsSinceWatch = 0
+    if reflector.confirmWatch() {
       effects.append(.observe(.watching(after: inbox.received), of: origin))
     }
     quiet(now)
@@ -71,14 +66,14 @@ extension PeerMirror {
 
   /// Nothing is owed to us; the next thing to send is a ping after a silence.
   mutating func quiet(_ now: SimTime) {
-    guard phase == .watching else { return }
+    guard reflector.phase == .watching else { return }
     patience.reset()
     resendAt = now + (firstPing ?? settings.keepaliveAfter)
     firstPing = nil
   }
 
   mutating func receiveFrame(_ frame: EventFrame, _ effects: inout [AgentEffect]) {
-    guard phase == .watching else { return }
+    guard reflector.phase == .watching else { return }
     if frame.events.isEmpty {
       bookmark = frame
       if frame.digest != nil { comparison = frame }
@@ -95,21 +90,13 @@ extension PeerMirror {
 
   /// Lets the sender go on if there is more to acknowledge than was.
   mutating func acknowledge(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    guard phase == .watching, inbox.acknowledgeable > acknowledged else { return }
+    guard reflector.phase == .watching, inbox.acknowledgeable > acknowledged else { return }
     acknowledged = inbox.acknowledgeable
     effects.append(.send(.stream(acknowledgement), to: origin, .control))
   }
 
   private var acknowledgement: FederationMessage {
     .acknowledge(stream, through: inbox.acknowledgeable, hasGap: inbox.hasGap)
-  }
-
-  /// Whether the peer owes us a sign of life.
-  var isListening: Bool {
-    switch phase {
-    case .opening, .watching, .fetching: true
-    case .stopped, .backingOff, .settling: false
-    }
   }
 
   mutating func endStream() {
@@ -120,56 +107,25 @@ extension PeerMirror {
 
   /// Waits before opening again.
   mutating func backOff(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    if let span = settings.backoffLasts, now - waitedUntil >= span { reconnect.reset() }
-    if settings.habits.contains(.startsAfresh) { mustList = mustList ?? .silent }
-    let until =
-      now + (settings.waitsEvenly ? reconnect.next() : reconnect.next(jitter: &draws))
-    waitedUntil = until
-    phase = .backingOff(until: until)
-    effects.append(.observe(.backingOff(until: until), of: origin))
+    effects.append(.observe(.backingOff(until: reflector.backOff(at: now)), of: origin))
   }
 
   mutating func meetDeadlines(_ now: SimTime, _ effects: inout [AgentEffect]) {
     if let waiting = pending?.retryAt, now >= waiting { retryCommit(&effects) }
     if now >= sweepAt { sweepAt = .distantFuture }
-    if now >= listsAt {
-      (mustList, listsAt) = (mustList ?? .silent, .distantFuture)
-      if phase == .opening { return connect(now, &effects) }
-    }
-    if case .backingOff(let until) = phase, now >= until { return connect(now, &effects) }
-    guard isListening else { return }
-    if now >= lastHeard + settings.streamDeadAfter {
+    switch reflector.fireTimers(at: now) {
+    case .reopen: return connect(now, &effects)
+    case .timedOut:
       effects.append(.observe(.streamDead, of: origin))
       endStream()
-      if settings.habits.contains(.listsAfterSilence) { planListing() }
       return backOff(now, &effects)
+    case nil: guard reflector.isListening, now >= resendAt else { return }
     }
-    guard now >= resendAt else { return }
     resendAt = now + patience.next()
-    if phase == .watching {
+    if reflector.phase == .watching {
       effects.append(.send(.stream(.ping(stream)), to: origin, .heartbeat))
     } else {
       sendRequest(&effects)
     }
-  }
-
-  private mutating func planListing() {
-    guard mustList == nil, listsAt == .distantFuture else { return }
-    guard let span = settings.listsAfter else {
-      mustList = .silent
-      return
-    }
-    let width = UInt64((span.upperBound - span.lowerBound).nanoseconds)
-    listsAt =
-      originHeard + span.lowerBound + SimDuration(nanoseconds: Int64(draws.below(width + 1)))
-  }
-
-  func nextDeadline() -> SimTime {
-    var deadline = min(min(pending?.retryAt ?? .distantFuture, listsAt), sweepAt, allowedAt)
-    if case .backingOff(let until) = phase { deadline = min(deadline, until) }
-    if isListening {
-      deadline = min(deadline, min(resendAt, lastHeard + settings.streamDeadAfter))
-    }
-    return deadline
   }
 }

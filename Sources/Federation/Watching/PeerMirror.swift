@@ -29,42 +29,30 @@ public struct PeerMirror: Sendable {
 
   let view: WatchView
   let settings: PeerWatchSettings
-  var draws: Draws
+  var reflector: Reflector
   var alarm = Alarm()
   var epoch: UInt32 = 0
   var attempts: UInt32 = 0
   var stream = StreamID(epoch: 0, attempt: 0)
-  var phase = Phase.stopped
 
   /// The last known contents of the cursor key, and the revision that wrote it (0: never written).
   var cursor = MirrorCursor.none
   var cursorModRevision = Revision(0)
-  /// The reason why it lists though its cursor would do.
-  var mustList: MirrorObservation.ListingReason?
-  /// Listings begun since a watch ran last.
-  var listsSinceWatch = 0
-
-  /// The instant at which the origin last sent anything, on whichever stream.
-  private(set) var originHeard = SimTime.zero
-  /// The instant from which its silence costs a list, once a stream has been found dead.
-  var listsAt = SimTime.distantFuture
 
   // The stream.
-  var lastHeard = SimTime.zero
   var patience: DoublingWait
   /// The instant at which the request under way, or a ping, is sent again.
   var resendAt = SimTime.distantFuture
   /// The wait until the first ping, as if its streams had been open for long; nil once it is used.
   var firstPing: SimDuration?
-  var reconnect: DoublingWait
-  /// The end of its last wait.
-  var waitedUntil = SimTime.zero
   var hasConnection = false
   var acknowledged = Revision(0)
 
   // What waits to be committed.
   var inbox: FrameInbox
-  var listing = PagedList()
+  /// The local revision of the current list's first transaction; nil before that. From then on, no
+  /// earlier transaction can write copies.
+  var listFence: Revision?
   var pending: PendingCommit?
   /// The end of the last frame that takes several transactions: before the cursor is there, it says
   /// nothing about the copies of their first.
@@ -87,18 +75,6 @@ public struct PeerMirror: Sendable {
   /// others had deleted them. Nil until it has listed; looked up only.
   var withdrawn: Set<KeyID>?
 
-  enum Phase: Hashable, Sendable {
-    case stopped
-    case backingOff(until: SimTime)
-    /// A watch was asked for.
-    case opening
-    case watching
-    /// A page was asked for.
-    case fetching
-    /// The list is complete, and being committed.
-    case settling
-  }
-
   /// A mirror in `importer` of `origin`, whose backoff is drawn from `draws`. It does nothing
   /// before its first `started`.
   public init(
@@ -110,18 +86,17 @@ public struct PeerMirror: Sendable {
     self.importer = importer
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
-    self.draws = draws
+    reflector = Reflector(settings.reflectorPolicy, draws: draws)
     patience = DoublingWait(settings.retransmit)
-    reconnect = DoublingWait(settings.backoff)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
 
   /// Whether a watch runs, as far as the mirror knows.
-  public var isWatching: Bool { phase == .watching }
+  public var isWatching: Bool { reflector.phase == .watching }
 
   /// Whether the origin said anything for as long as a stream may be silent. Between two streams it
   /// does not count as gone.
-  func hears(at now: SimTime) -> Bool { now - originHeard <= settings.streamDeadAfter }
+  func hears(at now: SimTime) -> Bool { now - reflector.lastContact <= settings.streamDeadAfter }
 
   /// The cursor up to which the copies are known to reach.
   public var knownCursor: MirrorCursor { cursor }
@@ -135,11 +110,18 @@ public struct PeerMirror: Sendable {
     _ input: Input, local: Store, catalogue: ObjectCatalogue, now: SimTime,
     into effects: inout [AgentEffect]
   ) {
+    guard handle(input, now, &effects) else { return }
+    compareCopies(local, catalogue, now, &effects)
+    advance(local, catalogue, now, &effects)
+  }
+
+  /// Updates the state for `input`. Returns false if it is a message of a stream that has ended.
+  mutating func handle(_ input: Input, _ now: SimTime, _ effects: inout [AgentEffect]) -> Bool {
     switch input {
     case .started(let record, let newEpoch, let isSettled):
       start(record, newEpoch, isSettled: isSettled, now, &effects)
     case .message(let message):
-      guard isListening, message.stream == stream else { return }
+      guard reflector.isListening, message.stream == stream else { return false }
       receive(message, now, &effects)
     case .committed(let token, let revision): commitSucceeded(token, revision, now, &effects)
     case .rejected(let token, let record): commitRejected(token, record, now, &effects)
@@ -148,33 +130,41 @@ public struct PeerMirror: Sendable {
       alarm.rang(at: now)
       meetDeadlines(now, &effects)
     }
-    compareCopies(local, catalogue, now, &effects)
-    proposeNext(local, catalogue, now, &effects)
-    acknowledge(now, &effects)
-    alarm.plan(.mirror(origin), at: nextDeadline(), now: now, into: &effects)
+    return true
   }
 
-  /// Its streams count as open for long: the first ping comes whenever it comes.
+  /// Proposes the next transaction, acknowledges received frames, and sets the timer.
+  mutating func advance(
+    _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime, _ effects: inout [AgentEffect]
+  ) {
+    proposeNext(local, catalogue, now, &effects)
+    acknowledge(now, &effects)
+    let resend = reflector.isListening ? resendAt : .distantFuture
+    let deadline = min(
+      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt)
+    alarm.plan(.mirror(origin), at: deadline, now: now, into: &effects)
+  }
+
+  /// Gives the first ping a random phase, as if the stream had been open for a long time.
   mutating func beenRunning() {
-    var phase = draws
-    let most = UInt64(settings.keepaliveAfter.nanoseconds)
-    firstPing = SimDuration(nanoseconds: Int64(phase.below(most)))
+    var draws = reflector.draws
+    firstPing = draws.duration(below: settings.keepaliveAfter)
   }
 
   private mutating func start(
     _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ now: SimTime,
     _ effects: inout [AgentEffect]
   ) {
-    precondition(phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
+    precondition(
+      reflector.phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
     alarm = Alarm()
     (epoch, attempts) = (newEpoch, 0)
-    (originHeard, listsAt) = (now, .distantFuture)
+    reflector.restart(at: now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
     hasConnection = false
-    reconnect.reset()
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
-    if settings.habits.contains(.forgetsCursor), !isSettled { mustList = .restarted }
+    if settings.habits.contains(.forgetsCursor), !isSettled { reflector.relistReason = .restarted }
     connect(now, &effects)
   }
 
@@ -186,37 +176,32 @@ public struct PeerMirror: Sendable {
   mutating func adopt(_ record: Store.KeyRecord?) {
     cursor = MirrorCursor(record)
     cursorModRevision = record?.modRevision ?? Revision(0)
-    (mustList, withdrawn) = (nil, nil)
-    tornUntil = Revision(0)
-    listing = PagedList()
-    inbox = FrameInbox(after: cursor.reflected ?? cursor.floor, limit: settings.windowFrames)
+    (reflector.relistReason, reflector.list) = (nil, PagedList())
+    (withdrawn, tornUntil) = (nil, Revision(0))
+    resetInbox(after: cursor.reflected ?? cursor.floor)
+  }
+
+  /// Discards the received frames and `listFence`, and expects the changes after `revision`.
+  mutating func resetInbox(after revision: Revision) {
+    listFence = nil
+    inbox = FrameInbox(after: revision, limit: settings.windowFrames)
   }
 
   private mutating func receive(
     _ message: FederationMessage, _ now: SimTime, _ effects: inout [AgentEffect]
   ) {
-    lastHeard = now
-    // A refusal may come from anybody on the way.
-    if case .closed(_, .refused) = message {
-    } else {
-      (originHeard, listsAt) = (now, .distantFuture)
-    }
+    reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: now)
     switch message {
     case .opened: watchRuns(now, &effects)
     case .events(_, let frame), .bookmark(_, let frame):
       watchRuns(now, &effects)
       receiveFrame(frame, &effects)
     case .page(_, let page): receivePage(page, now, &effects)
+    case .gone where settings.habits.contains(.stopsWhenGone):
+      endStream()
+      reflector.stop()
     case .gone:
-      if settings.habits.contains(.stopsWhenGone) {
-        endStream()
-        phase = .stopped
-        return
-      }
-      mustList = .compacted
-      // At once the first time; then with a wait, or a server that compacts faster than we list
-      // would be asked for lists without end.
-      if listsSinceWatch == 0 { connect(now, &effects) } else { backOff(now, &effects) }
+      if reflector.handleCompaction() { connect(now, &effects) } else { backOff(now, &effects) }
     case .pong: quiet(now)
     case .closed(_, let reason):
       effects.append(.observe(.streamClosed(reason), of: origin))

@@ -115,6 +115,16 @@ public struct PeerWatchSettings: Hashable, Sendable {
     watchLifetime = Self.endless
   }
 
+  /// The part of these settings that configures a mirror's reflector.
+  var reflectorPolicy: Reflector.Policy {
+    var policy = Reflector.Policy(backoff: backoff, idleTimeout: streamDeadAfter)
+    (policy.isBackoffJittered, policy.backoffResetsAfter) = (!waitsEvenly, backoffLasts)
+    policy.relistsAfterFailure = habits.contains(.startsAfresh)
+    policy.relistsAfterTimeout = habits.contains(.listsAfterSilence)
+    policy.relistDelay = listsAfter
+    return policy
+  }
+
   /// Silence after which the importer pings; nil for two thirds of `streamDeadAfter` (30 of 45 s).
   public var keepalive: SimDuration?
   public var keepaliveAfter: SimDuration { keepalive ?? streamDeadAfter * 2 / 3 }

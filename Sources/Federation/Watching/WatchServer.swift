@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -182,9 +183,7 @@ public struct WatchServer: Sendable {
     (sent, scanned) = (revision, revision)
     bookmarkAt = now + settings.bookmarkEvery
     compareAt = settings.compareEvery.map { now + $0 } ?? .distantFuture
-    let (least, most) = (settings.watchLifetime.lowerBound, settings.watchLifetime.upperBound)
-    let spread = UInt64((most - least).nanoseconds) + 1
-    expiresAt = now + least + SimDuration(nanoseconds: Int64(draws.below(spread)))
+    expiresAt = now + draws.duration(in: settings.watchLifetime)
   }
 
   private mutating func sendPage(

@@ -120,7 +120,7 @@ final class PlaneWorld {
       case .wake(let part, let time): schedule(.wake(part), after: max(.zero, time - now), cluster)
       case .evicted(let member): evicted.append((member, now))
       case .stopped(let isDown): stops.append((cluster, isDown, now))
-      case .observe, .judged, .refused: break
+      case .observe, .judged, .refused, .ignoredWrite: break
       }
     }
   }

@@ -156,7 +156,7 @@ extension FederationState {
       fencePods(isFenced, in: cluster, &engine)
     case .refused(let count, let peer):
       engine.record(.refused(region: engine.groupRegion(peer), count: count))
-    case .observe, .judged: break
+    case .observe, .judged, .ignoredWrite: break
     }
   }
 }

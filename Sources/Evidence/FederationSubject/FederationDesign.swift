@@ -1,0 +1,37 @@
+import Federation
+
+/// A correct federation that trials test: a replication strategy, and the options used with it.
+public enum FederationDesign: String, CaseIterable, Sendable {
+  case peerWatch, broker, hubPull, hubPush, snapshotDiff, gossip
+  /// A pulling or pushing hub with foreground deletion, or with orphan deletion.
+  case finalizers, pushedFinalizers, orphans, pushedOrphans
+  /// Mirrors that list again after a timeout or a restart, as client-go's informers do.
+  case informers
+  /// A pulling or pushing hub like Karmada's. It limits its write rate, completes a removal before
+  /// it creates the Work again, evicts unreachable clusters, and relays services.
+  case karmada, pushedKarmada
+
+  var strategy: FederationStrategy {
+    switch self {
+    case .peerWatch, .informers: .peerWatch
+    case .broker: .broker
+    case .snapshotDiff: .snapshotDiff
+    case .gossip: .gossip
+    case .hubPull, .finalizers, .orphans, .karmada: .hubPull
+    case .hubPush, .pushedFinalizers, .pushedOrphans, .pushedKarmada: .hubPush
+    }
+  }
+
+  var deletion: DeletionPolicy {
+    switch self {
+    case .finalizers, .pushedFinalizers: .foreground
+    case .orphans, .pushedOrphans: .orphan
+    default: .background
+    }
+  }
+
+  var isKarmada: Bool { self == .karmada || self == .pushedKarmada }
+
+  /// Whether member clusters revert manual edits to their copies.
+  var correctsDrift: Bool { strategy.hasHub && deletion != .orphan }
+}
