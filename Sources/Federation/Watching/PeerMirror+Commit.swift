@@ -5,7 +5,7 @@ import SimKernel
 /// The one local transaction of a mirror whose outcome is awaited.
 struct PendingCommit: Sendable {
   /// Nil until it is proposed; each try has its own.
-  var token: PlaneToken?
+  var token: CommitToken?
   var copies: [Mutation]
   /// The cursor once the transaction is applied.
   var cursor: MirrorCursor
@@ -18,21 +18,15 @@ struct PendingCommit: Sendable {
   var retryAt: SimTime?
   /// Tries whose outcome is unknown.
   var failures: UInt32 = 0
-
-  init(copies: [Mutation], cursor: MirrorCursor, asOf: SimTime?) {
-    self.copies = copies
-    self.cursor = cursor
-    self.asOf = asOf
-  }
 }
 
 extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
   mutating func proposeNext(
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
-    guard pending == nil, phase != .stopped else { return }
+    guard pending == nil, reflector.phase != .stopped else { return }
     let room = min(settings.batchLimit, allowance?.available(at: now) ?? .max)
     allowedAt = .distantFuture
     if room == 0, hasWork {
@@ -40,10 +34,20 @@ extension PeerMirror {
       return
     }
     let next =
-      listing.revision != nil
-      ? nextListingCommit(room, local, catalogue, now)
-      : nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
-    guard var commit = next else { return }
+      if let revision = reflector.list.revision {
+        nextListingCommit(at: revision, room, local, catalogue, now)
+      } else {
+        nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
+      }
+    if let next { submit(next, catalogue, now, &effects) }
+  }
+
+  /// Proposes the copies of `commit` and its cursor in one transaction.
+  mutating func submit(
+    _ commit: PendingCommit, _ catalogue: ObjectCatalogue, _ now: SimTime,
+    _ effects: inout [AgentEffect]
+  ) {
+    var commit = commit
     noteOrders(commit.copies)
     allowance?.take(commit.copies.count, at: now)
     let key = catalogue.cursorKey(of: origin)
@@ -57,11 +61,13 @@ extension PeerMirror {
   }
 
   /// Whether it has copies to write.
-  private var hasWork: Bool { listing.revision != nil || inbox.first != nil || !missing.isEmpty }
+  private var hasWork: Bool {
+    reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
+  }
 
-  private mutating func propose(_ commit: PendingCommit, _ effects: inout [PlaneEffect]) {
+  private mutating func propose(_ commit: PendingCommit, _ effects: inout [AgentEffect]) {
     nextToken += 1
-    let token = PlaneToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
+    let token = CommitToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
     effects.append(.commit(token, commit.mutations, after: .zero))
     pending = commit
     pending?.token = token
@@ -69,12 +75,9 @@ extension PeerMirror {
 
   /// Whole frames up to `room` copies, or part of a larger one.
   private mutating func nextWatchCommit(
-    _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
+    _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
     guard let first = inbox.first else { return nil }
-    if settings.habits.contains(.cursorRunsAhead), cursor.floor < inbox.received {
-      return PendingCommit(copies: [], cursor: .watching(inbox.received), asOf: nil)
-    }
     if inbox.takenOfFirst > 0 || first.events.count > room {
       return nextPart(of: first, room, local, &effects)
     }
@@ -91,13 +94,13 @@ extension PeerMirror {
       // Where the copies are to be compared, they stop for it.
       if through == comparison?.through { break }
     }
-    if settings.habits.contains(.cursorRunsAhead) { through = max(through, cursor.floor) }
+    // The cursor never moves backward.
     return PendingCommit(
-      copies: copies(of: events, local), cursor: .watching(through), asOf: seen)
+      copies: copies(of: events, local), cursor: .watching(max(through, cursor.floor)), asOf: seen)
   }
 
   private mutating func nextPart(
-    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
+    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
   ) -> PendingCommit {
     let start = inbox.takenOfFirst
     if start == 0, frame.events.count > settings.batchLimit {
@@ -115,7 +118,7 @@ extension PeerMirror {
     }
     let last = frame.events[end - 1].revision
     let reached: MirrorCursor = last < frame.events[end].revision ? .watching(last) : .torn(last)
-    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached, asOf: nil)
+    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached)
   }
 
   /// The last change of each key, in the order of these; etcd refuses a key twice in one
@@ -139,8 +142,8 @@ extension PeerMirror {
   }
 
   mutating func commitSucceeded(
-    _ token: PlaneToken, _ revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ revision: Revision, _ now: SimTime,
+    _ effects: inout [AgentEffect]
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -150,15 +153,14 @@ extension PeerMirror {
 
   private mutating func finish(
     _ commit: PendingCommit, at revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
     cursor = commit.cursor
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
     meetBookmark()
     switch commit.cursor {
     case .none, .watching, .torn: break
-    case .listing:
-      if listing.fence == nil { listing.fence = revision }
+    case .listing: listFence = listFence ?? revision
     case .listed(let through): finishListing(at: through, now, &effects)
     }
   }
@@ -174,8 +176,8 @@ extension PeerMirror {
 
   /// Either an earlier try of this very transaction was applied after all, or someone else wrote.
   mutating func commitRejected(
-    _ token: PlaneToken, _ record: Store.KeyRecord?, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ record: Store.KeyRecord?, _ now: SimTime,
+    _ effects: inout [AgentEffect]
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -191,9 +193,9 @@ extension PeerMirror {
     connect(now, &effects)
   }
 
-  mutating func commitUnknown(_ token: PlaneToken, _ now: SimTime) {
+  mutating func commitUnknown(_ token: CommitToken, _ now: SimTime) {
     guard let commit = pending, commit.token == token else { return }
-    guard let rule = settings.copyRetry, listing.revision == nil else {
+    guard let rule = settings.copyRetry, reflector.list.revision == nil else {
       pending?.retryAt = now + settings.commitRetryAfter
       return
     }
@@ -207,7 +209,7 @@ extension PeerMirror {
     pending?.retryAt = now + rule.wait(afterFailures: commit.failures)
   }
 
-  mutating func retryCommit(_ effects: inout [PlaneEffect]) {
+  mutating func retryCommit(_ effects: inout [AgentEffect]) {
     guard var commit = pending else { return }
     commit.retryAt = nil
     propose(commit, &effects)

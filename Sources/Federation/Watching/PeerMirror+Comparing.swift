@@ -1,3 +1,4 @@
+import Controllers
 import KeyValue
 import SimKernel
 
@@ -7,9 +8,9 @@ extension PeerMirror {
   /// they are held against that, and listed anew if they are something else.
   mutating func compareCopies(
     _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ effects: inout [AgentEffect]
   ) {
-    guard let frame = comparison, phase == .watching, pending == nil,
+    guard let frame = comparison, reflector.phase == .watching, pending == nil,
       let reached = cursor.reflected, reached >= frame.through
     else { return }
     comparison = nil
@@ -21,17 +22,17 @@ extension PeerMirror {
     listAgain(now, &effects)
   }
 
-  mutating func listAgain(_ now: SimTime, _ effects: inout [PlaneEffect]) {
-    mustList = .differed
-    if phase == .watching || phase == .opening { connect(now, &effects) }
+  mutating func listAgain(_ now: SimTime, _ effects: inout [AgentEffect]) {
+    reflector.relistReason = .differed
+    if reflector.phase == .watching || reflector.phase == .opening { connect(now, &effects) }
   }
 
   /// The transaction that brings back the `missing` copies. It is the mirror's, behind the fence of
   /// its cursor, as a key that is absent cannot be compared with what it was.
   mutating func nextRestoration(
-    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [PlaneEffect]
+    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [AgentEffect]
   ) -> PendingCommit? {
-    guard !missing.isEmpty, mustList == nil, let reached = cursor.reflected,
+    guard !missing.isEmpty, reflector.relistReason == nil, let reached = cursor.reflected,
       local.revision >= cursorModRevision
     else { return nil }
     guard let withdrawn else {
@@ -40,7 +41,7 @@ extension PeerMirror {
     }
     let copies = missing.filter { !withdrawn.contains($0.key) }.prefix(room)
     let same = cursor.isExact ? .watching(reached) : cursor
-    return copies.isEmpty ? nil : PendingCommit(copies: Array(copies), cursor: same, asOf: nil)
+    return copies.isEmpty ? nil : PendingCommit(copies: Array(copies), cursor: same)
   }
 
   /// Notes which orders a transaction ends, and which it gives.
