@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 /// One of the controllers of a control plane.
-public enum AgentComponent: Hashable, Sendable {
+public enum AgentComponent: Hashable, BitwiseCopyable, Sendable {
   /// The copies of what another cluster shows.
   case mirror(ClusterID)
   /// The data that another cluster is shown.

@@ -50,3 +50,10 @@
     return SimDuration(nanoseconds: Int64(-exactLog(uniform) * Double(mean.nanoseconds)))
   }
 }
+
+extension Draws {
+  /// Returns a uniformly random duration that is at least zero and less than `limit`.
+  package mutating func duration(below limit: SimDuration) -> SimDuration {
+    SimDuration(nanoseconds: Int64(below(UInt64(limit.nanoseconds))))
+  }
+}

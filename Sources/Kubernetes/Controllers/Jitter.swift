@@ -1,11 +1,6 @@
 import SimKernel
 
 extension Draws {
-  /// Returns a uniformly random duration that is at least zero and less than `limit`.
-  public mutating func duration(below limit: SimDuration) -> SimDuration {
-    SimDuration(nanoseconds: Int64(below(UInt64(limit.nanoseconds))))
-  }
-
   /// Returns a uniformly random duration in `range`.
   public mutating func duration(in range: ClosedRange<SimDuration>) -> SimDuration {
     let width = range.upperBound - range.lowerBound

@@ -68,13 +68,6 @@ public func streamKey(_ names: String...) -> UInt64 {
   return digest.low
 }
 
-extension Draws {
-  /// Returns a uniformly distributed duration that is shorter than `limit`.
-  public mutating func duration(below limit: SimDuration) -> SimDuration {
-    SimDuration(nanoseconds: Int64(below(UInt64(limit.nanoseconds))))
-  }
-}
-
 extension QuantileTable {
   public init(_ distribution: DistributionPlan) throws(ExperimentError) {
     let points = distribution.points.map { ($0.partsPerMillion, $0.value) }

@@ -11,11 +11,11 @@ import SimNetwork
 /// The components that use the engine are called owners: clients, operators and the federation. The
 /// engine knows none of them. They can read its state, and change it only through the functions in
 /// the folder `Interface`: `schedule`, `send`, `propose`, `read`, `emit`, and the injection of
-/// faults. Code that only borrows the engine can read and emit, and can change nothing.
+/// faults. Code that receives the engine without `inout` can only read and emit.
 ///
 /// A call that runs a member's Raft node leaves the result in `output`. The caller must dispatch it
 /// and call `finishStep` before the next such call.
-public struct Engine: ~Copyable {
+public struct Engine {
   /// The bytes of TCP and transport headers that each packet adds to its message (assumed).
   public static let frameBytes: Int = 100
   /// The bytes of a client request or response, not counting its value (assumed).
@@ -60,6 +60,9 @@ public struct Engine: ~Copyable {
   var isVerbose: Bool = false
   /// The cluster whose Raft steps are emitted; nil for none.
   var tracedCluster: ClusterID?
+  /// An existential makes the compiler pass the engine by address. Without one, every call of a
+  /// non-mutating function would first copy all of its properties.
+  let addressOnlyMarker: any Sendable = ()
 }
 
 // Shorthands for reading the state.

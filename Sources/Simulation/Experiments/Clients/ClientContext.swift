@@ -3,10 +3,11 @@ import Plans
 import Results
 import SimEngine
 import SimKernel
+import SimNetwork
 
 /// Everything that a kind of client works with: the engine, the federation, and the path that a
 /// request takes from etcd's client library (folder `Clients`) through a member (folder `Serving`).
-struct ClientContext: ~Copyable {
+struct ClientContext {
   var engine: Engine
   var federation: FederationState?
   var loads: IndexedTable<LoadIndex, Load> = IndexedTable()
@@ -77,18 +78,22 @@ struct ClientContext: ~Copyable {
 /// An event on the path of a client's request.
 enum ClientEvent: EventPayload {
   /// An open-loop load, or one client of a closed-loop load, is due to start an operation.
-  case arrival(LoadIndex), thinkTimeEnded(LoadIndex)
+  case arrival(LoadIndex)
+  case thinkTimeEnded(LoadIndex)
   /// The client's pause before its next attempt is over.
   case retry(OperationID)
   /// The request reached its member, or has left the queue of the member's processor.
-  case requestArrived(OperationID), requestProcessed(OperationID)
+  case requestArrived(OperationID)
+  case requestProcessed(OperationID)
   /// The member has copied the large values of the response.
   case responseReady(OperationID)
   /// The response of another cluster reached the member that forwarded the request.
   case forwardedResponseArrived(OperationID, isFailure: Bool)
-  case responseArrived(OperationID), failureArrived(OperationID)
+  case responseArrived(OperationID)
+  case failureArrived(OperationID)
   /// The oldest request at a member, or the oldest operation of a load, may have timed out.
-  case serverDeadline(MemberIndex), clientDeadline(LoadIndex)
+  case serverDeadline(MemberIndex)
+  case clientDeadline(LoadIndex)
   /// A load's keepalive pings to a member may have gone unanswered for too long.
   case keepAliveTimeout(LoadIndex, MemberIndex)
 
@@ -130,5 +135,6 @@ extension TrafficKind {
   }
 
   /// The label of each kind in the traffic metrics, by index.
-  static let names: [String] = ["raft", "client", "forward"] + TrafficCause.allCases.map { "\($0)" }
+  static let names: [String] =
+    ["raft", "client", "forward"] + TrafficCause.allCases.map { "\($0)" }
 }

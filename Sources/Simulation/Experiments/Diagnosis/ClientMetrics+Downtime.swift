@@ -31,7 +31,7 @@ extension ClientMetrics {
   private static let shortestGap: SimDuration = .milliseconds(100)
 
   /// Updates the stage of every region whose clients have been without an answer for a while.
-  mutating func sampleDowntime(_ context: borrowing ClientContext, _ clusters: ClusterMetrics) {
+  mutating func sampleDowntime(_ context: ClientContext, _ clusters: ClusterMetrics) {
     let now = context.now
     for load in (0..<loads.count).lazy.map(LoadIndex.init) {
       let (cluster, region) = (loads[load].cluster, loads[load].region)
@@ -44,7 +44,8 @@ extension ClientMetrics {
           request = RequestSnapshot(request.id, context.operations[request.id])
         }
         let stage = context.downtimeStage(of: request, clusters)
-        outages[cluster][region].meters[i].enter(.init(stage: stage, member: request.member), at: now)
+        outages[cluster][region].meters[i].enter(
+          .init(stage: stage, member: request.member), at: now)
       }
     }
   }
@@ -103,7 +104,9 @@ extension ClientContext {
   private func canServe(_ member: MemberIndex, _ load: LoadIndex, needsLeader: Bool) -> Bool {
     guard canConnect(load, to: member), !engine.runtimes[member].isPaused else { return false }
     guard needsLeader else { return true }
-    guard let leader = engine.groups[engine.cluster(of: member)].reachableLeader else { return false }
+    guard let leader = engine.groups[engine.cluster(of: member)].reachableLeader else {
+      return false
+    }
     return !engine.members[member].node.isLearner && engine.reaches(member, from: leader)
   }
 }

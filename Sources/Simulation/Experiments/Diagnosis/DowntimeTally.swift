@@ -1,4 +1,5 @@
 import Results
+import SimEngine
 import SimKernel
 
 /// Divides the downtime of one region's clients into stages. The stages add up to it exactly.
@@ -6,7 +7,7 @@ struct DowntimeTally: Sendable {
   /// A stage, and the member that the clients were using during it.
   struct Wait: Hashable, Sendable {
     var stage: DowntimeStage
-    var member: MemberPlace
+    var member: MemberIndex
   }
 
   typealias Durations = [(wait: Wait, time: SimDuration)]

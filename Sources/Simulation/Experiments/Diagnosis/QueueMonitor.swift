@@ -3,6 +3,7 @@ import Plans
 import RaftCore
 import RaftHost
 import Results
+import SimEngine
 import SimKernel
 import SimNetwork
 import Statistics
@@ -24,20 +25,22 @@ struct QueueMonitor: Sendable {
   static let saturated: SimDuration = .milliseconds(100)
 
   private var waits: [Queue: Histogram] = [:]
-  private var overloads: PlaceTable<ClusterID, OverloadMeter>
+  private var overloads: IndexedTable<ClusterID, OverloadMeter>
   /// The loads of each cluster that has any.
-  private let clients: [(cluster: ClusterID, loads: [LoadPlace])]
+  private let clients: [(cluster: ClusterID, loads: [LoadIndex])]
 
   /// `clusters` gives the cluster that each load uses.
-  init(clusterCount: Int, clusters: PlaceTable<LoadPlace, ClusterID>) {
-    overloads = PlaceTable(repeating: OverloadMeter(), count: clusterCount)
+  init(clusterCount: Int, clusters: IndexedTable<LoadIndex, ClusterID>) {
+    overloads = IndexedTable(repeating: OverloadMeter(), count: clusterCount)
     clients = Dictionary(grouping: clusters.indices) { clusters[$0] }.sorted { $0.key < $1.key }
       .map { ($0.key, $0.value) }
   }
 
   /// Records the longest queues of the clusters that have clients, and of all links. While
   /// `isUnderMaintenance`, a busy disk is the operator's doing and does not count as an overload.
-  mutating func sample(_ context: borrowing ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool) {
+  mutating func sample(
+    _ context: ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
+  ) {
     let plan = context.engine.plan
     let links = Self.linkQueues(context.engine)
     for (queue, wait) in links { waits[queue, default: Histogram()].record(wait.nanoseconds) }
@@ -67,7 +70,7 @@ struct QueueMonitor: Sendable {
 
   /// Returns the queues of a millisecond or more at the running members of `cluster`.
   private static func memberQueues(
-    of cluster: ClusterID, _ context: borrowing ClientContext
+    of cluster: ClusterID, _ context: ClientContext
   ) -> [(queue: Queue, wait: SimDuration)] {
     var queues: [(queue: Queue, wait: SimDuration)] = []
     let (now, applyCost) = (context.now, context.engine.plan.groups[cluster].machine.apply)
@@ -91,7 +94,7 @@ struct QueueMonitor: Sendable {
   }
 
   /// Returns the queues of a millisecond or more on all links.
-  private static func linkQueues(_ engine: borrowing Engine) -> [(queue: Queue, wait: SimDuration)] {
+  private static func linkQueues(_ engine: Engine) -> [(queue: Queue, wait: SimDuration)] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
     let kinds: [(Congestion.Cause, QueueKind)] = [

@@ -81,7 +81,7 @@ extension SimulatedSystem {
     case (.client(let id), .refused(let reason)):
       context.fail(id, from: member, RequestFailure(reason))
     case (.federation(let commit), .applied(let write)):
-      context.federation?.answerFederation(commit, write.result, &context.engine)
+      context.federation?.completeCommit(commit, write.result, &context.engine)
     case (.federation(let commit), .refused):
       context.federation?.loseCommit(commit, &context.engine)
     case (.operatorStep(let step, let token), .membership(let problem)):

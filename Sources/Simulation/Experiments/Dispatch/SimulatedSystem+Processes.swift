@@ -13,7 +13,7 @@ extension SimulatedSystem {
     context.servers[member].copying.reset()
     notifyClients(of: .memberCrashed(member, hostSurvives: hostSurvives))
     context.dropRequests(at: member, resetsConnections: hostSurvives)
-    context.federation?.federationLost(member: member, &context.engine)
+    context.federation?.handleCrash(of: member, &context.engine)
   }
 
   /// Starts the process of `member`, with new `options` if there are any.
@@ -24,7 +24,7 @@ extension SimulatedSystem {
   /// Handles the start of `member`, whose first output is waiting to be dispatched.
   mutating func handleStart(of member: MemberIndex) {
     let cluster = engine.cluster(of: member)
-    context.federation?.chooseReader(cluster, &context.engine)
+    context.federation?.reconnectAgent(of: cluster, &context.engine)
     dispatchPending()
     engine.shortenFirstElection(of: member)
     dispatchPending()
@@ -56,8 +56,7 @@ extension SimulatedSystem {
 
   /// Takes down `region` with its members, pods and clients, or brings it back.
   mutating func setRegion(_ region: Int, isLost: Bool) {
-    let now = engine.now
-    if isLost { context.federation?.begin(.init(region: region, at: now), &context.engine) }
+    if isLost { context.federation?.prepareForLoss(of: region, context.engine) }
     context.engine.setRegion(region, isLost: isLost, survivors: context.survivingStations)
     for load in context.loads.indices where context.loads[load].isLost(with: region) {
       if isLost { abandonOperations(of: load) } else { context.emit(.clientsReturned(load)) }
@@ -65,7 +64,7 @@ extension SimulatedSystem {
     for member in engine.members.indices where engine.region(of: member) == region {
       setDown(member, isLost, hostSurvives: false)
     }
-    context.federation?.regionChanged(region, isLost: isLost, &context.engine)
+    context.federation?.setRegion(region, isLost: isLost, &context.engine)
     notifyClients(of: .regionChanged(region, isLost: isLost))
     for cluster in engine.groups.indices { engine.updateReachableLeader(of: cluster) }
   }

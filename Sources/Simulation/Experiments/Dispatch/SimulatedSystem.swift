@@ -6,7 +6,7 @@ import SimKernel
 
 /// The engine together with its clients and federation. It passes every event, member output and
 /// finished operation to its owner, and notifies the owners when members or regions fail.
-struct SimulatedSystem: ~Copyable {
+struct SimulatedSystem {
   /// All kinds of client that need more than the plain reads and writes of a load.
   private static let clientKinds: [any ClientKind.Type] = [
     LeaseClients.self, WatchClients.self, ServiceClients.self,
@@ -52,13 +52,14 @@ struct SimulatedSystem: ~Copyable {
   mutating func startLeadersAndFederation() {
     for group in engine.groups {
       let preferred = group.members.first {
-        !group.plan(of: $0).isLearner && group.plan(of: $0).region == group.plan.preferredLeaderRegion
+        !group.plan(of: $0).isLearner
+          && group.plan(of: $0).region == group.plan.preferredLeaderRegion
       }
       guard let preferred else { continue }
       engine.campaign(preferred)
       dispatchPending()
     }
-    context.federation?.startFederation(&context.engine)
+    context.federation?.start(&context.engine)
   }
 
   /// Passes an event to the clients or to the federation, whichever scheduled it.
@@ -99,6 +100,6 @@ struct SimulatedSystem: ~Copyable {
 
   mutating func finish(at end: SimTime) {
     engine.finish(at: end)
-    context.federation?.close(at: end, &context.engine)
+    context.federation?.finish(at: end, context.engine)
   }
 }

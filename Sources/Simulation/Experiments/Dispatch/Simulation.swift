@@ -1,10 +1,11 @@
+import Federation
 import Plans
 import Results
 import SimEngine
 import SimKernel
 
 /// One run of a plan: the simulated system, the operators that act on it, and its observers.
-struct Simulation: ~Copyable {
+struct Simulation {
   var system: SimulatedSystem
   var operators: Operators
   var observers: Observers

@@ -1,12 +1,13 @@
 import Federation
 import KeyValue
+import SimEngine
 
 /// One mutation of a log entry, as the first member of a cluster has just applied it.
 struct AppliedChange {
   let mutation: Mutation
   let cluster: ClusterID
   /// The etcd member that applied the entry.
-  let member: MemberPlace
+  let member: MemberIndex
   /// The revision of the member's store after the entry.
   let revision: Revision
 

@@ -4,21 +4,31 @@ import KeyValue
 import Plans
 import RaftHost
 import Results
+import SimEngine
 import SimKernel
 
 // The inputs of the federation agents, and the execution of their effects.
 extension FederationState {
   /// Starts the agents in their steady state, and schedules the services that are exported later.
-  mutating func startFederation(_ engine: inout Engine) {
+  mutating func start(_ engine: inout Engine) {
     for cluster in engine.groups.indices { startAgent(cluster, isSettled: true, &engine) }
     discovery.scheduleExports(&engine)
+    for case .overreach(let group) in engine.plan.faults.map(\.kind) {
+      countRefusals(0, of: ClusterID(group), engine)
+    }
+  }
+
+  /// Counts the objects that `cluster` requested although they are not shared with it.
+  private func countRefusals(_ count: Int, of cluster: ClusterID, _ engine: Engine) {
+    let labels = engine.plan.labels(region: engine.region(of: cluster))
+    engine.emit(.count(.refused, labels, Int64(count)))
   }
 
   /// Restarts the agents and pods of a region that has recovered. They have lost their memory.
   mutating func restartAgents(in region: Int, _ engine: inout Engine) {
-    for cluster in engine.groups.indices where engine.groupRegion(cluster) == region {
-      chooseReader(cluster, &engine)
-      checker.checkAllCursors(in: cluster, transport, &engine)
+    for cluster in engine.groups.indices where engine.region(of: cluster) == region {
+      reconnectAgent(of: cluster, &engine)
+      checker.checkAllCursors(in: cluster, transport, engine)
       discovery.forgetRemoteServices(in: cluster, pods, at: engine.now)
       startAgent(cluster, isSettled: false, &engine)
       reconcilePods(in: cluster, &engine)
@@ -32,21 +42,21 @@ extension FederationState {
   }
 
   /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
-  mutating func receiveFederation(_ slot: UInt32, _ engine: inout Engine) {
+  mutating func deliverMessage(_ slot: UInt32, _ engine: inout Engine) {
     let packet = transport.takePacket(slot, &engine)
-    guard transport.prepareForInput(packet.to, &engine) else { return }
+    guard transport.prepareForInput(packet.to, engine) else { return }
     step(packet.to, .message(packet.message, from: packet.from), &engine)
   }
 
   /// Fires the timer of `component` in the agent of `cluster`, unless the agent is down.
-  mutating func wakeFederation(
-    _ cluster: ClusterID, _ component: AgentComponent, _ engine: inout Engine
+  mutating func wake(
+    _ component: AgentComponent, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    if transport.prepareForInput(cluster, &engine) { step(cluster, .wake(component), &engine) }
+    if transport.prepareForInput(cluster, engine) { step(cluster, .wake(component), &engine) }
   }
 
   /// Passes the result of a transaction to its agent, unless the agent has stopped waiting.
-  mutating func answerFederation(
+  mutating func completeCommit(
     _ number: CommitNumber, _ result: Store.ApplyResult, _ engine: inout Engine
   ) {
     guard let commit = transport.takeCommit(number) else { return }
@@ -72,21 +82,21 @@ extension FederationState {
 
   /// Handles the crash of member `m`: its cluster's agent loses its transactions in flight, and
   /// switches to another member if necessary.
-  mutating func federationLost(member m: MemberPlace, _ engine: inout Engine) {
-    let cluster = engine.runtimes[m].group
+  mutating func handleCrash(of m: MemberIndex, _ engine: inout Engine) {
+    let cluster = engine.cluster(of: m)
     let inFlight = transport.removeCommitDeadlines(of: cluster)
-    chooseReader(cluster, &engine)
+    reconnectAgent(of: cluster, &engine)
     for number in inFlight { loseCommit(number, &engine) }
   }
 
   /// Connects the agent of `cluster` to the cluster's first running member.
-  mutating func chooseReader(_ cluster: ClusterID, _ engine: inout Engine) {
-    if let member = transport.switchMember(of: cluster, &engine) { storeAdvanced(member, &engine) }
+  mutating func reconnectAgent(of cluster: ClusterID, _ engine: inout Engine) {
+    if let member = transport.switchMember(of: cluster, engine) { storeAdvanced(member, &engine) }
   }
 
   /// Notifies the agent that reads member `m`, if there is one, that the store has changed.
-  mutating func storeAdvanced(_ m: MemberPlace, _ engine: inout Engine) {
-    let cluster = engine.runtimes[m].group
+  mutating func storeAdvanced(_ m: MemberIndex, _ engine: inout Engine) {
+    let cluster = engine.cluster(of: m)
     guard transport.localMembers[cluster] == m, !engine.isRegionLost(of: cluster) else { return }
     step(cluster, .storeAdvanced, &engine)
   }
@@ -123,7 +133,7 @@ extension FederationState {
   ) {
     switch effect {
     case .send(let message, let peer, let cause):
-      checker.checkMessage(message, from: cluster, to: peer, &engine)
+      checker.checkMessage(message, from: cluster, to: peer, engine)
       let arrival = transport.send(message, from: cluster, to: peer, cause, &engine)
       if case .write = message, let arrival {
         checker.clock.recordCall(from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
@@ -132,30 +142,30 @@ extension FederationState {
       let isProposed = transport.propose(mutations, token, in: cluster, after: work, &engine)
       if !isProposed { step(cluster, .outcomeUnknown(token), &engine) }
     case .wake(let component, let time):
-      engine.schedule(.federationWake(cluster: cluster, component), at: time, in: cluster)
+      engine.schedule(.wake(cluster, component), at: time, in: cluster)
     case .observe(.listing(let reason), let origin) where reason != .first && reason != .polled:
       replication.beginRelist(on: FederationLink(origin: origin, importer: cluster))
     case .observe(.listed, let origin):
       replication.endRelist(on: FederationLink(origin: origin, importer: cluster))
-      discovery.relearnServices(of: origin, in: cluster, at: engine.now, &engine)
+      discovery.relearnServices(of: origin, in: cluster, at: engine.now, engine)
     case .observe(.streamDead, let peer) where setup.peerHealth == nil && setup.authority == nil,
       .judged(let peer, .bad) where setup.authority == nil:
-      impact.recordDetection(of: peer, by: cluster, &engine)
+      impact.recordDetection(of: peer, by: cluster, engine)
     case .judged(let member, let verdict) where setup.authority != nil:
       checker.recordChange(at: engine.now)
       guard verdict == .bad else { return }
-      tellOfPods(.missed(cluster: engine.clusterName(member)), in: setup.center, &engine)
-      failover.recordDetection(of: member, &engine)
+      traceWorkload(.missed(cluster: engine.name(of: member)), in: setup.center, engine)
+      failover.recordDetection(of: member, engine)
     case .evicted(let member):
       checker.recordChange(at: engine.now)
-      tellOfPods(.givenUp(cluster: engine.clusterName(member)), in: cluster, &engine)
-      failover.recordEviction(of: member, transport, &engine)
+      traceWorkload(.givenUp(cluster: engine.name(of: member)), in: cluster, engine)
+      failover.recordEviction(of: member, transport, engine)
     case .stopped(let isFenced):
       engine.markTested(.fenced)
       guard failover.recordFencing(isFenced, of: cluster, at: engine.now) else { return }
       fencePods(isFenced, in: cluster, &engine)
     case .refused(let count, let peer):
-      engine.record(.refused(region: engine.groupRegion(peer), count: count))
+      countRefusals(count, of: peer, engine)
     case .observe, .judged, .ignoredWrite: break
     }
   }

@@ -2,16 +2,26 @@ import Federation
 import KeyValue
 import RaftHost
 import Results
+import SimEngine
 import SimKernel
 
 // The dispatch of applied log entries to the pods, the monitors and the checker.
 extension FederationState {
+  /// Handles the entries in the output of member `m`, and notifies the agent that reads its store.
+  mutating func handleAppliedEntries(at m: MemberIndex, _ engine: inout Engine) {
+    for entry in engine.output.applied where !entry.data.isEmpty {
+      handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
+    }
+    storeAdvanced(m, &engine)
+  }
+
   /// Handles an entry that member `m` has applied. A change counts as visible in a cluster as soon
   /// as the first member has applied it, which `isFirst` indicates.
-  mutating func observe(
-    _ entry: MemberOutput.AppliedEntry, by m: MemberPlace, isFirst: Bool, _ engine: inout Engine
+  private mutating func handle(
+    _ entry: MemberOutput.AppliedEntry, appliedBy m: MemberIndex, isFirst: Bool,
+    _ engine: inout Engine
   ) {
-    let cluster = engine.runtimes[m].group
+    let cluster = engine.cluster(of: m)
     if transport.localMembers[cluster] == m {
       checker.memberLags[cluster].localMemberApplied(entry.revision, at: engine.now)
     } else if isFirst {
@@ -25,7 +35,9 @@ extension FederationState {
       if owner == nil { hasMetadata = true } else if owner != cluster { hasCopies = true }
     }
     if hasCopies, drift != nil {
-      drift?.recordWrites(entry, in: cluster, isManual: !hasMetadata, &engine)
+      drift?.recordWrites(
+        entry, in: cluster, isManual: !hasMetadata, tracedObject: replication.tracedKeys.first,
+        engine)
       guard hasMetadata else { return }
     }
     for mutation in AppliedMutations(entry) {
@@ -33,11 +45,11 @@ extension FederationState {
         AppliedChange(mutation: mutation, cluster: cluster, member: m, revision: entry.revision),
         &engine)
     }
-    if hasCopies { checker.checkWriter(in: cluster, isAgent: hasMetadata, &engine) }
+    if hasCopies { checker.checkWriter(in: cluster, isAgent: hasMetadata, engine) }
   }
 
   private mutating func dispatch(_ change: AppliedChange, _ engine: inout Engine) {
-    if engine.isTracing { trace(change, &engine) }
+    if tracedObject != nil { trace(change, engine) }
     guard let owner = engine.keys.catalogue.owner(of: change.key) else {
       return handleMetadata(change, &engine)
     }
@@ -53,8 +65,8 @@ extension FederationState {
     guard owner == change.cluster else { return handleCopy(change, from: owner, &engine) }
     if engine.keys.catalogue.isSecret(change.key) { engine.markTested(.isolation) }
     checker.recordChange(at: engine.now)
-    replication.recordWrite(change, transport, &engine)
-    lag.recordWrite(in: owner, &engine)
+    replication.recordWrite(change, transport, engine)
+    changes.recordWrite(in: owner, engine)
   }
 
   /// Handles a change to a cluster's copy of an object that belongs to `owner`.
@@ -63,31 +75,31 @@ extension FederationState {
   ) {
     let (object, cluster, service) = (change.key, change.cluster, pods.services[change.key])
     if change.identity != nil {
-      failover.recordCopy(of: object, in: cluster, runsPods: service != nil, &engine)
+      failover.recordCopy(of: object, in: cluster, runsPods: service != nil, engine)
     }
     if let service { setReplicas(change.value.replicas, of: service, in: cluster, &engine) }
     // The copies of a workload differ only in their replica counts.
     let version = change.identity.map { service == nil ? $0 : change.value.template.identity }
     if let version {
-      checker.checkVersionOrder(of: object, version, in: cluster, &engine)
+      checker.checkVersionOrder(of: object, version, in: cluster, replication.ledger, engine)
     } else {
-      checker.checkCopyDeletion(change, transport, &engine)
+      checker.checkCopyDeletion(change, transport, replication.ledger, engine)
     }
-    replication.recordCopy(change, version: version, from: owner, &engine)
+    replication.recordCopy(change, version: version, from: owner, engine)
     for target in failover.newTargets(in: owner, visibleTo: cluster) {
       let endpoints = directory.readyEndpoints(
         of: target.service, in: owner, seenBy: engine.members[change.member].store)
       guard endpoints ?? 0 > 0 else { continue }
-      noteFailover(.published, of: target.service, in: owner, by: cluster.number, &engine)
+      recordFailoverStage(.published, of: target.service, in: owner, by: cluster.number, engine)
     }
     guard version == nil, let hub = setup.authority,
-      !localStore(hub, &engine).hasWork(on: object, for: cluster, engine.keys.catalogue)
+      !transport.store(of: hub, engine).hasWork(on: object, for: cluster, engine.keys.catalogue)
     else { return }
-    replication.stopExpecting(object, in: cluster, &engine)
+    replication.stopExpecting(object, in: cluster, engine)
     guard change.replacesLiveValue(in: engine.members[change.member].store),
-      let run = failover.recordRemoval(of: object, from: cluster, transport, &engine)
+      let run = failover.recordRemoval(of: object, from: cluster, transport, engine)
     else { return }
-    checker.checkFencing(run, &engine)
+    checker.checkFencing(run, engine)
   }
 
   /// Handles a change to a replication cursor, or to a record that a hub keeps about an object.
@@ -98,27 +110,27 @@ extension FederationState {
     switch role {
     case .object:
       guard Int(object.index) < engine.groups.count, change.identity != nil else { return }
-      replication.recordCursor(change, of: subject, &engine)
-      checker.checkCursor(change, of: subject, transport, &engine)
+      replication.recordCursor(change, of: subject, engine)
+      checker.checkCursor(change, of: subject, transport, engine)
     case .work(let member):
       handleWork(change, on: object, for: member, &engine)
-      checker.checkHubWrite(&engine)
+      checker.checkHubWrite(replication.ledger, engine)
     case .status:
-      checker.checkStatus(change, of: object, &engine)
-      checker.checkHubWrite(&engine)
-    case .binding: checker.checkHubWrite(&engine)
-    case .deletion where change.identity != nil: lag.beginDeletion(of: object, at: engine.now)
+      checker.checkStatus(change, of: object, engine)
+      checker.checkHubWrite(replication.ledger, engine)
+    case .binding: checker.checkHubWrite(replication.ledger, engine)
+    case .deletion where change.identity != nil: changes.beginDeletion(of: object, at: engine.now)
     case .deletion:
       engine.markTested(.deleted)
-      lag.endDeletion(of: object, &engine)
+      changes.endDeletion(of: object, engine)
     case .cluster:
       let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
-      let name = engine.clusterName(subject)
+      let name = engine.name(of: subject)
       traceOperation(
-        isDrained ? .drained(cluster: name) : .uncordoned(cluster: name), change.cluster, &engine)
+        isDrained ? .drained(cluster: name) : .uncordoned(cluster: name), change.cluster, engine)
     case .policy:
-      checker.recordPlacementPolicy(Int(change.value.identity) - 1, &engine)
-      traceOperation(.rearranged, change.cluster, &engine)
+      checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
+      traceOperation(.rearranged, change.cluster, engine)
     case .stamp, .report, .lease: break
     }
   }
@@ -130,17 +142,17 @@ extension FederationState {
     let exists = engine.members[change.member].store.record(of: object) != nil
     guard change.identity != nil else {
       guard exists else { return }
-      checker.checkRemoval(change, of: object, from: member, &engine)
-      return replication.stopExpecting(object, in: member, &engine)
+      checker.checkRemoval(change, of: object, from: member, engine)
+      return replication.stopExpecting(object, in: member, engine)
     }
     // An object that fits nowhere under a new policy may stay, so only new placements are checked.
-    let isNew = !engine.copyLedger.isPlaced(object, at: ReplicaID(member))
-    if isNew { checker.checkEligibility(of: member, for: object, &engine) }
+    let isNew = !replication.ledger.isPlaced(object, at: ReplicaID(member))
+    if isNew { checker.checkEligibility(of: member, for: object, engine) }
     let addsPods = pods.services[object].map { change.value.replicas > pods.wanted[$0][member] }
     if isNew || addsPods == true {
-      failover.recordPlacement(of: object, in: member, transport, pods, &engine)
+      failover.recordPlacement(of: object, in: member, transport, pods, engine)
     }
     // No cluster is expected to show an object that has been deleted in the meantime.
-    if exists { replication.expect(object, in: member, transport, &engine) }
+    if exists { replication.expect(object, in: member, transport, engine) }
   }
 }

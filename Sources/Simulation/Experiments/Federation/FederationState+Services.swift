@@ -3,6 +3,7 @@ import KeyValue
 import Plans
 import RaftHost
 import Results
+import SimEngine
 import SimKernel
 
 // The events of pods and services.
@@ -18,8 +19,8 @@ extension FederationState {
     _ service: ServiceID, _ cluster: ClusterID, ready: Int, _ engine: inout Engine
   ) {
     pods.setReady(ready, of: service, in: cluster, at: engine.now)
-    impact.updateCapacity(of: service, pods, &engine)
-    if tracedService(&engine) == service { engine.trace(.running(pods: ready), in: cluster) }
+    impact.updateCapacity(of: service, pods, engine)
+    if tracedService == service { engine.trace(.running(pods: ready), in: cluster) }
     let mutations = discovery.publish(service, from: cluster, ready: ready)
     if !mutations.isEmpty { transport.proposeUntracked(mutations, in: cluster, &engine) }
   }
@@ -27,44 +28,44 @@ extension FederationState {
   /// Returns the answer of member `m` to a lookup of `service`. With a `cluster`, the lookup is for
   /// the pods in that cluster only.
   mutating func endpoints(
-    of service: ServiceID, at m: MemberPlace, in cluster: ClusterID?, _ engine: inout Engine
+    of service: ServiceID, at m: MemberIndex, in cluster: ClusterID?, _ engine: Engine
   ) -> ServiceAnswer {
-    let (local, service) = (engine.runtimes[m].group, engine.finalService(service))
+    let (local, service) = (engine.cluster(of: m), engine.resolveAlias(service))
     if let cluster {
       return discovery.resolve(service, in: cluster, from: local, engine.members[m].store)
     }
     let withdraws = plan.staleEndpoints != .keep
     let lost = withdraws ? transport.agents[local].unheardSources(at: engine.now) : ClusterSet()
     let answer = discovery.resolve(service, from: local, omitting: lost, engine.members[m].store)
-    if withdraws { checker.checkLookup(answer, omitted: lost, in: local, transport, &engine) }
-    if let key = engine.tracedObject, let owner = engine.keys.catalogue.owner(of: key),
+    if withdraws { checker.checkLookup(answer, omitted: lost, in: local, transport, engine) }
+    if let key = tracedObject, let owner = engine.keys.catalogue.owner(of: key),
       directory.endpoints(of: service, in: owner) == key
     {
-      engine.traceLookup(omitsObject: lost.contains(owner), in: local)
+      engine.record(.lookup(omitsObject: lost.contains(owner), in: local))
     }
     return answer
   }
 
   /// Returns the hub's workload object that runs the pods of `service`; nil if there is none.
-  func pods(of service: ServiceID, _ engine: inout Engine) -> KeyID? {
+  func workload(of service: ServiceID, _ engine: Engine) -> KeyID? {
     engine.keys.catalogue.keys(ownedBy: setup.center).first { pods.services[$0] == service }
   }
 
   /// Handles the end of a pod's startup time.
   mutating func podStarted(_ service: ServiceID, in cluster: ClusterID, _ engine: inout Engine) {
-    guard pods.finishStart(of: service, in: cluster, &engine) else { return }
+    guard pods.finishStart(of: service, in: cluster, engine) else { return }
     setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
-    noteFailover(.started, of: service, in: cluster, by: cluster.number, &engine)
-    guard let object = pods(of: service, &engine) else {
+    recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, engine)
+    guard let object = workload(of: service, engine) else {
       preconditionFailure("a pod started without a workload")
     }
-    failover.recordReadyPod(of: object, .init(service: service, cluster: cluster), &engine)
+    failover.recordReadyPod(of: object, .init(service: service, cluster: cluster), engine)
   }
 
   /// Removes the pods of a failed region, which cannot publish that change.
-  mutating func losePods(in region: Int, _ engine: inout Engine) {
-    for cluster in engine.groups.indices where engine.groupRegion(cluster) == region {
-      for service in engine.servicesWithPods() where ready[service][cluster] > 0 {
+  mutating func losePods(in region: Int, _ engine: Engine) {
+    for cluster in engine.groups.indices where engine.region(of: cluster) == region {
+      for service in pods.workloadServices where ready[service][cluster] > 0 {
         pods.setReady(0, of: service, in: cluster, at: engine.now)
       }
     }
@@ -78,7 +79,7 @@ extension FederationState {
     reconcilePods(of: service, in: cluster, &engine)
     // A cluster that recovers without its pods still has the endpoints that it published before.
     let published = directory.readyEndpoints(
-      of: service, in: cluster, seenBy: localStore(cluster, &engine))
+      of: service, in: cluster, seenBy: transport.store(of: cluster, engine))
     let ready = ready[service][cluster]
     if published != ready { setEndpoints(service, cluster, ready: ready, &engine) }
   }
@@ -86,7 +87,7 @@ extension FederationState {
   /// Stops all pods of `cluster` because it has lost its hub, or lets them start again.
   mutating func fencePods(_ isFenced: Bool, in cluster: ClusterID, _ engine: inout Engine) {
     pods.isFenced[cluster] = isFenced
-    if isFenced, let service = tracedService(&engine), pods.wanted[service][cluster] > 0 {
+    if isFenced, let service = tracedService, pods.wanted[service][cluster] > 0 {
       engine.trace(.stopped, in: cluster)
     }
     reconcilePods(in: cluster, &engine)
@@ -94,7 +95,7 @@ extension FederationState {
 
   /// Starts the missing pods of every service in `cluster`, and stops the surplus ones.
   mutating func reconcilePods(in cluster: ClusterID, _ engine: inout Engine) {
-    for service in engine.servicesWithPods() { reconcilePods(of: service, in: cluster, &engine) }
+    for service in pods.workloadServices { reconcilePods(of: service, in: cluster, &engine) }
   }
 
   private mutating func reconcilePods(
@@ -107,17 +108,17 @@ extension FederationState {
 
   /// Records that the failover of `service` to `cluster` has reached `stage`, as seen by
   /// `observer`: the index of a cluster, or of a client's region for `found` and `reached`.
-  mutating func noteFailover(
+  mutating func recordFailoverStage(
     _ stage: FailoverMonitor.Stage, of service: ServiceID, in cluster: ClusterID, by observer: Int,
-    _ engine: inout Engine
+    _ engine: Engine
   ) {
     let target = FailoverMonitor.Target(service: service, cluster: cluster)
-    guard failover.recordFirst(stage, of: target, seenBy: observer, &engine),
-      tracedService(&engine) == service
+    guard failover.recordFirst(stage, of: target, seenBy: observer, engine),
+      tracedService == service
     else { return }
     switch stage {
     case .published:
-      engine.trace(.published(place: engine.clusterName(cluster)), in: ClusterID(observer))
+      engine.trace(.published(place: engine.name(of: cluster)), in: ClusterID(observer))
     case .found: engine.trace(.found(region: engine.plan.regions[observer].name), in: cluster)
     case .reached: engine.trace(.reached(region: engine.plan.regions[observer].name), in: cluster)
     case .detected, .evicted, .placed, .shown, .started, .returned, .mistaken: break

@@ -1,24 +1,22 @@
 import Federation
 import KeyValue
 import Plans
+import SimEngine
 import SimKernel
 import SimNetwork
 
 extension FederationState {
   /// Creates the federation of `plan`. Each agent runs next to the first member of its cluster.
-  init(
-    _ federation: FederationPlan, _ plan: Plan, groups: PlaceTable<ClusterID, Group>,
-    _ runtimes: PlaceTable<MemberPlace, MemberRuntime>,
-    keys: inout KeySpace, network: inout Network, seed: UInt64
-  ) {
-    let stations = PlaceTable<ClusterID, Station>(
+  init(_ federation: FederationPlan, _ engine: inout Engine) {
+    let (plan, groups, runtimes, seed) = (engine.plan, engine.groups, engine.runtimes, engine.seed)
+    let stations = IndexedTable<ClusterID, Station>(
       groups.map {
         let member = runtimes[$0.firstMember].station
         return Station(region: member.region, zone: member.zone, key: mixed(member.key))
       })
     var setup = FederationSetup(federation, plan, agents: stations, seed: seed)
-    let workloads = federation.addWorkloads(to: &setup, &keys)
-    federation.applySharingRules(to: &keys)
+    let workloads = federation.addWorkloads(to: &setup, &engine)
+    federation.applySharingRules(to: &engine)
     // Only service lookups need the distances between all clusters.
     let distances = (federation.services.isEmpty ? [] : Array(stations)).map { a in
       stations.map { SimDuration(nanoseconds: plan.delay(from: a, to: $0)) }
@@ -28,16 +26,15 @@ extension FederationState {
     }
     (self.plan, self.setup) = (federation, setup)
     transport = FederationTransport(
-      setup, stations: stations, localMembers: PlaceTable(groups.map(\.firstMember)),
-      watchers: federation.watchers, seed: seed, network: &network)
+      setup, stations: stations, watchers: federation.watchers, &engine)
     pods = PodState(
       federation.services, workloads: workloads, clusterCount: groups.count, seed: seed)
     discovery = ServiceDiscovery(
       federation, setup, directory: ServiceDirectory(distances: distances, sites: sites),
-      keys: &keys)
+      &engine)
     let hasManualEdits = plan.loads.contains(where: \.isByHand)
-    replication = ReplicationMonitor(setup)
-    lag = LagMonitor(setup, hasServices: !federation.services.isEmpty)
+    replication = ReplicationMonitor(setup, engine.keys)
+    changes = ChangeCounter(setup)
     failover = FailoverMonitor(hub: setup.center)
     drift = hasManualEdits ? DriftMonitor() : nil
     shared = federation.conflicts.map {
@@ -45,6 +42,47 @@ extension FederationState {
     }
     checker = FederationChecker(
       federation, setup, workloads: workloads, hasManualEdits: hasManualEdits)
+  }
+
+  /// Returns each cluster's store as writes, as it would be if `objects`, the workloads and the
+  /// exports of services had long been replicated. It also starts the workloads' pods.
+  mutating func initialContents(
+    _ objects: [(KeyID, Value)], _ engine: Engine
+  ) -> IndexedTable<ClusterID, [Mutation]> {
+    let (catalogue, revision) = (engine.keys.catalogue, Revision(2))
+    var contents = IndexedTable<ClusterID, [Mutation]>(repeating: [], count: setup.clusterCount)
+    func replicate(_ key: KeyID, _ value: Value) {
+      let owner = catalogue.owner(of: key) ?? ClusterID(0)
+      for part in transport.agents[owner].settled(key, value, at: revision, catalogue) {
+        contents[part.cluster] += part.contents
+        guard part.cluster != owner else { continue }
+        replication.ledger.place(key, at: ReplicaID(part.cluster), isThere: true)
+      }
+    }
+    for (key, value) in objects { replicate(key, value) }
+    for key in catalogue.keys(ownedBy: setup.center) where pods.services[key] != nil {
+      let version = ObjectVersion(origin: setup.center, counter: 1)
+      replicate(key, Value(version, sizeInBytes: ResourceKind.deployment.defaultPayloadBytes))
+    }
+    for cluster in contents.indices where cluster != setup.authority {
+      for case .put(let key, let value) in contents[cluster] {
+        guard let service = pods.services[key] else { continue }
+        (pods.wanted[service][cluster], pods.ready[service][cluster]) = (
+          value.replicas, value.replicas
+        )
+      }
+    }
+    for service in ready.indices {
+      for cluster in contents.indices where plan.services[service].exportedAt[cluster.number] == nil
+      {
+        let export = discovery.export(service, from: cluster, ready: ready[service][cluster])
+        for case .put(let key, let value) in export { replicate(key, value) }
+      }
+    }
+    for cluster in contents.indices {
+      contents[cluster] += transport.agents[cluster].settledCursors(at: revision, catalogue)
+    }
+    return contents
   }
 }
 
@@ -63,7 +101,7 @@ extension FederationPlan {
 
   /// Gives the hub a workload object for each service with pods, and returns each one's service.
   fileprivate func addWorkloads(
-    to setup: inout FederationSetup, _ keys: inout KeySpace
+    to setup: inout FederationSetup, _ engine: inout Engine
   ) -> [KeyID: ServiceID] {
     var result: [KeyID: ServiceID] = [:]
     for (index, service) in services.enumerated() {
@@ -77,7 +115,7 @@ extension FederationPlan {
       if !placement.room.isEmpty {
         workload.rooms = clusters.map { placement.room[$0] ?? replicas }
       }
-      keys.extend {
+      engine.updateCatalogue {
         let object = $0.intern(
           ObjectKey(
             kind: service.hasVolumes ? .statefulSet : .deployment, namespace: service.namespace,
@@ -89,14 +127,14 @@ extension FederationPlan {
     return result
   }
 
-  /// Restricts the objects in `keys` to the clusters with which they are shared.
-  fileprivate func applySharingRules(to keys: inout KeySpace) {
+  /// Restricts the engine's objects to the clusters with which they are shared.
+  fileprivate func applySharingRules(to engine: inout Engine) {
     for share in shares {
       let clusters = ClusterSet(share.groups.map { ClusterID($0) })
-      keys.extend { $0.share(share.resource, in: share.namespace, onlyWith: clusters) }
+      engine.updateCatalogue { $0.share(share.resource, in: share.namespace, onlyWith: clusters) }
     }
     for kind in [ResourceKind.service, .serviceExport, .endpointSlice] where keepsServicesHome {
-      keys.extend { $0.share(kind, onlyWith: ClusterSet()) }
+      engine.updateCatalogue { $0.share(kind, onlyWith: ClusterSet()) }
     }
   }
 }
@@ -104,7 +142,8 @@ extension FederationPlan {
 extension FederationSetup {
   /// Creates the configuration of the agents, which run at the network locations `agents`.
   init(
-    _ federation: FederationPlan, _ plan: Plan, agents: PlaceTable<ClusterID, Station>, seed: UInt64
+    _ federation: FederationPlan, _ plan: Plan, agents: IndexedTable<ClusterID, Station>,
+    seed: UInt64
   ) {
     let center = ClusterID(federation.hub ?? 0)
     let placement = PlacementPolicy(federation.placement, clusterCount: agents.count)
@@ -123,7 +162,7 @@ extension FederationSetup {
     hub.deletionGrace = federation.placement.deletionGrace
     hub.correctsDrift = federation.placement.correctsDrift
     hub.addedBytes = federation.placement.bytes(by: agents.count)
-    hub.laterPolicies = plan.laterPlacements.map {
+    hub.laterPolicies = plan.steps.compactMap(\.newPlacement).map {
       HubPolicy(
         PlacementPolicy($0, clusterCount: agents.count), addedBytes: $0.bytes(by: agents.count))
     }

@@ -1,13 +1,36 @@
 import Federation
 import KeyValue
 import Plans
+import Results
+import SimEngine
 import SimKernel
 import SimNetwork
 
+enum FederationEvent: EventPayload {
+  case messageArrived(slot: UInt32)
+  /// A timer of one component of a cluster's agent fired.
+  case wake(ClusterID, AgentComponent)
+  /// The oldest transaction of a cluster's agent may have timed out.
+  case commitTimeout(ClusterID)
+  case podStarted(ServiceID, ClusterID)
+  /// A cluster is due to export a service.
+  case exportDue(ServiceID, ClusterID)
+
+  var digestCode: UInt8 {
+    switch self {
+    case .messageArrived: 17
+    case .wake: 18
+    case .commitTimeout: 19
+    case .podStarted: 31
+    case .exportDue: 32
+    }
+  }
+}
+
 /// The federation of a run. It owns the parts below and passes each event to those that need it.
 ///
-/// Only `transport`, `pods` and `discovery` act on the run. The monitors and the checker observe
-/// it: they never schedule, send or propose anything, and they use no random numbers.
+/// Only `transport`, `pods` and `discovery` act on the run. The monitors and the checker get no
+/// write access to the engine, so they can only read and emit.
 struct FederationState: Sendable {
   let plan: FederationPlan
   let setup: FederationSetup
@@ -16,7 +39,7 @@ struct FederationState: Sendable {
   var discovery: ServiceDiscovery
 
   var replication: ReplicationMonitor
-  var lag: LagMonitor
+  var changes: ChangeCounter
   var failover: FailoverMonitor
   var impact = FaultImpactMonitor()
   /// Nil if no client edits copies by hand.
@@ -26,25 +49,28 @@ struct FederationState: Sendable {
   var checker: FederationChecker
   /// A buffer for the effects of an agent's step; empty between events.
   var effects: [AgentEffect] = []
+  /// Makes the compiler pass this large value by address; see `Engine`.
+  let addressOnlyMarker: any Sendable = ()
 
-  /// The federation agent of each cluster.
-  var planes: PlaceTable<ClusterID, FederationAgent> { transport.agents }
-  /// The etcd member whose store each cluster's agent reads and writes.
-  var readsFrom: PlaceTable<ClusterID, MemberPlace> { transport.localMembers }
   var directory: ServiceDirectory { discovery.directory }
   /// The true number of ready endpoints of each service in each cluster.
-  var ready: PlaceTable<ServiceID, PlaceTable<ClusterID, Int>> { pods.ready }
+  var ready: IndexedTable<ServiceID, IndexedTable<ClusterID, Int>> { pods.ready }
 
   /// Returns the network path between the agents of two clusters; nil if they are not peers.
   func path(from a: ClusterID, to b: ClusterID) -> PathID? { transport.path(from: a, to: b) }
 
-  /// Returns the store that the agent of `cluster` reads.
-  func localStore(_ cluster: ClusterID, _ engine: inout Engine) -> Store {
-    transport.store(of: cluster, &engine)
+  mutating func handle(_ event: FederationEvent, _ engine: inout Engine) {
+    switch event {
+    case .messageArrived(let slot): deliverMessage(slot, &engine)
+    case .wake(let cluster, let component): wake(component, in: cluster, &engine)
+    case .commitTimeout(let cluster): expireCommits(in: cluster, &engine)
+    case .podStarted(let service, let cluster): podStarted(service, in: cluster, &engine)
+    case .exportDue(let service, let cluster): export(service, from: cluster, &engine)
+    }
   }
 
   /// Returns the version of `key` that a reader of `store`, which belongs to `cluster`, observes.
-  func sighting(
+  func visibleVersion(
     of key: KeyID, in store: Store, of cluster: ClusterID, _ catalogue: ObjectCatalogue
   ) -> Sighting {
     if let identity = store.liveIdentity(of: key) { return .value(identity) }
@@ -56,44 +82,47 @@ struct FederationState: Sendable {
 
   /// Checks the staleness that a read of `key` at member `m` observed against what the member's
   /// cluster reports (F8).
-  mutating func checkAdmission(
-    of key: KeyID, _ age: SimDuration, at m: MemberPlace, _ engine: inout Engine
+  func checkReportedStaleness(
+    of key: KeyID, observed age: SimDuration, at m: MemberIndex, _ engine: Engine
   ) {
-    checker.checkReportedStaleness(of: key, observed: age, at: m, transport, &engine)
+    checker.checkReportedStaleness(of: key, observed: age, at: m, transport, engine)
   }
 
-  /// Attributes the impact that follows to `fault`. Call it before the fault has any effect.
-  mutating func begin(_ fault: Aftermath.Strike, _ engine: inout Engine) {
-    impact.begin(fault, pods, &engine)
+  /// Attributes the impact that follows to the loss of `region`. Call it before that has any
+  /// effect.
+  mutating func prepareForLoss(of region: Int, _ engine: Engine) {
+    impact.begin(RegionalFault(region: region, at: engine.now), pods, engine)
   }
 
   /// Attributes the impact that follows to the newest active fault, after a fault began or ended.
-  mutating func reviewStrikes(_ engine: inout Engine) {
-    begin(impact.newestFault(hub: setup.center, &engine), &engine)
+  mutating func attributeToNewestFault(_ engine: Engine) {
+    impact.begin(impact.newestFault(hub: setup.center, engine), pods, engine)
   }
 
-  /// Starts or stops timing the capacity loss of each service, after a region failed or recovered.
-  mutating func reviewRuns(_ engine: inout Engine) {
-    for service in ready.indices { impact.updateCapacity(of: service, pods, &engine) }
+  /// Stops the pods of a lost region, or restarts its agents and pods when it is back.
+  mutating func setRegion(_ region: Int, isLost: Bool, _ engine: inout Engine) {
+    trace(isLost ? .lost : .back, inRegion: region, engine)
+    if isLost { losePods(in: region, engine) } else { restartAgents(in: region, &engine) }
+    for service in ready.indices { impact.updateCapacity(of: service, pods, engine) }
   }
-
-  /// Samples the causes of the current replication lag.
-  mutating func sampleLag(_ engine: inout Engine) { lag.sample(transport, &engine) }
 
   /// Runs the final checks, and records everything that is still unfinished at `end`.
-  mutating func close(at end: SimTime, _ engine: inout Engine) {
-    replication.settleUnseenDeletions(transport, &engine)
-    for run in failover.finish(at: end, transport, &engine) { checker.checkFencing(run, &engine) }
-    for service in ready.indices { impact.endCapacityLoss(of: service, at: end, &engine) }
-    discovery.finish(at: end, transport, &engine)
-    drift?.finish(at: end, &engine)
-    if let shared {
-      checker.checkMerges(shared, &engine)
-      replication.recordUpdates(shared, &engine)
+  mutating func finish(at end: SimTime, _ engine: Engine) {
+    replication.settleUnseenDeletions(transport, engine)
+    for run in failover.finish(at: end, transport, replication.ledger, engine) {
+      checker.checkFencing(run, engine)
     }
-    checker.checkFinalState(at: end, transport, directory, &engine)
-    replication.expectQueuedObjects(transport, &engine)
-    lag.finish(at: end, transport, &engine)
-    replication.finish(at: end, &engine)
+    for service in ready.indices { impact.endCapacityLoss(of: service, at: end, engine) }
+    discovery.finish(at: end, transport, engine)
+    drift?.finish(at: end, engine)
+    if let shared {
+      checker.checkMerges(shared, engine)
+      replication.recordUpdates(shared, engine)
+    }
+    checker.checkFinalState(at: end, transport, directory, replication.ledger, engine)
+    replication.expectQueuedObjects(transport, engine)
+    changes.finish(at: end, transport, replication.ledger, engine)
+    if let count = transport.largestBacklog { engine.emit(.count(.backlog, .none, Int64(count))) }
+    replication.finish(at: end, engine)
   }
 }

@@ -9,7 +9,7 @@ import SimKernel
 ///
 /// The steps contain every input of its Raft nodes and the fate of every message. Recording them
 /// does not change the run.
-public struct GroupHistory: ~Copyable {
+public struct GroupHistory {
   private var simulation: Simulation
   private let members: [MemberIndex]
   private let until: SimTime
@@ -31,7 +31,8 @@ public struct GroupHistory: ~Copyable {
   /// The configuration with which all members start.
   public var confState: ConfState { simulation.system.engine.members[members[0]].options.confState }
 
-  /// The options of the first member's Raft node. The others differ only in ID and election timeout.
+  /// The options of the first member's Raft node. The others differ only in ID and election
+  /// timeout.
   public var raftOptions: RaftOptions { simulation.system.engine.members[members[0]].node.options }
 
   /// The entries that are on each member's disk now, by position.

@@ -65,7 +65,10 @@ struct Lessors: Sendable {
     guard let renewal = renewals[slot] else { preconditionFailure("a renewal ended twice") }
     guard context.operations.isWaiting(renewal.operation, at: renewal.member),
       context.engine.members[renewal.member].isUp
-    else { return _ = renewals.remove(slot) }
+    else {
+      _ = renewals.remove(slot)
+      return
+    }
     let location = renewal.stage == .toLeader ? renewal.leader : renewal.member
     if context.engine.deferIfPaused(location, Event.renewal(slot: slot)) { return }
     switch renewal.stage {
@@ -102,7 +105,8 @@ struct Lessors: Sendable {
     _ engine: inout Engine
   ) {
     guard let delivery = engine.send(bytes: Engine.requestBytes, from: member, to: peer) else {
-      return _ = renewals.remove(slot)
+      _ = renewals.remove(slot)
+      return
     }
     let path = engine.runtimes[member].toPeer[engine.position(of: peer)]
     let handshake = needsHandshake ? engine.network.medianDelay(of: path) * 2 : .zero
@@ -237,7 +241,7 @@ struct Lessors: Sendable {
   private mutating func scheduleExpiryCheck(at member: MemberIndex, _ engine: inout Engine) {
     guard let expiry = engine.members[member].nextLeaseExpiry else { return }
     let period = engine.members[member].lessor.options.checkEvery
-    let after = max(expiry - .nanoseconds(1), engine.now)
+    let after = max(expiry - SimDuration(nanoseconds: 1), engine.now)
     let time = engine.runtimes[member].nextRound(after: after, ofLoopWithPeriod: period)
     if let planned = lessors[member].nextCheck, planned <= time { return }
     lessors[member].nextCheck = time

@@ -19,7 +19,7 @@ struct Attributor {
   private let watchRoutes: [(key: WatchRoute, value: Int64)]
 
   init(
-    _ context: borrowing ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
+    _ context: ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
     watchRoutes: [WatchRoute: Int64]
   ) {
     (plan, groups, runtimes) = (context.engine.plan, context.engine.groups, context.engine.runtimes)
@@ -30,8 +30,10 @@ struct Attributor {
   /// Returns the attribution of each kind of operation, by cluster and client region, in `phase` or
   /// in the whole run.
   func attributions(in phase: RunPhase?) -> [Attribution] {
-    let byLocation = Dictionary(grouping: loads.indices) { [loads[$0].cluster.number, loads[$0].plan.region] }
-      .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+    let byLocation = Dictionary(grouping: loads.indices) {
+      [loads[$0].cluster.number, loads[$0].plan.region]
+    }
+    .sorted { $0.key.lexicographicallyPrecedes($1.key) }
     return Attribution.Operation.allCases.flatMap { operation in
       byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase) }
     }
@@ -66,11 +68,14 @@ struct Attributor {
     if leaders.isEmpty { leaders = [(clusters.usualLeader(of: group), 1)] }
     let bounds =
       operation == .watch
-      ? watchRoutes.filter { own.contains($0.key.watcher) }.map { (lowerBound(of: $0.key), $0.value) }
+      ? watchRoutes.filter { own.contains($0.key.watcher) }.map {
+        (lowerBound(of: $0.key), $0.value)
+      }
       : leaders.map { (lowerBound(of: operation, load, in: group, leader: $0.0), $0.1) }
     var result = Attribution(
       operation: operation, cluster: groups[load.cluster].plan.name,
-      region: plan.regions[load.plan.region].name, count: sum.parts.count, meanLatency: mean.latency,
+      region: plan.regions[load.plan.region].name, count: sum.parts.count,
+      meanLatency: mean.latency,
       meanParts: mean.parts, p99Latency: tail.latency, p99Parts: tail.parts, deciders: deciders,
       floor: Self.weightedMean(bounds))
     result.phase = phase
@@ -120,11 +125,14 @@ struct Attributor {
   /// the writer's member through the leader to the watcher's member.
   private func lowerBound(of route: WatchRoute) -> Attribution.Floor {
     let quorum = quorumPath(from: route.leader, needsDisk: true)
-    let toMember = plan.delay(from: loads[route.writer].station, to: runtimes[route.writeMember].station)
-    let toWatcher = plan.delay(from: runtimes[route.watchMember].station, to: loads[route.watcher].station)
+    let toMember = plan.delay(
+      from: loads[route.writer].station, to: runtimes[route.writeMember].station)
+    let toWatcher = plan.delay(
+      from: runtimes[route.watchMember].station, to: loads[route.watcher].station)
     return Attribution.Floor(
       clientRoundTrip: toMember + toWatcher,
-      leaderRoundTrip: delay(route.writeMember, route.leader) + delay(route.leader, route.watchMember),
+      leaderRoundTrip: delay(route.writeMember, route.leader)
+        + delay(route.leader, route.watchMember),
       quorumRoundTrip: quorum.roundTrip, disk: quorum.disk, leader: runtimes[route.leader].name,
       decider: runtimes[quorum.decider].name)
   }

@@ -6,6 +6,7 @@ import Results
 import SimEngine
 import SimKernel
 import Statistics
+import Workloads
 
 /// Measures the clients' operations: counts, latencies and their parts, and outages.
 struct ClientMetrics: Sendable {
@@ -70,7 +71,7 @@ struct ClientMetrics: Sendable {
   private var offeredIn: [RunPhase] = []
 
   /// Creates empty metrics. `clusters` is the cluster that each load uses.
-  init(_ engine: borrowing Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
+  init(_ engine: Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
     let (plan, windows) = (engine.plan, Windows(engine.plan))
     (self.plan, self.windows, measuredFrom) = (plan, windows, engine.measuredFrom)
     phases = PhaseTracker(loads: plan.loads.count)
@@ -83,7 +84,9 @@ struct ClientMetrics: Sendable {
           cluster: cluster, region: load.region, counts: windows.all.map { _ in Counts() },
           windowLatencies: windows.all.map { _ in PhaseTally().latencies })
       })
-    (availability, absences) = (plan.regions.map { _ in AvailabilityMeter() }, plan.regions.map { _ in (nil, nil) })
+    (availability, absences) = (
+      plan.regions.map { _ in AvailabilityMeter() }, plan.regions.map { _ in (nil, nil) }
+    )
     outages = IndexedTable()
     beginMeasuring(at: measuredFrom)
   }
@@ -112,10 +115,12 @@ struct ClientMetrics: Sendable {
 
   mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     let (load, now, isRead) = (operation.load, engine.now, operation.kind.isRead)
-    let (cluster, region, latency) = (loads[load].cluster, loads[load].region, now - operation.intended)
+    let (cluster, region, latency) = (
+      loads[load].cluster, loads[load].region, now - operation.intended
+    )
     if succeeded {
       outages[cluster][region].recordSuccess(isRead: isRead, at: now, latency: latency)
       count(load, at: now) {
@@ -142,7 +147,9 @@ struct ClientMetrics: Sendable {
     var (leader, decider) = (operation.times.commit.leader, operation.times.commit.decider)
     if !operation.kind.changesObjects {
       let current = engine.groups[engine.cluster(of: operation.member)].leader
-      (leader, decider) = (current.map { engine.members[$0].id } ?? .none, operation.times.read.decider)
+      (leader, decider) = (
+        current.map { engine.members[$0].id } ?? .none, operation.times.read.decider
+      )
     }
     loads[load].phases[phase].breakdowns[attribution].record(parts, latency, leader, decider)
   }
@@ -153,7 +160,8 @@ struct ClientMetrics: Sendable {
   ) -> RunPhase {
     let (load, due, error) = (operation.load, operation.intended, operation.failure ?? .unanswered)
     let phase = phases.recordEnd(
-      of: load, due: due, offeredIn: offeredIn[Int(id.slot)], latency: latency, succeeded: succeeded)
+      of: load, due: due, offeredIn: offeredIn[Int(id.slot)], latency: latency, succeeded: succeeded
+    )
     availability[loads[load].region].finished(due, succeeded: succeeded)
     if succeeded {
       loads[load].phases[phase.index].counts.succeeded += 1
@@ -204,7 +212,7 @@ struct ClientMetrics: Sendable {
 
   /// Closes the operations, outages and absences that last until `end`. An operation in flight has
   /// failed if it has waited long enough to count as an outage, and is pending otherwise.
-  mutating func finish(at end: SimTime, _ context: borrowing ClientContext) {
+  mutating func finish(at end: SimTime, _ context: ClientContext) {
     for load in loads.indices {
       let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {

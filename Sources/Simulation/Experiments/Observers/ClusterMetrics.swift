@@ -1,4 +1,5 @@
 import Federation
+import KeyValue
 import Plans
 import RaftCore
 import RaftHost
@@ -35,7 +36,7 @@ struct ClusterMetrics: Sendable {
   private var timeAsLeader: IndexedTable<MemberIndex, SimDuration>
   private var measuredFrom: SimTime
 
-  init(_ engine: borrowing Engine) {
+  init(_ engine: Engine) {
     let plan = engine.plan
     let disks = plan.regions.map { _ in (syncs: Histogram(), commits: Histogram()) }
     clusters = IndexedTable(
@@ -59,7 +60,7 @@ struct ClusterMetrics: Sendable {
   }
 
   mutating func consume(
-    _ observation: EngineObservation, _ engine: borrowing Engine, into records: inout RunRecords
+    _ observation: EngineObservation, _ engine: Engine, into records: inout RunRecords
   ) {
     let now = engine.now
     switch observation {
@@ -89,13 +90,13 @@ struct ClusterMetrics: Sendable {
     }
   }
 
-  mutating func recordAcknowledged(_ write: Operation, _ engine: borrowing Engine) {
+  mutating func recordAcknowledged(_ write: Operation, _ engine: Engine) {
     let cluster = engine.cluster(of: write.member)
     clusters[cluster].recovery.acknowledged(write.times.commit.index, at: engine.now)
   }
 
   private mutating func count(
-    _ change: MemberOutput.RoleChange, of member: MemberIndex, _ engine: borrowing Engine,
+    _ change: MemberOutput.RoleChange, of member: MemberIndex, _ engine: Engine,
     into records: inout RunRecords
   ) {
     let cluster = engine.cluster(of: member)
@@ -130,7 +131,7 @@ struct ClusterMetrics: Sendable {
   }
 
   /// Closes the periods that last until `end`, and adds the metrics of all clusters.
-  mutating func finish(at end: SimTime, _ engine: borrowing Engine, into records: inout RunRecords) {
+  mutating func finish(at end: SimTime, _ engine: Engine, into records: inout RunRecords) {
     let plan = engine.plan
     for id in clusters.indices {
       setLeader(nil, of: id, at: end)
@@ -182,7 +183,7 @@ private struct ElectionTracker: Sendable {
   /// Updates the stage after `member` changed its role while `leader` was the reachable leader.
   mutating func update(
     _ change: MemberOutput.RoleChange, of member: MemberIndex, _ leader: MemberIndex?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     switch (change, leader) {
     case (.leader, _): self = ElectionTracker(stage: .detection)

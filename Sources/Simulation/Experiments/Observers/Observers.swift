@@ -26,7 +26,7 @@ struct Observers: Sendable {
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
     clusters = ClusterMetrics(context.engine)
     clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
@@ -37,12 +37,12 @@ struct Observers: Sendable {
     queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
   }
 
-  mutating func consumeObservations(of context: borrowing ClientContext) {
+  mutating func consumeObservations(of context: ClientContext) {
     for i in context.observations.indices { consume(context.observations[i], context) }
     for observation in context.engine.observations { consume(observation, context.engine) }
   }
 
-  private mutating func consume(_ observation: RunObservation, _ context: borrowing ClientContext) {
+  private mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
     let now = context.now
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
@@ -74,7 +74,7 @@ struct Observers: Sendable {
     }
   }
 
-  private mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+  private mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
     follower?.consume(observation, engine)
@@ -99,7 +99,7 @@ struct Observers: Sendable {
 
   private mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
     probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
@@ -116,7 +116,7 @@ struct Observers: Sendable {
   /// Samples what waiting clients are waiting for, and at each interval also the queues and the
   /// causes of replication lag.
   @inline(__always) mutating func sampleIfDue(
-    _ context: borrowing ClientContext, isUnderMaintenance: @autoclosure () -> Bool
+    _ context: ClientContext, isUnderMaintenance: @autoclosure () -> Bool
   ) {
     guard hasStateChanged || context.now >= nextSample else { return }
     hasStateChanged = false
@@ -130,7 +130,7 @@ struct Observers: Sendable {
 
   /// Closes all measurements at `end`, and returns the result of the run.
   mutating func result(
-    of context: borrowing ClientContext, at end: SimTime, isComplete: Bool
+    of context: ClientContext, at end: SimTime, isComplete: Bool
   ) -> SeedResult {
     let plan = context.engine.plan
     clients.finish(at: end, context)
@@ -158,14 +158,15 @@ struct Observers: Sendable {
   }
 
   /// Adds the traffic between regions, and checks that it accounts for all that the links carried.
-  private mutating func addTraffic(at end: SimTime, _ engine: borrowing Engine) {
+  private mutating func addTraffic(at end: SimTime, _ engine: Engine) {
     let (plan, traffic) = (engine.plan, engine.traffic)
     if traffic.measured.allSatisfy({ $0.allSatisfy { $0.messages == 0 } }) {
       records.add(.none, [.wanBytes: 0, .wanMessages: 0])
     }
     for (link, carried) in engine.network.traffic.enumerated() {
       let (from, to) = link.quotientAndRemainder(dividingBy: plan.regions.count)
-      for (kind, counts) in zip(TrafficKind.names, traffic.measured) where counts[link].messages > 0 {
+      for (kind, counts) in zip(TrafficKind.names, traffic.measured) where counts[link].messages > 0
+      {
         let labels = plan.labels(from: from, to: to, kind: kind)
         records.add(labels, [.wanBytes: counts[link].bytes, .wanMessages: counts[link].messages])
       }

@@ -1,4 +1,5 @@
 import Plans
+import Results
 import SimEngine
 import SimKernel
 

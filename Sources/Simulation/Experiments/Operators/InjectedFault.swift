@@ -29,16 +29,19 @@ struct InjectedFault: Sendable {
       system.engine.endDisruption()
     }
     emit(begins ? .faultStarted : .faultEnded, &system.engine)
-    system.context.federation?.reviewStrikes(&system.context.engine)
+    system.context.federation?.attributeToNewestFault(system.context.engine)
     apply(begins: begins, &system)
     system.notifyClients(of: .faultChanged)
     system.context.updateKeepAliveTimeouts()
     if plan.kind.isInstant { emit(.faultEnded, &system.engine) }
-    if !begins { system.context.federation?.faultEnded(&system.context.engine) }
+    if !begins {
+      system.context.federation?.replication.recordRecovery(at: system.context.engine.now)
+    }
   }
 
   private func emit(_ kind: TimelineEvent.Kind, _ engine: inout Engine) {
-    let event = TimelineEvent(time: engine.now.nanoseconds, kind: kind, fault: index, text: plan.text)
+    let event = TimelineEvent(
+      time: engine.now.nanoseconds, kind: kind, fault: index, text: plan.text)
     engine.emit(.timeline(event))
   }
 
@@ -51,15 +54,17 @@ struct InjectedFault: Sendable {
     case .linkDelay, .linkLoss, .memberLoss, .partition:
       system.engine.setNetworkFault(index, begins: begins)
       for region in affectedRegions(system.engine) {
-        system.context.federation?.tell(
-          begins ? .cut : .joined, ofRegion: region, &system.context.engine)
+        system.context.federation?.trace(
+          begins ? .cut : .joined, inRegion: region, system.context.engine)
       }
     case .transferLeader(let group, let position):
       guard begins, let leader = system.engine.groups[ClusterID(group)].leader else { return }
       system.engine.transferLeadership(from: leader, to: MemberID(position: position))
       system.dispatchPending()
     case .overreach(let group):
-      if begins { system.context.federation?.overreach(by: ClusterID(group), &system.context.engine) }
+      if begins {
+        system.context.federation?.overreach(by: ClusterID(group), &system.context.engine)
+      }
     case .endpoints(let service, let group, let ready):
       let backends = system.engine.plan.federation?.services[service].backends
       let (service, cluster) = (ServiceID(service), ClusterID(group))
@@ -81,7 +86,7 @@ struct InjectedFault: Sendable {
   }
 
   /// Returns the regions in which the fault may stop something or cut it off.
-  private func affectedRegions(_ engine: borrowing Engine) -> [Int] {
+  private func affectedRegions(_ engine: Engine) -> [Int] {
     switch plan.kind {
     case .regionLoss(let region): [region]
     case .partition(let sources, _, _):

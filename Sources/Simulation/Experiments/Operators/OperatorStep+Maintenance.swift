@@ -58,7 +58,7 @@ extension OperatorStep {
     guard let federation = system.context.federation, let hub = federation.setup.authority else {
       return fail(&system.engine)
     }
-    let (catalogue, member) = (system.engine.keys.catalogue, federation.readsFrom[hub])
+    let (catalogue, member) = (system.engine.keys.catalogue, federation.transport.localMembers[hub])
     let key = catalogue.key(role, of: catalogue.cursorKey(of: cluster ?? hub))
     let store = system.engine.members[member].store
     wait(Self.retryPause, &system.engine)
@@ -66,7 +66,7 @@ extension OperatorStep {
       return system.engine.proposeLater(.mutations([.put(key, value)]), at: member)
     }
     if stage == 0 { return enter(1, &system.engine) }
-    if federation.planes[hub].isMoving(store, catalogue) { return }
+    if federation.transport.agents[hub].isMoving(store, catalogue) { return }
     guard case .drainCluster = plan.kind, let cluster else { return succeed(&system.engine) }
     let left = catalogue.keys(ownedBy: hub).count { store.hasWork(on: $0, for: cluster, catalogue) }
     if left == 0 { return succeed(&system.engine) }

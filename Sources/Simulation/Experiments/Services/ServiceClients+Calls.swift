@@ -30,9 +30,11 @@ extension ServiceClients {
     case .backAtIngress: if isSiteUp { send(id, to: .backAtClient, &context) }
     case .backAtClient where context.operations[id].failure == nil:
       resolvers[load].chooser.outliers?.succeeded(site)
-      let (target, region) = (context.engine.resolveAlias(backend ?? service), context.loads[load].plan.region)
-      context.federation?.noteFailover(
-        .reached, of: target, in: ClusterID(call.backendSite ?? site), by: region, &context.engine)
+      let (target, region) = (
+        context.engine.resolveAlias(backend ?? service), context.loads[load].plan.region
+      )
+      context.federation?.recordFailoverStage(
+        .reached, of: target, in: ClusterID(call.backendSite ?? site), by: region, context.engine)
       context.finishedOperations.append((id, .succeeded))
     case .backAtClient, .proxyTimeout:
       resolvers[load].chooser.outliers?.failed(site, at: now)
@@ -74,7 +76,7 @@ extension ServiceClients {
     _ id: OperationID, to backend: ServiceID, fromIngressAt site: Int,
     _ context: inout ClientContext
   ) {
-    let member = context.federation?.readsFrom[ClusterID(site)] ?? MemberIndex(0)
+    let member = context.federation?.transport.localMembers[ClusterID(site)] ?? MemberIndex(0)
     let known = context.knownEndpoints(of: backend, at: member, in: nil)
     guard let next = choose(backend, for: id, from: .ingress(site: site), among: known, &context)
     else {

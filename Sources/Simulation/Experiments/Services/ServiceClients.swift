@@ -87,7 +87,8 @@ struct ServiceClients: ClientKind {
     _ = calls.take(id)
   }
 
-  /// Looks up the load's next service in the nodes' routes or the name cache, or else asks a member.
+  /// Looks up the load's next service in the nodes' routes or the name cache, or else asks a
+  /// member.
   private mutating func beginLookup(
     _ id: OperationID, of load: LoadIndex, _ context: inout ClientContext
   ) {
@@ -149,14 +150,16 @@ struct ServiceClients: ClientKind {
     _ id: OperationID, from member: MemberIndex, _ context: inout ClientContext
   ) -> Bool {
     guard let call = calls[id], call.endpoints?.isEmpty != false else { return false }
-    let (own, service) = (context.engine.cluster(of: member), context.engine.resolveAlias(call.service))
+    let (own, service) = (
+      context.engine.cluster(of: member), context.engine.resolveAlias(call.service)
+    )
     let wanted = context.loads[context.operations[id].load].plan.endpointsIn
     let candidates =
       wanted.map { [ClusterID($0)].filter { $0 != own } }
       ?? context.federation?.directory.clusters(of: service, beside: own) ?? []
     let down =
       context.engine.plan.federation?.staleEndpoints == .keep
-      ? nil : context.federation?.planes[own].unheardSources(at: context.now)
+      ? nil : context.federation?.transport.agents[own].unheardSources(at: context.now)
     let remaining = candidates.indices.dropFirst(call.clustersAsked)
     guard let next = remaining.first(where: { down?.contains(candidates[$0]) != true }) else {
       return false
@@ -175,8 +178,8 @@ struct ServiceClients: ClientKind {
     let region = context.loads[context.operations[id].load].plan.region
     for site in endpoints.map(\.site) {
       let service = context.engine.resolveAlias(service)
-      context.federation?.noteFailover(
-        .found, of: service, in: ClusterID(site), by: region, &context.engine)
+      context.federation?.recordFailoverStage(
+        .found, of: service, in: ClusterID(site), by: region, context.engine)
     }
     guard context.operations[id].kind == .resolve else {
       return connect(id, to: endpoints, &context)

@@ -20,7 +20,9 @@ extension Engine {
       return Station(
         region: first.region, zone: first.zone, key: streamKey("services", group.plan.name))
     }
-      + plan.regions.enumerated().map { Station(region: $0, zone: 0, key: streamKey("outside", $1.name)) }
+      + plan.regions.enumerated().map {
+        Station(region: $0, zone: 0, key: streamKey("outside", $1.name))
+      }
   }
 
   func region(ofSite site: Int) -> Int {
@@ -68,7 +70,7 @@ extension ClientContext {
     guard outside.isEmpty else {
       return outside.map { SiteEndpoints(site: engine.groups.count + $0, count: 1) }
     }
-    let answer = federation?.endpoints(of: service, at: member, in: cluster, &engine)
+    let answer = federation?.endpoints(of: service, at: member, in: cluster, engine)
     return (answer?.backends ?? []).map {
       SiteEndpoints(site: $0.cluster.number, count: $0.readyEndpoints)
     }

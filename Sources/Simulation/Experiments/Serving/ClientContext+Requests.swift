@@ -5,6 +5,7 @@ import RaftCore
 import RaftHost
 import SimEngine
 import SimKernel
+import SimNetwork
 import Workloads
 
 /// The state of one member's gRPC server: the client requests that it has accepted.
@@ -175,7 +176,7 @@ extension ClientContext {
 
   /// Forwards the request of `id` from `member` to another `cluster` of the federation.
   mutating func forward(_ id: OperationID, from member: MemberIndex, to cluster: ClusterID) {
-    guard let target = federation?.readsFrom[cluster],
+    guard let target = federation?.transport.localMembers[cluster],
       let path = federation?.path(from: engine.cluster(of: member), to: cluster)
     else { return fail(id, from: member, .notOwner) }
     let payload = operations[id].kind.isRead ? 0 : Int(operations[id].value.sizeInBytes)

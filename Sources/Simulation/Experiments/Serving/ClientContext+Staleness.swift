@@ -47,7 +47,8 @@ extension ClientContext {
           mutation.key, identity: mutation.identity, revision: entry.revision, from: replica,
           at: now)
       } else {
-        memberLedger?.served(mutation.key, .source(entry.revision), at: replica, now: now, into: &lags)
+        memberLedger?.served(
+          mutation.key, .source(entry.revision), at: replica, now: now, into: &lags)
       }
     }
   }
@@ -66,7 +67,7 @@ extension ClientContext {
   /// Returns the version of `key` that a reader sees at `member`.
   private func visibleVersion(of key: KeyID, at member: MemberIndex) -> Sighting {
     let (store, cluster) = (engine.members[member].store, engine.cluster(of: member))
-    return federation?.sighting(of: key, in: store, of: cluster, engine.keys.catalogue)
+    return federation?.visibleVersion(of: key, in: store, of: cluster, engine.keys.catalogue)
       ?? .source(store.revision)
   }
 
@@ -74,7 +75,8 @@ extension ClientContext {
   /// acknowledged version that `member` lacks.
   mutating func measureStaleness(of id: OperationID, at member: MemberIndex) {
     let key = operations[id].key
-    guard let ledger, let writer = engine.keys.writerRegion(of: key), isExpected(key, at: member, ledger)
+    guard let ledger, let writer = engine.keys.writerRegion(of: key),
+      isExpected(key, at: member, ledger)
     else { return }
     let replica = replica(of: member)
     var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
@@ -105,7 +107,8 @@ extension ClientContext {
   /// client's session has seen, the read waits or goes to the object's owner, as the load chooses.
   mutating func sessionAllowsResponse(to id: OperationID, at member: MemberIndex) -> Bool {
     let (load, key, kind) = (operations[id].load, operations[id].key, operations[id].kind)
-    guard let policy = loads[load].plan.session, let ledger, isExpected(key, at: member, ledger) else {
+    guard let policy = loads[load].plan.session, let ledger, isExpected(key, at: member, ledger)
+    else {
       return true
     }
     let version: Sighting =

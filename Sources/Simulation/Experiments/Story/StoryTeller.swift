@@ -1,50 +1,64 @@
+import Federation
 import KeyValue
-import RaftCore
+import Plans
 import Results
+import SimEngine
 import SimKernel
 
-/// Follows one object through a run, or looks for one that is worth it.
+/// Collects the timeline of the traced object, and finds the object that is read with the highest
+/// staleness.
 struct StoryTeller: Sendable {
-  /// The object followed; nil while looking for one.
-  let key: KeyID?
   private(set) var entries: [ObjectStory.Entry] = []
-  /// The stalest of all reads.
-  private(set) var stalest: (key: KeyID, age: SimDuration)?
-  private(set) var versions = 0
-  /// The keys that hold what others wrote to the followed object, where all clusters write the same
-  /// objects.
-  private let twins: [KeyID]
-  /// Clusters whose lookups leave the followed endpoints out.
-  private var strangers: Set<String> = []
+  private(set) var stalestRead: (key: KeyID, age: SimDuration)?
+  /// The keys that hold the traced object; empty if none is traced.
+  private let keys: [KeyID]
+  private var versionCount: Int = 0
+  /// The clusters whose lookups currently omit the traced endpoints.
+  private var omittingClusters: Set<ClusterID> = []
 
-  init(_ key: KeyID?, twins: [KeyID] = []) { (self.key, self.twins) = (key, twins) }
+  init(keys: [KeyID]) { self.keys = keys }
 
-  /// All keys that hold a part of the object.
-  var followed: [KeyID] { (key.map { [$0] } ?? []) + twins }
-
-  func follows(_ key: KeyID) -> Bool { key == self.key || twins.contains(key) }
-
-  /// A lookup in `cluster` leaves the followed endpoints out, or does not.
-  mutating func noteLookup(leavesOut: Bool, in cluster: String, at now: SimTime) {
-    guard strangers.contains(cluster) != leavesOut else { return }
-    if leavesOut { strangers.insert(cluster) } else { strangers.remove(cluster) }
-    add(leavesOut ? .leftOut : .named, in: cluster, at: now)
-  }
-
-  mutating func add(_ event: ObjectStory.Event, in cluster: String, at now: SimTime) {
-    // A popular object has a long story; its beginning is enough.
-    guard entries.count < 100_000 else { return }
-    switch event {
-    case .written, .deleted: versions += 1
+  mutating func consume(_ observation: FederationObservation, _ engine: Engine) {
+    switch observation {
+    case .story(let event, let cluster): add(event, in: cluster, engine)
+    case .lookup(let omits, let cluster) where omittingClusters.contains(cluster) != omits:
+      omittingClusters.formSymmetricDifference([cluster])
+      add(omits ? .leftOut : .named, in: cluster, engine)
     default: break
     }
-    if let last = entries.last, last.event == event, last.cluster == cluster, event.isState {
-      return
-    }
-    entries.append(ObjectStory.Entry(time: now.nanoseconds, cluster: cluster, event: event))
   }
 
-  mutating func noteRead(of key: KeyID, age: SimDuration) {
-    if age > stalest?.age ?? .zero { stalest = (key, age) }
+  /// Records a read that `member` served to a client in `region`.
+  mutating func recordRead(
+    of key: KeyID, _ staleness: Staleness, at member: MemberIndex, in region: Int,
+    _ engine: Engine
+  ) {
+    if staleness.age > stalestRead?.age ?? .zero { stalestRead = (key, staleness.age) }
+    guard keys.contains(key), staleness.age > .zero else { return }
+    let event = ObjectStory.Event.readStale(
+      region: engine.plan.regions[region].name, age: staleness.age.nanoseconds,
+      versionsBehind: staleness.versionsBehind)
+    add(event, in: engine.cluster(of: member), engine)
+  }
+
+  /// Appends `event`, with the next version number if it is a write. A popular object has a long
+  /// timeline, of which only the beginning is kept.
+  private mutating func add(
+    _ event: ObjectStory.Event, in cluster: ClusterID, _ engine: Engine
+  ) {
+    var event = event
+    switch event {
+    case .written(_, let bytes):
+      versionCount += 1
+      event = .written(version: versionCount, bytes: bytes)
+    case .deleted:
+      versionCount += 1
+      event = .deleted(version: versionCount)
+    default: break
+    }
+    let name = engine.name(of: cluster)
+    let isRepeated = event.isState && entries.last?.event == event && entries.last?.cluster == name
+    guard entries.count < 100_000, !isRepeated else { return }
+    entries.append(ObjectStory.Entry(time: engine.now.nanoseconds, cluster: name, event: event))
   }
 }

@@ -105,7 +105,9 @@ extension WatchClients {
   // MARK: Sending
 
   mutating func sendPendingResponses(from member: MemberIndex, _ context: inout ClientContext) {
-    for client in servers[member].clients { sendPendingResponses(to: client, from: member, &context) }
+    for client in servers[member].clients {
+      sendPendingResponses(to: client, from: member, &context)
+    }
     scheduleSyncLoops(at: member, &context.engine)
   }
 
@@ -142,7 +144,8 @@ extension WatchClients {
     }
     let (load, now) = (clients[client].load, context.now)
     let path = clients[client].paths[context.engine.position(of: member)]
-    let bytes = response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
+    let bytes =
+      response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
     guard let arrival = context.engine.send(bytes: bytes, on: path.back, as: .client) else {
       clients[client].connection.stalled.append(response)
       loseConnection(of: client, at: now + clients[client].keepAlive, &context)
@@ -177,7 +180,8 @@ extension WatchClients {
       return scheduleRetransmission(to: client, from: member, &context)
     }
     (clients[client].connection.stalled, clients[client].connection.closesAt) = ([], nil)
-    clients[client].connection.retransmissionTimeout = WatchClient.Connection().retransmissionTimeout
+    clients[client].connection.retransmissionTimeout =
+      WatchClient.Connection().retransmissionTimeout
     for response in stalled { send(response, to: client, from: member, &context) }
     sendPendingResponses(to: client, from: member, &context)
   }
@@ -232,12 +236,14 @@ extension WatchClients {
     let (options, now) = (engine.members[member].watches.options, engine.now)
     if engine.members[member].watches.unsyncedCount > 0, !servers[member].isSyncingWatchers {
       servers[member].isSyncingWatchers = true
-      let time = engine.runtimes[member].nextRound(after: now, ofLoopWithPeriod: options.catchUpEvery)
+      let time = engine.runtimes[member].nextRound(
+        after: now, ofLoopWithPeriod: options.catchUpEvery)
       schedule(loop: .syncWatchers, at: member, time, &engine)
     }
     if engine.members[member].watches.hasVictims, !servers[member].isSyncingVictims {
       servers[member].isSyncingVictims = true
-      schedule(loop: .syncVictims, at: member, now + .nanoseconds(options.retryEvery), &engine)
+      schedule(
+        loop: .syncVictims, at: member, now + SimDuration(nanoseconds: options.retryEvery), &engine)
     }
   }
 

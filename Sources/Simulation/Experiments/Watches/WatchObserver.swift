@@ -57,13 +57,14 @@ struct WatchObserver: Sendable {
   /// The number of events that took each route.
   private(set) var routes: [WatchRoute: Int64] = [:]
   /// The watchers. The checker is nil until a watcher has started, and while it is lost.
-  private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] = []
+  private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
+    []
   private var tallies: [Tally] = []
   /// The changes of each cluster that has watchers.
   private var logs: IndexedTable<ClusterID, ChangeLog?>
   private let windows: Windows
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     windows = Windows(context.engine.plan)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
     for load in context.loads where WatchClients.generatesOperations(of: load.plan) {
@@ -84,8 +85,7 @@ struct WatchObserver: Sendable {
   }
 
   /// Records a revision that `member` was the first to apply.
-  mutating func append(_ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: borrowing Engine)
-  {
+  mutating func append(_ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: Engine) {
     let (cluster, previous) = (engine.cluster(of: member), Revision(origin.revision.rawValue - 1))
     guard logs[cluster] != nil else { return }
     var events: [WatchEvent] = []
@@ -107,18 +107,18 @@ struct WatchObserver: Sendable {
       .reduce(log.history.end, min)
   }
 
-  mutating func recordApplied(_ revision: Revision, by member: MemberIndex, _ engine: borrowing Engine)
-  {
+  mutating func recordApplied(_ revision: Revision, by member: MemberIndex, _ engine: Engine) {
     logs[engine.cluster(of: member)]?.applied(
       revision, by: engine.position(of: member), at: engine.now)
   }
 
-  mutating func recordCompaction(at member: MemberIndex, _ engine: borrowing Engine) {
-    logs[engine.cluster(of: member)]?.compacted(upTo: engine.members[member].store.compactedRevision)
+  mutating func recordCompaction(at member: MemberIndex, _ engine: Engine) {
+    logs[engine.cluster(of: member)]?.compacted(
+      upTo: engine.members[member].store.compactedRevision)
   }
 
   mutating func consume(
-    _ observation: WatchObservation, of watcher: Int, _ context: borrowing ClientContext,
+    _ observation: WatchObservation, of watcher: Int, _ context: ClientContext,
     _ clients: inout ClientMetrics, into results: inout RunRecords
   ) {
     if case .created(let load, let range) = observation {
@@ -162,7 +162,7 @@ struct WatchObserver: Sendable {
   /// Records how long the change at `revision` took from its writer to `watcher`.
   private mutating func measure(
     _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
-    _ sent: SimTime, _ engine: borrowing Engine, _ clients: inout ClientMetrics
+    _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
   ) {
     guard let origin = log.origin(of: revision), let writer = origin.writer,
       origin.intended >= engine.measuredFrom
@@ -171,7 +171,8 @@ struct WatchObserver: Sendable {
     recordDelay(of: origin, from: writer.load, to: watcher, until: engine.now, engine.plan)
     let applied = log.applied(revision, by: engine.position(of: member)) ?? commit.committed
     let parts = LatencySplit.parts(
-      of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now)
+      of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
+    )
     clients.recordWatchEvent(of: load, parts, latency: engine.now - origin.intended, commit)
     let route = WatchRoute(
       watcher: load, writer: writer.load, writeMember: writer.member,
@@ -182,7 +183,7 @@ struct WatchObserver: Sendable {
 
   private mutating func recordDelay(
     of origin: ChangeLog.Origin, from writer: LoadIndex, to watcher: Int, until end: SimTime,
-    _ plan: borrowing Plan
+    _ plan: Plan
   ) {
     let (tally, region) = (watchers[watcher].tally, plan.loads[writer].region)
     let sinceCommit = end - min(origin.commit.committed, end)
@@ -194,7 +195,7 @@ struct WatchObserver: Sendable {
 
   /// Adds the watch metrics. An event that has not been received by `end` counts with its delay so
   /// far, so that a watcher that has fallen behind does not look fast.
-  mutating func finish(at end: SimTime, _ engine: borrowing Engine, into results: inout RunRecords) {
+  mutating func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
     for (index, watcher) in watchers.enumerated() {
       guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
       else { continue }

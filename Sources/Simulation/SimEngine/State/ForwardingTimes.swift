@@ -19,7 +19,7 @@ public struct ForwardingTimes: Sendable {
     if context != readContext { (readContext, readForwarded) = (context, now) }
   }
 
-  mutating func received(_ message: borrowing Message, at now: SimTime) {
+  mutating func received(_ message: Message, at now: SimTime) {
     if message.type == .readIndexResponse { readConfirmed = now }
     guard message.type == .append || message.type == .heartbeat else { return }
     if let highestCommit, highestCommit >= message.commit { return }

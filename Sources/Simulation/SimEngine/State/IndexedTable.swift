@@ -11,7 +11,7 @@ extension TypedIndex {
 }
 
 /// The index of a member among the members of all clusters.
-public struct MemberIndex: TypedIndex {
+public struct MemberIndex: TypedIndex, BitwiseCopyable {
   public let number: Int
 
   @inlinable public init(_ number: Int) { self.number = number }

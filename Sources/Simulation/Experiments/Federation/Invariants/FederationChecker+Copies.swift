@@ -2,49 +2,52 @@ import Federation
 import KeyValue
 import Plans
 import RaftHost
+import SimEngine
 import SimKernel
 
 // The invariants of the copies that a cluster has of other clusters' objects.
 extension FederationChecker {
   /// Checks that a transaction that wrote copies in `cluster` came from its agent (F10).
-  func checkWriter(in cluster: ClusterID, isAgent: Bool, _ engine: inout Engine) {
+  func checkWriter(in cluster: ClusterID, isAgent: Bool, _ engine: Engine) {
     engine.markTested(.copied)
     if isAgent { return }
     engine.reportViolation(
       .copied,
-      "\(engine.clusterName(cluster)) changed its copy of another cluster's object outside of "
+      "\(engine.name(of: cluster)) changed its copy of another cluster's object outside of "
         + "replication")
   }
 
   /// Checks that a copy does not revert to an older version (F4) or return after its deletion (F2).
   func checkVersionOrder(
-    of object: KeyID, _ version: UInt64, in cluster: ClusterID, _ engine: inout Engine
+    of object: KeyID, _ version: UInt64, in cluster: ClusterID, _ ledger: StalenessLedger,
+    _ engine: Engine
   ) {
     guard setup.keepsOrder else { return }
     engine.markTested(.ordered)
-    guard engine.copyLedger.hasShownNewer(than: version, of: object, at: ReplicaID(cluster))
+    guard ledger.hasShownNewer(than: version, of: object, at: ReplicaID(cluster))
     else { return }
     let name = engine.keys.name(of: object, in: engine.plan)
     engine.reportViolation(
-      .ordered, "\(engine.clusterName(cluster)) went back to an older version of \(name)")
+      .ordered, "\(engine.name(of: cluster)) went back to an older version of \(name)")
   }
 
   /// Checks that a cluster deletes a copy only if the object was deleted or moved away (F15).
   func checkCopyDeletion(
-    _ change: AppliedChange, _ transport: FederationTransport, _ engine: inout Engine
+    _ change: AppliedChange, _ transport: FederationTransport, _ ledger: StalenessLedger,
+    _ engine: Engine
   ) {
     let (object, replica) = (change.key, ReplicaID(change.cluster))
-    guard expectsExactCopies, engine.copyLedger.isPlaced(object, at: replica) else { return }
+    guard expectsExactCopies, ledger.isPlaced(object, at: replica) else { return }
     engine.markTested(.spared)
-    if followsRevokedRemoval(change, transport, &engine) { return }
-    let exists = engine.copyLedger.isThere(object)
+    if followsRevokedRemoval(change, transport, engine) { return }
+    let exists = ledger.isThere(object)
     guard
       exists
-        ? engine.copyLedger.hasNewest(object, at: replica) : setup.placement?.deletion == .orphan
+        ? ledger.hasNewest(object, at: replica) : setup.placement?.deletion == .orphan
     else { return }
     engine.reportViolation(
       .spared,
-      "\(engine.clusterName(change.cluster)) deleted its copy of \(name(of: object, &engine)), "
+      "\(engine.name(of: change.cluster)) deleted its copy of \(name(of: object, engine)), "
         + "which "
         + (exists ? "still exists at its source" : "the orphan deletion policy should keep"))
   }
@@ -52,10 +55,10 @@ extension FederationChecker {
   /// Returns whether the hub wants the deleted copy now, but did not want it at the revision of the
   /// hub's store that the member cluster has reached.
   private func followsRevokedRemoval(
-    _ change: AppliedChange, _ transport: FederationTransport, _ engine: inout Engine
+    _ change: AppliedChange, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     guard let hub = setup.authority else { return false }
-    let (store, hubStore) = (engine.members[change.member].store, transport.store(of: hub, &engine))
+    let (store, hubStore) = (engine.members[change.member].store, transport.store(of: hub, engine))
     let (object, catalogue) = (change.key, engine.keys.catalogue)
     guard hubStore.hasWork(on: object, for: change.cluster, catalogue) else { return false }
     let stamp = store.record(of: catalogue.key(.stamp, of: object))?.value.identity ?? 0
@@ -68,26 +71,26 @@ extension FederationChecker {
   /// Checks a new cursor for `source` against one copy (F21, K3). Each call takes the next object.
   mutating func checkCursor(
     _ change: AppliedChange, of source: ClusterID, _ transport: FederationTransport,
-    _ engine: inout Engine
+    _ engine: Engine
   ) {
     guard expectsExactCopies, let revision = MirrorCursor(change.value).reflected else { return }
     let objects = engine.keys.catalogue.keys(ownedBy: source)
     guard !objects.isEmpty else { return }
     let object = objects[cursorChecks % objects.count]
     cursorChecks += 1
-    checkCopy(of: object, from: source, asOf: revision, at: change.member, transport, &engine)
+    checkCopy(of: object, from: source, asOf: revision, at: change.member, transport, engine)
   }
 
   /// Checks every cursor of a restarting `cluster` against its copies (F21, K3).
   func checkAllCursors(
-    in cluster: ClusterID, _ transport: FederationTransport, _ engine: inout Engine
+    in cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) {
     let (member, catalogue) = (transport.localMembers[cluster], engine.keys.catalogue)
     for source in setup.origins(ofCopiesAt: cluster) where expectsExactCopies {
       let cursor = engine.members[member].store.record(of: catalogue.cursorKey(of: source))
       guard let revision = MirrorCursor(cursor).reflected else { continue }
       for object in catalogue.keys(ownedBy: source).prefix(Self.sampleLimit) {
-        checkCopy(of: object, from: source, asOf: revision, at: member, transport, &engine)
+        checkCopy(of: object, from: source, asOf: revision, at: member, transport, engine)
       }
     }
   }
@@ -95,10 +98,10 @@ extension FederationChecker {
   /// Checks that the copy of `object` at `member` is the version that `source` had at `revision`,
   /// or a later one.
   private func checkCopy(
-    of object: KeyID, from source: ClusterID, asOf revision: Revision, at member: MemberPlace,
-    _ transport: FederationTransport, _ engine: inout Engine
+    of object: KeyID, from source: ClusterID, asOf revision: Revision, at member: MemberIndex,
+    _ transport: FederationTransport, _ engine: Engine
   ) {
-    let (cluster, origin) = (engine.runtimes[member].group, transport.store(of: source, &engine))
+    let (cluster, origin) = (engine.cluster(of: member), transport.store(of: source, engine))
     guard engine.keys.catalogue.isShared(object, with: cluster),
       setup.source(ofCopiesFrom: source, at: cluster) == source,
       revision <= origin.revision, revision >= origin.compactedRevision
@@ -115,17 +118,17 @@ extension FederationChecker {
     else { return }
     engine.reportViolation(
       .reflected,
-      "\(engine.clusterName(cluster)) reports being in sync with \(engine.clusterName(source)) up "
-        + "to revision \(revision.rawValue), but its copy of \(name(of: object, &engine)) differs")
+      "\(engine.name(of: cluster)) reports being in sync with \(engine.name(of: source)) up "
+        + "to revision \(revision.rawValue), but its copy of \(name(of: object, engine)) differs")
   }
 
   /// Checks that a cluster never under-reports its staleness (F8). `age` is the staleness that a
   /// read of `key` at member `m` observed.
   func checkReportedStaleness(
-    of key: KeyID, observed age: SimDuration, at m: MemberPlace, _ transport: FederationTransport,
-    _ engine: inout Engine
+    of key: KeyID, observed age: SimDuration, at m: MemberIndex, _ transport: FederationTransport,
+    _ engine: Engine
   ) {
-    let (cluster, now) = (engine.runtimes[m].group, engine.now)
+    let (cluster, now) = (engine.cluster(of: m), engine.now)
     // A mirror cannot know about changes that are still queued at a hub.
     guard setup.authority == nil, transport.localMembers[cluster] == m, setup.keepsOrder,
       let owner = engine.keys.catalogue.owner(of: key), owner != cluster,
@@ -140,8 +143,8 @@ extension FederationChecker {
     else { return }
     engine.reportViolation(
       .admitted,
-      "\(engine.clusterName(cluster)) reports a staleness of at most \((now - syncedAt).text) for "
-        + "\(name(of: key, &engine)), but a read was stale by \(age.text)")
+      "\(engine.name(of: cluster)) reports a staleness of at most \((now - syncedAt).text) for "
+        + "\(name(of: key, engine)), but a read was stale by \(age.text)")
   }
 }
 

@@ -2,6 +2,7 @@ import Federation
 import KeyValue
 import Plans
 import RaftHost
+import SimEngine
 import SimKernel
 
 // The invariants of a hub's placements and status records.
@@ -18,33 +19,36 @@ extension FederationChecker {
   }
 
   /// Switches to the plan's first placement policy for `number` 0, or else to that later one.
-  mutating func recordPlacementPolicy(_ number: Int, _ engine: inout Engine) {
+  mutating func recordPlacementPolicy(_ number: Int, _ engine: Engine) {
     recordChange(at: engine.now)
-    placement = number == 0 ? plan.placement : engine.plan.laterPlacements[number - 1]
+    placement =
+      number == 0 ? plan.placement : engine.plan.steps.compactMap(\.newPlacement)[number - 1]
     placementChangedAt = engine.now
   }
 
   /// Returns whether the placement policy and the sharing rules allow `object` in `member`.
-  private func isEligible(_ member: ClusterID, for object: KeyID, _ engine: inout Engine) -> Bool {
+  private func isEligible(_ member: ClusterID, for object: KeyID, _ engine: Engine)
+    -> Bool
+  {
     (placement.allowed.isEmpty || placement.allowed.contains(member.number))
       && engine.keys.catalogue.isShared(object, with: member)
   }
 
   /// Checks that the hub assigns `object` only to an eligible cluster (F11).
-  func checkEligibility(of member: ClusterID, for object: KeyID, _ engine: inout Engine) {
+  func checkEligibility(of member: ClusterID, for object: KeyID, _ engine: Engine) {
     // A decision under the previous policy may still be in flight.
     if let placementChangedAt, engine.now - placementChangedAt < .seconds(1) { return }
     if !placement.allowed.isEmpty || engine.keys.catalogue.hasSecrets { engine.markTested(.placed) }
-    if isEligible(member, for: object, &engine) { return }
+    if isEligible(member, for: object, engine) { return }
     engine.reportViolation(
       .placed,
-      "\(name(of: object, &engine)) was placed in \(engine.clusterName(member)), which the "
+      "\(name(of: object, engine)) was placed in \(engine.name(of: member)), which the "
         + "placement or sharing rules do not allow")
   }
 
   /// Checks that the hub removes `object` from `member` only if it is assigned elsewhere (F13).
   func checkRemoval(
-    _ change: AppliedChange, of object: KeyID, from member: ClusterID, _ engine: inout Engine
+    _ change: AppliedChange, of object: KeyID, from member: ClusterID, _ engine: Engine
   ) {
     let (store, catalogue) = (engine.members[change.member].store, engine.keys.catalogue)
     // Some systems remove even the last copy, and a removal marker can outlive its object.
@@ -59,21 +63,21 @@ extension FederationChecker {
     if others.contains(where: { store.hasWork(on: object, for: $0, catalogue) }) { return }
     engine.reportViolation(
       .kept,
-      "\(name(of: object, &engine)) was removed from \(engine.clusterName(member)) without being "
+      "\(name(of: object, engine)) was removed from \(engine.name(of: member)) without being "
         + "placed in any other cluster")
   }
 
   /// Checks that an object never runs in two clusters at once if fencing is enabled (F12).
-  func checkFencing(_ run: FailoverMonitor.DoubleRun, _ engine: inout Engine) {
+  func checkFencing(_ run: FailoverMonitor.DoubleRun, _ engine: Engine) {
     guard run.time > .zero, plan.health.fenceAfter != nil else { return }
     engine.reportViolation(
       .fenced,
-      "\(engine.clusterName(run.cluster)) ran \(name(of: run.object, &engine)) for "
+      "\(engine.name(of: run.cluster)) ran \(name(of: run.object, engine)) for "
         + "\(run.time.text) after another cluster had taken it over")
   }
 
   /// Checks that the revision in a new status of `object` is at most its `modRevision` (K1).
-  func checkStatus(_ change: AppliedChange, of object: KeyID, _ engine: inout Engine) {
+  func checkStatus(_ change: AppliedChange, of object: KeyID, _ engine: Engine) {
     guard let status = change.identity,
       let template = engine.members[change.member].store.record(of: object)
     else { return }
@@ -81,11 +85,11 @@ extension FederationChecker {
     guard HubContract.isStatusAhead(status, of: template.modRevision) else { return }
     engine.reportViolation(
       .reported,
-      "the status of \(name(of: object, &engine)) refers to a revision that does not exist yet")
+      "the status of \(name(of: object, engine)) refers to a revision that does not exist yet")
   }
 
   /// Checks that a write by the hub has a recent cause, or is part of a backlog (K4).
-  mutating func checkHubWrite(_ engine: inout Engine) {
+  mutating func checkHubWrite(_ ledger: StalenessLedger, _ engine: Engine) {
     lastChange.hubWrites += 1
     let idle = engine.now - lastChange.at
     guard plan.placement.wave == nil, idle > .seconds(60) else { return }
@@ -93,23 +97,24 @@ extension FederationChecker {
     // deletes each Work, creates and schedules the binding, and updates the status.
     let backlog = engine.keys.catalogue.keys(ownedBy: setup.center).count * 3 * setup.clusterCount
     let limit =
-      lastChange.hubWrites > backlog ? unloadedConvergenceLimit(&engine) : convergenceLimit(&engine)
+      lastChange.hubWrites > backlog ? unloadedConvergenceLimit(engine) : convergenceLimit(engine)
     guard idle > limit, engine.isQuiet(for: limit) else { return }
     let replicas = engine.groups.indices.map { ReplicaID($0) }
     for source in replicas
-    where replicas.contains(where: { engine.copyLedger.unseenCount(from: source, at: $0) > 0 }) {
+    where replicas.contains(where: { ledger.unseenCount(from: source, at: $0) > 0 }) {
       return recordChange(at: engine.now)
     }
     engine.reportViolation(
       .settled,
-      "\(engine.clusterName(setup.center)) is still writing although nothing has changed for "
+      "\(engine.name(of: setup.center)) is still writing although nothing has changed for "
         + idle.text)
   }
 
   /// Checks the number of Works (K2) and the status (K1) of the objects in the hub's `store` that
   /// have not changed for `limit`.
   func checkFinalPlacements(
-    in store: Store, at end: SimTime, after limit: SimDuration, _ engine: inout Engine
+    in store: Store, at end: SimTime, after limit: SimDuration, _ ledger: StalenessLedger,
+    _ engine: Engine
   ) {
     if end - lastChange.at > limit { engine.markTested(.settled) }
     let (catalogue, clusters) = (engine.keys.catalogue, engine.groups.indices)
@@ -117,11 +122,11 @@ extension FederationChecker {
     for index in stride(from: 0, to: objects.count, by: 1 + objects.count / Self.sampleLimit) {
       let object = objects[index]
       guard let template = store.record(of: object), !store.isTerminating(object, catalogue),
-        let changed = engine.copyLedger.changedAt(object), end - changed > limit
+        let changed = ledger.changedAt(object), end - changed > limit
       else { continue }
       engine.markTested(.complete)
       let works = clusters.count { store.hasWork(on: object, for: $0, catalogue) }
-      let eligible = clusters.filter { $0 != setup.center && isEligible($0, for: object, &engine) }
+      let eligible = clusters.filter { $0 != setup.center && isEligible($0, for: object, engine) }
       let wanted = min(placement.clusters ?? eligible.count, eligible.count)
       // With regional spreading or volumes, the right number depends on more than the policy.
       if placement.regions == nil, setup.placement?.workloads[object]?.hasVolumes != true,
@@ -129,20 +134,20 @@ extension FederationChecker {
       {
         return engine.reportViolation(
           .complete, at: end,
-          "\(name(of: object, &engine)) is placed in \(works) clusters instead of \(wanted)")
+          "\(name(of: object, engine)) is placed in \(works) clusters instead of \(wanted)")
       }
       let status = store.record(of: catalogue.key(.status, of: object))?.value.identity
       guard HubContract.isStatusBehind(status, template.modRevision, works: works) else { continue }
       return engine.reportViolation(
         .reported, at: end,
-        "the status of \(name(of: object, &engine)) does not report that all target clusters have "
+        "the status of \(name(of: object, engine)) does not report that all target clusters have "
           + "its latest version")
     }
   }
 
   /// Checks that the hub's `store` has no foreground deletion that is older than `limit` (F14).
   func checkFinalDeletions(
-    in store: Store, at end: SimTime, after limit: SimDuration, _ engine: inout Engine
+    in store: Store, at end: SimTime, after limit: SimDuration, _ engine: Engine
   ) {
     guard setup.placement?.deletion == .foreground else { return }
     for object in engine.keys.catalogue.keys(ownedBy: setup.center) {
@@ -150,7 +155,7 @@ extension FederationChecker {
         end - SimTime(nanoseconds: Int64(mark.value.identity)) > limit
       else { continue }
       return engine.reportViolation(
-        .deleted, at: end, "\(name(of: object, &engine)) is marked for deletion but still exists")
+        .deleted, at: end, "\(name(of: object, engine)) is marked for deletion but still exists")
     }
   }
 }

@@ -2,6 +2,7 @@ import Controllers
 import Federation
 import KeyValue
 import Plans
+import SimEngine
 import SimKernel
 
 /// Checks the invariants of a federation during a run. Codes such as F9 refer to the catalog of
@@ -17,7 +18,7 @@ struct FederationChecker: Sendable {
   /// Whether copies must match their source, which manual edits and lossy mirrors rule out.
   let expectsExactCopies: Bool
   var clock: UnsaturatedClock
-  var memberLags: PlaceTable<ClusterID, LocalMemberLag>
+  var memberLags: IndexedTable<ClusterID, LocalMemberLag>
   /// The number of cursor checks so far, which selects the object for the next one.
   var cursorChecks = 0
 
@@ -29,7 +30,7 @@ struct FederationChecker: Sendable {
   /// The time of the last change that the hub must act on, and the hub's writes since then.
   var lastChange: (at: SimTime, hubWrites: Int) = (.zero, 0)
   /// The call rate of each cluster; nil without a rate limit.
-  private var callRates: PlaceTable<ClusterID, CallRateContract?>
+  private var callRates: IndexedTable<ClusterID, CallRateContract?>
 
   init(
     _ plan: FederationPlan, _ setup: FederationSetup, workloads: [KeyID: ServiceID],
@@ -38,12 +39,12 @@ struct FederationChecker: Sendable {
     (self.plan, self.setup, self.workloads, placement) = (plan, setup, workloads, plan.placement)
     expectsExactCopies = setup.keepsOrder && !hasManualEdits
     clock = UnsaturatedClock(clusterCount: setup.clusterCount)
-    memberLags = PlaceTable(repeating: LocalMemberLag(), count: setup.clusterCount)
-    callRates = PlaceTable(repeating: nil, count: setup.clusterCount)
+    memberLags = IndexedTable(repeating: LocalMemberLag(), count: setup.clusterCount)
+    callRates = IndexedTable(repeating: nil, count: setup.clusterCount)
   }
 
   /// Returns the name of the service that `object` runs, or else the name of `object` itself.
-  func name(of object: KeyID, _ engine: inout Engine) -> String {
+  func name(of object: KeyID, _ engine: Engine) -> String {
     workloads[object].map { plan.services[$0].name }
       ?? engine.keys.name(of: object, in: engine.plan)
   }
@@ -56,13 +57,13 @@ struct FederationChecker: Sendable {
   /// Checks that an outgoing message names only objects shared with `peer` (F9), and that calls
   /// stay within the rate limit (F20).
   mutating func checkMessage(
-    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, _ engine: inout Engine
+    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, _ engine: Engine
   ) {
     if let key = FederationContract.leakedObjects(in: message, to: peer, engine.keys.catalogue)
       .first
     {
       let (receiver, object) = (
-        engine.clusterName(peer), engine.keys.name(of: key, in: engine.plan)
+        engine.name(of: peer), engine.keys.name(of: key, in: engine.plan)
       )
       engine.reportViolation(
         .isolation, "\(receiver) was sent \(object), which is not shared with it")
@@ -73,14 +74,14 @@ struct FederationChecker: Sendable {
     if now <= call.nextAllowed { engine.markTested(.withinRate) }
     if now < call.nextAllowed { clock.pause(from: now, to: call.nextAllowed) }
     guard call.exceedsLimit else { return }
-    let (caller, callee) = (engine.clusterName(cluster), engine.clusterName(peer))
+    let (caller, callee) = (engine.name(of: cluster), engine.name(of: peer))
     engine.reportViolation(.withinRate, "\(caller) exceeded its rate limit for calls to \(callee)")
   }
 
   /// Checks that a lookup in `cluster` omits the clusters that are down (F6) and no others (F7).
   func checkLookup(
     _ answer: ServiceAnswer, omitted: ClusterSet, in cluster: ClusterID,
-    _ transport: FederationTransport, _ engine: inout Engine
+    _ transport: FederationTransport, _ engine: Engine
   ) {
     var timeout = setup.watches.streamDeadAfter + .seconds(2)
     if case .probes(let rule) = setup.peerHealth {
@@ -91,13 +92,13 @@ struct FederationChecker: Sendable {
       guard engine.isQuiet(for: timeout + setup.watches.backoff.upperBound) else { return }
       engine.reportViolation(
         .withdrawn,
-        "a lookup in \(engine.clusterName(cluster)) omitted the endpoints of a healthy cluster")
+        "a lookup in \(engine.name(of: cluster)) omitted the endpoints of a healthy cluster")
     }
     let dead = answer.backends.map(\.cluster).filter { backend in
       // A cluster cannot detect the failure of a peer whose copies are relayed by a broker.
       guard setup.source(ofCopiesFrom: backend, at: cluster) == backend,
         engine.isRegionLost(of: backend),
-        let since = engine.faults.beganIn[engine.groupRegion(backend)]
+        let since = engine.disruptions.faultStart[engine.region(of: backend)]
       else { return false }
       return FederationContract.mustOmitCluster(
         downSince: since, resolverUpSince: transport.startedAt[cluster], timeout: timeout,
@@ -106,12 +107,12 @@ struct FederationChecker: Sendable {
     guard !dead.isEmpty, dead.count < answer.backends.count else { return }
     engine.reportViolation(
       .withdrawn,
-      "a lookup in \(engine.clusterName(cluster)) still returned endpoints of the lost cluster "
-        + engine.clusterName(dead[0]))
+      "a lookup in \(engine.name(of: cluster)) still returned endpoints of the lost cluster "
+        + engine.name(of: dead[0]))
   }
 
   /// Checks that the merges of concurrent updates did not depend on their order (F18).
-  func checkMerges(_ shared: SharedObjects, _ engine: inout Engine) {
+  func checkMerges(_ shared: SharedObjects, _ engine: Engine) {
     if shared.mergeCount > 0 { engine.markTested(.merged) }
     guard shared.unlawfulMerges > 0 else { return }
     engine.reportViolation(
@@ -122,31 +123,32 @@ struct FederationChecker: Sendable {
   /// federation. Does nothing unless the run has been free of faults for long enough.
   func checkFinalState(
     at end: SimTime, _ transport: FederationTransport, _ directory: ServiceDirectory,
-    _ engine: inout Engine
+    _ ledger: StalenessLedger, _ engine: Engine
   ) {
-    let limit = convergenceLimit(&engine)
+    let limit = convergenceLimit(engine)
     guard setup.keepsOrder, plan.placement.wave == nil, engine.isQuiet(for: limit) else { return }
     engine.markTested(.converged)
     for cluster in engine.groups.indices where !engine.isRegionLost(of: cluster) {
-      guard let oldest = engine.copyLedger.oldestLacked(by: ReplicaID(cluster)),
+      guard let oldest = ledger.oldestLacked(by: ReplicaID(cluster)),
         end - oldest > limit
       else { continue }
       return engine.reportViolation(
         .converged, at: end,
-        "\(engine.clusterName(cluster)) is still missing a write from \((end - oldest).text) ago")
+        "\(engine.name(of: cluster)) is still missing a write from \((end - oldest).text) ago")
     }
     if !plan.keepsServicesHome {
-      checkImports(at: end, after: limit, transport, directory, &engine)
+      checkImports(at: end, after: limit, transport, directory, engine)
     }
     guard let hub = setup.authority else { return }
-    checkFinalPlacements(in: transport.store(of: hub, &engine), at: end, after: limit, &engine)
-    checkFinalDeletions(in: transport.store(of: hub, &engine), at: end, after: limit, &engine)
+    checkFinalPlacements(
+      in: transport.store(of: hub, engine), at: end, after: limit, ledger, engine)
+    checkFinalDeletions(in: transport.store(of: hub, engine), at: end, after: limit, engine)
   }
 
   /// Checks that all clusters derive the same ServiceImport from exports older than `limit` (F16).
   private func checkImports(
     at end: SimTime, after limit: SimDuration, _ transport: FederationTransport,
-    _ directory: ServiceDirectory, _ engine: inout Engine
+    _ directory: ServiceDirectory, _ engine: Engine
   ) {
     for (index, service) in plan.services.enumerated() {
       let isRestricted = plan.shares.contains {
@@ -156,7 +158,7 @@ struct FederationChecker: Sendable {
       let lastExport = service.exportedAt.values.max() ?? .zero
       guard !isRestricted, end - .zero > lastExport + limit else { continue }
       let imports = engine.groups.indices
-        .map { directory.merge(of: ServiceID(index), in: transport.store(of: $0, &engine)) }
+        .map { directory.merge(of: ServiceID(index), in: transport.store(of: $0, engine)) }
         .filter { $0.winner != nil }
       if imports.count > 1 { engine.markTested(.agreed) }
       let dissenter =
@@ -170,16 +172,16 @@ struct FederationChecker: Sendable {
 
   /// Returns how long ago a change or fault must have been for all clusters to have converged:
   /// `unloadedConvergenceLimit`, plus the time in which a limit was saturated.
-  func convergenceLimit(_ engine: inout Engine) -> SimDuration {
-    clock.elapsedTime(toAdvance: unloadedConvergenceLimit(&engine), until: engine.now)
+  func convergenceLimit(_ engine: Engine) -> SimDuration {
+    clock.elapsedTime(toAdvance: unloadedConvergenceLimit(engine), until: engine.now)
   }
 
   /// Returns the longest time that convergence takes without a backlog: the sum of the polling
   /// intervals, failure detection timeouts and backoffs.
-  func unloadedConvergenceLimit(_ engine: inout Engine) -> SimDuration {
+  func unloadedConvergenceLimit(_ engine: Engine) -> SimDuration {
     var time = SimDuration.seconds(15) + (setup.agents.reportEvery ?? .zero) * 2
     if setup.strategy == .snapshotDiff { time += setup.watches.listEvery }
-    if setup.strategy != .gossip, !engine.isDisturbed() { return time }
+    if setup.strategy != .gossip, !engine.isDisturbed { return time }
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound
     // The delay before objects fail back, and the time for which both clusters then have them.
     time += setup.placement?.health?.failbackAfter.map { $0 + .seconds(20) } ?? .zero

@@ -1,5 +1,6 @@
 import Controllers
 import Federation
+import SimEngine
 import SimKernel
 
 /// The clock for liveness deadlines. It pauses while a rate limit or a worker pool is saturated, so

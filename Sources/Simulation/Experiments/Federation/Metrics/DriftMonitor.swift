@@ -2,6 +2,7 @@ import Federation
 import KeyValue
 import RaftHost
 import Results
+import SimEngine
 import SimKernel
 
 /// Measures how long manually edited copies differ from the hub's desired state.
@@ -13,8 +14,8 @@ struct DriftMonitor: Sendable {
 
   /// Starts timing the copies that `entry` writes if it is a manual edit, and otherwise stops.
   mutating func recordWrites(
-    _ entry: MemberOutput.AppliedEntry, in cluster: ClusterID, isManual: Bool,
-    _ engine: inout Engine
+    _ entry: MemberOutput.AppliedEntry, in cluster: ClusterID, isManual: Bool, tracedObject: KeyID?,
+    _ engine: Engine
   ) {
     for mutation in AppliedMutations(entry) {
       let (copy, now) = (mutation.key, engine.now)
@@ -22,23 +23,24 @@ struct DriftMonitor: Sendable {
       let index = edits.firstIndex { $0.copy == copy && $0.cluster == cluster }
       if isManual, index == nil {
         edits.append((copy, cluster, now))
-        if engine.tracedObject == copy { engine.trace(.drifted, in: cluster) }
+        if tracedObject == copy { engine.trace(.drifted, in: cluster) }
       } else if !isManual, let index {
         let edit = edits.remove(at: index)
-        record(edit, until: now, &engine)
-        guard engine.tracedObject == copy else { continue }
+        record(edit, until: now, engine)
+        guard tracedObject == copy else { continue }
         engine.trace(.corrected(after: (now - edit.since).nanoseconds), in: cluster)
       }
     }
   }
 
   /// Records the edits that are still uncorrected at `end`.
-  func finish(at end: SimTime, _ engine: inout Engine) {
-    for edit in edits { record(edit, until: end, &engine) }
+  func finish(at end: SimTime, _ engine: Engine) {
+    for edit in edits { record(edit, until: end, engine) }
   }
 
-  private func record(_ edit: Edit, until end: SimTime, _ engine: inout Engine) {
+  private func record(_ edit: Edit, until end: SimTime, _ engine: Engine) {
     guard edit.since >= engine.measuredFrom else { return }
-    engine.record(.drifted(region: engine.groupRegion(edit.cluster), for: end - edit.since))
+    let labels = engine.plan.labels(region: engine.region(of: edit.cluster))
+    engine.emit(.sample(.drift, labels, (end - edit.since).nanoseconds))
   }
 }

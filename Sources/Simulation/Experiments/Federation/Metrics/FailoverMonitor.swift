@@ -1,6 +1,7 @@
 import Federation
 import KeyValue
 import Results
+import SimEngine
 import SimKernel
 
 /// Times the stages in which a hub moves objects away from a failed member cluster.
@@ -45,7 +46,7 @@ struct FailoverMonitor: Sendable {
   private(set) var firstMoved: KeyID?
   private let hub: ClusterID
   /// The fault behind the last detection; nil if the regions concerned have had none.
-  private var cause: Aftermath.Strike?
+  private var cause: RegionalFault?
   /// The start of that fault; nil if the detection was a false positive.
   private var faultStart: SimTime?
   /// The hub's revision at the last eviction; nil before the first. Newer objects do not fail over.
@@ -69,35 +70,35 @@ struct FailoverMonitor: Sendable {
   init(hub: ClusterID) { self.hub = hub }
 
   /// Records that the hub has marked `member` as failed.
-  mutating func recordDetection(of member: ClusterID, _ engine: inout Engine) {
-    let memberFault = engine.faults.strikes[engine.groupRegion(member)]
-    let hubFault = engine.faults.strikes[engine.groupRegion(hub)]
+  mutating func recordDetection(of member: ClusterID, _ engine: Engine) {
+    let memberFault = engine.disruptions.lastOutage[engine.region(of: member)]
+    let hubFault = engine.disruptions.lastOutage[engine.region(of: hub)]
     // A cluster that has just recovered can be marked as failed before its next heartbeat arrives.
     let hasFailed = memberFault.map { engine.now - $0.ended < .seconds(30) } ?? false
     let fault = hasFailed ? memberFault : hubFault
-    cause = fault.map { .init(region: engine.groupRegion(hasFailed ? member : hub), at: $0.began) }
+    cause = fault.map { .init(region: engine.region(of: hasFailed ? member : hub), at: $0.began) }
     faultStart = hasFailed || fault?.ended == .distantFuture ? fault?.began : nil
     if faultStart == nil {
-      engine.record(.failover(.mistaken, after: engine.now - (hubFault?.began ?? .zero)))
+      emitSample(.mistaken, since: hubFault?.began ?? .zero, engine)
     }
-    record(.detected, &engine)
+    record(.detected, engine)
   }
 
   /// Records that the hub has started to move the objects of `member` elsewhere.
   mutating func recordEviction(
-    of member: ClusterID, _ transport: FederationTransport, _ engine: inout Engine
+    of member: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) {
-    evictionRevision = transport.store(of: hub, &engine).revision
+    evictionRevision = transport.store(of: hub, engine).revision
     evictedAt[member] = engine.now
-    record(.evicted, &engine)
+    record(.evicted, engine)
   }
 
   /// Records that the hub has assigned `object`, or more of its pods, to `member`.
   mutating func recordPlacement(
     of object: KeyID, in member: ClusterID, _ transport: FederationTransport, _ pods: PodState,
-    _ engine: inout Engine
+    _ engine: Engine
   ) {
-    guard let evictionRevision, let stored = transport.store(of: hub, &engine).record(of: object),
+    guard let evictionRevision, let stored = transport.store(of: hub, engine).record(of: object),
       stored.createRevision <= evictionRevision
     else { return }
     guard evictedAt[member] == nil else {
@@ -111,25 +112,25 @@ struct FailoverMonitor: Sendable {
       targets.append(target)
       if pods.wanted[target.service][member] == 0 { newTargets.append(target) }
     }
-    record(.placed, &engine)
+    record(.placed, engine)
   }
 
   /// Records that `cluster` has stored a copy of `object`. An object without pods runs from now on.
   mutating func recordCopy(
-    of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: inout Engine
+    of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: Engine
   ) {
     let copy = Copy(object: object, cluster: cluster)
-    if !runsPods, returning.remove(copy) != nil { record(.returned, &engine) }
+    if !runsPods, returning.remove(copy) != nil { record(.returned, engine) }
     guard !moving.isEmpty, moving.remove(copy) != nil else { return }
     if !runsPods { takenOverAt[object] = engine.now }
     firstMoved = firstMoved ?? object
-    record(.shown, &engine)
+    record(.shown, engine)
   }
 
   /// Records that a pod of the workload `object` has become ready in the cluster of `target`.
-  mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: inout Engine) {
+  mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: Engine) {
     let copy = Copy(object: object, cluster: target.cluster)
-    if returning.remove(copy) != nil { record(.returned, &engine) }
+    if returning.remove(copy) != nil { record(.returned, engine) }
     if targets.contains(target), takenOverAt[object] == nil { takenOverAt[object] = engine.now }
   }
 
@@ -142,12 +143,12 @@ struct FailoverMonitor: Sendable {
   /// Records `stage` if `target` is part of a failover and `observer` sees the stage for the first
   /// time. Returns whether it did so.
   mutating func recordFirst(
-    _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: inout Engine
+    _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: Engine
   ) -> Bool {
     guard (stage == .started ? targets : newTargets).contains(target),
       milestones.insert(Milestone(target: target, stage: stage, observer: observer)).inserted
     else { return false }
-    record(stage, &engine)
+    record(stage, engine)
     return true
   }
 
@@ -167,33 +168,34 @@ struct FailoverMonitor: Sendable {
   /// the object ran twice; nil if no other cluster had taken it over.
   func recordRemoval(
     of object: KeyID, from cluster: ClusterID, _ transport: FederationTransport,
-    _ engine: inout Engine
+    _ engine: Engine
   ) -> DoubleRun? {
-    let hubStore = transport.store(of: hub, &engine)
+    let hubStore = transport.store(of: hub, engine)
     guard evictedAt[cluster] != nil, hubStore.record(of: object) != nil else { return nil }
     if takenOverAt[object] == nil, let cause, !hubStore.isTerminating(object, engine.keys.catalogue)
     {
       let existsElsewhere = engine.groups.indices.contains {
         $0 != hub && $0 != cluster
-          && transport.store(of: $0, &engine).liveIdentity(of: object) != nil
+          && transport.store(of: $0, engine).liveIdentity(of: object) != nil
       }
       if !existsElsewhere { engine.record(.impactSince(Harm.lastCopyDeleted.rawValue, cause)) }
     }
-    return recordDoubleRun(of: object, in: cluster, until: engine.now, transport, &engine)
+    return recordDoubleRun(of: object, in: cluster, until: engine.now, transport, engine)
   }
 
   /// Records and returns the objects that still run in their old cluster at `end`.
   func finish(
-    at end: SimTime, _ transport: FederationTransport, _ engine: inout Engine
+    at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
+    _ engine: Engine
   ) -> [DoubleRun] {
     var runs: [DoubleRun?] = []
     for object in engine.keys.catalogue.keys(ownedBy: hub) where takenOverAt[object] != nil {
       for cluster in engine.groups.indices
       where cluster != hub && !engine.isRegionLost(of: cluster)
-        && !engine.copyLedger.isPlaced(object, at: ReplicaID(cluster))
-        && transport.store(of: cluster, &engine).liveIdentity(of: object) != nil
+        && !ledger.isPlaced(object, at: ReplicaID(cluster))
+        && transport.store(of: cluster, engine).liveIdentity(of: object) != nil
       {
-        runs.append(recordDoubleRun(of: object, in: cluster, until: end, transport, &engine))
+        runs.append(recordDoubleRun(of: object, in: cluster, until: end, transport, engine))
       }
     }
     return runs.compactMap(\.self)
@@ -201,7 +203,7 @@ struct FailoverMonitor: Sendable {
 
   private func recordDoubleRun(
     of object: KeyID, in cluster: ClusterID, until end: SimTime, _ transport: FederationTransport,
-    _ engine: inout Engine
+    _ engine: Engine
   ) -> DoubleRun? {
     guard let takeover = takenOverAt[object] else { return nil }
     // The time before the eviction, and the time that the cluster was down or fenced, do not count.
@@ -210,13 +212,18 @@ struct FailoverMonitor: Sendable {
       $0 + max(.zero, min($1.to, end) - max($1.from, since))
     }
     let time = max(.zero, end - since - fenced)
-    engine.record(.ranTwice(time))
+    engine.emit(.sample(.doubleRun, .none, time.nanoseconds))
     if time > .zero { engine.record(.impact(Harm.doubleRun.rawValue, time, of: cause)) }
     return (object, cluster, time)
   }
 
-  private func record(_ stage: Stage, _ engine: inout Engine) {
+  private func record(_ stage: Stage, _ engine: Engine) {
     engine.record(.impactSince(stage.rawValue, cause))
-    if let faultStart { engine.record(.failover(stage, after: engine.now - faultStart)) }
+    if let faultStart { emitSample(stage, since: faultStart, engine) }
+  }
+
+  private func emitSample(_ stage: Stage, since start: SimTime, _ engine: Engine) {
+    let labels = engine.plan.labels(kind: stage.rawValue)
+    engine.emit(.sample(.failover, labels, (engine.now - start).nanoseconds))
   }
 }

@@ -1,62 +1,65 @@
 import Federation
 import Plans
 import Results
+import SimEngine
 import SimKernel
 
 /// Attributes lost service capacity, and failure detection between peers, to the causing fault.
 struct FaultImpactMonitor: Sendable {
   /// The fault to which new impact is attributed; nil before the first fault.
-  private var currentFault: Aftermath.Strike?
+  private var currentFault: RegionalFault?
   /// The capacity of each service before the fault.
   private var normalCapacity: [ServiceID: Int] = [:]
   /// For each service below its normal capacity, the faulty region and the start of the loss.
-  private var capacityLosses: [ServiceID: Aftermath.Strike] = [:]
+  private var capacityLosses: [ServiceID: RegionalFault] = [:]
   /// For each link, the start of the origin's last fault that the importer has detected.
   private var detectedFaults: [FederationLink: SimTime] = [:]
 
   /// Returns the newest active regional fault, preferring a member cluster's to the hub's if both
   /// began together. Without one, returns the current fault, or else a new one without a region.
-  func newestFault(hub: ClusterID, _ engine: inout Engine) -> Aftermath.Strike {
-    let hubRegion = engine.groupRegion(hub)
+  func newestFault(hub: ClusterID, _ engine: Engine) -> RegionalFault {
+    let hubRegion = engine.region(of: hub)
     let active = engine.plan.regions.indices.compactMap { region in
-      engine.faults.strikes[region].flatMap {
-        $0.ended == .distantFuture ? Aftermath.Strike(region: region, at: $0.began) : nil
+      engine.disruptions.lastOutage[region].flatMap {
+        $0.ended == .distantFuture ? RegionalFault(region: region, at: $0.began) : nil
       }
     }
     let newest = active.max { $0.at == $1.at ? $0.region == hubRegion : $0.at < $1.at }
-    return newest ?? currentFault ?? Aftermath.Strike(at: engine.now)
+    return newest ?? currentFault ?? RegionalFault(at: engine.now)
   }
 
   /// Attributes new impact to `fault`, and takes the present capacities as normal.
-  mutating func begin(_ fault: Aftermath.Strike, _ pods: PodState, _ engine: inout Engine) {
+  mutating func begin(_ fault: RegionalFault, _ pods: PodState, _ engine: Engine) {
     currentFault = fault
     engine.record(.faultBegan(fault))
     for service in pods.ready.indices where capacityLosses[service] == nil {
-      normalCapacity[service] = pods.capacity(of: service, &engine)
+      normalCapacity[service] = pods.capacity(of: service, engine)
     }
   }
 
   /// Starts timing a loss if `service` is below its normal capacity, and otherwise ends the loss.
-  mutating func updateCapacity(of service: ServiceID, _ pods: PodState, _ engine: inout Engine) {
+  mutating func updateCapacity(of service: ServiceID, _ pods: PodState, _ engine: Engine) {
     guard let normal = normalCapacity[service] else { return }
-    if pods.capacity(of: service, &engine) >= normal {
-      endCapacityLoss(of: service, at: engine.now, &engine)
+    if pods.capacity(of: service, engine) >= normal {
+      endCapacityLoss(of: service, at: engine.now, engine)
     } else if capacityLosses[service] == nil {
-      capacityLosses[service] = Aftermath.Strike(region: currentFault?.region, at: engine.now)
+      capacityLosses[service] = RegionalFault(region: currentFault?.region, at: engine.now)
     }
   }
 
   /// Records the capacity loss of `service`, if it has one, as lasting until `end`.
-  mutating func endCapacityLoss(of service: ServiceID, at end: SimTime, _ engine: inout Engine) {
+  mutating func endCapacityLoss(of service: ServiceID, at end: SimTime, _ engine: Engine) {
     guard let loss = capacityLosses.removeValue(forKey: service) else { return }
     engine.record(.impact(Harm.lostRun.rawValue, end - loss.at, of: loss))
   }
 
   /// Records the first time that a healthy `cluster` detects a fault of `peer` without a hub.
-  mutating func recordDetection(of peer: ClusterID, by cluster: ClusterID, _ engine: inout Engine) {
-    let (region, link) = (engine.groupRegion(peer), FederationLink(origin: peer, importer: cluster))
-    guard let fault = engine.faults.strikes[region], fault.ended == .distantFuture,
-      engine.faults.strikes[engine.groupRegion(cluster)]?.ended != .distantFuture,
+  mutating func recordDetection(
+    of peer: ClusterID, by cluster: ClusterID, _ engine: Engine
+  ) {
+    let (region, link) = (engine.region(of: peer), FederationLink(origin: peer, importer: cluster))
+    guard let fault = engine.disruptions.lastOutage[region], fault.ended == .distantFuture,
+      engine.disruptions.lastOutage[engine.region(of: cluster)]?.ended != .distantFuture,
       detectedFaults.updateValue(fault.began, forKey: link) != fault.began
     else { return }
     engine.record(

@@ -3,6 +3,7 @@ import KeyValue
 import Plans
 import RaftCore
 import RaftHost
+import SimEngine
 import SimKernel
 import SimNetwork
 import Workloads
@@ -26,15 +27,17 @@ struct FederationTransport: Sendable {
     let writes: Int
   }
 
-  private(set) var agents: PlaceTable<ClusterID, FederationAgent>
+  private(set) var agents: IndexedTable<ClusterID, FederationAgent>
   /// The etcd member whose store each agent reads and writes.
-  private(set) var localMembers: PlaceTable<ClusterID, MemberPlace>
+  private(set) var localMembers: IndexedTable<ClusterID, MemberIndex>
   /// The time at which each agent last started.
-  private(set) var startedAt: PlaceTable<ClusterID, SimTime>
+  private(set) var startedAt: IndexedTable<ClusterID, SimTime>
+  /// The most objects that have waited for the hub's controllers at once; nil without a hub.
+  private(set) var largestBacklog: Int?
   /// The number of times that each agent has started.
-  private var epochs: PlaceTable<ClusterID, UInt32>
+  private var epochs: IndexedTable<ClusterID, UInt32>
   /// The network location of each agent.
-  private let stations: PlaceTable<ClusterID, Station>
+  private let stations: IndexedTable<ClusterID, Station>
   /// The path from cluster a to cluster b, at index a * cluster count + b; nil unless they are
   /// peers.
   private var paths: ContiguousArray<PathID?>
@@ -43,24 +46,24 @@ struct FederationTransport: Sendable {
   private var packets = Slab<Envelope>()
   private var commits = Slab<Commit>()
   /// Each cluster's transactions by deadline, including some that have already finished.
-  private var deadlines: PlaceTable<ClusterID, DeadlineQueue<CommitNumber>>
+  private var deadlines: IndexedTable<ClusterID, DeadlineQueue<CommitNumber>>
 
-  /// Creates the agents, and opens a path in `network` from each agent to each of its peers.
+  /// Creates the agents, and opens a path from each agent to each of its peers.
   init(
-    _ setup: FederationSetup, stations: PlaceTable<ClusterID, Station>,
-    localMembers: PlaceTable<ClusterID, MemberPlace>, watchers: Int, seed: UInt64,
-    network: inout Network
+    _ setup: FederationSetup, stations: IndexedTable<ClusterID, Station>, watchers: Int,
+    _ engine: inout Engine
   ) {
-    let count = stations.count
-    (self.stations, self.localMembers, self.watchers) = (stations, localMembers, watchers)
-    agents = PlaceTable(stations.indices.map { FederationAgent($0, setup, seed: seed) })
-    startedAt = PlaceTable(repeating: .zero, count: count)
-    epochs = PlaceTable(repeating: 0, count: count)
-    deadlines = PlaceTable(repeating: DeadlineQueue(), count: count)
+    let (count, seed) = (stations.count, engine.seed)
+    (self.stations, self.watchers) = (stations, watchers)
+    localMembers = IndexedTable(engine.groups.map(\.firstMember))
+    agents = IndexedTable(stations.indices.map { FederationAgent($0, setup, seed: seed) })
+    startedAt = IndexedTable(repeating: .zero, count: count)
+    epochs = IndexedTable(repeating: 0, count: count)
+    deadlines = IndexedTable(repeating: DeadlineQueue(), count: count)
     paths = ContiguousArray(repeating: nil, count: count * count)
     for a in stations.indices {
       for b in setup.peers(of: a) {
-        paths[a.number * count + b.number] = network.open(
+        paths[a.number * count + b.number] = engine.openPath(
           from: stations[a], to: stations[b], isAlwaysOpen: true)
       }
     }
@@ -69,7 +72,7 @@ struct FederationTransport: Sendable {
   // MARK: Agents
 
   /// Returns the store that the agent of `cluster` reads.
-  func store(of cluster: ClusterID, _ engine: inout Engine) -> Store {
+  func store(of cluster: ClusterID, _ engine: Engine) -> Store {
     engine.members[localMembers[cluster]].store
   }
 
@@ -83,11 +86,10 @@ struct FederationTransport: Sendable {
 
   /// Returns whether the agent of `cluster` is running. If so, also tells the agent whether its API
   /// server is available, which requires a running member that knows a leader.
-  mutating func prepareForInput(_ cluster: ClusterID, _ engine: inout Engine) -> Bool {
+  mutating func prepareForInput(_ cluster: ClusterID, _ engine: Engine) -> Bool {
     guard !engine.isRegionLost(of: cluster) else { return false }
-    agents[cluster].isServing = engine.groups[cluster].members.contains { m in
-      engine.members[m].isUp && !engine.runtimes[m].isPaused
-        && engine.members[m].knownLeader != .none
+    agents[cluster].isServing = engine.groups[cluster].members.contains {
+      engine.isRunning($0) && engine.members[$0].knownLeader != .none
     }
     return true
   }
@@ -100,12 +102,12 @@ struct FederationTransport: Sendable {
     agents[cluster].step(
       input, store: engine.members[localMembers[cluster]].store, catalogue: engine.keys.catalogue,
       now: engine.now, into: &effects)
-    if let count = agents[cluster].backlog { engine.record(.hubBacklog(count)) }
+    if let count = agents[cluster].backlog { largestBacklog = max(largestBacklog ?? 0, count) }
   }
 
   /// Connects the agent to the first running member of `cluster`. Returns that member, or nil if
   /// the connection is unchanged.
-  mutating func switchMember(of cluster: ClusterID, _ engine: inout Engine) -> MemberPlace? {
+  mutating func switchMember(of cluster: ClusterID, _ engine: Engine) -> MemberIndex? {
     let first = engine.groups[cluster].members.first { engine.members[$0].isUp }
     guard let first, first != localMembers[cluster] else { return nil }
     localMembers[cluster] = first
@@ -128,16 +130,13 @@ struct FederationTransport: Sendable {
     guard let path = path(from: a, to: b) else { return nil }
     let copies = if case .stream = message { watchers } else { 1 }
     let bytes = message.wireBytes * copies
-    engine.record(
-      .sent(cause, from: stations[a].region, to: stations[b].region, bytes: bytes, messages: copies)
-    )
-    if case .arrives(let arrival) = engine.network.send(
-      on: path, bytes: bytes, connections: max(1, copies), at: engine.now)
+    if let arrival = engine.send(
+      bytes: bytes, on: path, as: .federation(cause), connections: copies)
     {
       deliver(Envelope(from: a, to: b, message: message), at: arrival, &engine)
       return arrival
     }
-    if let refusal = message.refusal, engine.isRefused(from: stations[a], to: stations[b]) {
+    if let refusal = message.refusal, engine.refusesConnection(from: stations[a], to: stations[b]) {
       let oneWay = SimDuration(nanoseconds: engine.plan.delay(from: stations[a], to: stations[b]))
       deliver(Envelope(from: b, to: a, message: refusal), at: engine.now + oneWay * 2, &engine)
     }
@@ -145,16 +144,15 @@ struct FederationTransport: Sendable {
   }
 
   private mutating func deliver(_ packet: Envelope, at arrival: SimTime, _ engine: inout Engine) {
-    engine.agenda.schedule(
-      .federationArrived(packets.insert(packet)), at: arrival, .message,
-      actor: engine.actors.agents(of: packet.to))
+    let event = FederationEvent.messageArrived(slot: packets.insert(packet))
+    engine.schedule(event, at: arrival, .message, actor: engine.agentActor(packet.to))
   }
 
   /// Removes and returns the packet that has arrived in `slot`, and adds it to the run's digest.
   mutating func takePacket(_ slot: UInt32, _ engine: inout Engine) -> Envelope {
     guard let packet = packets.remove(slot) else { preconditionFailure("a packet arrived twice") }
-    engine.digest.combine(packet.message.digestWord)
-    engine.digest.combine(UInt64(packet.message.wireBytes))
+    engine.addToDigest(packet.message.digestWord)
+    engine.addToDigest(UInt64(packet.message.wireBytes))
     return packet
   }
 
@@ -167,7 +165,7 @@ struct FederationTransport: Sendable {
     _ engine: inout Engine
   ) -> Bool {
     let m = localMembers[cluster]
-    guard engine.members[m].isUp, !engine.runtimes[m].isPaused else { return false }
+    guard engine.isRunning(m) else { return false }
     let writes = mutations.count - (token.part == .hub ? 0 : 1)
     let slot = commits.insert(
       Commit(cluster: cluster, token: token, proposedAt: engine.now, writes: writes))
@@ -176,19 +174,20 @@ struct FederationTransport: Sendable {
     deadlines[cluster].append(
       number, deadline: engine.now + engine.groups[cluster].plan.requestTimeout)
     if isFirst { scheduleCommitTimeout(in: cluster, &engine) }
-    engine.proposeAside(.mutations(mutations), request: MemberRequestID(number), at: m, after: work)
+    let request = RequestOwner.federation(number).request
+    engine.proposeLater(.mutations(mutations), request: request, at: m, after: work)
     return true
   }
 
   /// Proposes a transaction in `cluster` whose outcome nobody waits for.
   func proposeUntracked(_ mutations: [Mutation], in cluster: ClusterID, _ engine: inout Engine) {
-    engine.proposeAside(.mutations(mutations), request: .none, at: localMembers[cluster])
+    engine.proposeLater(.mutations(mutations), at: localMembers[cluster])
   }
 
   /// Schedules an event for the earliest deadline of the transactions of `cluster`, if it has any.
   func scheduleCommitTimeout(in cluster: ClusterID, _ engine: inout Engine) {
     guard let deadline = deadlines[cluster].nextDeadline else { return }
-    engine.schedule(.federationExpiry(cluster: cluster), at: deadline, in: cluster)
+    engine.schedule(.commitTimeout(cluster), at: deadline, in: cluster)
   }
 
   /// Removes and returns a transaction in flight; nil if it has already finished or timed out.
@@ -209,8 +208,8 @@ struct FederationTransport: Sendable {
   }
 
   /// Returns whether `cluster` has a transaction in flight that predates its leader's election.
-  func hasCommitFromEarlierTerm(in cluster: ClusterID, _ engine: inout Engine) -> Bool {
-    guard let leader = engine.groups[cluster].leadership.leader,
+  func hasCommitFromEarlierTerm(in cluster: ClusterID, _ engine: Engine) -> Bool {
+    guard let leader = engine.groups[cluster].reachableLeader,
       let elected = engine.runtimes[leader].electedAt,
       let deadline = deadlines[cluster].nextDeadline,
       deadline - engine.plan.groups[cluster].requestTimeout < elected
@@ -236,10 +235,10 @@ struct FederationLink: Hashable, Sendable {
 
 extension Engine {
   /// Returns whether the region of `cluster` is down, and with it the cluster's agent and pods.
-  mutating func isRegionLost(of cluster: ClusterID) -> Bool { lostRegions[groupRegion(cluster)] }
+  func isRegionLost(of cluster: ClusterID) -> Bool { lostRegions[region(of: cluster)] }
 
   /// Schedules a controller event in `cluster` for `time`, or for now if that time has passed.
-  mutating func schedule(_ event: Event, at time: SimTime, in cluster: ClusterID) {
-    agenda.schedule(event, at: max(time, now), .control, actor: actors.agents(of: cluster))
+  mutating func schedule(_ event: FederationEvent, at time: SimTime, in cluster: ClusterID) {
+    schedule(event, at: max(time, now), .control, actor: agentActor(cluster))
   }
 }

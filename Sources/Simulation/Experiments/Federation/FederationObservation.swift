@@ -1,0 +1,52 @@
+import Federation
+import Results
+import SimEngine
+import SimKernel
+
+/// The invariants that a run with a federation checks, named as in the catalog of invariants.
+enum FederationInvariant: Int, CaseIterable, Sendable {
+  case isolation, placed, fenced, ordered, converged, kept, copied, deleted, withinRate, withdrawn
+  case agreed, reflected, reported, complete, settled, spared, admitted, merged
+
+  var name: String { "federation.\(self)" }
+}
+
+/// A fault to which impact is attributed.
+struct RegionalFault: Hashable, Sendable {
+  /// The affected region; nil for a fault that leaves all regions reachable.
+  var region: Int?
+  var at: SimTime
+}
+
+/// Something that the federation reports to the observers. Regions are indexes into the plan's.
+enum FederationObservation: Sendable {
+  /// The run has reached a situation in which the invariant could be violated.
+  case tested(FederationInvariant)
+  case replicated(from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime)
+  /// Impact without a fault of its own is attributed to this fault from now on.
+  case faultBegan(RegionalFault)
+  /// An impact of this kind and duration; a nil fault stands for the latest one.
+  case impact(String, SimDuration, of: RegionalFault?)
+  /// An impact whose duration is the time since the fault.
+  case impactSince(String, RegionalFault?)
+  /// An event in the timeline of the traced object.
+  case story(ObjectStory.Event, in: ClusterID)
+  /// A lookup in a cluster included or omitted the traced endpoints.
+  case lookup(omitsObject: Bool, in: ClusterID)
+}
+
+extension Engine {
+  func record(_ observation: FederationObservation) { emit(.custom(observation)) }
+
+  func markTested(_ invariant: FederationInvariant) { record(.tested(invariant)) }
+
+  /// Emits a violation of `invariant` at `time`, which defaults to now.
+  func reportViolation(_ invariant: FederationInvariant, at time: SimTime? = nil, _ text: String) {
+    emitViolation(of: invariant.name, at: time, text)
+  }
+
+  /// Adds an event in `cluster` to the timeline of the traced object.
+  func trace(_ event: ObjectStory.Event, in cluster: ClusterID) {
+    record(.story(event, in: cluster))
+  }
+}

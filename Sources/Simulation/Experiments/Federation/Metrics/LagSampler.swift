@@ -1,0 +1,138 @@
+import Federation
+import KeyValue
+import Plans
+import Results
+import SimEngine
+import SimKernel
+import SimNetwork
+
+/// Samples the causes of replication lag, and detects a federation that cannot keep up.
+struct LagSampler: Sendable {
+  private let setup: FederationSetup
+  /// Every pair of clusters between which copies are replicated.
+  private let links: [FederationLink]
+  /// The number of samples to skip before the next one. Large federations are sampled less often.
+  private var samplesToSkip = 0
+  /// By cause, the missing copies summed over all samples. By Little's law this is proportional to
+  /// the total lag that the cause accounts for.
+  private var waiting: [LagCause: Int64] = [:]
+  private var overload = OverloadMeter()
+
+  init(_ federation: FederationState) {
+    let (setup, hasServices) = (federation.setup, !federation.plan.services.isEmpty)
+    self.setup = setup
+    let clusters = (0..<setup.clusterCount).map { ClusterID($0) }
+    links = clusters.flatMap { importer in
+      // Every cluster exports the endpoints of its services, even if a hub owns all other objects.
+      let origins =
+        hasServices ? clusters.filter { $0 != importer } : setup.origins(ofCopiesAt: importer)
+      return origins.map { FederationLink(origin: $0, importer: importer) }
+    }
+  }
+
+  /// Attributes every copy that is missing now to the cause of its delay.
+  mutating func sample(
+    _ transport: FederationTransport, _ ledger: StalenessLedger, _ engine: Engine
+  ) {
+    samplesToSkip -= 1
+    guard samplesToSkip < 0 else { return }
+    samplesToSkip = links.count / 2_000
+    let undelivered = ledger.rememberedCount
+    var missing: [LagCause: Int64] = [:]
+    var copies = 0
+    for link in undelivered > 0 ? links : [] {
+      let count = ledger.unseenCount(
+        from: ReplicaID(link.origin), at: ReplicaID(link.importer))
+      if count > 0 { missing[cause(on: link, transport, engine), default: 0] += Int64(count) }
+      copies += count
+    }
+    // Changes that a hub has not placed yet are missing too, though from no particular cluster.
+    if let hub = setup.authority, undelivered > copies {
+      let cause = isDown(hub, engine) ? .outage : hubCause(transport) ?? .transit
+      missing[cause, default: 0] += Int64(undelivered - copies)
+    }
+    let ranked = missing.sorted { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
+    for (cause, count) in ranked { waiting[cause, default: 0] += count }
+    let made = Int64(ledger.committedCount)
+    overload.sample(
+      OverloadMeter.Totals(time: engine.now, offered: made, completed: made - Int64(undelivered)),
+      bottleneck: ranked.first.flatMap { $0.key.limitsThroughput ? $0.key.rawValue : nil })
+  }
+
+  /// Returns what currently delays the copies on `link`.
+  private func cause(
+    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause {
+    let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
+    let hops = [(link.origin, relay), (relay, link.importer)].filter { $0.0 != $0.1 }
+    for (from, to) in hops {
+      let paths = [transport.path(from: from, to: to), transport.path(from: to, to: from)]
+      let isCut = paths.compactMap(\.self).contains(where: engine.network.isCut)
+      if isCut || isDown(from, engine) || isDown(to, engine) { return .outage }
+    }
+    if link.origin == setup.authority, let cause = hubCause(transport) {
+      return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
+    }
+    for (from, to) in hops {
+      if let cause = mirrorCause(from: from, to: to, transport, engine) { return cause }
+    }
+    if setup.placement?.rollout != nil { return .rollout }
+    switch setup.strategy {
+    case .gossip: return .gossip
+    case .snapshotDiff: return .listInterval
+    default: return .transit
+    }
+  }
+
+  private func isDown(_ cluster: ClusterID, _ engine: Engine) -> Bool {
+    engine.isRegionLost(of: cluster) || engine.groups[cluster].reachableLeader == nil
+  }
+
+  /// Returns what delays the hub's controllers; nil if nothing does.
+  private func hubCause(_ transport: FederationTransport) -> LagCause? {
+    switch transport.agents[setup.center].hubBlocker {
+    case .writeLimit: .hubWriteLimit
+    case .callLimit: .callLimit
+    case .workers: .workers
+    case .retryBackoff: .retryBackoff
+    default: nil
+    }
+  }
+
+  /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
+  private func mirrorCause(
+    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
+  ) -> LagCause? {
+    let now = engine.now
+    let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+    let isCongested = Congestion.Cause.allCases.contains {
+      engine.network.congestion.backlog(by: $0, on: link, at: now) >= QueueMonitor.saturated
+    }
+    switch transport.agents[to].mirrorBlocker(of: from) {
+    case .writeLimit: return .copyWriteLimit
+    case .stopped: return .mirrorStopped
+    case .reconnectBackoff:
+      // A mirror of full lists also waits between two lists.
+      return setup.strategy == .snapshotDiff && transport.agents[to].hasConnection(to: from)
+        ? .listInterval : .reconnectBackoff
+    case _ where isCongested: return .link
+    case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
+    case .batchLimit: return .batchLimit
+    case .listing where setup.strategy != .snapshotDiff: return .relist
+    case .silence(let since)
+    where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
+      return .deadStream
+    default: return nil
+    }
+  }
+
+  /// Adds the share of the lag that each cause accounts for, and the worst overload.
+  func addMetrics(to records: inout RunRecords) {
+    overload.addMetrics(cluster: "federation", to: &records)
+    let total = LagCause.allCases.reduce(Int128(0)) { $0 + Int128(waiting[$1] ?? 0) }
+    for cause in LagCause.allCases {
+      let share = waiting[cause].map { Int64(Int128($0) * 1_000_000 / total) }
+      records.add(Labels([.init(.kind, cause.rawValue)]), [.lagShare: share])
+    }
+  }
+}
