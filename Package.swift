@@ -139,7 +139,7 @@ let package = Package(
       needs: ["Text", "SimKernel", "Regions", "RaftCore", "Plans", "Experiments"]),
     library(
       "Calibration", on: "Evidence",
-      needs: ["Text", "SimKernel", "Statistics", "Plans", "ScenarioFormat", "Experiments"]),
+      needs: ["Text", "SimKernel", "Plans", "ScenarioFormat", "Experiments"]),
 
     // The programs.
     library(
@@ -148,9 +148,9 @@ let package = Package(
     library(
       "Commands", on: "Programs", isHot: false,
       needs: [
-        "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Controllers", "Regions",
-        "Statistics", "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text",
-        "JSON", "Conformance", "Topologies", "Promises", "Runner",
+        "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
+        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies", "Promises",
+        "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
@@ -160,6 +160,7 @@ let package = Package(
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",
+        "RaftText", "RaftHost",
       ]),
     .executableTarget(
       name: "bench",
@@ -192,7 +193,7 @@ let package = Package(
       ]),
     tests("ExplorationTests", needs: ["Exploration", "RaftCore", "RaftText", "TestSupport"]),
     tests(
-      "ElectionsTests", needs: ["Elections", "SimKernel", "Statistics", "RaftCore", "TestSupport"]),
+      "ElectionsTests", needs: ["Elections", "SimKernel", "Calibration", "RaftCore", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("SimNetworkTests", needs: ["SimNetwork", "SimKernel", "TestSupport"]),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),

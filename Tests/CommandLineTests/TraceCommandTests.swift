@@ -7,6 +7,7 @@ import SimKernel
 import XCTest
 
 @testable import Commands
+@testable import fedsim_evidence
 
 /// `trace --to datadriven`: what is written passes `conformance` and tells the simulation; what
 /// cannot be told is refused, and then nothing is written.
@@ -268,7 +269,7 @@ final class TraceCommandTests: XCTestCase {
         (90_000_000_000, 89_000_000_000, #line),
       ]
       for row in table {
-        XCTAssertEqual(DurationText.shortly(before: row.time), row.before, line: row.line)
+        XCTAssertEqual(TraceExport.roundTime(before: row.time), row.before, line: row.line)
       }
     }
   }

@@ -1,6 +1,6 @@
+import Calibration
 import Elections
 import Foundation
-import Statistics
 import TestSupport
 import XCTest
 

@@ -1,6 +1,5 @@
 import Plans
 import ScenarioFormat
-import Statistics
 import Text
 
 /// Reports as text of 80 columns.

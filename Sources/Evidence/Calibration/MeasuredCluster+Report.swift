@@ -1,7 +1,6 @@
 import Plans
 import ScenarioFormat
 import SimKernel
-import Statistics
 
 extension MeasuredCluster {
   /// Returns the report that compares the results of `phases(trials:)`, in that order, with the

@@ -1,6 +1,5 @@
 import Plans
 import ScenarioFormat
-import Statistics
 
 /// A measurement beside its simulation, row by row, in the file's order, and what is outside of the
 /// floors. Times are milliseconds.

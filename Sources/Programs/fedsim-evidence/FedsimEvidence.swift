@@ -6,10 +6,13 @@ enum FedsimEvidence {
   static let commands: [any Subcommand.Type] = [
     ConformanceCommand.self, CalibrateCommand.self, ValidateElectionsCommand.self,
     ValidateFederationCommand.self, CheckCommand.self, ReplayCommand.self, ExploreCommand.self,
-    ExplainTrialCommand.self, ListEvidenceCommand.self,
+    ExplainTrialCommand.self, ListEvidenceCommand.self, TraceExportCommand.self,
   ]
 
-  static func main() { Invocation.main(commands) }
+  static func main() {
+    CrashSeeds.install()
+    Invocation.main(commands)
+  }
 }
 
 extension EvidenceProgram {

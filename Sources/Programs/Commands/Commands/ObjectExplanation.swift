@@ -16,8 +16,7 @@ struct ObjectExplanation {
   let limit: Int
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let loader = ScenarioLoader(context: context, overrides: overrides)
-    let plan = try loader.load([source])[0]
+    let plan = try source.plan(overrides: overrides, in: context)
     let story: ObjectStory
     do throws(Experiment.StoryProblem) {
       story = try Experiment(plan: plan).story(of: object, seed: seed)

@@ -1,12 +1,9 @@
-import Experiments
-import Plans
 import Results
-import ScenarioFormat
-import SimKernel
 
-/// `fedsim trace`: what happens in a simulation, written in another tool's format.
-struct TraceCommand: Subcommand {
-  enum Form: String, CaseIterable, Sendable { case datadriven, mermaid }
+/// `fedsim trace`: exports the Raft messages of a simulation. This type has the help and the
+/// options, which must work without `fedsim-evidence`; that program does the export.
+package struct TraceCommand: Subcommand {
+  package enum Form: String, CaseIterable, Sendable { case datadriven, mermaid }
 
   static let to = ValueOption<Form>(
     oneOf: "--to <format>",
@@ -26,7 +23,7 @@ struct TraceCommand: Subcommand {
     return duration
   }
 
-  static let spec = CommandSpec(
+  package static let spec = CommandSpec(
     name: "trace", purpose: .insight,
     summary: "Export Raft messages as a test script or a diagram.",
     overview:
@@ -46,17 +43,18 @@ struct TraceCommand: Subcommand {
       + "expressed in that format, no script is written, and the error gives the event and its "
       + "time."
   )
-  static let formats: [GlobalOptions.Format] = [.text]
+  package static let formats: [GlobalOptions.Format] = [.text]
 
-  private let form: Form
-  private let source: ScenarioSource
-  private let groupName: String?
-  private let until: Int64?
-  private let seed: UInt64?
-  private let overrides: [String]
+  package let form: Form
+  package let source: ScenarioSource
+  package let groupName: String?
+  /// Nanoseconds of simulated time; nil for the whole scenario.
+  package let until: Int64?
+  package let seed: UInt64?
+  package let overrides: [String]
   private let outputs: OutputPlan
 
-  init(_ parsed: ParsedArguments) throws(UsageError) {
+  package init(_ parsed: ParsedArguments) throws(UsageError) {
     source = ScenarioSource(parsed.positional[0])
     guard let form = try parsed.last(Self.to) else {
       throw parsed.error("Missing expected option '\(Self.to.spec.nameWithValue)'.")
@@ -70,49 +68,8 @@ struct TraceCommand: Subcommand {
     try outputs.check(against: source.isFile ? [source.argument] : [], parsed)
   }
 
-  func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
+  package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    let plan = try ScenarioLoader(context: context, overrides: overrides).load([source])[0]
-    let story = GroupStory(
-      plan: plan, group: try group(of: plan), seed: seed ?? plan.seed,
-      until: min(until ?? .max, plan.duration.nanoseconds))
-    if let until, until > story.until {
-      context.warn(
-        "the scenario ends at \(SimDuration(nanoseconds: story.until).compactText), before --until")
-    }
-    context.explain("simulating \(plan.name), seed \(story.seed)")
-    context.interrupt.listen()
-    let text: String?
-    switch form {
-    case .mermaid: text = try story.diagram(isStopped: context.interrupt.isRaised)
-    case .datadriven:
-      let script = try story.script(isStopped: context.interrupt.isRaised)
-      if let script { context.explain("the script has \(script.caseCount) cases") }
-      text = script?.text
-    }
-    guard let text else { throw CommandFailure(.interrupted) }
-    try context.deliver(text)
-    return .done
-  }
-
-  /// The group that is meant.
-  private func group(of plan: Plan) throws(CommandFailure) -> Int {
-    let names = plan.groups.map(\.name)
-    guard let groupName else {
-      if names.count == 1 { return 0 }
-      guard names.count > 1 else {
-        throw CommandFailure(.badInput, "'\(source.argument)' has no etcd cluster.")
-      }
-      throw CommandFailure(
-        .badInput,
-        "A trace covers one etcd cluster, but the scenario has \(names.count). "
-          + "Choose one with --group: \(names.joined(separator: ", ")).")
-    }
-    if let place = names.firstIndex(of: groupName) { return place }
-    let guess = nearestName(to: groupName, among: names).map { "Did you mean '\($0)'? " } ?? ""
-    throw CommandFailure(
-      .badInput,
-      "'\(source.argument)' has no etcd cluster named '\(groupName)'. \(guess)Its clusters are: "
-        + "\(names.joined(separator: ", ")).")
+    return context.handOver()
   }
 }

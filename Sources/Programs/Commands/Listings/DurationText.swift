@@ -1,11 +1,11 @@
 /// Durations as people write them on the command line.
-package enum DurationText {
+enum DurationText {
   private static let units: [(name: String, size: Int64)] = [
     ("s", 1_000_000_000), ("ms", 1_000_000), ("us", 1_000), ("ns", 1),
   ]
 
   /// The nanoseconds of "3.2s"; nil for what is no such text, finer, or too long.
-  package static func read(_ text: String) -> Int64? {
+  static func read(_ text: String) -> Int64? {
     guard let match = text.wholeMatch(of: /(\d{1,9})(?:\.(\d{1,9}))?(ns|us|ms|s)/),
       let unit = units.first(where: { $0.name == match.3 })?.size,
       let whole = Int64(match.1)
@@ -18,15 +18,4 @@ package enum DurationText {
     return whole * unit + fraction.partialValue / scale
   }
 
-  /// A round time before `nanoseconds`, but not much; nil if there is none.
-  package static func shortly(before nanoseconds: Int64) -> Int64? {
-    guard nanoseconds > 1 else { return nil }
-    var grain: Int64 = 1_000_000_000_000
-    while true {
-      let time = (nanoseconds - 1) / grain * grain
-      if time > 0, nanoseconds - time <= max(1, nanoseconds / 20) { return time }
-      if grain == 1 { return nanoseconds - 1 }
-      grain /= 10
-    }
-  }
 }

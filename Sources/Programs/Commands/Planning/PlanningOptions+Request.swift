@@ -12,11 +12,7 @@ extension PlanningOptions {
 
   func request(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
     var request = requirements
-    if let currentPath {
-      request.current = try ScenarioLoader(context: context, overrides: []).load([
-        ScenarioSource(currentPath)
-      ])[0]
-    }
+    if let currentPath { request.current = try ScenarioSource(currentPath).plan(in: context) }
     request.map = SiteMap(scenario: request.current, matrix: try matrix(in: context))
     if let current = request.current { request.adoptLoad(of: current) }
     if let users {

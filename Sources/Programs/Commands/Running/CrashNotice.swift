@@ -8,18 +8,17 @@ package enum CrashNotice {
 
     """
 
-  private static let trap: StaticString = """
-    CRASH: the code under test hit a fatal runtime error, which ends the process.
-
-    """
-
   private static let outOfMemory: StaticString = """
     Error: fedsim ran out of memory. Use fewer --jobs, or reduce the scenario's rates, clients, \
     keys or clusters.
 
     """
 
-  private static func say(_ text: StaticString) {
+  /// Called in the signal handler. If the code under test has crashed, prints that and returns true.
+  nonisolated(unsafe) package static var reportViolation: () -> Bool = { false }
+
+  /// Writes `text` to standard error without allocating, as a signal handler requires.
+  package static func print(_ text: StaticString) {
     _ = unsafe write(STDERR_FILENO, text.utf8Start, text.utf8CodeUnitCount)
   }
 
@@ -27,19 +26,15 @@ package enum CrashNotice {
   /// signal; leaves the backtrace to Swift when the user asked for one.
   package static func install(in surroundings: ProcessEnvironment) {
     guard surroundings.filled("SWIFT_BACKTRACE") == nil else { return }
-    // A handler must not be the first to ask: what is made then takes memory.
-    _ = CrashSeeds.areUnderTest
     for number in [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT] {
       signal(number) { _ in
         if errno == ENOMEM {
-          CrashNotice.say(CrashNotice.outOfMemory)
+          CrashNotice.print(CrashNotice.outOfMemory)
           _exit(70)
         }
-        // In a trial it is a finding like any other.
-        let isTried = CrashSeeds.areUnderTest
-        CrashNotice.say(isTried ? CrashNotice.trap : CrashNotice.text)
-        CrashSeeds.tell()
-        _exit(isTried ? 2 : 70)
+        if unsafe CrashNotice.reportViolation() { _exit(2) }
+        CrashNotice.print(CrashNotice.text)
+        _exit(70)
       }
     }
   }

@@ -56,3 +56,12 @@ struct ScenarioLoader {
     return result.plan
   }
 }
+
+extension ScenarioSource {
+  /// Reads the scenario and prints its diagnostics. Throws if it is not valid.
+  package func plan(overrides: [String] = [], in context: CommandContext) throws(CommandFailure)
+    -> Plan
+  {
+    try ScenarioLoader(context: context, overrides: overrides).load([self])[0]
+  }
+}

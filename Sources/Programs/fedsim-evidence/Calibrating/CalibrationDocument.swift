@@ -4,7 +4,6 @@ import JSON
 import Plans
 import Results
 import ScenarioFormat
-import Statistics
 import Text
 
 /// A calibration as one JSON document.

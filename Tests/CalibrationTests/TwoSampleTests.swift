@@ -1,5 +1,5 @@
+import Calibration
 import SimKernel
-import Statistics
 import TestSupport
 import XCTest
 

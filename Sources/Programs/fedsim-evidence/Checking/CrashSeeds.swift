@@ -1,11 +1,12 @@
+import Commands
 import Foundation
 import Synchronization
 
-/// The seeds under test, one a thread, for whoever has to tell them when the subject traps.
-package enum CrashSeeds {
+/// The seed of the trial that each thread is running, for the message of a crash.
+enum CrashSeeds {
   private static let slots = 64
   private final class AtomicSeed: Sendable {
-    package let value = Atomic<UInt64>(.max)
+    let value = Atomic<UInt64>(.max)
   }
 
   private static let seeds: [AtomicSeed] = (0..<slots).map { _ in AtomicSeed() }
@@ -20,23 +21,35 @@ package enum CrashSeeds {
     return seeds[number % slots]
   }
 
-  package static func enter(_ seed: UInt64) { slot.value.store(seed, ordering: .relaxed) }
+  static func enter(_ seed: UInt64) { slot.value.store(seed, ordering: .relaxed) }
 
-  package static func leave() { slot.value.store(.max, ordering: .relaxed) }
+  static func leave() { slot.value.store(.max, ordering: .relaxed) }
+
+  /// Makes a crash during a trial count as a violation, and print the seeds of the running trials.
+  static func install() {
+    // Initializing `seeds` allocates, which a signal handler must not do.
+    _ = areUnderTest
+    unsafe CrashNotice.reportViolation = {
+      guard areUnderTest else { return false }
+      CrashNotice.print(
+        "CRASH: the code under test hit a fatal runtime error, which ends the process.\n")
+      printSeeds()
+      return true
+    }
+  }
 
   /// Whether a trial runs on some thread.
-  package static var areUnderTest: Bool {
+  private static var areUnderTest: Bool {
     for seed in seeds where seed.value.load(ordering: .relaxed) != .max { return true }
     return false
   }
 
-  /// Writes those under test now to standard error, digit by digit, as a process may that is about
-  /// to die.
-  package static func tell() {
+  /// Writes the seeds of the running trials to standard error, without allocating.
+  private static func printSeeds() {
     for seed in seeds {
       var rest = seed.value.load(ordering: .relaxed)
       guard rest != .max else { continue }
-      put("A trial that was running at the time: fedsim check --seed ")
+      CrashNotice.print("A trial that was running at the time: fedsim check --seed ")
       var digits: UInt64 = 1
       while rest / digits >= 10 { digits *= 10 }
       while digits > 0 {
@@ -44,12 +57,8 @@ package enum CrashSeeds {
         rest %= digits
         digits /= 10
       }
-      put("\n")
+      CrashNotice.print("\n")
     }
-  }
-
-  private static func put(_ text: StaticString) {
-    _ = unsafe write(STDERR_FILENO, text.utf8Start, text.utf8CodeUnitCount)
   }
 
   private static func putDigit(_ digit: UInt64) {

@@ -1,3 +1,4 @@
+import Commands
 import Experiments
 import Plans
 import RaftCore
@@ -7,12 +8,12 @@ import Results
 import SimKernel
 import Text
 
-extension GroupStory {
-  /// More messages make no diagram that anybody reads.
-  private static let mostMessages = 300
+extension TraceExport {
+  /// The limit beyond which a diagram is unreadable.
+  private static let maxMessages = 300
 
-  /// The history as a sequence diagram of Mermaid: who sends what to whom, in the order of arrival,
-  /// without heartbeats. Nil when it was stopped.
+  /// Returns the history as a Mermaid sequence diagram, with messages in order of arrival and
+  /// without heartbeats; nil if `isStopped` ended the work.
   func diagram(isStopped: () -> Bool) throws(CommandFailure) -> String? {
     var history = try history()
     var lines = [
@@ -25,7 +26,7 @@ extension GroupStory {
       let time = NumberText.fixed(step.time.nanoseconds, per: 1_000_000, decimals: 1) + " ms"
       if let arrow = Self.arrow(for: step) {
         count += 1
-        if count > Self.mostMessages { throw tooMany(at: step.time.nanoseconds) }
+        if count > Self.maxMessages { throw messageLimitFailure(at: step.time.nanoseconds) }
         lines.append("  \(arrow) at \(time)")
       }
       switch (step.event, step.member) {
@@ -40,7 +41,7 @@ extension GroupStory {
         roles[member] = (role, term)
         if role != .follower {
           lines.append(
-            "  Note over m\(member + 1): \(Self.words(for: role)) term \(term) at \(time)")
+            "  Note over m\(member + 1): \(Self.label(for: role)) term \(term) at \(time)")
         }
       default: break
       }
@@ -48,7 +49,7 @@ extension GroupStory {
     return lines.map { $0 + "\n" }.joined()
   }
 
-  private static func words(for role: Role) -> String {
+  private static func label(for role: Role) -> String {
     switch role {
     case .leader: "leader in"
     case .candidate: "candidate in"
@@ -57,7 +58,8 @@ extension GroupStory {
     }
   }
 
-  /// "m1->>m2: MsgVote, term 2"; answers are dotted, and what does not arrive ends in a cross.
+  /// Returns the arrow for a message step, such as "m1->>m2: MsgVote, term 2"; nil for other steps.
+  /// Responses are dotted, and lost messages end in a cross.
   private static func arrow(for step: GroupStep) -> String? {
     let (message, arrives): (Message, Bool)
     switch step.event {
@@ -78,17 +80,14 @@ extension GroupStory {
     return text
   }
 
-  private func tooMany(at time: Int64) -> CommandFailure {
-    let earlier = DurationText.shortly(before: time).map {
-      " Use '--until \(SimDuration(nanoseconds: $0).compactText)' to stop earlier."
-    }
-    return CommandFailure(
+  private func messageLimitFailure(at time: Int64) -> CommandFailure {
+    CommandFailure(
       .badInput,
-      "A diagram is limited to \(Self.mostMessages) messages, and this one exceeds the limit at "
-        + "\(SimDuration(nanoseconds: time).compactText).\(earlier ?? "")")
+      "A diagram is limited to \(Self.maxMessages) messages, and this one exceeds the limit at "
+        + "\(SimDuration(nanoseconds: time).compactText)." + Self.untilHint(before: time))
   }
 
-  /// Text in which nothing is Mermaid's own.
+  /// Returns `text` with Mermaid's special characters written as entity codes.
   private static func escaped(_ text: String) -> String {
     text.reduce(into: "") { result, character in
       let isPlain = character.isLetter || character.isNumber || " -_.,:()/".contains(character)

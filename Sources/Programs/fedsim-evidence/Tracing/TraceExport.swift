@@ -1,3 +1,4 @@
+import Commands
 import Conformance
 import Experiments
 import Plans
@@ -9,22 +10,22 @@ import ScenarioFormat
 import SimKernel
 import Text
 
-/// The history of a Raft group from the start of a simulation, as a data-driven script.
-struct GroupStory: Sendable {
+/// Simulates a scenario and exports the history of one etcd cluster from the start.
+struct TraceExport: Sendable {
   let plan: Plan
   let group: Int
   let seed: UInt64
-  /// Nanoseconds.
+  /// The simulated time at which the trace ends, in nanoseconds.
   let until: Int64
 
   var members: [MemberPlan] { plan.groups[group].members }
 
-  /// The whole script, which passes; or why there is none. Nil when it was stopped.
+  /// Returns the history as a datadriven script that passes; nil if `isStopped` ended the work.
   func script(
     isStopped: () -> Bool
   ) throws(CommandFailure) -> (text: String, caseCount: Int)? {
     var history = try history()
-    // Where the story has come to, for an error to name.
+    // The current time and member, for error messages.
     var (time, member) = (Int64(0), Int?.none)
     do throws(ExportProblem) {
       var writer = try ScriptWriter(
@@ -121,17 +122,33 @@ struct GroupStory: Sendable {
       "at \(SimDuration(nanoseconds: time).compactText)" + (member.map { " on member \($0)" } ?? "")
     switch problem {
     case .unsayable(let what):
-      let earlier = DurationText.shortly(before: time).map {
-        " Use '--until \(SimDuration(nanoseconds: $0).compactText)' to stop earlier."
-      }
       return CommandFailure(
         .badInput,
-        "The datadriven format cannot express what happens \(place): \(what).\(earlier ?? "")")
+        "The datadriven format cannot express what happens \(place): \(what)."
+          + Self.untilHint(before: time))
     case .diverged(let how):
       return SimulatorBug(
         scenario: plan.name, seed: seed,
         reason: "the script diverges from the simulation \(place): \(how)"
       ).failure
+    }
+  }
+
+  /// Returns the advice to end the trace shortly before `time`; empty if no time is earlier.
+  static func untilHint(before time: Int64) -> String {
+    guard let earlier = roundTime(before: time) else { return "" }
+    return " Use '--until \(SimDuration(nanoseconds: earlier).compactText)' to stop earlier."
+  }
+
+  /// Returns the roundest time that is at most 5% before `nanoseconds`; nil if none is earlier.
+  static func roundTime(before nanoseconds: Int64) -> Int64? {
+    guard nanoseconds > 1 else { return nil }
+    var unit: Int64 = 1_000_000_000_000
+    while true {
+      let time = (nanoseconds - 1) / unit * unit
+      if time > 0, nanoseconds - time <= max(1, nanoseconds / 20) { return time }
+      if unit == 1 { return nanoseconds - 1 }
+      unit /= 10
     }
   }
 }

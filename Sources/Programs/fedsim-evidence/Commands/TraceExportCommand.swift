@@ -1,0 +1,61 @@
+import Commands
+import Plans
+import Results
+import ScenarioFormat
+import SimKernel
+
+/// The part of `fedsim trace` that simulates the scenario and writes the script or diagram.
+struct TraceExportCommand: Subcommand {
+  static let spec = TraceCommand.spec
+  static let formats = TraceCommand.formats
+
+  private let options: TraceCommand
+
+  init(_ parsed: ParsedArguments) throws(UsageError) { options = try TraceCommand(parsed) }
+
+  func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
+    let plan = try options.source.plan(overrides: options.overrides, in: context)
+    let export = TraceExport(
+      plan: plan, group: try group(of: plan), seed: options.seed ?? plan.seed,
+      until: min(options.until ?? .max, plan.duration.nanoseconds))
+    if let until = options.until, until > export.until {
+      context.warn(
+        "the scenario ends at \(SimDuration(nanoseconds: export.until).compactText), before --until"
+      )
+    }
+    context.explain("simulating \(plan.name), seed \(export.seed)")
+    context.interrupt.listen()
+    let text: String?
+    switch options.form {
+    case .mermaid: text = try export.diagram(isStopped: context.interrupt.isRaised)
+    case .datadriven:
+      let script = try export.script(isStopped: context.interrupt.isRaised)
+      if let script { context.explain("the script has \(script.caseCount) cases") }
+      text = script?.text
+    }
+    guard let text else { throw CommandFailure(.interrupted) }
+    try context.deliver(text)
+    return .done
+  }
+
+  /// Returns the index of the etcd cluster that `--group` names, or of the only cluster.
+  private func group(of plan: Plan) throws(CommandFailure) -> Int {
+    let names = plan.groups.map(\.name)
+    guard let groupName = options.groupName else {
+      if names.count == 1 { return 0 }
+      guard names.count > 1 else {
+        throw CommandFailure(.badInput, "'\(options.source.argument)' has no etcd cluster.")
+      }
+      throw CommandFailure(
+        .badInput,
+        "A trace covers one etcd cluster, but the scenario has \(names.count). "
+          + "Choose one with --group: \(names.joined(separator: ", ")).")
+    }
+    if let index = names.firstIndex(of: groupName) { return index }
+    let guess = nearestName(to: groupName, among: names).map { "Did you mean '\($0)'? " } ?? ""
+    throw CommandFailure(
+      .badInput,
+      "'\(options.source.argument)' has no etcd cluster named '\(groupName)'. \(guess)Its clusters are: "
+        + "\(names.joined(separator: ", ")).")
+  }
+}
