@@ -114,7 +114,8 @@ let package = Package(
 
     // What fedsim is held against.
     library(
-      "RaftConduct", on: "Evidence", needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost"]),
+      "RaftConduct", on: "Evidence",
+      needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost", "HostileWorld"]),
     library(
       "RaftSubject", on: "Evidence",
       needs: [
@@ -132,7 +133,7 @@ let package = Package(
         "SimKernel", "KeyValue", "Federation", "Controllers", "Plans", "ScenarioFormat",
         "Statistics", "Results", "Experiments",
       ]),
-    library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
+    library("Exploration", on: "Evidence", needs: ["Text", "SimKernel", "RaftCore"]),
     library("Conformance", on: "Evidence", isHot: false, needs: ["RaftCore", "RaftText"]),
     library(
       "Elections", on: "Evidence",
@@ -190,6 +191,7 @@ let package = Package(
       "RaftConductTests",
       needs: [
         "RaftConduct", "RaftHost", "RaftCore", "RaftText", "KeyValue", "SimKernel", "TestSupport",
+        "HostileWorld",
       ]),
     tests("ExplorationTests", needs: ["Exploration", "RaftCore", "RaftText", "TestSupport"]),
     tests(

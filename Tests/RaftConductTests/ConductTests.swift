@@ -1,3 +1,4 @@
+import HostileWorld
 import RaftConduct
 import RaftCore
 import RaftHost

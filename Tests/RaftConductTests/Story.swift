@@ -1,3 +1,4 @@
+import HostileWorld
 import KeyValue
 import RaftConduct
 import RaftCore
@@ -94,7 +95,7 @@ struct Story {
   }
 
   /// Judges what member `m` did.
-  static func breach(in notes: [CoreNote], of m: Int) -> Breach? {
+  static func breach(in notes: [CoreNote], of m: Int) -> Misconduct? {
     var own = options
     own.id = MemberID(UInt64(m + 1))
     let storage = MemoryStorage(confState: ConfState(voters: [1, 2, 3]))

@@ -57,12 +57,8 @@ struct MemberOrder {
     let sorted: [Int]
     var chosen: [Int] = []
     var best: [Int]?
-    private var bestMatrix: [Int64] = []
-    private var matrix: [Int64] = []
-
-    init(keys: [[Double]], trips: [[Int64]], sorted: [Int]) {
-      (self.keys, self.trips, self.sorted) = (keys, trips, sorted)
-    }
+    var bestMatrix: [Int64] = []
+    var matrix: [Int64] = []
 
     mutating func extend() {
       guard chosen.count < sorted.count else {

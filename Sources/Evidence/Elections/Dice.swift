@@ -1,3 +1,5 @@
+import SimKernel
+
 /// Random words of one trial: SplitMix64 (Steele, Lea, Flood 2014).
 struct Dice {
   private var state: UInt64
@@ -10,10 +12,7 @@ struct Dice {
 
   mutating func next() -> UInt64 {
     state &+= 0x9E37_79B9_7F4A_7C15
-    var word = state
-    word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    word = (word ^ (word >> 27)) &* 0x94D0_49BB_1331_11EB
-    return word ^ (word >> 31)
+    return mixed(state)
   }
 
   /// A whole number, uniform over the range up to a part in 2^64.

@@ -123,13 +123,5 @@ public struct ElectionVerdict: Sendable {
   public var band: ClosedRange<Double>
   public var source: String
 
-  public init(
-    id: String, title: String, statistic: String, published: Double?, value: Double, count: Int,
-    band: ClosedRange<Double>, source: String
-  ) {
-    (self.id, self.title, self.statistic, self.published) = (id, title, statistic, published)
-    (self.value, self.count, self.band, self.source) = (value, count, band, source)
-  }
-
   public var isInside: Bool { band.contains(value) }
 }

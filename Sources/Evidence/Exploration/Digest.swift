@@ -1,3 +1,5 @@
+import SimKernel
+
 /// 128 bits of a canonical word sequence. Two different states share one with a chance of about
 /// n^2 / 2^129 among n states: 2e-25 for ten million.
 struct Digest: Equatable, Comparable, Sendable {
@@ -5,8 +7,8 @@ struct Digest: Equatable, Comparable, Sendable {
   var low: UInt64 = 0x1319_8A2E_0370_7344
 
   mutating func add(_ word: UInt64) {
-    high = Self.mixed(high ^ word &* 0x9E37_79B9_7F4A_7C15) &+ low
-    low = Self.mixed(low &+ (word ^ 0xD6E8_FEB8_6659_FD93)) ^ (high << 1 | high >> 63)
+    high = mixed(high ^ word &* 0x9E37_79B9_7F4A_7C15) &+ low
+    low = mixed(low &+ (word ^ 0xD6E8_FEB8_6659_FD93)) ^ (high << 1 | high >> 63)
   }
 
   /// Adds an element of a multiset: order does not matter.
@@ -20,12 +22,6 @@ struct Digest: Equatable, Comparable, Sendable {
     (left.high, left.low) < (right.high, right.low)
   }
 
-  private static func mixed(_ word: UInt64) -> UInt64 {
-    var word = word
-    word = (word ^ (word >> 30)) &* 0xBF58_476D_1CE4_E5B9
-    word = (word ^ (word >> 27)) &* 0x94D0_49BB_1331_11EB
-    return word ^ (word >> 31)
-  }
 }
 
 /// The digests of all known states: open addressing, at most half full.

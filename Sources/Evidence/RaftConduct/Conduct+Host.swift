@@ -1,3 +1,4 @@
+import HostileWorld
 import RaftCore
 import RaftHost
 import RaftText
@@ -62,17 +63,18 @@ extension Conduct {
     guard breach == nil else { return }
     for place in sent.indices where sent[place].message.type != .snapshot {
       if !outbox.remove(sent[place].message), !due.options.asyncStorageWrites {
-        breach = Breach(
-          .answer, "host/unasked",
+        breach = Misconduct(
+          .answer, site: "host/unasked",
           "the server sent \(sent[place].message.text), which Raft did not produce")
         return
       }
     }
     if let late = outbox.late {
-      breach = Breach(
-        .answer, "host/unsent", "the server did not send \(late.text), which Raft produced")
+      breach = Misconduct(
+        .answer, site: "host/unsent", "the server did not send \(late.text), which Raft produced")
     } else if let input, !isTaken {
-      breach = Breach(.answer, "host/\(input)", "the server did not pass a \(input) to Raft")
+      breach = Misconduct(
+        .answer, site: "host/\(input)", "the server did not pass a \(input) to Raft")
     }
   }
 }

@@ -1,3 +1,4 @@
+import HostileWorld
 import RaftCore
 import RaftHost
 import SimKernel
@@ -48,8 +49,8 @@ extension Conduct {
       promises.first { $0.member == voter }.map { UInt64($0.round) } ?? 0
     }
     if isAllowed, let last = leases.end(promised: promised), end <= last { return }
-    breach = Breach(
-      .state, "lease",
+    breach = Misconduct(
+      .state, site: "lease",
       isAllowed
         ? "its leader lease lasts longer than a quorum has granted"
         : "it holds a leader lease, although it is not the leader or has started a leadership "
@@ -62,8 +63,8 @@ extension Conduct {
     // The last may be that of the next round already.
     defer { readIndexes.removeFirst(max(0, readIndexes.count - 1)) }
     guard breach == nil, let least = readIndexes.min(), applied < least else { return }
-    breach = Breach(
-      .answer, "reads",
+    breach = Misconduct(
+      .answer, site: "reads",
       "it served reads at applied index \(applied.rawValue), before reaching the read index "
         + "\(least.rawValue)"
     )

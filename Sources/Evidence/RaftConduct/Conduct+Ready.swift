@@ -1,3 +1,4 @@
+import HostileWorld
 import RaftCore
 import RaftText
 
@@ -55,33 +56,34 @@ extension Conduct {
   }
 
   /// Raft figure 2: term, vote and log must be durable before anybody is answered.
-  private func flawInWrites(_ ready: Ready) -> Breach? {
+  private func flawInWrites(_ ready: Ready) -> Misconduct? {
     let isPromise = due.term != books.term || due.vote != books.vote
     let state = HardState(term: due.term, vote: due.vote, commit: due.commit)
     if ready.hardState != (isPromise || due.commit != books.commit ? state : nil) {
       let written = ready.hardState.map { "\($0)" } ?? "nothing"
-      return Breach(
-        .answer, "Ready/hard state", "the Ready has the hard state \(written); expected \(state)")
+      return Misconduct(
+        .answer, site: "Ready/hard state",
+        "the Ready has the hard state \(written); expected \(state)")
     }
     let last = due.log.last
     let count = (last.index + 1).distance(from: min(due.unwritten, last.index + 1))
     if ready.entries.count != count || count > 0 && ready.entries.last?.id != last {
-      return Breach(
-        .answer, "Ready/entries",
+      return Misconduct(
+        .answer, site: "Ready/entries",
         "the Ready has \(ready.entries.count) entries to write; expected \(count), ending at index "
           + "\(last.index.rawValue)"
       )
     }
     if ready.mustSync != (isPromise || count > 0), !due.options.asyncStorageWrites {
-      return Breach(
-        .answer, "Ready/sync",
+      return Misconduct(
+        .answer, site: "Ready/sync",
         ready.mustSync
           ? "the Ready requires a sync, although only the commit index changed"
           : "the Ready does not require a sync, although the term, vote or entries changed")
     }
     if (ready.snapshot != nil) != due.isIncomingNew {
-      return Breach(
-        .answer, "Ready/snapshot",
+      return Misconduct(
+        .answer, site: "Ready/snapshot",
         ready.snapshot == nil
           ? "the Ready omits the snapshot that was received" : "the Ready repeats a snapshot"
       )
@@ -90,7 +92,7 @@ extension Conduct {
   }
 
   /// Returns a breach unless committed entries are handed out once, in order, without delay.
-  private func flawInCommitted(_ ready: Ready) -> Breach? {
+  private func flawInCommitted(_ ready: Ready) -> Misconduct? {
     let (entries, before) = (ready.committedEntries, books.applying)
     let isLate = due.commit > before && due.incoming == 0 && !due.options.asyncStorageWrites
     let isRight =
@@ -99,18 +101,18 @@ extension Conduct {
           && last.term == due.log.term(at: last.index)
       } ?? !isLate
     if isRight { return nil }
-    return Breach(
-      .answer, "Ready/committed",
+    return Misconduct(
+      .answer, site: "Ready/committed",
       "the Ready has \(entries.count) entries to apply, ending at index "
         + "\(entries.last?.index.rawValue ?? 0); the previous batch ended at \(before.rawValue) "
         + "and the commit index is \(due.commit.rawValue)"
     )
   }
 
-  private func flawInWords(_ ready: Ready) -> Breach? {
+  private func flawInWords(_ ready: Ready) -> Misconduct? {
     if ready.readStates != due.reads.answers {
-      return Breach(
-        .answer, "Ready/reads",
+      return Misconduct(
+        .answer, site: "Ready/reads",
         "the Ready has the read indexes \(ready.readStates.map(\.index.rawValue)); expected "
           + "\(due.reads.answers.map(\.index.rawValue))"
       )
@@ -128,7 +130,7 @@ extension Conduct {
   /// Returns a breach unless the response of the append thread names the end of the log: the term
   /// alone does not tell an entry that was replaced and came back from the one that was written
   /// (etcd-io/raft PR 8).
-  private func flawInReceipt(_ response: Message?, _ ready: Ready) -> Breach? {
+  private func flawInReceipt(_ response: Message?, _ ready: Ready) -> Misconduct? {
     let (last, isDue) = (due.log.last, due.unstable <= due.log.lastIndex)
     let receipt = response.flatMap { $0.type == .storageAppendResponse ? Write($0) : nil }
     guard isDue || ready.snapshot != nil || receipt != nil, ready.writes else { return nil }
@@ -137,14 +139,14 @@ extension Conduct {
     {
       return nil
     }
-    return Breach(
-      .answer, "Ready/receipt",
+    return Misconduct(
+      .answer, site: "Ready/receipt",
       "the storage append response confirms \(receipt.map { "\($0.last)" } ?? "nothing"); expected "
         + "\(last)"
     )
   }
 
-  private func flaw(in said: [Message], _ due: [Due]) -> Breach? {
+  private func flaw(in said: [Message], _ due: [Due]) -> Misconduct? {
     if said.count == due.count, said.indices.allSatisfy({ due[$0].isMet(by: said[$0]) }) {
       return nil
     }
@@ -154,8 +156,8 @@ extension Conduct {
       if let found, let wanted, wanted.isMet(by: found) { continue }
       let type = found?.type ?? wanted?.message.type ?? .hup
       let isFlow = type == .append || type == .snapshot || type == .heartbeat
-      return Breach(
-        isFlow ? .flow : .answer, "says \(type.text)",
+      return Misconduct(
+        isFlow ? .flow : .answer, site: "says \(type.text)",
         "it sent \(found?.text ?? "nothing"); expected \(wanted?.text ?? "nothing")")
     }
     return nil

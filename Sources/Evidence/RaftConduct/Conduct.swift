@@ -1,3 +1,4 @@
+import HostileWorld
 import RaftCore
 import RaftHost
 import RaftText
@@ -8,7 +9,7 @@ import SimKernel
 /// It is told of all that a core meets, in the order of the host's notes, and keeps a plain Raft of
 /// its own beside it. After the first breach the two differ, and nothing more is judged.
 public struct Conduct: Sendable {
-  public internal(set) var breach: Breach?
+  public internal(set) var breach: Misconduct?
 
   var due: PlainRaft
   var books: ReadyBooks
@@ -54,8 +55,8 @@ public struct Conduct: Sendable {
       agreed = changes
       let found = node.configuration.confState
       if !found.isEquivalent(to: due.members) {
-        breach = Breach(
-          .state, "configuration",
+        breach = Misconduct(
+          .state, site: "configuration",
           "its configuration is \(found); expected \(due.members)")
         return
       }
@@ -65,8 +66,8 @@ public struct Conduct: Sendable {
       guard let found = node.progress(of: due.peers[place].id) else { continue }
       if due.peers[place].isSeen(as: found) { continue }
       let peer = due.peers[place]
-      breach = Breach(
-        .flow, "progress",
+      breach = Misconduct(
+        .flow, site: "progress",
         "its replication progress for n\(peer.id.rawValue) is (\(found.words)); expected "
           + "(\(peer.words))"
       )
@@ -93,10 +94,10 @@ public struct Conduct: Sendable {
   }
 
   /// A snapshot of the own state must name who counts as of its index (etcd issue 13741).
-  private func flaw(in snapshot: Snapshot) -> Breach? {
+  private func flaw(in snapshot: Snapshot) -> Misconduct? {
     if due.incoming > 0 || snapshot.confState.isEquivalent(to: due.members) { return nil }
-    return Breach(
-      .answer, "snapshot/configuration",
+    return Misconduct(
+      .answer, site: "snapshot/configuration",
       "its snapshot at index \(snapshot.index.rawValue) has the configuration "
         + "\(snapshot.confState); expected \(due.members)"
     )
@@ -125,7 +126,7 @@ private let fieldDescriptions: [String: String] = [
 
 extension CoreStep {
   /// The first thing that is not as it must be after this step.
-  fileprivate func breach(_ found: CoreState, due: CoreState) -> Breach? {
+  fileprivate func breach(_ found: CoreState, due: CoreState) -> Misconduct? {
     func number(_ field: KeyPath<CoreState, some CustomStringConvertible>) -> (String, String) {
       ("\(found[keyPath: field])", "\(due[keyPath: field])")
     }
@@ -140,8 +141,8 @@ extension CoreStep {
       ("uncommitted size", number(\.uncommittedSize)), ("patience", number(\.electionTimeout)),
     ]
     return fields.first { $1.0 != $1.1 }.map { field, values in
-      Breach(
-        .state, "\(name)/\(field)",
+      Misconduct(
+        .state, site: "\(name)/\(field)",
         "\(text), its \(fieldDescriptions[field] ?? field) is \(values.0); expected \(values.1)")
     }
   }

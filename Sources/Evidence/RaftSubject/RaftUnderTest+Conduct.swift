@@ -15,14 +15,7 @@ extension RaftUnderTest {
       &notes, of: member.node, sent: output.messages, after: input, at: io.now)
     if !output.reads.isEmpty { conduct.judge(readsAt: member.appliedIndex) }
     if let end = probe?.leaseEnd { conduct.judge(leaseUntil: end) }
-    guard let breach = conduct.breach else { return }
-    let matter: Misconduct.Matter =
-      switch breach.matter {
-      case .state: .state
-      case .answer: .answer
-      case .flow: .flow
-      }
-    io.note(.misconduct(Misconduct(matter, site: breach.site, breach.text)))
+    if let breach = conduct.breach { io.note(.misconduct(breach)) }
   }
 }
 

@@ -18,9 +18,7 @@ extension RaftUnderTest {
     guard message.type == .timeoutNow, member.node.leadTransferee == message.to else { return }
     io.note(.vouched(peer: node, index: member.node.lastIndex.rawValue))
   }
-}
 
-extension RaftUnderTest {
   /// A leader heard `sender`, which may have told it what it holds.
   mutating func tellProgress(
     of sender: NodeID, after payload: RaftPayload, _ io: inout NodeIO<RaftPayload>
@@ -60,9 +58,7 @@ extension RaftUnderTest {
     peers.successor = successor
     if let peer = successor.node { io.note(.handingOver(peer: peer)) }
   }
-}
 
-extension RaftUnderTest {
   /// A leader that checks its quorum forgets who was silent for an election timeout, and has its
   /// snapshots wait for the state machine.
   private mutating func tellSnapshot(

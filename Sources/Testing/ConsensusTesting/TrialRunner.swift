@@ -28,41 +28,23 @@ public struct TrialRunner {
     guard !invariants.isEmpty || isPledged || configuration.checks.contains(.store) else {
       return of(subject, options: options, configuration) { _ in NoObserver() }
     }
+    func safety(_ trial: Trial) -> RaftInvariants {
+      RaftInvariants(
+        trial, clockBound: bound, only: invariants, pledges: pledges, limits: limits(trial))
+    }
+    let hasStore = configuration.checks.contains(.store)
     guard configuration.checks.contains(.recovers), let deadline = configuration.electionDeadline
     else {
-      guard !configuration.checks.contains(.store) else {
-        return of(subject, options: options, configuration) {
-          BothObservers(
-            RaftInvariants(
-              $0, clockBound: bound, only: invariants, pledges: pledges,
-              limits: limits($0)),
-            StoreOracle())
-        }
-      }
-      return of(subject, options: options, configuration) {
-        RaftInvariants(
-          $0, clockBound: bound, only: invariants, pledges: pledges,
-          limits: limits($0))
-      }
+      return hasStore
+        ? of(subject, options: options, configuration) { BothObservers(safety($0), StoreOracle()) }
+        : of(subject, options: options, configuration, watchedBy: safety)
     }
-    guard !configuration.checks.contains(.store) else {
-      return of(subject, options: options, configuration) {
-        BothObservers(
-          BothObservers(
-            RaftInvariants(
-              $0, clockBound: bound, only: invariants, pledges: pledges,
-              limits: limits($0)),
-            LivenessInvariants($0, deadline: deadline($0))),
-          StoreOracle())
-      }
+    func both(_ trial: Trial) -> BothObservers<RaftInvariants, LivenessInvariants> {
+      BothObservers(safety(trial), LivenessInvariants(trial, deadline: deadline(trial)))
     }
-    return of(subject, options: options, configuration) {
-      BothObservers(
-        RaftInvariants(
-          $0, clockBound: bound, only: invariants, pledges: pledges,
-          limits: limits($0)),
-        LivenessInvariants($0, deadline: deadline($0)))
-    }
+    return hasStore
+      ? of(subject, options: options, configuration) { BothObservers(both($0), StoreOracle()) }
+      : of(subject, options: options, configuration, watchedBy: both)
   }
 
   /// A runner for `subject` whose runs are watched by observers of one's own.

@@ -11,12 +11,7 @@ struct FirstFinding: Sendable {
   /// The invariants that are checked; nil for all.
   var only: [Invariant]?
   /// The same of pledges.
-  private let pledges: [Pledge]?
-
-  init(only: [Invariant]? = nil, pledges: [Pledge]? = nil) {
-    self.only = only
-    self.pledges = pledges
-  }
+  var pledges: [Pledge]?
 
   mutating func report(
     _ invariant: Invariant, _ site: String, at time: SimTime, _ nodes: [NodeID],

@@ -85,7 +85,8 @@ extension RaftInvariants {
       configurations.applied(node, index: index, configuration, &ghost, at: time, &found)
       credits.forget(node)
       canvass.reconfigured(node)
-      timely.reconfigured(at: time)
+      // New members have to catch up first.
+      timely.calm.disturb(until: time)
       resigns.beginAnew(node, at: time)
     case .snapshotTaken(let index, let term, let state):
       applies.snapshot(

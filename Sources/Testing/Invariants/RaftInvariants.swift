@@ -72,7 +72,7 @@ public struct RaftInvariants: WorldObserver {
     ghost.nodes[node.index].restart()
     credits.forget(node)
     canvass.started(node)
-    timely.started(node, at: time)
+    timely.calm.started(node, at: time)
   }
 
   public mutating func stopped(_ node: NodeID, at time: SimTime) {
@@ -134,14 +134,14 @@ public struct RaftInvariants: WorldObserver {
   public mutating func clockChanged(_ node: NodeID, _ clock: NodeClock, at time: SimTime) {
     ghost.nodes[node.index].clock = clock
     reads.clockChanged(node, ghost, at: time, &found)
-    timely.clockChanged(clock, at: time)
+    timely.calm.clockChanged(clock, at: time)
     resigns.excuse(NodeSet([node]))
     canvass.excuse(node)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) {
     self.core = core
-    timely.healed(core, at: time)
+    timely.calm.healed(core, of: ghost.nodes.count, at: time)
   }
 
   public mutating func finished(at time: SimTime) {

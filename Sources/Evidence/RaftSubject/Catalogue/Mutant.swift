@@ -14,57 +14,21 @@ public struct Mutant: Sendable {
   public var summary: String
   /// The rows of both lists that it stands for.
   public var sources: String
-  public var core = CoreMutations()
-  public var host = HostMutations()
-  public var store = StoreMutations()
-  public var harness = HarnessMutations()
+  public var core: CoreMutations
+  public var host: HostMutations
+  public var store: StoreMutations
+  public var harness: HarnessMutations
   /// The promises that should be seen broken, the likeliest first.
   public var expected: [String]
 
   init(
-    _ id: String, _ name: String, _ sources: String, _ expected: [Invariant], _ summary: String
+    _ id: String, _ name: String, _ sources: String, _ expected: [Invariant] = [],
+    pledges: [Pledge] = [], core: CoreMutations = [], host: HostMutations = [],
+    store: StoreMutations = [], harness: HarnessMutations = [], _ summary: String
   ) {
-    self.init(id, name, sources, named: expected.map(\.rawValue), summary)
-  }
-
-  init(
-    _ id: String, _ name: String, _ sources: String, pledges: [Pledge], _ summary: String
-  ) {
-    self.init(id, name, sources, named: pledges.map(\.rawValue), summary)
-  }
-
-  private init(
-    _ id: String, _ name: String, _ sources: String, named expected: [String], _ summary: String
-  ) {
-    self.id = id
-    self.name = name
-    self.sources = sources
-    self.expected = expected
-    self.summary = summary
-  }
-
-  func core(_ mutations: CoreMutations) -> Mutant {
-    var mutant = self
-    mutant.core = mutations
-    return mutant
-  }
-
-  func host(_ mutations: HostMutations) -> Mutant {
-    var mutant = self
-    mutant.host = mutations
-    return mutant
-  }
-
-  func store(_ mutations: StoreMutations) -> Mutant {
-    var mutant = self
-    mutant.store = mutations
-    return mutant
-  }
-
-  func harness(_ mutations: HarnessMutations) -> Mutant {
-    var mutant = self
-    mutant.harness = mutations
-    return mutant
+    (self.id, self.name, self.sources, self.summary) = (id, name, sources, summary)
+    (self.core, self.host, self.store, self.harness) = (core, host, store, harness)
+    self.expected = expected.map(\.rawValue) + pledges.map(\.rawValue)
   }
 }
 

@@ -25,13 +25,8 @@ package struct GlobalOptions: Sendable {
     oneOf: "--charset <set>",
     "Characters used in charts: auto, braille, block or ascii. (default: auto)")
   package static let width = ValueOption<Int>(
-    "--width <columns>", "Output width, 40 to 200. (default: the terminal's width, or 80)"
-  ) { text throws(BadValue) in
-    guard let columns = Int(text), TerminalWidth.range.contains(columns) else {
-      throw BadValue("It must be a whole number from 40 to 200.")
-    }
-    return columns
-  }
+    "--width <columns>", "Output width, 40 to 200. (default: the terminal's width, or 80)",
+    in: TerminalWidth.range)
   package static let timeUnit = ValueOption<ReportOptions.TimeUnit>(
     oneOf: "--time-unit <unit>", "Unit for durations in reports: auto, us, ms or s. (default: auto)"
   )

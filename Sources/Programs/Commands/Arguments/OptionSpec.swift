@@ -97,6 +97,21 @@ extension ValueOption where Value == String {
   }
 }
 
+extension ValueOption where Value == Int {
+  /// Creates an option that takes a whole number within `range`.
+  package init(_ label: String, _ help: String, in range: ClosedRange<Int>) {
+    self.init(label, help) { text throws(BadValue) in try readNumber(text, in: range) }
+  }
+}
+
+/// Returns the whole number that `text` spells, which must be within `range`.
+package func readNumber(_ text: String, in range: ClosedRange<Int>) throws(BadValue) -> Int {
+  guard let number = Int(text), range.contains(number) else {
+    throw BadValue("It must be a whole number from \(range.lowerBound) to \(range.upperBound).")
+  }
+  return number
+}
+
 extension ValueOption
 where Value: CaseIterable & RawRepresentable & Sendable, Value.RawValue == String {
   /// An option that takes one word of an enumeration.

@@ -43,6 +43,12 @@ package struct ParsedArguments: Sendable {
     try all(option).last
   }
 
+  /// Returns the items of all lists given to a repeatable option; nil if it was not given.
+  package func joined<Item>(_ option: ValueOption<[Item]>) throws(UsageError) -> [Item]? {
+    let lists = try all(option)
+    return lists.isEmpty ? nil : lists.flatMap { $0 }
+  }
+
   /// The argument at `place`, which must be one of an enumeration's words.
   package func word<Word: CaseIterable & RawRepresentable>(
     at place: Int

@@ -19,13 +19,7 @@ package struct SimulationOptions: Sendable {
   package static let jobs = ValueOption<Int>(
     "--jobs <n>",
     "Number of simulations to run in parallel; it does not affect the results. (default: the "
-      + "number of CPUs)"
-  ) { text throws(BadValue) in
-    guard let jobs = Int(text), (1...256).contains(jobs) else {
-      throw BadValue("It must be a whole number from 1 to 256.")
-    }
-    return jobs
-  }
+      + "number of CPUs)", in: 1...256)
   package static let defaultJobs = ProcessInfo.processInfo.activeProcessorCount
   package static let by = ValueOption<LabelName>(
     oneOf: "--by <label>",
@@ -68,8 +62,7 @@ package struct SimulationOptions: Sendable {
     pagePath = try parsed.last(Self.html)
     jobs = try parsed.last(Self.jobs) ?? Self.defaultJobs
     by = try parsed.last(Self.by)
-    let lists = try parsed.all(chart)
-    charts = lists.isEmpty ? nil : lists.flatMap { $0 }
+    charts = try parsed.joined(chart)
     try SharedOptions.checkSingleStandardInput(parsed)
   }
 

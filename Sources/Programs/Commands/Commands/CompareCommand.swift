@@ -46,9 +46,7 @@ struct CompareCommand: Subcommand {
     sources = try Self.sources(parsed, notes: &notes)
     own = try CompareOptions(parsed)
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
-    let output = try GlobalOptions(parsed).output
-    outputs = OutputPlan(paths: [output].compactMap { $0 } + shared.paths)
-    try outputs.check(against: sources.filter(\.isFile).map(\.argument), parsed)
+    outputs = try OutputPlan(parsed, paths: shared.paths, inputs: sources.flatMap(\.files))
   }
 
   private static func sources(_ parsed: ParsedArguments, notes: inout [String]) throws(UsageError)

@@ -63,8 +63,7 @@ struct CompareOptions: Sendable {
   init(_ parsed: ParsedArguments) throws(UsageError) {
     baseline = try parsed.last(Self.baseline)
     seeds = try parsed.last(Self.seeds)
-    let lists = try parsed.all(Self.metric)
-    metrics = lists.isEmpty ? nil : lists.flatMap { $0 }
+    metrics = try parsed.joined(Self.metric)
     noisePercent = try parsed.last(Self.noise) ?? 0
     pricePerGigabyte = try parsed.last(Self.price)
     failOn = try parsed.all(Self.failOn)

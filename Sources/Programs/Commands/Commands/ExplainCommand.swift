@@ -28,13 +28,7 @@ package struct ExplainCommand: Subcommand {
     return time
   }
   package static let limit = ValueOption<Int>(
-    "--limit <n>", "The most steps to list, 1 to 100000. (default: 40)"
-  ) { text throws(BadValue) in
-    guard let count = Int(text), (1...100_000).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to 100000.")
-    }
-    return count
-  }
+    "--limit <n>", "The most steps to list, 1 to 100000. (default: 40)", in: 1...100_000)
 
   package static let object = ValueOption<String>(
     "--object <name>",

@@ -49,9 +49,7 @@ package struct ListCommand: Subcommand {
     guard let listing = card ?? topic.map({ $0.listing(provider: provider) }) ?? topics else {
       return context.handOver()
     }
-    try context.publish { format, isFile in
-      listing.rendered(as: format, width: context.width(isFile: isFile))
-    }
+    try context.publish(listing)
     return .done
   }
 }

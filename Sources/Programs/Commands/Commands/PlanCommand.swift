@@ -47,8 +47,7 @@ struct PlanCommand: Subcommand {
       asked: try parsed.last(Self.save),
       inputs: [options.currentPath, options.matrixPath].compactMap(\.self))
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = OutputPlan(paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: folder.inputs, parsed)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: folder.inputs)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
   }
 

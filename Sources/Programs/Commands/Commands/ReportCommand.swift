@@ -32,9 +32,7 @@ struct ReportCommand: Subcommand {
   init(_ parsed: ParsedArguments) throws(UsageError) {
     source = parsed.positional[0]
     shared = try SimulationOptions(parsed, chart: RunCommand.chart)
-    let output = try GlobalOptions(parsed).output
-    outputs = OutputPlan(paths: [output].compactMap(\.self) + shared.paths)
-    try outputs.check(against: source == "-" ? [] : [source], parsed)
+    outputs = try OutputPlan(parsed, paths: shared.paths, inputs: source == "-" ? [] : [source])
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {

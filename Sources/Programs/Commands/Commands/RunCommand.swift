@@ -72,11 +72,8 @@ package struct RunCommand: Subcommand {
     shared = try SimulationOptions(parsed, chart: Self.chart)
     savePath = try parsed.last(Self.save)
     isFailFast = parsed.isOn(Self.failFast)
-    let globals = try GlobalOptions(parsed)
-    outputs = OutputPlan(
-      paths: [globals.output, savePath].compactMap { $0 } + shared.paths)
-    let files = arguments.map(ScenarioSource.init).filter(\.isFile).map(\.argument)
-    try outputs.check(against: files, parsed)
+    let files = arguments.flatMap { ScenarioSource($0).files }
+    outputs = try OutputPlan(parsed, paths: [savePath] + shared.paths, inputs: files)
     if arguments.count > 1, savePath != nil { throw parsed.error(Self.savesOne) }
   }
 

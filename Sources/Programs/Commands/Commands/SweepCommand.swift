@@ -61,13 +61,10 @@ struct SweepCommand: Subcommand {
     rule = try parsed.last(Self.find)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
     overrides = try parsed.all(SharedOptions.set)
-    let lists = try parsed.all(CompareOptions.metric)
-    metrics = lists.isEmpty ? nil : lists.flatMap { $0 }
+    metrics = try parsed.joined(CompareOptions.metric)
     folder = try parsed.last(Self.keep)
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = OutputPlan(
-      paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: source.isFile ? [source.argument] : [], parsed)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     guard 1...2 ~= variations.count else {
       throw parsed.error(
@@ -99,9 +96,8 @@ struct SweepCommand: Subcommand {
     var context = context
     try outputs.checkCreatable()
     if let folder {
-      context = context.with(
-        try RunCache(folder: folder, warn: { [context] in context.warn($0) }).around(
-          context.simulator))
+      let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
+      context.simulator = cache.around(context.simulator)
     }
     let reader = SweepReader(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
@@ -132,14 +128,5 @@ struct SweepCommand: Subcommand {
       }
     }
     return report.isInterrupted ? .interrupted : .done
-  }
-}
-
-extension CommandContext {
-  /// The same, with another simulator.
-  func with(_ simulator: Simulator) -> CommandContext {
-    CommandContext(
-      terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
-      words: words, evidence: evidence)
   }
 }

@@ -64,8 +64,7 @@ package struct TraceCommand: Subcommand {
     until = try parsed.last(Self.until)
     seed = try parsed.last(RunCommand.seed)
     overrides = try parsed.all(SharedOptions.set)
-    outputs = OutputPlan(paths: [try GlobalOptions(parsed).output].compactMap { $0 })
-    try outputs.check(against: source.isFile ? [source.argument] : [], parsed)
+    outputs = try OutputPlan(parsed, inputs: source.files)
   }
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {

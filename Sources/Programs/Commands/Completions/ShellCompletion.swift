@@ -1,11 +1,11 @@
 /// Something that can stand where the cursor is.
-package struct ShellCompletion: Hashable, Sendable {
+struct ShellCompletion: Hashable, Sendable {
   /// The whole word. One that ends with `=`, `.`, `/` or `:` goes on.
-  package let word: String
+  let word: String
   /// A few words for the list; may be empty.
-  package let meaning: String
+  let meaning: String
 
-  package init(_ word: String, _ meaning: String = "") {
+  init(_ word: String, _ meaning: String = "") {
     (self.word, self.meaning) = (word, meaning)
   }
 }

@@ -7,7 +7,7 @@ import Text
 package struct CommandContext: Sendable {
   package let terminal: Terminal
   package let options: GlobalOptions
-  package let simulator: Simulator
+  package var simulator: Simulator
   package let interrupt: Interrupt
   /// The whole command line, without the program's name.
   package let words: [String]
@@ -73,6 +73,13 @@ package struct CommandContext: Sendable {
       format = .text
     }
     if !options.isQuiet { try print(document(format, isFile: false, render)) }
+  }
+
+  /// Publishes a table. Plain text has `footer` below it.
+  package func publish(_ listing: Listing, footer: String = "") throws(CommandFailure) {
+    try publish { format, isFile in
+      listing.rendered(as: format, width: width(isFile: isFile)) + (format == .text ? footer : "")
+    }
   }
 
   /// Renders a document. Plain text can quote any input, so it keeps no control characters except

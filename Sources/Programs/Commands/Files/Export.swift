@@ -50,3 +50,11 @@ package struct OutputPlan: Sendable {
     for path in paths where path != "-" { try OutputFile(path).checkCreatable() }
   }
 }
+
+extension OutputPlan {
+  /// Creates the plan for `paths` and the file of `--output`, and checks it against `inputs`.
+  init(_ parsed: ParsedArguments, paths: [String?] = [], inputs: [String]) throws(UsageError) {
+    self.paths = ([try GlobalOptions(parsed).output] + paths).compactMap(\.self)
+    try check(against: inputs, parsed)
+  }
+}

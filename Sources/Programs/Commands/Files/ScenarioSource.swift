@@ -14,6 +14,9 @@ package struct ScenarioSource: Sendable, Hashable {
 
   package var isFile: Bool { argument != "-" && !argument.hasPrefix(Self.builtinPrefix) }
 
+  /// The path of the scenario's file as a list, which is empty for a template or standard input.
+  var files: [String] { isFile ? [argument] : [] }
+
   /// The scenarios that `arguments` name, with those in a folder in its place, by name. `note`
   /// is told of the YAML files in a folder, which are skipped.
   package static func all(_ arguments: [String], note: (String) -> Void = { _ in })

@@ -56,11 +56,7 @@ struct PlanningOptions: Sendable {
   static let rate = ValueOption<Int>(
     "--rate <n>", "Total requests per second from all users, 1 to 10000. (default: 20)"
   ) { text throws(BadValue) in
-    let number = text.hasSuffix("/s") ? String(text.dropLast(2)) : text
-    guard let rate = Int(number), (1...mostRate).contains(rate) else {
-      throw BadValue("It must be a whole number from 1 to 10000.")
-    }
-    return rate
+    try readNumber(text.hasSuffix("/s") ? String(text.dropLast(2)) : text, in: 1...mostRate)
   }
   /// The default is what AWS charges for traffic between its regions in the US and the EU (EC2
   /// on-demand pricing, data transfer). Other routes cost up to seven times as much.

@@ -29,17 +29,3 @@ struct FailureStory {
 
   static let site = TestSite(function: "check", fileID: "fedsim check", filePath: "", line: 0)
 }
-
-extension RaftCheck {
-  /// The check that a failure file asks for; throws names of mutants that there are not.
-  func planting(names: [String]) throws(CommandFailure) -> (check: RaftCheck, mutants: [Mutant]) {
-    var mutants: [Mutant] = []
-    for name in names {
-      guard let mutant = Catalogue[named: name] else {
-        throw CommandFailure(.badInput, "This version has no mutant named '\(name)'.")
-      }
-      mutants.append(mutant)
-    }
-    return (planting(mutants), mutants)
-  }
-}

@@ -42,37 +42,28 @@ struct HarnessMutants {
   ) throws(CommandFailure) -> Verdict {
     if mutant.harness == .memoComparesHashes { return SoundHistories.verdict(of: mutant) }
     let blinded = RaftCheck().blinded(by: mutant)
-    let sweep = CheckSweep(
-      check: .raft(blinded), seeds: SweepSeeds(campaign: 1), runs: runs, jobs: jobs)
     let floors = SwarmProfile.raftFloors.filter { mutant.lackingFacts.contains($0.fact) }
-    let shortfalls = try whole(sweep, in: context).health.shortfalls(of: floors)
+    let shortfalls = try campaign(of: blinded, in: context).health.shortfalls(of: floors)
     if let first = shortfalls.first {
       return Verdict(mutant: mutant, isCaught: true, reason: first)
     }
     guard let sentinel = mutant.sentinel else {
       return Verdict(mutant: mutant, isCaught: false, reason: "not detected")
     }
-    let seesIt = try finds(sentinel, RaftCheck(), in: context)
-    let isBlind = try !finds(sentinel, blinded, in: context)
+    let seesIt = try campaign(of: RaftCheck().planting([sentinel]), in: context).failed > 0
+    let isBlind = try campaign(of: blinded.planting([sentinel]), in: context).failed == 0
     let escapes = seesIt && isBlind
     return Verdict(
       mutant: mutant, isCaught: escapes,
       reason: escapes ? "\(sentinel.name) is no longer found" : "\(sentinel.name) is still found")
   }
 
-  private func finds(
-    _ mutant: Mutant, _ check: RaftCheck, in context: CommandContext
-  ) throws(CommandFailure) -> Bool {
-    let sweep = CheckSweep(
-      check: .raft(check.planting([mutant])), seeds: SweepSeeds(campaign: 1), runs: runs,
-      jobs: jobs)
-    return try whole(sweep, in: context).failed > 0
-  }
-
-  /// A part of a campaign proves nothing here.
-  private func whole(
-    _ sweep: CheckSweep, in context: CommandContext
+  /// Runs a whole campaign of `check`. Throws if it is interrupted, since a part proves nothing.
+  private func campaign(
+    of check: RaftCheck, in context: CommandContext
   ) throws(CommandFailure) -> SweepSummary {
+    let sweep = CheckSweep(
+      check: .raft(check), seeds: SweepSeeds(campaign: 1), runs: runs, jobs: jobs)
     let (summary, isInterrupted) = try sweep.perform(in: context)
     if isInterrupted { throw CommandFailure(.interrupted) }
     return summary

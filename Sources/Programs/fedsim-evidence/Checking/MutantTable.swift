@@ -57,18 +57,14 @@ struct MutantTable {
       ? [] : try HarnessMutants(jobs: jobs, runs: min(runs, 400)).verdicts(ofHarness, in: context)
     let rows = plants.enumerated().compactMap { place, plant -> MutantRow? in
       let own = hunts[place * campaigns..<(place + 1) * campaigns].compactMap(\.self)
-      return own.isEmpty ? nil : MutantRow(plant, own)
+      return own.isEmpty ? nil : MutantRow(plant: plant, hunts: own)
     }
     let found = rows.count(where: \.isFound) + harness.count(where: \.isCaught)
     let listing = Listing(
       ["id", "mutation", "found", "trials", "simulated", "plan", "by", "breaks"],
       rows.map(\.cells) + harness.map(\.cells))
     let total = rows.count + harness.count
-    try context.publish { format, isFile in
-      let table = listing.rendered(as: format, width: context.width(isFile: isFile))
-      guard format == .text else { return table }
-      return table + Self.closing(rows, found: found, total: total)
-    }
+    try context.publish(listing, footer: Self.closing(rows, found: found, total: total))
     if rows.contains(where: { !$0.isTwinGreen }) { return .violation }
     if isInterrupted || harness.count < ofHarness.count { return .interrupted }
     let isComplete = rows.allSatisfy(\.isFound) && harness.allSatisfy(\.isCaught)
@@ -187,11 +183,6 @@ struct MutantRow {
   let plant: Plant
   let hunts: [MutantTable.Hunt]
 
-  init(_ plant: Plant, _ hunts: [MutantTable.Hunt]) {
-    self.plant = plant
-    self.hunts = hunts
-  }
-
   /// Every campaign found it.
   var isFound: Bool { hunts.allSatisfy { $0.trials != nil } }
   var isTwinGreen: Bool { hunts.allSatisfy(\.isTwinGreen) }
@@ -219,16 +210,9 @@ struct MutantRow {
 
   /// By what it was found, the most frequent first.
   private var signatures: String {
-    var counts: [(name: String, count: Int)] = []
-    for hunt in hunts where hunt.trials != nil {
-      let name = Self.short(hunt.signature)
-      if let place = counts.firstIndex(where: { $0.name == name }) {
-        counts[place].count += 1
-      } else {
-        counts.append((name, 1))
-      }
-    }
-    return counts.sorted { ($1.count, $0.name) < ($0.count, $1.name) }.prefix(2).map(\.name)
+    let names = hunts.filter { $0.trials != nil }.map { Self.short($0.signature) }
+    let counts = Dictionary(names.map { ($0, 1) }, uniquingKeysWith: +)
+    return counts.sorted { ($1.value, $0.key) < ($0.value, $1.key) }.prefix(2).map(\.key)
       .joined(separator: ", ")
   }
 }

@@ -36,7 +36,13 @@ enum Suspect: Sendable {
       )
     }
     guard isFederation else {
-      var check = try RaftCheck().planting(names: file.mutations ?? []).check
+      var check = RaftCheck()
+      for name in file.mutations ?? [] {
+        guard let mutant = Catalogue[named: name] else {
+          throw CommandFailure(.badInput, "This version has no mutant named '\(name)'.")
+        }
+        check = check.planting([mutant])
+      }
       check.profile.budget = file.trial.budget
       self = .raft(check)
       return

@@ -10,13 +10,8 @@ import ScenarioFormat
 struct CalibrateCommand: Subcommand {
   static let trials = ValueOption<Int>(
     "--trials <n>",
-    "Failovers to simulate for each file that has failover measurements. (default: 1000)"
-  ) { text throws(BadValue) in
-    guard let trials = Int(text), (1...100_000).contains(trials) else {
-      throw BadValue("It must be a whole number from 1 to 100000.")
-    }
-    return trials
-  }
+    "Failovers to simulate for each file that has failover measurements. (default: 1000)",
+    in: 1...100_000)
   static let seed = ValueOption<UInt64>(
     "--seed <n>", "Random seed, 0 to 2^53-1. (default: 1)", read: SeedRange.readSeed)
   static let preset = ValueOption<String>(
@@ -28,7 +23,7 @@ struct CalibrateCommand: Subcommand {
     }
     return text
   }
-  static let set = ValueOption<String>(
+  static let set = ValueOption<(name: String, time: String)>(
     "--set <name=time>", "Override a processing time, such as --set message=40us. (repeatable)"
   ) { text throws(BadValue) in
     let names = MachinePlan.times.map(\.name)
@@ -39,7 +34,7 @@ struct CalibrateCommand: Subcommand {
     guard MachinePlan().setting(parts[0], to: parts[1]) != nil else {
       throw BadValue("The time needs a unit, as in 40us, and must be at most 1s.")
     }
-    return text
+    return (parts[0], parts[1])
   }
   static let fit = Flag(
     "--fit",
@@ -48,16 +43,8 @@ struct CalibrateCommand: Subcommand {
   )
   static let evaluations = ValueOption<Int>(
     "--evaluations <n>",
-    "Maximum number of parameter sets that --fit tries. (default: \(MachineFit.usualLimit))"
-  ) { text throws(BadValue) in
-    guard let count = Int(text), (1...100_000).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to 100000.")
-    }
-    return count
-  }
-  static let threads = ValueOption<Int>(
-    "--threads <n>", "Number of threads; does not affect the results. (default: one per CPU)"
-  ) { text throws(BadValue) in try SimulationOptions.jobs.read(text) }
+    "Maximum number of parameter sets that --fit tries. (default: \(MachineFit.usualLimit))",
+    in: 1...100_000)
 
   static let spec = CommandSpec(
     name: "calibrate", purpose: .evidence,
@@ -72,7 +59,8 @@ struct CalibrateCommand: Subcommand {
     ],
     count: 1...10_000,
     options: [
-      trials.spec, seed.spec, preset.spec, set.spec, fit.spec, evaluations.spec, threads.spec,
+      trials.spec, seed.spec, preset.spec, set.spec, fit.spec, evaluations.spec,
+      CheckCommand.threads.spec,
     ],
     examples: ["fedsim calibrate Benchmarks/measurements/g-1100ms-default-timeouts.json"],
     tables: [
@@ -112,8 +100,7 @@ struct CalibrateCommand: Subcommand {
   private let arguments: [String]
   private let trialCount: Int
   private let seed: UInt64
-  private let preset: String
-  private let changes: [String]
+  private let machine: MachinePlan
   private let isFitting: Bool
   private let evaluations: Int
   private let jobs: Int
@@ -122,19 +109,17 @@ struct CalibrateCommand: Subcommand {
     arguments = parsed.positional
     trialCount = try parsed.last(Self.trials) ?? 1_000
     seed = try parsed.last(Self.seed) ?? 1
-    preset = try parsed.last(Self.preset) ?? "etcd-3.5-small"
-    changes = try parsed.all(Self.set)
+    let preset = MachinePlan.preset(try parsed.last(Self.preset) ?? "etcd-3.5-small")
+    machine = try parsed.all(Self.set).reduce(preset ?? MachinePlan()) {
+      $0.setting($1.name, to: $1.time) ?? $0
+    }
     isFitting = parsed.isOn(Self.fit)
     evaluations = try parsed.last(Self.evaluations) ?? MachineFit.usualLimit
-    jobs = try parsed.last(Self.threads) ?? SimulationOptions.defaultJobs
+    jobs = try parsed.last(CheckCommand.threads) ?? SimulationOptions.defaultJobs
     try SharedOptions.checkSingleStandardInput(parsed)
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let machine = changes.reduce(MachinePlan.preset(preset) ?? MachinePlan()) { machine, change in
-      let parts = change.split(separator: "=", maxSplits: 1).map(String.init)
-      return parts.count == 2 ? machine.setting(parts[0], to: parts[1]) ?? machine : machine
-    }
     let models = try measurements(in: context).map { MeasuredCluster($0, machine: machine) }
     let work = CalibrationWork(seed: seed, jobs: jobs, context: context)
     if isFitting {

@@ -12,8 +12,8 @@ import Text
 /// `fedsim check`: our Raft, with its host and its store, in hostile worlds.
 struct CheckCommand: Subcommand {
   static let runs = ValueOption<Int>(
-    "--runs <n>", "Number of trials, 1 to 10000000. (default: 1000; 2000 with --mutants)"
-  ) { text throws(BadValue) in try readCount(text, atMost: 10_000_000) }
+    "--runs <n>", "Number of trials, 1 to 10000000. (default: 1000; 2000 with --mutants)",
+    in: 1...10_000_000)
   static let campaign = ValueOption<UInt64>(
     "--campaign <n>",
     "Campaign number. Each campaign is a different, fixed sequence of seeds. (default: 1)",
@@ -42,17 +42,16 @@ struct CheckCommand: Subcommand {
   static let mutants = Flag(
     "--mutants", "Test each mutant in turn, and report which ones the checks find.")
   static let campaigns = ValueOption<Int>(
-    "--campaigns <n>", "Campaigns per mutant, with --mutants; 1 to 100. (default: 5)"
-  ) { text throws(BadValue) in try readCount(text, atMost: 100) }
+    "--campaigns <n>", "Campaigns per mutant, with --mutants; 1 to 100. (default: 5)", in: 1...100)
   static let shrink = ValueOption<Int>(
     "--shrink <n>",
     "Maximum number of runs for shrinking a failing trial; 0 disables shrinking. (default: 600)"
-  ) { text throws(BadValue) in text == "0" ? 0 : try readCount(text, atMost: 1_000_000) }
+  ) { text throws(BadValue) in text == "0" ? 0 : try readNumber(text, in: 1...1_000_000) }
   static let save = ValueOption<String>(
     "--save <file>", "Save the shrunk failing trial for 'fedsim replay'.")
   static let threads = ValueOption<Int>(
-    "--threads <n>", "Number of threads; does not affect the results. (default: one per CPU)"
-  ) { text throws(BadValue) in try SimulationOptions.jobs.read(text) }
+    "--threads <n>", "Number of threads; does not affect the results. (default: one per CPU)",
+    read: SimulationOptions.jobs.read)
 
   static let spec = CommandSpec(
     name: "check", purpose: .protocolTest,
@@ -81,13 +80,6 @@ struct CheckCommand: Subcommand {
       + "guarantee."
   )
   static let formats: [GlobalOptions.Format] = [.text, .json]
-
-  private static func readCount(_ text: String, atMost most: Int) throws(BadValue) -> Int {
-    guard let count = Int(text), (1...most).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to \(most).")
-    }
-    return count
-  }
 
   private let runs: Int?
   private let campaign: UInt64

@@ -5,19 +5,23 @@ import Results
 
 /// `fedsim explore`: every history of a small group.
 struct ExploreCommand: Subcommand {
-  static let members = count("--members <n>", "Number of members, 1 to 8. (default: 3)", 1...8)
-  static let proposals = count(
-    "--proposals <n>", "Total client proposals, 0 to 9. (default: 1)", 0...9)
-  static let maxTerm = count(
-    "--max-term <n>", "Highest term in which an election may start, 1 to 9. (default: 2)", 1...9)
-  static let duplicates = count(
-    "--duplicates <n>", "Maximum number of duplicated messages, 0 to 9. (default: 0)", 0...9)
-  static let crashes = count(
-    "--crashes <n>", "Maximum number of crashes, 0 to 9. (default: 0)", 0...9)
-  static let inFlight = count(
-    "--in-flight <n>", "Maximum number of messages in flight, 1 to 1000. (default: 64)", 1...1000)
-  static let states = count(
-    "--states <n>", "Stop after visiting this many states. (default: 10000000)", 1...100_000_000)
+  static let members = ValueOption(
+    "--members <n>", "Number of members, 1 to 8. (default: 3)", in: 1...8)
+  static let proposals = ValueOption(
+    "--proposals <n>", "Total client proposals, 0 to 9. (default: 1)", in: 0...9)
+  static let maxTerm = ValueOption(
+    "--max-term <n>", "Highest term in which an election may start, 1 to 9. (default: 2)", in: 1...9
+  )
+  static let duplicates = ValueOption(
+    "--duplicates <n>", "Maximum number of duplicated messages, 0 to 9. (default: 0)", in: 0...9)
+  static let crashes = ValueOption(
+    "--crashes <n>", "Maximum number of crashes, 0 to 9. (default: 0)", in: 0...9)
+  static let inFlight = ValueOption(
+    "--in-flight <n>", "Maximum number of messages in flight, 1 to 1000. (default: 64)",
+    in: 1...1000)
+  static let states = ValueOption(
+    "--states <n>", "Stop after visiting this many states. (default: 10000000)", in: 1...100_000_000
+  )
   static let mutant = ValueOption<Mutant>(
     "--mutant <name>",
     "Inject a mutant (a known bug) of the Raft algorithm from 'fedsim list mutants'."
@@ -53,18 +57,6 @@ struct ExploreCommand: Subcommand {
       + "state limit was reached first."
   )
 
-  private static func count(
-    _ label: String, _ help: String, _ range: ClosedRange<Int>
-  ) -> ValueOption<Int> {
-    ValueOption<Int>(label, help) { text throws(BadValue) in
-      guard let count = Int(text), range.contains(count) else {
-        throw BadValue(
-          "It must be a whole number from \(range.lowerBound) to \(range.upperBound).")
-      }
-      return count
-    }
-  }
-
   private var options = ExplorationOptions()
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
@@ -97,11 +89,9 @@ struct ExploreCommand: Subcommand {
           "\(result.depth)", result.violation,
         ]
       ])
-    try context.publish { format, isFile in
-      let table = listing.rendered(as: format, width: context.width(isFile: isFile))
-      guard format == .text, result.verdict == .violation else { return table }
-      return table + "\n" + result.diagram(members: options.members)
-    }
+    let diagram =
+      result.verdict == .violation ? "\n" + result.diagram(members: options.members) : ""
+    try context.publish(listing, footer: diagram)
     switch result.verdict {
     case .complete: return .done
     case .violation: return .violation

@@ -14,10 +14,7 @@ struct ListEvidenceCommand: Subcommand {
   init(_ arguments: ParsedArguments) throws(UsageError) { topic = try arguments.word(at: 0) }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let listing = Self.listing(of: topic)
-    try context.publish { format, isFile in
-      listing.rendered(as: format, width: context.width(isFile: isFile))
-    }
+    try context.publish(Self.listing(of: topic))
     return .done
   }
 

@@ -6,13 +6,7 @@ import Text
 /// `fedsim validate-elections`: our core against published leader elections.
 struct ValidateElectionsCommand: Subcommand {
   static let elections = ValueOption<Int>(
-    "--elections <n>", "Elections per setup, 1 to 1000000. (default: 10000)"
-  ) { text throws(BadValue) in
-    guard let count = Int(text), (1...1_000_000).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to 1000000.")
-    }
-    return count
-  }
+    "--elections <n>", "Elections per setup, 1 to 1000000. (default: 10000)", in: 1...1_000_000)
   static let seed = ValueOption<UInt64>(
     "--seed <n>", "Random seed. (default: 1)"
   ) { text throws(BadValue) in
@@ -87,12 +81,10 @@ struct ValidateElectionsCommand: Subcommand {
       ["id", "setup", "figure", "paper", "ours", "n", "band", "verdict", "source"], rows,
       textColumns: Array(0..<8))
     let missed = verdicts.count { !$0.isInside }
-    try context.publish { format, isFile in
-      let table = listing.rendered(as: format, width: context.width(isFile: isFile))
-      guard format == .text else { return table }
-      return table + Self.legend + "\nSources:\n" + Self.sources(verdicts)
-        + "\n\(verdicts.count - missed) of \(verdicts.count) figures within their accepted ranges\n"
-    }
+    let total =
+      "\(verdicts.count - missed) of \(verdicts.count) figures within their accepted ranges"
+    try context.publish(
+      listing, footer: "\(Self.legend)\nSources:\n\(Self.sources(verdicts))\n\(total)\n")
     return missed == 0 ? .done : .expectationFailed
   }
 
@@ -142,10 +134,7 @@ struct ValidateElectionsCommand: Subcommand {
     }
     let listing = Listing(
       ["split", "mean", "+-", "p50", "p90", "p99", "p99.9", "n", "none", "setup"], rows)
-    try context.publish { format, isFile in
-      listing.rendered(as: format, width: context.width(isFile: isFile))
-        + (format == .text ? Self.customLegend : "")
-    }
+    try context.publish(listing, footer: Self.customLegend)
     return .done
   }
 

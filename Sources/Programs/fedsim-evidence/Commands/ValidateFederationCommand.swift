@@ -6,13 +6,7 @@ import Text
 /// `fedsim validate-federation`: the parts of the federation against known figures.
 struct ValidateFederationCommand: Subcommand {
   static let samples = ValueOption<Int>(
-    "--samples <n>", "Samples per figure, 1 to 100000. (default: 2000)"
-  ) { text throws(BadValue) in
-    guard let count = Int(text), (1...100_000).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to 100000.")
-    }
-    return count
-  }
+    "--samples <n>", "Samples per figure, 1 to 100000. (default: 2000)", in: 1...100_000)
 
   static let spec = CommandSpec(
     name: "validate-federation", purpose: .evidence,
@@ -54,13 +48,11 @@ struct ValidateFederationCommand: Subcommand {
       widening > 1
       ? ", with tolerances \(widening.threeDigits) times as wide because of --samples \(samples)"
       : ""
-    try context.publish { format, isFile in
-      let table = listing.rendered(as: format, width: context.width(isFile: isFile))
-      guard format == .text else { return table }
-      return table + "\nHow each figure is derived (and its source):\n"
-        + rows.map { "  \($0.name): \($0.rule) (\($0.source))\n" }.joined()
-        + "\n\(rows.count - missed) of \(rows.count) figures as expected\(caveat)\n"
-    }
+    let footer =
+      "\nHow each figure is derived (and its source):\n"
+      + rows.map { "  \($0.name): \($0.rule) (\($0.source))\n" }.joined()
+      + "\n\(rows.count - missed) of \(rows.count) figures as expected\(caveat)\n"
+    try context.publish(listing, footer: footer)
     return missed == 0 ? .done : .expectationFailed
   }
 

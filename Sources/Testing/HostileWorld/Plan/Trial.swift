@@ -195,14 +195,14 @@ public enum TieOrder: String, Codable, CaseIterable, Hashable, Sendable {
 }
 
 extension Trial: Codable {
-  private enum Key: String, CodingKey {
+  private enum CodingKeys: String, CodingKey {
     case seed, nodes, members, network, disk, options, clients, faults, budget
     case duration = "durationNs"
     case healing, eventLimit, ties
   }
 
   public init(from decoder: any Decoder) throws {
-    let container = try decoder.container(keyedBy: Key.self)
+    let container = try decoder.container(keyedBy: CodingKeys.self)
     self.init(seed: try container.decode(UInt64.self, forKey: .seed))
     nodes = try container.decode(Int.self, forKey: .nodes)
     members = try container.decodeIfPresent(Int.self, forKey: .members) ?? nodes
@@ -218,20 +218,4 @@ extension Trial: Codable {
     ties = try container.decodeIfPresent(TieOrder.self, forKey: .ties) ?? ties
   }
 
-  public func encode(to encoder: any Encoder) throws {
-    var container = encoder.container(keyedBy: Key.self)
-    try container.encode(seed, forKey: .seed)
-    try container.encode(nodes, forKey: .nodes)
-    try container.encode(members, forKey: .members)
-    try container.encode(network, forKey: .network)
-    try container.encode(disk, forKey: .disk)
-    try container.encode(options, forKey: .options)
-    try container.encode(clients, forKey: .clients)
-    try container.encode(faults, forKey: .faults)
-    try container.encode(budget, forKey: .budget)
-    try container.encode(duration, forKey: .duration)
-    try container.encodeIfPresent(healing, forKey: .healing)
-    try container.encode(eventLimit, forKey: .eventLimit)
-    try container.encode(ties, forKey: .ties)
-  }
 }

@@ -10,19 +10,11 @@ extension World {
       guard !isOver, let event = agenda.next(by: end) else { break }
       handle(event)
     }
-    var kinds: [(text: String, count: Int)] = []
-    for record in recorder.records where record.kind != .send {
-      let text = record.work
-      if let place = kinds.firstIndex(where: { $0.text == text }) {
-        kinds[place].count += 1
-      } else {
-        kinds.append((text, 1))
-      }
-    }
-    let all = kinds.reduce(0) { $0 + $1.count }
-    let most = kinds.sorted { ($0.count, $1.text) > ($1.count, $0.text) }.prefix(2)
-    guard all > 0 else { return nil }
-    return most.map { "\($0.text) (\($0.count * 100 / all)%)" }.joined(separator: ", ")
+    let work = recorder.records.filter { $0.kind != .send }.map(\.work)
+    guard !work.isEmpty else { return nil }
+    let counts = Dictionary(work.map { ($0, 1) }, uniquingKeysWith: +)
+    return counts.sorted { ($0.value, $1.key) > ($1.value, $0.key) }.prefix(2)
+      .map { "\($0.key) (\($0.value * 100 / work.count)%)" }.joined(separator: ", ")
   }
 }
 

@@ -20,7 +20,7 @@ struct TimelyChecks: Sendable {
   }
 
   private let limits: CalmLimits
-  private(set) var calm = Calm()
+  var calm = Calm()
   private var leader: NodeID?
   private var hasLed = false
   /// The last time that a snapshot of one member replaced the state of another.
@@ -39,8 +39,6 @@ struct TimelyChecks: Sendable {
 
   // MARK: Disturbances
 
-  mutating func started(_ node: NodeID, at time: SimTime) { calm.started(node, at: time) }
-
   mutating func stopped(_ node: NodeID, at time: SimTime) {
     calm.stopped(node, at: time)
     if leader == node { leader = nil }
@@ -50,17 +48,6 @@ struct TimelyChecks: Sendable {
   mutating func began(_ fault: Fault, at time: SimTime) {
     calm.began(fault, sync: limits.sync, at: time)
   }
-
-  mutating func clockChanged(_ clock: NodeClock, at time: SimTime) {
-    calm.clockChanged(clock, at: time)
-  }
-
-  mutating func healed(_ core: NodeSet, at time: SimTime) {
-    calm.healed(core, of: lags.count, at: time)
-  }
-
-  /// Another configuration: newcomers have everything to learn.
-  mutating func reconfigured(at time: SimTime) { calm.disturb(until: time) }
 
   // MARK: Followers
 
