@@ -195,7 +195,8 @@ let package = Package(
       ]),
     tests("ExplorationTests", needs: ["Exploration", "RaftCore", "RaftText", "TestSupport"]),
     tests(
-      "ElectionsTests", needs: ["Elections", "SimKernel", "Calibration", "RaftCore", "TestSupport"]),
+      "ElectionsTests",
+      needs: ["Elections", "SimKernel", "Calibration", "RaftCore", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("SimNetworkTests", needs: ["SimNetwork", "SimKernel", "TestSupport"]),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),

@@ -72,33 +72,33 @@ final class AccountingTests: XCTestCase {
       let first = RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions())
       XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)
       XCTAssertEqual(first.contains("(log scale"), answered > 0 || plan.federation != nil, first)
-      let (screen, story) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
+      let (screen, context) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
       func count(_ metric: Metric) -> Int64 { outcome.value(metric, .value).merged ?? 0 }
 
       let (failed, pending) = (count(.operationsFailed), count(.operationsPending))
-      XCTAssertEqual(count(.operationsOffered), arrivals, story)
-      XCTAssertEqual(count(.operationsSucceeded), answered, story)
-      XCTAssertEqual(answered + failed + pending, arrivals, story)
-      XCTAssertGreaterThanOrEqual(failed, Int64(finished.count) - answered, story)
+      XCTAssertEqual(count(.operationsOffered), arrivals, context)
+      XCTAssertEqual(count(.operationsSucceeded), answered, context)
+      XCTAssertEqual(answered + failed + pending, arrivals, context)
+      XCTAssertGreaterThanOrEqual(failed, Int64(finished.count) - answered, context)
       if failed > 0 || pending * 20 > arrivals {
         let sum = "\(arrivals) offered = \(answered) answered + \(failed) failed"
-        XCTAssertTrue(screen.contains(sum), story)
+        XCTAssertTrue(screen.contains(sum), context)
       }
-      XCTAssertEqual(screen.contains("is overloaded"), isOverloaded, story)
-      if plan.faults.isEmpty, !isOverloaded { XCTAssertEqual(count(.outage), 0, story) }
-      try checkStages(of: outcome, story)
+      XCTAssertEqual(screen.contains("is overloaded"), isOverloaded, context)
+      if plan.faults.isEmpty, !isOverloaded { XCTAssertEqual(count(.outage), 0, context) }
+      try checkStages(of: outcome, context)
 
       guard plan.federation != nil else { return }
       let (made, missing) = (count(.changesMade), count(.changesLost) + count(.changesPending))
-      XCTAssertEqual(count(.changesDelivered) + missing, made, story)
+      XCTAssertEqual(count(.changesDelivered) + missing, made, context)
       // A write that failed or is still in flight may have been committed.
-      XCTAssertTrue((answered...arrivals).contains(made), story)
+      XCTAssertTrue((answered...arrivals).contains(made), context)
       if let outdated {
-        XCTAssertGreaterThanOrEqual(missing, outdated, story)
-        XCTAssertEqual(missing == 0, outdated == 0, story)
+        XCTAssertGreaterThanOrEqual(missing, outdated, context)
+        XCTAssertEqual(missing == 0, outdated == 0, context)
       }
       if isOverloaded {
-        XCTAssertTrue(screen.contains("\(missing) of \(made) changes had not arrived"), story)
+        XCTAssertTrue(screen.contains("\(missing) of \(made) changes had not arrived"), context)
       }
     }
   }
@@ -118,11 +118,11 @@ final class AccountingTests: XCTestCase {
       })
   }
 
-  private func checkStages(of outcome: Outcome, _ story: String) throws {
+  private func checkStages(of outcome: Outcome, _ context: String) throws {
     let facts = ServiceFacts(outcome: outcome)
     for gap in facts.gaps {
-      let split = try XCTUnwrap(DowntimeSplit(gap, of: facts), story)
-      XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, story)
+      let split = try XCTUnwrap(DowntimeSplit(gap, of: facts), context)
+      XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, context)
     }
   }
 }

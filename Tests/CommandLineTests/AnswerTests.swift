@@ -6,7 +6,7 @@ import XCTest
 
 @testable import Reporting
 
-/// The first sentences name what is wrong, and nothing that is not.
+/// The summary at the top of a report names the real cause of a problem, and no false one.
 final class AnswerTests: XCTestCase {
   private struct Case {
     var scenario: String
@@ -16,7 +16,7 @@ final class AnswerTests: XCTestCase {
   }
 
   private let cases = [
-    // A way of 1.3 s is long, and no outage.
+    // A network delay of 1.3 s is slow, but it is not an outage.
     Case(
       scenario: """
         "duration": "20s", "regions": [{ "name": "a", "rtt": { "far": "2600ms" } }, "far"],
@@ -55,7 +55,7 @@ final class AnswerTests: XCTestCase {
         "faults": [{ "at": "30s", "for": "5s", "kind": "crash", "target": "leader" }]
         """, says: ["The run ends before the leader crashes."],
       never: ["no downtime"]),
-    // Who takes an alarm back has not caused it.
+    // Disarming an alarm must not be reported as its cause.
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],
@@ -72,7 +72,7 @@ final class AnswerTests: XCTestCase {
         "load": [{ "from": "a", "arrivals": { "fixed": "5/s" } }],
         "expect": [{ "metric": "raft.leaderless", "atLeast": "17s" }]
         """, says: ["never has a leader that a majority can reach.", "1 of 1 met"]),
-    // What was refused has not happened.
+    // A rejected action must not be reported as if it had happened.
     Case(
       scenario: """
         "duration": "40s", "warmup": "2s", "regions": ["a"],
@@ -86,7 +86,7 @@ final class AnswerTests: XCTestCase {
       never: ["a-a is removed"]),
   ]
 
-  func testItNamesTheReason() throws {
+  func testTheSummaryNamesTheCause() throws {
     for one in cases {
       let read = ScenarioReader.read(bytes: Array("{ \(one.scenario) }".utf8), name: "answer")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)

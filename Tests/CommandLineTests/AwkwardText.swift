@@ -1,15 +1,16 @@
 import SimKernel
 import TestSupport
 
-/// Draws text that means something to a shell, a terminal, Markdown, HTML or a spreadsheet.
+/// Generates text with characters that are special to a shell, a terminal, Markdown, HTML or a
+/// spreadsheet.
 enum AwkwardText {
-  /// Allowed in the names of regions, groups and loads.
+  /// The fragments that are allowed in the names of regions, groups and loads.
   private static let inNames: [String] = [
     "=2*3", "+x", "-y", "@z", "# h", "1. n", "> q", "[a](b)", "![a](b)", "<b>", "<!--", "&lt;",
     "a|b", "*e*", "_e_", "~~s~~", "`c d`", "$(id)", "$v", "it's", "'\u{301}", "\\", "\\\u{301}",
     "a,b", ";", "!!", "%s", "{a}", "]]>", "é", "東京", "www.a.invalid",
   ]
-  /// Allowed in the names of files.
+  /// The fragments that are allowed in file names.
   private static let inFiles: [String] =
     inNames + [
       "\"", "\"\u{301}", "\n", "\r\n", "\t", "\u{1B}[31m", "\u{1B}]0;t\u{7}", "\u{9B}2J", "\u{7F}",

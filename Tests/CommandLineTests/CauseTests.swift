@@ -99,7 +99,7 @@ final class CauseTests: XCTestCase {
       .unserved)
   }
 
-  /// A learner keeps naming a dead leader, which must not draw clients away from the voters.
+  /// A learner keeps redirecting to a dead leader, which must not divert clients from the voters.
   func testALearnerDoesNotProlongAnElection() throws {
     let layout = [
       "regions.2=aws:eu-west-1", stretched.replacing("ap-southeast-1", with: "eu-west-1"),

@@ -6,7 +6,7 @@ import XCTest
 @testable import Commands
 
 final class CompletionTests: XCTestCase {
-  /// The words that can stand at the end of `line`.
+  /// Returns the completions of the last word of `line`.
   private func words(_ line: String) -> [String] {
     let stage = Stage()
     let parts = line.split(separator: " ", omittingEmptySubsequences: false).map(String.init)
@@ -78,7 +78,7 @@ final class CompletionTests: XCTestCase {
     }
   }
 
-  /// What is typed before the tab key, and the command line then.
+  /// Pairs of the text before the tab key and the expected command line after it.
   private static let typed = [
     ("fedsim vers", "fedsim version"),
     ("fedsim run --quie", "fedsim run --quiet"),

@@ -5,9 +5,9 @@ import XCTest
 
 @testable import Commands
 
-/// What worked with an earlier release still works. Each folder of `Releases` is named after a
-/// release's commit, and holds its command lines with their exit codes. The files in `saved` are
-/// what that release wrote to `out` for them.
+/// Checks compatibility with earlier releases. Each folder of `Releases` is named after a release's
+/// commit, and holds its command lines with their exit codes. The files in `saved` are what that
+/// release wrote to `out` for them.
 final class EarlierReleaseTests: XCTestCase {
   private static let folder: URL = Repository.root.appending(
     path: "Tests/CommandLineTests/Releases")

@@ -96,7 +96,7 @@ final class EscapingTests: XCTestCase {
     XCTAssertEqual(terminalSafe(visible), visible)
   }
 
-  func testCSVFieldsAreNoFormulas() {
+  func testCSVFieldsCannotBecomeFormulas() {
     for text in ["", "-", "-12", "-0.5", "+3", "-1e-3", "eu-west-1", "a=b"] {
       XCTAssertEqual(csvField(text), text)
     }

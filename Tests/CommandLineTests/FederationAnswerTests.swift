@@ -6,7 +6,7 @@ import ScenarioFormat
 import TestSupport
 import XCTest
 
-/// What reports say of federations without being asked.
+/// The findings about a federation that a report includes by default.
 final class FederationAnswerTests: XCTestCase {
   private func outcome(_ keys: String = "") throws -> Outcome {
     let text = """
@@ -32,7 +32,7 @@ final class FederationAnswerTests: XCTestCase {
     .split(separator: "\n").joined(separator: " ")
   }
 
-  func testARunTellsOfItsPresetItsFailoverAndOfCallsThatFailOnAndOff() throws {
+  func testAReportShowsThePresetTheFailoverAndIntermittentCallFailures() throws {
     let moving = try outcome(#""evictAfter": "10s","#)
     let text = report(of: moving)
     for words in ["Preset karmada-pull with evictAfter 10s.", "evicted after", "with gaps of"] {
@@ -41,7 +41,7 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertFalse(text.contains("nobody is served"), text)
   }
 
-  func testTheGalleryAnswersWhatOperatorsAskOfReturnsAndRestarts() throws {
+  func testGalleryReportsCoverClusterRecoveryAndRestarts() throws {
     for (name, words) in [
       ("deleted-on-return", "it deletes one object that no other cluster runs"),
       ("restart-while-remote-is-away", "an unreachable cluster stay missing for"),
@@ -51,7 +51,7 @@ final class FederationAnswerTests: XCTestCase {
       let experiment = Experiment(plan: try XCTUnwrap(read.plan))
       let text = report(of: experiment.outcome(of: [try experiment.run(seed: 1)]))
       XCTAssertTrue(text.contains(words), text)
-      // Its calls go to two distances, of which the median may be either.
+      // The calls have two different latencies, and the median can be either.
       XCTAssertFalse(text.contains("from then on"), text)
     }
   }
@@ -69,7 +69,7 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertTrue(stage.complained.contains("no folder 'scenarios/same-outrage'"), stage.complained)
   }
 
-  func testCardsFitTheScreen() {
+  func testPresetListingsFitTheScreen() {
     for preset in FederationPreset.allCases {
       let stage = Stage()
       XCTAssertEqual(stage.run("list", "federations", preset.rawValue, "--width", "80"), .done)
@@ -77,7 +77,7 @@ final class FederationAnswerTests: XCTestCase {
     }
   }
 
-  func testOneTableTellsAMembersLossFromTheHubs() throws {
+  func testATableDistinguishesLosingAMemberClusterFromLosingTheHub() throws {
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
     var options = ReportOptions(width: 120, charts: [.answer])

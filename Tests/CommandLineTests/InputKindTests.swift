@@ -144,7 +144,7 @@ final class InputKindTests: XCTestCase {
     XCTAssertTrue(stage.complained.contains("the limit is 1000000"), stage.complained)
   }
 
-  func testPlanDoubtsAMatrixAndNeedsOnlyThePairsInUse() throws {
+  func testPlanWarnsOfASuspiciousMatrixAndNeedsOnlyThePairsInUse() throws {
     try withFolder { folder in
       let stage = Stage(input: "Source,a,b,c,d\na,,0.02,0.03,\nB,,,0.04,\n")
       let status = stage.run("plan", "--users", "a", "--matrix", "-", "--save", folder)

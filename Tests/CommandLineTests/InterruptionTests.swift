@@ -26,7 +26,7 @@ final class InterruptionTests: XCTestCase {
     return Stage(simulator: simulator, interrupt: interrupt)
   }
 
-  func testEveryFormatSaysSo() throws {
+  func testEveryFormatReportsTheInterruption() throws {
     let run = ["run", "builtin:three-zones", "--seeds", "1..5"]
     let sweep = ["sweep", "builtin:three-zones", "--seeds", "1", "--vary", "duration=70s..99s"]
     let compare = ["compare", "builtin:three-zones", "builtin:three-regions", "--allow-mismatch"]

@@ -12,7 +12,7 @@ final class ManualTests: XCTestCase {
     return stage.printed
   }
 
-  func testItHoldsEveryCommandAndOption() throws {
+  func testTheManPageListsEveryCommandAndOption() throws {
     let text = manual().replacing("\\-", with: "-")
     for spec in Invocation.specs {
       XCTAssertTrue(text.contains(".SS \"fedsim \(spec.name)"), spec.name)
@@ -32,7 +32,7 @@ final class ManualTests: XCTestCase {
     XCTAssertEqual(result.status, 0)
   }
 
-  func testManShowsIt() throws {
+  func testManRendersThePage() throws {
     let man = try ExternalTool("man")
     let result = try man.run(
       ["-l", "-"], input: manual(), environment: ["MANPAGER": "cat", "MANWIDTH": "80"])

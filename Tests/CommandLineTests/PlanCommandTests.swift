@@ -5,9 +5,9 @@ import XCTest
 
 @testable import Commands
 
-/// `fedsim plan`: mistakes, and the files it leaves.
+/// `fedsim plan`: its error messages and the files that it writes.
 final class PlanCommandTests: XCTestCase {
-  func testMistakesAreExplained() {
+  func testUsageErrorsAreExplained() {
     let rows: [(words: [String], reason: String, line: UInt)] = [
       ([], "Specify the users' regions", #line),
       (["--users", "aws:us-est-1"], "Did you mean 'aws:us-east-1'?", #line),

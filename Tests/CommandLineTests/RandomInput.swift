@@ -4,13 +4,13 @@ import TestSupport
 
 @testable import Commands
 
-/// Command lines, scenarios and saved results as they are, and then damaged.
+/// A randomly corrupted command line, scenario or saved result.
 struct RandomInput {
   var words: [String]
-  /// What stands on standard input, and in the file `x.json`.
+  /// The contents of standard input and of the file `x.json`.
   var text: String
 
-  /// Values that are at the end of a range, of another kind, or nothing.
+  /// Boundary values, values of the wrong type and empty values.
   private static let values = [
     "", "0", "-1", "1", "51", "9007199254740991", "9223372036854775807", "-9223372036854775808",
     "1e9", "1e999", "0.0000001", "NaN", "null", "true", "-", "=", ",", "..", "1..", "3..1",
@@ -51,7 +51,7 @@ struct RandomInput {
       case 4:
         let parts = words[place].split(separator: "=", maxSplits: 1)
         words[place] = (parts.first.map(String.init) ?? "") + "=" + draws.pick(values)
-      default: words[place] = damaged(words[place], &draws)
+      default: words[place] = corrupted(words[place], &draws)
       }
     }
     return RandomInput(words: words, text: draws.pick(Templates.all).text)
@@ -65,8 +65,8 @@ struct RandomInput {
       "trace - --to mermaid --until 100ms", "completions zsh -- run x.json --set groups.0.",
     ]
     var text = draws.pick(Templates.all).text
-    for _ in 0..<draws.int(in: 1...3) { text = exchanged(text, &draws) }
-    if draws.oneIn(4) { text = damaged(text, &draws) }
+    for _ in 0..<draws.int(in: 1...3) { text = replacingValue(text, &draws) }
+    if draws.oneIn(4) { text = corrupted(text, &draws) }
     return RandomInput(words: draws.pick(uses).split(separator: " ").map(String.init), text: text)
   }
 
@@ -77,13 +77,13 @@ struct RandomInput {
     if draws.oneIn(2) { words += ["--format", draws.pick(GlobalOptions.format.spec.words)] }
     if draws.oneIn(3) { words += ["--by", "region"] }
     var text = result
-    for _ in 0..<draws.int(in: 1...3) { text = exchanged(text, &draws) }
-    if draws.oneIn(6) { text = damaged(text, &draws) }
+    for _ in 0..<draws.int(in: 1...3) { text = replacingValue(text, &draws) }
+    if draws.oneIn(6) { text = corrupted(text, &draws) }
     return RandomInput(words: words, text: text)
   }
 
-  /// The text with one value of its JSON, found from a random place on, in the place of another.
-  private static func exchanged(_ text: String, _ draws: inout Draws) -> String {
+  /// Returns `text` with a randomly chosen JSON value replaced.
+  private static func replacingValue(_ text: String, _ draws: inout Draws) -> String {
     let bytes = Array(text.utf8)
     let ends = Set(",]}\n".utf8)
     let start = draws.int(in: 0...bytes.count - 1)
@@ -96,8 +96,8 @@ struct RandomInput {
     return String(decoding: bytes[...colon] + Array(inserted.utf8) + bytes[end...], as: UTF8.self)
   }
 
-  /// The text with some bytes changed, gone or doubled.
-  private static func damaged(_ text: String, _ draws: inout Draws) -> String {
+  /// Returns `text` with some bytes changed, removed or duplicated.
+  private static func corrupted(_ text: String, _ draws: inout Draws) -> String {
     var bytes = Array(text.utf8)
     guard !bytes.isEmpty else { return text }
     let place = draws.int(in: 0...bytes.count - 1)

@@ -10,17 +10,17 @@ import XCTest
 @testable import Commands
 @testable import fedsim_evidence
 
-/// Whatever is typed or stands in a file, fedsim says what came of it or what is wrong.
-/// `FEDSIM_RUNS=10000` tries that many.
+/// Fuzzes command lines and input files: each must end in a result or a diagnostic. `FEDSIM_RUNS`
+/// sets the number of cases.
 final class RandomInputTests: XCTestCase {
-  /// Simulates for a moment of this machine's time; what it came to counts.
+  /// A simulator that stops after a short wall-clock time and returns its partial result.
   private static let brief = Simulator(
     run: { plan, seed, control throws(SimulatorBug) in
       DispatchQueue.global().asyncAfter(deadline: .now() + .milliseconds(5)) { control.stop() }
       return try Simulator.experiments.run(plan, seed, control)
     }, outcome: Simulator.experiments.outcome)
 
-  /// Reads the command lines of the other program, and leaves it at that.
+  /// A stand-in for `fedsim-evidence` that only parses the command line.
   private static let reader = EvidenceProgram { words, terminal in
     guard let name = words.first,
       let type = FedsimEvidence.commands.first(where: { $0.spec.name == name })
@@ -40,10 +40,10 @@ final class RandomInputTests: XCTestCase {
     let files = FileManager.default
     let home = files.currentDirectoryPath
     defer { _ = files.changeCurrentDirectoryPath(home) }
-    let watch = CaseWatch(limit: 60)
+    let watch = CaseWatchdog(limit: 60)
     defer { watch.end() }
     try withFolder { folder in
-      // What commands write by name lands here.
+      // Commands write their output files into this folder.
       XCTAssertTrue(files.changeCurrentDirectoryPath(folder))
       let saved = Stage(simulator: .experiments)
       saved.run("run", "builtin:region-outage", "--set", "duration=12s", "--format", "json")
@@ -59,7 +59,7 @@ final class RandomInputTests: XCTestCase {
           }
         try write(input.text, to: "x.json")
         if Seeds.range(2).count == 1 { print(input.words, input.text, separator: "\n") }
-        // A damaged command line may ask for thousands of runs, and is about none of them.
+        // A corrupted command line may request thousands of runs, which this test does not need.
         let stage = Stage(input: input.text, simulator: kind == 0 ? .quick : Self.brief)
         let code = Invocation(
           terminal: stage.terminal, simulator: stage.simulator, interrupt: .never,

@@ -4,7 +4,7 @@ import Results
 import TestSupport
 import XCTest
 
-/// What the README claims, checked with the release build that users run.
+/// Checks the README's claims with the release build that users run.
 final class ReleaseBuildTests: XCTestCase {
   func testEveryShippedScenarioMeetsItsExpectationsAndHasItsPinnedDigest() throws {
     struct Saved: Decodable {

@@ -9,7 +9,7 @@ import XCTest
 final class ReportCommandTests: XCTestCase {
   private let run = ["run", "builtin:three-regions", "--expect", "none"]
 
-  func testASavedResultIsDrawnAnewAsTheRunWas() throws {
+  func testASavedResultRendersLikeTheOriginalRun() throws {
     try withFolder { folder in
       let (saved, page) = (folder + "/a.result.json", folder + "/a.html")
       let first = Stage()
@@ -33,7 +33,7 @@ final class ReportCommandTests: XCTestCase {
     }
   }
 
-  func testAListOfResultsIsDrawnAnewToo() throws {
+  func testASavedListOfResultsRenders() throws {
     try withFolder { folder in
       let saved = folder + "/all.json"
       let first = Stage()
@@ -46,7 +46,7 @@ final class ReportCommandTests: XCTestCase {
     }
   }
 
-  func testComparisonsAndSweepsAreDrawnFromTheirDocuments() throws {
+  func testSavedComparisonsAndSweepsRender() throws {
     try withFolder { folder in
       let (saved, page) = (folder + "/all.json", folder + "/all.html")
       let sweep = ["sweep", "builtin:three-regions", "--vary", "duration=30s,60s"]
@@ -68,7 +68,7 @@ final class ReportCommandTests: XCTestCase {
     }
   }
 
-  func testOtherCommandsWriteAPageWholeOrNotAtAll() throws {
+  func testOtherCommandsWriteHTMLAtomically() throws {
     try withFolder { folder in
       let page = folder + "/page.html"
       let commands = [
@@ -85,7 +85,7 @@ final class ReportCommandTests: XCTestCase {
     }
   }
 
-  func testWhatIsNoResultIsSaidToBeNone() throws {
+  func testAFileThatIsNotAResultIsRejected() throws {
     try withFolder { folder in
       try write("{}", to: folder + "/a.json")
       try write("{ \"format\": \"fedsim.result/1\" }", to: folder + "/b.json")

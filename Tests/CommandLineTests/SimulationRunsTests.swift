@@ -19,7 +19,7 @@ final class SimulationRunsTests: XCTestCase {
     ).results
   }
 
-  func testResultsAreKeptWhateverTheThreadsAndInterruptions() throws {
+  func testResultsAreIndependentOfThreadsAndSurviveInterruptions() throws {
     // Results do not depend on the number of threads.
     for threads in [1, 2, 8, 100] {
       let runs = SimulationRuns([.idle("a"), .idle("b")], seeds: [3, 5, 9])
@@ -31,7 +31,7 @@ final class SimulationRunsTests: XCTestCase {
       XCTAssertEqual(pool.progress.finished, 6)
     }
 
-    // Everything up to the first last result is kept.
+    // The results up to the first one that stops the batch are kept.
     for threads in [1, 2, 8] {
       let runs = SimulationRuns([.idle()], seeds: Array(1...50))
       let results = try simulate(runs, threads: threads) { $0.seed % 7 == 0 }

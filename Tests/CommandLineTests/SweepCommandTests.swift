@@ -10,11 +10,12 @@ import XCTest
 
 @testable import Commands
 
-/// `fedsim sweep`: values varied, and limits found.
+/// `fedsim sweep`: grids of values, and the search for a limit.
 final class SweepCommandTests: XCTestCase {
   private final class Counter: Sendable { let count = Mutex(0) }
 
-  /// As many operations fail as the run has seconds, and five more for each seed.
+  /// Returns a simulator in which one operation fails per simulated second, plus five per seed
+  /// number.
   private func simulator(_ runs: Counter = Counter()) -> Simulator {
     Simulator(
       run: { plan, seed, _ throws(SimulatorBug) in
@@ -30,8 +31,8 @@ final class SweepCommandTests: XCTestCase {
 
   private let scenario = ["sweep", "builtin:three-regions", "--set", "expect=[]"]
 
-  /// Whatever the limit of a seed is, it is found to 2% in a few rounds.
-  func testLimitsAreFoundUnderEachSeed() throws {
+  /// Any limit is found to within 2% in a few rounds.
+  func testLimitsAreFoundForEachSeed() throws {
     let range = try XCTUnwrap(QuantityRange(from: "1ms", to: "300ms"))
     var draws = SplitMix(state: 7)
     for _ in 0..<100 {
@@ -56,7 +57,7 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  func testTheAnswerComesFirst() {
+  func testTheLimitIsPrintedFirst() {
     let rows: [(vary: [String], find: String, answer: String, line: UInt)] = [
       (
         ["duration=20s..100s"], "client.failed <= 60",
@@ -91,7 +92,7 @@ final class SweepCommandTests: XCTestCase {
       stage.printed)
   }
 
-  /// The page reads the limit from the sentence of the search.
+  /// The HTML page takes the limit from the search's summary sentence.
   func testThePageMarksTheLimit() throws {
     try withFolder { folder in
       let words = ["--vary", "duration=20s..100s", "--find", "client.failed <= 60"]
@@ -100,8 +101,8 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  /// Finished runs are not simulated again, and no number of threads changes a byte.
-  func testItGoesOnWhereItEnded() throws {
+  /// Cached runs are not simulated again, and the output does not depend on the number of threads.
+  func testASweepResumesFromItsCache() throws {
     try withFolder { folder in
       var words = scenario + ["--vary", "duration=20s,60s,100s", "--keep", "\(folder)/runs"]
       words += ["--seeds", "1..2"]
@@ -121,7 +122,7 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  func testAKeptRunIsReusedOnlyForTheSameInputs() throws {
+  func testACachedRunIsReusedOnlyForTheSameInputs() throws {
     try withFolder { folder in
       let variants = [[], ["warmup=0s"], ["warmup=5s"]]
       let file = """
@@ -194,7 +195,7 @@ final class SweepCommandTests: XCTestCase {
     XCTAssertTrue(report.contains("etcd's tuning guide recommends"), report)
   }
 
-  func testMistakesAreExplained() {
+  func testUsageErrorsAreExplained() {
     let rows: [(words: [String], status: ExitCode, reason: String, line: UInt)] = [
       ([], .usage, "Specify a setting to vary", #line),
       (["--vary", "duration"], .usage, "the form <path>=<values>", #line),
@@ -218,7 +219,7 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  /// Whoever asks for much is told how long it takes, and only then.
+  /// The time estimate is printed for long sweeps only.
   func testLongSweepsAreAnnounced() {
     for (duration, isLong) in [("20s,30s", false), ("20m,30m", true)] {
       let stage = Stage(simulator: simulator())
@@ -228,8 +229,8 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
-  /// Each point is told once its runs have ended.
-  func testResultsAreToldAsTheyCome() {
+  /// A point's line is printed as soon as its runs have finished.
+  func testPointsArePrintedAsTheyFinish() {
     let stage = Stage(simulator: simulator())
     let words = ["--vary", "duration=20s,30s", "--metric", "client.failed", "--progress", "plain"]
     XCTAssertEqual(stage.run(scenario + words), .done)

@@ -8,7 +8,7 @@ import XCTest
 
 @testable import Commands
 
-/// What is written for other tools, read back by these tools or their parsers.
+/// Reads each export format back with the tool or parser for which it is meant.
 final class ToolFormatTests: XCTestCase {
   /// A short run with a fault, written in every format.
   private static let documents: [ToolFormat: String] = {
@@ -30,7 +30,7 @@ final class ToolFormatTests: XCTestCase {
     try XCTUnwrap(Self.documents[format])
   }
 
-  /// What a script prints that is given the document.
+  /// Runs a Python script on the document, and returns its output.
   private func python(
     _ module: String, _ format: ToolFormat, _ script: String
   ) throws -> String {
@@ -109,11 +109,11 @@ final class ToolFormatTests: XCTestCase {
       guard let value = Double(value), let own = Double(row.1) else { return false }
       return abs(value - own) <= own / 500
     }
-    // At some the two count a half sample otherwise.
+    // At some percentiles, the two implementations round half a sample differently.
     XCTAssertGreaterThan(near * 10, printed.count * 8, "\(found)")
   }
 
-  func testATraceNamesItsTracksAndHasNoTimeBelowZero() throws {
+  func testATraceNamesItsTracksAndHasNoNegativeTime() throws {
     let object = try JSONSerialization.jsonObject(with: Data(try document(.perfetto).utf8))
     let events = try XCTUnwrap((object as? [String: Any])?["traceEvents"] as? [[String: Any]])
     XCTAssertEqual(Set(events.compactMap { $0["ph"] as? String }), ["M", "X", "i", "C"])

@@ -23,7 +23,7 @@ final class FirstLineTests: XCTestCase {
       .returned(.value(value), at: span.upperBound))
   }
 
-  func testAnswersThatCannotBeAreSaidInASentence() throws {
+  func testImpossibleResponsesAreExplainedInOneSentence() throws {
     XCTAssertEqual(
       try line([put(7, 0...1), get(nil, 2...3)]),
       "client 2 read no value from k1, although a write of 7 had completed before the read began")
@@ -45,8 +45,8 @@ final class FirstLineTests: XCTestCase {
       "client 3 got 'swapped' for 'cas k1 5 to 6', which no valid order of the operations explains")
   }
 
-  /// Sends what outlives a run: no message is as it was.
-  struct Forgetful: SimulatedNode {
+  /// A nondeterministic node: it sends a value that persists between runs.
+  struct Nondeterministic: SimulatedNode {
     struct Options: Sendable {}
     struct Payload: SimPayload {
       var number: UInt64
@@ -71,7 +71,7 @@ final class FirstLineTests: XCTestCase {
 
   func testAMessageThatDiffersFromRunToRunIsNamed() {
     XCTAssertThrowsError(
-      try simulate(Forgetful.self, options: .init(), runs: 1) {
+      try simulate(Nondeterministic.self, options: .init(), runs: 1) {
         $0.fixtures = .none
         $0.faultKinds = []
         $0.checks = .deterministic

@@ -3,16 +3,16 @@ import XCTest
 
 @testable import ConsensusTesting
 
-/// Which kept trials a campaign runs, and what it says of them.
+/// Which saved trials a campaign replays, and how it reports them.
 final class FixtureTests: XCTestCase {
   func testAFixtureNamesNoSeedAndASeedRunsNoFixture() throws {
     var campaign = QuirkyCampaign(Quirky.lies)
     campaign.keepFixtures(during: self)
-    assertSays(try campaign.failure(), "rerun     FEDSIM_SEED=")
-    assertSays(try campaign.failure(), "rerun     swift test")
+    assertMentions(try campaign.failure(), "rerun     FEDSIM_SEED=")
+    assertMentions(try campaign.failure(), "rerun     swift test")
     campaign.environment = ["FEDSIM_SEED": "7"]
     campaign.configuration.source = EditedSource { $0.seed += 1 }
-    assertSays(try campaign.failure(), "rerun     FEDSIM_SEED=7 ")
+    assertMentions(try campaign.failure(), "rerun     FEDSIM_SEED=7 ")
   }
 
   func testFixturesAreForTheSizesThatTheyName() throws {

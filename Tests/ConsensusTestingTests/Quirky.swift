@@ -3,9 +3,10 @@ import XCTest
 
 @testable import ConsensusTesting
 
-/// Registers in the memory of the first node, and whatever a test adds to them.
+/// A register store in the first node's memory, with a hook through which a test injects
+/// misbehavior.
 struct Quirky: SimulatedNode {
-  /// Comes before each answer, with the number of the call; a reply replaces the right one.
+  /// Called before each response with the number of the call. A non-nil result replaces the reply.
   typealias Options = @Sendable (Int, ClientCommand, inout NodeIO<Payload>) -> ClientReply?
 
   struct Payload: SimPayload { func combine(into digest: inout RunDigest) {} }
@@ -25,10 +26,10 @@ struct Quirky: SimulatedNode {
     guard case .client(let request) = event else { return }
     guard io.id.index == 0 else { return io.reply(.notLeader(hint: NodeID(0)), to: request.id) }
     calls += 1
-    io.reply(quirk(calls, request.command, &io) ?? answer(request.command), to: request.id)
+    io.reply(quirk(calls, request.command, &io) ?? execute(request.command), to: request.id)
   }
 
-  private mutating func answer(_ command: ClientCommand) -> ClientReply {
+  private mutating func execute(_ command: ClientCommand) -> ClientReply {
     guard let key = command.key else { return command == .openSession ? .session(1) : .unsupported }
     guard let value = command.written else { return .value(values[key]) }
     values[key] = value
@@ -36,7 +37,7 @@ struct Quirky: SimulatedNode {
   }
 }
 
-/// A small campaign for `Quirky`, in an environment of its own.
+/// A small campaign for `Quirky`, isolated from the process's environment variables.
 struct QuirkyCampaign {
   var configuration = SimulationConfiguration()
   var environment: [String: String] = [:]
@@ -84,6 +85,8 @@ struct EditedSource: TrialSource {
   }
 }
 
-func assertSays(_ value: Any, _ part: String, file: StaticString = #filePath, line: UInt = #line) {
+func assertMentions(
+  _ value: Any, _ part: String, file: StaticString = #filePath, line: UInt = #line
+) {
   XCTAssertTrue("\(value)".contains(part), "no '\(part)' in \(value)", file: file, line: line)
 }

@@ -74,7 +74,7 @@ final class ReportTests: XCTestCase {
       return nil
     }
     let example = try campaign.failure()
-    assertSays(
+    assertMentions(
       SpaceTimeDiagram(example.result.trace, of: example.finding, nodes: 3).lines, "compact")
   }
 
@@ -83,13 +83,13 @@ final class ReportTests: XCTestCase {
     campaign.configuration.historyCheck = {
       $0.count > 2 ? Finding(.client, "Mine", "too many", at: .zero) : nil
     }
-    assertSays(try campaign.failure(), "<- c")
+    assertMentions(try campaign.failure(), "<- c")
   }
 
   func testAnswersAfterTheTimeoutAreHintedAt() throws {
     var campaign = QuirkyCampaign()
     campaign.configuration.load.timeout = .microseconds(100)
     campaign.configuration.recoveryLimit = .milliseconds(300)
-    assertSays(try campaign.failure(), "Its timeout of 100 us may be too short")
+    assertMentions(try campaign.failure(), "Its timeout of 100 us may be too short")
   }
 }

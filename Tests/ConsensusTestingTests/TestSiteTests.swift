@@ -3,7 +3,7 @@ import XCTest
 
 @testable import ConsensusTesting
 
-/// What a report says runs the test again, wherever `simulate` was called.
+/// The rerun command in a report selects the failing test, wherever `simulate` was called.
 final class TestSiteTests: XCTestCase {
   private var folder = URL(fileURLWithPath: "/")
 
@@ -75,7 +75,7 @@ final class TestSiteTests: XCTestCase {
     XCTAssertEqual(filter("unused()", in: "Support/Helpers.swift"), "Helpers")
   }
 
-  func testHelpersThatLookLikeTestsAreNone() {
+  func testHelpersThatLookLikeTestsAreNotTreatedAsTests() {
     XCTAssertEqual(filter("campaign()", in: "Others.swift"), "viaHelper")
     for function in ["testCluster()", "local()", "`keeps its word`()"] {
       XCTAssertEqual(filter(function, in: "Others.swift"), "keeps.its.word")

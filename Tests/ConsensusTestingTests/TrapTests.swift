@@ -2,7 +2,7 @@ import ConsensusTesting
 import Foundation
 import XCTest
 
-/// Subjects that trap, refuse small groups, or never come to an end leave a report.
+/// A subject that traps, rejects small groups or never finishes still produces a report.
 final class TrapTests: XCTestCase {
   /// Answers from one node's memory until something goes wrong.
   struct Fragile: SimulatedNode {
@@ -67,7 +67,7 @@ final class TrapTests: XCTestCase {
   }
 
   #if os(Linux)
-    func testATrapIsACounterexampleWithItsStory() throws {
+    func testATrapIsACounterexampleWithATrace() throws {
       let error = try error(.init(trapsAtIndex: true)) { $0.shrinkLimit = 60 }
       let example = try XCTUnwrap(error as? Counterexample, "\(error)")
       XCTAssertEqual(example.finding.signature, "crash/Trap/client")
@@ -77,20 +77,20 @@ final class TrapTests: XCTestCase {
       XCTAssertTrue(
         example.finding.message.hasPrefix("n1 trapped on the client request put"), "\(example)")
       XCTAssertTrue(example.description.contains("FEDSIM_TRAPS=0"), "\(example)")
-      // A helper is no test: the report names its file.
+      // The caller is a helper and not a test, so the report names its file.
       XCTAssertTrue(example.description.contains("--filter TrapTests"), "\(example)")
       XCTAssertGreaterThan(example.result.trace.count, 10)
     }
   #endif
 
-  func testShrinkingKeepsToTheMembersOfTheConfiguration() throws {
+  func testShrinkingRespectsTheConfiguredMemberCount() throws {
     let error = try error(.init(needsThree: true)) { $0.shrinkLimit = 100 }
     let example = try XCTUnwrap(error as? Counterexample, "\(error)")
     XCTAssertEqual(example.finding.invariant, "Linearizability", "\(example)")
     XCTAssertEqual(example.trial.members, 3)
   }
 
-  func testACampaignOfEndlessRunsEndsAndSaysWhatTheyAreBusyWith() throws {
+  func testACampaignOfEndlessRunsStopsAndNamesTheirFrequentEvents() throws {
     let error = try error(.init(talksToItself: true), runs: 50) { $0.eventLimit = 2_000 }
     let undecided = try XCTUnwrap(error as? UndecidedRuns, "\(error)")
     XCTAssertEqual(undecided.runs.count, 3)

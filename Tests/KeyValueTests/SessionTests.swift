@@ -95,9 +95,9 @@ final class SessionTests: XCTestCase {
       let call = entry(SessionCall(SessionID(1), sequence: 1, time: 2), put(7))
       var watches = WatchHub()
       for revision in 2...3 as ClosedRange<Int64> {
-        let saboteur = StoreSaboteur(store, &watches)
+        let mutator = StoreMutator(store, &watches)
         XCTAssertEqual(store.apply(encoded: call, from: 0).revision, Revision(revision))
-        saboteur.revise(&store, &watches)
+        mutator.mutateAfterInput(&store, &watches)
       }
     }
 

@@ -3,14 +3,14 @@ import XCTest
 
 @testable import RaftHost
 
-/// What a member's disk takes for the log and for the backend.
+/// The time that a member's disk takes for the WAL and for the backend.
 final class DiskTests: XCTestCase {
   private func disk(_ table: QuantileTable) -> Disk {
     Disk(durations: table, throughput: 100_000_000, seed: 1, key: 1)
   }
 
-  /// A log of 640 MB has begun ten files, each for two fsyncs more.
-  func testEachFileOfTheLogTakesTwoFsyncsMore() {
+  /// A WAL of 640 MB spans ten segment files, and creating each takes two extra fsyncs.
+  func testEachWALSegmentTakesTwoExtraFsyncs() {
     var disk = disk(QuantileTable(constant: 1_000_000))
     let extra = (0..<10_000).reduce(SimDuration.zero) { sum, i in
       sum + disk.nextSync(bytes: 64_000, at: .zero + .seconds(Int64(i))) - .milliseconds(1)
@@ -18,7 +18,7 @@ final class DiskTests: XCTestCase {
     XCTAssertEqual(extra, .milliseconds(20))
   }
 
-  func testACommitOfTheBackendIsTwoFsyncsAndItsBytes() {
+  func testABackendCommitTakesTwoFsyncsPlusItsWriteTime() {
     var disk = disk(QuantileTable(constant: 1_000_000))
     XCTAssertEqual(disk.nextCommit(bytes: 500_000), .milliseconds(7))
     disk.extra = .milliseconds(10)

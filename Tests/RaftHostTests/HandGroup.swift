@@ -29,7 +29,7 @@ struct HandGroup {
 
   var members: [Member]
   /// For faults that a test plants.
-  private var saboteurs: [MemberSaboteur]
+  private var mutators: [MemberMutator]
   var books = GroupBooks()
   var now = SimTime(nanoseconds: 1_000)
   /// In the order in which they were sent.
@@ -75,7 +75,7 @@ struct HandGroup {
         joinsLater: Int(id.rawValue) > count)
     }
     let count = count + later
-    saboteurs = Array(repeating: MemberSaboteur(), count: count)
+    mutators = Array(repeating: MemberMutator(), count: count)
     isApplying = Array(repeating: false, count: count)
     isRemoved = isApplying
     membership = Array(repeating: [], count: count)
@@ -248,9 +248,9 @@ struct HandGroup {
     _ m: Int,
     _ input: (inout Member, SimTime, inout GroupBooks, inout MemberOutput) throws -> Void
   ) rethrows -> Effect {
-    saboteurs[m].prepare(&members[m], at: now)
+    mutators[m].mutateBeforeInput(&members[m], at: now)
     try input(&members[m], now, &books, &output)
-    saboteurs[m].revise(&members[m], at: now, books: &books, output: &output)
+    mutators[m].mutateAfterInput(&members[m], at: now, books: &books, output: &output)
     if output.sync != nil {
       XCTAssertFalse(isSyncing[m], "member \(m) began an fsync during another")
       isSyncing[m] = true

@@ -12,7 +12,7 @@ final class LeaseReadTests: XCTestCase {
     var group = try HandGroup {
       $0.leaderLease = LeaderLeaseOptions(heartbeat: Self.heartbeat, clockBound: 100_000)
       $0.mutations = mutations
-      $0 = $0.sabotaged
+      $0 = $0.mutated
     }
     group.campaign(0)
     group.settle()

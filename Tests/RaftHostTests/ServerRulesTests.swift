@@ -5,7 +5,7 @@ import XCTest
 
 @testable import RaftHost
 
-/// What etcd's server does around the loop of its Raft.
+/// The behavior of the etcd server around its Raft loop.
 final class ServerRulesTests: XCTestCase {
   private func group(
     count: Int = 3, later: Int = 0, _ change: (inout ServerRules) -> Void = { _ in }
@@ -28,8 +28,8 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  /// etcd 3.6 keeps what a follower may lack, 3.5 up to a snapshot's worth more.
-  func testTheLogIsCutBetweenSnapshots() throws {
+  /// etcd 3.6 retains only the catch-up entries; 3.5 retains up to one snapshot interval more.
+  func testTheLogIsCompactedBetweenSnapshots() throws {
     for (every, kept) in [(100, 200...300), (nil, 800...900)] as [(Int?, ClosedRange<Int>)] {
       var group = try group { $0.logCutEvery = every }
       put(&group, 850)
@@ -39,7 +39,7 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  func testARestartedMemberServesWhenAQuorumHasCommittedItsName() throws {
+  func testARestartedMemberServesOnceItsAttributesArePublished() throws {
     var group = try group()
     XCTAssertTrue(group.members[2].isServing)
     group.crash(2)
@@ -74,8 +74,8 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  /// What a follower passes on to a member that has lost the lead is not lost with it.
-  func testAProposalPassedOnWaitsForALeader() throws {
+  /// A proposal that is forwarded to a deposed leader is not lost.
+  func testAForwardedProposalWaitsForALeader() throws {
     var group = try group()
     group.put(1, 7)
     let position = try XCTUnwrap(group.mail.firstIndex { $0.message.type == .propose })
@@ -91,7 +91,7 @@ final class ServerRulesTests: XCTestCase {
     XCTAssertEqual(group.writes[1].map(\.request), [7])
   }
 
-  func testWhoeverIsDownDoesNotKeepAMemberFromJoining() throws {
+  func testADownMemberDoesNotBlockAddingAnother() throws {
     let rows: [(byQuorum: Bool, count: Int, down: Set<Int>, isTaken: Bool)] = [
       (true, 3, [2], false), (true, 4, [3], true), (true, 5, [4], true), (true, 5, [3, 4], false),
       (false, 5, [4], false), (true, 1, [], true),
@@ -105,9 +105,9 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  /// A leader whose disk stood still while another was elected does not know yet that it does not
-  /// lead: it revokes nothing that is kept alive there.
-  func testAStalledLeaderRevokesNothingThatIsNotItsOwn() throws {
+  /// A leader whose disk stalled during an election does not know that it was deposed. It must not
+  /// revoke leases that the new leader keeps alive.
+  func testADeposedStalledLeaderRevokesNoLease() throws {
     for (confirms, isRevoked) in [(true, false), (false, true)] {
       var group = try group { $0.confirmsBeforeRevoking = confirms }
       let lease = KeyLeaseID(5)
@@ -151,7 +151,7 @@ final class ServerRulesTests: XCTestCase {
     XCTAssertTrue(run.isOver(at: .zero + .milliseconds(91)))
   }
 
-  /// Some releases pause only as far as a batch left time for it.
+  /// Some releases subtract the duration of a batch from the pause after it.
   func testSlowBatchesWithoutPausesBlockApplying() {
     for (commit, pause) in [(3, 7), (10, 0), (25, 0)] as [(Int64, Int64)] {
       let run = CompactionRun(
@@ -163,7 +163,7 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  /// The only voter of some releases can never get a second.
+  /// In some releases, a cluster with one voter can never promote a second.
   func testALearnerCountsAsStartedWhenItIsPromoted() throws {
     for counts in [true, false] {
       var group = try group(count: 1, later: 1) { $0.countsPromoted = counts }
@@ -182,8 +182,8 @@ final class ServerRulesTests: XCTestCase {
     }
   }
 
-  /// Log and backend share what a disk writes in a second.
-  func testADiskTakesTheTimeOfItsBytes() {
+  /// The WAL and the backend share the disk's bandwidth.
+  func testWriteTimeDependsOnBandwidth() {
     var disk = Disk(
       durations: QuantileTable(constant: 1_000_000), throughput: 100_000_000, seed: 1, key: 1)
     func sync(_ bytes: Int, _ now: Int64) -> Double {

@@ -2,13 +2,13 @@ import Regions
 import SimKernel
 import XCTest
 
-/// What headers say about values, and layouts that must not be guessed at.
+/// How headers determine the meaning of values, and which ambiguous layouts are rejected.
 final class MatrixHeaderTests: XCTestCase {
   private func matrix(_ text: String) throws(RoundTripMatrixError) -> RoundTripMatrix {
     try RoundTripMatrix(csv: Array(text.utf8))
   }
 
-  /// The round trip between the first two regions in microseconds, or the problems.
+  /// Returns the round trip between the first two regions in microseconds, or the errors.
   private func first(_ text: String) -> String {
     do throws(RoundTripMatrixError) {
       let time = try matrix(text).roundTrip(from: 0, to: 1)
@@ -104,7 +104,7 @@ final class MatrixHeaderTests: XCTestCase {
     XCTAssertEqual(first(",a,b\nx,0,7\nb,7,0"), "2:1 \"x\" is not in the first row")
   }
 
-  func testAListIsRefusedAtItsFirstRegionTooMany() {
+  func testAListIsRejectedAtTheFirstRegionOverTheLimit() {
     let rows = (1...600).map { "a\($0),b\($0),5\n" }.joined()
     XCTAssertEqual(first("from,to,rtt\n" + rows), "514:1 the matrix has too many regions")
   }

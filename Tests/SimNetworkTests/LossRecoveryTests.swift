@@ -28,9 +28,10 @@ final class LossRecoveryTests: XCTestCase {
     sorted[Int(share * Double(sorted.count))]
   }
 
-  /// One-way delays of messages over Linux TCP (6.x, CUBIC) with netem's random loss, in ms. The
-  /// 99th percentile at 1% on a LAN lies between what was lost and what was not, and is left out.
-  func testDelaysAreThoseMeasured() throws {
+  /// Compares with one-way delays in ms measured over Linux TCP (6.x, CUBIC) with netem's random
+  /// loss. The p99 at 1% loss on a LAN is omitted, because it falls between lost and unaffected
+  /// messages.
+  func testDelaysMatchMeasurements() throws {
     let rows:
       [(
         oneWay: SimDuration, loss: Int64, perSecond: Int64, p50: Double, p90: Double, p99: Double?,
@@ -52,15 +53,16 @@ final class LossRecoveryTests: XCTestCase {
           line: row.line)
       }
     }
-    // Beyond, the order of magnitude: 207, 2,761 and 6,230 ms were measured at 25%.
+    // At higher loss only the order of magnitude is checked: 207, 2,761 and 6,230 ms were measured
+    // at 25%.
     let heavy = try delays(
       oneWay: .microseconds(200), loss: 250_000, gap: .milliseconds(17), count: 200_000)
     XCTAssertTrue(70...700 ~= quantile(heavy, 0.5), "\(quantile(heavy, 0.5))")
     XCTAssertTrue(900...9_000 ~= quantile(heavy, 0.9), "\(quantile(heavy, 0.9))")
   }
 
-  func testLargeMessagesAndQuietConnectionsRepairThemselves() throws {
-    // A large message has followers of its own: a loss costs a round trip, however rare they are.
+  func testLargeMessagesAndIdleConnectionsRecoverFromLoss() throws {
+    // In a large message, later segments trigger a fast retransmit, so a loss costs one round trip.
     let found = try delays(
       oneWay: .milliseconds(40), loss: 1_000, gap: .seconds(5), bytes: 1 << 20, count: 4_000)
     let isLate = found.filter { $0 > 41 }
@@ -68,7 +70,7 @@ final class LossRecoveryTests: XCTestCase {
     XCTAssertEqual(Double(isLate.count) / 4_000, 1 - pow(0.999, 725), accuracy: 0.03)
     XCTAssertEqual(quantile(isLate, 0.5), 120, accuracy: 1)
 
-    // A quiet connection waits for its timer.
+    // An idle connection waits for the retransmission timeout.
     do {
       let found = try delays(
         oneWay: .milliseconds(10), loss: 100_000, gap: .seconds(30), count: 4_000)

@@ -3,7 +3,7 @@ import XCTest
 
 @testable import SimNetwork
 
-/// When packets pass again between members after a cut.
+/// How soon members can communicate again after a partition heals.
 final class RedialTests: XCTestCase {
   private let redial = Redial(attempt: .seconds(2))
 
@@ -14,16 +14,16 @@ final class RedialTests: XCTestCase {
     return Double(time.nanoseconds) / 1e9
   }
 
-  /// A segment is repeated 0.2, 0.6, 1.4, 3 and 6.2 s after it was lost.
-  func testAfterAShortCutTheNextRepetitionPasses() {
+  /// A lost segment is retransmitted after 0.2, 0.6, 1.4, 3 and 6.2 s.
+  func testAfterAShortPartitionTheNextRetransmissionArrives() {
     for (length, next) in [(0.1, 0.2), (0.5, 0.6), (1, 1.4), (2.9, 3), (4.5, 6.2)] {
       XCTAssertEqual(delay(length), next - length, accuracy: 1e-6, "\(length)")
     }
   }
 
-  /// Attempts of two seconds try at once and after a second: half a second is waited on average,
-  /// and one round trip and a half to connect.
-  func testAfterALongCutTheNextAttemptConnects() {
+  /// A dial of two seconds sends SYNs at 0 s and 1 s, so the mean wait is half a second, plus 1.5
+  /// round trips for the handshake.
+  func testAfterALongPartitionTheNextDialConnects() {
     let delays = (0..<1_000).map { delay(30, phase: Double($0) / 1_000) - 0.15 }
     XCTAssertEqual(delays.reduce(0, +) / 1_000, 0.5, accuracy: 0.01)
     XCTAssertTrue(delays.allSatisfy { (0...1).contains($0) })

@@ -2,7 +2,7 @@ import SimKernel
 import SimNetwork
 import XCTest
 
-/// A connection gets a window across in each round trip, and no more.
+/// A connection sends at most one congestion window per round trip.
 final class SendWindowTests: XCTestCase {
   private func network(window: Int64?, oneWay: SimDuration) -> Network {
     Network(
@@ -18,7 +18,8 @@ final class SendWindowTests: XCTestCase {
     if case .arrives(let time) = verdict { time } else { .distantFuture }
   }
 
-  /// Round trips until the last of `bytes` leaves: a window each, which doubles up to `most`.
+  /// Returns the round trips until the last of `bytes` is sent, with a window that doubles up to
+  /// `most`.
   private func trips(_ bytes: Int, most: Int) -> Double {
     var (rest, window, trips) = (Double(bytes), 14_480.0, 0.0)
     while rest > window, window < Double(most) {
@@ -29,8 +30,8 @@ final class SendWindowTests: XCTestCase {
     return trips + (rest / window).rounded(.down)
   }
 
-  /// Whatever the sizes, N bytes take a doubling window in each round trip, and then a whole one.
-  func testThroughputIsAWindowInARoundTrip() {
+  /// For any size, the window doubles in each round trip until it reaches its limit.
+  func testThroughputIsOneWindowPerRoundTrip() {
     for (size, count) in [(1 << 20, 400), (100_000, 4_000), (40_000_000, 10)] {
       var network = network(window: 4 << 20, oneWay: .milliseconds(90))
       let path = network.open(from: station(0, 1), to: station(1, 2))
@@ -42,8 +43,8 @@ final class SendWindowTests: XCTestCase {
     }
   }
 
-  /// A window that was reached stays until the connection rests, and is nobody else's.
-  func testAWindowIsReachedStepByStep() {
+  /// Each connection has its own window, which it keeps until it becomes idle.
+  func testTheWindowGrowsBySlowStart() {
     var network = network(window: 1 << 20, oneWay: .milliseconds(50))
     let path = network.open(from: station(0, 1), to: station(1, 2))
     let beside = network.open(beside: path)
@@ -56,9 +57,9 @@ final class SendWindowTests: XCTestCase {
     XCTAssertEqual(late(100, on: beside, at: .zero), 50)
   }
 
-  /// Mathis's formula, 1.22 segments by the root of the loss in a round trip, and where losses are
-  /// few, CUBIC's, 1.054 by the root of the root of (round trip / loss) cubed.
-  func testLossesLeaveLittleOfAWindow() {
+  /// The window follows Mathis's formula, 1.22 / sqrt(loss) segments, or at low loss CUBIC's, 1.054
+  /// * (round trip / loss)^(3/4).
+  func testLossShrinksTheWindow() {
     for (loss, rate) in [(10_000, 88_000.0), (100, 2_280_000)] as [(Int64, Double)] {
       let link = RegionLink(oneWay: .milliseconds(100), lossPartsPerMillion: loss, window: 4 << 20)
       var network = Network(links: [link, link, link, link], withinZone: [.zero, .zero], seed: 1)
@@ -70,7 +71,7 @@ final class SendWindowTests: XCTestCase {
     }
   }
 
-  func testWhereNothingPassesNothingArrives() {
+  func testNothingArrivesAtTotalLoss() {
     let link = RegionLink(oneWay: .milliseconds(10), lossPartsPerMillion: 1_000_000)
     var network = Network(links: [link, link, link, link], withinZone: [.zero, .zero], seed: 1)
     let path = network.open(from: station(0, 1), to: station(1, 2))
@@ -81,7 +82,7 @@ final class SendWindowTests: XCTestCase {
     XCTAssertEqual(network.sendBulk(on: path, bytes: 1 << 20, at: .zero), .lost)
   }
 
-  func testLossBetweenTwoEndsIsTheirs() {
+  func testLossAffectsOnlyItsOwnEndpoints() {
     var network = network(window: nil, oneWay: .milliseconds(10))
     let paths = [(1, 2), (3, 2)].map { network.open(from: station(0, $0.0), to: station(1, $0.1)) }
     func late(from start: Int64) -> [Int] {

@@ -1,7 +1,7 @@
 import Foundation
 import XCTest
 
-/// A program that is no part of the package, to which a test hands what was written for it.
+/// A third-party program with which a test validates fedsim's output.
 public struct ExternalTool {
   private let path: String
 
@@ -15,7 +15,7 @@ public struct ExternalTool {
     self.path = path
   }
 
-  /// Python, if it has the module.
+  /// Returns Python, and skips the test unless `module` is installed.
   public static func python(with module: String) throws -> ExternalTool {
     let python = try ExternalTool("python3")
     guard try python.run(["-c", "import \(module)"]).status == 0 else {
@@ -24,9 +24,8 @@ public struct ExternalTool {
     return python
   }
 
-  /// Its exit status and all that it prints, errors included. It is ended after a minute.
-  ///
-  /// - Parameter input: what stands on standard input.
+  /// Runs the program for at most a minute with `input` on standard input. Returns its exit status,
+  /// and its standard output and standard error together.
   public func run(
     _ arguments: [String], input: String = "", in folder: String? = nil,
     environment: [String: String] = [:]

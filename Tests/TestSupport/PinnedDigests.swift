@@ -5,7 +5,7 @@ import XCTest
 public struct PinnedDigests {
   private let path: String
   public private(set) var traceFormat: Int = 0
-  /// By the words that name the run: a name, and a seed or the digest of a scenario.
+  /// The digests, keyed by the run's name and its seed or scenario digest.
   public private(set) var digests: [String: String] = [:]
 
   /// Reads the file at `path`, which is relative to the repository's root.

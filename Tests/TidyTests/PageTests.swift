@@ -2,7 +2,7 @@ import Foundation
 import TestSupport
 import XCTest
 
-/// The pages of the manual lead somewhere, and show code that is tested.
+/// The manual's links resolve, and the code that it shows is tested.
 final class PageTests: XCTestCase {
   func testEveryLinkLeadsToAFileAndAHeading() throws {
     var count = 0
@@ -41,7 +41,7 @@ final class PageTests: XCTestCase {
     }
   }
 
-  /// Every piece of Swift in the guide stands in a test, whatever its indentation.
+  /// Every Swift block in the guide appears in a test, apart from indentation.
   func testTheGuideShowsCodeThatIsTested() throws {
     func flat(_ text: some StringProtocol) -> String {
       text.split(separator: "\n").map { String($0.drop { $0 == " " }) }.joined(separator: "\n")
@@ -59,11 +59,11 @@ final class PageTests: XCTestCase {
     }
   }
 
-  /// Who reads a name of a page finds the page.
+  /// Every Markdown page that the code mentions exists.
   func testCodeNamesNoPageThatIsNotHere() throws {
     for path in Repository.files(below: "Sources", withExtension: "swift") {
       let text = try Repository.text(of: path)
-      // Few files name one, and to go through lines takes long.
+      // Few files mention a page, so skip the slow search by line for the others.
       guard unsafe strstr(text, ".md") != nil else { continue }
       for line in text.split(separator: "\n")
       where line.contains(".md") && line.contains("//") {
@@ -75,7 +75,7 @@ final class PageTests: XCTestCase {
     }
   }
 
-  /// What a heading is called in links.
+  /// Returns the link anchor of a Markdown heading.
   private static func anchor(_ heading: Substring) -> String {
     let title = heading.drop { $0 == "#" || $0 == " " }.lowercased()
     return String(title.compactMap { $0 == " " ? "-" : $0.isLetter || $0.isNumber ? $0 : nil })

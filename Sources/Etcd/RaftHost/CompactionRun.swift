@@ -1,14 +1,15 @@
 import SimKernel
 
-/// The deletions after a compaction: batches of 1,000 versions, each with a commit of its own, and
-/// a pause after each (etcd mvcc/kvstore_compaction.go). Nothing is applied during a batch.
+/// The schedule of the deletions that follow a compaction: batches of 1,000 versions, each with its
+/// own commit and a pause after it (etcd mvcc/kvstore_compaction.go). No entry is applied during a
+/// batch.
 struct CompactionRun: Sendable {
   static let batch = 1_000
-  static let usualPause = SimDuration.milliseconds(10)
+  static let defaultPause = SimDuration.milliseconds(10)
 
   let began: SimTime
   let batches: Int64
-  /// Time that one batch takes.
+  /// The duration of one batch.
   let commit: SimDuration
   let pause: SimDuration
 
@@ -16,10 +17,10 @@ struct CompactionRun: Sendable {
     self.began = began
     self.batches = batches
     self.commit = commit
-    pause = pausesAfterSlowBatches ? Self.usualPause : max(.zero, Self.usualPause - commit)
+    pause = pausesAfterSlowBatches ? Self.defaultPause : max(.zero, Self.defaultPause - commit)
   }
 
-  /// The end of the batch that is under way at `now`; nil between two.
+  /// Returns the end of the batch that is running at `now`; nil during a pause or after the last.
   func end(at now: SimTime) -> SimTime? {
     let cycle = commit + pause
     let (number, rest) = (now - began).nanoseconds.quotientAndRemainder(

@@ -1,4 +1,3 @@
-import KeyValue
 import RaftCore
 import SimKernel
 

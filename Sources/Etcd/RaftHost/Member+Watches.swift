@@ -1,6 +1,4 @@
 import KeyValue
-import RaftCore
-import SimKernel
 
 /// The watches at a member.
 extension Member {

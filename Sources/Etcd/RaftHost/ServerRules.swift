@@ -1,37 +1,37 @@
 import SimKernel
 
-/// What etcd's server does around the loop of its Raft, and what that costs it. By default a member
-/// is the bare loop, which is what checks of the consensus drive.
+/// The behavior and costs of the etcd server around its Raft loop. With the defaults, a member runs
+/// only the Raft loop, as in `fedsim check`.
 public struct ServerRules: Hashable, Sendable {
-  /// Whether the member does what the server of every version does:
-  /// - it makes itself known at each start, and serves clients when that is applied (server.go,
-  ///   publishV3; embed/serve.go, ReadyNotify);
-  /// - it sends the last acknowledgement of a batch only (raft.go, processMessages);
-  /// - it keeps proposals that others passed on until it knows a leader (rafthttp/peer.go, propc);
-  /// - it counts no ticks while it writes its log: one thread does both (raft.go, start).
+  /// Whether the member models the behavior that all etcd versions share:
+  /// - It publishes its attributes at each start, and serves clients once they are applied
+  ///   (server.go, publishV3; embed/serve.go, ReadyNotify).
+  /// - It sends only the last append response of a batch (raft.go, processMessages).
+  /// - It queues forwarded proposals until it knows a leader (rafthttp/peer.go, propc).
+  /// - It counts no ticks while it writes its log, because one thread does both (raft.go, start).
   public var isWhole = false
-  /// Entries after which the log is cut to `snapshotKeep` between snapshots, as by etcd 3.6 every
-  /// 100 (server.go, memorySnapshotCount); nil to cut it with snapshots only.
+  /// The number of entries after which the log is compacted to `snapshotKeep` between snapshots;
+  /// 100 in etcd 3.6 (server.go, memorySnapshotCount). Nil to compact only at snapshots.
   public var logCutEvery: Int?
-  /// Whether a member may be added while a quorum is connected, the new member counted; else all
-  /// voters must be (util.go, isConnectedToQuorumAfterAddingNewMemberSince).
+  /// Whether adding a member requires only a connected quorum, counting the new member, rather than
+  /// all voters (util.go, isConnectedToQuorumAfterAddingNewMemberSince).
   public var addsMembersByQuorum = false
   /// Whether a learner counts as started when it is promoted (cluster.go, IsReadyToPromoteMember).
   public var countsPromoted = true
   /// Whether a compaction pauses after batches that take longer than its pause
   /// (kvstore_compaction.go, scheduleCompaction).
   public var pausesAfterSlowBatches = true
-  /// Whether a leader whose ticks were held up has its office confirmed before it revokes leases
+  /// Whether a leader whose ticks were delayed confirms its leadership before it revokes leases
   /// (server.go, ensureLeadership).
   public var confirmsBeforeRevoking = false
-  /// Whether the end of a lease forces a commit of the backend (lessor.go, Revoke).
+  /// Whether revoking a lease forces a backend commit (lessor.go, Revoke).
   public var commitsEndedLeases = false
-  /// Time of a commit of the backend that something forces: the end of a lease, each batch of a
-  /// compaction (backend/batch_tx.go, Unlock).
+  /// The duration of a forced backend commit, as after a lease revocation or a compaction batch
+  /// (backend/batch_tx.go, Unlock).
   public var forcedCommit = SimDuration.zero
-  /// Time for which nothing is applied while a snapshot is saved, every `snapshotEvery` entries.
+  /// The time for which applying pauses to save a snapshot, every `snapshotEvery` entries.
   public var snapshotSaving = SimDuration.zero
-  /// Time to put one version of a key into the index when a database is opened.
+  /// The time to add one key version to the in-memory index when the database is opened.
   public var indexing = SimDuration.zero
 
   public init() {}

@@ -1,6 +1,4 @@
-import Experiments
 import Plans
-import ScenarioFormat
 import SimKernel
 
 /// A deterministic search for the times of the machine that bring all measurements nearest.

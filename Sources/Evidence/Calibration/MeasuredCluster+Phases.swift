@@ -1,4 +1,3 @@
-import Plans
 import ScenarioFormat
 
 extension MeasuredCluster {

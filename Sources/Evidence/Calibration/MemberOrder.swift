@@ -1,4 +1,3 @@
-import Plans
 import ScenarioFormat
 
 /// An order of a measurement's members that neither their names nor the file's order influence.

@@ -1,4 +1,3 @@
-import Plans
 import ScenarioFormat
 
 /// A measurement beside its simulation, row by row, in the file's order, and what is outside of the

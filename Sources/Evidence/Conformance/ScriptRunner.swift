@@ -1,5 +1,3 @@
-import RaftCore
-
 /// Runs etcd-io/raft's data-driven files against `RaftCore`. Reading files is the caller's part.
 public enum ScriptRunner {
   /// The families of files, which have different commands.

@@ -1,5 +1,3 @@
-import RaftCore
-
 /// Many elections of one setup.
 public struct ElectionSample: Sendable {
   /// Milliseconds from the crash to the next leader, ascending; undecided ones are not in it.

@@ -1,5 +1,3 @@
-import RaftCore
-
 /// One experiment on leader elections: who takes part, and how long everything takes. Times in
 /// integer nanoseconds.
 public struct ElectionSetup: Hashable, Sendable {

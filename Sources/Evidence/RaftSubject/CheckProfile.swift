@@ -1,5 +1,4 @@
 import HostileWorld
-import SimKernel
 import Swarm
 
 extension SwarmProfile {

@@ -1,4 +1,3 @@
-import ConsensusTesting
 import HostileWorld
 import Swarm
 

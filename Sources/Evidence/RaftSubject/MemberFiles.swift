@@ -1,6 +1,5 @@
 import HostileWorld
 import RaftCore
-import SimKernel
 
 /// A member's files, and what of them is on its way to the disk.
 struct MemberFiles: Sendable {

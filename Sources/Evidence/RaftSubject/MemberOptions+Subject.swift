@@ -11,7 +11,7 @@ extension MemberOptions {
       snapshotEvery: options.snapshotEvery, snapshotKeep: options.snapshotKeep,
       requestTimeout: options.electionTimeout * 10, electionSeed: 0)
     electionTimeout = options.electionTimeout
-    // As short as runs are: else there would be one round of snapshots in each.
+    // Keep this short, or a trial would have time for only one round of snapshots.
     logHoldAfterSnapshot = options.electionTimeout * 2
     applyCost = options.applyCost
     readRetryReusesContext = options.readRetryReusesContext

@@ -69,7 +69,7 @@ extension ElectionDeadline {
   /// Creates the deadline of our Raft: the slowest member counts, on a clock that is a fifth too
   /// slow.
   fileprivate init(of trial: Trial, _ options: RaftSubjectOptions) {
-    let longest = trial.optionsOfEach(options).map(\.electionTimeout).max() ?? .zero
+    let longest = trial.optionsPerNode(options).map(\.electionTimeout).max() ?? .zero
     let way = trial.network.oneWay.flatMap { $0 }.max() ?? .zero
     let sync = trial.disk.syncMinimum + trial.disk.syncMean
     let timeout = longest * 5 / 4

@@ -1,6 +1,4 @@
 import RaftCore
-import RaftHost
-import SimKernel
 
 extension RaftPayload {
   /// With one field of Raft's message changed: a term, an index, an answer or a byte that a client

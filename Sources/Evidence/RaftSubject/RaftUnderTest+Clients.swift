@@ -70,8 +70,8 @@ extension RaftUnderTest {
   mutating func propose(
     _ command: Command, _ request: ClientRequest, _ io: inout NodeIO<RaftPayload>
   ) {
-    if refusesForRoom(command, request, &io) { return }
-    if !member.node.isLeader { writeWatch.took(request.id.entryRequest, at: io.now) }
+    if rejectIfOverQuota(command, request, &io) { return }
+    if !member.node.isLeader { forwardingChecker.took(request.id.entryRequest, at: io.now) }
     member.propose(
       command, in: request.session.map { SessionID($0) } ?? .none,
       sequence: UInt64(request.id.sequence), request: request.id.entryRequest, at: io.now,
@@ -141,10 +141,10 @@ extension RaftUnderTest {
     }
     for answer in output.membership {
       guard let request = requests.take(answer.request) else { continue }
-      if answer.problem == nil { checkDone(request, &io) }
+      if answer.problem == nil { checkConfirmedChange(request, &io) }
       io.reply(answer.problem == nil ? .done : .refused, to: request.id)
     }
-    if !output.membership.isEmpty { rosterWatch.formerlyRemoved = Set(member.roster.removed) }
+    if !output.membership.isEmpty { membershipChecker.formerlyRemoved = Set(member.roster.removed) }
   }
 }
 

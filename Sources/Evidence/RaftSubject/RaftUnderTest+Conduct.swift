@@ -2,7 +2,6 @@ import HostileWorld
 import RaftConduct
 import RaftCore
 import RaftHost
-import RaftText
 
 extension RaftUnderTest {
   /// Holds what the member did against what Raft demands, and tells of the first difference.

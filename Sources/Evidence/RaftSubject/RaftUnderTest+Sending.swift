@@ -3,7 +3,7 @@ import RaftCore
 import RaftHost
 import SimKernel
 
-// What leaves a member, and how long it waits for word of a snapshot.
+// Sends a member's messages, and times out its snapshot transfers.
 
 extension RaftUnderTest {
   mutating func send(
@@ -19,11 +19,11 @@ extension RaftUnderTest {
   ) {
     guard let node = outgoing.message.to.node else { return }
     told.sends(outgoing.message, to: node, &io)
-    vouch(for: outgoing.message, to: node, &io)
-    watchSending(outgoing.message, &io)
-    writeWatch.sent(outgoing.message)
-    rosterWatch.sent(outgoing.message)
-    markLimits(of: outgoing.message, &io)
+    reportCaughtUp(for: outgoing.message, to: node, &io)
+    recordSentForReads(outgoing.message, &io)
+    forwardingChecker.sent(outgoing.message)
+    membershipChecker.sent(outgoing.message)
+    recordLimitCoverage(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal
     send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)
     if outgoing.state != nil {

@@ -1,5 +1,4 @@
 import HostileWorld
-import KeyValue
 import RaftConduct
 import RaftCore
 import RaftHost
@@ -55,15 +54,15 @@ public struct RaftUnderTest: SimulatedNode {
   var notes: [CoreNote] = []
   var storeBooks = StoreBooks()
   var marks: MarkWatch
-  var readWatch = ReadWatch()
-  var writeWatch = WriteWatch()
-  var logWatch = LogWatch()
-  var rosterWatch = RosterWatch()
+  var readChecker = ReadChecker()
+  var forwardingChecker = ForwardingChecker()
+  var logChecker = LogRetentionChecker()
+  var membershipChecker = MembershipChecker()
   /// Present when faults are planted in the host or the store.
-  var saboteur: MemberSaboteur?
-  var peers = ToldPeers()
+  var mutator: MemberMutator?
+  var peers = ReportedProgress()
   /// It was asked for a vote, or has handed its disk an append, since it was last idle.
-  var isOwing = false
+  var hasPendingWork = false
   /// Snapshots that came with their state, until they are put in place.
   var incoming: [IncomingSnapshot] = []
   /// Snapshots under way to others.
@@ -77,12 +76,12 @@ public struct RaftUnderTest: SimulatedNode {
     life = UInt32(clamping: io.incarnation)
     let voters = io.members.map(\.member)
     let confState = ConfState(voters: voters)
-    var memberOptions = MemberOptions(id: id.member, confState: confState, options).sabotaged
+    var memberOptions = MemberOptions(id: id.member, confState: confState, options).mutated
     let isSound = options.hostMutations.isEmpty && options.storeMutations.isEmpty
-    saboteur = isSound ? nil : MemberSaboteur()
+    mutator = isSound ? nil : MemberMutator()
     memberOptions.electionSeed = io.uniform(below: 1 << 53)
     let recovered = MemberFiles.recover(image, initially: confState)
-      .falsified(by: options.hostMutations)
+      .mutated(by: options.hostMutations)
     files = recovered.files
     files.logsSnapshotsFirst = options.hostMutations.contains(.logsSnapshotBeforeState)
     hasLostFiles = image.isEmpty && io.incarnation > 0
@@ -94,7 +93,7 @@ public struct RaftUnderTest: SimulatedNode {
       member = try Member(
         recovering: recovered.storage, applied: recovered.applied, options: memberOptions,
         disk: .waiting, incarnation: life)
-      saboteur?.falsifyStart(of: &member)
+      mutator?.mutateRestart(of: &member)
       try member.restart(at: io.now, books: &books, output: &output)
     } catch {
       failure = "cannot start: \(error)"
@@ -113,7 +112,7 @@ public struct RaftUnderTest: SimulatedNode {
   }
 
   mutating func begin(_ io: inout NodeIO<RaftPayload>) {
-    rosterWatch.formerlyRemoved = Set(member.roster.removed)
+    membershipChecker.formerlyRemoved = Set(member.roster.removed)
     told.started(&member, &io)
     finish(after: nil, &io)
     io.setTimer(Timer.tick, after: options.heartbeat)
@@ -129,9 +128,9 @@ public struct RaftUnderTest: SimulatedNode {
     _ event: NodeEvent<RaftPayload>, io: inout NodeIO<RaftPayload>
   ) {
     guard !isStopped else { return }
-    guard opening == nil else { return open(event, &io) }
+    guard opening == nil else { return handleDuringStartup(event, &io) }
     output.removeAll()
-    saboteur?.prepare(&member, at: io.now)
+    mutator?.mutateBeforeInput(&member, at: io.now)
     var input: Conduct.Input?
     if case .disk = event { waitedSince = syncs.before } else { waitedSince = ticks }
     switch event {
@@ -143,17 +142,17 @@ public struct RaftUnderTest: SimulatedNode {
     case .disk(let ticket, let outcome): completed(ticket, outcome, &io)
     case .client(let request): ask(request, &io)
     }
-    saboteur?.revise(&member, at: io.now, books: &books, output: &output)
+    mutator?.mutateAfterInput(&member, at: io.now, books: &books, output: &output)
     if case .message(let payload, let sender) = event {
-      tellProgress(of: sender, after: payload, &io)
+      reportProgress(of: sender, after: payload, &io)
     }
-    tellSuccessor(&io)
+    reportTransferee(&io)
     finish(after: input, &io)
     guard case .timer(Timer.tick) = event, !isStopped else { return }
-    saboteur?.prepare(&member, at: io.now)
-    watchPublishing(&io)
+    mutator?.mutateBeforeInput(&member, at: io.now)
+    checkPublishing(&io)
     tickStore(&io)
-    saboteur?.revise(&member, at: io.now, books: &books, output: &output)
+    mutator?.mutateAfterInput(&member, at: io.now, books: &books, output: &output)
   }
 
   public mutating func show() -> ConsensusProbe? { probe }
@@ -204,7 +203,7 @@ public struct RaftUnderTest: SimulatedNode {
     }
     let (type, commit) = (payload.message.type, member.node.commit)
     if type == .vote || type == .preVote {
-      tellRequest(forVote: payload.message, from: sender, &io)
+      reportRequest(forVote: payload.message, from: sender, &io)
     }
     if let state = payload.state {
       incoming.removeAll { $0.state.applied == state.applied }
@@ -212,11 +211,11 @@ public struct RaftUnderTest: SimulatedNode {
       incoming.append(IncomingSnapshot(state: state, journal: payload.journal))
       send(.snapshotArrived(payload.number), to: sender, &io)
     }
-    readWatch.received(payload, by: member.id)
+    readChecker.received(payload, by: member.id)
     member.receive(
       payload.message, sent: io.now, way: AppendTrace(), state: payload.state, at: io.now,
       books: &books, output: &output)
-    if type == .append { tellShown(by: payload, since: commit, &io) }
+    if type == .append { reportMatchedPrefix(by: payload, since: commit, &io) }
     return true
   }
 
@@ -257,7 +256,7 @@ public struct RaftUnderTest: SimulatedNode {
   private mutating func endSnapshot(at place: Int?, succeeded: Bool, _ now: SimTime) {
     guard let place else { return }
     let ended = outgoing.remove(at: place)
-    if succeeded { logWatch.heldUntil = now + member.options.logHoldAfterSnapshot }
+    if succeeded { logChecker.heldUntil = now + member.options.logHoldAfterSnapshot }
     member.snapshotSent(
       to: ended.to.member, succeeded: succeeded, at: now, books: &books, output: &output)
   }
@@ -300,7 +299,7 @@ public struct RaftUnderTest: SimulatedNode {
       hasInstalled = true
     }
     tellStore(&io)
-    if !output.applied.isEmpty { markStoreLimits(&io) }
+    if !output.applied.isEmpty { recordStoreLimitCoverage(&io) }
     if hasInstalled { tellContent(&io) }
     if let failure = member.failure {
       isStopped = true
@@ -317,10 +316,10 @@ public struct RaftUnderTest: SimulatedNode {
       files.noteOwnSnapshot(marker, told.journal, upTo: member.node.lastDurable.index, &io)
     }
     setTimers(&io)
-    if isOwing { tellIdle(&io) }
-    watchReads(isTick: input == .tick, &io)
-    watchWrites(&io)
-    watchLog(snapshot: marker?.index, &io)
+    if hasPendingWork { reportIfIdle(&io) }
+    checkReads(isTick: input == .tick, &io)
+    checkForwarding(&io)
+    checkLogRetention(snapshot: marker?.index, &io)
   }
 
   private mutating func persist(_ io: inout NodeIO<RaftPayload>) {
@@ -336,7 +335,7 @@ public struct RaftUnderTest: SimulatedNode {
 
   /// A write of the append thread's.
   private mutating func persist(_ append: Message, _ io: inout NodeIO<RaftPayload>) {
-    isOwing = true
+    hasPendingWork = true
     let state = HardState(term: append.term, vote: append.vote, commit: append.commit)
     let journal = append.snapshot.flatMap { snapshot in
       incoming.first { $0.state.applied == snapshot.index }?.journal

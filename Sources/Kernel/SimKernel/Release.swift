@@ -1,6 +1,7 @@
-/// What identifies this release in the files that it saves.
+/// The version numbers that fedsim writes into saved files.
 package enum Release {
   package static let version: String = "0.2.0"
-  /// Raise it whenever a scenario and a seed give a different run than before.
+  /// The version of the simulation's behavior. Raise it whenever the same scenario and seed give a
+  /// different run than before.
   package static let traceFormat: Int = 2
 }

@@ -5,7 +5,7 @@ import ScenarioFormat
 import SimKernel
 import Synchronization
 
-/// Keeps each finished run under a name of its own, so that work can resume after an interruption.
+/// A cache with one file per finished run, so that work can resume after an interruption.
 package final class RunCache: Sendable {
   private let load: @Sendable (String) -> [UInt8]?
   private let save: @Sendable (String, [UInt8]) throws -> Void
@@ -38,7 +38,7 @@ package final class RunCache: Sendable {
   }
 
   /// Returns a simulator that reads runs from the cache, and adds those that it has to simulate.
-  package func around(_ simulator: Simulator) -> Simulator {
+  package func wrapping(_ simulator: Simulator) -> Simulator {
     Simulator(
       run: { [self] plan, seed, control throws(SimulatorBug) in
         let name = "\(Self.key(of: plan))-\(seed).result.json"

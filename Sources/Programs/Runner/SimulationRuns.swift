@@ -15,13 +15,13 @@ package struct SimulationRuns: Sendable {
   /// The runs in the order in which they start.
   package let runs: [Run]
 
-  /// Runs all scenarios seed by seed, so that an interrupted batch still has comparable results.
+  /// Orders the runs by seed, so that an interrupted batch still has comparable results.
   package init(_ plans: [Plan], seeds: [UInt64]) {
     self.plans = plans
     runs = seeds.flatMap { seed in plans.indices.map { Run(scenario: $0, seed: seed) } }
   }
 
-  /// Runs one scenario after another, each with its own seeds.
+  /// Orders the runs by scenario, each with its own seeds.
   package init(_ plans: [Plan], seedsOf seeds: (Plan) -> [UInt64]) {
     self.plans = plans
     runs = plans.enumerated().flatMap { index, plan in
@@ -29,7 +29,7 @@ package struct SimulationRuns: Sendable {
     }
   }
 
-  /// Returns the number of runs that `results` lack or hold only in part.
+  /// Returns the number of runs that are missing from `results` or incomplete.
   package func unfinishedCount(_ results: [[SeedResult]]) -> Int {
     runs.count - results.joined().count(where: \.isComplete)
   }
@@ -52,12 +52,12 @@ package struct SimulationRuns: Sendable {
       },
       isLast: { number, result in isLast(plans[runs[number].scenario], result) },
       cancel: { number in controls[number].stop() })
-    let asked = runs.reduce(0.0) { $0 + Double(plans[$1.scenario].duration.nanoseconds) }
+    let totalNanoseconds = runs.reduce(0.0) { $0 + Double(plans[$1.scenario].duration.nanoseconds) }
     func simulated(_ state: ProgressState) -> ProgressState {
       let reached = controls.reduce(0.0) { $0 + Double($1.simulatedNanoseconds) }
       return ProgressState(
         finished: state.finished, total: state.total,
-        share: asked > 0 ? min(reached / asked, 1) : 0,
+        share: totalNanoseconds > 0 ? min(reached / totalNanoseconds, 1) : 0,
         events: controls.reduce(0) { $0 &+ $1.events })
     }
     let (values, isStopped) = try pool.run(threads: threads) { observe(simulated($0), $1) }

@@ -3,10 +3,8 @@ import Results
 import Runner
 
 extension WorkerPool {
-  /// Runs the tasks with a progress meter. Reports an interruption, or throws it if no task has
-  /// finished.
-  ///
-  /// - Parameter runs: the total to show, if a task consists of several runs.
+  /// Runs the tasks with a progress meter. After Ctrl-C, prints how many finished, or throws if
+  /// none did. `runs` is the total to show if a task consists of several runs.
   func run(
     label: String, runs: Int? = nil, threads: Int, in context: CommandContext
   ) throws(CommandFailure) -> (values: [Value?], isInterrupted: Bool) {

@@ -127,7 +127,7 @@ struct Campaign {
   }
 
   /// Takes a run into account; throws if it failed.
-  private mutating func settle(_ run: JudgedRun, file: String?, repeats: Bool) throws {
+  private mutating func settle(_ run: CheckedRun, file: String?, repeats: Bool) throws {
     let result = run.result
     if file == nil { summary.runs += 1 } else { summary.fixtures += 1 }
     summary.add(run, configuration)
@@ -137,7 +137,7 @@ struct Campaign {
     case .undecided(let reason):
       let work = result.lastWork.map { "; the most frequent events were: \($0)" } ?? ""
       undecided.append((run.seed, reason + work))
-    case .unavailableByDesign where run.trap != nil && !TrapGuard.hasRoom:
+    case .unavailableByDesign where run.trap != nil && !TrapGuard.hasSpareThreads:
       let reason =
         "too many traps occurred in this process; use `io.halt` to stop a node without a trap"
       throw UndecidedRuns(site: site, runs: [(run.seed, reason)])
@@ -155,7 +155,7 @@ struct Campaign {
 extension Campaign {
   /// The report of a failing trial, made small. The trial is kept and named as it is first, so that
   /// nothing that happens meanwhile can lose it.
-  private func counterexample(_ finding: Finding, _ run: JudgedRun, _ file: String?)
+  private func counterexample(_ finding: Finding, _ run: CheckedRun, _ file: String?)
     -> Counterexample
   {
     var first = Counterexample(finding: finding, trial: run.trial, result: run.result, site: site)
@@ -163,15 +163,15 @@ extension Campaign {
     first.fixture = file ?? save(first)
     Surroundings.announce(
       "\(site.key): \(file ?? "seed \(run.seed)") fails: \(FailureReport(first).headline)")
-    let inquiry = Inquiry(first, after: run, guarded, configuration)
-    inquiry.explain(shrinking: file == nil && surroundings.shrinks)
-    let kept = file ?? save(inquiry.example) ?? first.fixture
+    let investigation = FailureInvestigation(first, after: run, guarded, configuration)
+    investigation.explain(shrinking: file == nil && surroundings.shrinks)
+    let kept = file ?? save(investigation.example) ?? first.fixture
     if let old = first.fixture, old != kept { store?.remove(old) }
-    surroundings.keep(inquiry.example.result.trace)
+    surroundings.keep(investigation.example.result.trace)
     if run.trap != nil, !waiting.isEmpty {
-      inquiry.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw())
+      investigation.countTraps(in: waiting.map(\.seed), before: summary.runs - 1, draw: draw())
     }
-    var example = inquiry.example
+    var example = investigation.example
     example.fixture = kept
     return example
   }

@@ -1,19 +1,20 @@
 import Swarm
 
 extension DefaultTrialSource {
-  /// Crashes and power failures alone: whoever promises what is not yet durable is found by them,
-  /// and by little else. They cost little, so there are up to three times as many as of others.
+  /// Returns a fault plan of crashes and power failures only, and may slow the trial's disk. Few
+  /// other faults expose a node that acknowledges unsynced data. Crashes are cheap to simulate, so
+  /// the plan has up to three times `maximumFaults`.
   static func outages(_ configuration: SimulationConfiguration, _ trial: inout Trial) -> [Fault] {
     var draws = Draws(seed: trial.seed, .swarm, 2)
     if draws.isOne(in: 2) {
-      // What is not durable yet is at risk for as long as a sync takes.
+      // A slow sync widens the window in which a crash loses data.
       let sync = draws.duration(of: configuration.timescale, perMille: 30...200)
       trial.disk = DiskPlan(
         syncMinimum: sync, syncMean: sync * 1 / 2, readMinimum: DiskPlan.hdd.readMinimum)
     }
     let most = min(configuration.maximumFaults * 3, Fault.idLimit - 1)
     let count = most - Int(draws.below(UInt64(most / 2 + 1)))
-    var outages = Outages(trial, configuration, seed: draws.draw(0))
+    var outages = CrashPlanBuilder(trial, configuration, seed: draws.draw(0))
     if draws.isOne(in: 3) {
       let elections = max(1, count / 4)
       for election in 1...elections { outages.addElection(election, of: elections) }
@@ -24,8 +25,8 @@ extension DefaultTrialSource {
   }
 }
 
-/// The crashes of one trial.
-private struct Outages {
+/// Builds the crash faults of one trial.
+private struct CrashPlanBuilder {
   private let trial: Trial
   private let timescale: SimDuration
   private let hasSteps: Bool
@@ -41,16 +42,16 @@ private struct Outages {
 
   private var nextID: Int { faults.count + 1 }
 
-  private mutating func member() -> NodeID { NodeID(Int(draws.below(UInt64(trial.members)))) }
+  private mutating func randomMember() -> NodeID { NodeID(Int(draws.below(UInt64(trial.members)))) }
 
-  private mutating func time(_ number: Int, of count: Int) -> FaultStart {
+  private mutating func randomStart(_ number: Int, of count: Int) -> FaultStart {
     let slot = max(1, trial.duration.nanoseconds / Int64(count))
     return .at(SimTime(nanoseconds: slot * Int64(number) + Int64(draws.below(UInt64(slot)))))
   }
 
-  /// Everybody loses power in the moment in which the leader numbered `election` is elected, and is
-  /// back at the same time; a minority that is away meanwhile has not heard of the election then.
-  /// Whoever forgets a vote gives it again.
+  /// Adds a power failure of all nodes at the moment of the `election`th election, and a joint
+  /// restart. A minority then crashes again and misses the election, so a node that forgot its vote
+  /// votes twice.
   mutating func addElection(_ election: Int, of count: Int) {
     let away = draws.duration(of: timescale, perMille: 10_000...20_000)
     let pause = draws.duration(of: timescale, perMille: 50...500)
@@ -59,27 +60,28 @@ private struct Outages {
     faults.append(
       Fault(id: nextID, .restart, .all, at: .when(.after(fault: crash, pause))))
     let later = draws.duration(of: timescale, perMille: 1...900)
-    let minority = (0..<(trial.members - 1) / 2).map { _ in member() }
+    let minority = (0..<(trial.members - 1) / 2).map { _ in randomMember() }
     if !minority.isEmpty {
       faults.append(
         .crash(
           id: nextID, .nodes(minority), at: .when(.after(fault: crash, pause + later)),
           downtime: away))
     }
-    // For subjects that show no leader.
-    faults.append(.crash(id: nextID, .all, at: time(election - 1, of: count), downtime: pause))
+    // Protocols that report no leader never trigger the faults above.
+    faults.append(
+      .crash(id: nextID, .all, at: randomStart(election - 1, of: count), downtime: pause))
   }
 
-  /// All nodes, the leader or any one lose power, at once or in the middle of a handler.
+  /// Adds a power failure of all nodes, the leader or one node, between events or inside a handler.
   mutating func addCrash(_ number: Int, of count: Int) {
-    let start = time(number, of: count)
+    let start = randomStart(number, of: count)
     let isBrief = draws.isOne(in: 2)
     let downtime = draws.duration(of: timescale, perMille: isBrief ? 1...30 : 5...1_000)
     let target: FaultTarget =
       switch draws.below(10) {
       case 0, 1, 2, 3, 4: .all
       case 5, 6: .leader
-      default: .nodes([member()])
+      default: .nodes([randomMember()])
       }
     if hasSteps, draws.isOne(in: 3) {
       let effect = draws.pick([StepPoint.Effect.send, .send, .sync, .reply, .write])

@@ -15,11 +15,13 @@ public struct DefaultTrialSource: TrialSource {
       eventLimit: configuration.eventLimit)
     var family = Draws(seed: seed, .swarm, 1)
     let share = Self.isForAll(configuration) ? family.below(10) : 9
-    let course = 3...4 ~= share ? Self.course(seed: seed, configuration) : nil
-    if let course {
-      (trial.nodes, trial.members) = (course.nodes, course.members)
-      (trial.network, trial.disk, trial.ties) = (course.network, course.disk, course.ties)
-      trial.faults = course.faults
+    let recipeTrial = 3...4 ~= share ? Self.recipeTrial(seed: seed, configuration) : nil
+    if let recipeTrial {
+      (trial.nodes, trial.members) = (recipeTrial.nodes, recipeTrial.members)
+      (trial.network, trial.disk, trial.ties) = (
+        recipeTrial.network, recipeTrial.disk, recipeTrial.ties
+      )
+      trial.faults = recipeTrial.faults
     } else {
       trial.network = Self.network(timescale: configuration.timescale, &draws)
       let disks: [DiskPlan] = [.nvme, .ssd, .cloud, .hdd]
@@ -31,7 +33,7 @@ public struct DefaultTrialSource: TrialSource {
       configuration.load.script(
         client: $0, nodes: trial.members, regions: trial.network.oneWay.count, seed: seed)
     }
-    if course != nil { return trial }
+    if recipeTrial != nil { return trial }
     let isOutage = share < 3 && configuration.faultKinds.contains(.crash)
     trial.faults = FaultPlan(
       isOutage

@@ -1,20 +1,19 @@
 import HostileWorld
 import SimKernel
 
-// Parts of the simulator that come along with the modules exported here. No test of a protocol
-// needs them, but what could be called once stays callable. Each name shadows the one it stands
-// for, except where SimKernel is imported too: there its functions win, and a type of this file is
-// said as `SimKernel.Table`.
+// Simulator internals that the re-exported modules make visible. Protocol tests do not need them,
+// but they stay available for compatibility. Each name shadows the original. A file that also
+// imports SimKernel gets that module's functions, and must qualify the types: `SimKernel.Table`.
 
 /// Storage whose slots are reused.
 @available(*, deprecated, message: "internal to the simulator; use Dictionary")
 public typealias Slab = SimKernel.Slab
 
-/// A list whose elements are looked at where they lie.
+/// An array whose elements are accessed in place.
 @available(*, deprecated, message: "internal to the simulator; use Array")
 public typealias Table = SimKernel.Table
 
-/// The future of one run.
+/// The event queue of one run.
 @available(*, deprecated, message: "internal to the simulator; use NodeIO.setTimer")
 public typealias Agenda = SimKernel.Agenda
 
@@ -22,7 +21,7 @@ public typealias Agenda = SimKernel.Agenda
 @available(*, deprecated, message: "internal to the simulator; use NodeEvent")
 public typealias EventClass = SimKernel.EventClass
 
-/// The place at which an event happens.
+/// The entity at which an event happens.
 @available(*, deprecated, message: "internal to the simulator; use NodeID")
 public typealias ActorID = SimKernel.ActorID
 
@@ -30,18 +29,18 @@ public typealias ActorID = SimKernel.ActorID
 @available(*, deprecated, message: "internal to the simulator; use LatencyShape or Draws")
 public typealias QuantileTable = SimKernel.QuantileTable
 
-/// The collector of a run's story.
+/// The recorder of a run's trace.
 @available(*, deprecated, message: "internal to the simulator; use RunResult.trace")
 public typealias TraceRecorder = HostileWorld.TraceRecorder
 
-/// The bits of `value`, spread over the whole word.
+/// Returns the SplitMix64 hash of `value`.
 @available(*, deprecated, message: "internal to the simulator; use Draws or RunDigest")
 @_disfavoredOverload public func mixed(_ value: UInt64) -> UInt64 { SimKernel.mixed(value) }
 
-/// The hash of `text`.
+/// Returns the FNV-1a hash of `text`.
 @available(*, deprecated, message: "internal to the simulator; use RunDigest")
 @_disfavoredOverload public func fnv1a(_ text: StaticString) -> UInt64 { SimKernel.fnv1a(text) }
 
-/// The natural logarithm of `x`.
+/// Returns the natural logarithm of `x`.
 @available(*, deprecated, message: "internal to the simulator; use Draws.exponential")
 @_disfavoredOverload public func exactLog(_ x: Double) -> Double { SimKernel.exactLog(x) }

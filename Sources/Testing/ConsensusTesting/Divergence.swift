@@ -1,13 +1,14 @@
 import HostileWorld
 
-/// Finds where two runs of the same trial part.
+/// Finds the first difference between two runs of the same trial.
 enum Divergence {
-  /// All that digests tell.
+  /// The violation to report if only the digests of the runs are known.
   static let unexplained = finding("two runs of the same trial differed", at: nil)
 
-  /// `record` runs the trial once more; nil if it cannot.
+  /// Reruns the trial in pairs, and returns a violation that describes their first difference.
+  /// `record` runs it once with tracing, and returns nil if it cannot.
   static func finding(_ record: () -> RunResult?) -> Finding {
-    // What a run draws for itself may be the same twice by chance.
+    // Two nondeterministic runs can agree by chance, so try several pairs.
     for _ in 0..<8 {
       guard let first = record(), let second = record() else { return unexplained }
       if let found = finding(first, second) { return found }
@@ -17,7 +18,7 @@ enum Divergence {
       at: nil)
   }
 
-  /// Nil if they went the same way.
+  /// Returns a violation that describes the first difference; nil if the runs are identical.
   private static func finding(_ first: RunResult, _ second: RunResult) -> Finding? {
     let same = zip(first.trace, second.trace).prefix { $0 == $1 }.count
     let payloads = zip(first.arrivals, second.arrivals).first { $0 != $1 }?.0
@@ -38,8 +39,8 @@ enum Divergence {
     func text(_ records: [TraceRecord]) -> String {
       guard same < records.count else { return "end of trace" }
       let record = records[same]
-      let place = [record.node.map { "\($0)" }, record.peer.map { "\($0)" }].compactMap { $0 }
-      return "\(record.time.text) \(place.joined(separator: " ")) \(record.kind.rawValue) "
+      let nodes = [record.node.map { "\($0)" }, record.peer.map { "\($0)" }].compactMap { $0 }
+      return "\(record.time.text) \(nodes.joined(separator: " ")) \(record.kind.rawValue) "
         + record.text
     }
     return finding(

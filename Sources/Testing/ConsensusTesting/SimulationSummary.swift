@@ -2,32 +2,32 @@ import HostileWorld
 
 /// The summary of a campaign without a counterexample.
 public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
-  /// Trials drawn from seeds.
+  /// The number of trials that were generated from seeds.
   public var runs = 0
-  /// Trials that had failed before and were run first.
+  /// The number of saved failing trials that were replayed first.
   public var fixtures = 0
-  /// Runs in which no progress was possible.
+  /// The number of runs whose faults made progress impossible.
   public var unavailable = 0
-  /// Events of all runs.
+  /// The total number of events in all runs.
   public var events: UInt64 = 0
   /// The counts of all runs together.
   public var counts = RunCounts()
-  /// Operations of the subject's own that were answered, and that no `historyCheck` judged.
+  /// The number of answered custom operations that no `historyCheck` checked.
   public var unjudgedOperations = 0
-  /// The checks that some run was held to; nil before the first.
+  /// The checks that applied to at least one run; nil before the first run.
   private var applied: Checks?
-  private var ownCalled = 0
-  private var ownServed = 0
+  private var customCalled = 0
+  private var customServed = 0
   private var othersServed = 0
 
-  /// The checks that were not judged: they are switched off, the trials give them nothing to judge,
-  /// or the subject does not show or note what they need. `conduct` is among them unless misconduct
-  /// was noted: silence may be either.
+  /// The checks that never applied: they are turned off, no trial exercised them, or the subject
+  /// does not report the state that they need. Includes `conduct` unless a node reported
+  /// misconduct, because a node that reports none may not be checking for it.
   public var unchecked: Checks {
     Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
   }
 
-  /// What no run came upon, although a protocol must be ready for it: a few words each.
+  /// The situations that a protocol must handle but that occurred in no run, such as "crashes".
   public var unseen: [String] {
     let elected = runs + fixtures
     let facts: [(String, isMissing: Bool)] = [
@@ -53,59 +53,61 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       + (gaps(in: .all).map { "; \($0)" } ?? "")
   }
 
-  /// What was not checked of `checks` and of own operations; nil for nothing.
+  /// Describes which of `checks` and how many custom operations went unchecked; nil if none did.
   func gaps(in checks: Checks) -> String? {
     var names = unchecked.intersection(checks).names
     if unjudgedOperations > 0 {
       names.append(
-        "\(unjudgedOperations) of \(ownServed) custom operations (no model checked them)")
+        "\(unjudgedOperations) of \(customServed) custom operations (no model checked them)")
     }
     return names.isEmpty ? nil : "not checked: " + names.joined(separator: ", ")
   }
 
-  /// Whether some operation had an effect: a write or an own one, if any was called.
+  /// Whether a write or custom operation succeeded or, if none was called, any other operation.
   var hadEffect: Bool {
-    counts.writesCalled + ownCalled > 0 ? counts.writesDone + ownServed > 0 : othersServed > 0
+    counts.writesCalled + customCalled > 0 ? counts.writesDone + customServed > 0 : othersServed > 0
   }
 
-  mutating func add(_ run: JudgedRun, _ configuration: SimulationConfiguration) {
+  mutating func add(_ run: CheckedRun, _ configuration: SimulationConfiguration) {
     events += run.result.events
     counts.add(run.result.counts)
-    var idle = Checks.linearizable
+    var inapplicable = Checks.linearizable
     for call in run.result.history where call.command != .openSession {
-      let isOwn = if case .custom = call.command { true } else { false }
-      if isOwn { ownCalled += 1 }
+      let isCustom = if case .custom = call.command { true } else { false }
+      if isCustom { customCalled += 1 }
       guard case .answered(let reply, _) = call.ending, reply != .unsupported else { continue }
-      if isOwn { ownServed += 1 } else { othersServed += 1 }
+      if isCustom { customServed += 1 } else { othersServed += 1 }
       if call.command.key != nil
         || run.modelled?.contains(call.id) ?? (configuration.historyCheck != nil)
       {
-        idle = []
-      } else if isOwn {
+        inapplicable = []
+      } else if isCustom {
         unjudgedOperations += 1
       }
     }
-    if run.result.recovery == .notTried || !run.trial.isQuorumSafe { idle.insert(.recovers) }
-    if configuration.calmLimits == nil { idle.insert(.timely) }
-    if configuration.budget == .beyond {
-      idle.formUnion([.raftSafety, .exactlyOnce, .conduct, .timely])
+    if run.result.recovery == .notTried || !run.trial.isQuorumSafe {
+      inapplicable.insert(.recovers)
     }
-    applied = configuration.checks.subtracting(idle).union(applied ?? [])
+    if configuration.calmLimits == nil { inapplicable.insert(.timely) }
+    if configuration.budget == .beyond {
+      inapplicable.formUnion([.raftSafety, .exactlyOnce, .conduct, .timely])
+    }
+    applied = configuration.checks.subtracting(inapplicable).union(applied ?? [])
   }
 }
 
-/// A campaign in which nothing was tested: no run, or none in which an operation had an effect.
+/// The error for a campaign that ran no trial, or in which no operation had an effect.
 public struct UntestedSubject: Error, CustomStringConvertible {
   public var site: TestSite
-  /// What there was.
+  /// The counts of the runs that were made.
   public var summary: SimulationSummary
 
   public var description: String {
-    let place = "\(site.fileID):\(site.line): nothing was tested: "
-    guard summary.runs + summary.fixtures > 0 else { return place + "no trials were run" }
+    let prefix = "\(site.fileID):\(site.line): nothing was tested: "
+    guard summary.runs + summary.fixtures > 0 else { return prefix + "no trials were run" }
     let counts = summary.counts
-    guard counts.operationsCalled > 0 else { return place + "no client sent a request" }
-    return place
+    guard counts.operationsCalled > 0 else { return prefix + "no client sent a request" }
+    return prefix
       + "none of the \(counts.operationsCalled) operations had an effect; "
       + "\(counts.operationsUnsupported) were rejected as unsupported"
   }

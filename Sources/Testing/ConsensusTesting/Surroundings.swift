@@ -68,9 +68,9 @@ struct Surroundings: Sendable {
   }
 
   /// Writes each step at once, for a run that may not come to its end; nil if nobody asked.
-  func tape() -> Tape? {
+  func tape() -> TraceBuffer? {
     guard seed != nil, let file = traceFile() else { return nil }
-    return Tape { try? file.write(contentsOf: Data("\($0)\n".utf8)) }
+    return TraceBuffer { try? file.write(contentsOf: Data("\($0)\n".utf8)) }
   }
 
   private func traceFile() -> FileHandle? {

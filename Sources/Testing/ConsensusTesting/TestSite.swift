@@ -22,9 +22,9 @@ public struct TestSite: Hashable, Sendable {
   /// What `swift test --filter` finds the test by: its name, or those of the tests that call it if
   /// it is a helper.
   var filter: String {
-    let name = TestSources.name(function[...])
-    for files in TestSources.files(around: filePath) {
-      let sources = TestSources(files)
+    let name = TestCallGraph.name(function[...])
+    for files in TestCallGraph.files(around: filePath) {
+      let sources = TestCallGraph(files)
       if sources.isTest(name) { return name }
       if let filter = sources.filter(forCallersOf: name) { return filter }
     }

@@ -141,7 +141,7 @@ public struct Judge: Sendable {
   private func linearizability(_ result: RunResult) -> RunVerdict? {
     var history = keyedHistory(result.history)
     let claimsOrder = checks.contains(.logIndices) && history.contains { $0.logIndex != nil }
-    if !claimsOrder, LikelyOrder.explains(history, budget: searchLimit) { return nil }
+    if !claimsOrder, GreedyLinearizer.findsOrder(history, budget: searchLimit) { return nil }
     // Reports call clients as diagrams do.
     for i in history.indices { history[i].client %= ClientScript.limit + 1 }
     let check = checkLinearizable(history, model: KeyedRegisters(), budget: searchLimit)

@@ -6,13 +6,13 @@ extension RaftInvariants {
     switch note {
     case .appended(let index, let term, let digest):
       // Its leader may be gone before anybody looks at it.
-      ballots.elected(term: term)
+      electionRestriction.elected(term: term)
       logs.appended(
         node, index: index, term: term, digest: digest, &ghost, at: time, &found)
     case .durable(let index, let term): durability.durable(node, index: index, term: term, &ghost)
     case .acknowledged(let term, let index, let leader):
       guard leader.index < ghost.nodes.count else { return }
-      credits.acknowledged(node, to: leader, term: term, index: index)
+      matchIndexes.acknowledged(node, to: leader, term: term, index: index)
       durability.acknowledged(
         node, term: term, index: index, leader: leader, &ghost, at: time, &found)
     case .committed(let index, let term):
@@ -23,10 +23,10 @@ extension RaftInvariants {
       joint.applied(node, index: index, term: term, ghost, at: time, &found)
     case .truncated(let from): logs.truncated(node, from: from, &ghost, at: time, &found)
     case .voted(let term, let candidate, let isPreVote):
-      canvass.voted(node, term: term, candidate: candidate, at: time, &found)
+      voteResponses.voted(node, term: term, candidate: candidate, at: time, &found)
       guard !isPreVote else { return }
       elections.voted(node, term: term, candidate: candidate, &ghost, at: time, &found)
-      ballots.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
+      electionRestriction.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
       durability.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
     case .durableVote(let term, let candidate):
       durability.durableVote(node, term: term, candidate: candidate, &ghost)
@@ -50,17 +50,18 @@ extension RaftInvariants {
     case .vouched(let peer, let index):
       configurations.vouched(node, for: peer, index: index, ghost, at: time, &found)
     case .credited(let peer, let index):
-      credits.credited(node, peer, index: index, ghost, at: time, &found)
-    case .handingOver: resigns.beginAnew(node, at: time)
+      matchIndexes.credited(node, peer, index: index, ghost, at: time, &found)
+    case .handingOver: stepDowns.resetDeadline(node, at: time)
     case .probing(let peer, let next, let held):
-      credits.probing(node, peer, next: next, held: held, ghost, at: time, &found)
+      matchIndexes.probing(node, peer, next: next, held: held, ghost, at: time, &found)
     case .awaitingSnapshot(let peer, let firstIndex):
-      credits.awaitingSnapshot(node, peer, firstIndex: firstIndex, ghost, at: time, &found)
+      matchIndexes.awaitingSnapshot(node, peer, firstIndex: firstIndex, ghost, at: time, &found)
     case .shown(let index): ghost.nodes[node.index].shown = index
-    case .askedForVote(let request): canvass.asked(node, request, ghost, at: time)
-    case .refusedVote(let candidate): canvass.refused(node, candidate: candidate, at: time, &found)
+    case .askedForVote(let request): voteResponses.asked(node, request, ghost, at: time)
+    case .refusedVote(let candidate):
+      voteResponses.refused(node, candidate: candidate, at: time, &found)
     case .idle(let durable):
-      canvass.idle(node, at: time, &found)
+      voteResponses.idle(node, at: time, &found)
       durability.idle(node, durable: durable, ghost, at: time, &found)
     case .askingReadIndex(let number): reads.asking(node, number: number, at: time, &found)
     case .sessionUsed(let session, let index, let stamp, let isOver):
@@ -75,7 +76,7 @@ extension RaftInvariants {
   ) {
     switch note {
     case .campaigned(let term, let isPreVote, let hasUnapplied):
-      if !isPreVote { ballots.campaigned(node, term: term, ghost) }
+      if !isPreVote { electionRestriction.campaigned(node, term: term, ghost) }
       configurations.campaigned(
         node, term: term, isPreVote: isPreVote, hasUnapplied: hasUnapplied, ghost, at: time,
         &found)
@@ -83,11 +84,11 @@ extension RaftInvariants {
       configurations.configured(node, index: index, &ghost, at: time, &found)
     case .appliedConfiguration(let index, let configuration):
       configurations.applied(node, index: index, configuration, &ghost, at: time, &found)
-      credits.forget(node)
-      canvass.reconfigured(node)
+      matchIndexes.forget(node)
+      voteResponses.reconfigured(node)
       // New members have to catch up first.
       timely.calm.disturb(until: time)
-      resigns.beginAnew(node, at: time)
+      stepDowns.resetDeadline(node, at: time)
     case .snapshotTaken(let index, let term, let state):
       applies.snapshot(
         node, index: index, term: term, state: state, isInstalled: false, ghost, at: time, &found)

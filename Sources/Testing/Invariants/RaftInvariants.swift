@@ -13,8 +13,8 @@ public struct RaftInvariants: WorldObserver {
   var ghost: Ghost
   var found: FirstFinding
   var elections = ElectionChecks()
-  var ballots = BallotChecks()
-  var canvass: CanvassChecks
+  var electionRestriction = ElectionRestrictionChecks()
+  var voteResponses: VoteResponseChecks
   var logs = LogChecks()
   var commits = CommitChecks()
   var probes = ProbeChecks()
@@ -24,9 +24,9 @@ public struct RaftInvariants: WorldObserver {
   var joint: JointChecks
   var reads: ReadChecks
   var traffic = TrafficChecks()
-  var credits: CreditChecks
-  var timely: TimelyChecks
-  var resigns: ResignChecks
+  var matchIndexes: MatchIndexChecks
+  var timely: SteadyStateChecks
+  var stepDowns: StepDownChecks
   var sessions: SessionChecks
   /// The nodes that are to go on once all faults are over.
   private var core: NodeSet?
@@ -39,10 +39,10 @@ public struct RaftInvariants: WorldObserver {
     nodes: Int, members: Int, clockBound: Int64 = 500, only invariants: [Invariant]? = nil,
     pledges: [Pledge]? = nil, limits: CalmLimits = CalmLimits()
   ) {
-    credits = CreditChecks(nodes: nodes)
-    timely = TimelyChecks(limits, nodes: nodes)
-    resigns = ResignChecks(limit: limits.resigning, nodes: nodes)
-    canvass = CanvassChecks(loyalty: limits.loyalty, nodes: nodes)
+    matchIndexes = MatchIndexChecks(nodes: nodes)
+    timely = SteadyStateChecks(limits, nodes: nodes)
+    stepDowns = StepDownChecks(limit: limits.resigning, nodes: nodes)
+    voteResponses = VoteResponseChecks(loyalty: limits.loyalty, nodes: nodes)
     sessions = SessionChecks(timeout: limits.session)
     found = FirstFinding(only: invariants, pledges: pledges)
     ghost = Ghost(nodes: nodes, members: members)
@@ -70,8 +70,8 @@ public struct RaftInvariants: WorldObserver {
   ) {
     if ghost.nodes[node.index].hasLost { found.isSuspended = true }
     ghost.nodes[node.index].restart()
-    credits.forget(node)
-    canvass.started(node)
+    matchIndexes.forget(node)
+    voteResponses.started(node)
     timely.calm.started(node, at: time)
   }
 
@@ -93,27 +93,27 @@ public struct RaftInvariants: WorldObserver {
     logs.checkEnd(node, after, ghost, at: time, &found)
     if after.role == .leader, before?.role != .leader || before?.term != after.term {
       elections.elected(node, term: after.term, ghost, at: time, &found)
-      ballots.elected(term: after.term)
-      resigns.beginAnew(node, at: time)
+      electionRestriction.elected(term: after.term)
+      stepDowns.resetDeadline(node, at: time)
     }
-    canvass.probed(node, before: before, after: after, at: time)
+    voteResponses.probed(node, before: before, after: after, at: time)
     reads.probed(node, after, ghost, at: time, &found)
     timely.probed(node, before: before, after: after, ghost, at: time, &found)
   }
 
   public mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {
-    resigns.delivered(from: peer, to: node, at: time)
-    if resigns.isDue(at: time) { resigns.look(ghost, at: time, &found) }
+    stepDowns.delivered(from: peer, to: node, at: time)
+    if stepDowns.isDue(at: time) { stepDowns.check(ghost, at: time, &found) }
   }
 
   public mutating func called(_ operation: OperationRecord) {
     reads.called(operation, ghost)
-    if case .admin = operation.command { resigns.operated(at: operation.calledAt) }
+    if case .admin = operation.command { stepDowns.recordAdminCommand(at: operation.calledAt) }
   }
 
   public mutating func ended(_ operation: OperationRecord, at time: SimTime) {
     timely.ended(operation, ghost, at: time, &found)
-    if case .admin = operation.command { resigns.operated(at: time) }
+    if case .admin = operation.command { stepDowns.recordAdminCommand(at: time) }
   }
 
   public mutating func sessionEnded(_ operation: OperationRecord, at time: SimTime) {
@@ -122,8 +122,8 @@ public struct RaftInvariants: WorldObserver {
 
   public mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) {
     timely.began(fault, at: time)
-    if fault.kind == .pause || fault.kind == .slowCPU { resigns.excuse(nodes) }
-    if fault.kind == .admin { resigns.operated(at: time) }
+    if fault.kind == .pause || fault.kind == .slowCPU { stepDowns.excuse(nodes) }
+    if fault.kind == .admin { stepDowns.recordAdminCommand(at: time) }
     for node in nodes.nodes where node.index < ghost.nodes.count {
       if fault.kind == .diskLies { ghost.nodes[node.index].lies = true }
       if fault.number(.wipe) != 0 { ghost.nodes[node.index].hasLost = true }
@@ -135,8 +135,8 @@ public struct RaftInvariants: WorldObserver {
     ghost.nodes[node.index].clock = clock
     reads.clockChanged(node, ghost, at: time, &found)
     timely.calm.clockChanged(clock, at: time)
-    resigns.excuse(NodeSet([node]))
-    canvass.excuse(node)
+    stepDowns.excuse(NodeSet([node]))
+    voteResponses.excuse(node)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) {

@@ -191,7 +191,7 @@ public struct StoreOracle: WorldObserver {
     answers[index] = Answer(command: command, answer: answer, node: node)
     guard index > store.index else { return }
     switch answer {
-    case .failed(.other) where blamedOnAlarm != index && !store.rules.letPass(command): return
+    case .failed(.other) where blamedOnAlarm != index && !store.rules.mustAccept(command): return
     case .failed where command == .nothing: return
     default: break
     }

@@ -1,6 +1,6 @@
 import ConsensusTesting
 
-/// What somebody has already: an actor that tells a majority before it answers.
+/// An existing implementation to adapt: an actor that replicates to a majority before it responds.
 actor Replica {
   enum Message: Sendable {
     case store(Int, Int64, call: Int)

@@ -4,7 +4,7 @@ import ConsensusTesting
 /// answer.
 struct Counter: SimulatedNode {
   struct Options: Sendable {
-    /// A mistake to plant: every tenth addition is lost.
+    /// An optional bug: every tenth addition is lost.
     var forgets = false
   }
 

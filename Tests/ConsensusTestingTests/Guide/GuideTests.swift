@@ -1,7 +1,7 @@
 import ConsensusTesting
 import XCTest
 
-/// The steps of the guide, from the first test to what somebody has already.
+/// The examples of the guide, from the first test to adapting an existing implementation.
 final class GuideTests: XCTestCase {
   func testRegisters() throws {
     let summary = try simulate(QuorumRegister.self, options: .init(), runs: 10) {

@@ -1,7 +1,7 @@
 import ConsensusTesting
 
-/// Registers on the first node. Clients that hear nothing ask again under their session, and what
-/// they ask takes effect once.
+/// Registers on the first node. A client retries within its session, and each request takes effect
+/// once.
 struct SessionRegister: SimulatedNode {
   struct Options: Sendable {}
 

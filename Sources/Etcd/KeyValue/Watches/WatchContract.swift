@@ -1,11 +1,10 @@
-/// The contract of one watch (etcd docs, "KV API guarantees"): what its watcher is told, held
-/// against the history of the store.
+/// Checks what one watch delivers against the store's history (etcd docs, "KV API guarantees").
 ///
-/// From a revision on it is told every change that it asked for, once, in order, and each revision
-/// whole. A notice of progress comes when all up to its revision was told. The watch ends as
-/// compacted only if the next revision that it wants is.
+/// From its start revision on, a watch must deliver every matching change once and in order,
+/// without splitting a revision. A progress notification must follow all events up to its revision.
+/// The watch may be canceled as compacted only if the next revision that it needs is compacted.
 public struct WatchContract: Sendable {
-  /// A breach of the contract by an event or a notice.
+  /// The way in which an event or a progress notification violates the contract.
   public enum Breach: Error, Hashable, Sendable {
     /// The revision does not exist yet.
     case future
@@ -13,40 +12,40 @@ public struct WatchContract: Sendable {
     case unwanted
     /// The revision is before the first that the watch asked for.
     case early
-    /// It was told before.
+    /// The event was already delivered.
     case again
-    /// It had to come before what was told already.
+    /// The event should have preceded one that was already delivered.
     case late
-    /// The change at position `missed` had to come first.
+    /// The change at history position `missed` was skipped.
     case gap(missed: Int)
-    /// It never happened.
+    /// The store never made this change.
     case unknown
   }
 
-  /// The keys: from `lower` up to but without `upper`.
+  /// The watched keys are `lower..<upper`.
   private let lower: Int64
   private let upper: Int64
   public var omitsPuts = false
   public var omitsDeletes = false
-  /// Events tell what their key held before, as far as that is not compacted.
+  /// Whether events must carry the key's previous value, unless that is compacted.
   public var wantsPrevious = false
   /// The first revision that the watch asked for.
   public let from: Revision
-  /// The position from which on the next change is to be looked for.
+  /// The history position at which the search for the next expected change starts.
   public private(set) var position: Int
-  /// The revision of the last event, or of the last notice of progress.
+  /// The revision of the last event or progress notification.
   public private(set) var told = Revision(0)
   private var lastEvent = Revision(0)
-  /// The first revision that its present server was asked for.
-  private var asked: Revision
-  /// The positions that the last gap left out.
+  /// The start revision that was requested from the current server.
+  private var requestedFrom: Revision
+  /// The history positions that the last gap skipped.
   private var skipped = 0..<0
 
   public init(_ lower: Int64, to upper: Int64, from: Revision, in history: WatchHistory) {
     self.lower = lower
     self.upper = upper
     self.from = from
-    asked = from
+    requestedFrom = from
     position = history.firstPosition(from: from)
   }
 
@@ -59,8 +58,8 @@ public struct WatchContract: Sendable {
     lower <= change.key && change.key < upper && !(change.isDelete ? omitsDeletes : omitsPuts)
   }
 
-  /// The position of the change that has to come next; nil if there is none yet. O(changes since
-  /// the last call).
+  /// Returns the history position of the next change that the watch must deliver; nil if there is
+  /// none yet. O(changes since the last call).
   public mutating func next(in history: WatchHistory) -> Int? {
     position = max(position, history.start)
     while position < history.end {
@@ -71,13 +70,13 @@ public struct WatchContract: Sendable {
     return nil
   }
 
-  /// The watch goes on with another server, which was asked for `revision` and later ones.
-  public mutating func resume(from revision: Revision) { asked = revision }
+  /// Records that the watch was resumed on another server, starting at `revision`.
+  public mutating func resume(from revision: Revision) { requestedFrom = revision }
 
   // MARK: Events
 
-  /// Takes an event that the watcher is told, and answers with the position of its change. After a
-  /// gap it goes on behind the event.
+  /// Checks a delivered event, and returns the history position of its change. After a gap,
+  /// checking continues after the event.
   public mutating func take(
     _ event: WatchHistory.Change, in history: WatchHistory
   ) -> Result<Int, Breach> {
@@ -90,52 +89,52 @@ public struct WatchContract: Sendable {
       accept(event, at: next)
       return .success(next)
     }
-    return .failure(takeMisplaced(event, in: history))
+    return .failure(classifyUnexpected(event, in: history))
   }
 
-  private mutating func accept(_ event: WatchHistory.Change, at place: Int) {
-    position = place + 1
+  private mutating func accept(_ event: WatchHistory.Change, at index: Int) {
+    position = index + 1
     told = event.revision
     lastEvent = event.revision
   }
 
-  private mutating func takeMisplaced(
+  private mutating func classifyUnexpected(
     _ event: WatchHistory.Change, in history: WatchHistory
   ) -> Breach {
-    guard let place = history.position(of: event) else {
+    guard let index = history.position(of: event) else {
       if history.hasForgotten(event.revision) { return .again }
       return event.revision < told ? .late : .unknown
     }
-    if place < position { return skipped.contains(place) ? .late : .again }
+    if index < position { return skipped.contains(index) ? .late : .again }
     let missed = position
-    skipped = missed..<place
-    accept(event, at: place)
+    skipped = missed..<index
+    accept(event, at: index)
     return .gap(missed: missed)
   }
 
-  /// The position of the first change of `revision` that is still to come: nil, once a response
-  /// that told of it ends.
+  /// Returns the position of the first undelivered change of `revision`. It must be nil at the end
+  /// of a response that contained that revision.
   public mutating func rest(of revision: Revision, in history: WatchHistory) -> Int? {
     next(in: history).flatMap { history[$0].revision == revision ? $0 : nil }
   }
 
-  /// Whether an event at `revision` may say that its key held `told` before, when it held `held`.
-  /// What was not asked for or is compacted may be left out.
+  /// Returns whether an event at `revision` may report `reported` as the previous value of a key
+  /// that held `held`. The value may be omitted if it was not requested or is compacted.
   @inlinable public func allows<Item: Equatable>(
-    previous told: Item?, for held: Item?, at revision: Revision, in history: WatchHistory
+    previous reported: Item?, for held: Item?, at revision: Revision, in history: WatchHistory
   ) -> Bool {
-    if told == held { return true }
-    return told == nil && (!wantsPrevious || revision <= history.compacted)
+    if reported == held { return true }
+    return reported == nil && (!wantsPrevious || revision <= history.compacted)
   }
 
-  // MARK: Notices
+  // MARK: Progress notifications
 
-  /// The position of the first change up to `revision` that was not told.
+  /// Returns the position of the first undelivered change up to `revision`; nil if there is none.
   public mutating func missing(upTo revision: Revision, in history: WatchHistory) -> Int? {
     next(in: history).flatMap { history[$0].revision <= revision ? $0 : nil }
   }
 
-  /// Takes a notice of progress to `revision`.
+  /// Checks a progress notification for `revision`, and returns its violation, if any.
   public mutating func takeProgress(
     to revision: Revision, in history: WatchHistory
   ) -> Breach? {
@@ -144,9 +143,9 @@ public struct WatchContract: Sendable {
     return missing(upTo: revision, in: history).map { .gap(missed: $0) }
   }
 
-  /// The next revision that the watch wants. As in etcd, notices of progress do not count.
-  public var wanted: Revision { max(asked, lastEvent.next) }
+  /// The next revision that the watch needs. As in etcd, progress notifications do not advance it.
+  public var wanted: Revision { max(requestedFrom, lastEvent.next) }
 
-  /// Whether the watch may end because revisions before `oldest` are compacted.
+  /// Returns whether the watch may be canceled because revisions before `oldest` are compacted.
   public func mayEnd(compactedTo oldest: Revision) -> Bool { wanted < oldest }
 }

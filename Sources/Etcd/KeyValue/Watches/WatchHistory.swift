@@ -1,9 +1,9 @@
-/// The changes that a store made, in the order of their revisions: what its watches have to tell.
+/// A store's changes in revision order, which are the events that its watches must deliver.
 public struct WatchHistory: Sendable {
-  /// A change of one key, as the store made it or as a watcher is told of it.
+  /// A change of one key, as the store made it or as a watch delivered it.
   public struct Change: Hashable, Sendable {
     public var revision: Revision
-    /// The key's number; numbers have the order of the keys.
+    /// The key's index. Indexes sort like the keys.
     public var key: Int64
     public var isDelete: Bool
 
@@ -15,7 +15,7 @@ public struct WatchHistory: Sendable {
   }
 
   private var changes: ContiguousArray<Change> = []
-  /// The position of the oldest change that is kept. A change has the same position for ever.
+  /// The position of the oldest retained change. Positions never shift.
   public private(set) var start = 0
   /// The newest revision of the store.
   public var revision: Revision
@@ -33,14 +33,14 @@ public struct WatchHistory: Sendable {
 
   public mutating func append(_ change: Change) { changes.append(change) }
 
-  /// Forgets the changes before `position`, of which every watcher must have been told.
+  /// Discards the changes before `position`. Every watch must have delivered them.
   public mutating func forget(before position: Int) {
     guard position > start, position <= end else { return }
     changes.removeFirst(position - start)
     start = position
   }
 
-  /// The position of the first change at `revision` or later. O(log changes).
+  /// Returns the position of the first change at `revision` or later. O(log changes).
   func firstPosition(from revision: Revision) -> Int {
     var (low, high) = (start, end)
     while low < high {
@@ -50,7 +50,7 @@ public struct WatchHistory: Sendable {
     return low
   }
 
-  /// The position of the change of this key at this revision; nil if none is kept.
+  /// Returns the position of the change with this key and revision; nil if none is retained.
   func position(of change: Change) -> Int? {
     var position = firstPosition(from: change.revision)
     while position < end, self[position].revision == change.revision {
@@ -60,7 +60,7 @@ public struct WatchHistory: Sendable {
     return nil
   }
 
-  /// Whether changes at `revision` may be forgotten.
+  /// Returns whether changes at `revision` may have been discarded.
   func hasForgotten(_ revision: Revision) -> Bool {
     start > 0 && changes.first.map { revision <= $0.revision } ?? true
   }

@@ -3,13 +3,13 @@
 extension NodeCore {
   mutating func tick() {
     if raft.journal.isFailed { return }
-    if isSabotaged { sabotagedTick() } else { raft.tick() }
+    if hasMutations { tickWithMutations() } else { raft.tick() }
   }
 
   /// Passes a message to the protocol, through the planted faults if there are any.
   @inline(__always)
   private mutating func meet(_ message: Message) throws(StepError) {
-    if isSabotaged { return try sabotagedStep(message) }
+    if hasMutations { return try stepWithMutations(message) }
     try raft.step(message)
   }
 
@@ -34,7 +34,7 @@ extension NodeCore {
 
   mutating func propose(_ entries: consuming [Entry]) throws(StepError) {
     if raft.journal.isFailed { return }
-    if raft.role == .leader, !isSabotaged {
+    if raft.role == .leader, !hasMutations {
       try raft.propose(entries)
     } else {
       try meet(Message(.propose, from: raft.id, entries: entries))

@@ -18,8 +18,8 @@ struct NodeCore: Sendable {
   var pending = PendingAdvance()
 
   init(options: RaftOptions, storage: MemoryStorage) throws(OptionsError) {
-    raft = try Raft(options: options.validated().sabotaged, storage: storage)
-    if !raft.options.mutations.isEmpty { raft.misremember() }
+    raft = try Raft(options: options.validated().mutated, storage: storage)
+    if !raft.options.mutations.isEmpty { raft.mutateAfterRestart() }
     previousSoftState = raft.softState
     previousHardState = raft.hardState
   }
@@ -58,7 +58,7 @@ struct NodeCore: Sendable {
     }
     if isAsync { addStorageMessages(to: &ready) } else { holdBack(ready) }
     accept(ready)
-    if isSabotaged { falsify(&ready, after: previous) }
+    if hasMutations { mutate(&ready, after: previous) }
     return true
   }
 
@@ -68,7 +68,7 @@ struct NodeCore: Sendable {
     precondition(!isAsync, "advance with asynchronous storage writes")
     guard pending.isPending, !raft.journal.isFailed else { return }
     pending.isPending = false
-    if isSabotaged { sabotagedAdvance() } else { stepPending() }
+    if hasMutations { advanceWithMutations() } else { stepPending() }
   }
 
   /// Steps what waited.

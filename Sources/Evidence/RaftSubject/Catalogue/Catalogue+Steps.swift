@@ -1,13 +1,12 @@
-// What can be wrong where one step depends on another: on one below that says no, on its other
-// half, or on one of its kind at the same time.
+// Mutants in operations that can fail, that take several steps, or that overlap with others.
 
 import Invariants
 import RaftCore
 import RaftHost
 
 extension Catalogue {
-  /// The mutants that take what was asked for to be done, or not to be.
-  static let refusals: [Mutant] = [
+  /// The mutants that assume the wrong outcome of a request.
+  static let failedRequests: [Mutant] = [
     Mutant(
       "A12", "revokesOnce", "kind E", [.l1], host: .revokesOnce,
       "A failed lease revocation is not retried."),
@@ -22,8 +21,8 @@ extension Catalogue {
       "A new member does not retry publishing its attributes if the proposal is lost."),
   ]
 
-  /// The mutants that a crash between two steps shows.
-  static let halves: [Mutant] = [
+  /// The mutants that only a crash between two steps exposes.
+  static let crashWindows: [Mutant] = [
     Mutant(
       "A14", "logsSnapshotBeforeState", "kind F", [.s1, .s3], host: .logsSnapshotBeforeState,
       "A snapshot is recorded in the WAL before its data is durable."),
@@ -32,8 +31,8 @@ extension Catalogue {
       "After a restart, a member keeps only the entries that it knew to be committed."),
   ]
 
-  /// The mutants that need two slow steps at once, or a leader with a new state.
-  static let meetings: [Mutant] = [
+  /// The mutants that need two overlapping slow operations, or a leader restored from a snapshot.
+  static let concurrentSteps: [Mutant] = [
     Mutant(
       "A16", "oneSnapshotAtATime", "kind G", [.l4], host: .oneSnapshotAtATime,
       "While one snapshot is in flight, snapshots for other followers are dropped."),
@@ -45,8 +44,8 @@ extension Catalogue {
       "A follower's Raft loop continues without waiting for a membership change to be applied."),
   ]
 
-  /// The mutants that only a second Raft beside the first one saw once.
-  static let credits: [Mutant] = [
+  /// The mutants in which a leader raises a match index without an acknowledgment.
+  static let matchIndexes: [Mutant] = [
     Mutant(
       "A18", "creditsWhatIsUnderway", "kind H", pledges: [.c5], core: .creditsWhatIsUnderway,
       "A leader counts in-flight entries as replicated."),

@@ -37,7 +37,8 @@ public enum Catalogue {
   /// In the order of the reports.
   public static let all: [Mutant] =
     elections + protection + logs + commits + durability + membership + snapshots + reads
-    + progress + sessions + stores + pledges + corners + refusals + halves + meetings + credits
+    + progress + sessions + stores + guarantees + cornerCases + failedRequests + crashWindows
+    + concurrentSteps + matchIndexes
     + harness
 
   /// The mutant of that name or number, whatever the case; nil if there is none.

@@ -39,7 +39,7 @@ extension RaftUnderTest {
         in: applied.data, at: Member.mutationOffset, member.store.options)
       let answer = StoreAnswer(result, of: command)
       if result.isRefused || !storeBooks.refused.isEmpty { watchRefusals(applied, result, &io) }
-      tellRules(applied, result, command, &io)
+      reportRuleChanges(applied, result, command, &io)
       io.note(.store(.applied(index: applied.index.rawValue, command, answer)))
     }
     for lease in output.unrevoked {
@@ -106,7 +106,7 @@ extension RaftUnderTest {
 
   /// The member looks after leases.
   mutating func revokeExpired(_ io: inout NodeIO<RaftPayload>) {
-    endAlarms(io.now)
+    clearAlarms(io.now)
     guard let next = member.nextLeaseExpiry, next <= io.now else {
       if storeBooks.nextContent & 3 == 0, member.lessor.isPrimary, output.applied.isEmpty {
         io.note(.foundNoneExpired(index: member.appliedIndex.rawValue))

@@ -1,7 +1,5 @@
 import HostileWorld
 import KeyValue
-import RaftCore
-import RaftHost
 
 // The store's requests and answers in the words of the checks.
 

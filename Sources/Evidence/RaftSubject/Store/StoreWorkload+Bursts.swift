@@ -3,9 +3,10 @@ import KeyValue
 import SimKernel
 import Swarm
 
-// What takes many commands of one kind, which an even mix of some fifty never has.
+// Bursts of related commands, which a uniform mix of about fifty commands would never produce.
 extension StoreWorkload {
-  /// Leases that run out together, one whose time is cut, or keys that come and go on one.
+  /// Returns commands that make several leases expire together, shorten a lease by a checkpoint, or
+  /// repeatedly attach keys to a lease and detach them.
   mutating func leaseBurst() -> [Command] {
     switch draws.below(6) {
     case 0, 1, 2:
@@ -14,7 +15,7 @@ extension StoreWorkload {
     case 3, 4:
       let lease = newLease()
       let left = 1 + Int64(draws.below(2))
-      // A checkpoint may name a lease that is gone by then.
+      // A checkpoint may name a lease that no longer exists.
       let notes = [KeyLeaseID(99), lease].map { KeyLeaseCheckpoint($0, remainingTTL: left) }
       return [.leaseGrant(lease, ttl: 8), .leaseCheckpoint(notes.suffix(Int(left)))]
     default:
@@ -27,7 +28,7 @@ extension StoreWorkload {
     }
   }
 
-  /// Two alarms that are taken back one after the other, and what meets each state between.
+  /// Returns commands that raise two alarms and disarm them in turn, with a write in each state.
   mutating func alarmBurst() -> [Command] {
     let alarms = [1, 2].map { StoreAlarm(member: $0, draws.isOne(in: 4) ? .corrupt : .noSpace) }
     let removals: [Command] = [
@@ -40,8 +41,8 @@ extension StoreWorkload {
       }
   }
 
-  /// In one trial of eight, half of the store's operations are about leases, with limits that few
-  /// of them cross; in one of thirty-two, some are about alarms.
+  /// Replaces half of the store operations with lease operations in one trial of eight, sometimes
+  /// with low revocation limits, and with a mix that includes alarms in one trial of thirty-two.
   static func addBursts(to trial: inout Trial) {
     var draws = Draws(seed: trial.seed, .swarm, fnv1a("bursts"))
     let theme = draws.below(32)

@@ -2,8 +2,8 @@ import KeyValue
 import SimKernel
 
 extension StoreWorkload {
-  /// Alarms, checkpoints of leases, keys far from all others, and one of each mistake that a server
-  /// refuses.
+  /// Returns a rare command: an alarm, a lease checkpoint, a put of a distant key, or one of the
+  /// invalid requests that a server rejects.
   mutating func rareCommand() -> Command {
     let (key, value) = (key(), value())
     switch draws.below(14) {

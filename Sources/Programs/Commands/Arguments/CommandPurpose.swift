@@ -1,4 +1,4 @@
-/// The purpose that a command serves; the first help page groups them by it, in this order.
+/// The group in which the help lists a command. The groups appear in this order.
 package enum CommandPurpose: CaseIterable, Sendable {
   case decision, insight, protocolTest, evidence, program
 

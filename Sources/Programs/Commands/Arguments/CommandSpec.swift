@@ -58,8 +58,8 @@ package struct CommandSpec: Sendable {
   package var optionGroups: [(title: String, options: [OptionSpec])] {
     let own = options + [GlobalOptions.help.spec]
     guard own.count > 4 else { return [("OPTIONS", own)] }
-    return OptionUse.allCases.map { use in
-      (use.title, own.filter { OptionUse(of: $0.name) == use })
+    return OptionGroup.allCases.map { use in
+      (use.title, own.filter { OptionGroup(of: $0.name) == use })
     }.filter { !$0.options.isEmpty }
   }
 

@@ -1,9 +1,9 @@
 import Results
 import Text
 
-/// The manual in the man(7) language, from the specifications that the help is made from.
+/// Generates the man page from the same command specifications as the help.
 package enum ManualPage {
-  /// - Parameter commands: in the order of the help.
+  /// Returns the man(7) source, with `commands` in the given order within each group.
   package static func text(for root: CommandSpec, commands: [CommandSpec]) -> String {
     let head = [
       ".TH FEDSIM 1 \(Tool.versionDate) \"fedsim \(Tool.version)\" \"User Commands\"",
@@ -15,9 +15,9 @@ package enum ManualPage {
       [".SH \(purpose.title)"]
         + commands.filter { $0.purpose == purpose }.flatMap(section)
     }
-    let codes = ExitCode.allCases.flatMap { item(".B \($0.rawValue)", $0.meaning) }
+    let codes = ExitCode.allCases.flatMap { taggedParagraph(".B \($0.rawValue)", $0.meaning) }
     return
-      (head + paragraph(root.overview) + [".SH EXAMPLES"] + examples(root.examples) + groups
+      (head + paragraph(root.overview) + [".SH EXAMPLES"] + exampleBlock(root.examples) + groups
       + [".SH GLOBAL OPTIONS"] + GlobalOptions.all.flatMap(option)
       + [".SH EXIT STATUS"] + codes).map { $0 + "\n" }.joined()
   }
@@ -25,43 +25,43 @@ package enum ManualPage {
   private static func section(_ spec: CommandSpec) -> [String] {
     var lines = [".SS \"\(escaped(spec.usageLine).replacing("\"", with: "\\(dq"))\""]
     lines += paragraph(spec.overview)
-    let isOutside = EvidenceProgram.commands.contains { $0.name == spec.name }
-    if isOutside {
+    let isEvidenceCommand = EvidenceProgram.commands.contains { $0.name == spec.name }
+    if isEvidenceCommand {
       lines.append(".PP")
       lines += paragraph("See 'fedsim help \(spec.name)' for details. The options are:")
     }
     for argument in spec.arguments where !argument.help.isEmpty {
-      lines += item(".I \"\(escaped(argument.label))\"", argument.help)
+      lines += taggedParagraph(".I \"\(escaped(argument.label))\"", argument.help)
     }
-    if isOutside {
+    if isEvidenceCommand {
       lines += paragraph(spec.options.map(\.label).joined(separator: ", "))
     } else {
       lines += spec.options.flatMap(option)
     }
-    if !spec.examples.isEmpty { lines += [".PP"] + examples(spec.examples) }
+    if !spec.examples.isEmpty { lines += [".PP"] + exampleBlock(spec.examples) }
     if !spec.note.isEmpty { lines += [".PP"] + paragraph(spec.note) }
     return lines
   }
 
   private static func option(_ spec: OptionSpec) -> [String] {
-    item(".B \"\(escaped(spec.label))\"", spec.help)
+    taggedParagraph(".B \"\(escaped(spec.label))\"", spec.help)
   }
 
-  private static func item(_ label: String, _ text: String) -> [String] {
+  private static func taggedParagraph(_ label: String, _ text: String) -> [String] {
     [".TP", label] + paragraph(text)
   }
 
-  private static func examples(_ lines: [String]) -> [String] {
+  private static func exampleBlock(_ lines: [String]) -> [String] {
     [".EX"] + lines.map(escaped) + [".EE"]
   }
 
-  /// Lines short enough to stay so when they are escaped.
+  /// Returns `text` as escaped lines, wrapped early enough to leave space for the escapes.
   private static func paragraph(_ text: String) -> [String] {
     text.folded(to: 66, head: "", indent: 0).map(escaped)
   }
 
-  /// Text in which nothing is a command: no line begins with a dot or an apostrophe, and hyphens
-  /// and quotes stay those of a keyboard.
+  /// Returns `text` escaped for roff, so that it contains no requests and keeps its ASCII hyphens
+  /// and quotes.
   private static func escaped(_ text: String) -> String {
     var result = ""
     for character in text {

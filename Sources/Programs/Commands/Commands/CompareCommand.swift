@@ -2,7 +2,6 @@ import Plans
 import Reporting
 import Results
 import Runner
-import ScenarioFormat
 
 /// `fedsim compare`: scenarios or saved results side by side; the first is the baseline.
 struct CompareCommand: Subcommand {

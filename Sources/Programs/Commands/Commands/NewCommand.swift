@@ -1,4 +1,3 @@
-import Plans
 import Results
 import ScenarioFormat
 import Text

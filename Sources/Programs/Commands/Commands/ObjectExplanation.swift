@@ -2,7 +2,6 @@ import Experiments
 import Plans
 import Results
 import Runner
-import ScenarioFormat
 import SimKernel
 import Text
 

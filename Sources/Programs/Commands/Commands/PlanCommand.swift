@@ -44,7 +44,7 @@ struct PlanCommand: Subcommand {
     options = try PlanningOptions(parsed)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 4)
     folder = PlanFolder(
-      asked: try parsed.last(Self.save),
+      requestedPath: try parsed.last(Self.save),
       inputs: [options.currentPath, options.matrixPath].compactMap(\.self))
     pagePath = try parsed.last(SimulationOptions.html)
     outputs = try OutputPlan(parsed, paths: [pagePath], inputs: folder.inputs)
@@ -54,7 +54,7 @@ struct PlanCommand: Subcommand {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
     let request = try options.request(in: context)
-    if let path = folder.asked {
+    if let path = folder.requestedPath {
       try OutputFolder(path).prepare()
       try OutputFolder(path).checkWritable()
     }
@@ -100,9 +100,9 @@ struct PlanCommand: Subcommand {
     return zip(plans, results).map(context.simulator.outcome)
   }
 
-  /// Saves each layout under the outage that all share, and under its worst outage if that is
-  /// another. Returns the text that says where the files are. A failure is only a warning unless
-  /// the user named the folder.
+  /// Saves a scenario of each layout with the outage that all layouts share, and a second one if
+  /// its worst outage is different. Returns the text that says where the files are. A failure is
+  /// only a warning unless the user named the folder.
   private func save(_ result: PlanResult, comparing rivals: [String], in context: CommandContext)
     throws(CommandFailure) -> String
   {
@@ -120,7 +120,7 @@ struct PlanCommand: Subcommand {
         + "\(result.layouts[0].impacts[0].outage.title):\n"
         + "  \(shellCommand(chosen.count > 1 ? "fedsim compare" : "fedsim run", files: chosen))\n"
     } catch {
-      if folder.asked != nil { throw error }
+      if folder.requestedPath != nil { throw error }
       context.warn("the scenario files were not written: \(error.message)")
       return ""
     }

@@ -3,7 +3,7 @@ import Results
 import ScenarioFormat
 import Text
 
-/// `fedsim report`: draws a saved result anew, without simulating.
+/// `fedsim report`: renders a saved result without simulating it again.
 struct ReportCommand: Subcommand {
   static let spec = CommandSpec(
     name: "report",
@@ -38,7 +38,7 @@ struct ReportCommand: Subcommand {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
     let bytes = try InputFile.read(source, in: context.terminal)
-    guard SavedResult.isOne(bytes) else { return try draw(numbersIn: bytes, in: context) }
+    guard SavedResult.isOne(bytes) else { return try render(summaryIn: bytes, in: context) }
     let outcomes = try SavedResult.readAll(bytes, path: source).withDistinctNames(\.name)
     let report = RunCommand.Report(
       outcomes: outcomes, isList: outcomes.count > 1,
@@ -47,9 +47,9 @@ struct ReportCommand: Subcommand {
     return report.exitCode
   }
 
-  /// Documents of `compare` and `sweep` hold no runs: what they say is drawn, and no more.
-  private func draw(
-    numbersIn bytes: [UInt8], in context: CommandContext
+  /// Renders the saved output of `compare` or `sweep`, which has only summary figures and no runs.
+  private func render(
+    summaryIn bytes: [UInt8], in context: CommandContext
   ) throws(CommandFailure) -> ExitCode {
     guard let saved = SavedNumbers(FileText(bytes).bytes) else {
       let kind = SavedFile(bytes)

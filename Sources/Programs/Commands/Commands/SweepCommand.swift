@@ -1,10 +1,9 @@
-import Plans
 import Reporting
 import Results
 import Runner
-import ScenarioFormat
 
-/// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.
+/// `fedsim sweep`: simulates a scenario with several values of one or two settings, or searches for
+/// the value at which an expectation stops being met.
 struct SweepCommand: Subcommand {
   static let vary = ValueOption<SweepDimension>(
     "--vary <path=values>",
@@ -39,8 +38,8 @@ struct SweepCommand: Subcommand {
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
     ])
 
-  /// More would outlast anybody's patience.
-  static let mostRuns = 20_000
+  /// The limit on grid points times seeds.
+  static let maxRuns = 20_000
 
   static let toolFormats = ToolFormat.severalRuns
 
@@ -84,9 +83,9 @@ struct SweepCommand: Subcommand {
       )
     }
     let runs = variations.reduce(seeds.seeds.count) { $0 * $1.points.count }
-    if runs > Self.mostRuns {
+    if runs > Self.maxRuns {
       throw parsed.error(
-        "This sweep needs \(runs) runs, but the limit is \(Self.mostRuns). Use fewer values or "
+        "This sweep needs \(runs) runs, but the limit is \(Self.maxRuns). Use fewer values or "
           + "seeds."
       )
     }
@@ -97,7 +96,7 @@ struct SweepCommand: Subcommand {
     try outputs.checkCreatable()
     if let folder {
       let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
-      context.simulator = cache.around(context.simulator)
+      context.simulator = cache.wrapping(context.simulator)
     }
     let reader = SweepReader(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,

@@ -1,5 +1,4 @@
 import Foundation
-import Plans
 import Results
 import ScenarioFormat
 import Text

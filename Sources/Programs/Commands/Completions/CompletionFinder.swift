@@ -1,22 +1,19 @@
-import JSON
-
-/// Finds what can stand at the end of a command line, from the specifications that its parser and
-/// the help are made from.
+/// Finds the shell completions of a command line, from the specifications of the commands.
 struct CompletionFinder {
   /// All commands, in the order of the help.
   let specs: [CommandSpec]
-  /// The bytes of a file or template that was named before, if it can be read.
+  /// Returns the bytes of a file or template on the command line; nil if it cannot be read.
   let read: (String) -> [UInt8]?
 
-  /// - Parameter words: the words after the program's name; the last one, perhaps empty, is still
-  ///   being typed.
+  /// Returns the completions of the last of `words`, which may be empty. `words` are the arguments
+  /// after the program's name.
   func completions(of words: [String]) -> [ShellCompletion] {
     let typed = words.last.map({ TypedWord($0).text }) ?? ""
     var before = words.dropLast().map({ TypedWord($0).text })[...]
     let root = CommandSpec(name: "", summary: "", overview: "", usage: "")
     while let word = before.first, word.hasPrefix("-") {
       before.removeFirst()
-      guard takesNext(word, root) else { continue }
+      guard takesValue(word, root) else { continue }
       if before.isEmpty { return values(after: word, typed, root, []) }
       before.removeFirst()
     }
@@ -29,37 +26,38 @@ struct CompletionFinder {
     return completions(typed, after: before, spec)
   }
 
-  /// The same within a command.
+  /// Returns the completions of `typed` for the command `spec`, whose earlier arguments are
+  /// `words`.
   private func completions(
     _ typed: String, after words: ArraySlice<String>, _ spec: CommandSpec
   ) -> [ShellCompletion] {
-    var (rest, arguments, isOver) = (words, [String](), false)
+    var (rest, arguments, optionsEnded) = (words, [String](), false)
     while let word = rest.popFirst() {
-      if isOver || !word.hasPrefix("-") || word == "-" {
+      if optionsEnded || !word.hasPrefix("-") || word == "-" {
         arguments.append(word)
       } else if word == "--" {
-        isOver = true
-      } else if takesNext(word, spec), rest.popFirst() == nil {
+        optionsEnded = true
+      } else if takesValue(word, spec), rest.popFirst() == nil {
         return values(after: word, typed, spec, arguments)
       }
     }
-    if typed.hasPrefix("-"), !isOver { return options(typed, spec, arguments) }
+    if typed.hasPrefix("-"), !optionsEnded { return options(typed, spec, arguments) }
     guard arguments.count < max(spec.count.upperBound, spec.arguments.count),
       let argument = spec.arguments.isEmpty
         ? nil : spec.arguments[min(arguments.count, spec.arguments.count - 1)]
     else { return [] }
     let isHelp = spec.name == HelpCommand.spec.name
-    let form = ValueForm(
+    let form = ValueCompleter(
       label: argument.label,
       words: isHelp ? specs.map(\.name) + HelpCommand.topics.map(\.name) : argument.words)
     return form.completions(of: typed, among: arguments, read: read)
   }
 
-  private func takesNext(_ word: String, _ spec: CommandSpec) -> Bool {
+  private func takesValue(_ word: String, _ spec: CommandSpec) -> Bool {
     spec.option(named: word)?.valueName != nil
   }
 
-  /// The names of options, or behind `--name=` the values of one.
+  /// Returns the options that start with `typed`, or the option's values if it is `--name=...`.
   private func options(
     _ typed: String, _ spec: CommandSpec, _ arguments: [String]
   ) -> [ShellCompletion] {
@@ -73,11 +71,12 @@ struct CompletionFinder {
       .completing(typed)
   }
 
+  /// Returns the completions of `typed` as the value of the option `name`.
   private func values(
     after name: String, _ typed: String, _ spec: CommandSpec, _ arguments: [String]
   ) -> [ShellCompletion] {
     guard let option = spec.option(named: name), let label = option.valueName else { return [] }
-    let form = ValueForm(label: label, words: option.words)
+    let form = ValueCompleter(label: label, words: option.words)
     return form.completions(of: typed, among: arguments, read: read)
   }
 }

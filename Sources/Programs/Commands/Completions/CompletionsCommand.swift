@@ -1,7 +1,7 @@
 import Results
 import Text
 
-/// `fedsim completions`: what makes a shell complete fedsim's command lines.
+/// `fedsim completions`: prints a shell's completion script, or the completions of a command line.
 struct CompletionsCommand: Subcommand {
   static let spec = CommandSpec(
     name: "completions", purpose: .program,
@@ -42,13 +42,13 @@ struct CompletionsCommand: Subcommand {
     let finder = CompletionFinder(specs: Invocation.specs) { argument in
       argument == "-" ? nil : try? ScenarioSource(argument).bytes(in: context.terminal)
     }
-    // The answer has a line for each word, so it cannot hold a word with control characters.
+    // The output has one word per line, so a word must not contain control characters.
     let completions = finder.completions(of: words).filter { terminalSafe($0.word) == $0.word }
     let replaced = context.terminal.surroundings.variables["FEDSIM_REPLACED"]
     let typed = TypedWord(words[words.count - 1])
     let lines = completions.map { found in
       if let replaced { return typed.replacement(of: replaced, completingTo: found.word) + "\n" }
-      // One line, short enough for a list.
+      // Shorten the description to one line.
       let meaning = terminalSafe(found.meaning).folded(to: 60).first ?? ""
       return found.word + (meaning.isEmpty ? "" : "\t\(meaning)") + "\n"
     }

@@ -1,5 +1,5 @@
-/// A shell that completes command lines, with the script that makes it do so for fedsim: it hands
-/// over the words up to the cursor, and takes what comes back.
+/// A supported shell and its completion script. The script passes the words up to the cursor to
+/// `fedsim completions` and offers what that prints.
 enum Shell: String, CaseIterable, Sendable {
   case bash, zsh, fish
 
@@ -11,9 +11,9 @@ enum Shell: String, CaseIterable, Sendable {
     }
   }
 
-  /// Bash breaks words at `:` and `=` too, and replaces only what follows the last of these: the
-  /// words are put together again, and `FEDSIM_REPLACED` asks for quoted replacements of that last
-  /// part, because bash inserts them as they are. It runs with bash 3.2, as macOS has it.
+  /// Bash also splits words at `:` and `=`, and replaces only the last part. The script therefore
+  /// joins the parts again. Bash inserts completions verbatim, so the script sets `FEDSIM_REPLACED`
+  /// to request quoted replacements for that last part. It works with macOS's bash 3.2.
   private static let bashScript = #"""
     # fedsim completions for bash.
     _fedsim() {

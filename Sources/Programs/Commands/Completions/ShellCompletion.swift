@@ -1,8 +1,8 @@
-/// Something that can stand where the cursor is.
+/// A suggestion for the word at the cursor.
 struct ShellCompletion: Hashable, Sendable {
-  /// The whole word. One that ends with `=`, `.`, `/` or `:` goes on.
+  /// The completed word. If it ends with `=`, `.`, `/` or `:`, the shell adds no space after it.
   let word: String
-  /// A few words for the list; may be empty.
+  /// A short description for the shell's menu; may be empty.
   let meaning: String
 
   init(_ word: String, _ meaning: String = "") {
@@ -11,6 +11,6 @@ struct ShellCompletion: Hashable, Sendable {
 }
 
 extension [ShellCompletion] {
-  /// Those that go on from what is typed.
+  /// Returns the completions whose word begins with `start`.
   func completing(_ start: String) -> [ShellCompletion] { filter { $0.word.hasPrefix(start) } }
 }

@@ -1,5 +1,3 @@
-import Results
-
 /// One more file of a command: "csv=table.csv".
 package struct Export: Sendable, Hashable {
   /// The formats that a file can have.

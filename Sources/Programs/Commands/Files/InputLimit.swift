@@ -2,17 +2,18 @@ import JSON
 import Regions
 import ScenarioFormat
 
-/// How much of a file, pipe or device is read.
+/// The size limit for reading a file, pipe or device.
 package struct InputLimit: Sendable {
   let bytes: Int
-  /// Whether the file's reader reports excess itself. It then gets one byte more than the limit.
+  /// Whether the file's parser reports an oversized file itself. It then receives `bytes + 1`
+  /// bytes.
   let isCheckedByReader: Bool
   /// Whether a document that fedsim saved may have up to `savedBytes`.
   let admitsSavedFiles: Bool
 
   static let savedBytes: Int = 1 << 30
 
-  /// A scenario or a measurement.
+  /// The limit for a scenario or a measurement file.
   package static let json: InputLimit = InputLimit(
     bytes: JSONParser.sizeLimit, isCheckedByReader: true, admitsSavedFiles: false)
   static let scenarioOrResult: InputLimit = InputLimit(
@@ -23,7 +24,7 @@ package struct InputLimit: Sendable {
     bytes: 16 << 20, isCheckedByReader: false, admitsSavedFiles: true)
 
   /// Returns whether a file that begins with `head` may be larger than `bytes`.
-  func isLifted(by head: [UInt8]) -> Bool {
+  func allowsLargerFile(by head: [UInt8]) -> Bool {
     guard admitsSavedFiles else { return false }
     // A result whose keys were sorted begins with "attribution" and states its format much later.
     let start = head.prefix(200).filter { (0x21..<0x7F).contains($0) && $0 != UInt8(ascii: "[") }

@@ -4,7 +4,8 @@ import Plans
 import ScenarioFormat
 import SimKernel
 
-/// All constants of one preset of a federation, each with its unit and the file that it comes from.
+/// The table that `fedsim list federations <preset>` prints: each setting of the preset, with its
+/// value and the source file of the real system that defines it.
 struct FederationCard {
   let preset: FederationPreset
   let plan: FederationPlan
@@ -20,23 +21,24 @@ struct FederationCard {
       notes: Set(files.values))
   }
 
+  /// The text of the source column for a setting that has no source file.
   private var unsourced: String { preset == .fedsim ? "chosen by fedsim" : "assumed" }
 
-  /// In the order of the card; what the preset does not have is left out.
+  /// The settings and their values in display order, without those that the preset does not use.
   private var constants: [(FederationConstant, String)] {
     let (watches, system) = (plan.watches, plan.system)
-    let (hears, polls) = (plan.strategy != .gossip, plan.strategy == .snapshotDiff)
+    let (usesWatches, polls) = (plan.strategy != .gossip, plan.strategy == .snapshotDiff)
     var rows: [(FederationConstant, String?)] = [
       (.strategy, plan.strategy.rawValue),
-      (.backoff, hears ? range(watches.backoff) : nil),
-      (.backoffLasts, watches.backoffLasts.map(forgetting)),
-      (.streamDeadAfter, hears ? time(watches.streamDeadAfter) : nil),
-      (.keepalive, hears ? time(watches.keepaliveAfter) : nil),
-      (.watchLifetime, polls || !hears ? nil : lifetime),
-      (.lists, hears ? relisting : nil),
+      (.backoff, usesWatches ? range(watches.backoff) : nil),
+      (.backoffLasts, watches.backoffLasts.map(backoffResetText)),
+      (.streamDeadAfter, usesWatches ? time(watches.streamDeadAfter) : nil),
+      (.keepalive, usesWatches ? time(watches.keepaliveAfter) : nil),
+      (.watchLifetime, polls || !usesWatches ? nil : watchLifetimeText),
+      (.lists, usesWatches ? relisting : nil),
       (.listsAfter, watches.listsAfter.map(range)),
-      (.pageSize, hears ? "\(watches.pageSize) objects" : nil),
-      (.bookmarkEvery, polls || !hears ? nil : time(watches.bookmarkEvery)),
+      (.pageSize, usesWatches ? "\(watches.pageSize) objects" : nil),
+      (.bookmarkEvery, polls || !usesWatches ? nil : time(watches.bookmarkEvery)),
       (.listEvery, polls ? time(watches.listEvery) : nil),
       (.compareEvery, watches.compareEvery.map(time)),
       (.copyRetry, watches.copyRetry.map { "\($0.giveUpAfter ?? 0)" }),
@@ -48,7 +50,7 @@ struct FederationCard {
     case .swim(let rule): rows += swim(rule)
     case nil: break
     }
-    if !hears { rows += gossip(.wan) }
+    if !usesWatches { rows += gossip(.wan) }
     if plan.strategy.hasHub { rows += hub }
     rows += [
       (.endpointChoice, plan.endpointChoice.rawValue),
@@ -66,6 +68,7 @@ struct FederationCard {
     return rows.compactMap { constant, value in value.map { (constant, $0) } }
   }
 
+  /// The condition under which a cluster lists all objects of a peer again.
   private var relisting: String {
     let habits = plan.watches.habits
     if plan.strategy == .snapshotDiff { return "after any change" }
@@ -74,16 +77,16 @@ struct FederationCard {
       ? "at startup and after a timeout" : "after a compaction"
   }
 
-  private func forgetting(_ span: SimDuration) -> String {
+  private func backoffResetText(_ span: SimDuration) -> String {
     span == PeerWatchSettings.endless.lowerBound ? "never" : "after \(time(span)) without a retry"
   }
 
-  /// "3s plus up to 10% jitter".
+  /// Formats a period and its jitter, such as "3s plus up to 10% jitter".
   private func jittered(_ period: SimDuration, _ perMille: Int64) -> String {
     time(period) + (perMille > 0 ? " plus up to \(perMille / 10)% jitter" : "")
   }
 
-  private var lifetime: String {
+  private var watchLifetimeText: String {
     let span = plan.watches.watchLifetime
     return span == PeerWatchSettings.endless ? "unlimited" : range(span)
   }

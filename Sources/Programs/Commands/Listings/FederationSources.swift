@@ -1,6 +1,6 @@
 import ScenarioFormat
 
-/// A constant of a federated system, by the words of its card.
+/// A setting of a federation preset. The raw value is its label in `fedsim list federations`.
 enum FederationConstant: String {
   case strategy, backoff, streamDeadAfter, listEvery, compareEvery, bookmarkEvery
   case watchLifetime = "watch lifetime"
@@ -51,8 +51,8 @@ enum FederationConstant: String {
 extension FederationPreset {
   typealias Files = [FederationConstant: String]
 
-  /// The system with the version that was read, and the files in its repository. What is in none of
-  /// them is assumed.
+  /// The modeled system and version, and the file in its repository that defines each setting. A
+  /// setting without a file is an assumption.
   var sources: (system: String, files: Files) {
     switch self {
     case .karmadaPush: ("Karmada 1.19", Self.informers + Self.karmada + Self.karmadaProbes)
@@ -151,7 +151,7 @@ extension FederationPreset {
       .streamDeadAfter: "apimachinery pkg/util/net/http.go",
       .keepalive: "apimachinery pkg/util/net/http.go",
     ]
-  /// The names of a cluster's services.
+  /// The sources of the settings for cross-cluster service names.
   private static let dns: Files = [
     .nameTTL: "coredns plugin/kubernetes/kubernetes.go",
     .lookups: "coredns plugin/kubernetes/kubernetes.go",
@@ -269,7 +269,7 @@ extension FederationPreset {
   ]
 }
 
-/// Both; of what stands in both, the second.
+/// Merges two tables of sources. For a key in both, the second table wins.
 private func + (a: FederationPreset.Files, b: FederationPreset.Files) -> FederationPreset.Files {
   a.merging(b) { _, second in second }
 }

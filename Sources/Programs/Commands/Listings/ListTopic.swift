@@ -1,9 +1,7 @@
-import Plans
 import Regions
 import Reporting
 import Results
 import ScenarioFormat
-import SimKernel
 import Text
 
 /// A topic that `fedsim list` can list.

@@ -1,4 +1,3 @@
-import Results
 import SimKernel
 
 /// The folder that receives the scenario files of a plan.
@@ -8,23 +7,23 @@ import SimKernel
 struct PlanFolder {
   typealias File = (name: String, text: String)
 
-  /// The folder that the user named; nil to choose one in which nothing would be replaced.
-  let asked: String?
+  /// The folder that the user named; nil to choose one in which no file would be replaced.
+  let requestedPath: String?
   /// The files that the command reads, which are not replaced either.
   var inputs: [String] = []
 
   static let standard: String = "plan"
 
-  /// Writes each file, under another name if the user has edited the one that is there. Returns the
-  /// folder and the path of each file.
+  /// Writes each file, under a new name if the user has edited the existing one. Returns the folder
+  /// and the path of each file.
   func write(_ files: [File], warn: (String) -> Void) throws(CommandFailure) -> (
     folder: String, paths: [String]
   ) {
-    let folder = asked ?? Self.unusedFolder(for: files)
+    let folder = requestedPath ?? Self.unusedFolder(for: files)
     try OutputFolder(folder).prepare()
     var paths: [String] = []
     for file in files {
-      let (text, wanted) = (Self.stamped(file.text), "\(folder)/\(file.name).json")
+      let (text, wanted) = (Self.withChecksum(file.text), "\(folder)/\(file.name).json")
       var (path, number) = (wanted, 1)
       while !isReplaceable(path, by: text) {
         number += 1
@@ -39,13 +38,14 @@ struct PlanFolder {
     return (folder, paths)
   }
 
-  /// Returns "plan", or "plan-2" and so on if that holds something else under the same names.
+  /// Returns the first of "plan", "plan-2" and so on in which `files` would replace nothing that
+  /// differs from them.
   static func unusedFolder(for files: [File], from standard: String = PlanFolder.standard) -> String
   {
     let folders = [standard] + (2...99).map { "\(standard)-\($0)" }
     return folders.first { folder in
       files.allSatisfy { file in
-        text(at: "\(folder)/\(file.name).json").map { $0 == stamped(file.text) } ?? true
+        text(at: "\(folder)/\(file.name).json").map { $0 == withChecksum(file.text) } ?? true
       }
     } ?? standard
   }
@@ -60,11 +60,11 @@ struct PlanFolder {
     var lines = old.split(separator: "\n", omittingEmptySubsequences: false)
     guard lines.count > 2 else { return false }
     lines.remove(at: 1)
-    return Self.stamped(lines.joined(separator: "\n")) == old
+    return Self.withChecksum(lines.joined(separator: "\n")) == old
   }
 
-  /// Inserts the checksum of `text` as its second line.
-  private static func stamped(_ text: String) -> String {
+  /// Returns `text` with its checksum inserted as the second line.
+  private static func withChecksum(_ text: String) -> String {
     var digest = RunDigest()
     digest.combine(bytes: text.utf8)
     let firstLine = text.prefix { $0 != "\n" }

@@ -7,8 +7,8 @@ import Topologies
 
 // Reads the files that the options name, and resolves the names of sites.
 extension PlanningOptions {
-  /// The search takes time that grows with the cube of the number of candidates.
-  static let mostCandidates: Int = 200
+  /// The limit on candidate sites. The search time grows with the cube of their number.
+  static let maxCandidates: Int = 200
 
   func request(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
     var request = requirements
@@ -19,12 +19,11 @@ extension PlanningOptions {
       let sites = try sites(named: users.map(\.name), for: "--users", in: request.map)
       request.users = zip(sites, users).map { .init(site: $0, weight: $1.weight) }
     }
-    guard (1...Self.mostUsers).contains(request.users.count) else {
+    guard (1...Self.maxUserRegions).contains(request.users.count) else {
       throw CommandFailure(
         .usage,
-        "The --current scenario must have clients in 1 to \(Self.mostUsers) regions. Otherwise, "
-          + "specify the users' regions with --users."
-      )
+        "The --current scenario must have clients in 1 to \(Self.maxUserRegions) regions. "
+          + "Otherwise, specify the users' regions with --users.")
     }
     request.needsLinearizableReads =
       reads.map { $0 == .linearizable || $0 == .fresh } ?? request.needsLinearizableReads
@@ -58,10 +57,11 @@ extension PlanningOptions {
     }
   }
 
-  /// Returns the sites for members. Their round trips to the users and to today's sites are known.
+  /// Returns the candidate sites for etcd members: those with known round-trip times to the users
+  /// and to the sites of the current layout.
   private func candidates(for request: PlanningRequest) throws(CommandFailure) -> [Site] {
     let fixed = request.users.map(\.site) + (request.current?.sites ?? [])
-    func stranger(to site: Site) -> Site? {
+    func siteWithoutRoundTrip(to site: Site) -> Site? {
       fixed.first { $0 != site && request.map.roundTrip(between: site, and: $0) == nil }
     }
     var found = request.map.sites
@@ -75,18 +75,18 @@ extension PlanningOptions {
       found += published.map(Site.init).filter { !found.contains($0) }
     }
     for site in fixed + (candidates == nil ? [] : found) {
-      guard let other = stranger(to: site) else { continue }
+      guard let other = siteWithoutRoundTrip(to: site) else { continue }
       throw CommandFailure(
         .badInput,
         "The round-trip time between '\(site.name)' and '\(other.name)' is unknown. Give it in a "
           + "--matrix file."
       )
     }
-    found.removeAll { stranger(to: $0) != nil }
-    guard (1...Self.mostCandidates).contains(found.count) else {
+    found.removeAll { siteWithoutRoundTrip(to: $0) != nil }
+    guard (1...Self.maxCandidates).contains(found.count) else {
       throw CommandFailure(
         .usage,
-        "There are \(found.count) candidate sites. Select 1 to \(Self.mostCandidates) with "
+        "There are \(found.count) candidate sites. Select 1 to \(Self.maxCandidates) with "
           + "--regions."
       )
     }
@@ -109,7 +109,7 @@ extension PlanningOptions {
     return sites
   }
 
-  /// Returns the user's site called `name`, or else the cloud region that it stands for.
+  /// Returns the user's own site called `name`, or else the cloud region of that name.
   private static func site(named name: String, in map: SiteMap) throws(BadValue) -> Site {
     if let site = map.site(named: name) { return site }
     let own = map.sites
@@ -150,7 +150,7 @@ extension PlanningRequest {
     users = zip(plan.sites, rates).filter { $1 > 0 }.map {
       Users(site: $0, weight: max(1, Int(($1 / total * 100).rounded())))
     }
-    if total > 0 { rate = max(1, Int(min(total.rounded(), Double(PlanningOptions.mostRate)))) }
+    if total > 0 { rate = max(1, Int(min(total.rounded(), Double(PlanningOptions.maxRate)))) }
     needsLinearizableReads = plan.loads.contains {
       $0.mix.contains(where: \.operation.isLinearizableRead)
     }

@@ -1,6 +1,4 @@
 import Plans
-import Regions
-import Results
 import ScenarioFormat
 import SimKernel
 import Topologies
@@ -56,7 +54,7 @@ struct PlanningOptions: Sendable {
   static let rate = ValueOption<Int>(
     "--rate <n>", "Total requests per second from all users, 1 to 10000. (default: 20)"
   ) { text throws(BadValue) in
-    try readNumber(text.hasSuffix("/s") ? String(text.dropLast(2)) : text, in: 1...mostRate)
+    try readNumber(text.hasSuffix("/s") ? String(text.dropLast(2)) : text, in: 1...maxRate)
   }
   /// The default is what AWS charges for traffic between its regions in the US and the EU (EC2
   /// on-demand pricing, data transfer). Other routes cost up to seven times as much.
@@ -81,15 +79,15 @@ struct PlanningOptions: Sendable {
 
   enum Reads: String, CaseIterable, Sendable { case linearizable, stale, fresh, old }
 
-  /// Each region of users may get its own cluster, and has its own rows in the report.
-  static let mostUsers: Int = 12
-  static let mostRate: Int = 10_000
+  /// The limit on regions with users. Each may need its own cluster and its own rows in the report.
+  static let maxUserRegions: Int = 12
+  static let maxRate: Int = 10_000
 
   let users: [NamedUsers]?
   let candidates: [String]?
   let matrixPath: String?
   let currentPath: String?
-  /// The values that `--current` supplies unless they are given.
+  /// The read consistency, request rate and client timeout; nil to take them from `--current`.
   let reads: Reads?
   let rate: Int?
   let clientTimeout: SimDuration?
@@ -142,7 +140,7 @@ struct PlanningOptions: Sendable {
       else { throw BadValue("A weight must be a whole number from 1 to 1000000.") }
       return (String(parts[0]), weight)
     }
-    if found.count > mostUsers { throw BadValue("List at most \(mostUsers) regions.") }
+    if found.count > maxUserRegions { throw BadValue("List at most \(maxUserRegions) regions.") }
     return found
   }
 }

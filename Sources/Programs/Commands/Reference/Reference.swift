@@ -2,7 +2,7 @@ import Promises
 import Results
 import ScenarioFormat
 
-/// All reference entries, taken from the tables that the program itself works with.
+/// The entries that `fedsim explain` prints, generated from the scenario schema and the catalogs.
 enum Reference {
   /// The scenario itself, followed by all of its keys, depth first.
   static let keys: [ReferenceEntry] =

@@ -1,7 +1,6 @@
 import Plans
 import Results
 import Runner
-import ScenarioFormat
 import Text
 
 /// One side of a comparison: a scenario still to be simulated, or a result that was saved.

@@ -1,15 +1,16 @@
 import Plans
 import SimKernel
 
-/// About how long simulations take, from what they have to do: to be said before they begin.
+/// An estimate of the wall-clock time that a batch of simulations will take.
 struct RunEstimate {
-  /// Seconds of one processor.
-  private var work = 0.0
+  /// The estimated CPU time, in seconds.
+  private var cpuSeconds = 0.0
 
-  /// An operation of a client, one of those beyond `batched` a second, which share their rounds,
-  /// and a second of a member that only keeps its leader, on a processor of 2020. Machines differ
-  /// by more than these do from scenario to scenario.
+  /// The CPU seconds per client operation, per operation beyond `batched` (these share Raft
+  /// rounds), and per simulated second of an idle member, on a 2020 processor. They vary more
+  /// between machines than between scenarios.
   private static let (operation, batchedOperation, idleSecond) = (25e-6, 6e-6, 100e-6)
+  /// The rate, in operations per second, above which operations are batched.
   private static let batched = 1_000.0
 
   mutating func add(_ plan: Plan, runs: Int) {
@@ -18,10 +19,11 @@ struct RunEstimate {
     let rate = plan.loads.reduce(0.0) { $0 + Self.rate(of: $1.arrivals) }
     let operations =
       min(rate, Self.batched) * Self.operation + max(0, rate - Self.batched) * Self.batchedOperation
-    work += Double(runs) * seconds * (operations + Double(members) * Self.idleSecond)
+    cpuSeconds += Double(runs) * seconds * (operations + Double(members) * Self.idleSecond)
   }
 
-  /// Operations a second; of clients that wait for their answers as if these took 10 ms.
+  /// Returns a load's operations per second. Closed-loop clients are assumed to wait 10 ms for
+  /// each.
   static func rate(of arrivals: LoadPlan.Arrivals) -> Double {
     switch arrivals {
     case .poisson(let gap), .fixed(let gap): 1e9 / Double(max(1, gap.nanoseconds))
@@ -30,13 +32,13 @@ struct RunEstimate {
     }
   }
 
-  /// "about 3 h"; nil for what is over before anybody would read it.
+  /// Returns the estimate, such as "about 3 h"; nil if it is less than a minute.
   func text(threads: Int) -> String? {
-    let seconds = work / Double(max(1, threads))
+    let seconds = cpuSeconds / Double(max(1, threads))
     guard seconds >= 60 else { return nil }
     let (unit, name) = seconds < 3_600 ? (60.0, "min") : (3_600.0, "h")
     let number = seconds / unit
-    // More digits would promise more than is known.
+    // Round coarsely, because the estimate is not more accurate than this.
     return
       "about \(number < 10 ? Int(number.rounded(.up)) : Int((number / 10).rounded()) * 10) \(name)"
   }

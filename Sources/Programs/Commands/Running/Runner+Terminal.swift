@@ -1,17 +1,15 @@
 import Foundation
 import Plans
-import Reporting
 import Results
 import Runner
 
 // Connects the runner to the command line: progress on standard error, Ctrl-C, files and errors.
 extension SimulationRuns {
-  /// Simulates the runs until Ctrl-C, with a progress meter.
-  ///
-  /// - Parameter news: returns lines to print between two updates of the meter.
+  /// Simulates the runs until Ctrl-C, with a progress meter. `pendingLines` returns text to print
+  /// between two updates of the meter.
   func simulate(
     label: String, noun: String, threads: Int, in context: CommandContext,
-    news: () -> String = { "" },
+    pendingLines: () -> String = { "" },
     isLast: @escaping @Sendable (Plan, SeedResult) -> Bool = { _, _ in false }
   ) throws(CommandFailure) -> (results: [[SeedResult]], isInterrupted: Bool) {
     var meter = ProgressMeter(label: label, noun: noun, in: context)
@@ -22,11 +20,11 @@ extension SimulationRuns {
     do throws(SimulatorBug) {
       let batch = try simulate(with: context.simulator, threads: threads, isLast: isLast) {
         last = $0
-        context.printProgress(meter.interrupted(by: news()) + meter.update($0, elapsed: $1))
+        context.printProgress(meter.interrupted(by: pendingLines()) + meter.update($0, elapsed: $1))
         return !context.interrupt.isRaised()
       }
       last = batch.progress
-      context.printProgress(meter.interrupted(by: news()))
+      context.printProgress(meter.interrupted(by: pendingLines()))
       return (batch.results, batch.isStopped)
     } catch {
       throw error.failure

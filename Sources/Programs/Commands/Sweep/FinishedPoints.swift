@@ -4,7 +4,7 @@ import Results
 import Runner
 import Synchronization
 
-/// The points of a sweep whose runs have all ended, to be told while others go on.
+/// Collects the runs of a sweep as they finish, and makes a progress line for each complete point.
 final class FinishedPoints: Sendable {
   private struct State {
     var results: [String: [SeedResult]] = [:]
@@ -19,7 +19,8 @@ final class FinishedPoints: Sendable {
     (self.variants, self.sweep) = (variants, sweep)
   }
 
-  func note(_ result: SeedResult, of plan: Plan) {
+  /// Records a finished run. If it was the last one of its point, adds the point's progress line.
+  func record(_ result: SeedResult, of plan: Plan) {
     guard let (variant, seeds) = variants.first(where: { $0.variant.plan.name == plan.name })
     else { return }
     let all = state.withLock { state in
@@ -37,8 +38,8 @@ final class FinishedPoints: Sendable {
     if !line.isEmpty { state.withLock { $0.lines += line + "\n" } }
   }
 
-  /// What ended since it was asked last, a line each.
-  func news() -> String {
+  /// Returns the lines that were added since the last call.
+  func takeLines() -> String {
     state.withLock { state in
       defer { state.lines = "" }
       return state.lines

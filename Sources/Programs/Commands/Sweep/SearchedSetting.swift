@@ -6,12 +6,17 @@ import SimKernel
 struct SearchedSetting {
   let path: String
   /// The range that the user asked for.
-  let asked: QuantityRange
+  let requestedRange: QuantityRange
 
-  private var key: String { asked.isDuration ? String(path.split(separator: ".").last ?? "") : "" }
+  /// The last component of the path if the range is of durations; otherwise empty.
+  private var key: String {
+    requestedRange.isDuration ? String(path.split(separator: ".").last ?? "") : ""
+  }
 
-  /// A value at which the scenario is most likely to be valid, for reading its other settings.
-  var safestValue: String { asked.text(key == "electionTimeout" ? asked.last : asked.first) }
+  /// The end of the range that etcd is most likely to accept, for reading the other settings.
+  var safestValue: String {
+    requestedRange.text(key == "electionTimeout" ? requestedRange.last : requestedRange.first)
+  }
 
   /// Returns the part of the range that etcd accepts with the other settings of `plan`, in the
   /// steps that etcd uses; nil if it accepts none of it.
@@ -22,16 +27,17 @@ struct SearchedSetting {
       let (least, most) = (
         heartbeat * EtcdTiming.leastElectionTicks, EtcdTiming.longestElectionTimeout.nanoseconds
       )
-      return asked.restricted(to: least...max(least, most), step: heartbeat)
+      return requestedRange.restricted(to: least...max(least, most), step: heartbeat)
     case "heartbeat":
       let timeout = plan.groups.map(\.electionTimeout.nanoseconds).min() ?? 0
-      return asked.restricted(to: 0...timeout / EtcdTiming.leastElectionTicks, step: 1_000_000)
-    default: return asked
+      return requestedRange.restricted(
+        to: 0...timeout / EtcdTiming.leastElectionTicks, step: 1_000_000)
+    default: return requestedRange
     }
   }
 
-  /// The rule by which etcd limits the setting; empty if it has none.
-  var rule: String {
+  /// A sentence on the values that etcd accepts for the setting; empty if it has no restriction.
+  var restriction: String {
     switch key {
     case "electionTimeout":
       "etcd counts the election timeout in whole heartbeats and accepts 5 heartbeats to 50 s"

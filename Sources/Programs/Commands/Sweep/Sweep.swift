@@ -4,27 +4,27 @@ import Results
 import Runner
 import ScenarioFormat
 
-/// The runs of a sweep: a grid of values first, then those that narrow a limit.
+/// Runs a sweep: first a grid of values, and then the values that narrow down a limit.
 struct Sweep {
   let variations: [SweepDimension]
   let jobs: Int
-  /// The metrics to show; nil for the usual ones.
+  /// The metrics to show; nil for the default ones.
   let metrics: [Metric]?
   let reader: SweepReader
   let context: CommandContext
 
-  /// The position and the setting of the variation that `--find` searches; nil without `--find`.
+  /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
   private var searched: (index: Int, setting: SearchedSetting)? {
     guard reader.rule != nil else { return nil }
     return variations.enumerated().lazy.compactMap { index, variation in
       guard case .range(let range) = variation.values else { return nil }
-      return (index, SearchedSetting(path: variation.path, asked: range))
+      return (index, SearchedSetting(path: variation.path, requestedRange: range))
     }.first
   }
 
-  /// A search under one value of the variation that is not searched.
+  /// The search for a limit while the other dimension has one fixed value.
   struct Search {
-    /// That value; empty if only one setting is varied.
+    /// The value of the other dimension; empty if only one setting is varied.
     let other: String
     var limit: LimitSearch
     /// Sentences on the values that etcd refuses and on its tuning advice.
@@ -46,20 +46,23 @@ struct Sweep {
         throw CommandFailure(
           .badInput,
           "\(condition(other))etcd would not start with any value of '\(setting.path)' in this "
-            + "range: \(setting.rule)."
+            + "range: \(setting.restriction)."
         )
       }
-      let isCut = (range.first, range.last) != (setting.asked.first, setting.asked.last)
+      let isCut =
+        (range.first, range.last) != (setting.requestedRange.first, setting.requestedRange.last)
       let cut =
         "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
-        + "\(setting.rule)."
+        + "\(setting.restriction)."
       let notes = (isCut ? [cut] : []) + [setting.advice(for: plan)].compactMap(\.self)
       searches.append(Search(other: other, limit: LimitSearch(range), notes: notes))
       points += range.points.map { values(range.text($0), other) }
     }
     // The first variation changes slowest, as in a sweep without a search.
     if index == 0 {
-      points.sort { setting.asked.value(of: $0[0]) ?? 0 < setting.asked.value(of: $1[0]) ?? 0 }
+      points.sort {
+        setting.requestedRange.value(of: $0[0]) ?? 0 < setting.requestedRange.value(of: $1[0]) ?? 0
+      }
     }
     return (try reader.plans(at: points), searches)
   }
@@ -95,7 +98,7 @@ struct Sweep {
         return report
       }
       isGrid = false
-      wanted = try narrowing(searches)
+      wanted = try nextRound(searches)
     }
     for search in searches {
       guard let rule = reader.rule, let path = searched?.setting.path else { continue }
@@ -115,21 +118,21 @@ struct Sweep {
     let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
     let finished = FinishedPoints(variants: wanted, sweep: self)
     let (results, _) = try runs.simulate(
-      label: label, noun: "runs", threads: jobs, in: context, news: finished.news
+      label: label, noun: "runs", threads: jobs, in: context, pendingLines: finished.takeLines
     ) {
       plan, result in
-      finished.note(result, of: plan)
+      finished.record(result, of: plan)
       return false
     }
     return (results, runs.unfinishedCount(results))
   }
 
-  /// Returns the values of all variations, in their order.
+  /// Returns one value for each dimension, in the order of `variations`.
   private func values(_ searchedValue: String, _ other: String) -> [String] {
     variations.indices.map { $0 == searched?.index ? searchedValue : other }
   }
 
-  /// "With heartbeat=50ms, "; empty if only one setting is varied.
+  /// Returns a sentence prefix such as "With heartbeat=50ms, "; empty if one setting is varied.
   private func condition(_ other: String) -> String {
     guard let index = searched?.index, variations.count > 1 else { return "" }
     return "With \(variations[1 - index].setting(other)), "
@@ -139,7 +142,7 @@ struct Sweep {
     _ variant: SweepReader.Variant, _ results: [SeedResult], in searches: inout [Search]
   ) {
     guard let (index, setting) = searched,
-      let value = setting.asked.value(of: variant.values[index]),
+      let value = setting.requestedRange.value(of: variant.values[index]),
       let search = searches.firstIndex(where: {
         values(variant.values[index], $0.other) == variant.values
       })
@@ -149,15 +152,17 @@ struct Sweep {
       guard let item = judgement.items.first, item.verdict != .notJudged else { continue }
       // The latency of an overloaded cluster keeps growing, so an upper limit holds only by luck.
       let isLuck = item.rule.isLatencyLimit && result.records.contains(where: \.isRequestOverload)
-      searches[search].limit.note(value, seed: result.seed, holds: item.verdict == .met && !isLuck)
+      searches[search].limit.record(
+        value, seed: result.seed, holds: item.verdict == .met && !isLuck)
     }
   }
 
-  private func narrowing(
+  /// Returns the variants and seeds to simulate next; empty when all searches are finished.
+  private func nextRound(
     _ searches: [Search]
   ) throws(CommandFailure) -> [(variant: SweepReader.Variant, seeds: [UInt64])] {
     let wanted = searches.flatMap { search in
-      search.limit.wanted.map {
+      search.limit.nextProbes.map {
         (values: values(search.limit.range.text($0.value), search.other), seeds: $0.seeds)
       }
     }

@@ -1,13 +1,13 @@
 import ScenarioFormat
 
-/// A value of a scenario that a sweep varies: "links[0].rtt=1ms..300ms", "heartbeat=50ms,100ms".
+/// A setting that a sweep varies, and its values: "rtt=1ms..300ms" or "heartbeat=50ms,100ms".
 struct SweepDimension: Hashable, Sendable {
   enum Values: Hashable, Sendable {
     case list([String])
     case range(QuantityRange)
   }
 
-  /// As `--set` takes it.
+  /// The path of the setting, in the syntax of `--set`.
   let path: String
   let values: Values
 
@@ -35,7 +35,7 @@ struct SweepDimension: Hashable, Sendable {
     return SweepDimension(path: path, values: .list(list))
   }
 
-  /// The values at which the scenario is looked at first.
+  /// The values of the initial grid.
   var points: [String] {
     switch values {
     case .list(let list): list
@@ -43,10 +43,10 @@ struct SweepDimension: Hashable, Sendable {
     }
   }
 
-  /// "heartbeat=50ms", which is an override.
+  /// Returns the `--set` override for `value`, such as "heartbeat=50ms".
   func setting(_ value: String) -> String { "\(path)=\(value)" }
 
-  /// The parts between commas that stand in no brackets and no quotes.
+  /// Splits `text` at the commas that are outside brackets and quotes.
   private static func elements(of text: String) -> [String] {
     var (parts, depth, isQuoted) = ([""], 0, false)
     for character in text {

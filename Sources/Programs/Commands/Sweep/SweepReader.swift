@@ -2,13 +2,13 @@ import Plans
 import Results
 import ScenarioFormat
 
-/// Reads one scenario with different values.
+/// Builds the plans of a sweep by reading its scenario with different overrides.
 struct SweepReader {
-  /// The scenario with some values.
+  /// The plan for one point of the sweep, with its value in each dimension.
   struct Variant: Sendable {
     var values: [String]
     var plan: Plan
-    /// The rule of the search, as it is for this plan.
+    /// The `--find` expectation, resolved against this plan; nil without `--find`.
     var rule: ExpectRule?
   }
 
@@ -19,8 +19,8 @@ struct SweepReader {
   let rule: String?
   let context: CommandContext
 
-  /// The scenario with each of `values`, or a failure after the first ones that are none were
-  /// shown.
+  /// Returns a variant for each of `values`. Prints the diagnostics of the first invalid one and
+  /// throws.
   func plans(
     at values: [[String]], warns: Bool = true
   ) throws(CommandFailure) -> [Variant] {
@@ -31,7 +31,7 @@ struct SweepReader {
       let settings = zip(variations, values).map { $0.setting($1) }
       var result = source.read(bytes, overrides: overrides + settings)
       let isValid = result.plan != nil
-      // A warning that comes at many values is told once.
+      // Print each kind of warning only once.
       if isValid { result.diagnostics.removeAll { !warns || !seen.insert($0.code).inserted } }
       guard var plan = loader.show(result, of: source) else {
         throw CommandFailure(

@@ -1,7 +1,5 @@
 import Calibration
-import Commands
 import JSON
-import Plans
 import Results
 import ScenarioFormat
 import Text

@@ -1,8 +1,6 @@
 import Calibration
 import Commands
 import Experiments
-import Plans
-import Results
 import Runner
 import ScenarioFormat
 

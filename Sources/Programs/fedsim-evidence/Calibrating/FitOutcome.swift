@@ -1,5 +1,3 @@
-import Calibration
-import Commands
 import JSON
 import Plans
 import ScenarioFormat

@@ -4,7 +4,6 @@ import Dispatch
 import Plans
 import Results
 import Runner
-import ScenarioFormat
 import Text
 
 /// Searches for the machine that fits several measurements best, and shows how far it is.

@@ -1,4 +1,3 @@
-import Commands
 import ConsensusTesting
 import HostileWorld
 import JSON

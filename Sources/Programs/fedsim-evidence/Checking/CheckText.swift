@@ -1,4 +1,3 @@
-import Commands
 import FederationSubject
 import Foundation
 import HostileWorld
@@ -97,7 +96,7 @@ struct CheckText {
   private var unreached: [String] {
     guard summary.runs >= 1_000 else { return [] }
     guard case .federation(let strategy) = suspect else {
-      return summary.health.unreached(of: CheckMark.names)
+      return summary.health.unreached(of: CoveragePoint.names)
     }
     return summary.health.unreached(of: FederationMark.names)
       .filter(FederationMark.names(of: strategy).contains)

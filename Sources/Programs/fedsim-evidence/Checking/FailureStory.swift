@@ -1,10 +1,7 @@
-import Commands
 import ConsensusTesting
 import HostileWorld
 import RaftSubject
-import Results
 import Runner
-import Swarm
 
 /// A failing trial, made small, and everything that reports of it need.
 struct FailureStory {

@@ -1,5 +1,4 @@
 import Commands
-import HostileWorld
 import RaftSubject
 import Results
 import Swarm

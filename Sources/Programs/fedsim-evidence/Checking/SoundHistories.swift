@@ -1,4 +1,3 @@
-import Commands
 import Linearizability
 import RaftSubject
 import SimKernel

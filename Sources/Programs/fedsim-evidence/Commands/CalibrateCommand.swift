@@ -1,6 +1,5 @@
 import Calibration
 import Commands
-import Experiments
 import Plans
 import Reporting
 import Results

@@ -2,7 +2,6 @@ import Commands
 import ConsensusTesting
 import HostileWorld
 import Promises
-import RaftSubject
 import Results
 import SimKernel
 import Text

@@ -1,6 +1,5 @@
 import Commands
 import FederationSubject
-import HostileWorld
 import Promises
 import RaftSubject
 import Results

@@ -1,7 +1,6 @@
 import Commands
 import ConsensusTesting
 import HostileWorld
-import RaftSubject
 import Reporting
 import Results
 import Text

@@ -1,7 +1,6 @@
 import Commands
 import Plans
 import Results
-import ScenarioFormat
 import SimKernel
 
 /// The part of `fedsim trace` that simulates the scenario and writes the script or diagram.

@@ -6,7 +6,6 @@ import RaftCore
 import RaftHost
 import Results
 import Runner
-import ScenarioFormat
 import SimKernel
 import Text
 

@@ -1,15 +1,15 @@
 import HostileWorld
 
-/// A trial, and what came of it.
-struct JudgedRun {
-  /// The seed that drew it.
+/// A trial and its checked result.
+struct CheckedRun {
+  /// The seed from which the trial was generated.
   var seed: UInt64
   var trial: Trial
   var result: RunResult
   var trap: Trap?
-  /// On the clock of the machine.
+  /// The wall-clock time that the run took.
   var duration: Duration
-  /// The calls that own models judged; nil if none was asked.
+  /// The calls that the user's models checked; nil if no model was used.
   var modelled: Set<RequestID>?
 
   var finding: Finding? {
@@ -17,50 +17,50 @@ struct JudgedRun {
   }
 }
 
-/// Draws, runs and judges trials for a campaign, so that a trap in any of it ends no process.
+/// Generates, runs and checks trials so that a trap in any of these steps does not end the process.
 struct GuardedRunner {
   let runner: TrialRunner
-  /// Whether traps are findings; else they end the process.
+  /// Whether a trap is reported as a violation rather than ending the process.
   let catchesTraps: Bool
   let progress: CampaignProgress
 
-  /// Runs the trials that `draw` makes of `seeds` on one thread, at least one, and ends with the
-  /// first that does not pass. With a `limit` nothing reaches the terminal. Throws `InvalidTrial`
-  /// and `Overdue`.
+  /// Runs the trials that `draw` generates from `seeds` on one thread, and stops after the first
+  /// that does not pass. `seeds` must not be empty. With a time `limit`, nothing is printed. Throws
+  /// `InvalidTrial` or `RunTimeout`.
   func run(
-    _ seeds: [UInt64], onto tape: Tape? = nil, within limit: Duration? = nil,
+    _ seeds: [UInt64], onto tape: TraceBuffer? = nil, within limit: Duration? = nil,
     draw: @escaping (UInt64) -> Trial
-  ) throws -> [JudgedRun] {
+  ) throws -> [CheckedRun] {
     let clock = Stopwatch()
     var attendance = Attendance()
     if let tape {
       attendance = Attendance(isRecorded: true, listener: tape.add, logListener: tape.log)
     }
     if let limit { attendance.isCalledOff = { clock.elapsed > limit } }
-    let series = Series(runner, attendance)
-    func work() { series.run(seeds, draw) }
-    func goesOn() -> Bool {
+    let sequence = RunSequence(runner, attendance)
+    func work() { sequence.run(seeds, draw) }
+    func keepWaiting() -> Bool {
       if let limit { return clock.elapsed < limit + .milliseconds(500) }
       guard clock.elapsed >= .seconds(10) else { return true }
       let hint = TrapGuard.parked > 0 ? " (an earlier trap may hold a lock)" : ""
-      progress.wait("seed \(series.seed) is still running\(hint)")
+      progress.wait("seed \(sequence.seed) is still running\(hint)")
       return true
     }
     if !catchesTraps {
       work()
-    } else if let trap = try TrapGuard.run(isQuiet: limit != nil, work, goesOn: goesOn) {
-      return series.runs + [try series.stopped(by: trap, tape ?? Tape())]
+    } else if let trap = try TrapGuard.run(isQuiet: limit != nil, work, keepWaiting: keepWaiting) {
+      return sequence.runs + [try sequence.stopped(by: trap, tape ?? TraceBuffer())]
     }
-    if let error = series.error { throw error }
-    return series.runs
+    if let error = sequence.error { throw error }
+    return sequence.runs
   }
 }
 
-/// Runs on one thread, and how far they have come.
-private final class Series {
-  /// Of the run that goes on: all that another thread may look at meanwhile.
+/// A sequence of runs on one thread, with enough state to report a run that traps.
+private final class RunSequence {
+  /// The seed of the current run. No other property may be read while the thread is running.
   private(set) var seed: UInt64 = 0
-  private(set) var runs: [JudgedRun] = []
+  private(set) var runs: [CheckedRun] = []
   private(set) var error: (any Error)?
   private var trial: Trial?
   private var end: SimTime?
@@ -80,11 +80,11 @@ private final class Series {
         let trial = draw(seed)
         self.trial = trial
         let unjudged = try runner.unjudged(trial, attendance)
-        if attendance.isCalledOff?() == true { throw Overdue(isStuck: false) }
+        if attendance.isCalledOff?() == true { throw RunTimeout(isStuck: false) }
         end = unjudged.endedAt
-        let (result, modelled) = ModelledCalls.during { runner.judged(unjudged, trial) }
+        let (result, modelled) = ModelCheckedCalls.during { runner.judged(unjudged, trial) }
         runs.append(
-          JudgedRun(
+          CheckedRun(
             seed: seed, trial: trial, result: result, duration: clock.elapsed, modelled: modelled))
         guard case .pass = result.verdict else { return }
       }
@@ -93,22 +93,22 @@ private final class Series {
     }
   }
 
-  /// The run that went on when the thread stopped.
-  func stopped(by trap: Trap, _ tape: Tape) throws -> JudgedRun {
+  /// Returns the result of the run during which the thread trapped.
+  func stopped(by trap: Trap, _ tape: TraceBuffer) throws -> CheckedRun {
     guard let trial else {
       throw InvalidTrial(problems: ["the trial source trapped on seed \(seed): \(trap.message)"]
       )
     }
-    let ofCheck = end.map {
+    let checkerTrap = end.map {
       Finding(
         .crash, "Trap", site: "check", "the history check trapped: \(trap.message)", at: $0)
     }
-    let (finding, story) = (ofCheck ?? tape.finding(of: trap), tape.story)
+    let (finding, records) = (checkerTrap ?? tape.finding(of: trap), tape.trace)
     var result = RunResult(
-      verdict: .violation(finding), digest: RunDigest(), events: UInt64(story.count),
-      endedAt: finding.time, history: [], recovery: .notTried, counts: RunCounts(), trace: story)
-    for record in story { result.digest.combine(record.time.nanoseconds) }
-    if ofCheck == nil { result = runner.judged(result, trial) }
-    return JudgedRun(seed: seed, trial: trial, result: result, trap: trap, duration: clock.elapsed)
+      verdict: .violation(finding), digest: RunDigest(), events: UInt64(records.count),
+      endedAt: finding.time, history: [], recovery: .notTried, counts: RunCounts(), trace: records)
+    for record in records { result.digest.combine(record.time.nanoseconds) }
+    if checkerTrap == nil { result = runner.judged(result, trial) }
+    return CheckedRun(seed: seed, trial: trial, result: result, trap: trap, duration: clock.elapsed)
   }
 }

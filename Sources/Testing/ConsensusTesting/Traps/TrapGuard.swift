@@ -1,23 +1,23 @@
-/// A piece of code that trapped: an index out of range, a forced unwrap, a precondition.
+/// A runtime trap, such as an index out of range, a forced unwrap of nil or a failed precondition.
 struct Trap: Sendable {
-  /// The last line that the runtime said of it, or else what its signal means.
+  /// The runtime's last line on standard error, or else a description of the signal.
   var message: String
   var isStackOverflow: Bool
 }
 
-/// Work that was given up, for its time was over.
-struct Overdue: Error {
-  /// Whether it still goes on, or waits for something.
+/// The error for a run that was abandoned because it exceeded its time limit.
+struct RunTimeout: Error {
+  /// Whether its thread is still running or blocked.
   var isStuck: Bool
 }
 
 #if canImport(Glibc)
   import Glibc
 
-  /// Runs work that may trap. A trap ends a process; here the work has a thread of its own, and
-  /// that thread alone stops, for good, with whatever it holds.
+  /// Runs code that may trap on a thread of its own. A trap parks that thread forever, with any
+  /// locks and memory that it holds, instead of ending the process.
   enum TrapGuard {
-    /// The threads of this process that have stopped for good, or were given up.
+    /// The number of threads in this process that have trapped or were abandoned.
     static var parked: Int {
       var count: Int32 = 0
       unsafe sem_getvalue(parkings, &count)
@@ -26,12 +26,12 @@ struct Overdue: Error {
 
     nonisolated(unsafe) private static let parkings = unsafe Job.semaphore()
 
-    /// Returns nil when `work` has come to its end, else how it trapped. What it says on stderr is
-    /// kept from the terminal if it `isQuiet`. `goesOn` is asked every second whether to wait
-    /// longer. Once `most` threads are parked, work gets none, and a trap ends the process.
+    /// Runs `work`, and returns its trap; nil if it finished. `isQuiet` hides its standard error.
+    /// `keepWaiting` is called every second, and returns false to abandon the work. Once `most`
+    /// threads are parked, `work` runs on the calling thread, where a trap ends the process.
     static func run(
-      isQuiet: Bool, most: Int = 600, _ work: @escaping () -> Void, goesOn: () -> Bool
-    ) throws(Overdue) -> Trap? {
+      isQuiet: Bool, most: Int = 600, _ work: @escaping () -> Void, keepWaiting: () -> Bool
+    ) throws(RunTimeout) -> Trap? {
       install()
       let job = unsafe Job(work, log: isQuiet ? tmpfile() : nil)
       guard parked < most, start(job) else {
@@ -39,9 +39,9 @@ struct Overdue: Error {
         return job.close()
       }
       while !job.hasEnded(within: 1) {
-        if goesOn() { continue }
+        if keepWaiting() { continue }
         unsafe sem_post(parkings)
-        throw Overdue(isStuck: true)
+        throw RunTimeout(isStuck: true)
       }
       let trap = job.close()
       if trap != nil { unsafe sem_post(parkings) }
@@ -71,62 +71,68 @@ struct Overdue: Error {
       return error == 0
     }
 
-    /// Handles the signals of traps. Those of threads that are not ours go where they went before.
+    /// Installs the signal handlers once. Signals on other threads go to the previous handlers.
     private static func install() {
       _ = installed
     }
 
     private static let signals = [SIGILL, SIGTRAP, SIGSEGV, SIGBUS, SIGFPE, SIGABRT]
 
-    /// What handled each signal before, by its number.
-    nonisolated(unsafe) private static let former = {
-      let former = UnsafeMutablePointer<sigaction>.allocate(capacity: 32)
-      unsafe former.initialize(repeating: sigaction(), count: 32)
-      return unsafe former
+    /// The previous handler of each signal, indexed by signal number.
+    nonisolated(unsafe) private static let previousHandlers = {
+      let previousHandlers = UnsafeMutablePointer<sigaction>.allocate(capacity: 32)
+      unsafe previousHandlers.initialize(repeating: sigaction(), count: 32)
+      return unsafe previousHandlers
     }()
 
     private static let installed: Void = {
-      _ = unsafe (Job.key, former, allocator)
+      _ = unsafe (Job.key, previousHandlers, allocator)
       for signal in signals {
         var action = sigaction()
         unsafe action.__sigaction_handler.sa_sigaction = { unsafe TrapGuard.handle($0, $1, $2) }
-        // A stack that has run over takes no further call.
+        // After a stack overflow, the handler needs a separate stack.
         action.sa_flags = Int32(SA_ONSTACK | SA_SIGINFO)
-        unsafe sigaction(signal, &action, former + Int(signal))
+        unsafe sigaction(signal, &action, previousHandlers + Int(signal))
       }
     }()
 
-    /// Nothing here allocates.
+    /// Parks a guarded thread that received `signal`. It must not allocate.
     private static func handle(
       _ signal: Int32, _ info: UnsafeMutablePointer<siginfo_t>?, _ context: UnsafeMutableRawPointer?
     ) {
-      if let ending = unsafe pthread_getspecific(Job.key)?.assumingMemoryBound(to: Job.Ending.self)
+      if let exitState = unsafe pthread_getspecific(Job.key)?.assumingMemoryBound(
+        to: Job.ExitState.self)
       {
         let address = unsafe Int(bitPattern: info?.pointee._sifields._sigfault.si_addr)
-        if signal == SIGSEGV, unsafe ending.pointee.stack.contains(address) {
-          unsafe ending.pointee.isStackOverflow = true
+        if signal == SIGSEGV, unsafe exitState.pointee.stack.contains(address) {
+          unsafe exitState.pointee.isStackOverflow = true
           let page = unsafe UnsafeMutableRawPointer(bitPattern: address & -Int(getpagesize()))
-          if unsafe mprotect(page, 1, PROT_READ | PROT_WRITE) == 0, unsafe stepsOn(context) {
+          if unsafe mprotect(page, 1, PROT_READ | PROT_WRITE) == 0,
+            unsafe singleStepsInAllocator(context)
+          {
             return
           }
         }
-        if signal == SIGTRAP, unsafe ending.pointee.isStackOverflow, unsafe stepsOn(context) {
+        if signal == SIGTRAP, unsafe exitState.pointee.isStackOverflow,
+          unsafe singleStepsInAllocator(context)
+        {
           return
         }
-        unsafe ending.pointee.signal = signal
-        unsafe sem_post(ending.pointee.semaphore)
+        unsafe exitState.pointee.signal = signal
+        unsafe sem_post(exitState.pointee.semaphore)
         while true { pause() }
       }
       // Once this returns, the instruction traps again.
-      unsafe sigaction(signal, former + Int(signal), nil)
+      unsafe sigaction(signal, previousHandlers + Int(signal), nil)
       if signal == SIGABRT { raise(signal) }
     }
 
-    /// A stack mostly runs over within `malloc`, whose lock other threads need. There the thread
-    /// goes on by single instructions, each followed by SIGTRAP, until it has left that library.
-    private static func stepsOn(_ context: UnsafeMutableRawPointer?) -> Bool {
+    /// Enables single-stepping and returns true if the thread is inside the allocator's library. A
+    /// stack usually overflows in `malloc`, whose lock other threads need, so the thread continues
+    /// one instruction and one SIGTRAP at a time until it has left that library.
+    private static func singleStepsInAllocator(_ context: UnsafeMutableRawPointer?) -> Bool {
       #if arch(x86_64)
-        // Words of `ucontext_t`, and the flag for single steps.
+        // The word offsets of RIP and EFLAGS in `ucontext_t`, and the trap flag.
         let (instruction, flags, step) = (21, 22, 0x100)
         guard let words = unsafe context?.assumingMemoryBound(to: Int.self),
           library(at: unsafe words[instruction]) == allocator
@@ -147,9 +153,9 @@ struct Overdue: Error {
     }
   }
 
-  /// Work on a thread of its own.
+  /// A closure that runs on its own thread.
   @safe private final class Job {
-    @safe struct Ending {
+    @safe struct ExitState {
       var semaphore: UnsafeMutablePointer<sem_t>
       var signal: Int32 = 0
       /// The addresses of the stack and of the reserve below it.
@@ -157,7 +163,7 @@ struct Overdue: Error {
       var isStackOverflow = false
     }
 
-    /// Bytes by which a stack may run over.
+    /// The number of bytes by which a stack may overflow.
     static var reserve: Int { 1 << 17 }
 
     static func semaphore() -> UnsafeMutablePointer<sem_t> {
@@ -166,7 +172,7 @@ struct Overdue: Error {
       return unsafe semaphore
     }
 
-    /// Under it a thread finds the ending of its job.
+    /// The key of the thread-local pointer to the job's `ExitState`.
     static let key = {
       var key = pthread_key_t()
       unsafe pthread_key_create(&key, nil)
@@ -175,14 +181,14 @@ struct Overdue: Error {
 
     var stackSize = 0
     private let work: () -> Void
-    private let ending: UnsafeMutablePointer<Ending>
+    private let exitState: UnsafeMutablePointer<ExitState>
     private let log: UnsafeMutablePointer<FILE>?
 
     init(_ work: @escaping () -> Void, log: UnsafeMutablePointer<FILE>?) {
       self.work = work
       unsafe self.log = unsafe log
-      unsafe ending = UnsafeMutablePointer<Ending>.allocate(capacity: 1)
-      unsafe ending.initialize(to: Ending(semaphore: Self.semaphore()))
+      unsafe exitState = UnsafeMutablePointer<ExitState>.allocate(capacity: 1)
+      unsafe exitState.initialize(to: ExitState(semaphore: Self.semaphore()))
     }
 
     func run() {
@@ -191,47 +197,48 @@ struct Overdue: Error {
       var spare = (start: Int(bitPattern: stack), flags: 0, size: size)
       _ = unsafe setSignalStack(&spare, nil)
       let top = unsafe withUnsafePointer(to: &spare) { Int(bitPattern: $0) }
-      unsafe ending.pointee.stack = top - stackSize - Self.reserve..<top
-      // With a table of its own the thread alone writes to another place.
+      unsafe exitState.pointee.stack = top - stackSize - Self.reserve..<top
+      // Unsharing the file table redirects standard error for this thread only.
       if let log = unsafe log, unshare(Self.files) == 0 { unsafe dup2(fileno(log), 2) }
-      unsafe pthread_setspecific(Self.key, ending)
+      unsafe pthread_setspecific(Self.key, exitState)
       work()
       pthread_setspecific(Self.key, nil)
       spare.flags = Int(SS_DISABLE)
       _ = unsafe setSignalStack(&spare, nil)
       unsafe stack.deallocate()
-      unsafe sem_post(ending.pointee.semaphore)
+      unsafe sem_post(exitState.pointee.semaphore)
     }
 
     /// `CLONE_FILES` of sched.h.
     private static let files: Int32 = 0x400
 
-    /// Waits so many seconds at most.
+    /// Waits up to `seconds`, and returns whether the job has finished or trapped.
     func hasEnded(within seconds: Int) -> Bool {
       var time = timespec()
       unsafe clock_gettime(CLOCK_REALTIME, &time)
       time.tv_sec += seconds
-      while unsafe sem_timedwait(ending.pointee.semaphore, &time) != 0 {
+      while unsafe sem_timedwait(exitState.pointee.semaphore, &time) != 0 {
         if errno != EINTR { return false }
       }
       return true
     }
 
+    /// Releases the resources of a job that has ended, and returns its trap, if any.
     func close() -> Trap? {
-      let signal = unsafe ending.pointee.signal
+      let signal = unsafe exitState.pointee.signal
       let text = unsafe log.map { unsafe Self.lastLine(of: $0) } ?? ""
       if let log = unsafe log { unsafe fclose(log) }
-      // A thread that trapped keeps what it has.
+      // A parked thread still refers to its `ExitState`, so that must not be freed.
       guard signal == 0 else {
-        if unsafe ending.pointee.isStackOverflow {
+        if unsafe exitState.pointee.isStackOverflow {
           return Trap(
             message: "stack overflow, possibly from infinite recursion", isStackOverflow: true)
         }
         return Trap(message: text.isEmpty ? Self.meaning(of: signal) : text, isStackOverflow: false)
       }
-      unsafe sem_destroy(ending.pointee.semaphore)
-      unsafe ending.pointee.semaphore.deallocate()
-      unsafe ending.deallocate()
+      unsafe sem_destroy(exitState.pointee.semaphore)
+      unsafe exitState.pointee.semaphore.deallocate()
+      unsafe exitState.deallocate()
       return nil
     }
 
@@ -256,20 +263,20 @@ struct Overdue: Error {
     }
   }
 
-  // Calls that the module of glibc leaves out, or whose types Dispatch may claim as its own.
+  // Functions that the Glibc module omits, or whose types can conflict with those of Dispatch.
   @_silgen_name("sigaltstack")
   private func setSignalStack(_ new: UnsafeRawPointer, _ old: UnsafeRawPointer?) -> Int32
   @_silgen_name("unshare") private func unshare(_ flags: Int32) -> Int32
   @_silgen_name("dladdr") private func dladdr(_ address: Int, _ info: UnsafeMutableRawPointer)
     -> Int32
 #else
-  /// Runs work that may trap, and ends with it here.
+  /// The fallback for platforms without Glibc, where a trap ends the process.
   enum TrapGuard {
     static let parked = 0
 
     static func run(
-      isQuiet: Bool, _ work: @escaping () -> Void, goesOn: () -> Bool
-    ) throws(Overdue) -> Trap? {
+      isQuiet: Bool, _ work: @escaping () -> Void, keepWaiting: () -> Bool
+    ) throws(RunTimeout) -> Trap? {
       work()
       return nil
     }
@@ -277,6 +284,6 @@ struct Overdue: Error {
 #endif
 
 extension TrapGuard {
-  /// Whether there are threads to spare for runs that a report can do without.
-  static var hasRoom: Bool { parked < 500 }
+  /// Whether few enough threads are parked to allow optional reruns.
+  static var hasSpareThreads: Bool { parked < 500 }
 }

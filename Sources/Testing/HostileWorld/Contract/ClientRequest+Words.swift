@@ -1,14 +1,13 @@
 import SimKernel
 
 extension ClientRequest {
-  /// The call as words, for an entry of a log: `RecordLog` keeps them, and `init(words:)` makes the
-  /// call of them again.
+  /// The request encoded as 64-bit words, for a `RecordLog` entry. `init(words:)` decodes it.
   public var words: [UInt64] {
     let own = [Int64(id.process), Int64(id.sequence), session == nil ? 0 : 1, session ?? 0]
     return own.map { UInt64(bitPattern: $0) } + command.words
   }
 
-  /// The call whose `words` these are; nil if they are of none.
+  /// Decodes a request from its `words`; nil if they are not a valid encoding.
   public init?(words: some Sequence<UInt64>) {
     let numbers = words.map { Int64(bitPattern: $0) }
     guard numbers.count > 4, let command = ClientCommand(numbers: numbers.dropFirst(4)) else {
@@ -19,7 +18,7 @@ extension ClientRequest {
       session: numbers[2] == 0 ? nil : numbers[3])
   }
 
-  /// Folds it into a digest.
+  /// Adds the request to `digest`.
   public func combine(into digest: inout RunDigest) {
     for word in words { digest.combine(word) }
   }

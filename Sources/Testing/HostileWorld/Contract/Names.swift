@@ -1,5 +1,3 @@
-import SimKernel
-
 /// A process of a run, numbered from 0; printed and stored as n1, n2, ...
 @frozen public struct NodeID: Hashable, Comparable, Sendable {
   @usableFromInline let number: UInt8

@@ -1,4 +1,4 @@
-/// The kinds of notes, by which a campaign tells what was checked.
+/// The cases of `NodeObservation`, from which a campaign determines which checks could apply.
 public enum NoteKind: Int, CaseIterable, Hashable, Sendable {
   case voted, campaigned, appended, truncated, durable, durableVote, acknowledged, committed
   case applied, configured, appliedConfiguration, snapshotTaken, snapshotInstalled, readServed
@@ -6,7 +6,7 @@ public enum NoteKind: Int, CaseIterable, Hashable, Sendable {
 }
 
 extension NodeObservation {
-  /// The kind of the note.
+  /// The case of this observation, without its payload.
   @inlinable public var kind: NoteKind {
     switch self {
     case .voted: .voted
@@ -38,6 +38,6 @@ extension NodeObservation {
 }
 
 extension RunCounts {
-  /// Whether some node made a note of this kind.
+  /// Returns whether any node reported an observation of this kind.
   public func noted(_ kind: NoteKind) -> Bool { noteKinds >> UInt64(kind.rawValue) & 1 == 1 }
 }

@@ -1,5 +1,3 @@
-import SimKernel
-
 /// A note for the checks about a step that a node takes, beyond its probe: the full-depth view.
 ///
 /// Notes are effects without effect: they reach the observer in order with the node's sends and

@@ -1,63 +1,65 @@
 import SimKernel
 
-/// A note like those of `NodeObservation`, for promises that few subjects make. It is a type of its
-/// own so that a `switch` over all observations stays complete.
+/// An observation for invariants that few protocols have. It is separate from `NodeObservation` so
+/// that existing exhaustive switches over that type keep compiling.
 @frozen public enum NodeStatement: Hashable, Sendable {
-  /// It treats `peer` as one that holds everything up to `index`: it promotes it from learner to
-  /// voter, hands leadership to it, or names it to an operator as caught up.
+  /// The node assumes that `peer` has all entries up to `index`: it promotes the peer to voter,
+  /// transfers leadership to it, or reports it as caught up.
   case vouched(peer: NodeID, index: UInt64)
-  /// As leader it counts on `peer`, which has answered, to hold everything up to `index`: told when
-  /// that changes, before anything is committed by it.
+  /// The leader's match index for `peer` changed to `index` after a response. Report it before any
+  /// commit that depends on it.
   case credited(peer: NodeID, index: UInt64)
-  /// As leader it hands its office to `peer`, and gives that an election timeout of its own.
+  /// The leader starts a leadership transfer to `peer`, for which it allows one election timeout.
   case handingOver(peer: NodeID)
-  /// As leader it has an answer of `peer`, and sends it one append at a time from `next` on; `held`
-  /// is what the answer says that `peer` holds, nil for a refusal. Told after `credited`.
+  /// After a response from `peer`, the leader probes it with one append at a time from `next`.
+  /// `held` is the index that the response acknowledged; nil for a rejection. Report it after
+  /// `credited`.
   case probing(peer: NodeID, next: UInt64, held: UInt64?)
-  /// As leader it has an answer of `peer`, and sends it no entries until a snapshot is there; its
-  /// own log begins at `firstIndex`. Told after `credited`.
+  /// After a response from `peer`, the leader sends it no entries until a snapshot arrives. The
+  /// leader's log starts at `firstIndex`. Report it after `credited`.
   case awaitingSnapshot(peer: NodeID, firstIndex: UInt64)
-  /// Its leader has shown that their logs agree up to `index`: told before the `committed` that
-  /// rests on it.
+  /// An append proved that the node's log matches the leader's up to `index`. Report it before the
+  /// `committed` that depends on it.
   case shown(index: UInt64)
-  /// A request for its vote has come, and has changed nothing yet. Who tells of one tells of all,
-  /// and of each answer by `voted` or `refusedVote`.
+  /// The node received a vote request and has not handled it yet. A node that reports one request
+  /// must report all, and each response as `voted` or `refusedVote`.
   case askedForVote(VoteRequestNote)
-  /// It refuses a vote or a pre-vote, as a message says that leaves now.
+  /// The node sends a rejection of a vote or pre-vote request.
   case refusedVote(candidate: NodeID)
-  /// Its writes have ended and its answers have left; it knows its log to be durable up to `index`.
+  /// The node has finished its writes and sent its responses. Its log is durable up to `durable`.
   case idle(durable: UInt64)
-  /// It asks for the index of reads, and will know the answer by `number` alone.
+  /// The node sends a ReadIndex request, and will match the response by `number` alone.
   case askingReadIndex(number: UInt64)
-  /// It applied a call under `session` at `index`, which opened or used that, or found it over.
-  /// The entry carries `stamp`; time in the log is the latest of these.
+  /// The node applied an entry at `index` that opened or used the session, or found it expired.
+  /// `stamp` is the entry's timestamp; the log's clock is the latest timestamp so far.
   case sessionUsed(Int64, index: UInt64, stamp: SimTime, isOver: Bool)
-  /// It applied a command at `index` that changes what its key-value store takes, or for how long
-  /// things last there: told before the `applied` of that index, which is then `nothing`.
+  /// The node applied an alarm or a lease checkpoint at `index`. Report it before the `applied` of
+  /// that index, whose command must be `nothing`.
   case ruled(index: UInt64, StoreRule)
-  /// What it does about a lease while it looks after leases.
+  /// An action of the primary lessor on the lease with this ID.
   case lease(Int64, LessorStep)
-  /// It took the leases over with the entry at `index`, and gives each at most `grace` more than it
-  /// has left: told after `looksAfterLeases`.
+  /// The node became the primary lessor at `index`, and extends each lease by at most `grace`.
+  /// Report it after `looksAfterLeases`.
   case tookLeasesOver(index: UInt64, grace: SimDuration)
-  /// With all up to `index` applied, it looked for leases to revoke and found none.
+  /// The lessor found no expired lease, with all entries up to `index` applied.
   case foundNoneExpired(index: UInt64)
-  /// An alarm is why it refuses the command at `index`: told before the `applied` of that index.
+  /// An alarm rejects the command at `index`. Report it before the `applied` of that index.
   case refusedForAlarm(index: UInt64)
-  /// With all up to `index` applied, its store takes the room of so many versions of keys, though
-  /// it has given back what it can.
+  /// After reclaiming all free space, with entries up to `index` applied, the store still occupies
+  /// the space of this many key versions.
   case occupies(index: UInt64, versions: Int)
 }
 
-/// A step of the node that looks after leases.
+/// An action of the primary lessor, which is the node that renews and expires leases.
 @frozen public enum LessorStep: Hashable, Sendable {
-  /// With all up to `index` applied, it tells a client that the lease lives for `ttl` seconds from
-  /// now; 0 for a lease that is gone or has run out.
+  /// With entries up to `index` applied, the lessor tells a client that the lease has `ttl` seconds
+  /// left; 0 if it has expired or does not exist.
   case answered(ttl: Int64, index: UInt64)
-  /// It has the lease revoked: that goes into its log behind earlier revocations, or is `refused`.
+  /// The lessor proposes to revoke the lease. The proposal must reach its log after earlier
+  /// revocations, or be reported as `refused`.
   case ordered
-  /// The lease's holder has it revoked, and waits for no answer.
+  /// The lease's holder revokes it without waiting for a response.
   case returned
-  /// Its log did not take the revocation.
+  /// The proposal to revoke the lease was dropped.
   case refused
 }

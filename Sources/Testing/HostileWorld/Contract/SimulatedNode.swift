@@ -1,5 +1,3 @@
-import SimKernel
-
 /// A process that can be tested in a hostile world: a value that meets one event at a time and
 /// asks for effects through its `NodeIO`.
 ///

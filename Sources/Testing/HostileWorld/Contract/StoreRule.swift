@@ -1,8 +1,8 @@
-/// A command that changes the rules of a key-value store rather than what it holds.
+/// A command that changes a key-value store's alarms or lease times rather than its keys.
 @frozen public enum StoreRule: Hashable, Sendable {
-  /// A member raises an alarm, or takes it back. While one is there the store takes nothing that
-  /// needs room or, if it `refusesAll`, nothing at all but alarms.
+  /// A member raises or disarms an alarm. While it is active, the store rejects commands that need
+  /// space or, if `refusesAll` is true, all commands except alarms.
   case alarm(member: Int64, refusesAll: Bool, isRaised: Bool)
-  /// A new lessor gives the lease so many seconds; 0 for its whole time again.
+  /// A future primary lessor gives the lease `remaining` seconds; 0 restores its full TTL.
   case checkpoint(lease: Int64, remaining: Int64)
 }

@@ -1,10 +1,8 @@
-import SimKernel
-
-/// A request for a vote, as its receiver tells the checks of it.
+/// A vote request, as its receiver reports it to the invariant checkers.
 @frozen public struct VoteRequestNote: Hashable, Sendable {
   public var candidate: NodeID
   public var isPreVote: Bool
-  /// The leader has asked the candidate to take over, so who hears that leader may vote.
+  /// Whether this is a leadership transfer, in which a node with an active leader may still vote.
   public var isTransfer: Bool
   /// The term that the candidate wants to lead, also in a pre-vote.
   public var term: UInt64

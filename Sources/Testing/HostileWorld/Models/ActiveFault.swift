@@ -1,5 +1,3 @@
-import SimKernel
-
 /// A fault in force.
 @usableFromInline struct ActiveFault: Sendable {
   let fault: Fault

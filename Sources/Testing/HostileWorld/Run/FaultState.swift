@@ -1,5 +1,3 @@
-import SimKernel
-
 /// The faults that wait and those in force, and what triggers have seen.
 @usableFromInline struct FaultState: Sendable {
   /// Faults that wait for a trigger, by their place in the plan.

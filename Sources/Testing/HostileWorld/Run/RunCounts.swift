@@ -1,5 +1,3 @@
-import SimKernel
-
 /// The counts of what happened in a run: generator health. What subjects do counts only if they
 /// note it.
 public struct RunCounts: Hashable, Sendable {

@@ -1,8 +1,8 @@
 import SimKernel
 
 extension World {
-  /// What a run is busy with that has used up its events, from those that would come next: "n1
-  /// timer 1 (98%)". The run is over; nothing of this counts any more.
+  /// Describes the two most frequent kinds of event in a run that reached its event limit, such as
+  /// "n1 timer 1 (98%)". It runs up to 200 more events, so the world must not be used afterward.
   mutating func lastWork() -> String? {
     recorder = TraceRecorder(isOn: true)
     let end = self.end
@@ -10,7 +10,7 @@ extension World {
       guard !isOver, let event = agenda.next(by: end) else { break }
       handle(event)
     }
-    let work = recorder.records.filter { $0.kind != .send }.map(\.work)
+    let work = recorder.records.filter { $0.kind != .send }.map(\.category)
     guard !work.isEmpty else { return nil }
     let counts = Dictionary(work.map { ($0, 1) }, uniquingKeysWith: +)
     return counts.sorted { ($0.value, $1.key) > ($1.value, $0.key) }.prefix(2)
@@ -19,14 +19,14 @@ extension World {
 }
 
 extension TraceRecord {
-  /// "n1 receives append from n2", free of times and terms.
-  fileprivate var work: String {
-    let place = node.map { "\($0)" } ?? client.map { "c\($0)" } ?? "simulator"
+  /// A description without times or terms, such as "n1 receives append from n2".
+  fileprivate var category: String {
+    let actor = node.map { "\($0)" } ?? client.map { "c\($0)" } ?? "simulator"
     return switch kind {
-    case .receive: "\(place) receives \(text)" + (peer.map { " from \($0)" } ?? "")
-    case .lost: "\(place) loses \(text)"
-    case .timer: "\(place) timer \(text)"
-    default: "\(place) \(kind.rawValue)"
+    case .receive: "\(actor) receives \(text)" + (peer.map { " from \($0)" } ?? "")
+    case .lost: "\(actor) loses \(text)"
+    case .timer: "\(actor) timer \(text)"
+    default: "\(actor) \(kind.rawValue)"
     }
   }
 }

@@ -11,7 +11,8 @@ struct ElectionChecks: Sendable {
   /// The leaders so far, ascending by term as a rule; a handful.
   private var leaders: ContiguousArray<Leader> = []
   /// Votes of the latest terms: who gave one to whom.
-  private var ballots: ContiguousArray<(term: UInt64, candidate: NodeID, voters: NodeSet)> = []
+  private var electionRestriction:
+    ContiguousArray<(term: UInt64, candidate: NodeID, voters: NodeSet)> = []
 
   /// A node became the leader of `term`.
   mutating func elected(
@@ -33,7 +34,7 @@ struct ElectionChecks: Sendable {
   ) {
     guard ghost.seesVotes else { return }
     var voters =
-      ballots.last { $0.term == term && $0.candidate == node }?.voters ?? NodeSet()
+      electionRestriction.last { $0.term == term && $0.candidate == node }?.voters ?? NodeSet()
     // Its own vote need not travel.
     voters.insert(node)
     guard !ghost.hasQuorum(node.index, at: time, voters) else { return }
@@ -79,11 +80,13 @@ struct ElectionChecks: Sendable {
     } else {
       ghost.nodes[i].votes.append(NodeGhost.Vote(term: term, candidate: candidate))
     }
-    for place in ballots.indices.reversed()
-    where ballots[place].term == term && ballots[place].candidate == candidate {
-      ballots[place].voters.insert(node)
+    for place in electionRestriction.indices.reversed()
+    where electionRestriction[place].term == term
+      && electionRestriction[place].candidate == candidate
+    {
+      electionRestriction[place].voters.insert(node)
       return
     }
-    ballots.append((term, candidate, NodeSet([node])))
+    electionRestriction.append((term, candidate, NodeSet([node])))
   }
 }

@@ -131,7 +131,7 @@ struct LeaseChecks: Sendable {
   func settled(
     _ store: ReferenceStore, core: NodeSet, at time: SimTime, _ found: inout FirstFinding
   ) {
-    guard !isClockOutOfBound, !store.rules.wereAlarms, lessors.count == 1,
+    guard !isClockOutOfBound, !store.rules.hadAlarms, lessors.count == 1,
       let lessor = lessors.first, core.contains(lessor.node)
     else { return }
     for lease in store.leases {

@@ -18,7 +18,7 @@ struct ReferenceStore: Sendable {
   private(set) var leases: [(id: Int64, ttl: Int64)] = []
   /// Log index of the last command.
   private(set) var index: UInt64 = 0
-  var rules = ReferenceRules()
+  var rules = ReferenceAlarms()
 
   /// Carries out `command` and answers.
   mutating func apply(_ command: StoreCommand, index: UInt64) -> StoreAnswer {

@@ -1,24 +1,25 @@
 import SimKernel
 
-/// The times that a subject keeps to while nothing disturbs it: no fault, no node down, no new
-/// leader. What is nil is not asked for.
+/// The time limits that a subject must meet in steady state: with no fault, no node down and no
+/// leader change. A nil limit is not checked.
 public struct CalmLimits: Hashable, Sendable {
-  /// The time after which the session of a silent client ends, and not before.
+  /// The minimum time for which the session of an idle client must stay valid.
   public var session: SimDuration?
-  /// The longest that a get, put or compare-and-swap takes, from the call to the answer.
+  /// The maximum latency of a get, put or compare-and-swap.
   public var answer: SimDuration?
-  /// The longest that a follower takes to have an entry that its leader has.
+  /// The maximum time for a follower to receive an entry that its leader has.
   public var following: SimDuration?
-  /// The longest that a sync takes on a disk that no fault slows. Where it is nil, nothing is asked
-  /// for once a disk was slowed.
+  /// The maximum duration of a sync on a healthy disk. If it is nil, no steady-state limit is
+  /// checked after a disk has been slowed.
   public var sync: SimDuration?
-  /// The longest that a leader goes on while it hears from no quorum. It holds under faults, too,
-  /// unless they hold the leader up or change its clock.
+  /// The maximum time for which a leader may stay leader without messages from a quorum. It also
+  /// applies under faults, unless they pause or slow the leader or change its clock.
   public var resigning: SimDuration?
-  /// The least time after word from its leader in which a member votes for no other, unless the
-  /// leader hands over. It holds under faults, too, unless they change the member's clock.
+  /// The minimum time after a message from the leader during which a member must not vote for
+  /// another candidate, except in a leadership transfer. It also applies under faults, unless they
+  /// change the member's clock.
   public var loyalty: SimDuration?
-  /// The time after a disturbance until the others hold again.
+  /// The settling time after a disturbance before the steady-state limits apply again.
   public var rest = SimDuration.seconds(3)
 
   public init() {}

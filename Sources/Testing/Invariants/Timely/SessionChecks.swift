@@ -1,17 +1,17 @@
 import HostileWorld
 import SimKernel
 
-/// X3 by the time that the log carries, which holds whatever clocks do and however late entries
-/// come.
+/// Checks that no session expires early (X3). It uses the timestamps in the log, and is therefore
+/// independent of clock faults and message delays.
 struct SessionChecks: Sendable {
   private let timeout: SimDuration?
   private var (index, clock) = (UInt64(0), SimTime.zero)
-  /// By session, the time of the log at its last use; looked up only.
+  /// The log time of each session's last use. Never iterated.
   private var uses: [Int64: SimTime] = [:]
 
   init(timeout: SimDuration?) { self.timeout = timeout }
 
-  /// The node that applies an entry first is judged; X2 holds the others to it.
+  /// Checks the first node that applies the entry at `index`. X2 compares the others with it.
   mutating func used(
     _ session: Int64, by node: NodeID, index: UInt64, stamp: SimTime, isOver: Bool,
     at time: SimTime, _ found: inout FirstFinding

@@ -1,5 +1,4 @@
 import HostileWorld
-import SimKernel
 
 /// An option of the subject that trials may set, and the values they choose from.
 public struct OptionChoice: Hashable, Sendable, Codable {

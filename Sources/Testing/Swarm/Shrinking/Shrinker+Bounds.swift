@@ -1,18 +1,16 @@
-import HostileWorld
-
 extension Shrinker {
-  /// The bounds within which a failing trial is made smaller. What is reached first ends it; the
-  /// smallest trial so far is the result.
+  /// The limits on shrinking. Shrinking stops at the first limit that is reached, and returns the
+  /// smallest failing trial so far.
   public struct Bounds {
-    /// Most runs, the first included.
+    /// The maximum number of runs, including the first.
     public var runs = 600
-    /// Most events of all runs together.
+    /// The maximum total number of events in all runs.
     public var events: UInt64 = .max
-    /// The least number of members that a trial may have: the subject may take no fewer. A trial
-    /// that has fewer from the beginning keeps them.
+    /// The minimum number of members that the subject supports. A trial that starts with fewer
+    /// keeps its number.
     public var members = 1
-    /// Asked after each run, with the smallest trial so far; true ends it. Whoever looks at a clock
-    /// here gets another result on another machine.
+    /// Called after each run with the smallest trial so far; returns true to stop. If it reads a
+    /// clock, the result depends on the machine.
     public var isOver: (ShrunkTrial) -> Bool = { _ in false }
 
     public init() {}
@@ -20,9 +18,9 @@ extension Shrinker {
 
   /// The outcome of one run, as far as shrinking needs it.
   public struct Outcome {
-    /// Nil if the trial does not fail.
+    /// The failure of the trial; nil if it passes.
     public var failure: TrialFailure?
-    /// Events that it took; 0 if nobody counts.
+    /// The number of events in the run; 0 if they are not counted.
     public var events: UInt64
 
     public init(failure: TrialFailure?, events: UInt64) {

@@ -1,0 +1,52 @@
+/// The heading under which a help page lists an option; headings appear in this order. An option
+/// has the same heading in all commands.
+package enum OptionGroup: CaseIterable, Sendable {
+  case simulation, thresholds, report, files, execution, other
+
+  /// Finds the group of the option with this long name.
+  package init(of name: String) {
+    self = Self.allCases.first { $0.names.contains(name) } ?? .other
+  }
+
+  /// The heading in the help.
+  package var title: String {
+    switch self {
+    case .simulation: "SIMULATION OPTIONS"
+    case .thresholds: "THRESHOLDS"
+    case .report: "REPORT OPTIONS"
+    case .files: "FILE OPTIONS"
+    case .execution: "EXECUTION OPTIONS"
+    case .other: "OTHER OPTIONS"
+    }
+  }
+
+  /// The long names of the options in this group.
+  private var names: [String] {
+    switch self {
+    case .simulation:
+      [
+        "--users", "--regions", "--matrix", "--current", "--rate", "--client-timeout", "--outage",
+        "--seed", "--seeds", "--set",
+        "--vary", "--preset", "--trials", "--elections", "--custom",
+        "--samples", "--federation", "--runs", "--campaign", "--budget", "--mutant", "--mutants",
+        "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
+        "--in-flight",
+      ]
+    case .thresholds:
+      [
+        "--expect", "--find", "--fail-on", "--allow-mismatch", "--strict", "--survive",
+        "--allow-wait", "--reads", "--rto", "--rpo", "--max-write-p99",
+      ]
+    case .report:
+      [
+        "--chart", "--metric", "--by", "--baseline", "--noise", "--price-per-gb",
+        "--price-per-member", "--price-per-cluster", "--to", "--group",
+        "--until", "--node", "--around", "--limit", "--object", "--diagnostics", "--print-resolved",
+      ]
+    case .files: ["--save", "--html", "--export", "--keep", "--rewrite", "--force"]
+    case .execution:
+      ["--jobs", "--threads", "--fail-fast", "--shrink", "--evaluations", "--states"]
+    case .other: []
+    }
+  }
+}

@@ -1,0 +1,201 @@
+import HostileWorld
+import SimKernel
+
+/// Checks that in steady state followers keep up (L6), requests are answered promptly (L7) and no
+/// needless snapshot is sent (P2). Also checks that sessions in use do not expire (X3).
+struct SteadyStateChecks: Sendable {
+  /// The index that a follower has yet to reach (0 for none), and the time since which it is
+  /// behind.
+  private struct Lag: Sendable {
+    var target: UInt64 = 0
+    var since = SimTime.zero
+  }
+
+  /// Two samples of a node's last log index, the time of the newer one, and the index of the node's
+  /// latest snapshot.
+  private struct LogSamples: Sendable {
+    var old: UInt64 = 0
+    var new: UInt64 = 0
+    var time = SimTime.zero
+    var snapshot: UInt64 = 0
+  }
+
+  private let limits: CalmLimits
+  var calm = SteadyState()
+  private var leader: NodeID?
+  private var hasLed = false
+  /// The last time at which any node installed a snapshot from another.
+  private var installedAt = SimTime.zero
+  private var lags: ContiguousArray<Lag>
+  private var samples: ContiguousArray<LogSamples>
+  /// For each client, the process and the call time of its last answered operation in the log.
+  private var uses: ContiguousArray<(process: Int, calledAt: SimTime)>
+
+  init(_ limits: CalmLimits, nodes: Int) {
+    self.limits = limits
+    lags = ContiguousArray(repeating: Lag(), count: nodes)
+    samples = ContiguousArray(repeating: LogSamples(), count: nodes)
+    uses = ContiguousArray(repeating: (-1, .zero), count: ClientScript.limit + 1)
+  }
+
+  // MARK: Disturbances
+
+  mutating func stopped(_ node: NodeID, at time: SimTime) {
+    calm.stopped(node, at: time)
+    if leader == node { leader = nil }
+    samples[node.index] = LogSamples(snapshot: samples[node.index].snapshot)
+  }
+
+  mutating func began(_ fault: Fault, at time: SimTime) {
+    calm.began(fault, sync: limits.sync, at: time)
+  }
+
+  // MARK: Followers
+
+  mutating func probed(
+    _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, _ ghost: Ghost,
+    at time: SimTime, _ found: inout FirstFinding
+  ) {
+    if before?.role != after.role || before?.term != after.term {
+      calm.disturb(until: time)
+      if leader == node { leader = nil }
+      if after.role == .leader {
+        (leader, hasLed) = (node, true)
+        // The new leader may not have the entries of the previous one.
+        for i in lags.indices { lags[i].target = 0 }
+      }
+    }
+    guard before?.lastIndex != after.lastIndex else { return }
+    sampleLog(node, after.lastIndex, at: time)
+    guard let limit = limits.following, let leader, let head = ghost.nodes[leader.index].probe
+    else { return }
+    guard leader == node else {
+      return checkLag(node, head, limit, ghost, at: time, &found)
+    }
+    for i in lags.indices where i != leader.index {
+      checkLag(NodeID(i), head, limit, ghost, at: time, &found)
+    }
+  }
+
+  private mutating func sampleLog(_ node: NodeID, _ last: UInt64, at time: SimTime) {
+    let i = node.index
+    samples[i].old = min(samples[i].old, last)
+    if time - samples[i].time >= limits.following ?? limits.rest {
+      (samples[i].old, samples[i].new, samples[i].time) = (min(samples[i].new, last), last, time)
+    }
+    samples[i].new = min(samples[i].new, last)
+  }
+
+  private mutating func checkLag(
+    _ node: NodeID, _ head: ConsensusProbe, _ limit: SimDuration, _ ghost: Ghost,
+    at time: SimTime, _ found: inout FirstFinding
+  ) {
+    let i = node.index
+    guard let leader, let own = ghost.nodes[i].probe,
+      ghost.nodes[leader.index].configuration.has(node)
+    else { return }
+    let lag = lags[i]
+    if lag.target > 0 {
+      if calm.holds(at: time, after: limits.rest),
+        time - max(lag.since, calm.since + limits.rest) > limit
+      {
+        return found.report(.l6, "follower", at: time, [node, leader]) {
+          "\(node) lagged behind the leader \(leader) by \((time - lag.since).text) at index "
+            + "\(lag.target), although no fault was active"
+        }
+      }
+      if own.lastIndex < lag.target { return }
+    }
+    lags[i] = Lag(target: own.lastIndex < head.lastIndex ? head.lastIndex : 0, since: time)
+  }
+
+  /// Records a snapshot of `node`. After installing one from a peer, a node may never learn the
+  /// outcome of its own proposals, so requests from before then have no deadline.
+  mutating func tookSnapshot(_ node: NodeID, index: UInt64, isInstalled: Bool, at time: SimTime) {
+    if isInstalled { installedAt = time }
+    samples[node.index].snapshot = max(samples[node.index].snapshot, index)
+  }
+
+  /// Checks that the receiver of a snapshot did not long have all compacted entries already (P2).
+  mutating func sendingSnapshot(
+    _ node: NodeID, to peer: NodeID, index: UInt64, _ ghost: Ghost, at time: SimTime,
+    _ found: inout FirstFinding
+  ) {
+    guard peer.index < samples.count, calm.holds(at: time, after: limits.rest) else { return }
+    let own = samples[peer.index]
+    let known = time - own.time >= limits.following ?? limits.rest ? own.new : own.old
+    let least = samples[node.index].snapshot
+    guard least > 0, known >= least, least <= ghost.lastCommitted,
+      ghost.nodes[peer.index].entry(at: least) == ghost.committed[Int(least)]
+    else { return }
+    found.report(.p2, "snapshot", at: time, [node, peer]) {
+      "\(node) sent an unnecessary snapshot at index \(index) to \(peer), which already had the "
+        + "entries up to index \(known); the leader's log starts at index \(least + 1) or earlier"
+    }
+  }
+
+  // MARK: Clients
+
+  /// Records the use of a session by a finished operation, and checks its latency (L7).
+  mutating func ended(
+    _ operation: OperationRecord, _ ghost: Ghost, at time: SimTime, _ found: inout FirstFinding
+  ) {
+    let client = operation.id.process % (ClientScript.limit + 1)
+    // Reads may bypass the log, so they do not keep a session alive.
+    if case .answered = operation.ending, operation.command.isLogged, uses.indices.contains(client)
+    {
+      uses[client] = (operation.id.process, operation.calledAt)
+    }
+    guard let limit = limits.answer, operation.command.isOnKeys,
+      calm.holds(at: operation.calledAt, after: limits.rest), time - operation.calledAt > limit,
+      installedAt < operation.calledAt, isFullyAvailable(ghost)
+    else { return }
+    found.report(.l7, operation.command.isRead ? "read" : "write", at: time, []) {
+      "the request '\(operation.command)' took \((time - operation.calledAt).text), although no "
+        + "fault was active"
+    }
+  }
+
+  /// Returns whether all nodes are members and, if the protocol elects leaders, there is a leader.
+  private func isFullyAvailable(_ ghost: Ghost) -> Bool {
+    guard leader != nil || !hasLed else { return false }
+    let known = ghost.nodes[leader?.index ?? 0].configuration
+    return lags.indices.allSatisfy { known.has(NodeID($0)) }
+  }
+
+  /// Checks that the expired session of `operation` was idle for at least its timeout (X3).
+  mutating func sessionEnded(
+    _ operation: OperationRecord, at time: SimTime, _ found: inout FirstFinding
+  ) {
+    let client = operation.id.process % (ClientScript.limit + 1)
+    guard let timeout = limits.session, calm.areClocksTrue, uses.indices.contains(client),
+      uses[client].process == operation.id.process, time - uses[client].calledAt < timeout
+    else { return }
+    let idleTime = time - uses[client].calledAt
+    found.report(.x3, "session", at: time, []) {
+      "the session of client \(client) expired \(idleTime.text) after its last use; the session "
+        + "timeout is "
+        + timeout.text
+    }
+  }
+}
+
+extension ClientCommand {
+  fileprivate var isOnKeys: Bool {
+    switch self {
+    case .get, .put, .compareAndSwap: true
+    case .admin, .custom, .openSession: false
+    }
+  }
+
+  fileprivate var isLogged: Bool {
+    switch self {
+    case .put, .compareAndSwap, .openSession: true
+    case .get, .admin, .custom: false
+    }
+  }
+
+  fileprivate var isRead: Bool {
+    if case .get = self { true } else { false }
+  }
+}
