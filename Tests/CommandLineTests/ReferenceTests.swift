@@ -140,10 +140,10 @@ final class ReferenceTests: XCTestCase {
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
       ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),
-      ("Runs of one sweep", SweepCommand.mostRuns.grouped),
-      ("User regions of a plan", "\(PlanningOptions.mostUsers)"),
-      ("Candidate regions of a plan", "\(PlanningOptions.mostCandidates)"),
-      ("Requests per second of a plan", PlanningOptions.mostRate.grouped),
+      ("Runs of one sweep", SweepCommand.maxRuns.grouped),
+      ("User regions of a plan", "\(PlanningOptions.maxUserRegions)"),
+      ("Candidate regions of a plan", "\(PlanningOptions.maxCandidates)"),
+      ("Requests per second of a plan", PlanningOptions.maxRate.grouped),
     ]
     return "An input beyond a limit is rejected with a message that names the limit. The range of\n"
       + "each scenario key is listed with [the key](keys.md), and that of an option with\n"

@@ -7,6 +7,7 @@ import Synchronization
 import XCTest
 
 @testable import Commands
+@testable import fedsim_evidence
 
 final class SimulationRunsTests: XCTestCase {
   private func simulate(

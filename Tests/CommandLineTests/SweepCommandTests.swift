@@ -42,9 +42,9 @@ final class SweepCommandTests: XCTestCase {
       var rounds = 0
       while !wanted.isEmpty {
         for (value, seeds) in wanted {
-          for seed in seeds { search.note(value, seed: seed, holds: value <= limits[Int(seed)]) }
+          for seed in seeds { search.record(value, seed: seed, holds: value <= limits[Int(seed)]) }
         }
-        wanted = search.wanted
+        wanted = search.nextProbes
         rounds += 1
       }
       XCTAssertLessThan(rounds, 9)

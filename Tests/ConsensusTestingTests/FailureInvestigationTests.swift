@@ -42,7 +42,7 @@ final class FailureInvestigationTests: XCTestCase {
 
     func testTrapsInSourcesAndChecksAreNotBlamedOnTheSubject() throws {
       var campaign = QuirkyCampaign()
-      let second = Seeds(test: campaign.site.key).seed(1)
+      let second = SweepSeeds(test: campaign.site.key).seed(1)
       campaign.configuration.source = EditedSource { if $0.seed == second { abort() } }
       assertMentions(try campaign.failure(InvalidTrial.self), "trapped on seed \(second)")
       campaign.configuration.historyCheck = { _ in abort() }

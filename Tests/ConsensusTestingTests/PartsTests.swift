@@ -8,13 +8,14 @@ import XCTest
 final class PartsTests: XCTestCase {
   func testSeedsFollowFromTheNameAndTheEnvironmentIsRead() throws {
     // Seeds follow from the name and are exact in every language.
-    let seeds = Seeds(test: "Module/File.swift.testSafe")
+    let seeds = SweepSeeds(test: "Module/File.swift.testSafe")
     let all = (0..<10_000).map { seeds.seed($0) }
     XCTAssertEqual(Set(all).count, all.count)
     XCTAssertTrue(all.allSatisfy { $0 < 1 << 53 })
-    XCTAssertEqual(all, (0..<10_000).map { Seeds(test: "Module/File.swift.testSafe").seed($0) })
-    XCTAssertNotEqual(Seeds(test: "Module/File.swift.testOther").seed(0), all[0])
-    XCTAssertNotEqual(Seeds(test: "Module/File.swift.testSafe", fresh: 1).seed(0), all[0])
+    XCTAssertEqual(
+      all, (0..<10_000).map { SweepSeeds(test: "Module/File.swift.testSafe").seed($0) })
+    XCTAssertNotEqual(SweepSeeds(test: "Module/File.swift.testOther").seed(0), all[0])
+    XCTAssertNotEqual(SweepSeeds(test: "Module/File.swift.testSafe", fresh: 1).seed(0), all[0])
 
     do {
       let all = try Surroundings([
@@ -94,7 +95,7 @@ final class PartsTests: XCTestCase {
       all.formUnion(recorder.seeds)
     }
     XCTAssertEqual(recorder.seeds.count, 10)
-    let seeds = Seeds(test: "M/F.swift.f")
+    let seeds = SweepSeeds(test: "M/F.swift.f")
     XCTAssertEqual(all, Set((0..<10).map { seeds.seed($0) }))
 
     // A fixture comes back as it was.

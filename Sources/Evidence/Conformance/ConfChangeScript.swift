@@ -10,18 +10,16 @@ struct ConfChangeScript {
   /// Grows with every command, so that progress tells which one made it.
   private var lastIndex: LogIndex = 0
 
-  mutating func run(_ directive: Directive, input: String) throws(DirectiveFailure) -> String {
+  mutating func run(_ directive: Directive, input: String) throws(ScriptProblem) -> String {
     defer { lastIndex = lastIndex + 1 }
     let steps: [ConfChangeSingle]
-    do throws(DirectiveFailure) {
+    do throws(ScriptProblem) {
       steps = try Conformance.steps(input)
     } catch {
       guard case .reported(let text) = error else { throw error }
       return text
     }
-    let autoLeave = try fatally { () throws(ScriptProblem) in
-      try boolean(try directive.value("autoleave") ?? "false", of: "autoleave")
-    }
+    let autoLeave = try boolean(try directive.value("autoleave") ?? "false", of: "autoleave")
     do throws(ConfChangeError) {
       switch directive.command {
       case "simple":

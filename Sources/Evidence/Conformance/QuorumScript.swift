@@ -6,8 +6,8 @@ import RaftText
 struct QuorumScript {
   static let commands = ["committed", "vote"]
 
-  func run(_ directive: Directive) throws(DirectiveFailure) -> String {
-    let test = try fatally { () throws(ScriptProblem) in try QuorumCase(directive) }
+  func run(_ directive: Directive) throws(ScriptProblem) -> String {
+    let test = try QuorumCase(directive)
     if let mismatch = test.mismatch { return mismatch }
     return directive.command == "vote" ? test.voteText : test.committedText
   }

@@ -80,11 +80,6 @@ public struct FileResult: Equatable, Sendable {
   /// The file with the actual output in place of what was expected, as far as the run came.
   public internal(set) var rewrittenBytes: [UInt8] = []
 
-  init(name: String, family: ScriptRunner.Family) {
-    self.name = name
-    self.family = family
-  }
-
   public var isPassed: Bool { failures.isEmpty && diagnostic == nil }
 }
 
@@ -130,17 +125,15 @@ private struct ScriptEnvironment {
 
   /// Runs one case and returns its output; throws what ends the script.
   mutating func run(_ directive: Directive, input: String) throws(ScriptProblem) -> String {
-    do throws(DirectiveFailure) {
+    do throws(ScriptProblem) {
       switch family {
       case .interaction: return try interaction.run(directive, input: input)
       case .quorum: return try quorum.run(directive)
       case .confChange: return try confChange.run(directive, input: input)
       }
     } catch {
-      switch error {
-      case .fatal(let problem): throw problem
-      case .reported(let text): return text
-      }
+      guard case .reported(let text) = error else { throw error }
+      return text
     }
   }
 }

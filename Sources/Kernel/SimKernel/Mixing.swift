@@ -8,9 +8,10 @@
 
 /// The 64-bit FNV-1a hash of `text`, which names a random stream.
 public func fnv1a(_ text: StaticString) -> UInt64 {
-  text.withUTF8Buffer { bytes in
-    unsafe bytes.reduce(0xCBF2_9CE4_8422_2325) { hash, byte in
-      (hash ^ UInt64(byte)) &* 0x0000_0100_0000_01B3
-    }
-  }
+  text.withUTF8Buffer { unsafe fnv1a(bytes: $0) }
+}
+
+/// Returns the 64-bit FNV-1a hash of `bytes`.
+package func fnv1a(bytes: some Sequence<UInt8>) -> UInt64 {
+  bytes.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
 }

@@ -59,7 +59,7 @@ struct Campaign {
       try run(seed: seed, repeats: false)
       summary.runs -= 1
     }
-    let seeds = Seeds(test: site.key, fresh: surroundings.fresh)
+    let seeds = SweepSeeds(test: site.key, fresh: surroundings.fresh)
     if let fresh = surroundings.fresh {
       Surroundings.announce("\(site.key): using new seeds derived from \(fresh)")
     }

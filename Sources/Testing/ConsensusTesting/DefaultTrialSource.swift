@@ -18,14 +18,11 @@ public struct DefaultTrialSource: TrialSource {
     let recipeTrial = 3...4 ~= share ? Self.recipeTrial(seed: seed, configuration) : nil
     if let recipeTrial {
       (trial.nodes, trial.members) = (recipeTrial.nodes, recipeTrial.members)
-      (trial.network, trial.disk, trial.ties) = (
-        recipeTrial.network, recipeTrial.disk, recipeTrial.ties
-      )
-      trial.faults = recipeTrial.faults
+      (trial.network, trial.disk) = (recipeTrial.network, recipeTrial.disk)
+      (trial.faults, trial.ties) = (recipeTrial.faults, recipeTrial.ties)
     } else {
       trial.network = Self.network(timescale: configuration.timescale, &draws)
-      let disks: [DiskPlan] = [.nvme, .ssd, .cloud, .hdd]
-      trial.disk = disks[Int(draws.below(UInt64(disks.count)))]
+      trial.disk = draws.pick([.nvme, .ssd, .cloud, .hdd])
       trial.ties = draws.below(4) == 0 ? .permuted : .fixed
     }
     let clients = Self.number(in: configuration.clients, &draws)
@@ -50,8 +47,7 @@ public struct DefaultTrialSource: TrialSource {
 
   /// Odd sizes count three times.
   private static func members(of range: ClosedRange<Int>, _ draws: inout Draws) -> Int {
-    let sizes = range.flatMap { Array(repeating: $0, count: $0 % 2 == 1 ? 3 : 1) }
-    return sizes[Int(draws.below(UInt64(sizes.count)))]
+    draws.pick(range.flatMap { Array(repeating: $0, count: $0 % 2 == 1 ? 3 : 1) })
   }
 
   /// One to three regions, from 1/500 to 1/10 of the timescale apart.
@@ -79,21 +75,15 @@ public struct DefaultTrialSource: TrialSource {
   ) -> [Fault] {
     let all = configuration.faultKinds + (configuration.budget == .beyond ? [.diskLies] : [])
     guard !all.isEmpty, configuration.maximumFaults > 0 else { return [] }
-    var kinds: [FaultKind]
+    let kinds: [FaultKind]
     switch draws.below(10) {
     case 0: return []
-    case 1, 2: kinds = [all[Int(draws.below(UInt64(all.count)))]]
-    default:
-      var included: [FaultKind] = []
-      for kind in all where draws.below(2) == 0 { included.append(kind) }
-      kinds = included.isEmpty ? all : included
+    case 1, 2: kinds = [draws.pick(all)]
+    default: kinds = draws.some(all)
     }
     let count = Int(draws.logUniform(in: 1...Int64(configuration.maximumFaults)))
     let drawing = FaultDrawing(for: trial, timescale: configuration.timescale)
-    return (1...count).map { id in
-      let kind = kinds[Int(draws.below(UInt64(kinds.count)))]
-      return drawing.fault(id: id, kind)
-    }
+    return (1...count).map { drawing.fault(id: $0, draws.pick(kinds)) }
   }
 
   private static func number(in range: ClosedRange<Int>, _ draws: inout Draws) -> Int {

@@ -77,24 +77,6 @@ public struct KeyedRegisters: Model {
   }
 }
 
-extension ClientCommand {
-  /// The key of a get, put or compare-and-swap.
-  public var key: Int? {
-    switch self {
-    case .get(let key), .put(let key, _), .compareAndSwap(let key, _, _): key
-    case .admin, .custom, .openSession: nil
-    }
-  }
-
-  /// The value that it leaves behind if it takes effect; nil for commands that write nothing.
-  public var written: Int64? {
-    switch self {
-    case .put(_, let value), .compareAndSwap(_, _, let value): value
-    case .get, .admin, .custom, .openSession: nil
-    }
-  }
-}
-
 /// The calls of get, put and compare-and-swap in `history`, for `checkLinearizable`. Calls that
 /// were certainly not executed are left out, and reads of unknown outcome, which tell nothing. A
 /// client process counts as the client.

@@ -43,14 +43,6 @@ extension Member {
       output.membership.append((request, problem))
       return
     }
-    let last = node.lastIndex
-    do throws(StepError) {
-      try node.proposeConfChange(proposal)
-    } catch {
-      output.membership.append((request, .proposalDropped))
-    }
-    if keepsNotes { note(.request(Message(.propose, entries: [proposal.entry]))) }
-    noteProposals(after: last, at: now, books: &books)
-    runLoop(at: now, books: &books, output: &output)
+    submit(proposal, request: request, at: now, books: &books, output: &output)
   }
 }

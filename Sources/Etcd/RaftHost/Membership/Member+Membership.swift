@@ -18,15 +18,21 @@ extension Member {
       return
     }
     let head = EntryHead.encode(request, server: id, incarnation: incarnation, capacity: 1)
+    submit(change.confChange(head: head), request: request, at: now, books: &books, output: &output)
+  }
+
+  /// Proposes a validated configuration change to Raft, and answers `request` if Raft drops it.
+  mutating func submit(
+    _ change: ConfChange, request: MemberRequestID, at now: SimTime, books: inout GroupBooks,
+    output: inout MemberOutput
+  ) {
     let last = node.lastIndex
     do throws(StepError) {
-      try node.proposeConfChange(change.confChange(head: head))
+      try node.proposeConfChange(change)
     } catch {
       output.membership.append((request, .proposalDropped))
     }
-    if keepsNotes {
-      note(.request(Message(.propose, entries: [change.confChange(head: head).entry])))
-    }
+    if keepsNotes { note(.request(Message(.propose, entries: [change.entry]))) }
     noteProposals(after: last, at: now, books: &books)
     runLoop(at: now, books: &books, output: &output)
   }

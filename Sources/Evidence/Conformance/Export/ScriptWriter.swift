@@ -107,16 +107,9 @@ public struct ScriptWriter: Sendable {
 
   private mutating func run(_ line: String, input: String = "") throws(ExportProblem) -> String {
     do throws(ScriptProblem) {
-      let directive = try Directive(parsing: line)
-      do throws(DirectiveFailure) {
-        return try environment.run(directive, input: input)
-      } catch {
-        switch error {
-        case .reported(let text): return text
-        case .fatal(let problem): throw problem
-        }
-      }
+      return try environment.run(try Directive(parsing: line), input: input)
     } catch {
+      if case .reported(let text) = error { return text }
       if case .faulted = error { throw .unsayable("a Raft panic: \(error.text)") }
       throw .diverged("'\(line)': \(error.text)")
     }

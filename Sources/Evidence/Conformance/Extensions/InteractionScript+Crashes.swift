@@ -5,12 +5,12 @@ import RaftText
 
 extension InteractionScript {
   /// Fails, as far as the script can see, where a node is down.
-  func requireUp(_ node: Int) throws(DirectiveFailure) {
+  func requireUp(_ node: Int) throws(ScriptProblem) {
     if nodes[node].isDown { throw .reported("node \(node + 1) is down") }
   }
 
   /// Fails likewise where a node is down or still writes.
-  func requireIdle(_ node: Int) throws(DirectiveFailure) {
+  func requireIdle(_ node: Int) throws(ScriptProblem) {
     try requireUp(node)
     if nodes[node].taken != nil {
       throw .reported("node \(node + 1) has a Ready that is not finished")
@@ -19,7 +19,7 @@ extension InteractionScript {
 
   /// Takes a Ready whose write takes its time. A leader may send while it still writes (thesis
   /// §10.2.1), as etcd's server lets it.
-  mutating func takeReady(_ node: Int) throws(DirectiveFailure) {
+  mutating func takeReady(_ node: Int) throws(ScriptProblem) {
     try requireIdle(node)
     if nodes[node].member.options.asyncStorageWrites {
       throw .reported("node \(node + 1) writes by its storage threads")
@@ -41,7 +41,7 @@ extension InteractionScript {
     }
   }
 
-  mutating func finishReady(_ node: Int) throws(DirectiveFailure) {
+  mutating func finishReady(_ node: Int) throws(ScriptProblem) {
     try requireUp(node)
     guard let ready = nodes[node].taken else {
       throw .reported("node \(node + 1) has no Ready to finish")
@@ -56,7 +56,7 @@ extension InteractionScript {
   }
 
   /// The write of a Ready is durable, before the node is told.
-  mutating func storeReady(_ node: Int) throws(DirectiveFailure) {
+  mutating func storeReady(_ node: Int) throws(ScriptProblem) {
     try requireUp(node)
     guard let ready = nodes[node].taken else {
       throw .reported("node \(node + 1) has no Ready to store")
@@ -64,13 +64,13 @@ extension InteractionScript {
     try store(ready, of: node)
   }
 
-  private mutating func store(_ ready: Ready, of node: Int) throws(DirectiveFailure) {
+  private mutating func store(_ ready: Ready, of node: Int) throws(ScriptProblem) {
     if nodes[node].isTakenStored { return }
     try nodes[node].store(ready.hardState, ready.entries, ready.snapshot)
     nodes[node].isTakenStored = true
   }
 
-  mutating func crash(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func crash(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 1...1000)
     let positions = try positions(directive)
     for node in positions {
@@ -85,22 +85,20 @@ extension InteractionScript {
     messages.removeAll { $0.to == id && ($0.from.isStorageThread || $0.from == id) }
   }
 
-  mutating func restart(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func restart(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 1...1000, keys: ["applied"] + NodePlan.optionKeys)
     let positions = try positions(directive)
     for node in positions {
       if !nodes[node].isDown { crash(node) }
-      try fatally { () throws(ScriptProblem) in
-        let range = nodes[node].restartableIndexes
-        let index = try directive.number(
-          "applied", in: range.lowerBound.rawValue...range.upperBound.rawValue)
-        var plan = NodePlan(options: nodes[node].member.options)
-        for argument in directive.arguments where NodePlan.optionKeys.contains(argument.key) {
-          for value in argument.values ?? [] { try plan.set(argument.key, value) }
-        }
-        plan.options.applied = index.map { LogIndex($0) } ?? range.upperBound
-        try nodes[node].restart(plan.options)
+      let range = nodes[node].restartableIndexes
+      let index = try directive.number(
+        "applied", in: range.lowerBound.rawValue...range.upperBound.rawValue)
+      var plan = NodePlan(options: nodes[node].member.options)
+      for argument in directive.arguments where NodePlan.optionKeys.contains(argument.key) {
+        for value in argument.values ?? [] { try plan.set(argument.key, value) }
       }
+      plan.options.applied = index.map { LogIndex($0) } ?? range.upperBound
+      try nodes[node].restart(plan.options)
       try writeEvents(of: node)
     }
   }

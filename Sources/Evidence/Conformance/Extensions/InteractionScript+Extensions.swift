@@ -6,7 +6,7 @@ import RaftText
 extension InteractionScript {
   static let extensionPrefix = "x-"
 
-  mutating func performExtension(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func performExtension(_ directive: Directive) throws(ScriptProblem) {
     switch directive.command {
     case "x-add-nodes": try addNodes(directive, isExtended: true)
     case "x-apply": try applyHeld(directive)
@@ -35,55 +35,48 @@ extension InteractionScript {
       for node in try nodesOrAll(directive) { writeState(of: node) }
     case "x-take-ready": try takeReady(try onlyNode(directive))
     case "x-tick": try tickSingly(directive)
-    default: throw .fatal(.unknownExtension(directive.command))
+    default: throw .unknownExtension(directive.command)
     }
   }
 
   // MARK: Inputs
 
-  private mutating func tickSingly(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func tickSingly(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 1...2)
     let node = try node(directive)
     var count: UInt64 = 1
     if directive.arguments.count == 2 {
-      count = try fatally { () throws(ScriptProblem) in
-        try number(try directive.key(at: 1, meaning: "count"), of: "count", in: 1...mostTicks)
-      }
+      count = try number(try directive.key(at: 1, meaning: "count"), of: "count", in: 1...mostTicks)
     }
     for _ in 0..<count { try step(node) { $0.tick() } }
   }
 
-  private mutating func proposeTogether(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func proposeTogether(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 2...1000, keys: ["size"])
     let node = try node(directive)
-    let entries = try fatally { () throws(ScriptProblem) in
-      let size = try directive.number("size", in: 0...UInt64(UInt32.max)) ?? 0
-      return directive.arguments.dropFirst().filter { $0.values == nil }.map { argument in
-        let data = argument.keyBytes
-        let missing = size - min(size, UInt64(data.count))
-        return Entry(data: data, omittedBytes: UInt32(missing))
-      }
+    let size = try directive.number("size", in: 0...UInt64(UInt32.max)) ?? 0
+    let entries = directive.arguments.dropFirst().filter { $0.values == nil }.map { argument in
+      let data = argument.keyBytes
+      let missing = size - min(size, UInt64(data.count))
+      return Entry(data: data, omittedBytes: UInt32(missing))
     }
     try step(node) { member throws(StepError) in try member.propose(entries) }
   }
 
-  private mutating func read(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func read(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 2...2)
     let context = directive.arguments[1].keyBytes
     try step(try node(directive)) { $0.readIndex(context: context) }
   }
 
-  private mutating func reportSnapshot(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func reportSnapshot(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 3...3)
-    let (peer, succeeded) = try fatally { () throws(ScriptProblem) in
-      let peer = try directive.node(at: 1)
-      let outcome = try directive.key(at: 2, meaning: "outcome")
-      guard outcome == "ok" || outcome == "failed" else {
-        throw .badArgument("outcome", value: outcome, expected: "ok or failed")
-      }
-      return (peer, outcome == "ok")
+    let peer = try directive.node(at: 1)
+    let outcome = try directive.key(at: 2, meaning: "outcome")
+    guard outcome == "ok" || outcome == "failed" else {
+      throw .badArgument("outcome", value: outcome, expected: "ok or failed")
     }
-    try step(try node(directive)) { $0.reportSnapshot(to: peer, succeeded: succeeded) }
+    try step(try node(directive)) { $0.reportSnapshot(to: peer, succeeded: outcome == "ok") }
   }
 
   // MARK: Looking
@@ -97,7 +90,7 @@ extension InteractionScript {
         + "Commit:\(member.commit) Applied:\(member.applied) Last:\(last)/\(member.lastIndex)\n")
   }
 
-  private mutating func writeDisk(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func writeDisk(_ directive: Directive) throws(ScriptProblem) {
     let node = try onlyNode(directive)
     let storage = nodes[node].member.storage
     output.write("HardState \(storage.hardState.text)\nFirstIndex \(storage.firstIndex)\n")
@@ -115,39 +108,38 @@ extension InteractionScript {
   /// with one value have one of `keys`, each at most once.
   func expect(
     _ directive: Directive, positional: ClosedRange<Int>, keys: [String] = []
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     var seen: [String] = []
     var count = 0
     for argument in directive.arguments {
       guard let values = argument.values else {
         count += 1
-        if count > positional.upperBound { throw .fatal(.unknownArgument(argument.key)) }
-        if !seen.isEmpty { throw .fatal(.argumentOrder(argument.key)) }
+        if count > positional.upperBound { throw .unknownArgument(argument.key) }
+        if !seen.isEmpty { throw .argumentOrder(argument.key) }
         continue
       }
       guard keys.contains(argument.key), !seen.contains(argument.key) else {
-        throw .fatal(.unknownArgument(argument.key))
+        throw .unknownArgument(argument.key)
       }
       if values.count != 1 {
-        throw .fatal(
-          .badArgument(
-            argument.key, value: "(\(values.joined(separator: ", ")))", expected: "one value"))
+        throw .badArgument(
+          argument.key, value: "(\(values.joined(separator: ", ")))", expected: "one value")
       }
       seen.append(argument.key)
     }
     if count < positional.lowerBound {
-      throw .fatal(.missingArgument(count == 0 ? "node" : "argument \(count + 1)"))
+      throw .missingArgument(count == 0 ? "node" : "argument \(count + 1)")
     }
   }
 
   /// The node that the only argument names.
-  func onlyNode(_ directive: Directive) throws(DirectiveFailure) -> Int {
+  func onlyNode(_ directive: Directive) throws(ScriptProblem) -> Int {
     try expect(directive, positional: 1...1)
     return try node(directive)
   }
 
   /// The nodes that the arguments name, or all if there are none.
-  func nodesOrAll(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
+  func nodesOrAll(_ directive: Directive) throws(ScriptProblem) -> [Int] {
     try expect(directive, positional: 0...1000)
     let named = try positions(directive)
     return named.isEmpty ? Array(nodes.indices) : named

@@ -56,7 +56,7 @@ extension InteractionScript {
     return !cuts.isEmpty && cuts.contains(CutLink(from: from, to: to))
   }
 
-  mutating func partition(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func partition(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 1...1000)
     let side = try positions(directive)
     for other in nodes.indices where !side.contains(other) {
@@ -68,13 +68,9 @@ extension InteractionScript {
     }
   }
 
-  mutating func cutLink(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func cutLink(_ directive: Directive) throws(ScriptProblem) {
     try expect(directive, positional: 0...0, keys: ["from", "to"])
-    let (from, to) = try fatally { () throws(ScriptProblem) in
-      guard let from = try directive.value("from") else { throw .missingArgument("from") }
-      guard let to = try directive.value("to") else { throw .missingArgument("to") }
-      return (MemberID(try unsigned(from, of: "from")), MemberID(try unsigned(to, of: "to")))
-    }
+    let (from, to) = try directive.endpoints()
     _ = try position(of: from)
     _ = try position(of: to)
     cut(CutLink(from: from, to: to))
@@ -84,7 +80,7 @@ extension InteractionScript {
     if !cuts.contains(link) { cuts.append(link) }
   }
 
-  mutating func writeMessages(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func writeMessages(_ directive: Directive) throws(ScriptProblem) {
     let chosen = try nodesOrAll(directive).map { nodes[$0].member.id }
     let isAll = directive.arguments.isEmpty
     var isEmpty = true
@@ -95,30 +91,30 @@ extension InteractionScript {
     if isEmpty { output.write("no messages\n") }
   }
 
-  mutating func deliverChosen(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func deliverChosen(_ directive: Directive) throws(ScriptProblem) {
     let taken = try takeChosen(directive)
     for message in taken { try deliver(message) }
   }
 
-  mutating func dropChosen(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func dropChosen(_ directive: Directive) throws(ScriptProblem) {
     for message in try takeChosen(directive) { output.write("dropped: \(message.text)\n") }
   }
 
-  mutating func duplicateChosen(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func duplicateChosen(_ directive: Directive) throws(ScriptProblem) {
     let copies = try chosenPlaces(directive).map { messages[$0] }
     for copy in copies { output.write("duplicated: \(copy.text)\n") }
     messages += copies
   }
 
   /// Takes the messages that a directive chooses from those under way.
-  private mutating func takeChosen(_ directive: Directive) throws(DirectiveFailure) -> [Message] {
+  private mutating func takeChosen(_ directive: Directive) throws(ScriptProblem) -> [Message] {
     let places = try chosenPlaces(directive)
     let taken = places.map { messages[$0] }
     for place in places.reversed() { messages.remove(at: place) }
     return taken
   }
 
-  private mutating func chosenPlaces(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
+  private mutating func chosenPlaces(_ directive: Directive) throws(ScriptProblem) -> [Int] {
     try expect(directive, positional: 1...1, keys: ["from", "type", "nth"])
     return try places(directive)
   }
@@ -126,9 +122,9 @@ extension InteractionScript {
   /// The places of the messages that a directive chooses, all of one type if it is given.
   mutating func places(
     _ directive: Directive, type: MessageType? = nil
-  ) throws(DirectiveFailure) -> [Int] {
+  ) throws(ScriptProblem) -> [Int] {
     _ = try node(directive)
-    var choice = try fatally { () throws(ScriptProblem) in try MessageChoice(directive) }
+    var choice = try MessageChoice(directive)
     if let type { choice.type = type }
     let places = choice.places(in: messages)
     if places.isEmpty { output.write("no messages\n") }

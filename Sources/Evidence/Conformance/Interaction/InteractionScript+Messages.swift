@@ -4,27 +4,21 @@ import RaftText
 // Proposals, and messages between nodes.
 
 extension InteractionScript {
-  mutating func propose(_ directive: Directive) throws(DirectiveFailure) {
-    let data = try fatally { () throws(ScriptProblem) in
-      _ = try directive.key(at: 1, meaning: "data")
-      if directive.arguments.count > 2 { throw .unknownArgument(directive.arguments[2].key) }
-      return directive.arguments[1].keyBytes
-    }
+  mutating func propose(_ directive: Directive) throws(ScriptProblem) {
+    _ = try directive.key(at: 1, meaning: "data")
+    if directive.arguments.count > 2 { throw .unknownArgument(directive.arguments[2].key) }
+    let data = directive.arguments[1].keyBytes
     try step(try node(directive)) { member throws(StepError) in try member.propose(data) }
   }
 
   /// Proposes the change that `input` says; as our own directive does if it may have a size.
   mutating func proposeConfChange(
     _ directive: Directive, input: String, hasSize: Bool = false
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     let node = try node(directive)
     var change = ConfChange()
-    let (settings, size) = try fatally { () throws(ScriptProblem) in
-      (
-        try directive.settings(from: 1),
-        hasSize ? try directive.number("size", in: 0...UInt64(UInt32.max)) : nil
-      )
-    }
+    let settings = try directive.settings(from: 1)
+    let size = hasSize ? try directive.number("size", in: 0...UInt64(UInt32.max)) : nil
     for (key, value) in settings where !hasSize || key != "size" {
       try Self.set(key, value, &change)
     }
@@ -39,10 +33,10 @@ extension InteractionScript {
 
   private static func set(
     _ key: String, _ value: String, _ change: inout ConfChange
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     switch (key, value) {
     case ("v1", _):
-      change.isV1 = try fatally { () throws(ScriptProblem) in try boolean(value, of: key) }
+      change.isV1 = try boolean(value, of: key)
     case ("transition", "auto"): change.transition = .auto
     case ("transition", "implicit"): change.transition = .jointImplicit
     case ("transition", "explicit"): change.transition = .jointExplicit
@@ -52,9 +46,9 @@ extension InteractionScript {
   }
 
   /// Sends a snapshot of the newest state from one node to another, unknown to both cores.
-  mutating func sendSnapshot(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func sendSnapshot(_ directive: Directive) throws(ScriptProblem) {
     let node = try node(directive)
-    let to = try fatally { () throws(ScriptProblem) in try directive.node(at: 1) }
+    let to = try directive.node(at: 1)
     _ = try position(of: to)
     let message = Message(
       .snapshot, to: to, from: nodes[node].member.id, term: nodes[node].member.term,
@@ -63,10 +57,8 @@ extension InteractionScript {
     output.write(message.text)
   }
 
-  mutating func deliverMessages(_ directive: Directive) throws(DirectiveFailure) {
-    let (recipients, type) = try fatally { () throws(ScriptProblem) in
-      try Self.delivery(directive)
-    }
+  mutating func deliverMessages(_ directive: Directive) throws(ScriptProblem) {
+    let (recipients, type) = try Self.delivery(directive)
     var count = 0
     for recipient in recipients {
       count += try deliver(to: recipient.id, type: type, isDrop: recipient.isDrop)
@@ -113,7 +105,7 @@ extension InteractionScript {
   /// many there were. What that brings forth has to wait.
   mutating func deliver(
     to id: MemberID, type: MessageType? = nil, isDrop: Bool = false
-  ) throws(DirectiveFailure) -> Int {
+  ) throws(ScriptProblem) -> Int {
     var taken: [Message] = []
     messages.removeAll { message in
       let isTaken =
@@ -133,10 +125,10 @@ extension InteractionScript {
   }
 
   /// Hands one message to its node, unless it is lost on the way.
-  mutating func deliver(_ message: Message) throws(DirectiveFailure) {
+  mutating func deliver(_ message: Message) throws(ScriptProblem) {
     if isLost(message) { return output.write("lost: \(message.text)\n") }
     output.write(message.text + "\n")
-    do throws(DirectiveFailure) {
+    do throws(ScriptProblem) {
       try step(try position(of: message.to)) { member throws(StepError) in
         try member.step(message)
       }

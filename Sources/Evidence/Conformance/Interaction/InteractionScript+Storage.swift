@@ -5,7 +5,7 @@ import RaftText
 
 extension InteractionScript {
   /// Takes a Ready and does all that it asks for; with asynchronous writes, only hands it on.
-  mutating func processReady(_ node: Int) throws(DirectiveFailure) {
+  mutating func processReady(_ node: Int) throws(ScriptProblem) {
     try requireIdle(node)
     let ready = nodes[node].takeReady()
     try writeEvents(of: node)
@@ -19,7 +19,7 @@ extension InteractionScript {
       switch message.to {
       case .appendThread where isAsync: nodes[node].appendWork.append(message)
       case .applyThread where isAsync: nodes[node].applyWork.append(message)
-      case .appendThread, .applyThread: throw .fatal(.strayMessage(message.type))
+      case .appendThread, .applyThread: throw .strayMessage(message.type)
       default: messages.append(message)
       }
     }
@@ -27,7 +27,7 @@ extension InteractionScript {
   }
 
   /// Applies entries, up to a configuration change on a node that holds those back.
-  mutating func apply(_ entries: [Entry], on node: Int) throws(DirectiveFailure) {
+  mutating func apply(_ entries: [Entry], on node: Int) throws(ScriptProblem) {
     var entries = entries[...]
     if nodes[node].holdsConfChanges {
       let all = nodes[node].waiting + entries
@@ -42,7 +42,7 @@ extension InteractionScript {
   }
 
   /// Does the first piece of work of the append thread.
-  mutating func processAppendThread(_ node: Int) throws(DirectiveFailure) {
+  mutating func processAppendThread(_ node: Int) throws(ScriptProblem) {
     if nodes[node].appendWork.isEmpty { return output.write("no append work to perform") }
     var work = nodes[node].appendWork.removeFirst()
     let responses = begin(&work)
@@ -52,7 +52,7 @@ extension InteractionScript {
   }
 
   /// Does the first piece of work of the apply thread.
-  mutating func processApplyThread(_ node: Int) throws(DirectiveFailure) {
+  mutating func processApplyThread(_ node: Int) throws(ScriptProblem) {
     if nodes[node].applyWork.isEmpty { return output.write("no apply work to perform") }
     var work = nodes[node].applyWork.removeFirst()
     let responses = begin(&work)
@@ -75,12 +75,12 @@ extension InteractionScript {
 
   // MARK: Stabilizing
 
-  mutating func stabilize(_ directive: Directive) throws(DirectiveFailure) {
+  mutating func stabilize(_ directive: Directive) throws(ScriptProblem) {
     let old = output.level
     defer { output.level = old }
     for argument in directive.arguments {
       for value in argument.values ?? [] {
-        guard argument.key == "log-level" else { throw .fatal(.unknownArgument(argument.key)) }
+        guard argument.key == "log-level" else { throw .unknownArgument(argument.key) }
         output.level = try OutputBuffer.Level(name: value)
       }
     }
@@ -90,22 +90,22 @@ extension InteractionScript {
     for _ in 0..<limit {
       if try !stabilizeOnce(chosen) { return }
     }
-    throw .fatal(.tooLong(passes: limit))
+    throw .tooLong(passes: limit)
   }
 
   /// One pass over the nodes; false if there was nothing to do.
-  private mutating func stabilizeOnce(_ chosen: [Int]) throws(DirectiveFailure) -> Bool {
+  private mutating func stabilizeOnce(_ chosen: [Int]) throws(ScriptProblem) -> Bool {
     var isBusy = false
     for node in chosen where nodes[node].member.hasReady && !nodes[node].isDown {
       isBusy = true
-      try indented("> \(node + 1) handling Ready\n") { script throws(DirectiveFailure) in
+      try indented("> \(node + 1) handling Ready\n") { script throws(ScriptProblem) in
         try script.processReady(node)
       }
     }
     for node in chosen where hasMessages(for: nodes[node].member.id) {
       isBusy = true
       let id = nodes[node].member.id
-      try indented("> \(node + 1) receiving messages\n") { script throws(DirectiveFailure) in
+      try indented("> \(node + 1) receiving messages\n") { script throws(ScriptProblem) in
         _ = try script.deliver(to: id)
       }
     }
@@ -113,14 +113,14 @@ extension InteractionScript {
       isBusy = true
       output.write("> \(node + 1) processing append thread\n")
       while !nodes[node].appendWork.isEmpty {
-        try indented("") { script throws(DirectiveFailure) in try script.processAppendThread(node) }
+        try indented("") { script throws(ScriptProblem) in try script.processAppendThread(node) }
       }
     }
     for node in chosen where !nodes[node].applyWork.isEmpty {
       isBusy = true
       output.write("> \(node + 1) processing apply thread\n")
       while !nodes[node].applyWork.isEmpty {
-        try indented("") { script throws(DirectiveFailure) in try script.processApplyThread(node) }
+        try indented("") { script throws(ScriptProblem) in try script.processApplyThread(node) }
       }
     }
     return isBusy

@@ -21,9 +21,9 @@ struct InteractionScript {
   var cuts: [CutLink] = []
 
   /// Runs one command and returns what it prints.
-  mutating func run(_ directive: Directive, input: String) throws(DirectiveFailure) -> String {
+  mutating func run(_ directive: Directive, input: String) throws(ScriptProblem) -> String {
     output.clear()
-    do throws(DirectiveFailure) {
+    do throws(ScriptProblem) {
       try perform(directive, input: input)
     } catch {
       guard case .reported(let text) = error else { throw error }
@@ -34,27 +34,25 @@ struct InteractionScript {
     return output.text.isEmpty ? "ok" : output.text
   }
 
-  private mutating func perform(_ directive: Directive, input: String) throws(DirectiveFailure) {
+  private mutating func perform(_ directive: Directive, input: String) throws(ScriptProblem) {
     switch directive.command {
     case "_breakpoint": break
     case "add-nodes": try addNodes(directive)
     case "compact": try compact(directive)
     case "deliver-msgs": try deliverMessages(directive)
     case "log-level":
-      let name = try fatally { () throws(ScriptProblem) in
-        try directive.key(at: 0, meaning: "level")
-      }
+      let name = try directive.key(at: 0, meaning: "level")
       output.level = try OutputBuffer.Level(name: name)
     case "process-append-thread":
-      try eachNode(directive, "processing append thread") { script, node throws(DirectiveFailure) in
+      try eachNode(directive, "processing append thread") { script, node throws(ScriptProblem) in
         try script.processAppendThread(node)
       }
     case "process-apply-thread":
-      try eachNode(directive, "processing apply thread") { script, node throws(DirectiveFailure) in
+      try eachNode(directive, "processing apply thread") { script, node throws(ScriptProblem) in
         try script.processApplyThread(node)
       }
     case "process-ready":
-      try eachNode(directive, "handling Ready") { script, node throws(DirectiveFailure) in
+      try eachNode(directive, "handling Ready") { script, node throws(ScriptProblem) in
         try script.processReady(node)
       }
     case "propose": try propose(directive)
@@ -73,29 +71,22 @@ struct InteractionScript {
   }
 
   /// The commands that are one call of one member.
-  private mutating func performStep(_ directive: Directive) throws(DirectiveFailure) {
+  private mutating func performStep(_ directive: Directive) throws(ScriptProblem) {
     switch directive.command {
     case "campaign": try step(try node(directive)) { $0.campaign() }
     case "forget-leader": try step(try node(directive)) { $0.forgetLeader() }
     case "report-unreachable":
-      let peer = try fatally { () throws(ScriptProblem) in try directive.node(at: 1) }
+      let peer = try directive.node(at: 1)
       try step(try node(directive)) { $0.reportUnreachable(peer) }
     case "set-randomized-election-timeout":
-      let ticks = try fatally { () throws(ScriptProblem) in
-        guard let text = try directive.value("timeout") else { throw .missingArgument("timeout") }
-        return Int(try number(text, of: "timeout", in: 1...largestCount))
+      guard let ticks = try directive.number("timeout", in: 1...largestCount) else {
+        throw .missingArgument("timeout")
       }
-      try step(try node(directive)) { $0.setElectionTimeout(ticks: ticks) }
+      try step(try node(directive)) { $0.setElectionTimeout(ticks: Int(ticks)) }
     case "tick-election": try tick(directive) { $0.electionTick }
     case "tick-heartbeat": try tick(directive) { $0.heartbeatTick }
     case "transfer-leadership":
-      let (from, to) = try fatally { () throws(ScriptProblem) in
-        guard let from = try directive.value("from") else { throw .missingArgument("from") }
-        guard let to = try directive.value("to") else { throw .missingArgument("to") }
-        return (
-          MemberID(try unsigned(from, of: "from")), MemberID(try unsigned(to, of: "to"))
-        )
-      }
+      let (from, to) = try directive.endpoints()
       try step(try position(of: from)) { $0.transferLeadership(to: to) }
     case let command where command.hasPrefix(Self.extensionPrefix):
       try performExtension(directive)
@@ -106,7 +97,7 @@ struct InteractionScript {
 
   private mutating func tick(
     _ directive: Directive, _ count: (RaftOptions) -> Int
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     let node = try node(directive)
     for _ in 0..<count(nodes[node].member.options) { try step(node) { $0.tick() } }
   }
@@ -114,20 +105,20 @@ struct InteractionScript {
   // MARK: Nodes
 
   /// The position of the node that the first argument names.
-  func node(_ directive: Directive) throws(DirectiveFailure) -> Int {
-    try position(of: try fatally { () throws(ScriptProblem) in try directive.node() })
+  func node(_ directive: Directive) throws(ScriptProblem) -> Int {
+    try position(of: try directive.node())
   }
 
-  func position(of id: MemberID) throws(DirectiveFailure) -> Int {
+  func position(of id: MemberID) throws(ScriptProblem) -> Int {
     guard id.rawValue >= 1, id.rawValue <= UInt64(nodes.count) else {
-      throw .fatal(.noSuchNode(id, count: nodes.count))
+      throw .noSuchNode(id, count: nodes.count)
     }
     return Int(id.rawValue) - 1
   }
 
   /// The nodes that the arguments name, in their order.
-  func positions(_ directive: Directive) throws(DirectiveFailure) -> [Int] {
-    let ids = try fatally { () throws(ScriptProblem) in try directive.nodes() }
+  func positions(_ directive: Directive) throws(ScriptProblem) -> [Int] {
+    let ids = try directive.nodes()
     var positions: [Int] = []
     for id in ids { positions.append(try position(of: id)) }
     return positions
@@ -136,7 +127,7 @@ struct InteractionScript {
   /// Lets one member do something, and writes what it logs.
   mutating func step(
     _ node: Int, _ action: (inout RawNode) throws(StepError) -> Void
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     try requireUp(node)
     var refusal: StepError?
     do throws(StepError) {
@@ -145,28 +136,28 @@ struct InteractionScript {
       refusal = error
     }
     try writeEvents(of: node)
-    if let refusal { throw .step(refusal) }
+    if let refusal { throw .reported(refusal.text) }
   }
 
   /// Writes what a member logged since the last time; ends the script if the member stopped.
-  mutating func writeEvents(of node: Int) throws(DirectiveFailure) {
+  mutating func writeEvents(of node: Int) throws(ScriptProblem) {
     let id = nodes[node].member.id
     for event in nodes[node].member.takeEvents() { output.log(event, by: id) }
-    if let fault = nodes[node].member.fault { throw .fatal(.faulted(id, fault)) }
+    if let fault = nodes[node].member.fault { throw .faulted(id, fault) }
   }
 
   /// Does something for each node that the arguments name: under a header and indented if there are
   /// several.
   private mutating func eachNode(
     _ directive: Directive, _ what: String,
-    _ action: (inout InteractionScript, Int) throws(DirectiveFailure) -> Void
-  ) throws(DirectiveFailure) {
+    _ action: (inout InteractionScript, Int) throws(ScriptProblem) -> Void
+  ) throws(ScriptProblem) {
     let positions = try positions(directive)
     for node in positions {
       if positions.count == 1 {
         try action(&self, node)
       } else {
-        try indented("> \(node + 1) \(what)\n") { script throws(DirectiveFailure) in
+        try indented("> \(node + 1) \(what)\n") { script throws(ScriptProblem) in
           try action(&script, node)
         }
       }
@@ -175,8 +166,8 @@ struct InteractionScript {
 
   /// Writes `header`, then what `action` writes, indented.
   mutating func indented(
-    _ header: String, _ action: (inout InteractionScript) throws(DirectiveFailure) -> Void
-  ) throws(DirectiveFailure) {
+    _ header: String, _ action: (inout InteractionScript) throws(ScriptProblem) -> Void
+  ) throws(ScriptProblem) {
     output.write(header)
     output.indent()
     defer { output.outdent() }

@@ -11,7 +11,7 @@ struct OutputBuffer {
     static let names = ["DEBUG", "INFO", "WARN", "ERROR", "FATAL", "NONE"]
 
     /// The level `name`, in any case.
-    init(name: String) throws(DirectiveFailure) {
+    init(name: String) throws(ScriptProblem) {
       switch name.uppercased() {
       case "DEBUG": self = .from(.debug)
       case "INFO": self = .from(.info)

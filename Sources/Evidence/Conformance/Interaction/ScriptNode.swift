@@ -59,7 +59,7 @@ struct ScriptNode {
   var stateIndex: LogIndex { states.lastIndex }
 
   /// The content of the state machine after `index`.
-  func state(at index: LogIndex) throws(DirectiveFailure) -> Snapshot {
+  func state(at index: LogIndex) throws(ScriptProblem) -> Snapshot {
     guard let state = states.state(at: index) else {
       throw .reported("node \(member.id) does not know its state at \(index)")
     }
@@ -81,25 +81,25 @@ struct ScriptNode {
   /// Writes what a `Ready` or a message to the append thread holds.
   mutating func store(
     _ hardState: HardState?, _ entries: [Entry], _ snapshot: Snapshot?
-  ) throws(DirectiveFailure) {
+  ) throws(ScriptProblem) {
     if let snapshot, !snapshot.isEmpty, !entries.isEmpty {
       throw .reported("can't apply snapshot and entries at the same time")
     }
     do throws(StorageError) {
       try member.store(hardState: hardState, entries: entries, snapshot: snapshot)
     } catch {
-      throw .storage(error)
+      throw .fromStorage(error)
     }
     if let snapshot, !snapshot.isEmpty { states = StateHistory(snapshot) }
   }
 
   /// Applies an entry; a configuration change comes into force, or is refused.
-  mutating func apply(_ entry: Entry, isRefused: Bool = false) throws(DirectiveFailure) {
+  mutating func apply(_ entry: Entry, isRefused: Bool = false) throws(ScriptProblem) {
     var added = entry.data
     var confState = history.lastConfState
     if entry.kind.isConfChange {
       guard var change = ConfChange(decoding: entry) else {
-        throw .fatal(.undecodableConfChange(entry.index))
+        throw .undecodableConfChange(entry.index)
       }
       added = change.context
       if isRefused { change.changes = change.changes.map { ConfChangeSingle($0.type, .none) } }
@@ -113,12 +113,12 @@ struct ScriptNode {
   }
 }
 
-extension DirectiveFailure {
-  /// Errors that the reference returns belong to the output; those for which it panics do not.
-  static func storage(_ error: StorageError) -> DirectiveFailure {
+extension ScriptProblem {
+  /// Returns a reported error for what etcd's storage returns, and a fatal one for its panics.
+  static func fromStorage(_ error: StorageError) -> ScriptProblem {
     switch error {
     case .compacted, .unavailable, .snapshotOutOfDate: .reported(error.text)
-    case .gap, .beyondEnd: .fatal(.storage(error))
+    case .gap, .beyondEnd: .storage(error)
     }
   }
 }

@@ -155,6 +155,13 @@ extension Directive {
     return values[0]
   }
 
+  /// Returns the nodes that the required arguments `from` and `to` name.
+  func endpoints() throws(ScriptProblem) -> (from: MemberID, to: MemberID) {
+    guard let from = try value("from") else { throw .missingArgument("from") }
+    guard let to = try value("to") else { throw .missingArgument("to") }
+    return (MemberID(try unsigned(from, of: "from")), MemberID(try unsigned(to, of: "to")))
+  }
+
   /// The arguments from `position` on, each with one of its values. All must have some.
   func settings(from position: Int) throws(ScriptProblem) -> [(key: String, value: String)] {
     var settings: [(key: String, value: String)] = []

@@ -1,9 +1,11 @@
 import RaftCore
 import RaftText
 
-/// The reason why a script cannot be read or run on. Upstream, each of these aborts the test of the
-/// file.
+/// An error in reading or running a script. All cases but `reported` end the script, as they abort
+/// the test of the file in etcd-io/raft.
 public enum ScriptProblem: Error, Hashable, Sendable {
+  /// An error that does not end the script: its text becomes the output of the directive.
+  case reported(String)
   /// The file has no case.
   case empty
   /// The file ends before the `----` of a case.
@@ -38,6 +40,7 @@ public enum ScriptProblem: Error, Hashable, Sendable {
   /// The problem in one line.
   public var text: String {
     switch self {
+    case .reported(let text): text
     case .empty: "the file contains no test cases"
     case .truncated: "the file ends before the '----' of this case"
     case .unterminated: "the file ends before the closing '----' lines of this case"

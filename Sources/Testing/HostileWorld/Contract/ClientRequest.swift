@@ -151,3 +151,21 @@ extension ClientReply {
     }
   }
 }
+
+extension ClientCommand {
+  /// The key of a get, put or compare-and-swap; nil for other commands.
+  @inlinable public var key: Int? {
+    switch self {
+    case .get(let key), .put(let key, _), .compareAndSwap(let key, _, _): key
+    case .admin, .custom, .openSession: nil
+    }
+  }
+
+  /// The value that the command stores if it takes effect; nil for commands that write nothing.
+  @inlinable public var written: Int64? {
+    switch self {
+    case .put(_, let value), .compareAndSwap(_, _, let value): value
+    case .get, .admin, .custom, .openSession: nil
+    }
+  }
+}

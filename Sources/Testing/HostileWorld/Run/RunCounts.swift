@@ -65,7 +65,7 @@ public struct RunCounts: Hashable, Sendable {
   /// A client calls.
   @usableFromInline mutating func call(_ command: ClientCommand) {
     operationsCalled += 1
-    if command.isWrite { writesCalled += 1 }
+    if command.written != nil { writesCalled += 1 }
   }
 
   /// A call was answered.
@@ -73,7 +73,7 @@ public struct RunCounts: Hashable, Sendable {
     operationsAnswered += 1
     switch reply {
     case .unsupported: operationsUnsupported += 1
-    case .done, .swapped(true): if command.isWrite { writesDone += 1 }
+    case .done, .swapped(true): if command.written != nil { writesDone += 1 }
     case .value(.some): valuesRead += 1
     case .custom: operationsCustom += 1
     default: break
@@ -139,14 +139,5 @@ public struct RunCounts: Hashable, Sendable {
     guard 0..<256 ~= number else { return }
     while marks.count <= number { marks.append(0) }
     marks[number] += times
-  }
-}
-
-extension ClientCommand {
-  fileprivate var isWrite: Bool {
-    switch self {
-    case .put, .compareAndSwap: true
-    case .get, .admin, .custom, .openSession: false
-    }
   }
 }

@@ -141,16 +141,17 @@ struct SteadyStateChecks: Sendable {
     _ operation: OperationRecord, _ ghost: Ghost, at time: SimTime, _ found: inout FirstFinding
   ) {
     let client = operation.id.process % (ClientScript.limit + 1)
+    let command = operation.command
     // Reads may bypass the log, so they do not keep a session alive.
-    if case .answered = operation.ending, operation.command.isLogged, uses.indices.contains(client)
-    {
+    let isLogged = command.written != nil || command == .openSession
+    if case .answered = operation.ending, isLogged, uses.indices.contains(client) {
       uses[client] = (operation.id.process, operation.calledAt)
     }
-    guard let limit = limits.answer, operation.command.isOnKeys,
+    guard let limit = limits.answer, command.key != nil,
       calm.holds(at: operation.calledAt, after: limits.rest), time - operation.calledAt > limit,
       installedAt < operation.calledAt, isFullyAvailable(ghost)
     else { return }
-    found.report(.l7, operation.command.isRead ? "read" : "write", at: time, []) {
+    found.report(.l7, command.written == nil ? "read" : "write", at: time, []) {
       "the request '\(operation.command)' took \((time - operation.calledAt).text), although no "
         + "fault was active"
     }
@@ -177,25 +178,5 @@ struct SteadyStateChecks: Sendable {
         + "timeout is "
         + timeout.text
     }
-  }
-}
-
-extension ClientCommand {
-  fileprivate var isOnKeys: Bool {
-    switch self {
-    case .get, .put, .compareAndSwap: true
-    case .admin, .custom, .openSession: false
-    }
-  }
-
-  fileprivate var isLogged: Bool {
-    switch self {
-    case .put, .compareAndSwap, .openSession: true
-    case .get, .admin, .custom: false
-    }
-  }
-
-  fileprivate var isRead: Bool {
-    if case .get = self { true } else { false }
   }
 }

@@ -32,7 +32,7 @@ extension Expansion {
   /// Words of the subject's vocabulary, each option in with probability 1/2.
   mutating func drawOptions() {
     for (number, choice) in profile.options.enumerated() where !choice.values.isEmpty {
-      var draws = Draws(seed: seed, .swarm, fnv1a("option"), Self.key(choice.name))
+      var draws = Draws(seed: seed, .swarm, fnv1a("option"), fnv1a(bytes: choice.name.utf8))
       guard choice.isAlwaysSet || draws.isOne(in: 2) else { continue }
       let value = scaled(draws.pick(choice.values), choice)
       set(OptionWord(choice.name, value), profile.options[number])
@@ -83,10 +83,5 @@ extension Expansion {
       }
       for node in nodes { set(OptionWord(choice.name, value, node: node), choice) }
     }
-  }
-
-  /// FNV-1a, for names that the subject chooses.
-  static func key(_ name: String) -> UInt64 {
-    name.utf8.reduce(0xCBF2_9CE4_8422_2325) { ($0 ^ UInt64($1)) &* 0x0000_0100_0000_01B3 }
   }
 }

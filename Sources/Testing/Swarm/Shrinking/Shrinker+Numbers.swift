@@ -76,8 +76,7 @@ extension Shrinker {
           continue
         }
         candidate = best
-        candidate.faults.faults[i].duration = SimDuration(
-          nanoseconds: rounded(duration.nanoseconds, to: unit))
+        candidate.faults.faults[i].duration = duration.rounded(to: unit)
         attempt(candidate)
       }
     }
@@ -102,7 +101,7 @@ extension Shrinker {
     if entry.parameter == .ratePPM { return [1_000_000, 500_000, 100_000] }
     if name.hasSuffix("Ns") {
       return [100_000_000, 10_000_000, 1_000_000].filter { $0 < abs(entry.value) }
-        + [rounded(entry.value, to: 1_000_000)]
+        + [SimDuration(nanoseconds: entry.value).rounded(to: 1_000_000).nanoseconds]
     }
     return []
   }
@@ -152,19 +151,17 @@ extension Trial {
   }
 }
 
-private func rounded(_ value: Int64, to unit: Int64) -> Int64 {
-  (value + unit / 2) / unit * unit
+extension SimDuration {
+  fileprivate func rounded(to unit: Int64) -> SimDuration {
+    SimDuration(nanoseconds: (nanoseconds + unit / 2) / unit * unit)
+  }
 }
 
 extension FaultStart {
   fileprivate func rounded(to unit: Int64) -> FaultStart {
     switch self {
     case .at(let time): .at(time.rounded(to: unit))
-    case .when(.after(let fault, let delay)):
-      .when(
-        .after(
-          fault: fault,
-          SimDuration(nanoseconds: (delay.nanoseconds + unit / 2) / unit * unit)))
+    case .when(.after(let fault, let delay)): .when(.after(fault: fault, delay.rounded(to: unit)))
     case .when: self
     }
   }
@@ -174,14 +171,11 @@ extension PlannedOperation.Start {
   fileprivate func rounded(to unit: Int64) -> PlannedOperation.Start {
     switch self {
     case .at(let time): .at(time.rounded(to: unit))
-    case .think(let pause):
-      .think(SimDuration(nanoseconds: (pause.nanoseconds + unit / 2) / unit * unit))
+    case .think(let pause): .think(pause.rounded(to: unit))
     }
   }
 }
 
 extension SimTime {
-  fileprivate func rounded(to unit: Int64) -> SimTime {
-    SimTime(nanoseconds: (nanoseconds + unit / 2) / unit * unit)
-  }
+  fileprivate func rounded(to unit: Int64) -> SimTime { .zero + (self - .zero).rounded(to: unit) }
 }

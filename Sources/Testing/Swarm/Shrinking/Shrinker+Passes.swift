@@ -132,14 +132,14 @@ extension Shrinker {
   /// Removes the calls on all keys but one at once: what happens on one key is seldom explained by
   /// another.
   private mutating func keepOneKey() {
-    let keys = best.clients.flatMap(\.operations).compactMap(\.key)
+    let keys = best.clients.flatMap(\.operations).compactMap(\.command.key)
     var tried: [Int] = []
     for key in keys.reversed() where !tried.contains(key) {
       tried.append(key)
       guard tried.count <= 4, keys.contains(where: { $0 != key }) else { return }
       var candidate = best
       for i in candidate.clients.indices {
-        candidate.clients[i].operations.removeAll { $0.key.map { $0 != key } ?? false }
+        candidate.clients[i].operations.removeAll { $0.command.key.map { $0 != key } ?? false }
       }
       candidate.clients.removeAll(where: \.operations.isEmpty)
       if attempt(candidate, seeds: 3) { return }
@@ -200,13 +200,6 @@ private struct OwnedOperation {
 }
 
 extension PlannedOperation {
-  /// Of a get, put or compare-and-swap.
-  fileprivate var key: Int? {
-    switch command {
-    case .get(let key), .put(let key, _), .compareAndSwap(let key, _, _): key
-    case .admin, .custom, .openSession: nil
-    }
-  }
 
   var isRelative: Bool {
     if case .think = start { true } else { false }

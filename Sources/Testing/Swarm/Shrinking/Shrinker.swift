@@ -131,7 +131,7 @@ public struct Shrinker {
     for number in 0..<seeds {
       var other = candidate
       // Exact in every language that reads the file.
-      other.seed = mixed(best.seed &+ UInt64(number &+ 1) &* 0x9E37_79B9_7F4A_7C15) >> 11
+      other.seed = SweepSeeds(campaign: best.seed).seed(number + 1)
       if attempt(other) { return true }
     }
     return false

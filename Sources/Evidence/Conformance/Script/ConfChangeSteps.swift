@@ -1,30 +1,9 @@
 import RaftCore
 import RaftText
 
-/// The reason why a command did not run to its end.
-enum DirectiveFailure: Error {
-  /// Its text belongs to the output, where a script can expect it.
-  case reported(String)
-  /// The script cannot go on.
-  case fatal(ScriptProblem)
-}
-
-extension DirectiveFailure {
-  static func step(_ error: StepError) -> DirectiveFailure { .reported(error.text) }
-}
-
-/// Runs `body`, whose problems end the script.
-func fatally<Value>(_ body: () throws(ScriptProblem) -> Value) throws(DirectiveFailure) -> Value {
-  do throws(ScriptProblem) {
-    return try body()
-  } catch {
-    throw .fatal(error)
-  }
-}
-
 /// The steps of a configuration change as scripts write them: `v1 l2 r3 u4` (etcd raftpb,
 /// ConfChangesFromString).
-func steps(_ input: String) throws(DirectiveFailure) -> [ConfChangeSingle] {
+func steps(_ input: String) throws(ScriptProblem) -> [ConfChangeSingle] {
   if input.isEmpty { return [] }
   var steps: [ConfChangeSingle] = []
   for token in input.split(separator: " ", omittingEmptySubsequences: false) {
