@@ -117,7 +117,10 @@ final class ReferenceTests: XCTestCase {
   }
 
   private var commands: String {
-    let specs = (Invocation.commands + FedsimEvidence.commands).map { $0.spec }
+    let own = Invocation.commands.map { $0.spec }
+    // Both programs implement parts of some commands.
+    let others = FedsimEvidence.commands.map { $0.spec }
+    let specs = own + others.filter { other in !own.contains { $0.name == other.name } }
     let pages =
       [("fedsim", Invocation.rootHelp)] + specs.map { ($0.invocation, HelpText.page(for: $0)) }
       + [("Exit codes", HelpCommand.topics[0].text())]

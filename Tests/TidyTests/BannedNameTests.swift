@@ -62,7 +62,7 @@ final class BannedNameTests: XCTestCase {
       exempt: [
         "Sources/Testing/ConsensusTesting/Surroundings.swift",
         "Sources/Testing/ConsensusTesting/Fixture.swift",
-        "Sources/Testing/ConsensusTesting/TestSources.swift",
+        "Sources/Testing/ConsensusTesting/TestCallGraph.swift",
         "Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift",
       ]),
     Ban(

@@ -4,9 +4,9 @@ import Regions
 import Results
 import ScenarioFormat
 
-/// Completes the value of an option or argument, according to its placeholder in the help.
+/// Completes the value of an option or argument, according to its label in the help.
 struct ValueCompleter {
-  /// The placeholder, such as "<file>".
+  /// The label of the value, such as "<file>".
   let label: String
   /// The allowed values; empty if the specification does not list them.
   let words: [String]

@@ -14,7 +14,7 @@ package enum CrashNotice {
 
     """
 
-  /// Called in the signal handler. If the code under test has crashed, prints that and returns true.
+  /// Called on a crash. If it occurred in the code under test, prints that and returns true.
   nonisolated(unsafe) package static var reportViolation: () -> Bool = { false }
 
   /// Writes `text` to standard error without allocating, as a signal handler requires.

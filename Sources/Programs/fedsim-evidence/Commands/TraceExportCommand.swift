@@ -54,7 +54,7 @@ struct TraceExportCommand: Subcommand {
     let guess = nearestName(to: groupName, among: names).map { "Did you mean '\($0)'? " } ?? ""
     throw CommandFailure(
       .badInput,
-      "'\(options.source.argument)' has no etcd cluster named '\(groupName)'. \(guess)Its clusters are: "
-        + "\(names.joined(separator: ", ")).")
+      "'\(options.source.argument)' has no etcd cluster named '\(groupName)'. \(guess)"
+        + "Its clusters are: \(names.joined(separator: ", ")).")
   }
 }
