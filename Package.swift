@@ -121,7 +121,8 @@ let package = Package(
 
     // What fedsim is held against.
     library(
-      "RaftConduct", on: "Evidence", needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost"]),
+      "RaftConduct", on: "Evidence",
+      needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost", "HostileWorld"]),
     library(
       "RaftSubject", on: "Evidence",
       needs: [
@@ -139,14 +140,14 @@ let package = Package(
         "SimKernel", "KeyValue", "Federation", "Controllers", "Plans", "ScenarioFormat",
         "Statistics", "Results", "Experiments",
       ]),
-    library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
+    library("Exploration", on: "Evidence", needs: ["Text", "SimKernel", "RaftCore"]),
     library("Conformance", on: "Evidence", isHot: false, needs: ["RaftCore", "RaftText"]),
     library(
       "Elections", on: "Evidence",
       needs: ["Text", "SimKernel", "Regions", "RaftCore", "Plans", "Experiments"]),
     library(
       "Calibration", on: "Evidence",
-      needs: ["Text", "SimKernel", "Statistics", "Plans", "ScenarioFormat", "Experiments"]),
+      needs: ["Text", "SimKernel", "Plans", "ScenarioFormat", "Experiments"]),
 
     // The programs.
     library(
@@ -155,9 +156,9 @@ let package = Package(
     library(
       "Commands", on: "Programs", isHot: false,
       needs: [
-        "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Controllers", "Regions",
-        "Statistics", "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text",
-        "JSON", "Conformance", "Topologies", "Promises", "Runner",
+        "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
+        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies", "Promises",
+        "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
@@ -167,6 +168,7 @@ let package = Package(
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",
+        "RaftText", "RaftHost",
       ]),
     .executableTarget(
       name: "bench",
@@ -196,10 +198,12 @@ let package = Package(
       "RaftConductTests",
       needs: [
         "RaftConduct", "RaftHost", "RaftCore", "RaftText", "KeyValue", "SimKernel", "TestSupport",
+        "HostileWorld",
       ]),
     tests("ExplorationTests", needs: ["Exploration", "RaftCore", "RaftText", "TestSupport"]),
     tests(
-      "ElectionsTests", needs: ["Elections", "SimKernel", "Statistics", "RaftCore", "TestSupport"]),
+      "ElectionsTests",
+      needs: ["Elections", "SimKernel", "Calibration", "RaftCore", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("SimNetworkTests", needs: ["SimNetwork", "SimKernel", "TestSupport"]),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),

@@ -117,7 +117,10 @@ final class ReferenceTests: XCTestCase {
   }
 
   private var commands: String {
-    let specs = (Invocation.commands + FedsimEvidence.commands).map { $0.spec }
+    let own = Invocation.commands.map { $0.spec }
+    // Both programs implement parts of some commands.
+    let others = FedsimEvidence.commands.map { $0.spec }
+    let specs = own + others.filter { other in !own.contains { $0.name == other.name } }
     let pages =
       [("fedsim", Invocation.rootHelp)] + specs.map { ($0.invocation, HelpText.page(for: $0)) }
       + [("Exit codes", HelpCommand.topics[0].text())]
@@ -140,10 +143,10 @@ final class ReferenceTests: XCTestCase {
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
       ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),
-      ("Runs of one sweep", SweepCommand.mostRuns.grouped),
-      ("User regions of a plan", "\(PlanningOptions.mostUsers)"),
-      ("Candidate regions of a plan", "\(PlanningOptions.mostCandidates)"),
-      ("Requests per second of a plan", PlanningOptions.mostRate.grouped),
+      ("Runs of one sweep", SweepCommand.maxRuns.grouped),
+      ("User regions of a plan", "\(PlanningOptions.maxUserRegions)"),
+      ("Candidate regions of a plan", "\(PlanningOptions.maxCandidates)"),
+      ("Requests per second of a plan", PlanningOptions.maxRate.grouped),
     ]
     return "An input beyond a limit is rejected with a message that names the limit. The range of\n"
       + "each scenario key is listed with [the key](keys.md), and that of an option with\n"

@@ -1,4 +1,3 @@
-import Plans
 import ScenarioFormat
 
 /// An order of a measurement's members that neither their names nor the file's order influence.
@@ -57,12 +56,8 @@ struct MemberOrder {
     let sorted: [Int]
     var chosen: [Int] = []
     var best: [Int]?
-    private var bestMatrix: [Int64] = []
-    private var matrix: [Int64] = []
-
-    init(keys: [[Double]], trips: [[Int64]], sorted: [Int]) {
-      (self.keys, self.trips, self.sorted) = (keys, trips, sorted)
-    }
+    var bestMatrix: [Int64] = []
+    var matrix: [Int64] = []
 
     mutating func extend() {
       guard chosen.count < sorted.count else {

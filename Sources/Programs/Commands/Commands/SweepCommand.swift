@@ -1,10 +1,9 @@
-import Plans
 import Reporting
 import Results
 import Runner
-import ScenarioFormat
 
-/// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.
+/// `fedsim sweep`: simulates a scenario with several values of one or two settings, or searches for
+/// the value at which an expectation stops being met.
 struct SweepCommand: Subcommand {
   static let vary = ValueOption<SweepDimension>(
     "--vary <path=values>",
@@ -39,8 +38,8 @@ struct SweepCommand: Subcommand {
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
     ])
 
-  /// More would outlast anybody's patience.
-  static let mostRuns = 20_000
+  /// The limit on grid points times seeds.
+  static let maxRuns = 20_000
 
   static let toolFormats = ToolFormat.severalRuns
 
@@ -61,13 +60,10 @@ struct SweepCommand: Subcommand {
     rule = try parsed.last(Self.find)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
     overrides = try parsed.all(SharedOptions.set)
-    let lists = try parsed.all(CompareOptions.metric)
-    metrics = lists.isEmpty ? nil : lists.flatMap { $0 }
+    metrics = try parsed.joined(CompareOptions.metric)
     folder = try parsed.last(Self.keep)
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = OutputPlan(
-      paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: source.isFile ? [source.argument] : [], parsed)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     guard 1...2 ~= variations.count else {
       throw parsed.error(
@@ -87,9 +83,9 @@ struct SweepCommand: Subcommand {
       )
     }
     let runs = variations.reduce(seeds.seeds.count) { $0 * $1.points.count }
-    if runs > Self.mostRuns {
+    if runs > Self.maxRuns {
       throw parsed.error(
-        "This sweep needs \(runs) runs, but the limit is \(Self.mostRuns). Use fewer values or "
+        "This sweep needs \(runs) runs, but the limit is \(Self.maxRuns). Use fewer values or "
           + "seeds."
       )
     }
@@ -99,9 +95,8 @@ struct SweepCommand: Subcommand {
     var context = context
     try outputs.checkCreatable()
     if let folder {
-      context = context.with(
-        try RunCache(folder: folder, warn: { [context] in context.warn($0) }).around(
-          context.simulator))
+      let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
+      context.simulator = cache.wrapping(context.simulator)
     }
     let reader = SweepReader(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
@@ -132,14 +127,5 @@ struct SweepCommand: Subcommand {
       }
     }
     return report.isInterrupted ? .interrupted : .done
-  }
-}
-
-extension CommandContext {
-  /// The same, with another simulator.
-  func with(_ simulator: Simulator) -> CommandContext {
-    CommandContext(
-      terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
-      words: words, evidence: evidence)
   }
 }

@@ -1,5 +1,3 @@
-import Results
-
 /// One more file of a command: "csv=table.csv".
 package struct Export: Sendable, Hashable {
   /// The formats that a file can have.
@@ -48,5 +46,13 @@ package struct OutputPlan: Sendable {
   /// Finds out whether all can be created, before time is spent on what goes into them.
   package func checkCreatable() throws(CommandFailure) {
     for path in paths where path != "-" { try OutputFile(path).checkCreatable() }
+  }
+}
+
+extension OutputPlan {
+  /// Creates the plan for `paths` and the file of `--output`, and checks it against `inputs`.
+  init(_ parsed: ParsedArguments, paths: [String?] = [], inputs: [String]) throws(UsageError) {
+    self.paths = ([try GlobalOptions(parsed).output] + paths).compactMap(\.self)
+    try check(against: inputs, parsed)
   }
 }

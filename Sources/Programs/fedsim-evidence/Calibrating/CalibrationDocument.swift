@@ -1,10 +1,7 @@
 import Calibration
-import Commands
 import JSON
-import Plans
 import Results
 import ScenarioFormat
-import Statistics
 import Text
 
 /// A calibration as one JSON document.

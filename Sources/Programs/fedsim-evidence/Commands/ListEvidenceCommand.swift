@@ -1,6 +1,5 @@
 import Commands
 import FederationSubject
-import HostileWorld
 import Promises
 import RaftSubject
 import Results
@@ -14,10 +13,7 @@ struct ListEvidenceCommand: Subcommand {
   init(_ arguments: ParsedArguments) throws(UsageError) { topic = try arguments.word(at: 0) }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let listing = Self.listing(of: topic)
-    try context.publish { format, isFile in
-      listing.rendered(as: format, width: context.width(isFile: isFile))
-    }
+    try context.publish(Self.listing(of: topic))
     return .done
   }
 
