@@ -35,26 +35,8 @@ public enum LatencyPart: Int, CaseIterable, Sendable {
   /// The answer's way to the client.
   case reply
 
-  /// Name in files and exports.
-  public var name: String {
-    switch self {
-    case .clientWait: "clientWait"
-    case .clientLink: "clientLink"
-    case .serving: "serving"
-    case .noLeader: "noLeader"
-    case .memberDisk: "memberDisk"
-    case .readBatch: "readBatch"
-    case .forwarding: "forwarding"
-    case .leaderQueueAndDisk: "leaderQueueAndDisk"
-    case .replication: "replication"
-    case .followerDisk: "followerDisk"
-    case .commitNotice: "commitNotice"
-    case .apply: "apply"
-    case .fanOut: "fanOut"
-    case .eventLink: "eventLink"
-    case .reply: "reply"
-    }
-  }
+  /// The name in files and exports, which is that of the case.
+  public var name: String { String(describing: self) }
 }
 
 /// The time of one kind of operation of one client region, split into its parts.

@@ -59,6 +59,12 @@ public struct ExpectRule: Hashable, Sendable {
   /// Whether the limit is a ratio, in parts per million.
   public var isRatio: Bool { versus != nil || against?.relation == .ratio }
 
+  /// The unit of the limit and of the actual value.
+  var unit: Metric.Unit {
+    guard case .metric(let metric, let statistic) = subject else { return .count }
+    return isRatio ? .ratio : statistic == .count ? .count : metric.entry.unit
+  }
+
   /// A half-open stretch of simulated time in nanoseconds.
   public struct Window: Hashable, Sendable, Comparable {
     public var from: Int64
@@ -101,5 +107,26 @@ extension ExpectRule.Comparison {
     case .atMost: actual <= limit
     case .atLeast: actual >= limit
     }
+  }
+}
+
+extension ExpectRule.Hold {
+  /// The spelling in `expect`: "every seed", "median" or "90% of seeds".
+  public var text: String {
+    switch self {
+    case .everySeed: "every seed"
+    case .median: "median"
+    case .percent(let share): "\(share)% of seeds"
+    }
+  }
+
+  /// Creates the value that `text` spells, or returns nil.
+  init?(text: String) {
+    let suffix = "% of seeds"
+    let share = text.hasSuffix(suffix) ? Int(text.dropLast(suffix.count)) : nil
+    guard
+      let hold = share.map(Self.percent) ?? [.everySeed, .median].first(where: { $0.text == text })
+    else { return nil }
+    self = hold
   }
 }

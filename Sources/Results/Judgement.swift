@@ -30,6 +30,8 @@ public struct Judgement: Sendable, Equatable {
     /// The reason why it is not decided; empty otherwise.
     public var reason: String
 
+    /// Whether the rule was either met or failed.
+    var isDecided: Bool { verdict == .met || verdict == .failed }
     /// Whether it decides the exit code.
     public var isError: Bool { rule.level == .error }
   }
@@ -37,10 +39,6 @@ public struct Judgement: Sendable, Equatable {
   public struct SeedViolation: Sendable, Equatable {
     public var seed: UInt64
     public var violation: SafetyViolation
-    public init(seed: UInt64, violation: SafetyViolation) {
-      self.seed = seed
-      self.violation = violation
-    }
   }
 
   /// In the file's order.

@@ -38,8 +38,7 @@ extension Outcome {
   /// `statistic` of `metric` over the samples whose labels match `filter` and that were recorded
   /// for `window` (nil: the whole measured run), or for a phase of each run.
   ///
-  /// If several records match, distributions merge, `client.outage` and `convergence` take the
-  /// longest, ratios are pooled by what they are shares of, and all else is summed.
+  /// If several records match, distributions merge, and scalars combine as their metric declares.
   public func value(
     _ metric: Metric, _ statistic: Statistic, filter: Labels = .none,
     window: ExpectRule.Window? = nil, phase: RunPhase? = nil

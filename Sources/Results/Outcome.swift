@@ -43,10 +43,8 @@ public struct Outcome: Sendable {
   /// The values of the settings that a report may name as a cause, by key. A value is empty if it
   /// differs between loads or clusters. Results of older versions have none.
   public var settings: [String: String] = [:]
-  /// The version of fedsim that saved it; nil if it was not read from a file.
-  public var savedByVersion: String?
-  /// The trace format of that version; nil if the file does not state it.
-  public var savedTraceFormat: Int?
+  /// The version of fedsim that saved the outcome; empty if it was not read from a file.
+  public var savedBy = ToolVersion()
 
   public struct ClusterSummary: Hashable, Sendable {
     public var name: String
@@ -74,11 +72,12 @@ public struct Outcome: Sendable {
   }
 
   public init(
-    name: String, title: String, question: String, summary: String, scenarioDigest: String,
-    document: String, loadSignature: String, duration: Int64, warmup: Int64, regions: [String],
-    clusters: [ClusterSummary], roundTrips: [[Int64]], estimatedLinks: [String],
-    sources: [String], hasFederation: Bool, faults: [FaultSummary], rules: [ExpectRule],
-    warnings: [String], runs: [SeedResult]
+    name: String, title: String = "", question: String = "", summary: String = "",
+    scenarioDigest: String = "", document: String = "", loadSignature: String = "",
+    duration: Int64 = 0, warmup: Int64 = 0, regions: [String] = [], clusters: [ClusterSummary] = [],
+    roundTrips: [[Int64]] = [], estimatedLinks: [String] = [], sources: [String] = [],
+    hasFederation: Bool = false, faults: [FaultSummary] = [], rules: [ExpectRule] = [],
+    warnings: [String] = [], runs: [SeedResult] = []
   ) {
     self.name = name
     self.title = title

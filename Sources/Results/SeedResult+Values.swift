@@ -58,27 +58,29 @@ extension SeedResult {
     return merged
   }
 
-  /// The merged number that matches; nil when the run has no such record.
+  /// Returns the aggregate of the matching records; nil when the run has no such record.
   func scalar(
     _ metric: Metric, filter: Labels, window: ExpectRule.Window?, phase: RunPhase? = nil
   ) -> WeightedScalar? {
-    if metric == .okRatio, let share = okShare(filter: filter, window, phase) { return share }
-    var parts: [WeightedScalar] = []
-    for record in records(metric, filter: filter, window: window, phase: phase) {
-      guard case .scalar(let value) = record.value else { continue }
-      let samples = self.samples(behind: metric, record.labels, window)
-      parts.append(WeightedScalar(value: value, samples: samples))
+    let aggregation = metric.entry.aggregation
+    if case .successRate = aggregation, let share = okShare(filter: filter, window, phase) {
+      return share
     }
-    guard !parts.isEmpty else { return nil }
-    switch metric {
-    case .outage, .unserved, .absent, .convergence, .callsToDeadFor, .resolveWrongFor,
-      .exportConflicts:
-      return WeightedScalar(value: parts.map(\.value).max() ?? 0, samples: Int64(parts.count))
-    case _ where metric.entry.unit == .ratio:
-      return WeightedScalar.pooled(parts)
-    default:
+    let parts = records(metric, filter: filter, window: window, phase: phase).compactMap { record in
+      record.value.scalar.map { (value: $0, labels: record.labels) }
+    }
+    guard let maximum = parts.map(\.value).max() else { return nil }
+    func mean(weightedBy metric: Metric?) -> WeightedScalar? {
+      WeightedScalar.pooled(
+        parts.map { WeightedScalar(value: $0.value, samples: weight(metric, $0.labels, window)) })
+    }
+    switch aggregation {
+    case .sum:
       let sum = parts.reduce(Int128(0)) { $0 + Int128($1.value) }
       return WeightedScalar(value: Int64(clamping: sum), samples: Int64(parts.count))
+    case .maximum: return WeightedScalar(value: maximum, samples: Int64(parts.count))
+    case .mean(let weight): return mean(weightedBy: weight)
+    case .successRate: return mean(weightedBy: .operationsOffered)
     }
   }
 
@@ -98,19 +100,11 @@ extension SeedResult {
     return WeightedScalar(value: Int64(clamping: share), samples: offered)
   }
 
-  /// Returns the number that a share refers to: offered operations, lookups, reads, updates. 1 for
-  /// any other metric.
-  private func samples(
-    behind metric: Metric, _ labels: Labels, _ window: ExpectRule.Window?
-  ) -> Int64 {
-    switch metric {
-    case .okRatio: scalar(.operationsOffered, filter: labels, window: window)?.value ?? 0
-    case .resolveLocalRatio:
-      histogram(.resolveLatency, filter: labels, window: window)?.count ?? 0
-    case .staleReadRatio: histogram(.staleness, filter: labels, window: window)?.count ?? 0
-    case .lostUpdateRatio:
-      scalar(.sharedUpdates, filter: labels, window: window)?.value ?? 0
-    default: 1
-    }
+  /// Returns the value of a scalar or the sample count of a distribution; 1 if `metric` is nil.
+  private func weight(_ metric: Metric?, _ labels: Labels, _ window: ExpectRule.Window?) -> Int64 {
+    guard let metric else { return 1 }
+    return metric.entry.kind == .scalar
+      ? scalar(metric, filter: labels, window: window)?.value ?? 0
+      : histogram(metric, filter: labels, window: window)?.count ?? 0
   }
 }

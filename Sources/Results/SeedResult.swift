@@ -74,6 +74,13 @@ public struct MetricRecord: Sendable {
     indirect case distribution(Histogram)
     /// In the metric's unit.
     case scalar(Int64)
+
+    /// The samples of a distribution; nil for a scalar.
+    public var histogram: Histogram? {
+      if case .distribution(let samples) = self { samples } else { nil }
+    }
+    /// The number of a scalar; nil for a distribution.
+    public var scalar: Int64? { if case .scalar(let number) = self { number } else { nil } }
   }
   public var metric: Metric
   public var labels: Labels

@@ -1,4 +1,5 @@
 import Foundation
+import Reporting
 import Results
 import Runner
 import XCTest
@@ -52,7 +53,7 @@ final class ResultSchemaTests: XCTestCase {
 
   func testRealResultsFitTheirSchema() throws {
     let schema = try XCTUnwrap(
-      JSONSerialization.jsonObject(with: Data(ResultSchema.text.utf8)) as? [String: Any])
+      JSONSerialization.jsonObject(with: Data(ResultFile.jsonSchema.utf8)) as? [String: Any])
     for template in ["federation", "region-outage"] {
       let stage = Stage(simulator: .experiments)
       stage.run(
@@ -66,8 +67,8 @@ final class ResultSchemaTests: XCTestCase {
 
   func testSweepsAndPlansFitTheirs() throws {
     let rows = [
-      (DecisionSchemas.sweep, ["sweep", "builtin:three-regions", "--vary", "duration=20s,30s"]),
-      (DecisionSchemas.plan, ["plan", "--users", "aws:us-east-1"]),
+      (SweepReport.jsonSchema, ["sweep", "builtin:three-regions", "--vary", "duration=20s,30s"]),
+      (TopologyReport.jsonSchema, ["plan", "--users", "aws:us-east-1"]),
     ]
     try withFolder { folder in
       for (schema, words) in rows {

@@ -6,7 +6,7 @@ import SimKernel
 import TestSupport
 import XCTest
 
-/// `Metric.hasWindows` is what runs really record for a stretch of their time.
+/// `Metric.Entry.hasWindows` is what runs really record for a stretch of their time.
 final class MetricWindowTests: XCTestCase {
   func testEveryMetricOfARunHasWindowsOrSaysThatItHasNone() throws {
     var seen: Set<Metric> = []
@@ -26,9 +26,9 @@ final class MetricWindowTests: XCTestCase {
       for metric in Set(result.records.map(\.metric)) {
         seen.insert(metric)
         let hasWindow = result.records.contains { $0.metric == metric && $0.window != nil }
-        XCTAssertEqual(hasWindow, metric.hasWindows, "\(name): \(metric.rawValue)")
+        XCTAssertEqual(hasWindow, metric.entry.hasWindows, "\(name): \(metric.rawValue)")
       }
     }
-    XCTAssertGreaterThan(seen.count { $0.hasWindows }, 6)
+    XCTAssertGreaterThan(seen.count { $0.entry.hasWindows }, 6)
   }
 }

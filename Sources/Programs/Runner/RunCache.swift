@@ -60,7 +60,7 @@ package final class RunCache: Sendable {
   /// Returns the run that is stored as `name` if this version made it from `plan` and `seed`.
   private func cachedRun(_ name: String, of plan: Plan, seed: UInt64) -> SeedResult? {
     guard let bytes = load(name), let outcome = try? ResultFile.decode(bytes),
-      outcome.savedByVersion == Release.version, outcome.scenarioDigest == plan.scenarioDigest
+      outcome.savedBy.version == Release.version, outcome.scenarioDigest == plan.scenarioDigest
     else { return nil }
     return outcome.runs.first { $0.isComplete && $0.seed == seed }
   }

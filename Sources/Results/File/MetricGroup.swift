@@ -3,12 +3,15 @@ import Statistics
 
 /// The values of one metric under one set of labels from all seeds, in one window or phase.
 struct MetricGroup {
-  let metric: Metric
-  let labels: Labels
-  let window: ExpectRule.Window?
-  let phase: RunPhase?
-  /// In the runs' order; those that were cut short do not count among all seeds, unless all were.
-  var values: [(seed: UInt64, value: MetricRecord.Value, counts: Bool)]
+  /// One seed's value. `isMerged` is false for an interrupted run, unless all runs are.
+  typealias SeedValue = (seed: UInt64, value: MetricRecord.Value, isMerged: Bool)
+
+  var metric: Metric
+  var labels: Labels
+  var window: ExpectRule.Window?
+  var phase: RunPhase?
+  /// The value of each seed, in the order of the runs.
+  var values: [SeedValue] = []
 
   private struct Key: Hashable {
     var metric: Metric
@@ -17,26 +20,25 @@ struct MetricGroup {
     var phase: RunPhase?
   }
 
-  /// The groups of `outcome` in the catalogue's order, then by labels, the whole run first.
+  /// Returns the groups of `outcome` in the catalogue's order, then by labels, the whole run first.
   static func all(
-    of outcome: Outcome, _ records: KeyPath<SeedResult, [MetricRecord]> = \.records
+    of outcome: Outcome, _ records: KeyPath<SeedResult, [MetricRecord]>
   ) -> [MetricGroup] {
     let isAnyComplete = outcome.runs.contains(where: \.isComplete)
-    var places: [Key: Int] = [:]
+    var indexes: [Key: Int] = [:]
     var groups: [MetricGroup] = []
     for run in outcome.runs {
       for record in run[keyPath: records] {
         let key = Key(
           metric: record.metric, labels: record.labels, window: record.window, phase: record.phase)
-        let place = places[key] ?? groups.count
-        if place == groups.count {
-          places[key] = place
+        let index = indexes[key] ?? groups.count
+        if index == groups.count {
+          indexes[key] = index
           groups.append(
             MetricGroup(
-              metric: record.metric, labels: record.labels, window: record.window,
-              phase: record.phase, values: []))
+              metric: key.metric, labels: key.labels, window: key.window, phase: key.phase))
         }
-        groups[place].values.append((run.seed, record.value, run.isComplete || !isAnyComplete))
+        groups[index].values.append((run.seed, record.value, run.isComplete || !isAnyComplete))
       }
     }
     let ranks = Dictionary(uniqueKeysWithValues: Metric.allCases.enumerated().map { ($1, $0) })
@@ -49,92 +51,162 @@ struct MetricGroup {
       return left < right
     }
   }
+}
 
-  var encoded: JSONNode {
-    let entry = metric.entry
-    var members: JSONNode = [
-      "id": .string(metric.rawValue), "labels": labels.encoded,
-      "window": window?.encoded ?? .null, "phase": phase?.encoded ?? .null,
-      "unit": .string(entry.unit.rawValue),
-      "better": .string(entry.better.rawValue),
+extension MetricGroup: SavedObject {
+  static var initial: Self { Self(metric: .okRate, labels: .none) }
+  static var fields: [JSONField<Self>] {
+    let kind = JSONCodec.string.withSchema(["enum": .strings(["histogram", "scalar"])])
+    let perSeed: [JSONField<SeedValue>] = [
+      .computed("seed", .seed) { $0.seed },
+      .inlined(scalarFields, .optional) { $0.value.scalar.map(Optional.some) },
+      .inlined(SavedHistogram.fields, .optional) { $0.value.histogram.map(SavedHistogram.init) },
     ]
-    switch entry.kind {
-    case .distribution: members += distributionMembers
-    case .scalar: members += scalarMembers
-    }
-    return members
-  }
-
-  private var scalarMembers: JSONNode {
-    let numbers = values.map { seed, value, counts -> (seed: UInt64, value: Int64?, counts: Bool) in
-      guard case .scalar(let number) = value else { return (seed, nil, counts) }
-      return (seed, number, counts)
-    }
-    let interval = Interval(of: numbers.filter(\.counts).compactMap(\.value))
+    let quantile: [JSONField<(rank: String, estimate: Estimate)>] = [
+      .computed("q", .decimal) { $0.rank }, .inlined(Estimate.fields) { $0.estimate },
+    ]
+    let merged: [JSONField<MergedDistribution>] = [
+      .computed("quantiles", .list(.object(quantile))) { $0.quantiles },
+      .inlined(SavedHistogram.totals + [SavedHistogram.buckets]) { SavedHistogram($0.whole) },
+    ]
     return [
-      "kind": "scalar",
-      "value": .number(interval?.median), "ci95": Self.confidence(interval),
-      "perSeed": .array(numbers.map { ["seed": .number($0.seed), "value": .number($0.value)] }),
+      .stored("id", \.metric, .enumeration("metric")),
+      .stored("labels", \.labels, .labels),
+      .stored("window", \.window, .nullable(.window)),
+      .computed("kind", kind) { $0.metric.entry.kind == .scalar ? "scalar" : "histogram" },
+      .computed("unit", .enumeration("unit")) { $0.metric.entry.unit },
+      .computed("better", .enumeration("direction")) { $0.metric.entry.better },
+      .computed("perSeed", .list(.object(perSeed))) { $0.values },
+      .stored("phase", \.phase, .nullable(.enumeration("phase")), .optional),
+      .inlined(Estimate.fields, .optional) { $0.mergedScalar },
+      .inlined(merged, .optional) { $0.mergedDistribution },
     ]
   }
 
-  private var distributionMembers: JSONNode {
-    let samples = values.map { seed, value, _ -> (seed: UInt64, histogram: Histogram) in
-      guard case .distribution(let histogram) = value else { return (seed, Histogram()) }
-      return (seed, histogram)
+  private static var scalarFields: [JSONField<Int64?>] {
+    [.stored("value", \.self, .nullable(.integer))]
+  }
+
+  /// Decodes a list of groups, and passes each seed's record with its JSON object to `receive`.
+  static func decodeRecords(
+    _ list: JSONNode, receive: (JSONNode, MetricRecord) throws -> Void
+  ) throws {
+    let groups = JSONCodec<Self>.savedObject
+    let scalars = JSONCodec<Int64?>.object(scalarFields, initial: .some(nil))
+    let histograms = JSONCodec<SavedHistogram>.savedObject
+    for entry in try list.requiredElements() {
+      let group = try groups.decode(entry)
+      for object in try entry.requiredMember("perSeed").requiredElements() {
+        let value: MetricRecord.Value? =
+          switch group.metric.entry.kind {
+          case .scalar: try scalars.decode(object).map { .scalar($0) }
+          case .distribution: .distribution(try histograms.decode(object).histogram)
+          }
+        guard let value else { continue }
+        let record = MetricRecord(
+          metric: group.metric, labels: group.labels, window: group.window, phase: group.phase,
+          value: value)
+        try receive(object, record)
+      }
     }
-    let counted = zip(values, samples).filter(\.0.counts).map(\.1.histogram)
-    var whole = Histogram()
-    for histogram in counted { whole.merge(histogram) }
-    let quantiles = Self.quantiles.map { rank, statistic -> JSONNode in
-      let each = counted.compactMap { $0.value(of: statistic) }
-      return [
-        "q": .fraction(rank), "value": .number(whole.value(of: statistic)),
-        "ci95": Self.confidence(Interval(of: each)),
+  }
+
+  /// A value for all seeds together, and the spread of the seeds' own values; nil without data.
+  private struct Estimate {
+    var value: Int64?
+    var interval: Interval?
+
+    static var fields: [JSONField<Self>] {
+      [
+        .computed("value", .nullable(.integer)) { $0.value },
+        .computed("ci95", .nullable(.list(.integer))) { estimate -> [Int64]? in
+          estimate.interval.flatMap { $0.isConfidence ? [$0.low, $0.high] : nil }
+        },
       ]
     }
-    return [
-      "kind": "histogram", "quantiles": .array(quantiles),
-      "perSeed": .array(samples.map { Self.members($0.seed, $0.histogram) }),
-    ] + Self.members(nil, whole).without("quantiles")
   }
 
-  private static let quantiles: [(Int64, Statistic)] = Statistic.allCases.compactMap { statistic in
-    statistic.partsPerMillion.map { ($0, statistic) }
+  private typealias MergedDistribution = (
+    whole: Histogram, quantiles: [(rank: String, estimate: Estimate)]
+  )
+
+  /// The median of the seeds' values; nil if the metric is a distribution.
+  private var mergedScalar: Estimate? {
+    guard metric.entry.kind == .scalar else { return nil }
+    let interval = Interval(of: values.filter(\.isMerged).compactMap(\.value.scalar))
+    return Estimate(value: interval?.median, interval: interval)
   }
 
-  private static func confidence(_ interval: Interval?) -> JSONNode {
-    guard let interval, interval.isConfidence else { return .null }
-    return .numbers([interval.low, interval.high])
-  }
-
-  private static func members(
-    _ seed: UInt64?, _ histogram: Histogram
-  ) -> JSONNode {
-    let isEmpty = histogram.count == 0
-    let pairs = quantiles.map { rank, statistic -> JSONNode in
-      .array([.fraction(rank), .number(histogram.value(of: statistic))])
+  /// The samples of all seeds and their quantiles; nil if the metric is a scalar.
+  private var mergedDistribution: MergedDistribution? {
+    guard metric.entry.kind == .distribution else { return nil }
+    let histograms = values.filter(\.isMerged).compactMap(\.value.histogram)
+    var whole = Histogram()
+    for histogram in histograms { whole.merge(histogram) }
+    let quantiles = SavedHistogram.quantiles.map { rank, statistic in
+      let interval = Interval(of: histograms.compactMap { $0.value(of: statistic) })
+      return (rank, Estimate(value: whole.value(of: statistic), interval: interval))
     }
-    return (seed.map { ["seed": .number($0)] } ?? [:]) + [
-      "count": .number(histogram.count),
-      "min": isEmpty ? .null : .number(histogram.min),
-      "max": isEmpty ? .null : .number(histogram.max),
-      "sum": .number(histogram.sum),
-      "quantiles": .array(pairs),
-      "buckets": [
-        "scheme": "hdr", "subBucketCount": .number(1_024),
-        "nonZero": .array(histogram.nonZero.map { .numbers([$0.value, $0.count]) }),
-      ],
-    ]
+    return (whole, quantiles)
   }
 }
 
-extension JSONNode {
-  /// `partsPerMillion` as a decimal fraction: 999_900 is "0.9999".
-  fileprivate static func fraction(_ partsPerMillion: Int64) -> JSONNode {
-    let digits = String(partsPerMillion % 1_000_000)
-    var text = String(repeating: "0", count: 6 - digits.count) + digits
-    while text.hasSuffix("0") { text.removeLast() }
-    return .verbatim("\(partsPerMillion / 1_000_000)" + (text.isEmpty ? "" : ".\(text)"))
+/// A histogram together with the parts in which a result file holds it.
+private struct SavedHistogram: SavedObject {
+  var histogram: Histogram
+  /// The extremes; nil for an empty histogram.
+  var min: Int64?
+  var max: Int64?
+  var sum: Int128
+  var nonZero: [(value: Int64, count: Int64)]
+
+  init(_ histogram: Histogram) {
+    (min, max) = histogram.count == 0 ? (nil, nil) : (histogram.min, histogram.max)
+    (self.histogram, sum, nonZero) = (histogram, histogram.sum, histogram.nonZero)
+  }
+
+  /// The percentiles that are saved, each with its rank as a decimal fraction such as "0.999".
+  static let quantiles: [(rank: String, statistic: Statistic)] = Statistic.allCases.compactMap {
+    statistic in statistic.partsPerMillion.map { (String(Double($0) / 1_000_000), statistic) }
+  }
+
+  static var initial: Self { Self(Histogram()) }
+  static var fields: [JSONField<Self>] {
+    totals + [
+      .computed("quantiles", .list(.list(.nullable(.decimal)))) { saved -> [[String?]] in
+        quantiles.map { [$0.rank, saved.histogram.value(of: $0.statistic)?.description] }
+      },
+      buckets,
+      .decodingStep { object, saved in
+        let histogram = Histogram(
+          nonZero: saved.nonZero, min: saved.min ?? 0, max: saved.max ?? 0, sum: saved.sum)
+        guard let histogram, histogram.count <= 1 << 53 else {
+          throw try object.requiredMember("buckets")
+            .mismatch("buckets, min, max and sum are inconsistent")
+        }
+        saved.histogram = histogram
+      },
+    ]
+  }
+
+  static var totals: [JSONField<Self>] {
+    [
+      .computed("count", .unsigned) { $0.histogram.count },
+      .stored("min", \.min, .nullable(.unsigned)),
+      .stored("max", \.max, .nullable(.unsigned)),
+      .stored("sum", \.sum, .unsigned),
+    ]
+  }
+
+  static var buckets: JSONField<Self> {
+    let fields: [JSONField<Self>] = [
+      .constant("scheme", "hdr"),
+      .computed("subBucketCount", JSONCodec<Int>.unsigned) { _ in 1_024 },
+      .stored("nonZero", \.nonZero, .list(.bucket)),
+    ]
+    return .nested(
+      "buckets", \.self, fields,
+      description: "The histogram. Each pair in \"nonZero\" is a bucket's upper bound and its "
+        + "number of samples.")
   }
 }

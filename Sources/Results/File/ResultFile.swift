@@ -1,10 +1,10 @@
 import JSON
 import SimKernel
 
-/// The file of one outcome: everything that was found, as JSON with sorted keys.
+/// The saved form of one outcome, as JSON with sorted keys. `ResultDocument` lists its fields.
 ///
-/// Numbers are whole (nanoseconds, counts, parts per million), no data is null, lists have a fixed
-/// order, and equal outcomes have equal bytes.
+/// Numbers are integers (nanoseconds, counts, parts per million), missing data is null, lists have
+/// a fixed order, and equal outcomes have equal bytes.
 public enum ResultFile {
   /// Name and version of the format. Adding keys keeps the version; anything else raises it.
   public static let format = "fedsim.result/1"
@@ -12,37 +12,88 @@ public enum ResultFile {
   public static let toolVersion: String = Release.version
 
   /// The `tool` key of every saved document.
-  package static let tool: JSONNode = tool(version: toolVersion, traceFormat: Release.traceFormat)
+  package static let tool: JSONNode = ToolVersion.fields.encode(.current)
 
-  static func tool(version: String, traceFormat: Int?) -> JSONNode {
-    ["name": "fedsim", "version": .string(version), "traceFormat": .number(traceFormat)]
+  /// The text of the format's JSON Schema.
+  public static var jsonSchema: String {
+    JSONCodec.object(ResultDocument.fields).schemaFile(
+      name: "result", description: "The results of all runs of one scenario, as written by --save.")
   }
 
-  /// The bytes of `outcome`'s file: a pure function of it. `exitCode` is by default the
-  /// judgement's, or `interrupted` when a run did not end.
+  /// Returns the bytes of the file for `outcome`. `exitCode` defaults to that of the outcome's
+  /// expectations and violations, or to `interrupted` if a run did not finish.
   public static func encode(_ outcome: Outcome, exitCode: ExitCode? = nil) -> [UInt8] {
-    Array((ResultEncoder(outcome: outcome, exitCode: exitCode).document.text(.file) + "\n").utf8)
+    let document = ResultDocument.fields.encode(ResultDocument(outcome, exitCode: exitCode))
+    return Array((document.text(.file) + "\n").utf8)
   }
 
-  /// The outcome that `bytes` were made from. What can be computed from the rest (merged figures,
-  /// verdicts, the exit code) is not read.
+  /// Returns the outcome that `bytes` hold. Values that can be computed from the rest (merged
+  /// figures, verdicts, the exit code) are not read.
   public static func decode(_ bytes: [UInt8]) throws(ResultFileError) -> Outcome {
-    try outcome(in: JSONCursor(parsing: bytes))
+    let root = try parse(bytes)
+    return try outcome(in: root, root: root, bytes)
   }
 
-  /// The same for a file that holds one, or a list of them as several scenarios give it.
+  /// Returns the outcomes in a file that holds either one result or a list of results.
   public static func decodeAll(_ bytes: [UInt8]) throws(ResultFileError) -> [Outcome] {
-    let document = try JSONCursor(parsing: bytes)
-    guard document.node.elements != nil else { return [try outcome(in: document)] }
-    return try document.list(outcome)
+    let root = try parse(bytes)
+    return try (root.elements ?? [root]).map { (document) throws(ResultFileError) in
+      try outcome(in: document, root: root, bytes)
+    }
   }
 
-  private static func outcome(in document: JSONCursor) throws(ResultFileError) -> Outcome {
-    guard let format = try document.find("format") else {
-      throw document.error(.shape("not a result file: the key \"format\" is missing"))
+  private static func parse(_ bytes: [UInt8]) throws(ResultFileError) -> JSONNode {
+    do throws(JSONMistake) {
+      return try JSONParser.parseStrictly(bytes)
+    } catch {
+      throw ResultFileError(error.brief, path: "", offset: error.offset, in: bytes)
     }
-    let met = try format.string
-    guard met == Self.format else { throw format.error(.unknownFormat(met)) }
-    return try ResultDecoder(document: document).outcome()
+  }
+
+  /// Decodes `document`, which is `root` or one of its elements; `root` was parsed from `bytes`.
+  private static func outcome(
+    in document: JSONNode, root: JSONNode, _ bytes: [UInt8]
+  ) throws(ResultFileError) -> Outcome {
+    do {
+      guard let formatNode = try document.optionalMember("format") else {
+        throw document.mismatch("not a result file: the key \"format\" is missing")
+      }
+      let found = try JSONCodec.string.decode(formatNode)
+      guard found == format else {
+        throw formatNode.mismatch(
+          "format \"\(found)\" is not supported; this version reads \"\(format)\"")
+      }
+      var result = ResultDocument(Outcome(name: ""), exitCode: nil)
+      try ResultDocument.fields.decode(document, into: &result)
+      return result.outcome
+    } catch let error as JSONMismatch {
+      throw ResultFileError(
+        error.message, path: root.path(to: error.span), offset: error.span.start, in: bytes)
+    } catch {
+      preconditionFailure("a codec threw \(error)")
+    }
+  }
+}
+
+/// The version of fedsim that wrote a file. A property is nil if the file does not state it.
+public struct ToolVersion: Sendable {
+  public var version: String?
+  public var traceFormat: Int?
+
+  static let current = ToolVersion(version: Release.version, traceFormat: Release.traceFormat)
+}
+
+/// The reason why a result file cannot be read.
+public struct ResultFileError: Error, Hashable, Sendable, CustomStringConvertible {
+  /// The line, the column, the path and the problem, to be printed after the file's name:
+  /// "7:3: runs[0].seed: expected a whole number". Lines and characters count from 1.
+  public let description: String
+
+  fileprivate init(_ message: String, path: String, offset: Int, in bytes: [UInt8]) {
+    let before = bytes[..<offset]
+    let lineStart = before.lastIndex(of: 0x0A).map { $0 + 1 } ?? 0
+    let line = before.count { $0 == 0x0A } + 1
+    let column = String(decoding: before[lineStart...], as: UTF8.self).count + 1
+    description = "\(line):\(column): " + (path.isEmpty ? message : "\(path): \(message)")
   }
 }

@@ -1,4 +1,5 @@
 import Plans
+import Reporting
 import Results
 import ScenarioFormat
 
@@ -36,9 +37,9 @@ struct SchemaCommand: Subcommand {
   private var text: String {
     switch subject {
     case .scenario: ScenarioSchema.jsonSchema
-    case .result: ResultSchema.text
-    case .sweep: DecisionSchemas.sweep
-    case .plan: DecisionSchemas.plan
+    case .result: ResultFile.jsonSchema
+    case .sweep: SweepReport.jsonSchema
+    case .plan: TopologyReport.jsonSchema
     }
   }
 }

@@ -26,8 +26,7 @@ struct MetricReference: Sendable, Hashable {
     if let dot = name.lastIndex(of: "."), Metric.named(String(name[..<dot])) != nil {
       throw BadValue("Give the metric without a statistic: '\(name[..<dot])'.")
     }
-    let names = Metric.allCases.map(\.rawValue) + Metric.allCases.flatMap(\.entry.aliases)
-    let hint = nearestName(to: name, among: names).map { "Did you mean '\($0)'?" }
+    let hint = nearestName(to: name, among: Metric.allNames).map { "Did you mean '\($0)'?" }
     throw BadValue("There is no metric named '\(name)'. \(hint ?? "See 'fedsim list metrics'.")")
   }
 
@@ -46,21 +45,13 @@ struct MetricReference: Sendable, Hashable {
         return try check(metric, statistic)
       }
     }
-    let known = Metric.named(String(name.prefix { $0 != "." })) ?? prefixMetric(name)
-    guard let known else { throw try unknown(name) }
+    let prefix = name.lastIndex(of: ".").map { String(name[..<$0]) }
+    // If no part of the name is a metric, `readMetric` throws the error for an unknown one.
+    let found = Metric.named(String(name.prefix { $0 != "." })) ?? prefix.flatMap(Metric.named)
+    let known = if let found { found } else { try readMetric(name) }
     throw BadValue(
       "'\(name)' does not end in a statistic of \(known.rawValue). "
-        + "Valid statistics: \(statistics(of: known).joined(separator: ", ")).")
-  }
-
-  private static func prefixMetric(_ name: String) -> Metric? {
-    guard let dot = name.lastIndex(of: ".") else { return nil }
-    return Metric.named(String(name[..<dot]))
-  }
-
-  private static func unknown(_ name: String) throws(BadValue) -> BadValue {
-    _ = try readMetric(name)
-    return BadValue("There is no metric named '\(name)'.")
+        + "Valid statistics: \(known.statisticNames.joined(separator: ", ")).")
   }
 
   private static func check(
@@ -69,12 +60,8 @@ struct MetricReference: Sendable, Hashable {
     guard statistic.applies(to: metric.entry.kind) else {
       throw BadValue(
         "\(metric.rawValue) has no statistic '\(statistic.rawValue)'. "
-          + "Valid statistics: \(statistics(of: metric).joined(separator: ", ")).")
+          + "Valid statistics: \(metric.statisticNames.joined(separator: ", ")).")
     }
     return MetricReference(metric: metric, statistic: statistic)
-  }
-
-  private static func statistics(of metric: Metric) -> [String] {
-    Statistic.allCases.filter { $0.applies(to: metric.entry.kind) }.map(\.rawValue)
   }
 }

@@ -2,28 +2,22 @@ import Results
 import Statistics
 import Text
 
-/// The facts that a scenario's expectations ask for beyond service, and the costs of a federation,
-/// a sentence each.
+/// The sentences of a run's summary that describe single metrics.
 struct AskedFacts {
   let outcome: Outcome
 
-  /// The metrics of the rules first, in their order, then the prices that nobody asked for.
+  /// Returns the sentences for the metrics that expectations name, in their order, followed by
+  /// those for the metrics that are mentioned by default.
   func sentences() -> [String] {
+    let expected: [Metric] = outcome.rules.compactMap { rule in
+      if case .metric(let metric, _) = rule.subject { metric } else { nil }
+    }
+    let mentioned = Metric.allCases.filter(isMentionedByDefault)
+      .sorted { $0.entry.mention?.rank ?? 0 < $1.entry.mention?.rank ?? 0 }
     var asked: [Metric] = []
-    for rule in outcome.rules {
-      guard case .metric(let metric, _) = rule.subject, !asked.contains(metric) else { continue }
-      asked.append(metric)
-    }
-    // What befell those who hold leases or watch is told unasked.
-    if outcome.value(.leasesLost, .value).merged ?? 0 > 0, !asked.contains(.leasesLost) {
-      asked.append(.leasesLost)
-    }
-    if lateWatchers != nil, !asked.contains(.watchDelay) { asked.append(.watchDelay) }
-    if outcome.hasFederation {
-      asked += [.failover, .drift, .staleReadRatio, .syncLag].filter { !asked.contains($0) }
-    }
+    for metric in expected + mentioned where !asked.contains(metric) { asked.append(metric) }
     var found: [String] = []
-    // What did not happen is said last.
+    // Metrics whose value is 0 come last.
     for happened in [true, false] {
       for metric in asked where didHappen(metric) == happened {
         guard let sentence = sentence(metric), !found.contains(sentence) else { continue }
@@ -33,12 +27,12 @@ struct AskedFacts {
     return found
   }
 
-  /// What is told however much else there is to tell.
+  /// The sentences that the summary keeps even if it is already at its usual length.
   var events: [String] {
     let isLagging = ReplicationFacts(outcome)?.isPoor == true
     return
       ([.failover, .drift] + (isLagging ? [.syncLag] : [])
-      + (lateWatchers == nil ? [] : [.watchDelay]))
+      + (slowest(.watchDelay) == nil ? [] : [.watchDelay]))
       .compactMap(sentence)
   }
 
@@ -46,9 +40,30 @@ struct AskedFacts {
     outcome.value(metric, .value).merged != 0
   }
 
+  private func isMentionedByDefault(_ metric: Metric) -> Bool {
+    switch metric.entry.mention?.if {
+    case .positive: outcome.value(metric, .value).merged ?? 0 > 0
+    case .slow: slowest(metric) != nil
+    case .federated: outcome.hasFederation
+    case nil: false
+    }
+  }
+
+  /// Returns the sentence about `metric`; nil if it has none or there is no data.
   private func sentence(_ metric: Metric) -> String? {
+    switch metric.entry.sentence {
+    case .count(let one, let many, let rest): count(metric, one, many).map { "\($0) \(rest)" }
+    case .value(let template): value(metric).map { template($0).capitalizedFirst }
+    case .spread(let template): spread(metric).map(template)
+    case .same(let other): sentence(other)
+    case nil: composedSentence(metric)
+    }
+  }
+
+  /// Returns the sentence for one of the metrics that need more than a template; nil for others.
+  private func composedSentence(_ metric: Metric) -> String? {
     switch metric {
-    case .staleness, .staleReadRatio: StaleReadSummary(outcome).map { "\($0.text)." }
+    case .staleness: StaleReadSummary(outcome).map { "\($0.text)." }
     case .syncLag: ReplicationFacts(outcome)?.sentence
     case .failover: FailoverWords(outcome: outcome).text
     case .doubleRun:
@@ -64,81 +79,29 @@ struct AskedFacts {
           "A deletion takes "
           + "\(time)\(isCutShort ? "; some were unfinished when the run ended" : "")."
       }
-    case .drift:
-      spread(.drift).map { "A manual edit of a replicated object is reverted after \($0)." }
-    case .convergence:
-      time(.convergence).map { "The clusters converge \($0) after the last fault ends." }
-    case .lostUpdates, .lostUpdateRatio:
-      share(.lostUpdateRatio).map {
-        "\($0) of all updates are silently overwritten.".capitalizedFirst
-      }
-    case .behindSession:
-      count(.behindSession, "read returns", "reads return")
-        .map { "\($0) an older version than the same clients had already seen." }
-    case .exportConflicts:
-      count(.exportConflicts, "service has", "services have").map { "\($0) conflicting exports." }
-    case .refused:
-      count(
-        .refused, "unauthorized request for an object is", "unauthorized requests for objects are"
-      )
-      .map { "\($0) refused." }
-    case .federationUnseen:
-      count(.federationUnseen, "copy of a change is", "copies of changes are").map {
-        "\($0) missing at the end."
-      }
-    case .federationResyncs:
-      count(.federationResyncs, "full relist is", "full relists are").map { "\($0) needed." }
-    case .callsToDead, .callsToDeadFor:
-      time(.callsToDeadFor).map { "Clients keep calling dead endpoints for up to \($0)." }
-    case .resolveWrong, .resolveWrongFor:
-      time(.resolveWrongFor).map { "Lookups return dead endpoints for up to \($0)." }
-    default: clusterSentence(metric)
-    }
-  }
-
-  private func clusterSentence(_ metric: Metric) -> String? {
-    switch metric {
-    case .watchDelay, .watchCommitDelay:
-      lateWatchers.map { "The slowest watch event takes \($0)." }
+    case .watchDelay:
+      slowest(.watchDelay).map { "The slowest watch event takes \($0)." }
         ?? spread(.watchDelay).map { "A watch event arrives after \($0)." }
-    case .watchRelists, .watchRelistTime:
-      count(.watchRelists, "watcher has", "watchers have").map { "\($0) to relist." }
-    case .watchResumes: count(.watchResumes, "watch is", "watches are").map { "\($0) resumed." }
-    case .leasesLost, .leaseKeysExpired:
-      count(.leasesLost, "lease expires", "leases expire").map { "\($0) while still in use." }
-    case .conflicts:
-      count(.conflicts, "update has", "updates have").map {
-        "\($0) to be retried after a conflict."
+    case .lostWrites:
+      count(.lostWrites, "acknowledged write is", "acknowledged writes are").map { writes in
+        let span = didHappen(.lostWrites) ? value(.lostSpan) : nil
+        return "\(writes) lost" + (span.map { ", spanning \($0) (RPO)." } ?? ".")
       }
-    case .elections, .leaderChanges:
-      count(.elections, "leader election happens", "leader elections happen").map {
-        "\($0) after start-up."
-      }
-    case .leaderless:
-      time(.leaderless).map { "The time without a reachable leader is \($0)." }
-    case .lostWrites, .lostSpan:
-      count(.lostWrites, "acknowledged write is", "acknowledged writes are")
-        .map { found in
-          found + " lost"
-            + (didHappen(.lostWrites)
-              ? time(.lostSpan).map { ", spanning \($0) (RPO)." } ?? "." : ".")
-        }
-    case .downtime: time(.downtime).map { "Writes succeed again after \($0) (RTO)." }
-    case .stepTime, .stepsFailed: steps
+    case .stepTime: steps
     default: nil
     }
   }
 
-  /// The longest delay of an event, where it is beyond all others.
-  private var lateWatchers: String? {
-    let histogram = outcome.histogram(.watchDelay)
+  /// Returns the longest duration of `metric` if it meets `MentionCondition.slow`; otherwise nil.
+  private func slowest(_ metric: Metric) -> String? {
+    let histogram = outcome.histogram(metric)
     guard let usual = histogram.value(of: .p50), histogram.max >= 1_000_000_000,
       histogram.max / 20 > usual || usual >= 1_000_000_000
     else { return nil }
     return PlainNumber.duration(histogram.max)
   }
 
-  /// "46 ms (p99 125 ms)".
+  /// Returns the median duration, with the tail if that is much longer: "46 ms (p99 125 ms)".
   private func spread(_ metric: Metric) -> String? {
     let histogram = outcome.histogram(metric)
     guard histogram.count > 0 else { return nil }
@@ -151,15 +114,17 @@ struct AskedFacts {
       : "\(median) (p99 \(PlainNumber.duration(slow)))"
   }
 
-  private func time(_ metric: Metric) -> String? {
-    outcome.value(metric, .value).merged.map(PlainNumber.duration)
+  /// Returns the value of a scalar over all seeds, with its unit; nil without data.
+  private func value(_ metric: Metric) -> String? {
+    guard let number = outcome.value(metric, .value).merged else { return nil }
+    return switch metric.entry.unit {
+    case .duration: PlainNumber.duration(number)
+    case .ratio: PlainNumber.share(number)
+    case let unit: Quantity(unit).scale(for: [number]).text(number)
+    }
   }
 
-  private func share(_ metric: Metric) -> String? {
-    outcome.value(metric, .value).merged.map(PlainNumber.share)
-  }
-
-  /// "3 leaders are", "no leader is".
+  /// Returns the start of a sentence about a count: "3 watches are", "No watch is".
   private func count(_ metric: Metric, _ one: String, _ many: String) -> String? {
     guard let number = outcome.value(metric, .value).merged else { return nil }
     switch number {

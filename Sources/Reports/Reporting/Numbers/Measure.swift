@@ -9,8 +9,8 @@ struct Measure {
   var filter = Labels.none
   /// nil for the whole run.
   var phase: RunPhase?
-  /// Divided by the measured time: bytes become bytes a second.
-  var isPerSecond = false
+  /// Whether the value is divided by the measured time, to give bytes per second.
+  var isPerSecond: Bool { metric.entry.row?.isPerSecond ?? false }
 
   var better: Metric.Better { metric.entry.better }
 
@@ -35,12 +35,10 @@ struct Measure {
       var values = outcome.values(
         first.metric, group.map(\.statistic), filter: first.filter, phase: first.phase)
       if first.isUnmeasured(in: outcome) {
-        values = values.map { found in
-          let none = found.perSeed.map {
-            MetricValues.SeedValue(seed: $0.seed, value: nil, samples: 0)
-          }
-          return MetricValues(perSeed: none, merged: nil, samples: 0)
+        let none = outcome.runs.map {
+          MetricValues.SeedValue(seed: $0.seed, value: nil, samples: 0)
         }
+        values = group.map { _ in MetricValues(perSeed: none, merged: nil, samples: 0) }
       }
       result += zip(group, values).map { $0.inUnit($1, of: outcome) }
     }
@@ -69,76 +67,32 @@ struct Measure {
     return values
   }
 
-  private init(_ title: String, _ metric: Metric, _ statistic: Statistic = .value) {
-    self.title = title
-    self.metric = metric
-    self.statistic = statistic
-    isPerSecond = metric == .wanBytes
+  /// The bytes per second that are sent between regions.
+  static let traffic: Measure = rows(of: .wanBytes)[0]
+
+  /// The default rows of a comparison, in order. Rows without data are left out later.
+  static let standard: [Measure] = Metric.allCases
+    .compactMap { metric in metric.entry.row.map { (metric: metric, rank: $0.rank) } }
+    .sorted { $0.rank < $1.rank }.flatMap { rows(of: $0.metric) }
+
+  /// Returns one row for each statistic that tables show of `metric`.
+  private static func rows(of metric: Metric) -> [Measure] {
+    let entry = metric.entry
+    let statistics = entry.row?.statistics ?? (entry.kind == .scalar ? [.value] : [.p50, .p99])
+    return statistics.map { Measure(entry.row?.title ?? entry.title, metric, $0) }
   }
 
-  /// Bytes between regions, a second.
-  static let traffic = Measure("cross-region traffic", .wanBytes)
-
-  /// The rows of a comparison, in order; those without data are left out later.
-  static let standard: [Measure] =
-    percentiles("write", .writeLatency, [.p50, .p90, .p99, .p999])
-    + percentiles("read", .readLatency, [.p50, .p99])
-    + percentiles("serializable read", .staleReadLatency, [.p50, .p99])
-    + percentiles("lookup", .resolveLatency, [.p50, .p99])
-    + percentiles("call", .callLatency, [.p50, .p99])
-    + percentiles("update", .updateLatency, [.p50, .p99])
-    + percentiles("keepalive", .keepAliveLatency, [.p50, .p99])
-    + percentiles("watch delay", .watchDelay, [.p50, .p99])
-    + [
-      Measure("watch relists", .watchRelists), Measure("leases lost", .leasesLost),
-      Measure("throughput", .okRate), Measure("success ratio", .okRatio),
-      Measure("failed requests", .operationsFailed),
-      Measure("longest gap", .outage), Measure("degraded seconds", .unavailable),
-      traffic,
-      Measure("leader elections", .elections),
-      Measure("time without a leader", .leaderless),
-    ]
-    + percentiles("read staleness", .staleness, [.p50, .p99])
-    + [
-      Measure("stale reads, of all reads", .staleReadRatio),
-      Measure("non-monotonic reads", .behindSession),
-    ]
-    + percentiles("replication lag", .syncLag, [.p99])
-    + percentiles("failover", .failover, [.p50, .p99])
-    + [
-      Measure("lost updates", .lostUpdates), Measure("conflicts reported", .updateConflicts),
-      Measure("time to converge", .convergence),
-      Measure("copies missing at the end", .federationUnseen),
-      Measure("full relists", .federationResyncs),
-      Measure("stale lookups", .resolveWrong), Measure("stale lookups last for", .resolveWrongFor),
-      Measure("local lookup results", .resolveLocalRatio),
-      Measure("export conflicts", .exportConflicts),
-      Measure("calls to dead endpoints", .callsToDead),
-      Measure("dead endpoints called for", .callsToDeadFor),
-    ]
-
-  private static func percentiles(
-    _ title: String, _ metric: Metric, _ statistics: [Statistic]
-  ) -> [Measure] {
-    statistics.map { Measure("\(title) \($0.rawValue)", metric, $0) }
+  /// Creates a measure whose title is `name`, followed by the statistic unless that is `value`.
+  private init(_ name: String, _ metric: Metric, _ statistic: Statistic) {
+    title = statistic == .value ? name : "\(name) \(statistic.rawValue)"
+    (self.metric, self.statistic) = (metric, statistic)
   }
 
-  /// The rows for `metrics` when they were named.
-  private static func named(_ metrics: [Metric]) -> [Measure] {
-    metrics.flatMap { metric -> [Measure] in
-      let usual = standard.filter { $0.metric == metric }
-      if !usual.isEmpty { return usual }
-      return metric.entry.kind == .scalar
-        ? [Measure(metric.entry.title, metric)]
-        : percentiles(metric.entry.title, metric, [.p50, .p99])
-    }
-  }
-
-  /// One number of a metric, called after it.
+  /// Returns the measure for one statistic of `metric`, with the values of `filter` in its title.
   static func number(_ metric: Metric, _ statistic: Statistic, _ filter: Labels) -> Measure {
-    let usual = standard.first { $0.metric == metric && $0.statistic == statistic }
-    var measure = usual ?? Measure(metric.entry.title, metric, statistic)
-    if usual == nil, statistic != .value { measure.title += " \(statistic.rawValue)" }
+    var measure =
+      rows(of: metric).first { $0.statistic == statistic }
+      ?? Measure(metric.entry.title, metric, statistic)
     measure.filter = filter
     if !filter.pairs.isEmpty {
       measure.title += " of " + filter.pairs.map(\.value).joined(separator: ", ")
@@ -146,20 +100,19 @@ struct Measure {
     return measure
   }
 
-  /// The columns of a table with a line for each outcome.
+  /// Returns the columns of a sweep that have data: those of `metrics`, or the default ones if nil.
   static func columns(_ metrics: [Metric]?, _ outcomes: [Outcome]) -> [Measure] {
-    let short: [Metric] = [.writeLatency, .readLatency, .okRatio, .outage]
     let candidates =
-      metrics.map(named)
-      ?? short.flatMap { metric in
-        standard.filter { $0.metric == metric && [.p50, .p99, .value].contains($0.statistic) }
+      metrics?.flatMap(rows(of:))
+      ?? standard.filter {
+        $0.metric.entry.row?.inSweeps == true && [.p50, .p99, .value].contains($0.statistic)
       }
     return candidates.filter { measure in outcomes.contains { $0.hasData(measure.metric) } }
   }
 
   /// The rows that say something about `outcomes`, split by a label when asked.
   static func rows(for outcomes: [Outcome], _ options: ReportOptions) -> [Measure] {
-    let candidates = options.metrics.map(named) ?? standard
+    let candidates = options.metrics?.flatMap(rows(of:)) ?? standard
     let present = candidates.filter { measure in
       outcomes.contains { $0.hasData(measure.metric) }
     }.flatMap { [$0] + $0.splitByStage(outcomes) }

@@ -1,4 +1,3 @@
-import JSON
 import Results
 import Text
 
@@ -76,32 +75,6 @@ public struct SweepReport: Sendable {
   }
 
   public func markdown(_ options: ReportOptions) -> String { numbers(options).markdown }
-
-  public func json(_ options: ReportOptions) -> String {
-    let (measures, shown) = (measures(options), numbers(options))
-    let points = points.map { point -> JSONNode in
-      let numbers = zip(measures, Measure.values(of: point.outcome, measures)).map {
-        measure, values -> JSONNode in
-        [
-          "metric": .string(measure.metric.rawValue),
-          "statistic": .string(measure.statistic.rawValue), "title": .string(measure.title),
-          "unit": .string(measure.metric.entry.unit.rawValue), "value": .number(values.merged),
-          "perSeed": .array(values.perSeed.map { .number($0.value) }),
-        ]
-      }
-      return [
-        "numbers": .array(numbers), "seeds": .numbers(point.outcome.runs.map(\.seed)),
-        "values": .strings(point.values), "note": .string(point.note),
-      ]
-    }
-    let document: JSONNode = [
-      "answer": .strings(shown.answer), "format": .string(Self.format), "tool": ResultFile.tool,
-      "limit": .number(shown.limit), "paths": .strings(paths), "points": .array(points),
-      "title": .string(shown.title), "interrupted": .bool(isInterrupted),
-      "notes": .strings(shown.notes),
-    ]
-    return document.text(.file) + "\n"
-  }
 
   /// The first point and its first number: "heartbeat=50ms: write p50 2.40 ms".
   public func line(_ options: ReportOptions) -> String {

@@ -1,4 +1,3 @@
-import JSON
 import Plans
 import Results
 import Statistics
@@ -6,63 +5,8 @@ import Text
 import Topologies
 
 extension TopologyReport {
-  public var json: String {
-    let document: JSONNode = [
-      "answer": .strings(answer), "format": .string(Self.format), "tool": ResultFile.tool,
-      "topologies": .array(layouts.map(encoded)),
-      "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
-      "etcdFlags": .strings(etcdFlags),
-    ]
-    return document.text(.file) + "\n"
-  }
-
-  private func encoded(_ layout: Assessment) -> JSONNode {
-    let users = request.users.enumerated().map { index, users -> JSONNode in
-      [
-        "region": .string(users.site.name), "weight": .number(users.weight),
-        "write": .number(layout.writes[index]), "read": .number(layout.reads[index]),
-      ]
-    }
-    let requirements = layout.verdicts.map { verdict -> JSONNode in
-      [
-        "name": .string(verdict.requirement.rawValue), "met": .bool(verdict.isMet),
-        "limit": .number(verdict.limit), "value": .number(verdict.value),
-      ]
-    }
-    let outages = layout.impacts.map { impact -> JSONNode in
-      ["lost": .string(impact.outage.title), "survives": .bool(layout.downtime(in: impact) != nil)]
-        + encoded(impact)
-    }
-    let lag = layout.impacts[0].steadyLag
-    let figures: JSONNode = [
-      "name": .string(layout.name), "title": .string(layout.topology.title(for: request)),
-      "recommended": .bool(isRecommended(layout)), "survives": .bool(layout.survives()),
-      "meetsRequirements": .bool(layout.failures.isEmpty), "requirements": .array(requirements),
-      "users": .array(users), "writeP99": .number(layout.writeP99),
-      "downtime": .number(layout.downtime),
-      "outages": .array(outages), "writesAtRisk": .number(layout.dataLoss),
-      "lostUpdates": .number(layout.lostUpdates),
-      "syncLag": .number(lag.value(of: .p50)), "longestSyncLag": .number(lag.value(of: .max)),
-      "staleReads": .number(staleShare(of: layout) ?? 0),
-      "wanBytesPerMonth": .number(layout.traffic),
-      "usdPerMonth": .verbatim(layout.price.decimalMillionths),
-      "members": .number(layout.memberCount),
-      "clusters": .number(layout.plan.groups.count),
-    ]
-    return figures + encoded(layout.impacts[0])
-  }
-
-  private func encoded(_ impact: Assessment.Impact) -> JSONNode {
-    [
-      "lostRegions": .strings(
-        impact.scenario.plan.sites.filter(impact.outage.destroys).map(\.name)),
-      "unservedThere": .number(downtime(in: impact, ofLostUsers: true)),
-      "unservedElsewhere": .number(downtime(in: impact, ofLostUsers: false)),
-    ]
-  }
-
   /// Returns the longest downtime inside or outside the lost regions; nil if no users are there.
-  private func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
+  func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
     zip(request.users, impact.downtimes).filter { impact.outage.destroys($0.0.site) == ofLostUsers }
       .map(\.1).max()
   }
@@ -114,7 +58,7 @@ extension TopologyReport {
 
 extension Int64 {
   /// Millionths as a decimal number: "12.500000".
-  fileprivate var decimalMillionths: String {
+  var decimalMillionths: String {
     "\(self / 1_000_000).\(String(self % 1_000_000 + 1_000_000).dropFirst())"
   }
 }

@@ -9,7 +9,6 @@ struct ExpectContext {
   var groups: [String] = []
   var loads: [String] = []
   var operations: [LoadPlan.Operation] = []
-  var hasLoad = false
   var hasFederation = false
   var hasFault = false
   var hasHandEdits = false
@@ -30,7 +29,6 @@ struct ExpectContext {
     self.hasFederation = hasFederation
     self.hasFault = hasFault
     self.duration = duration
-    hasLoad = !loads.isEmpty
     hasHandEdits = loads.contains(where: \.isByHand)
     hasSession = loads.contains { $0.session != nil }
     for load in loads {
@@ -57,48 +55,35 @@ struct ExpectContext {
   /// Returns the reason why nothing in the scenario produces `metric`; nil when something does.
   func obstacle(to metric: Metric) -> String? {
     guard isKnown else { return nil }
-    let federationOnly = "there is no federation"
-    switch metric {
-    case .writeLatency, .writeRate:
-      return operations.contains(where: \.isWrite) ? nil : "no load has write operations"
-    case .readLatency:
-      return operations.contains(where: \.isLinearizableRead)
-        ? nil : "no load has linearizable reads"
-    case .staleReadLatency:
-      return operations.contains(where: \.isSerializableRead)
-        ? nil : "no load has serializable reads"
-    case .resolveLatency, .resolveWrong, .resolveLocalRatio:
-      return operations.contains(.resolve) ? nil : "no load uses \"resolve\""
-    case .callLatency, .callsToDead, .callsToDeadFor:
-      return operations.contains(.call) ? nil : "no load uses \"call\""
-    case .updateLatency, .conflicts:
-      return operations.contains(.update) ? nil : "no load uses \"update\""
-    case .keepAliveLatency, .leasesGranted, .leasesLost, .leaseKeysExpired,
-      .leaseExpiry, .leaseOverdue, .leasesPending:
-      return operations.contains(.lease) ? nil : "no load uses \"lease\""
-    case .watchDelay, .watchCommitDelay, .watchEvents, .watchRelists, .watchRelistTime,
-      .watchResumes, .watchProgress, .watchEventsPending:
-      return operations.contains(.watch) ? nil : "no load uses \"watch\""
-    case .staleness, .staleReadRatio, .versionsBehind:
-      let reads = operations.contains { $0.isLinearizableRead || $0.isSerializableRead }
-      return reads || hasFederation ? nil : "no load has reads, and there is no federation"
-    case .syncLag, .failover, .doubleRun, .deletion, .backlog, .federationUnseen,
-      .federationResyncs, .lagShare, .changesMade, .changesDelivered, .changesLost,
-      .changesPending, .deletionsPending:
-      return hasFederation ? nil : federationOnly
-    case .behindSession: return hasSession ? nil : "no load sets \"session\""
-    case .drift: return hasHandEdits ? nil : "no load sets \"manualEdit\""
-    case .convergence:
-      if !hasFederation { return federationOnly }
-      return hasFault ? nil : "there is no fault to recover from"
-    case .stepTime, .stepsFailed:
-      return steps.isEmpty ? "there are no steps" : nil
-    case .lostWrites, .lostSpan, .downtime:
-      return steps.contains(where: \.isRecovery)
-        ? nil : "there is no restoreSnapshot or forceNewCluster step"
-    default:
-      guard metric.rawValue.hasPrefix("client.") else { return nil }
-      return hasLoad ? nil : "there is no load"
+    return metric.entry.prerequisites.map(check).first { !$0.isMet }?.failure
+  }
+
+  /// Returns whether the scenario has `prerequisite`, and the message for when it does not.
+  private func check(_ prerequisite: Metric.Prerequisite) -> (isMet: Bool, failure: String) {
+    let hasLinearizableReads = operations.contains(where: \.isLinearizableRead)
+    let hasSerializableReads = operations.contains(where: \.isSerializableRead)
+    return switch prerequisite {
+    case .load: (!loads.isEmpty, "there is no load")
+    case .writes: (operations.contains(where: \.isWrite), "no load has write operations")
+    case .linearizableReads: (hasLinearizableReads, "no load has linearizable reads")
+    case .serializableReads: (hasSerializableReads, "no load has serializable reads")
+    case .lookups: (operations.contains(.resolve), "no load uses \"resolve\"")
+    case .calls: (operations.contains(.call), "no load uses \"call\"")
+    case .updates: (operations.contains(.update), "no load uses \"update\"")
+    case .leases: (operations.contains(.lease), "no load uses \"lease\"")
+    case .watches: (operations.contains(.watch), "no load uses \"watch\"")
+    case .sessions: (hasSession, "no load sets \"session\"")
+    case .manualEdits: (hasHandEdits, "no load sets \"manualEdit\"")
+    case .readsOrFederation:
+      (
+        hasLinearizableReads || hasSerializableReads || hasFederation,
+        "no load has reads, and there is no federation"
+      )
+    case .federation: (hasFederation, "there is no federation")
+    case .faults: (hasFault, "there is no fault to recover from")
+    case .steps: (!steps.isEmpty, "there are no steps")
+    case .recoveryStep:
+      (steps.contains(where: \.isRecovery), "there is no restoreSnapshot or forceNewCluster step")
     }
   }
 }

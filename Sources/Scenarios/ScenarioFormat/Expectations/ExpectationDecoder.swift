@@ -122,7 +122,7 @@ struct ExpectationDecoder {
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
     if let found = MetricNames.find(name) { return found }
-    let near = nearestName(to: name, among: MetricNames.all)
+    let near = nearestName(to: name, among: Metric.allNames)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
       help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")
@@ -132,7 +132,7 @@ struct ExpectationDecoder {
   private mutating func statistic(
     _ view: ObjectView, _ metric: Metric, tied: Statistic?
   ) -> Statistic? {
-    let names = MetricNames.statistics(of: metric)
+    let names = metric.statisticNames
     let written = view.node("stat")
     if let tied, let written, written.string != tied.rawValue {
       findings.add(
@@ -264,8 +264,8 @@ struct ExpectationDecoder {
   }
 
   private mutating func window(_ view: ObjectView, of metric: Metric) -> ExpectRule.Window? {
-    if view.node("during") != nil, !metric.hasWindows {
-      let some = Metric.allCases.filter(\.hasWindows).map(\.rawValue)
+    if view.node("during") != nil, !metric.entry.hasWindows {
+      let some = Metric.allCases.filter(\.entry.hasWindows).map(\.rawValue)
       findings.add(
         .withoutEffect, "\(quoted(metric.rawValue)) is measured only over the whole run",
         at: view.caret("during"), label: "the expectation will have no data",

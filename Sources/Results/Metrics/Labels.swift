@@ -29,3 +29,9 @@ public struct Labels: Hashable, Sendable, Comparable {
     a.pairs.lexicographicallyPrecedes(b.pairs)
   }
 }
+
+/// A label by which a metric can be split.
+public enum LabelName: String, CaseIterable, Sendable, Comparable {
+  case cluster, region, load, operation, from, to, kind
+  public static func < (a: LabelName, b: LabelName) -> Bool { a.rawValue < b.rawValue }
+}

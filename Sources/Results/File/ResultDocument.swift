@@ -1,0 +1,149 @@
+import JSON
+
+/// The contents of a result file. Its field tables define the file's encoder, decoder and schema.
+struct ResultDocument {
+  var outcome: Outcome
+  private let judgement: Judgement
+  private let exitCode: ExitCode
+
+  init(_ outcome: Outcome, exitCode: ExitCode?) {
+    self.outcome = outcome
+    judgement = Judgement(outcome)
+    let isComplete = outcome.runs.allSatisfy(\.isComplete) && outcome.unfinishedRuns == 0
+    self.exitCode = exitCode ?? (isComplete ? judgement.exitCode : .interrupted)
+  }
+
+  /// The version that simulated the outcome. It stays the same when a result is saved again.
+  private var tool: ToolVersion {
+    get { outcome.savedBy.version == nil ? .current : outcome.savedBy }
+    set { outcome.savedBy = newValue }
+  }
+
+  /// The top-level fields. "runs" comes before the lists whose items are added to the runs.
+  static var fields: [JSONField<Self>] {
+    let expectations = JSONCodec<[Judgement.Item]>.list(.savedObject)
+    return [
+      .constant("format", ResultFile.format),
+      .stored("tool", \.tool, .savedObject, .tolerated),
+      .nested("scenario", \.outcome, scenarioFields),
+      .nested("plan", \.outcome, planFields),
+      .computed(
+        "exitCode",
+        .integer.described("The exit code of the command; see 'fedsim help exit-codes'.")
+      ) { $0.exitCode.rawValue },
+      .stored("warnings", \.outcome.warnings, .list(.string)),
+      .stored("runs", \.outcome.runs, runs),
+      perRun("violations", \.violations),
+      metrics(\.records),
+      perRun("attribution", \.attributions),
+      .nested(
+        "phases", \.self,
+        [metrics(\.phased), perRun("attribution", \.phasedAttributions)], .optional,
+        description: "For runs with faults: the metrics and latency breakdowns for each phase "
+          + "(before the first fault, from a fault until recovery, and after recovery)."),
+      perRun("series", \.series),
+      perRun("timeline", \.timeline),
+      .custom(
+        "expect", schema: expectations.schema, encode: { expectations.encode($0.judgement.items) },
+        decode: { $1.outcome.rules = try expectations.decode($0).map(\.rule) }),
+    ]
+  }
+
+  private static var planFields: [JSONField<Outcome>] {
+    [
+      .computed("seeds", .list(.seed)) { $0.runs.map(\.seed) },
+      .stored("durationNs", \.duration, .amount),
+      .stored("warmupNs", \.warmup, .amount),
+    ]
+  }
+
+  private static var scenarioFields: [JSONField<Outcome>] {
+    let load =
+      "A canonical description of the load. Results are comparable if these strings are equal."
+    return [
+      .stored("name", \.name, .string),
+      .stored("title", \.title, .string),
+      .stored("question", \.question, .string),
+      .stored("summary", \.summary, .string),
+      .stored("digest", \.scenarioDigest, .digest),
+      .stored("document", \.document, .string.described("The scenario file as it was read.")),
+      .stored("load", \.loadSignature, .string.described(load)),
+      .stored("regions", \.regions, .list(.string)),
+      .stored("clusters", \.clusters, .list(.savedObject)),
+      .stored("roundTripsNs", \.roundTrips, .list(.list(.amount))),
+      .decodingStep { scenario, outcome in
+        let (rows, count) = (outcome.roundTrips, outcome.regions.count)
+        if rows.isEmpty || rows.count == count && rows.allSatisfy({ $0.count == count }) { return }
+        throw try scenario.requiredMember("roundTripsNs")
+          .mismatch("expected one row and one column per region")
+      },
+      .stored("estimatedLinks", \.estimatedLinks, .list(.string)),
+      .stored("sources", \.sources, .list(.string)),
+      .stored("federation", \.hasFederation, .boolean),
+      .stored("faults", \.faults, .list(.savedObject)),
+      .stored("steps", \.steps, .list(.savedObject), .optional),
+      .stored("topology", \.topology, .string, .optional),
+      .stored("clients", \.clients, .string, .optional),
+      .stored("settings", \.settings, .settings, .optional),
+      .omittedIfNil("system", \.system, .savedObject),
+      .omittedIfNil("published", \.published, .savedObject),
+    ]
+  }
+
+  private static var runs: JSONCodec<[SeedResult]> {
+    let run = JSONCodec<SeedResult>.savedObject
+    return .list(run).withDecoder { list in
+      try list.requiredElements().reduce(into: []) { runs, entry in
+        let next = try run.decode(entry)
+        if let last = runs.last, last.seed >= next.seed {
+          throw try entry.requiredMember("seed").mismatch("seeds must be in ascending order")
+        }
+        runs.append(next)
+      }
+    }
+  }
+
+  /// Returns a field that lists the `items` of all runs, each with the seed of its run.
+  private static func perRun<Item: SavedObject>(
+    _ key: String, _ items: WritableKeyPath<SeedResult, [Item]>
+  ) -> JSONField<Self> {
+    let entries = JSONCodec<[(seed: UInt64, item: Item)]>.list(
+      .object([.computed("seed", .seed) { $0.seed }, .inlined(Item.fields) { $0.item }]))
+    return .custom(key, schema: entries.schema) { document in
+      entries.encode(
+        document.outcome.runs.flatMap { run in run[keyPath: items].map { (run.seed, $0) } })
+    } decode: { list, document in
+      let (runIndex, item) = (document.runIndexDecoder(), JSONCodec<Item>.savedObject)
+      for entry in try list.requiredElements() {
+        try document.outcome.runs[runIndex(entry)][keyPath: items].append(item.decode(entry))
+      }
+    }
+  }
+
+  /// Returns the field that lists the `records` of all runs, grouped across seeds.
+  private static func metrics(
+    _ records: WritableKeyPath<SeedResult, [MetricRecord]>
+  ) -> JSONField<Self> {
+    let groups = JSONCodec<[MetricGroup]>.list(.savedObject)
+    return .custom("metrics", schema: groups.schema) { document in
+      groups.encode(MetricGroup.all(of: document.outcome, records))
+    } decode: { list, document in
+      let runIndex = document.runIndexDecoder()
+      try MetricGroup.decodeRecords(list) { entry, record in
+        try document.outcome.runs[runIndex(entry)][keyPath: records].append(record)
+      }
+    }
+  }
+
+  /// Returns a function that reads the "seed" of an object and returns the index of that run.
+  private func runIndexDecoder() -> (JSONNode) throws -> Int {
+    let indexes = Dictionary(uniqueKeysWithValues: outcome.runs.enumerated().map { ($1.seed, $0) })
+    let codec = JSONCodec.seed
+    return { object in
+      let node = try object.requiredMember("seed")
+      let seed = try codec.decode(node)
+      guard let index = indexes[seed] else { throw node.mismatch("no run has the seed \(seed)") }
+      return index
+    }
+  }
+}
