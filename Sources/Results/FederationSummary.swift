@@ -1,9 +1,9 @@
-/// What a report must say of the federation of a scenario.
+/// The description of a scenario's federation that reports show.
 public struct FederationSummary: Hashable, Sendable {
-  /// Whether the objects of a lost cluster go elsewhere.
+  /// Whether a hub moves the objects of a lost cluster to another cluster.
   public enum Failover: String, CaseIterable, Sendable { case on, off, noHub }
 
-  /// The preset, what the scenario sets otherwise, and what is assumed; empty without a preset.
+  /// The preset with the scenario's overrides and the assumptions; empty without a preset.
   public var preset: String
   /// The region of the hub, the broker or the primary; empty without one.
   public var center: String
@@ -12,10 +12,4 @@ public struct FederationSummary: Hashable, Sendable {
   public init(preset: String, center: String, failover: Failover) {
     (self.preset, self.center, self.failover) = (preset, center, failover)
   }
-}
-
-/// The kinds of `Metric.aftermath` beside the stages of a failover.
-package enum Harm: String, Sendable {
-  case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun, lastCopyDeleted
-  case forgotten
 }

@@ -15,20 +15,20 @@ public struct Judgement: Sendable, Equatable {
     /// Number of the rule in the outcome's list, from 0.
     public var index: Int
     public var rule: ExpectRule
-    public var verdict: Verdict
+    public var verdict: Verdict = .undecided
     /// The value that decided, in the metric's unit, in parts per million for a ratio or as the
     /// number of breaches: the worst seed's, the median, or the n-th per cent best seed's.
     public var actual: Int64?
     /// Samples of all seeds.
-    public var samples: Int64
+    public var samples: Int64 = 0
     /// Seeds that meet the limit by themselves, that do not, and that cannot tell.
-    public var metSeeds: [UInt64]
-    public var failedSeeds: [UInt64]
-    public var undecidedSeeds: [UInt64]
+    public var metSeeds: [UInt64] = []
+    public var failedSeeds: [UInt64] = []
+    public var undecidedSeeds: [UInt64] = []
     /// The seed furthest beyond the limit, if one is.
     public var worstSeed: UInt64?
     /// The reason why it is not decided; empty otherwise.
-    public var reason: String
+    public var reason: String = ""
 
     /// Whether the rule was either met or failed.
     var isDecided: Bool { verdict == .met || verdict == .failed }

@@ -8,11 +8,6 @@ public struct MetricValues: Sendable, Equatable {
     public var value: Int64?
     /// The number of samples behind `value`.
     public var samples: Int64
-    public init(seed: UInt64, value: Int64?, samples: Int64) {
-      self.seed = seed
-      self.value = value
-      self.samples = samples
-    }
   }
   /// One entry a run, in the outcome's order.
   public var perSeed: [SeedValue]
@@ -22,10 +17,10 @@ public struct MetricValues: Sendable, Equatable {
   /// Samples of all seeds.
   public var samples: Int64
 
-  public init(perSeed: [SeedValue], merged: Int64?, samples: Int64) {
-    self.perSeed = perSeed
-    self.merged = merged
-    self.samples = samples
+  /// Returns these values with all data removed.
+  public var withoutData: MetricValues {
+    let none = perSeed.map { SeedValue(seed: $0.seed, value: nil, samples: 0) }
+    return MetricValues(perSeed: none, merged: nil, samples: 0)
   }
 
   /// The values of the seeds that have data.
@@ -70,8 +65,7 @@ extension Outcome {
         guard run.records[i].metric == metric else { return false }
         let record = run.records[i]
         guard record.window == nil, record.labels.matches(filter) else { return false }
-        if case .distribution(let histogram) = record.value { return histogram.count > 0 }
-        return true
+        return record.value.histogram?.count != 0
       }
     }
   }

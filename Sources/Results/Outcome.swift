@@ -2,34 +2,34 @@
 public struct Outcome: Sendable {
   /// Name of the scenario: its file name without folder and extension.
   public var name: String
-  public var title: String
-  public var question: String
+  public var title: String = ""
+  public var question: String = ""
   /// One line for the table's head, such as "1 cluster, 5 voters over 3 regions".
-  public var summary: String
+  public var summary: String = ""
   /// Digest of the resolved scenario: 32 hexadecimal digits.
-  public var scenarioDigest: String
+  public var scenarioDigest: String = ""
   /// The resolved scenario document as it was given, for the result file; may be empty.
-  public var document: String
+  public var document: String = ""
   /// Canonical text of load, duration and warm-up; equal texts are comparable loads.
-  public var loadSignature: String
+  public var loadSignature: String = ""
   /// Simulated nanoseconds asked for, and how many at the start are not measured.
-  public var duration: Int64
-  public var warmup: Int64
-  public var regions: [String]
-  public var clusters: [ClusterSummary]
+  public var duration: Int64 = 0
+  public var warmup: Int64 = 0
+  public var regions: [String] = []
+  public var clusters: [ClusterSummary] = []
   /// Round trips in force between regions, one row per region, nanoseconds.
-  public var roundTrips: [[Int64]]
+  public var roundTrips: [[Int64]] = []
   /// Pairs of regions whose round trip is estimated and not measured, such as "lab to aws:x".
-  public var estimatedLinks: [String]
+  public var estimatedLinks: [String] = []
   /// Sources of the round trips used, one sentence each.
-  public var sources: [String]
-  public var hasFederation: Bool
-  public var faults: [FaultSummary]
-  public var rules: [ExpectRule]
+  public var sources: [String] = []
+  public var hasFederation: Bool = false
+  public var faults: [FaultSummary] = []
+  public var rules: [ExpectRule] = []
   /// Domain warnings of the scenario, one sentence each.
-  public var warnings: [String]
+  public var warnings: [String] = []
   /// In ascending order of seed.
-  public var runs: [SeedResult]
+  public var runs: [SeedResult] = []
   /// "one cluster over three regions"; empty in results of old versions.
   public var topology = ""
   /// "clients use the nearest member"; empty where they differ, and in results of old versions.
@@ -71,34 +71,8 @@ public struct Outcome: Sendable {
     }
   }
 
-  public init(
-    name: String, title: String = "", question: String = "", summary: String = "",
-    scenarioDigest: String = "", document: String = "", loadSignature: String = "",
-    duration: Int64 = 0, warmup: Int64 = 0, regions: [String] = [], clusters: [ClusterSummary] = [],
-    roundTrips: [[Int64]] = [], estimatedLinks: [String] = [], sources: [String] = [],
-    hasFederation: Bool = false, faults: [FaultSummary] = [], rules: [ExpectRule] = [],
-    warnings: [String] = [], runs: [SeedResult] = []
-  ) {
-    self.name = name
-    self.title = title
-    self.question = question
-    self.summary = summary
-    self.scenarioDigest = scenarioDigest
-    self.document = document
-    self.loadSignature = loadSignature
-    self.duration = duration
-    self.warmup = warmup
-    self.regions = regions
-    self.clusters = clusters
-    self.roundTrips = roundTrips
-    self.estimatedLinks = estimatedLinks
-    self.sources = sources
-    self.hasFederation = hasFederation
-    self.faults = faults
-    self.rules = rules
-    self.warnings = warnings
-    self.runs = runs
-  }
+  /// Creates an outcome with all other properties empty.
+  public init(name: String) { self.name = name }
 }
 
 extension Outcome {

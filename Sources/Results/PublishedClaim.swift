@@ -1,10 +1,10 @@
-/// A figure that somebody measured or reported, which a scenario is to find again.
+/// A published measurement that a scenario tries to reproduce.
 public struct PublishedClaim: Hashable, Sendable {
-  /// The claim in a sentence, its numbers included.
+  /// The claim as a sentence, including its numbers.
   public var text: String
-  /// Where it stands: a link, or a name that leads there.
+  /// The URL or citation of the publication.
   public var source: String
-  /// What to bear in mind when the simulation differs; empty for nothing.
+  /// A caveat that explains why the simulation may differ; empty if there is none.
   public var note: String
 
   public init(text: String, source: String, note: String = "") {

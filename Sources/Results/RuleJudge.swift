@@ -21,7 +21,7 @@ struct RuleJudge {
   }
 
   private func judge(_ rule: ExpectRule, index: Int, invariant: String) -> Judgement.Item {
-    var item = Judgement.Item(rule, index: index)
+    var item = Judgement.Item(index: index, rule: rule)
     var breaches: [(seed: UInt64, count: Int)] = []
     for run in outcome.runs {
       let count = run.violations.count { $0.invariant == invariant }
@@ -54,7 +54,7 @@ struct RuleJudge {
   private func judge(
     _ rule: ExpectRule, index: Int, metric: Metric, statistic: Statistic
   ) -> Judgement.Item {
-    var item = Judgement.Item(rule, index: index)
+    var item = Judgement.Item(index: index, rule: rule)
     let own = outcome.value(metric, statistic, filter: rule.filter, window: rule.window)
     item.samples = own.samples
     var votes = outcome.votes(own, of: statistic, atLeast: rule.minSamples)
@@ -135,15 +135,6 @@ struct RuleJudge {
     if item.verdict == .undecided {
       item.reason = undecided ?? "the scenarios have no seed in common"
     }
-  }
-}
-
-extension Judgement.Item {
-  /// A rule not decided yet.
-  init(_ rule: ExpectRule, index: Int) {
-    self.init(
-      index: index, rule: rule, verdict: .undecided, actual: nil, samples: 0, metSeeds: [],
-      failedSeeds: [], undecidedSeeds: [], worstSeed: nil, reason: "")
   }
 }
 

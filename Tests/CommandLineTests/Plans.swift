@@ -18,17 +18,16 @@ extension Outcome {
   static func made(
     _ name: String, metric: Metric, values: [Int64], loadSignature: String = ""
   ) -> Outcome {
-    Outcome(
-      name: name, title: "", question: "", summary: "", scenarioDigest: "", document: "",
-      loadSignature: loadSignature, duration: 1_000_000_000, warmup: 0, regions: [], clusters: [],
-      roundTrips: [], estimatedLinks: [], sources: [], hasFederation: false, faults: [], rules: [],
-      warnings: [],
-      runs: values.enumerated().map { index, value in
-        SeedResult(
-          seed: UInt64(index + 1), digest: "", isComplete: true, events: 1,
-          endTime: 1_000_000_000,
-          records: [MetricRecord(metric: metric, labels: .none, value: .scalar(value))],
-          attributions: [], timeline: [], series: [], violations: [])
-      })
+    var outcome = Outcome(name: name)
+    outcome.loadSignature = loadSignature
+    outcome.duration = 1_000_000_000
+    outcome.runs = values.enumerated().map { index, value in
+      SeedResult(
+        seed: UInt64(index + 1), digest: "", isComplete: true, events: 1,
+        endTime: 1_000_000_000,
+        records: [MetricRecord(metric: metric, labels: .none, value: .scalar(value))],
+        attributions: [], timeline: [], series: [], violations: [])
+    }
+    return outcome
   }
 }

@@ -18,7 +18,7 @@ final class RegionCatalogueTests: XCTestCase {
     for expected in catalogue.regions {
       XCTAssertEqual(region(expected.description), expected)
     }
-    XCTAssertEqual(catalogue.providers.flatMap(catalogue.regions(of:)), catalogue.regions)
+    XCTAssertEqual(CloudProvider.allCases.flatMap(catalogue.regions(of:)), catalogue.regions)
 
     func error(_ name: String) -> RegionLookupError? {
       do throws(RegionLookupError) {

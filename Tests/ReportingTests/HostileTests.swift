@@ -21,15 +21,24 @@ final class HostileTests: XCTestCase {
     }
     let regions = (0..<random.below(7)).map { _ in name(&random) }
     let runs = (0..<random.below(8)).map { index in run(UInt64(index), &random) }
-    return Outcome(
-      name: name(&random), title: name(&random), question: name(&random), summary: name(&random),
-      scenarioDigest: "", document: "", loadSignature: name(&random),
-      duration: [0, 1, 90_000_000_000, 1 << 56][random.below(4)],
-      warmup: [0, 1 << 56][random.below(2)], regions: regions, clusters: clusters,
-      roundTrips: regions.map { _ in regions.map { _ in random.anySize() >> 8 } },
-      estimatedLinks: regions, sources: regions, hasFederation: true,
-      faults: regions.map { .init(text: $0, start: 5, end: 4) }, rules: rules(&random),
-      warnings: regions, runs: runs)
+    var outcome = Outcome(name: name(&random))
+    outcome.title = name(&random)
+    outcome.question = name(&random)
+    outcome.summary = name(&random)
+    outcome.loadSignature = name(&random)
+    outcome.duration = [0, 1, 90_000_000_000, 1 << 56][random.below(4)]
+    outcome.warmup = [0, 1 << 56][random.below(2)]
+    outcome.regions = regions
+    outcome.clusters = clusters
+    outcome.roundTrips = regions.map { _ in regions.map { _ in random.anySize() >> 8 } }
+    outcome.estimatedLinks = regions
+    outcome.sources = regions
+    outcome.hasFederation = true
+    outcome.faults = regions.map { .init(text: $0, start: 5, end: 4) }
+    outcome.rules = rules(&random)
+    outcome.warnings = regions
+    outcome.runs = runs
+    return outcome
   }
 
   private func rules(_ random: inout SplitMix) -> [ExpectRule] {

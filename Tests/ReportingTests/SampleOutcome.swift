@@ -14,35 +14,49 @@ enum SampleOutcome {
 
   /// One cluster stretched over three regions.
   static func stretched(seeds: Range<UInt64> = 1..<9, rules: [ExpectRule] = []) -> Outcome {
-    Outcome(
-      name: "stretched", title: "One cluster over three continents",
-      question: "What does a write cost when the quorum must cross an ocean?",
-      summary: "1 cluster, 5 voters over 3 regions", scenarioDigest: digest(1),
-      document: "{\n  \"title\": \"One \\\"cluster\\\"\"\n}\n", loadSignature: "load",
-      duration: 90 * second, warmup: 10 * second, regions: regions,
-      clusters: [
-        .init(name: "etcd", members: ["us-east-1", "us-east-2", "eu-west-1", "eu-west-2", "ap-1"])
-      ],
-      roundTrips: roundTrips, estimatedLinks: [], sources: ["Round trips are made up."],
-      hasFederation: false, faults: faults, rules: rules, warnings: [],
-      runs: seeds.map { stretchedRun($0) })
+    var outcome = Outcome(name: "stretched")
+    outcome.title = "One cluster over three continents"
+    outcome.question = "What does a write cost when the quorum must cross an ocean?"
+    outcome.summary = "1 cluster, 5 voters over 3 regions"
+    outcome.scenarioDigest = digest(1)
+    outcome.document = "{\n  \"title\": \"One \\\"cluster\\\"\"\n}\n"
+    outcome.loadSignature = "load"
+    outcome.duration = 90 * second
+    outcome.warmup = 10 * second
+    outcome.regions = regions
+    outcome.clusters = [
+      .init(name: "etcd", members: ["us-east-1", "us-east-2", "eu-west-1", "eu-west-2", "ap-1"])
+    ]
+    outcome.roundTrips = roundTrips
+    outcome.sources = ["Round trips are made up."]
+    outcome.faults = faults
+    outcome.rules = rules
+    outcome.runs = seeds.map { stretchedRun($0) }
+    return outcome
   }
 
   /// One cluster in each of three regions, mirrored.
   static func federated(seeds: Range<UInt64> = 1..<9, rules: [ExpectRule] = []) -> Outcome {
-    Outcome(
-      name: "federated", title: "A cluster in every region",
-      question: "What does a write cost when only copies cross an ocean?",
-      summary: "3 clusters of 3 voters, asynchronous sync", scenarioDigest: digest(2),
-      document: "", loadSignature: "load", duration: 90 * second, warmup: 10 * second,
-      regions: regions,
-      clusters: regions.map { name in
-        .init(name: name, members: ["a", "b", "c"].map { "\(name)\($0)" })
-      },
-      roundTrips: roundTrips, estimatedLinks: ["us-east to ap-south"], sources: [],
-      hasFederation: true, faults: faults, rules: rules,
-      warnings: ["electionTimeout is shorter than 10 round trips."],
-      runs: seeds.map { federatedRun($0) })
+    var outcome = Outcome(name: "federated")
+    outcome.title = "A cluster in every region"
+    outcome.question = "What does a write cost when only copies cross an ocean?"
+    outcome.summary = "3 clusters of 3 voters, asynchronous sync"
+    outcome.scenarioDigest = digest(2)
+    outcome.loadSignature = "load"
+    outcome.duration = 90 * second
+    outcome.warmup = 10 * second
+    outcome.regions = regions
+    outcome.clusters = regions.map { name in
+      .init(name: name, members: ["a", "b", "c"].map { "\(name)\($0)" })
+    }
+    outcome.roundTrips = roundTrips
+    outcome.estimatedLinks = ["us-east to ap-south"]
+    outcome.hasFederation = true
+    outcome.faults = faults
+    outcome.rules = rules
+    outcome.warnings = ["electionTimeout is shorter than 10 round trips."]
+    outcome.runs = seeds.map { federatedRun($0) }
+    return outcome
   }
 
   static let faults = [

@@ -5,15 +5,15 @@ import Statistics
 func tinyOutcome(
   _ name: String = "tiny", rules: [ExpectRule] = [], seeds: [[MetricRecord]]
 ) -> Outcome {
-  Outcome(
-    name: name, title: "", question: "", summary: "", scenarioDigest: "", document: "",
-    loadSignature: "", duration: 10, warmup: 0, regions: [], clusters: [], roundTrips: [],
-    estimatedLinks: [], sources: [], hasFederation: false, faults: [], rules: rules, warnings: [],
-    runs: seeds.enumerated().map { index, records in
-      SeedResult(
-        seed: UInt64(index + 1), digest: "", isComplete: true, events: 0, endTime: 10,
-        records: records, attributions: [], timeline: [], series: [], violations: [])
-    })
+  var outcome = Outcome(name: name)
+  outcome.duration = 10
+  outcome.rules = rules
+  outcome.runs = seeds.enumerated().map { index, records in
+    SeedResult(
+      seed: UInt64(index + 1), digest: "", isComplete: true, events: 0, endTime: 10,
+      records: records, attributions: [], timeline: [], series: [], violations: [])
+  }
+  return outcome
 }
 
 func latency(_ values: [Int64], _ labels: Labels = .none) -> MetricRecord {

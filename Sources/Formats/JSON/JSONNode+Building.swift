@@ -13,7 +13,7 @@ extension JSONNode {
     JSONNode(value: number.map { .number($0.description) } ?? .null)
   }
 
-  /// Text that is JSON already, such as a decimal number.
+  /// Returns a node that is written as exactly `text`, which must be valid JSON.
   package static func verbatim(_ text: String) -> JSONNode { JSONNode(value: .number(text)) }
 
   package static func array(_ elements: [JSONNode]) -> JSONNode {
@@ -30,14 +30,14 @@ extension JSONNode {
     JSONNode(value: .object(members.map { JSONMember(key: $0.key, value: $0.value) }))
   }
 
-  /// The members of one object and then those of another.
+  /// Returns an object with the members of `first`, followed by those of `second`.
   package static func + (first: JSONNode, second: JSONNode) -> JSONNode {
     JSONNode(value: .object((first.members ?? []) + (second.members ?? [])))
   }
 
   package static func += (first: inout JSONNode, second: JSONNode) { first = first + second }
 
-  /// The object without its member `key`.
+  /// Returns this object without its member `key`.
   package func without(_ key: String) -> JSONNode {
     JSONNode(value: .object((members ?? []).filter { $0.key != key }))
   }

@@ -51,16 +51,14 @@ extension JSONParser {
 
   private mutating func enter(_ start: Int) {
     open.append(bytes[start])
-    offset += 1
-    tokenEnd = offset
+    endToken()
   }
 
   /// Steps over the closing bracket, unless it belongs to an outer object or list.
   private mutating func close(_ value: JSONValue, from start: Int) -> JSONNode {
     let closing = closer(of: open.removeLast())
     if offset < bytes.count && bytes[offset] == closing {
-      offset += 1
-      tokenEnd = offset
+      endToken()
     }
     return node(value, from: start)
   }
@@ -100,8 +98,7 @@ extension JSONParser {
     fail(
       "expected '\(wanted)', found \(describedByte)", at: byteRange, related: [opening(start)])
     if !open.dropLast().contains(where: { closer(of: $0) == byte }) {
-      offset += 1
-      tokenEnd = offset
+      endToken()
     }
     return true
   }
@@ -199,8 +196,7 @@ extension JSONParser {
       case UInt8(ascii: ","): if level == 0 { return }
       default: break
       }
-      offset += 1
-      tokenEnd = offset
+      endToken()
     }
   }
 }

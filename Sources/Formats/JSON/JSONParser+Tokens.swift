@@ -41,11 +41,16 @@ extension JSONParser {
     position + 1 < bytes.count ? bytes[position + 1] : nil
   }
 
+  /// Steps over the current byte, which is the last of a token.
+  mutating func endToken() {
+    offset += 1
+    tokenEnd = offset
+  }
+
   /// Steps over `character` if it stands here.
   mutating func take(_ character: Character) -> Bool {
     guard offset < bytes.count, bytes[offset] == character.asciiValue else { return false }
-    offset += 1
-    tokenEnd = offset
+    endToken()
     return true
   }
 
@@ -146,8 +151,7 @@ extension JSONParser {
       }
       let byte = bytes[offset]
       if byte == quote {
-        offset += 1
-        tokenEnd = offset
+        endToken()
         if isStrict, String(validating: content, as: UTF8.self) == nil {
           refuse("not UTF-8", from: start)
         }

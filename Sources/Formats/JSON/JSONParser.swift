@@ -20,7 +20,7 @@ package struct JSONParser {
     /// Whether every key and value stands where its author meant it, so that a missing key is
     /// missing indeed.
     package var isReliable: Bool
-    package var mistakes: [JSONMistake]
+    package var mistakes: [JSONSyntaxError]
   }
 
   /// Thrown once nothing more can be learned from the text; the reason is among the mistakes.
@@ -32,7 +32,7 @@ package struct JSONParser {
   let isStrict: Bool
   /// With so many mistakes no more are looked for.
   let mistakeLimit: Int
-  var mistakes: [JSONMistake] = []
+  var mistakes: [JSONSyntaxError] = []
   var offset: Int
   /// One past the last byte of the last token, where something missing is looked for.
   var tokenEnd: Int
@@ -68,7 +68,7 @@ package struct JSONParser {
   }
 
   /// Parses the whole of `bytes` as programs write it.
-  package static func parseStrictly(_ bytes: [UInt8]) throws(JSONMistake) -> JSONNode {
+  package static func parseStrictly(_ bytes: [UInt8]) throws(JSONSyntaxError) -> JSONNode {
     var parser = JSONParser(bytes, from: 0, origin: .file, isStrict: true, mistakeLimit: 1)
     let root = try? parser.document()
     if let mistake = parser.mistakes.first { throw mistake }
@@ -241,7 +241,7 @@ package struct JSONParser {
 
   /// Notes a mistake. `brief` says the same of the byte at `start`, or where the parser stands.
   mutating func report(
-    _ kind: JSONMistake.Kind, _ message: String, at range: Range<Int>, label: String = "",
+    _ kind: JSONSyntaxError.Kind, _ message: String, at range: Range<Int>, label: String = "",
     related: [(span: SourceSpan, label: String)] = [], help: String = "", brief: String = "",
     from start: Int? = nil
   ) {
@@ -251,7 +251,7 @@ package struct JSONParser {
     }
     guard mistakes.count < Self.capacity, !isKnown else { return }
     mistakes.append(
-      JSONMistake(
+      JSONSyntaxError(
         kind: kind, message: message, span: span, label: label, related: related, help: help,
         brief: brief, offset: start ?? offset))
   }

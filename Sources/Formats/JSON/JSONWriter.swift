@@ -1,6 +1,6 @@
 import Text
 
-/// The look of a written JSON text.
+/// The formatting rules for writing JSON: spacing, key order and line breaks.
 package struct JSONLayout: Sendable {
   enum Spacing: Sendable {
     /// `{"a":1,"b":2}`
@@ -13,46 +13,46 @@ package struct JSONLayout: Sendable {
 
   var spacing = Spacing.wide
   var sortsKeys = false
-  /// Whether the parts of a list or object stand on lines of their own, by its level from 0.
+  /// Whether a list or object is written with one child per line. The root has level 0.
   var breaks: @Sendable (JSONNode, _ level: Int) -> Bool = { _, _ in false }
 
-  /// All on one line without a blank.
+  /// Everything on one line, without spaces.
   package static let compact = JSONLayout(spacing: .none)
 
-  /// One line for each value up to the third level, so that files can be compared line by line.
+  /// Sorted keys, and one line per value in the top two levels, so that files are easy to diff.
   package static let file = JSONLayout(spacing: .narrow, sortsKeys: true, breaks: { $1 < 2 })
 
-  /// One line for each element of a list.
+  /// One line for each top-level value, and for each element of a list directly below the root.
   package static let rows = JSONLayout(breaks: { $1 == 0 || $1 == 1 && $0.elements != nil })
 
-  /// Short lists and objects on one line, others with one part a line.
+  /// Short lists and objects on one line, longer ones with one child per line.
   package static let fitted = JSONLayout(
     breaks: { $0.text(JSONLayout()).count + 2 * $1 > 80 })
 
-  /// As people write scenarios: few plain values on one line.
+  /// The style of hand-written scenarios: containers of up to four scalars stay on one line.
   package static let document = JSONLayout(
     breaks: { node, level in
-      node.parts.count > 4 || !node.holdsPlainValues || level == 0 && node.members != nil
+      node.children.count > 4 || !node.hasOnlyScalars || level == 0 && node.members != nil
     })
 
-  /// Plain lists on one line, all else with one part a line.
+  /// Lists of scalars on one line, everything else with one child per line.
   package static let schema = JSONLayout(
-    breaks: { node, _ in node.members != nil || !node.holdsPlainValues })
+    breaks: { node, _ in node.members != nil || !node.hasOnlyScalars })
 }
 
 extension JSONNode {
-  /// The value as JSON text, without a line feed at its end.
+  /// Returns the value as JSON text, without a trailing line feed.
   package func text(_ layout: JSONLayout) -> String {
     var writer = JSONWriter(layout: layout)
     writer.write(self, level: 0)
     return writer.text
   }
 
-  fileprivate var parts: [JSONNode] { elements ?? members?.map(\.value) ?? [] }
+  fileprivate var children: [JSONNode] { elements ?? members?.map(\.value) ?? [] }
 
-  /// Whether none of its parts is a list or object.
-  fileprivate var holdsPlainValues: Bool {
-    parts.allSatisfy { $0.elements == nil && $0.members == nil }
+  /// Whether no child is a list or an object.
+  fileprivate var hasOnlyScalars: Bool {
+    children.allSatisfy { $0.elements == nil && $0.members == nil }
   }
 }
 
@@ -83,25 +83,25 @@ private struct JSONWriter {
     }
   }
 
-  private mutating func write<Part>(
-    _ parts: [Part], of node: JSONNode, _ level: Int, padding: String,
-    _ write: (inout JSONWriter, Part) -> Void
+  private mutating func write<Child>(
+    _ children: [Child], of node: JSONNode, _ level: Int, padding: String,
+    _ write: (inout JSONWriter, Child) -> Void
   ) {
-    if parts.isEmpty { return }
+    if children.isEmpty { return }
     let breaks = layout.breaks(node, level)
     let margin = "\n" + String(repeating: "  ", count: level)
     let separator = breaks ? "," + margin + "  " : layout.spacing == .none ? "," : ", "
     text += breaks ? margin + "  " : padding
-    for (i, part) in parts.enumerated() {
+    for (i, child) in children.enumerated() {
       if i > 0 { text += separator }
-      write(&self, part)
+      write(&self, child)
     }
     text += breaks ? margin : padding
   }
 
   private mutating func quote(_ string: String) {
     text += "\""
-    if isPlain(string) {
+    if needsNoEscaping(string) {
       text += string
     } else {
       for scalar in string.unicodeScalars { append(scalar) }
@@ -109,8 +109,8 @@ private struct JSONWriter {
     text += "\""
   }
 
-  /// Whether `string` is ASCII that needs no escapes, as nearly all keys and names are.
-  private func isPlain(_ string: String) -> Bool {
+  /// Returns whether `string` is ASCII that needs no escapes, as nearly all keys and names are.
+  private func needsNoEscaping(_ string: String) -> Bool {
     for byte in string.utf8
     where byte < 0x20 || byte >= 0x7F || byte == UInt8(ascii: "\"") || byte == UInt8(ascii: "\\") {
       return false

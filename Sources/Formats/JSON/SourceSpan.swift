@@ -1,6 +1,6 @@
-/// A stretch of bytes in one of the texts that are read together.
+/// A range of bytes in a source text, such as a scenario file or a command-line override.
 package struct SourceSpan: Hashable, Sendable {
-  /// One of the texts. Who reads more than a file gives the others a rank after it.
+  /// The identity of a source text. Diagnostics are sorted by `rank`; the main file comes first.
   package struct Origin: Hashable, Sendable {
     package let rank: Int
     package init(rank: Int) { self.rank = rank }
@@ -18,8 +18,8 @@ package struct SourceSpan: Hashable, Sendable {
     end = range.upperBound
   }
 
-  /// The first byte alone: for values that may run over many lines.
+  /// The span of the first byte, for underlining values that may cover many lines.
   package var opening: SourceSpan { SourceSpan(start..<min(start + 1, end), in: origin) }
-  /// The last byte alone.
+  /// The span of the last byte.
   package var closing: SourceSpan { SourceSpan(max(start, end - 1)..<end, in: origin) }
 }

@@ -1,4 +1,4 @@
-/// The place on a command line at which text is inserted.
+/// The position on a command line at which text is inserted.
 package enum ShellPosition: Hashable, Sendable {
   /// The text is a word of its own.
   case word
@@ -16,14 +16,16 @@ package func shellQuoted(_ text: String, as position: ShellPosition = .word) -> 
     return scalars.map { $0.escapedForShell(within: quote) }.joined()
   }
   // zsh expands a word that begins with "=" to the path of a program.
-  if let first = scalars.first, first != "=", scalars.allSatisfy(\.isPlainInShell) { return text }
+  if let first = scalars.first, first != "=", scalars.allSatisfy(\.needsNoShellQuoting) {
+    return text
+  }
   guard scalars.contains(where: \.isTerminalControl) else {
     return "'\(shellQuoted(text, as: .continuation(quote: "'")))'"
   }
   let lineFeeds = text.utf8.reversed().prefix { $0 == UInt8(ascii: "\n") }.count
   let format = text.utf8.dropLast(lineFeeds).map { byte in
     let scalar = Unicode.Scalar(byte)
-    let isLiteral = scalar.isPlainInShell && scalar != "%" && scalar != "-"
+    let isLiteral = scalar.needsNoShellQuoting && scalar != "%" && scalar != "-"
     return isLiteral ? String(scalar) : "\\" + String(Int(byte) + 0o1000, radix: 8).dropFirst()
   }
   return "\"$(printf '\(format.joined())')\(String(repeating: "\n", count: lineFeeds))\""
@@ -37,7 +39,7 @@ package func shellCommand(_ command: String, files: [String]) -> String {
 }
 
 extension Unicode.Scalar {
-  fileprivate var isPlainInShell: Bool {
+  fileprivate var needsNoShellQuoting: Bool {
     switch self {
     case "a"..."z", "A"..."Z", "0"..."9", "_", "-", "+", "=", ":", ",", ".", "/", "@", "%": true
     default: false
@@ -50,7 +52,7 @@ extension Unicode.Scalar {
     // Within double quotes, a backslash would stop history expansion but remain in the word.
     case ("\"", "!"): "\"\\!\""
     case ("\"", "\""), ("\"", "$"), ("\"", "`"), ("\"", "\\"): "\\\(self)"
-    case (nil, _) where isASCII && !isPlainInShell: "\\\(self)"
+    case (nil, _) where isASCII && !needsNoShellQuoting: "\\\(self)"
     default: String(self)
     }
   }

@@ -50,17 +50,3 @@ extension Character {
     0x20000...0x3FFFD,
   ]
 }
-
-extension [String] {
-  /// Each cut to `width`; where that makes some alike, their common beginning goes instead.
-  package func cutApart(to width: Int) -> [String] {
-    let cut = map { $0.cut(to: width) }
-    guard Set(cut).count < Set(self).count, let first, count > 1 else { return cut }
-    var common = first[...]
-    for name in self { while !name.hasPrefix(common) { common = common.dropLast() } }
-    // Names are cut at their words.
-    let start =
-      common.lastIndex(of: "-").map { common.distance(from: common.startIndex, to: $0) } ?? 0
-    return map { start > 0 ? ("~" + $0.dropFirst(start + 1)).cut(to: width) : $0.cut(to: width) }
-  }
-}

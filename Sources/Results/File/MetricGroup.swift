@@ -6,19 +6,17 @@ struct MetricGroup {
   /// One seed's value. `isMerged` is false for an interrupted run, unless all runs are.
   typealias SeedValue = (seed: UInt64, value: MetricRecord.Value, isMerged: Bool)
 
-  var metric: Metric
-  var labels: Labels
-  var window: ExpectRule.Window?
-  var phase: RunPhase?
-  /// The value of each seed, in the order of the runs.
-  var values: [SeedValue] = []
-
-  private struct Key: Hashable {
+  /// The properties that the records of one group have in common.
+  struct Key: Hashable {
     var metric: Metric
     var labels: Labels
     var window: ExpectRule.Window?
     var phase: RunPhase?
   }
+
+  var key: Key
+  /// The value of each seed, in the order of the runs.
+  var values: [SeedValue] = []
 
   /// Returns the groups of `outcome` in the catalogue's order, then by labels, the whole run first.
   static func all(
@@ -34,15 +32,14 @@ struct MetricGroup {
         let index = indexes[key] ?? groups.count
         if index == groups.count {
           indexes[key] = index
-          groups.append(
-            MetricGroup(
-              metric: key.metric, labels: key.labels, window: key.window, phase: key.phase))
+          groups.append(MetricGroup(key: key))
         }
         groups[index].values.append((run.seed, record.value, run.isComplete || !isAnyComplete))
       }
     }
     let ranks = Dictionary(uniqueKeysWithValues: Metric.allCases.enumerated().map { ($1, $0) })
-    return groups.sorted { a, b in
+    return groups.sorted { first, second in
+      let (a, b) = (first.key, second.key)
       if a.metric != b.metric { return ranks[a.metric, default: 0] < ranks[b.metric, default: 0] }
       if a.labels != b.labels { return a.labels < b.labels }
       if a.phase != b.phase { return a.phase?.index ?? -1 < b.phase?.index ?? -1 }
@@ -54,7 +51,7 @@ struct MetricGroup {
 }
 
 extension MetricGroup: SavedObject {
-  static var initial: Self { Self(metric: .okRate, labels: .none) }
+  static var initial: Self { Self(key: Key(metric: .okRate, labels: .none)) }
   static var fields: [JSONField<Self>] {
     let kind = JSONCodec.string.withSchema(["enum": .strings(["histogram", "scalar"])])
     let perSeed: [JSONField<SeedValue>] = [
@@ -70,14 +67,14 @@ extension MetricGroup: SavedObject {
       .inlined(SavedHistogram.totals + [SavedHistogram.buckets]) { SavedHistogram($0.whole) },
     ]
     return [
-      .stored("id", \.metric, .enumeration("metric")),
-      .stored("labels", \.labels, .labels),
-      .stored("window", \.window, .nullable(.window)),
-      .computed("kind", kind) { $0.metric.entry.kind == .scalar ? "scalar" : "histogram" },
-      .computed("unit", .enumeration("unit")) { $0.metric.entry.unit },
-      .computed("better", .enumeration("direction")) { $0.metric.entry.better },
+      .stored("id", \.key.metric, .enumeration("metric")),
+      .stored("labels", \.key.labels, .labels),
+      .stored("window", \.key.window, .nullable(.window)),
+      .computed("kind", kind) { $0.key.metric.entry.kind == .scalar ? "scalar" : "histogram" },
+      .computed("unit", .enumeration("unit")) { $0.key.metric.entry.unit },
+      .computed("better", .enumeration("direction")) { $0.key.metric.entry.better },
       .computed("perSeed", .list(.object(perSeed))) { $0.values },
-      .stored("phase", \.phase, .nullable(.enumeration("phase")), .optional),
+      .stored("phase", \.key.phase, .nullable(.enumeration("phase")), .optional),
       .inlined(Estimate.fields, .optional) { $0.mergedScalar },
       .inlined(merged, .optional) { $0.mergedDistribution },
     ]
@@ -95,16 +92,16 @@ extension MetricGroup: SavedObject {
     let scalars = JSONCodec<Int64?>.object(scalarFields, initial: .some(nil))
     let histograms = JSONCodec<SavedHistogram>.savedObject
     for entry in try list.requiredElements() {
-      let group = try groups.decode(entry)
+      let key = try groups.decode(entry).key
       for object in try entry.requiredMember("perSeed").requiredElements() {
         let value: MetricRecord.Value? =
-          switch group.metric.entry.kind {
+          switch key.metric.entry.kind {
           case .scalar: try scalars.decode(object).map { .scalar($0) }
           case .distribution: .distribution(try histograms.decode(object).histogram)
           }
         guard let value else { continue }
         let record = MetricRecord(
-          metric: group.metric, labels: group.labels, window: group.window, phase: group.phase,
+          metric: key.metric, labels: key.labels, window: key.window, phase: key.phase,
           value: value)
         try receive(object, record)
       }
@@ -132,14 +129,14 @@ extension MetricGroup: SavedObject {
 
   /// The median of the seeds' values; nil if the metric is a distribution.
   private var mergedScalar: Estimate? {
-    guard metric.entry.kind == .scalar else { return nil }
+    guard key.metric.entry.kind == .scalar else { return nil }
     let interval = Interval(of: values.filter(\.isMerged).compactMap(\.value.scalar))
     return Estimate(value: interval?.median, interval: interval)
   }
 
   /// The samples of all seeds and their quantiles; nil if the metric is a scalar.
   private var mergedDistribution: MergedDistribution? {
-    guard metric.entry.kind == .distribution else { return nil }
+    guard key.metric.entry.kind == .distribution else { return nil }
     let histograms = values.filter(\.isMerged).compactMap(\.value.histogram)
     var whole = Histogram()
     for histogram in histograms { whole.merge(histogram) }

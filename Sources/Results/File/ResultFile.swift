@@ -43,7 +43,7 @@ public enum ResultFile {
   }
 
   private static func parse(_ bytes: [UInt8]) throws(ResultFileError) -> JSONNode {
-    do throws(JSONMistake) {
+    do throws(JSONSyntaxError) {
       return try JSONParser.parseStrictly(bytes)
     } catch {
       throw ResultFileError(error.brief, path: "", offset: error.offset, in: bytes)

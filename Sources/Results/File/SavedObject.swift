@@ -197,7 +197,7 @@ extension Judgement.Item: SavedObject {
   /// The expectation and its verdict as a JSON object.
   package var encoded: JSONNode { Self.fields.encode(self) }
 
-  static var initial: Self { Self(ExpectRule(subject: .invariant("")), index: 0) }
+  static var initial: Self { Self(index: 0, rule: ExpectRule(subject: .invariant(""))) }
   static var fields: [JSONField<Self>] {
     let pass = JSONCodec<Bool?>.nullable(.boolean)
       .described("Whether the expectation was met; null if it is undecided.")

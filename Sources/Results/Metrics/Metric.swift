@@ -58,6 +58,16 @@ public struct Metric: RawRepresentable, CaseIterable, Hashable, Sendable, Custom
     Metric(rawValue: name) ?? allCases.first { $0.entry.aliases.contains(name) }
   }
 
+  /// Returns the metric and the statistic of a name such as "write" or "write.p99.9", or nil.
+  public static func parse(_ text: String) -> (metric: Metric, statistic: Statistic?)? {
+    if let metric = named(text) { return (metric, nil) }
+    for statistic in Statistic.allCases where text.hasSuffix("." + statistic.rawValue) {
+      let name = text.dropLast(statistic.rawValue.count + 1)
+      if let metric = named(String(name)) { return (metric, statistic) }
+    }
+    return nil
+  }
+
   /// The names of the statistics that apply to this metric.
   public var statisticNames: [String] {
     Statistic.allCases.filter { $0.applies(to: entry.kind) }.map(\.rawValue)

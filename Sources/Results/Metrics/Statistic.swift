@@ -1,11 +1,11 @@
-/// One number taken from a metric.
+/// A summary statistic of a metric, such as a percentile; `value` is the number of a scalar.
 public enum Statistic: String, CaseIterable, Sendable {
   case min, p50, p90, p95, p99
   case p999 = "p99.9"
   case p9999 = "p99.99"
   case max, mean, count, value
 
-  /// Cumulative probability in parts per million, for percentiles.
+  /// The rank of a percentile in parts per million; nil for other statistics.
   public var partsPerMillion: Int64? {
     switch self {
     case .p50: 500_000
@@ -18,7 +18,7 @@ public enum Statistic: String, CaseIterable, Sendable {
     }
   }
 
-  /// Whether it can be taken from a metric of `kind`.
+  /// Returns whether the statistic is defined for a metric of `kind`.
   public func applies(to kind: Metric.Kind) -> Bool {
     switch kind {
     case .distribution: self != .value

@@ -5,17 +5,27 @@ import SimKernel
 extension Plan {
   /// The results of all seeds, with what a report must say of the scenario.
   public func outcome(of runs: [SeedResult]) -> Outcome {
-    var outcome = Outcome(
-      name: name, title: title, question: question, summary: summary,
-      scenarioDigest: scenarioDigest, document: document,
-      loadSignature: loadSignature, duration: duration.nanoseconds,
-      warmup: warmup.nanoseconds, regions: regions.map(\.name),
-      clusters: groups.map { group in
-        Outcome.ClusterSummary(name: group.name, members: group.members.map(\.name))
-      }, roundTrips: roundTrips, estimatedLinks: estimatedLinks, sources: sources,
-      hasFederation: federation != nil, faults: faults.map(summary),
-      rules: rules, warnings: warnings + lostClients,
-      runs: runs.sorted { $0.seed < $1.seed })
+    var outcome = Outcome(name: name)
+    outcome.title = title
+    outcome.question = question
+    outcome.summary = summary
+    outcome.scenarioDigest = scenarioDigest
+    outcome.document = document
+    outcome.loadSignature = loadSignature
+    outcome.duration = duration.nanoseconds
+    outcome.warmup = warmup.nanoseconds
+    outcome.regions = regions.map(\.name)
+    outcome.clusters = groups.map { group in
+      Outcome.ClusterSummary(name: group.name, members: group.members.map(\.name))
+    }
+    outcome.roundTrips = roundTrips
+    outcome.estimatedLinks = estimatedLinks
+    outcome.sources = sources
+    outcome.hasFederation = federation != nil
+    outcome.faults = faults.map(summary)
+    outcome.rules = rules
+    outcome.warnings = warnings + lostClients
+    outcome.runs = runs.sorted { $0.seed < $1.seed }
     outcome.topology = topologyText
     outcome.clients = clientsText
     outcome.steps = steps.map(summary)

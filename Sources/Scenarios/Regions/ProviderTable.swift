@@ -7,8 +7,8 @@ struct ProviderTable: Sendable {
   let interZoneProvenance: Provenance
   let intraZone: IntraZone
   let rows: [Row]
-  /// Round trips in microseconds: row by row, each up to and with the diagonal.
-  let lowerTriangle: [Int32]
+  /// The round trips in microseconds, row by row, each up to and including the diagonal.
+  let lowerTriangle: [Int64]
   /// One character a region: `z` measured between zones, `s` measured within the region with zones
   /// mixed, `d` estimated.
   let diagonalMarks: String
@@ -19,18 +19,25 @@ struct ProviderTable: Sendable {
     let name: String
     let title: String?
     let city: String
-    /// In hundredths of a degree.
-    let latitude: Int64
-    let longitude: Int64
+    let coordinates: GeoPoint
     /// The region's own round trip within a zone, in microseconds.
     let intraZone: Int64?
+    /// The name that AWS gives the region in its console and documents.
+    let consoleName: String?
+    /// States and countries that `city` leaves out, although it names them for another provider.
+    /// Without them, "Sweden" could mean only one region.
+    let areas: [String]
 
+    /// Creates a row; `latitude` and `longitude` are in hundredths of a degree.
     init(
-      _ name: String, title: String? = nil, _ city: String, _ latitude: Int64,
-      _ longitude: Int64, intraZone: Int64? = nil
+      _ name: String, title: String? = nil, _ city: String, _ latitude: Int64, _ longitude: Int64,
+      intraZone: Int64? = nil, console: String? = nil, in areas: String...
     ) {
-      (self.name, self.title, self.city) = (name, title, city)
-      (self.latitude, self.longitude, self.intraZone) = (latitude, longitude, intraZone)
+      let point = GeoPoint(
+        latitudeMicrodegrees: latitude * 10_000, longitudeMicrodegrees: longitude * 10_000)
+      guard let point else { preconditionFailure("\(name) lies at \(latitude), \(longitude)") }
+      (self.name, self.title, self.city, coordinates) = (name, title, city, point)
+      (self.intraZone, consoleName, self.areas) = (intraZone, console, areas)
     }
   }
 
@@ -41,10 +48,18 @@ struct ProviderTable: Sendable {
     let provenance: Provenance
   }
 
+  /// Returns the numbers of `table`, which are milliseconds, in microseconds. Other words, such as
+  /// the region name at the start of each row, are skipped.
+  static func milliseconds(_ table: String) -> [Int64] {
+    table.utf8.split { $0 <= UInt8(ascii: " ") }.compactMap { word in
+      Double(Substring(word)).map { Int64($0 * 1_000 + 0.5) }
+    }
+  }
+
   /// Microseconds between the regions of two ranks.
   func microseconds(_ one: Int, _ other: Int) -> Int64 {
     let (column, row) = (min(one, other), max(one, other))
-    return Int64(lowerTriangle[row * (row + 1) / 2 + column])
+    return lowerTriangle[row * (row + 1) / 2 + column]
   }
 
   /// Returns the origin of the figure between the regions of two ranks.

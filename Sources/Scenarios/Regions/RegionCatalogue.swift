@@ -15,14 +15,15 @@ public struct RegionCatalogue: Sendable {
   private init(tables: [ProviderTable]) {
     precondition(tables.map(\.provider) == CloudProvider.allCases)
     self.tables = tables
-    self.regions = tables.flatMap { table in
-      table.rows.enumerated().map { rank, row in CloudRegion(row, rank, of: table.provider) }
+    regions = tables.flatMap { table in
+      table.rows.enumerated().map { rank, row in
+        CloudRegion(
+          provider: table.provider, name: row.name, title: row.title ?? row.name, city: row.city,
+          coordinates: row.coordinates, rank: rank)
+      }
     }
-    names = RegionNames(regions)
+    names = RegionNames(regions, rows: tables.flatMap(\.rows))
   }
-
-  /// The providers, in order of name.
-  public var providers: [CloudProvider] { CloudProvider.allCases }
 
   /// The regions of one provider, in its own order. O(regions).
   public func regions(of provider: CloudProvider) -> [CloudRegion] {
@@ -37,7 +38,7 @@ public struct RegionCatalogue: Sendable {
     }
     let prefix = String(qualified[..<colon])
     guard let provider = CloudProvider(rawValue: prefix) else {
-      throw .unknownProvider(prefix, providers: providers.map(\.rawValue))
+      throw .unknownProvider(prefix, providers: CloudProvider.allCases.map(\.rawValue))
     }
     let name = String(qualified[qualified.index(after: colon)...])
     let candidates = regions(of: provider)
@@ -68,20 +69,5 @@ public struct RegionCatalogue: Sendable {
     case .gcp: tables[2]
     case .ibm: tables[3]
     }
-  }
-}
-
-extension CloudRegion {
-  fileprivate init(_ row: ProviderTable.Row, _ rank: Int, of provider: CloudProvider) {
-    guard
-      let coordinates = GeoPoint(
-        latitudeMicrodegrees: row.latitude * 10_000, longitudeMicrodegrees: row.longitude * 10_000)
-    else { preconditionFailure("\(row.name) lies at \(row.latitude), \(row.longitude)") }
-    self.provider = provider
-    self.name = row.name
-    self.title = row.title ?? row.name
-    self.city = row.city
-    self.coordinates = coordinates
-    self.rank = rank
   }
 }

@@ -10,7 +10,8 @@ struct RegionNames: Sendable {
   /// By the provider's own name, folded: "us east 1" may be us-east-1 or us-east1.
   private var spoken: [String: [Int]] = [:]
 
-  init(_ regions: [CloudRegion]) {
+  /// `rows` holds the table row of each region.
+  init(_ regions: [CloudRegion], rows: [ProviderTable.Row]) {
     providers = regions.map(\.provider)
     for (number, region) in regions.enumerated() {
       own[region.name, default: []].append(number)
@@ -18,7 +19,7 @@ struct RegionNames: Sendable {
         families[family, default: []].append(number)
       }
       spoken[RegionNames.folded(region.name), default: []].append(number)
-      for place in RegionNames.places(of: region) {
+      for place in RegionNames.places(of: rows[number]) {
         let key = RegionNames.folded(place)
         if places[key]?.last != number { places[key, default: []].append(number) }
       }
@@ -66,17 +67,12 @@ struct RegionNames: Sendable {
   }
 
   /// Every name but the provider's own one.
-  private static func places(of region: CloudRegion) -> [String] {
-    var names = [region.city] + parts(of: region.city)
-    if region.title != region.name { names.append(region.title) }
-    if region.provider == .aws {
-      for (_, title) in RegionTitles.aws.filter({ $0.region == region.name }) {
-        names.append(title)
-        if title.hasPrefix("Europe") { names.append("EU" + title.dropFirst("Europe".count)) }
-        names += parts(of: title).dropFirst().filter { $0 != "Central" }
-      }
-    }
-    return names + RegionTitles.areas.filter { $0.region == region.description }.map(\.area)
+  private static func places(of row: ProviderTable.Row) -> [String] {
+    var names = [row.city] + parts(of: row.city) + row.areas
+    if let title = row.title, title != row.name { names.append(title) }
+    guard let title = row.consoleName else { return names }
+    if title.hasPrefix("Europe") { names.append("EU" + title.dropFirst("Europe".count)) }
+    return names + [title] + parts(of: title).dropFirst().filter { $0 != "Central" }
   }
 
   /// "Virginia" and "Boydton" of "Virginia (Boydton)", "Dublin" and "Ireland" of "Dublin, Ireland".

@@ -38,8 +38,8 @@ public struct Assessment: Sendable {
   }
 
   public let topology: Topology
-  /// The outages that hit it. The first one is the same for all layouts, and gives the steady
-  /// state.
+  /// The effects of the outages that affect the layout. The first outage is the same for all
+  /// layouts, and its run gives the steady state.
   public let impacts: [Impact]
   /// The median latencies for each entry of the request's users; nil if no request succeeded.
   public let writes: [Int64?]
@@ -98,11 +98,12 @@ public struct Assessment: Sendable {
     let plan = steady.scenario.plan
     let lost = plan.groups.filter { group in
       let voters = group.members.filter { !$0.isLearner }
-      return voters.count { outage.hits($0, of: plan) } * 2 >= voters.count
+      return voters.count { outage.affects($0, of: plan) } * 2 >= voters.count
     }
     if lost.isEmpty { return 0 }
     guard plan.federation != nil, lost.count < plan.groups.count else { return nil }
-    let lags = plan.rescueLinks(for: request).filter { outage.hits($0.from) }.map { from, to in
+    let lags = plan.linksToNearestSurvivor(for: request).filter { outage.affects($0.from) }.map {
+      from, to in
       let labels = Labels([.init(.from, from.name), .init(.to, to.name)])
       return steady.outcome.value(
         .syncLag, .p99, filter: labels, window: steady.scenario.steadyState
@@ -119,7 +120,7 @@ public struct Assessment: Sendable {
   public var latency: Int64 {
     request.weightedMean(
       zip(writes, reads).map {
-        PlanningRequest.mix(
+        PlanningRequest.meanLatency(
           write: $0 ?? request.clientTimeout.nanoseconds,
           read: $1 ?? request.clientTimeout.nanoseconds)
       })

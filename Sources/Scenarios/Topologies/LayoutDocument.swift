@@ -17,7 +17,7 @@ struct LayoutDocument {
       request.current.flatMap { try? JSONParser.parseStrictly(Array($0.document.utf8)) } ?? [:]
   }
 
-  /// Returns the keys. The `extra` sites are declared even if the layout does not use them.
+  /// Returns the layout as a scenario object, which declares the `extra` sites even if unused.
   func document(including extra: some Sequence<Site>) -> JSONNode {
     var sites = request.current?.sites ?? []
     for site in request.users.map(\.site) + topology.sites + topology.learners
@@ -73,8 +73,8 @@ struct LayoutDocument {
     return links
   }
 
-  /// The hardware and the etcd version of today's first cluster, which every layout gets too.
-  private var machines: JSONNode {
+  /// The hardware and etcd settings of the user's first cluster, which every layout gets too.
+  private var inheritedSettings: JSONNode {
     let keys = [
       "preset", "version", "disk", "diskThroughput", "logDisk", "dedicatedWalDisk",
       "snapshotCatchUpEntries", "processing", "sharedProcessors",
@@ -98,7 +98,7 @@ struct LayoutDocument {
       let conflicts: JSONNode = topology.shape == .failover ? ["conflicts": "lastWriter"] : [:]
       return [
         "groups": .array([
-          ["name": "local", "perRegion": .number(3), "regions": .strings(names)] + machines
+          ["name": "local", "perRegion": .number(3), "regions": .strings(names)] + inheritedSettings
         ]),
         "federation": ["strategy": "peerWatch"] + conflicts,
       ]
@@ -121,7 +121,7 @@ struct LayoutDocument {
         "heartbeat": .time(heartbeat),
         "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
       ]
-      return ["groups": .array([group + timers + machines])]
+      return ["groups": .array([group + timers + inheritedSettings])]
     }
   }
 

@@ -19,24 +19,26 @@ public struct Outage: Hashable, Sendable {
   }
 
   /// Returns whether the outage takes down `site`, or its first zone.
-  func hits(_ site: Site) -> Bool { (domain == .provider ? site.provider : site.name) == subject }
+  func affects(_ site: Site) -> Bool {
+    (domain == .provider ? site.provider : site.name) == subject
+  }
 
   /// Returns whether all of `site` is lost.
-  public func destroys(_ site: Site) -> Bool { domain != .zone && hits(site) }
+  public func destroys(_ site: Site) -> Bool { domain != .zone && affects(site) }
 
   /// Returns whether the outage takes down `member` of `plan`.
-  func hits(_ member: MemberPlan, of plan: Plan) -> Bool {
-    hits(plan.sites[member.region]) && (domain != .zone || member.zone == 0)
+  func affects(_ member: MemberPlan, of plan: Plan) -> Bool {
+    affects(plan.sites[member.region]) && (domain != .zone || member.zone == 0)
   }
 
   /// Returns the faults of the outage in `plan`, without their times.
   func faults(in plan: Plan) -> [JSONNode] {
     guard domain == .zone else {
-      return plan.sites.filter(hits).map { ["kind": "regionLoss", "region": .string($0.name)] }
+      return plan.sites.filter(affects).map { ["kind": "regionLoss", "region": .string($0.name)] }
     }
     // A lost zone does not refuse connections, so its members are cut off as well as stopped.
     return plan.groups.flatMap { group in
-      group.members.filter { hits($0, of: plan) }.flatMap { member -> [JSONNode] in
+      group.members.filter { affects($0, of: plan) }.flatMap { member -> [JSONNode] in
         let name = JSONNode.string("\(group.name)/\(member.name)")
         return [["kind": "partition", "isolate": name], ["kind": "crash", "target": name]]
       }

@@ -29,7 +29,7 @@ public struct PlanResult: Sendable {
       guard let least = left.compactMap(value).min() else { return }
       left = left.filter { value($0).map { $0 - least <= margin(least) } ?? false }
     }
-    keep({ $0.latency }, within: PlanningRequest.tie)
+    keep({ $0.latency }, within: PlanningRequest.tieMargin)
     keep({ Int64($0.memberCount) }, within: { _ in 0 })
     keep({ $0.downtime }, within: { max(1_000_000_000, $0 / 10) })
     keep({ $0.dataLoss }, within: { $0 / 4 })
@@ -47,7 +47,7 @@ public struct Planner: Sendable {
   private typealias Estimate = TopologySearch.Estimate
 
   /// The number of times that a kind is searched again after its best layout failed in simulation.
-  private static let mostRetries: Int = 6
+  private static let maximumRetries: Int = 6
 
   private let request: PlanningRequest
   private let search: TopologySearch
@@ -84,7 +84,7 @@ public struct Planner: Sendable {
     }
     var tried = open.map { (kind: $0.kind, topology: $0.best.topology) }
     try assess(tried.map(\.topology) + [currentTopology].compactMap(\.self))
-    for _ in 0..<Self.mostRetries {
+    for _ in 0..<Self.maximumRetries {
       open = open.compactMap { kind, best, limits in
         guard let failed = assessment(best.topology),
           let limits = tightened(limits, after: failed, best.estimate)
@@ -178,7 +178,7 @@ public struct Planner: Sendable {
     [(.maxWriteP99, \.slowestWrite), (.rpo, \.lag), (.budget, \.price)]
   }
 
-  /// Returns whether other sites could mend the failures of `layout`.
+  /// Returns whether other sites could fix the failed requirements of `layout`.
   private func canImprove(_ layout: Assessment) -> Bool {
     !layout.failures.isEmpty && layout.failures.allSatisfy { $0.value != nil }
   }

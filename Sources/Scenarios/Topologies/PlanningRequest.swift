@@ -18,9 +18,9 @@ public struct PlanningRequest: Sendable {
 
   /// Prices in millionths of a dollar.
   public struct Prices: Sendable {
-    /// For 10^9 bytes between regions.
+    /// The price of 10^9 bytes of traffic between regions.
     public var gigabyte: Int64 = 20_000
-    /// For one etcd member and for one managed control plane, per month.
+    /// The monthly price of one etcd member, and of one managed control plane.
     public var member: Int64 = 0
     public var cluster: Int64 = 0
   }
@@ -30,7 +30,7 @@ public struct PlanningRequest: Sendable {
   /// The sites at which members can run. Their round trips to all users must be known.
   public var candidates: [Site]
   public var map: SiteMap
-  /// Today's cluster, which is simulated as a baseline.
+  /// The user's current deployment, which is simulated as a baseline; nil if none is given.
   public var current: Plan?
 
   public var survives: FailureDomain = .region
@@ -48,9 +48,9 @@ public struct PlanningRequest: Sendable {
 
   /// The requests per second of all users together; at least 1.
   public var rate: Int = 20
-  /// The default is what fedsim's clients use with etcd's default timers.
+  /// The timeout of a request. The default is what fedsim's clients use with etcd's default timers.
   public var clientTimeout: SimDuration = .seconds(9)
-  /// The length of each simulated outage; nil for five client timeouts, and at least 30 s.
+  /// The outage length that the user gave; nil for five client timeouts, and at least 30 s.
   public var givenOutage: SimDuration?
 
   public init(users: [Users], candidates: [Site], map: SiteMap = SiteMap()) {
@@ -59,15 +59,17 @@ public struct PlanningRequest: Sendable {
 
   /// The share of writes among a region's own requests, in percent.
   public static let writePercent: Int = 40
-  /// The least rate of a region, per second. At a lower one, the wait for the next request would be
-  /// mistaken for downtime.
+  /// The minimum requests per second of a region. At a lower rate, the wait for the next request
+  /// would be mistaken for downtime.
   public static let leastRate: Int = 10
 
+  /// The length of each simulated outage.
   public var outage: SimDuration {
     givenOutage ?? max(.seconds(30), clientTimeout * 5, (keepAlive ?? .zero) * 3)
   }
 
-  /// How long today's clients keep a silent connection; nil if they leave it after one timeout.
+  /// The time for which the current deployment's clients keep an unresponsive connection; nil if
+  /// they close it after one timeout.
   public var keepAlive: SimDuration? { current?.loads.compactMap(\.keepAlive).max() }
 
   /// The requests per second that each entry of `users` makes for its own objects, in thousandths.
@@ -83,12 +85,12 @@ public struct PlanningRequest: Sendable {
   }
 
   /// Returns the mean latency of a request, given that of a write and that of a read.
-  static func mix(write: Int64, read: Int64) -> Int64 {
+  static func meanLatency(write: Int64, read: Int64) -> Int64 {
     (write * Int64(writePercent) + read * Int64(100 - writePercent)) / 100
   }
 
   /// Returns the difference from `latency` that counts as a tie: 1 ms or 2%, whichever is more.
-  static func tie(at latency: Int64) -> Int64 { max(1_000_000, latency / 50) }
+  static func tieMargin(at latency: Int64) -> Int64 { max(1_000_000, latency / 50) }
 
   /// Returns the name of `site` without its provider, if the users and candidates have only one.
   public func shortName(_ site: Site) -> String {

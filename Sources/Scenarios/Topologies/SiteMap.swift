@@ -2,7 +2,7 @@ import Plans
 import Regions
 import SimKernel
 
-/// A place where users are or members can run: a cloud region, or a site of the user's own.
+/// A location where users are or members can run: a cloud region, or a site of the user's own.
 public struct Site: Hashable, Sendable {
   /// The name in scenario files: "aws:us-east-1", "dc1".
   public let name: String
@@ -10,8 +10,8 @@ public struct Site: Hashable, Sendable {
 
   public init(_ region: CloudRegion) { (name, cloud) = (region.description, region) }
 
-  /// Creates a cloud region if `name` is a provider's code for one, and an own site otherwise. The
-  /// name of a town is an own site: a data center in Berlin is not Google's.
+  /// Creates a cloud region if `name` is a provider's code for one, and a private site otherwise.
+  /// A city name is a private site: a data center in Berlin is not Google's.
   public init(named name: String, in catalogue: RegionCatalogue = .builtIn) {
     if case .region(let region) = catalogue.meaning(of: name),
       name.contains(":") || name.lowercased() == region.name.lowercased()
@@ -24,7 +24,7 @@ public struct Site: Hashable, Sendable {
 
   init(own name: String) { (self.name, cloud) = (name, nil) }
 
-  /// The operator whose failure takes the site down. An own site fails on its own.
+  /// The operator whose failure takes the site down. A private site fails independently.
   public var provider: String { cloud?.provider.title ?? name }
 
   /// Returns whether one disaster can hit both sites, because they are within about 100 km.
@@ -45,7 +45,7 @@ public struct SiteMap: Sendable {
 
   /// The sites that the user's matrix and scenario name, in their order.
   public private(set) var sites: [Site] = []
-  /// The round trips that the user gave. From a site to itself it is that between its zones.
+  /// The round trips that the user gave. The entry from a site to itself is between its zones.
   private var given: [Direction: (time: SimDuration, isEstimated: Bool)] = [:]
 
   public init(scenario: Plan? = nil, matrix: RoundTripMatrix? = nil) {
@@ -81,7 +81,7 @@ public struct SiteMap: Sendable {
     given[Direction(from: from, to: to)]?.time
   }
 
-  /// Returns the round trip between two different sites; nil if nobody knows it.
+  /// Returns the round trip between two different sites; nil if it is unknown.
   public func roundTrip(between a: Site, and b: Site) -> (time: SimDuration, isEstimated: Bool)? {
     if let there = given[Direction(from: a, to: b)], let back = given[Direction(from: b, to: a)] {
       return ((there.time + back.time) / 2, there.isEstimated || back.isEstimated)

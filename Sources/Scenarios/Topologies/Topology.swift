@@ -10,7 +10,7 @@ public struct Topology: Hashable, Sendable {
     case stretched
     /// A cluster at each site. The clusters watch each other, and clients stay with their own.
     case federated
-    /// The same, but every cluster may write every object and clients fail over.
+    /// A cluster at each site, where every cluster may write every object and clients fail over.
     case failover
     /// The user's own scenario.
     case current

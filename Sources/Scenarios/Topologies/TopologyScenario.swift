@@ -40,7 +40,8 @@ public struct TopologyScenario: Sendable {
       "question": .string("Does this layout meet the requirements when \(outage.title) is lost?"),
       "duration": .time(start + request.outage + .seconds(15)), "warmup": .time(Self.warmup),
     ]
-    let body = head + layout.document(including: request.candidates.filter(outage.hits).prefix(1))
+    let body =
+      head + layout.document(including: request.candidates.filter(outage.affects).prefix(1))
     let healthy = try Self.read(body.text(.document), topology)
     let times: JSONNode = ["at": .time(start), "for": .time(request.outage)]
     let rules =
@@ -97,7 +98,7 @@ public struct TopologyScenario: Sendable {
       rule(.writeLatency, ["region": .string($0.site.name)], request.maxWriteP99)
     }
     return writes
-      + plan.rescueLinks(for: request).map { from, to in
+      + plan.linksToNearestSurvivor(for: request).map { from, to in
         rule(
           .syncLag, ["from": .string(from.name), "to": .string(to.name)],
           request.survives == .zone ? nil : request.rpo)
@@ -113,7 +114,7 @@ extension PlanningRequest {
 extension Plan {
   /// Returns, for each site of a federation that accepts writes, the nearest site that outlives it.
   /// Writes that have not arrived there are lost with their cluster.
-  func rescueLinks(for request: PlanningRequest) -> [(from: Site, to: Site)] {
+  func linksToNearestSurvivor(for request: PlanningRequest) -> [(from: Site, to: Site)] {
     guard let federation else { return [] }
     let (sites, homes) = (sites, groups.map { $0.members[0].region })
     func nearest(to region: Int, of others: [Int]) -> Int? {

@@ -16,7 +16,7 @@ struct TopologySearch: Sendable {
     case failover, federated
   }
 
-  /// What arithmetic predicts for a layout. Lower is better for every value.
+  /// The figures calculated for a layout without simulating it. Lower is better for every value.
   struct Estimate: Sendable {
     /// The mean latency of all users, and the write latency of the slowest, in nanoseconds.
     var latency: Int64 = .max
@@ -50,14 +50,17 @@ struct TopologySearch: Sendable {
   private let distances: [Int64]
   /// Whether two sites can hold voters of one cluster: their round trip is known, and one disaster
   /// cannot hit both.
-  private let areApart: [Bool]
+  private let areIndependent: [Bool]
+  /// A number for the provider of each site; sites of one provider have the same number.
   private let providers: [Int]
+  /// The share of all requests that each user site makes.
   private let weights: [Double]
   /// The reads per nanosecond of each user site.
   private let readRates: [Double]
 
   /// The WAL fsync and the processing that every write takes besides distance.
-  private static let commit: Int64 = 2_000_000
+  private static let commitTime: Int64 = 2_000_000
+  /// The distance in nanoseconds that stands for an unknown round trip.
   private static let unknown: Int64 = 1_000_000_000_000
 
   init(_ request: PlanningRequest) {
@@ -72,7 +75,7 @@ struct TopologySearch: Sendable {
     let total = Double(request.users.reduce(0) { $0 + $1.weight })
     (self.request, self.sites, self.distances) = (request, sites, distances)
     candidates = sites.indices.filter { request.candidates.contains(sites[$0]) }
-    areApart = distances.indices.map {
+    areIndependent = distances.indices.map {
       distances[$0] < Self.unknown && !sites[$0 / sites.count].isNear(sites[$0 % sites.count])
     }
     providers = names.map { names.firstIndex(of: $0) ?? 0 }
@@ -95,7 +98,7 @@ struct TopologySearch: Sendable {
     _ kind: Kind, within limits: Estimate = Estimate(),
     by objective: @escaping Objective = { $0.latency }
   ) -> Candidate? {
-    var best = Best(limits: limits, objective: objective)
+    var best = BestSoFar(limits: limits, objective: objective)
     switch kind {
     case .zones:
       for site in candidates { best.offer(estimate(voters: [site])) { topology(.zones, [site]) } }
@@ -103,7 +106,7 @@ struct TopologySearch: Sendable {
     case .extended:
       searchStretched(members: 3, &best)
       for members in 4...3 + weights.count {
-        best.requireGain()
+        best.requireClearImprovement()
         searchStretched(members: members, &best)
       }
       return best.found.flatMap { $0.estimate.members > 3 ? $0 : nil }
@@ -112,64 +115,60 @@ struct TopologySearch: Sendable {
     return best.found
   }
 
-  private struct Best {
+  /// The best layout that a search has found so far.
+  private struct BestSoFar {
     let limits: Estimate
     let objective: Objective
     private(set) var found: Candidate?
     /// The objective and the span that a layout has to beat.
-    private var bar: (Int64, Int64) = (.max, .max)
+    private var threshold: (Int64, Int64) = (.max, .max)
 
     init(limits: Estimate, objective: @escaping Objective) {
       (self.limits, self.objective) = (limits, objective)
     }
 
     /// Returns whether a layout with this estimate, or with any higher one, can still win.
-    func admits(_ estimate: Estimate) -> Bool {
-      estimate.isWithin(limits) && (objective(estimate), estimate.span) < bar
+    func canWin(_ estimate: Estimate) -> Bool {
+      estimate.isWithin(limits) && (objective(estimate), estimate.span) < threshold
     }
 
     mutating func offer(_ estimate: Estimate, _ topology: () -> Topology) {
-      if admits(estimate) {
-        (found, bar) = ((topology(), estimate), (objective(estimate), estimate.span))
+      if canWin(estimate) {
+        (found, threshold) = ((topology(), estimate), (objective(estimate), estimate.span))
       }
     }
 
     /// Makes the layouts that follow win only if they are better by more than a tie.
-    mutating func requireGain() {
+    mutating func requireClearImprovement() {
       guard let value = found.map({ objective($0.estimate) }) else { return }
-      bar = (value - PlanningRequest.tie(at: value), 0)
+      threshold = (value - PlanningRequest.tieMargin(at: value), 0)
     }
   }
 
   // MARK: Stretched clusters
 
-  private func searchStretched(members: Int, _ best: inout Best) {
+  private func searchStretched(members: Int, _ best: inout BestSoFar) {
     let userSites = candidates.filter { $0 < weights.count }
     guard members <= (request.needsLinearizableReads ? 5 : 3 + userSites.count),
       members <= best.limits.members
     else { return }
-    // The shortest way from each user to a leader, through any member.
-    let ways = candidates.map { leader in
-      (
-        leader: leader,
-        ways: weights.indices.map { user in
-          candidates.map { distance(user, $0) + distance($0, leader) }.min() ?? 0
-        }
-      )
+    // The shortest path from each user to a leader, through any member.
+    let ranked = candidates.map { leader in
+      let delays = weights.indices.map { user in
+        candidates.map { distance(user, $0) + distance($0, leader) }.min() ?? 0
+      }
+      return (leader: leader, delays: delays, mean: lowerBound(delays, quorum: 0).latency)
     }
-    let ranked = ways.map { (entry: $0, mean: bound($0.ways, quorum: 0).latency) }.sorted {
-      $0.mean < $1.mean
-    }
-    for (leader, ways) in ranked.map(\.entry) {
-      let others = candidates.filter { areApart[leader * sites.count + $0] }
+    for (leader, delays, _) in ranked.sorted(by: { $0.mean < $1.mean }) {
+      let others = candidates.filter { areIndependent[leader * sites.count + $0] }
         .sorted { (distance(leader, $0), $0) < (distance(leader, $1), $1) }
       for (index, partner) in others.enumerated() {
-        guard best.admits(bound(ways, quorum: distance(leader, partner))) else { break }
-        for third in others[(index + 1)...] where areApart[partner * sites.count + third] {
+        guard best.canWin(lowerBound(delays, quorum: distance(leader, partner))) else { break }
+        for third in others[(index + 1)...] where areIndependent[partner * sites.count + third] {
           let core = [leader, partner, third]
           if members > 3 {
             extend(core, by: members - 3, at: userSites.filter { !core.contains($0) }, &best)
-          } else if isSpread(core) {
+          } else if survivesProviderLoss(core) {
             best.offer(estimate(voters: core)) { topology(.stretched, core) }
           }
         }
@@ -179,8 +178,8 @@ struct TopologySearch: Sendable {
 
   /// Offers `core` with `count` more members at `spare` sites: learners where they gain the most,
   /// and every pair of voters if `count` is 2.
-  private func extend(_ core: [Int], by count: Int, at spare: [Int], _ best: inout Best) {
-    if !request.needsLinearizableReads, spare.count >= count, isSpread(core) {
+  private func extend(_ core: [Int], by count: Int, at spare: [Int], _ best: inout BestSoFar) {
+    if !request.needsLinearizableReads, spare.count >= count, survivesProviderLoss(core) {
       var learners: [Int] = []
       func gain(_ site: Int) -> Double {
         weights[site] * Double(distance(site, nearest(to: site, of: core + learners)))
@@ -198,11 +197,11 @@ struct TopologySearch: Sendable {
       }
     }
     guard count == 2 else { return }
-    let apart = spare.filter { site in core.allSatisfy { areApart[$0 * sites.count + site] } }
+    let apart = spare.filter { site in core.allSatisfy { areIndependent[$0 * sites.count + site] } }
     for (index, fourth) in apart.enumerated() {
-      for fifth in apart[(index + 1)...] where areApart[fourth * sites.count + fifth] {
+      for fifth in apart[(index + 1)...] where areIndependent[fourth * sites.count + fifth] {
         let voters = core + [fourth, fifth]
-        if isSpread(voters) {
+        if survivesProviderLoss(voters) {
           best.offer(estimate(voters: voters)) { topology(.stretched, voters) }
         }
       }
@@ -210,21 +209,20 @@ struct TopologySearch: Sendable {
   }
 
   /// Returns whether a quorum of `voters` is left when a provider is lost, if that is required.
-  private func isSpread(_ voters: [Int]) -> Bool {
+  private func survivesProviderLoss(_ voters: [Int]) -> Bool {
     request.survives != .provider
       || voters.allSatisfy { one in
         voters.count { providers[$0] == providers[one] } <= voters.count / 2
       }
   }
 
-  /// Returns a lower bound for all layouts with these `ways` to the leader and this quorum
-  /// distance.
-  private func bound(_ ways: [Int64], quorum: Int64) -> Estimate {
+  /// Returns a lower bound for all layouts with these user-to-leader delays and quorum distance.
+  private func lowerBound(_ leaderDelays: [Int64], quorum: Int64) -> Estimate {
     var (latency, slowest) = (0.0, Int64(0))
     for user in weights.indices {
-      let write = ways[user] + quorum + Self.commit
-      let read = request.needsLinearizableReads ? ways[user] + quorum : 0
-      latency += weights[user] * Double(PlanningRequest.mix(write: write, read: read))
+      let write = leaderDelays[user] + quorum + Self.commitTime
+      let read = request.needsLinearizableReads ? leaderDelays[user] + quorum : 0
+      latency += weights[user] * Double(PlanningRequest.meanLatency(write: write, read: read))
       slowest = max(slowest, write)
     }
     return Estimate(
@@ -242,7 +240,7 @@ struct TopologySearch: Sendable {
     for user in weights.indices {
       let member = nearest(to: user, of: voters)
       let (near, round) = (distance(user, member), distance(member, leader) + quorum)
-      var (write, read) = (near + round + Self.commit, near)
+      var (write, read) = (near + round + Self.commitTime, near)
       // A nearer learner serves the reads, and refuses each write before it goes to a voter.
       for learner in learners where distance(user, learner) < near {
         (write, read) = (write + distance(user, learner), min(read, distance(user, learner)))
@@ -250,7 +248,7 @@ struct TopologySearch: Sendable {
       if request.needsLinearizableReads {
         read = near + round + readIndexWait(round, at: member, voters)
       }
-      latency += weights[user] * Double(PlanningRequest.mix(write: write, read: read))
+      latency += weights[user] * Double(PlanningRequest.meanLatency(write: write, read: read))
       slowest = max(slowest, write)
     }
     let members = Int64(max(3, voters.count) + learners.count)
@@ -275,7 +273,7 @@ struct TopologySearch: Sendable {
 
   // MARK: Federations
 
-  private func searchFederated(_ shape: Topology.Shape, _ best: inout Best) {
+  private func searchFederated(_ shape: Topology.Shape, _ best: inout BestSoFar) {
     guard !candidates.isEmpty else { return }
     var homes: [Int] = []
     for home in weights.indices.map({ nearest(to: $0, of: candidates) }) where !homes.contains(home)
@@ -306,7 +304,7 @@ struct TopologySearch: Sendable {
         guard let estimate = estimate(clusters: set) else { continue }
         best.offer(estimate) { topology(shape, set) }
       }
-      best.requireGain()
+      best.requireClearImprovement()
     }
   }
 
@@ -316,7 +314,7 @@ struct TopologySearch: Sendable {
     var longest: Int64 = 0
     for site in clusters {
       let peers = clusters.filter {
-        areApart[site * sites.count + $0]
+        areIndependent[site * sites.count + $0]
           && (request.survives != .provider || providers[$0] != providers[site])
       }
       guard !peers.isEmpty, clusters.allSatisfy({ distance(site, $0) < Self.unknown }) else {
@@ -332,8 +330,9 @@ struct TopologySearch: Sendable {
     var (latency, slowest) = (0.0, Int64(0))
     for user in weights.indices {
       let near = distance(user, nearest(to: user, of: clusters))
-      latency += weights[user] * Double(PlanningRequest.mix(write: near + Self.commit, read: near))
-      slowest = max(slowest, near + Self.commit)
+      let write = near + Self.commitTime
+      latency += weights[user] * Double(PlanningRequest.meanLatency(write: write, read: near))
+      slowest = max(slowest, write)
     }
     let count = Int64(clusters.count)
     // Among equally fast layouts, `span` prefers the one that risks the fewest writes.
@@ -345,23 +344,23 @@ struct TopologySearch: Sendable {
 
   // MARK: Geometry
 
-  /// Returns the longest series of dead sites that a user tries before it reaches a living one.
+  /// Returns the most failed sites that a client tries in a row before it reaches a working one.
   private func timeouts(among members: [Int]) -> Int64 {
     guard request.survives == .provider, members.count > 1 else { return 1 }
     var most = 1
     for user in weights.indices {
       let lost = providers[nearest(to: user, of: members)]
-      let living = members.reduce(Int64.max) {
+      let nearestSurvivor = members.reduce(Int64.max) {
         providers[$1] == lost ? $0 : min($0, distance(user, $1))
       }
-      most = max(most, members.count { distance(user, $0) < living })
+      most = max(most, members.count { distance(user, $0) < nearestSurvivor })
     }
     return Int64(most)
   }
 
   private func distance(_ a: Int, _ b: Int) -> Int64 { distances[a * sites.count + b] }
 
-  /// Returns the nearest of `others`, which must not be empty; of equally near ones the first.
+  /// Returns the nearest of `others`, which must not be empty; the first wins a tie.
   private func nearest(to site: Int, of others: [Int]) -> Int {
     var found = others[0]
     for other in others where distance(site, other) < distance(site, found) { found = other }

@@ -51,7 +51,7 @@ extension PlanningOptions {
       let matrix = try RoundTripMatrix(
         csv: FileText(matrix: file).bytes,
         spelling: RegionSpelling(nearest: { nearestName(to: $0, among: $1) }))
-      if let doubt = matrix.doubt {
+      if let doubt = matrix.plausibilityWarning {
         context.warn("\(matrixPath): \(doubt.message) (\(doubt.help))")
       }
       return matrix

@@ -30,20 +30,13 @@ struct MetricReference: Sendable, Hashable {
     throw BadValue("There is no metric named '\(name)'. \(hint ?? "See 'fedsim list metrics'.")")
   }
 
-  /// "write.p99.9": the statistic stands behind the first dot that leaves a metric before it.
+  /// Reads a single word: the name of a scalar, or a name with a statistic such as "write.p99.9".
   private static func readJoined(_ name: String) throws(BadValue) -> MetricReference {
-    if let metric = Metric.named(name) {
-      guard metric.entry.kind == .scalar else {
+    if let (metric, statistic) = Metric.parse(name) {
+      guard statistic != nil || metric.entry.kind == .scalar else {
         throw BadValue("'\(name)' needs a statistic, such as '\(name) p99'.")
       }
-      return MetricReference(metric: metric, statistic: .value)
-    }
-    for dot in name.indices where name[dot] == "." {
-      let rest = String(name[name.index(after: dot)...])
-      if let metric = Metric.named(String(name[..<dot])), let statistic = Statistic(rawValue: rest)
-      {
-        return try check(metric, statistic)
-      }
+      return try check(metric, statistic ?? .value)
     }
     let prefix = name.lastIndex(of: ".").map { String(name[..<$0]) }
     // If no part of the name is a metric, `readMetric` throws the error for an unknown one.

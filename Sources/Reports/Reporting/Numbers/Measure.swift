@@ -34,12 +34,7 @@ struct Measure {
       }
       var values = outcome.values(
         first.metric, group.map(\.statistic), filter: first.filter, phase: first.phase)
-      if first.isUnmeasured(in: outcome) {
-        let none = outcome.runs.map {
-          MetricValues.SeedValue(seed: $0.seed, value: nil, samples: 0)
-        }
-        values = group.map { _ in MetricValues(perSeed: none, merged: nil, samples: 0) }
-      }
+      if first.isUnmeasured(in: outcome) { values = values.map(\.withoutData) }
       result += zip(group, values).map { $0.inUnit($1, of: outcome) }
     }
     return result

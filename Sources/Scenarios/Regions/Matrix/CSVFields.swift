@@ -11,13 +11,6 @@ extension CSVText.Line {
     private static let blanks: Set<String> = ["-", "–", "—", "n/a", "N/A", "NA", "NaN"]
   }
 
-  /// A quote that is out of place.
-  struct StrayQuote: Error {
-    let index: Int
-    let message: String
-    let expected: String
-  }
-
   /// Whether there is nothing but blanks in the line.
   var isBlank: Bool { bytes.allSatisfy(CSVText.Line.isBlank) }
 
@@ -52,7 +45,8 @@ extension CSVText.Line {
   /// The fields of the line (RFC 4180: a quoted field may hold separators, and quotes doubled).
   ///
   /// Deviation: a quoted field ends with its line, so that a forgotten quote is found where it is.
-  func fields(separatedBy separator: UInt8, atMost limit: Int = .max) throws(StrayQuote) -> [Field]
+  func fields(separatedBy separator: UInt8, atMost limit: Int = .max) throws(CSVText.Refusal)
+    -> [Field]
   {
     var fields: [Field] = []
     var next = bytes.startIndex
@@ -65,8 +59,8 @@ extension CSVText.Line {
       } else {
         let end = bytes[first...].firstIndex(of: separator) ?? bytes.endIndex
         if let quote = bytes[first..<end].firstIndex(of: UInt8(ascii: "\"")) {
-          throw StrayQuote(
-            index: quote, message: "an unquoted field contains a quote",
+          throw CSVText.Refusal(
+            line: self, index: quote, message: "an unquoted field contains a quote",
             expected: "quotes around the whole field, with each inner quote doubled")
         }
         fields.append(Field(text: trimmed(bytes[first..<end]), index: first))
@@ -79,7 +73,7 @@ extension CSVText.Line {
   /// The field that begins with the quote at `first`, and the index of the separator after it.
   private func quotedField(
     from first: Int, _ separator: UInt8
-  ) throws(StrayQuote) -> (Field, end: Int) {
+  ) throws(CSVText.Refusal) -> (Field, end: Int) {
     var text: [UInt8] = []
     var next = first + 1
     while let quote = bytes[next...].firstIndex(of: UInt8(ascii: "\"")) {
@@ -92,14 +86,15 @@ extension CSVText.Line {
       }
       let end = skippingBlanks(from: next, before: separator)
       guard end == bytes.endIndex || bytes[end] == separator else {
-        throw StrayQuote(
-          index: end, message: "there is text after the closing quote of a field",
+        throw CSVText.Refusal(
+          line: self, index: end, message: "there is text after the closing quote of a field",
           expected: "the end of the field, or a doubled quote")
       }
       return (Field(text: trimmed(text[...]), index: first), end)
     }
-    throw StrayQuote(
-      index: first, message: "the quote is not closed", expected: "a closing quote on this line")
+    throw CSVText.Refusal(
+      line: self, index: first, message: "the quote is not closed",
+      expected: "a closing quote on this line")
   }
 
   private func skippingBlanks(from start: Int, before separator: UInt8) -> Int {

@@ -16,7 +16,7 @@ struct CSVText {
     }
   }
 
-  /// The reason why bytes are no text.
+  /// The reason why the text, or one of its lines, cannot be read; `index` is a byte offset.
   struct Refusal: Error {
     let line: Line
     let index: Int

@@ -1,7 +1,7 @@
-/// What a header cell such as `rtt_seconds`, `avgLatency` or "One-way delay (us)" says of a column.
+/// A parsed header cell of a latency matrix, such as `rtt_seconds` or "One-way delay (us)".
 struct ColumnHeading {
   private let text: String
-  /// In lower case, with "round trip" as "rtt" and "one way" as "owd".
+  /// The words of the heading in lower case, with "round trip" as "rtt" and "one way" as "owd".
   private let words: [String]
 
   private static let quantities: Set<String> = [
@@ -13,8 +13,8 @@ struct ColumnHeading {
     "min", "minimum", "max", "maximum", "best", "worst", "p10", "p25", "p75", "p90", "p95", "p98",
     "p99", "p999", "90", "95", "99", "90th", "95th", "99th",
   ]
-  /// Words for a column that describes the measurement and is no delay.
-  private static let spreads: Set<String> = [
+  /// Words for a column that describes the measurement but does not hold delays.
+  private static let nonDelayWords: Set<String> = [
     "std", "stdev", "stddev", "sd", "dev", "mdev", "deviation", "var", "variance", "jitter", "loss",
     "count", "sum", "bucket", "samples", "unit", "units",
   ]
@@ -32,8 +32,8 @@ struct ColumnHeading {
   static let targets: Set<String> = [
     "to", "target", "destination", "dst", "dest", "receiving", "receiver",
   ]
-  /// What may stand beside "source" or "target", the most suitable first.
-  private static let places: [String] = [
+  /// The nouns that may accompany "source" or "target" in a heading, the best match first.
+  private static let locationNouns: [String] = [
     "", "region", "site", "dc", "datacenter", "location", "city", "name", "zone", "host", "node",
   ]
 
@@ -70,11 +70,13 @@ struct ColumnHeading {
     units.first { $0.spellings.contains(word) }?.unit
   }
 
-  private func has(_ some: Set<String>) -> Bool { words.contains(where: some.contains) }
+  private func containsAny(_ wanted: Set<String>) -> Bool { words.contains(where: wanted.contains) }
 
-  private var namesDelay: Bool { has(Self.quantities) || has(Self.medians) || has(Self.means) }
+  private var namesDelay: Bool {
+    containsAny(Self.quantities) || containsAny(Self.medians) || containsAny(Self.means)
+  }
   var namesRoundTrip: Bool { words.contains { $0.hasPrefix("rtt") } }
-  private var isHalf: Bool { namesRoundTrip && (has(["half"]) || text.contains("/2")) }
+  private var isHalf: Bool { namesRoundTrip && (containsAny(["half"]) || text.contains("/2")) }
 
   /// The unit of the column's numbers, if the heading names one.
   var unit: String? {
@@ -106,20 +108,21 @@ struct ColumnHeading {
   }
 
   /// Whether the values are delays in one direction.
-  var isOneWay: Bool { has(["owd"]) && !namesRoundTrip || isHalf }
+  var isOneWay: Bool { containsAny(["owd"]) && !namesRoundTrip || isHalf }
   /// Whether the heading calls the values both one-way delays and round trips.
-  var isContradictory: Bool { has(["owd"]) && namesRoundTrip && !isHalf }
+  var isContradictory: Bool { containsAny(["owd"]) && namesRoundTrip && !isHalf }
   var isUnitColumn: Bool { words == ["unit"] || words == ["units"] }
 
-  /// Returns how well the heading names the end of a link that `sides` stand for; 0 is best.
-  func rank(asEnd sides: Set<String>) -> Int? {
-    let rest = words.filter { !sides.contains($0) }
-    return rest.count == words.count - 1 ? Self.places.firstIndex(of: rest.joined()) : nil
+  /// Returns how well the heading names one end of a link, given the `synonyms` for that end.
+  /// 0 is the best match, and nil is no match.
+  func rank(asEndpoint synonyms: Set<String>) -> Int? {
+    let rest = words.filter { !synonyms.contains($0) }
+    return rest.count == words.count - 1 ? Self.locationNouns.firstIndex(of: rest.joined()) : nil
   }
 
   /// How well the heading names a typical round trip; 0 is best, and nil is another quantity.
   var rankAsDelay: Int? {
-    guard !words.isEmpty, !has(Self.spreads) else { return nil }
+    guard !words.isEmpty, !containsAny(Self.nonDelayWords) else { return nil }
     let isKnown = words.allSatisfy { word in
       Self.unit(named: word) != nil
         || [Self.quantities, Self.medians, Self.means, Self.extremes, Self.fillers].contains {
@@ -128,12 +131,12 @@ struct ColumnHeading {
     }
     let beginsWithRoundTrip = words[0].hasPrefix("rtt")
     guard isKnown || beginsWithRoundTrip else { return nil }
-    if has(Self.extremes) { return namesDelay || beginsWithRoundTrip ? 20 : nil }
+    if containsAny(Self.extremes) { return namesDelay || beginsWithRoundTrip ? 20 : nil }
     if beginsWithRoundTrip, !isOneWay { return 0 }
     // A column that is called only "time" or "value" may as well hold something else.
     let isVague = words == ["time"] || words == ["value"] || words == ["duration"]
     guard isVague || namesDelay || unit != nil else { return nil }
-    let statistic = has(Self.medians) ? 1 : has(Self.means) ? 2 : isVague ? 4 : 3
+    let statistic = containsAny(Self.medians) ? 1 : containsAny(Self.means) ? 2 : isVague ? 4 : 3
     return statistic + (isOneWay ? 10 : namesRoundTrip ? 0 : 5)
   }
 }

@@ -1,6 +1,6 @@
 /// The first lines of a matrix file, split at one separator, from which its layout is inferred.
 struct MatrixSample {
-  /// Fields looked at in each line; a header with more names than this has too many anyway.
+  /// The maximum number of fields read from a line. A wider header has too many regions anyway.
   static let width: Int = 2 * RoundTripMatrix.maximumRegions
 
   let rows: [[String]]
@@ -26,7 +26,7 @@ struct MatrixSample {
     return table(withHeaderAt: number) ?? list
   }
 
-  /// Returns nil unless the header names both ends of a link.
+  /// Returns the list form for the header `row`; nil unless it names both ends of a link.
   private static func list(under row: [String]) -> MatrixLayout.Form? {
     guard row.count(where: { !$0.isEmpty && !isNumber($0) }) > 1 else { return nil }
     let headings = row.prefix(200).map(ColumnHeading.init)
@@ -35,8 +35,8 @@ struct MatrixSample {
       guard let least = ranks.compactMap(\.self).min() else { return [] }
       return ranks.indices.filter { ranks[$0] == least }
     }
-    guard let from = best({ $0.rank(asEnd: ColumnHeading.sources) }).first,
-      let to = best({ $0.rank(asEnd: ColumnHeading.targets) }).first
+    guard let from = best({ $0.rank(asEndpoint: ColumnHeading.sources) }).first,
+      let to = best({ $0.rank(asEndpoint: ColumnHeading.targets) }).first
     else { return nil }
     let delays = best(\.rankAsDelay)
     let expected =
@@ -55,7 +55,8 @@ struct MatrixSample {
         count: (row.lastIndex { !$0.isEmpty } ?? 0) + 1))
   }
 
-  /// Returns nil unless a later row has the name of one of this row's columns.
+  /// Returns the table form for a header in row `number`; nil unless a later row is named like one
+  /// of its columns.
   private func table(withHeaderAt number: Int) -> MatrixLayout.Form? {
     let row = rows[number]
     // The names of the rows may also be in the last column.
@@ -79,7 +80,7 @@ struct MatrixSample {
     return nil
   }
 
-  /// Whether an earlier row has a name for every cell of row `number` but the first.
+  /// Returns whether an earlier row has a name for every cell of row `number` but the first.
   private func followsNames(_ number: Int) -> Bool {
     rows[..<number].contains { row in
       row.count == rows[number].count
@@ -89,7 +90,7 @@ struct MatrixSample {
 
   private func key(_ text: String) -> String { Self.isNumber(text) ? text : names.key(text) }
 
-  /// The reason why the first row is no header of the others.
+  /// The form to use when no row is a valid header, usually one that explains the problem.
   var formWithoutHeader: MatrixLayout.Form {
     let below = rows.dropFirst().filter { $0.contains { !$0.isEmpty } }
     // The reader says what is wrong with a header that stands alone.
@@ -112,7 +113,7 @@ struct MatrixSample {
       message: "no row begins with a region that this row names", expected: MatrixLayout.forms)
   }
 
-  /// Whether `text` is a number, with or without a unit.
+  /// Returns whether `text` is a number, with or without a unit.
   static func isNumber(_ text: String) -> Bool {
     guard let first = text.utf8.first, UInt8(ascii: "0")...UInt8(ascii: "9") ~= first else {
       return false

@@ -354,7 +354,7 @@ struct RoundTripMatrixReader {
   /// The fields of a line, in a table without its remarks.
   private mutating func fields(of line: Line, reporting: Bool = true) -> [Line.Field]? {
     guard let layout else { return nil }
-    do throws(Line.StrayQuote) {
+    do throws(CSVText.Refusal) {
       let fields = layout.arranged(try line.fields(separatedBy: layout.separator))
       if remarks.isEmpty { return fields }
       return fields.indices.filter { !remarks.contains($0) }.map { fields[$0] }

@@ -4,7 +4,7 @@ public struct DiskProfile: Sendable, Hashable {
   public let name: String
   /// The quantiles of one fsync, in nanoseconds.
   public let fsync: [QuantilePoint]
-  /// The origin of the figures: what is published, and what is filled in.
+  /// The source of the figures, stating which are published and which are assumed.
   public let basis: String
 
   init(_ name: String, fsync: [(Int64, Int64)], basis: String) {
@@ -13,11 +13,11 @@ public struct DiskProfile: Sendable, Hashable {
     self.basis = basis
   }
 
-  /// Bytes a second that it writes, where that is far from the usual: what the slower local NVMe
-  /// disks reach.
+  /// The write throughput in bytes per second; nil for the default. Only local NVMe has its own,
+  /// which is that of the slower such disks.
   public var throughput: Int64? { name == "local-nvme" ? 1_000_000_000 : nil }
 
-  /// The profile of that name, if there is one.
+  /// Returns the profile called `name`, or nil.
   public static func named(_ name: String) -> DiskProfile? {
     all.first { $0.name == name }
   }

@@ -20,49 +20,36 @@ extension ProviderTable {
         source: "IBM Cloud VPC network latency dashboards, within a zone",
         date: "2026-07-18 to 2026-08-16")),
     rows: [
-      Row("us-south", "Dallas", 32_78, -96_80, intraZone: 100),
-      Row("ca-tor", "Toronto", 43_65, -79_38, intraZone: 100),
-      Row("us-east", "Washington DC", 38_90, -77_04, intraZone: 90),
-      Row("eu-de", "Frankfurt", 50_11, 8_68, intraZone: 100),
-      Row("eu-gb", "London", 51_51, -0_13, intraZone: 80),
-      Row("eu-es", "Madrid", 40_42, -3_70, intraZone: 100),
-      Row("ca-mon", "Montreal", 45_50, -73_57, intraZone: 70),
-      Row("in-che", "Chennai", 13_08, 80_27, intraZone: 80),
-      Row("in-mum", "Mumbai", 19_08, 72_88, intraZone: 80),
-      Row("jp-osa", "Osaka", 34_69, 135_50, intraZone: 100),
-      Row("au-syd", "Sydney", -33_87, 151_21, intraZone: 100),
-      Row("jp-tok", "Tokyo", 35_68, 139_65, intraZone: 100),
-      Row("br-sao", "Sao Paulo", -23_55, -46_63, intraZone: 100),
+      Row("us-south", "Dallas", 32_78, -96_80, intraZone: 100, in: "Texas"),
+      Row("ca-tor", "Toronto", 43_65, -79_38, intraZone: 100, in: "Ontario"),
+      Row("us-east", "Washington DC", 38_90, -77_04, intraZone: 90, in: "Washington"),
+      Row("eu-de", "Frankfurt", 50_11, 8_68, intraZone: 100, in: "Germany"),
+      Row("eu-gb", "London", 51_51, -0_13, intraZone: 80, in: "United Kingdom"),
+      Row("eu-es", "Madrid", 40_42, -3_70, intraZone: 100, in: "Spain"),
+      Row("ca-mon", "Montreal", 45_50, -73_57, intraZone: 70, in: "Québec"),
+      Row("in-che", "Chennai", 13_08, 80_27, intraZone: 80, in: "India"),
+      Row("in-mum", "Mumbai", 19_08, 72_88, intraZone: 80, in: "India"),
+      Row("jp-osa", "Osaka", 34_69, 135_50, intraZone: 100, in: "Japan"),
+      Row("au-syd", "Sydney", -33_87, 151_21, intraZone: 100, in: "Australia"),
+      Row("jp-tok", "Tokyo", 35_68, 139_65, intraZone: 100, in: "Japan"),
+      Row("br-sao", "Sao Paulo", -23_55, -46_63, intraZone: 100, in: "Brazil"),
     ],
-    lowerTriangle: [
-      // us-south
-      1680,
-      // ca-tor
-      34500, 1640,
-      // us-east
-      31500, 19000, 690,
-      // eu-de
-      123500, 93000, 86000, 680,
-      // eu-gb
-      113000, 83000, 76000, 13000, 740,
-      // eu-es
-      118500, 109000, 88500, 29000, 26000, 660,
-      // ca-mon
-      42500, 10500, 15500, 89000, 79000, 105000, 130,
-      // in-che
-      248000, 222000, 242000, 141000, 140500, 153000, 219000, 140,
-      // in-mum
-      248500, 200500, 218500, 119500, 119000, 129500, 196500, 24000, 740,
-      // jp-osa
-      152000, 142000, 147000, 236000, 245500, 260500, 150000, 117000, 139000, 1370,
-      // au-syd
-      186500, 215000, 215500, 249500, 260500, 275500, 223000, 126000, 152000, 108000, 1720,
-      // jp-tok
-      145000, 135000, 140500, 228500, 238500, 253000, 143000, 104500, 131500, 9000, 101000, 1460,
-      // br-sao
-      141500, 125500, 123000, 191500, 181000, 213000, 122000, 366000, 340500, 290000, 326000,
-      283500, 1570,
-    ],
+    lowerTriangle: milliseconds(
+      """
+      us-south: 1.68
+      ca-tor: 34.5 1.64
+      us-east: 31.5 19 0.69
+      eu-de: 123.5 93 86 0.68
+      eu-gb: 113 83 76 13 0.74
+      eu-es: 118.5 109 88.5 29 26 0.66
+      ca-mon: 42.5 10.5 15.5 89 79 105 0.13
+      in-che: 248 222 242 141 140.5 153 219 0.14
+      in-mum: 248.5 200.5 218.5 119.5 119 129.5 196.5 24 0.74
+      jp-osa: 152 142 147 236 245.5 260.5 150 117 139 1.37
+      au-syd: 186.5 215 215.5 249.5 260.5 275.5 223 126 152 108 1.72
+      jp-tok: 145 135 140.5 228.5 238.5 253 143 104.5 131.5 9 101 1.46
+      br-sao: 141.5 125.5 123 191.5 181 213 122 366 340.5 290 326 283.5 1.57
+      """),
     diagonalMarks: "zzzzzzzzzzzzz",
     oneWayPairs: []
   )

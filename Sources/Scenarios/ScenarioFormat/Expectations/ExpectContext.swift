@@ -1,65 +1,44 @@
 import Plans
 import Results
-import SimKernel
 
 /// The parts of a scenario that decide whether an expectation makes sense.
 struct ExpectContext {
-  /// Full names, and where they are unique short ones, with the full name each stands for.
-  var regions: [(name: String, full: String)] = []
-  var groups: [String] = []
-  var loads: [String] = []
-  var operations: [LoadPlan.Operation] = []
-  var hasFederation = false
-  var hasFault = false
-  var hasHandEdits = false
-  var hasSession = false
-  var steps: [StepPlan] = []
-  /// Nanoseconds; nil when unknown.
+  /// The full names of the regions.
+  var regions: [String]
+  var groups: [String]
+  var loads: [LoadPlan]
+  var hasFederation: Bool
+  var hasFault: Bool
+  /// The length of the run in nanoseconds; nil when unknown.
   var duration: Int64?
-  /// False when the rule is read before its scenario.
-  var isKnown = true
+  var steps: [StepPlan] = []
 
-  init(knowingNothing: Void) { isKnown = false }
-
-  init(
-    regions: [String], groups: [String], loads: [LoadPlan], hasFederation: Bool, hasFault: Bool,
-    duration: Int64?
-  ) {
-    self.groups = groups
-    self.hasFederation = hasFederation
-    self.hasFault = hasFault
-    self.duration = duration
-    hasHandEdits = loads.contains(where: \.isByHand)
-    hasSession = loads.contains { $0.session != nil }
-    for load in loads {
-      if !self.loads.contains(load.name) { self.loads.append(load.name) }
-      for share in load.mix where !operations.contains(share.operation) {
-        operations.append(share.operation)
-      }
+  /// Returns the names that `label` accepts as values, each with the full name that it stands for;
+  /// nil if the label accepts any value.
+  func knownValues(of label: LabelName) -> [(name: String, full: String)]? {
+    let clusters = groups.map { ($0, $0) }
+    let shortNames = regions.map { $0.split(separator: ":").last.map(String.init) ?? $0 }
+    let unique = zip(shortNames, regions).filter { name, _ in shortNames.count { $0 == name } == 1 }
+    let regionNames = regions.map { ($0, $0) } + unique
+    var loadNames: [String] = []
+    for load in loads where !loadNames.contains(load.name) { loadNames.append(load.name) }
+    return switch label {
+    case .region: regionNames
+    case .cluster: clusters
+    case .load: loadNames.map { ($0, $0) }
+    case .from, .to: clusters + regionNames
+    case .operation, .kind: nil
     }
-    for region in regions { self.regions.append((region, region)) }
-    let tails = regions.map { $0.split(separator: ":").last.map(String.init) ?? $0 }
-    for (region, tail) in zip(regions, tails) where tails.count(where: { $0 == tail }) == 1 {
-      self.regions.append((tail, region))
-    }
-  }
-
-  init(_ plan: Plan) {
-    self.init(
-      regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
-      hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
-      duration: plan.duration.nanoseconds)
-    steps = plan.steps
   }
 
   /// Returns the reason why nothing in the scenario produces `metric`; nil when something does.
   func obstacle(to metric: Metric) -> String? {
-    guard isKnown else { return nil }
-    return metric.entry.prerequisites.map(check).first { !$0.isMet }?.failure
+    metric.entry.prerequisites.map(check).first { !$0.isMet }?.failure
   }
 
   /// Returns whether the scenario has `prerequisite`, and the message for when it does not.
   private func check(_ prerequisite: Metric.Prerequisite) -> (isMet: Bool, failure: String) {
+    let operations = loads.flatMap(\.mix).map(\.operation)
     let hasLinearizableReads = operations.contains(where: \.isLinearizableRead)
     let hasSerializableReads = operations.contains(where: \.isSerializableRead)
     return switch prerequisite {
@@ -72,8 +51,8 @@ struct ExpectContext {
     case .updates: (operations.contains(.update), "no load uses \"update\"")
     case .leases: (operations.contains(.lease), "no load uses \"lease\"")
     case .watches: (operations.contains(.watch), "no load uses \"watch\"")
-    case .sessions: (hasSession, "no load sets \"session\"")
-    case .manualEdits: (hasHandEdits, "no load sets \"manualEdit\"")
+    case .sessions: (loads.contains { $0.session != nil }, "no load sets \"session\"")
+    case .manualEdits: (loads.contains(where: \.isByHand), "no load sets \"manualEdit\"")
     case .readsOrFederation:
       (
         hasLinearizableReads || hasSerializableReads || hasFederation,

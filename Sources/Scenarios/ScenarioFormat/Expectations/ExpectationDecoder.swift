@@ -5,7 +5,8 @@ import Results
 /// Turns one object of `expect`, or one `--expect` rule, into a rule.
 struct ExpectationDecoder {
   var findings: Findings
-  let context: ExpectContext
+  /// The scenario; nil when a rule is read before its scenario.
+  let context: ExpectContext?
 
   /// The rule that `view` writes; nil after a report. `line` and `column` say where it stands.
   mutating func rule(_ view: ObjectView, line: Int, column: Int) -> ExpectRule? {
@@ -59,7 +60,7 @@ struct ExpectationDecoder {
     }
     guard let found = metric(name, at: node.span) else { return nil }
     let statistic = statistic(view, found.metric, tied: found.statistic)
-    if let obstacle = context.obstacle(to: found.metric) {
+    if let obstacle = context?.obstacle(to: found.metric) {
       findings.add(
         .metricNotProduced, "the scenario does not produce \(quoted(found.metric.rawValue))",
         at: node.span, label: obstacle)
@@ -121,12 +122,12 @@ struct ExpectationDecoder {
   private mutating func metric(
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
-    if let found = MetricNames.find(name) { return found }
+    if let found = Metric.parse(name) { return found }
     let near = nearestName(to: name, among: Metric.allNames)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
       help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")
-    return near.flatMap(MetricNames.find)
+    return near.flatMap(Metric.parse)
   }
 
   private mutating func statistic(
@@ -185,15 +186,7 @@ struct ExpectationDecoder {
     {
       return step.formerValues.first ?? value
     }
-    guard context.isKnown else { return value }
-    let known: [(name: String, full: String)]
-    switch label {
-    case .region: known = context.regions
-    case .cluster: known = context.groups.map { ($0, $0) }
-    case .load: known = context.loads.map { ($0, $0) }
-    case .from, .to: known = context.groups.map { ($0, $0) } + context.regions
-    case .operation, .kind: return value
-    }
+    guard let known = context?.knownValues(of: label) else { return value }
     if let found = known.first(where: { $0.name == value }) { return found.full }
     if let meant = regionMeant(by: value, among: known.map(\.full)) { return known[meant].full }
     let near = nearestName(to: value, among: known.map(\.name))
@@ -282,7 +275,7 @@ struct ExpectationDecoder {
         .badExpectation, "the end of the interval must be after its start", at: values[1].span)
       return nil
     }
-    if let duration = context.duration, from >= duration {
+    if let duration = context?.duration, from >= duration {
       findings.add(
         .outsideDuration, "the interval begins after the end of the run", at: values[0].span,
         label: "the run ends at \(durationText(duration))")

@@ -1,6 +1,7 @@
 import JSON
 import Plans
 import Results
+import SimKernel
 
 /// The result of reading one `--expect` rule.
 public struct ExpectationResult: Sendable {
@@ -29,8 +30,12 @@ public enum ExpectationText {
     var findings = Findings()
     var rule: ExpectRule?
     if let node = tree(text, &findings) {
-      let context =
-        plan.map { ExpectContext($0) } ?? ExpectContext(knowingNothing: ())
+      let context = plan.map { plan in
+        ExpectContext(
+          regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
+          hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
+          duration: plan.duration.nanoseconds, steps: plan.steps)
+      }
       var decoder = ExpectationDecoder(findings: findings, context: context)
       rule = decoder.rule(ObjectView(node, ScenarioSchema.expectation), line: 0, column: 0)
       findings = decoder.findings
@@ -123,7 +128,7 @@ public enum ExpectationText {
     let number = value.prefix { $0.isNumber || $0 == "." }
     if number.contains("0"), number.allSatisfy({ "0.".contains($0) }) { return .atMost }
     let name = subject.prefix { $0 != " " && $0 != "{" }
-    let isShare = MetricNames.find(String(name))?.metric.entry.unit == .ratio
+    let isShare = Metric.parse(String(name))?.metric.entry.unit == .ratio
     return isShare && ["100%", "1"].contains(value) ? .atLeast : nil
   }
 

@@ -20,7 +20,7 @@ extension JSONParser {
 }
 
 extension UnlocatedDiagnostic {
-  fileprivate init(_ mistake: JSONMistake) {
+  fileprivate init(_ mistake: JSONSyntaxError) {
     self.init(
       code: DiagnosticCode(mistake.kind), message: mistake.message, span: mistake.span,
       label: mistake.label, related: mistake.related, help: mistake.help)
@@ -35,7 +35,7 @@ extension UnlocatedDiagnostic {
 }
 
 extension DiagnosticCode {
-  fileprivate init(_ kind: JSONMistake.Kind) {
+  fileprivate init(_ kind: JSONSyntaxError.Kind) {
     self =
       switch kind {
       case .notUTF8: .notUTF8

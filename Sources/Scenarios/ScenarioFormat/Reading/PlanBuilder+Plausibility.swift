@@ -83,7 +83,7 @@ extension PlanBuilder {
 
   /// Doubts the matrix as a whole, unless it was already reported as faster than light.
   private mutating func warnOfMatrixValues() {
-    guard let span = root.node("matrix")?.span, let doubt = matrix?.matrix.doubt,
+    guard let span = root.node("matrix")?.span, let doubt = matrix?.matrix.plausibilityWarning,
       !findings.all.contains(where: { $0.code == .fasterThanLight && $0.span == span })
     else { return }
     findings.add(.doubtfulMatrix, doubt.message, at: span, help: doubt.help)

@@ -1,19 +1,20 @@
 import SimKernel
 
 extension RoundTripMatrix {
-  /// A reason to suspect that the values are not round trips in the unit in which they were read.
-  package struct Doubt {
+  /// A warning that the values are not round trips in the unit in which they were read.
+  package struct PlausibilityWarning {
     package let message: String
     package let help: String
   }
 
-  /// Regions compared with the catalogue at most.
+  /// The maximum number of regions that are compared with the catalogue.
   private static let comparedRegions: Int = 40
 
-  /// What makes the values as a whole implausible, if anything does.
-  package var doubt: Doubt? { doubtOfUnit ?? doubtOfDirection }
+  /// The warning if the values as a whole are implausible; otherwise nil.
+  package var plausibilityWarning: PlausibilityWarning? { unitWarning ?? oneWayWarning }
 
-  private var doubtOfUnit: Doubt? {
+  /// The warning if no unit is stated and every round trip is under 1 ms; otherwise nil.
+  private var unitWarning: PlausibilityWarning? {
     guard !statesUnit else { return nil }
     var hasValue = false
     for from in names.indices {
@@ -24,28 +25,28 @@ extension RoundTripMatrix {
       }
     }
     guard hasValue else { return nil }
-    return Doubt(
+    return PlausibilityWarning(
       message: "all round trips between regions in the matrix are under 1 ms",
       help: "numbers are read as milliseconds; state the unit in the header, as in "
         + "\"rtt_seconds\" or \"rtt_ms\"")
   }
 
-  /// Compares the values with the catalogue wherever the names suggest a place, even if the regions
-  /// are the user's own. Only long distances count, because routing dominates short ones.
-  private var doubtOfDirection: Doubt? {
+  /// The warning if most values are about half of the catalogue's for regions with similar names;
+  /// otherwise nil. Only long distances count, because routing dominates short ones.
+  private var oneWayWarning: PlausibilityWarning? {
     guard !isOneWay else { return nil }
     let catalogue = RegionCatalogue.builtIn
-    var places: [(index: Int, regions: [CloudRegion])] = []
-    for (index, name) in names.enumerated() where places.count < Self.comparedRegions {
+    var located: [(index: Int, regions: [CloudRegion])] = []
+    for (index, name) in names.enumerated() where located.count < Self.comparedRegions {
       switch catalogue.meaning(of: name) {
-      case .region(let region): places.append((index, [region]))
-      case .unclear(let regions): places.append((index, Array(regions.prefix(4))))
+      case .region(let region): located.append((index, [region]))
+      case .unclear(let regions): located.append((index, Array(regions.prefix(4))))
       case .unknown: break
       }
     }
     var (compared, halved, example) = (0, 0, "")
-    for one in places {
-      for other in places where other.index > one.index {
+    for one in located {
+      for other in located where other.index > one.index {
         let published = one.regions.flatMap { from in
           other.regions.map { catalogue.roundTrip(from: from, to: $0).duration.nanoseconds }
         }
@@ -63,7 +64,7 @@ extension RoundTripMatrix {
       }
     }
     guard halved > 0, 3 * halved >= 2 * compared else { return nil }
-    return Doubt(
+    return PlausibilityWarning(
       message: "the values in the matrix look like one-way delays: \(example)",
       help: "if they are, write \"one-way\" in the header's first cell, or above a list's values")
   }

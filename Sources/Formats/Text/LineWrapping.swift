@@ -1,25 +1,25 @@
-/// Returns the runs of neighbours that share a line: things as wide as `widths` says, `gap` apart.
-/// Lines begin with `indents` blanks; what is wider than a line has one alone.
+/// Breaks items of the given `widths`, `gap` columns apart, into lines of at most `width` columns,
+/// and returns the range of items on each line. An item that is too wide gets a line of its own.
 package func lineRuns(
   of widths: [Int], in width: Int, gap: Int = 1, indents: (first: Int, others: Int) = (0, 0)
 ) -> [Range<Int>] {
   var runs: [Range<Int>] = []
   var used = 0
-  for (place, size) in widths.enumerated() {
+  for (index, size) in widths.enumerated() {
     if let last = runs.last, used + gap + size <= width {
-      runs[runs.count - 1] = last.lowerBound..<place + 1
+      runs[runs.count - 1] = last.lowerBound..<index + 1
       used += gap + size
     } else {
       used = (runs.isEmpty ? indents.first : indents.others) + size
-      runs.append(place..<place + 1)
+      runs.append(index..<index + 1)
     }
   }
   return runs
 }
 
 extension String {
-  /// Lines of at most `width` columns, broken at spaces: the first begins with `head`, the others
-  /// with `indent` blanks. A longer word stands out.
+  /// Returns the text broken at spaces into lines of at most `width` columns. The first line begins
+  /// with `head`, the others with `indent` spaces. A word that is too long overflows its line.
   package func folded(to width: Int, head: String = "", indent: Int = 0) -> [String] {
     let words = split(separator: " ").map(String.init)
     let lines = lineRuns(
@@ -29,8 +29,8 @@ extension String {
     return [head + (lines.first ?? "")] + lines.dropFirst().map { margin + $0 }
   }
 
-  /// Lines for text that may come from a user, none for an empty one: a longer word is broken
-  /// anywhere, and a number stays with its unit.
+  /// Returns the text in lines of at most `width` columns, or no lines if it is empty. A word that
+  /// is too long is split, and a number stays on the same line as its unit.
   package func wrapped(to width: Int) -> [String] {
     let words = unbreakableWords.flatMap { $0.pieces(of: Swift.max(width, 2)) }
     return lineRuns(of: words.map(\.columns), in: width).map { words[$0].joined(separator: " ") }
@@ -50,7 +50,7 @@ extension String {
     return pieces
   }
 
-  /// The words of this text, a number and its unit being one.
+  /// The words of this text, with a number and its unit counted as one word.
   private var unbreakableWords: [String] {
     var words: [String] = []
     for word in split(separator: " ") {
@@ -71,7 +71,7 @@ extension String {
 }
 
 extension Substring {
-  /// This text without the characters at its ends that `isCut` says yes to.
+  /// Returns this text without the leading and trailing characters that satisfy `isCut`.
   fileprivate func trimming(_ isCut: (Character) -> Bool) -> String {
     var rest = drop { isCut($0) }
     while let last = rest.last, isCut(last) { rest.removeLast() }

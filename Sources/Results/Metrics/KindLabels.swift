@@ -1,5 +1,5 @@
-/// What clients were waiting for during a part of their downtime. These are the `kind` labels of
-/// `Metric.downtimeStage`, listed in the order in which an outage usually passes through them.
+/// The reason why clients were waiting during part of their downtime. These are the `kind` labels
+/// of `Metric.downtimeStage`, in the order in which an outage usually passes through them.
 public enum DowntimeStage: String, CaseIterable, Sendable {
   /// Too few voters are running and connected to elect a leader.
   case noQuorum
@@ -13,7 +13,7 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case election
   /// A member without pre-vote came back with a higher term and deposed a working leader.
   case forcedElection
-  /// A leader lost its office although a majority could still reach it.
+  /// A leader was replaced although a majority could still reach it.
   case spuriousElection
   /// Requests wait at an unresponsive member although another member could serve them.
   case clientTimeout
@@ -55,7 +55,7 @@ public enum QueueKind: String, CaseIterable, Sendable {
   case packetLoss
 }
 
-/// What held up changes on their way to other clusters. These are the `kind` labels of
+/// A cause of delay in replicating changes to other clusters. These are the `kind` labels of
 /// `Metric.lagShare`.
 public enum LagCause: String, CaseIterable, Sendable {
   /// The rate limit on the hub's writes to its own store.
@@ -102,10 +102,17 @@ public enum LagCause: String, CaseIterable, Sendable {
   }
 }
 
-/// Why a lease outlived its TTL. These are the `kind` labels of `Metric.leaseOverdue`.
+/// The reason why a lease outlived its TTL. These are the `kind` labels of `Metric.leaseOverdue`.
 public enum LeaseDelay: String, CaseIterable, Sendable {
   /// The leader changed or was missing; a new leader restarts every TTL.
   case leaderChange
   /// The lease waited for its turn to be revoked.
   case revocationQueue
+}
+
+/// An effect of a fault on a federation. These are the `kind` labels of `Metric.aftermath` other
+/// than the stages of a failover; the metric's description explains each.
+package enum Harm: String, Sendable {
+  case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun, lastCopyDeleted
+  case forgotten
 }
