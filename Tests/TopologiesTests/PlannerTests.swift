@@ -107,7 +107,7 @@ final class PlannerTests: XCTestCase {
         }
         guard let narrowed = latencies[1] else { continue }
         XCTAssertLessThanOrEqual(
-          latencies[0] ?? .max, narrowed + PlanningRequest.tie(at: narrowed), "\(kinds)")
+          latencies[0] ?? .max, narrowed + PlanningRequest.tieMargin(at: narrowed), "\(kinds)")
       }
     }
   }
