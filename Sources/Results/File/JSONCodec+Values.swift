@@ -54,7 +54,9 @@ extension JSONCodec<ExpectRule.Window> {
   static var window: Self {
     let time = JSONCodec<Int64>.unsigned
     let schema = JSONCodec<[Int64]>.list(time).schema
-    return Self(schema: schema, encode: { .numbers([$0.from, $0.to]) }) { node in
+    return Self(schema: schema) {
+      .numbers([$0.from, $0.to])
+    } decode: { node in
       let ends = try node.requiredElements()
       guard ends.count == 2 else { throw node.typeMismatch(expected: "a pair of times") }
       return try ExpectRule.Window(from: time.decode(ends[0]), to: time.decode(ends[1]))

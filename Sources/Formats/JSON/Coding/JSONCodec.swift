@@ -67,7 +67,9 @@ package struct JSONCodec<Value> {
 
 extension JSONCodec<String> {
   package static var string: Self {
-    Self(schema: ["type": "string"], encode: { .string($0) }) { node in
+    Self(schema: ["type": "string"]) {
+      .string($0)
+    } decode: { node in
       guard let text = node.string else { throw node.typeMismatch(expected: "a string") }
       return text
     }
@@ -86,7 +88,9 @@ extension JSONCodec<String> {
 
 extension JSONCodec<Bool> {
   package static var boolean: Self {
-    Self(schema: ["type": "boolean"], encode: { .bool($0) }) { node in
+    Self(schema: ["type": "boolean"]) {
+      .bool($0)
+    } decode: { node in
       guard case .bool(let flag) = node.value else {
         throw node.typeMismatch(expected: "true or false")
       }
@@ -105,7 +109,9 @@ extension JSONCodec where Value: FixedWidthInteger {
 
   /// Returns the codec of an integer whose decoder rejects values below `minimum`.
   package static func integer(atLeast minimum: Value) -> Self {
-    Self(schema: ["type": "integer"], encode: { .verbatim($0.description) }) { node in
+    Self(schema: ["type": "integer"]) {
+      .verbatim($0.description)
+    } decode: { node in
       guard case .number(let text) = node.value else {
         throw node.typeMismatch(expected: "a whole number")
       }
@@ -122,7 +128,9 @@ extension JSONCodec where Value: CaseIterable & RawRepresentable<String> {
   package static func enumeration(_ noun: String) -> Self {
     let decodeText = JSONCodec<String>.string.decode
     let schema: JSONNode = ["enum": .strings(Value.allCases.map(\.rawValue))]
-    return Self(schema: schema, encode: { .string($0.rawValue) }) { node in
+    return Self(schema: schema) {
+      .string($0.rawValue)
+    } decode: { node in
       let text = try decodeText(node)
       guard let value = Value(rawValue: text) else {
         throw node.mismatch("unknown \(noun) \"\(text)\"")

@@ -125,7 +125,9 @@ extension JSONCodec {
   /// Returns the codec of an object with `fields`, whose decoder fills in a copy of `initial`.
   /// `initial` may be nil only if the object is never decoded.
   package static func object(_ fields: [JSONField<Value>], initial: Value? = nil) -> Self {
-    Self(schema: fields.schema(), encode: { fields.encode($0) }) { object in
+    Self(schema: fields.schema()) {
+      fields.encode($0)
+    } decode: { object in
       guard var value = initial else { preconditionFailure("the object can only be encoded") }
       try fields.decode(object, into: &value)
       return value
