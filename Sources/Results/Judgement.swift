@@ -15,21 +15,23 @@ public struct Judgement: Sendable, Equatable {
     /// Number of the rule in the outcome's list, from 0.
     public var index: Int
     public var rule: ExpectRule
-    public var verdict: Verdict
+    public var verdict: Verdict = .undecided
     /// The value that decided, in the metric's unit, in parts per million for a ratio or as the
     /// number of breaches: the worst seed's, the median, or the n-th per cent best seed's.
     public var actual: Int64?
     /// Samples of all seeds.
-    public var samples: Int64
+    public var samples: Int64 = 0
     /// Seeds that meet the limit by themselves, that do not, and that cannot tell.
-    public var metSeeds: [UInt64]
-    public var failedSeeds: [UInt64]
-    public var undecidedSeeds: [UInt64]
+    public var metSeeds: [UInt64] = []
+    public var failedSeeds: [UInt64] = []
+    public var undecidedSeeds: [UInt64] = []
     /// The seed furthest beyond the limit, if one is.
     public var worstSeed: UInt64?
     /// The reason why it is not decided; empty otherwise.
-    public var reason: String
+    public var reason: String = ""
 
+    /// Whether the rule was either met or failed.
+    var isDecided: Bool { verdict == .met || verdict == .failed }
     /// Whether it decides the exit code.
     public var isError: Bool { rule.level == .error }
   }
@@ -37,10 +39,6 @@ public struct Judgement: Sendable, Equatable {
   public struct SeedViolation: Sendable, Equatable {
     public var seed: UInt64
     public var violation: SafetyViolation
-    public init(seed: UInt64, violation: SafetyViolation) {
-      self.seed = seed
-      self.violation = violation
-    }
   }
 
   /// In the file's order.

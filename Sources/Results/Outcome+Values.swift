@@ -8,11 +8,6 @@ public struct MetricValues: Sendable, Equatable {
     public var value: Int64?
     /// The number of samples behind `value`.
     public var samples: Int64
-    public init(seed: UInt64, value: Int64?, samples: Int64) {
-      self.seed = seed
-      self.value = value
-      self.samples = samples
-    }
   }
   /// One entry a run, in the outcome's order.
   public var perSeed: [SeedValue]
@@ -22,10 +17,10 @@ public struct MetricValues: Sendable, Equatable {
   /// Samples of all seeds.
   public var samples: Int64
 
-  public init(perSeed: [SeedValue], merged: Int64?, samples: Int64) {
-    self.perSeed = perSeed
-    self.merged = merged
-    self.samples = samples
+  /// Returns these values with all data removed.
+  public var withoutData: MetricValues {
+    let none = perSeed.map { SeedValue(seed: $0.seed, value: nil, samples: 0) }
+    return MetricValues(perSeed: none, merged: nil, samples: 0)
   }
 
   /// The values of the seeds that have data.
@@ -38,8 +33,7 @@ extension Outcome {
   /// `statistic` of `metric` over the samples whose labels match `filter` and that were recorded
   /// for `window` (nil: the whole measured run), or for a phase of each run.
   ///
-  /// If several records match, distributions merge, `client.outage` and `convergence` take the
-  /// longest, ratios are pooled by what they are shares of, and all else is summed.
+  /// If several records match, distributions merge, and scalars combine as their metric declares.
   public func value(
     _ metric: Metric, _ statistic: Statistic, filter: Labels = .none,
     window: ExpectRule.Window? = nil, phase: RunPhase? = nil
@@ -71,8 +65,7 @@ extension Outcome {
         guard run.records[i].metric == metric else { return false }
         let record = run.records[i]
         guard record.window == nil, record.labels.matches(filter) else { return false }
-        if case .distribution(let histogram) = record.value { return histogram.count > 0 }
-        return true
+        return record.value.histogram?.count != 0
       }
     }
   }
