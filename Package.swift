@@ -244,7 +244,8 @@ let package = Package(
       "ExperimentsTests",
       needs: [
         "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel",
-        "SimNetwork", "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue", "Workloads",
+        "SimEngine", "SimNetwork", "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue",
+        "Workloads",
       ], exclude: ["testdata"]),
     tests(
       "CalibrationTests",
@@ -257,7 +258,7 @@ let package = Package(
       needs: [
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
-        "Text", "Regions", "KeyValue", "RaftHost",
+        "Text", "Regions", "KeyValue", "RaftHost", "SimEngine",
       ], exclude: ["Releases"]),
     tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
   ]

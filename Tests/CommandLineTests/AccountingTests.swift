@@ -4,6 +4,7 @@ import Plans
 import RaftHost
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import TestSupport
 import XCTest
@@ -55,14 +56,16 @@ final class AccountingTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
       var world = try Simulation(plan: plan, seed: draws.next())
-      world.engine.probe = Probe(loadCount: plan.loads.count)
+      world.observers.probe = Probe(loadCount: plan.loads.count)
       world.start()
       var arrivals: Int64 = 0
-      while let event = world.engine.agenda.next(by: world.engine.end) {
-        if case .arrival = event { arrivals += 1 }
-        world.handle(event)
+      while let delivery = world.system.engine.advance(until: .zero + plan.duration) {
+        if case .owner(let event) = delivery, case .arrival? = event.payload(as: ClientEvent.self) {
+          arrivals += 1
+        }
+        world.handle(delivery)
       }
-      let finished = try XCTUnwrap(world.engine.probe).finished
+      let finished = try XCTUnwrap(world.observers.probe).finished
       let answered = Int64(finished.count(where: \.succeeded))
       let outdated = outdatedObjects(in: &world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
@@ -106,9 +109,10 @@ final class AccountingTests: XCTestCase {
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
   private func outdatedObjects(in world: inout Simulation) -> Int64? {
-    let engine = world.engine
+    let engine = world.system.engine
     let members = engine.groups.indices.map { engine.groups[$0].members[0] }
-    guard world.federation != nil, members.allSatisfy({ engine.members[$0].isUp }) else {
+    guard world.system.context.federation != nil, members.allSatisfy({ engine.members[$0].isUp })
+    else {
       return nil
     }
     let objects = engine.groups.indices.flatMap { engine.keys.catalogue.keys(ownedBy: $0) }

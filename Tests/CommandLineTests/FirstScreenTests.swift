@@ -66,10 +66,10 @@ final class FirstScreenTests: XCTestCase {
   /// The result of a run, and the list of all its requests.
   private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe) {
     var world = try Simulation(plan: plan, seed: seed)
-    world.engine.probe = Probe(loadCount: plan.loads.count)
+    world.observers.probe = Probe(loadCount: plan.loads.count)
     world.start()
-    while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-    let probe = try XCTUnwrap(world.engine.probe)
+    world.run()
+    let probe = try XCTUnwrap(world.observers.probe)
     return (world.result(isComplete: true), probe)
   }
 

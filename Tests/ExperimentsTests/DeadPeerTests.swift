@@ -1,6 +1,7 @@
 import Plans
 import RaftCore
 import RaftHost
+import SimEngine
 import SimKernel
 import XCTest
 
@@ -24,8 +25,8 @@ final class DeadPeerTests: XCTestCase {
     world.start()
     let struck = SimTime.zero + .seconds(5)
     return instants.map { instant in
-      while let event = world.engine.agenda.next(by: struck + instant) { world.handle(event) }
-      return world.engine.members[MemberPlace(0)].node.progress(of: MemberID(2))?.state
+      world.run(until: struck + instant)
+      return world.system.engine.members[MemberIndex(0)].node.progress(of: MemberID(2))?.state
     }
   }
 

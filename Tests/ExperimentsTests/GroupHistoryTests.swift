@@ -3,6 +3,7 @@ import Plans
 import RaftCore
 import RaftHost
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import XCTest
 
@@ -37,15 +38,14 @@ final class GroupHistoryTests: XCTestCase {
     var plain = try Simulation(plan: plan, seed: 3)
     plain.start()
     var watched = try Simulation(plan: plan, seed: 3)
-    watched.engine.follow(group: ClusterID(0))
+    watched.follow(ClusterID(0))
     watched.start()
     var steps = 0
-    while let event = plain.engine.agenda.next(by: plain.engine.end) {
-      plain.handle(event)
-      watched.handle(try XCTUnwrap(watched.engine.agenda.next(by: watched.engine.end)))
-      steps += watched.engine.follower?.take().count ?? 0
-      guard plain.engine.digest == watched.engine.digest else {
-        return XCTFail("at \(plain.engine.now)")
+    while plain.handleNextEvent(until: .zero + plan.duration) {
+      XCTAssertTrue(watched.handleNextEvent(until: .zero + plan.duration))
+      steps += watched.observers.follower?.takeSteps().count ?? 0
+      guard plain.system.engine.digest == watched.system.engine.digest else {
+        return XCTFail("at \(plain.system.engine.now)")
       }
     }
     XCTAssertGreaterThan(steps, 200)
@@ -104,7 +104,7 @@ private struct Replica {
   private(set) var node: RawNode
   private var taken = Ready()
 
-  init(_ member: Int, of history: borrowing GroupHistory) throws {
+  init(_ member: Int, of history: GroupHistory) throws {
     var options = history.raftOptions
     options.id = MemberID(UInt64(member + 1))
     node = try RawNode(

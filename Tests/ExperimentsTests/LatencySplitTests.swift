@@ -20,25 +20,25 @@ final class LatencySplitTests: XCTestCase {
     _ kind: LoadPlan.Operation, _ draws: inout Draws
   ) -> Experiments.Operation {
     var operation = Experiments.Operation(
-      load: LoadPlace(0), kind: kind, key: KeyID(1), value: Value(identity: 1, sizeInBytes: 1),
-      intended: time(&draws), member: MemberPlace(0), isMeasured: true)
-    operation.way.sent = time(&draws)
-    operation.way.arrived = time(&draws)
-    operation.way.processed = time(&draws)
-    operation.way.proposed = time(&draws)
-    operation.way.answered = time(&draws)
-    operation.way.commit.index = LogIndex(draws.below(2))
-    operation.way.commit.leader = MemberID(1 + draws.below(3))
-    operation.way.commit.decider = MemberID(1 + draws.below(3))
-    operation.way.commit.proposed = time(&draws)
-    operation.way.commit.sent = time(&draws)
-    operation.way.commit.received = time(&draws)
-    operation.way.commit.acknowledged = time(&draws)
-    operation.way.commit.committed = time(&draws)
-    operation.way.read.roundStarted = time(&draws)
-    operation.way.read.atLeader = time(&draws)
-    operation.way.read.confirmed = time(&draws)
-    operation.way.read.indexKnown = time(&draws)
+      load: LoadIndex(0), kind: kind, key: KeyID(1), value: Value(identity: 1, sizeInBytes: 1),
+      intended: time(&draws), isMeasured: true)
+    operation.times.sent = time(&draws)
+    operation.times.arrived = time(&draws)
+    operation.times.processed = time(&draws)
+    operation.times.proposed = time(&draws)
+    operation.times.responded = time(&draws)
+    operation.times.commit.index = LogIndex(draws.below(2))
+    operation.times.commit.leader = MemberID(1 + draws.below(3))
+    operation.times.commit.decider = MemberID(1 + draws.below(3))
+    operation.times.commit.proposed = time(&draws)
+    operation.times.commit.sent = time(&draws)
+    operation.times.commit.received = time(&draws)
+    operation.times.commit.acknowledged = time(&draws)
+    operation.times.commit.committed = time(&draws)
+    operation.times.read.roundStarted = time(&draws)
+    operation.times.read.atLeader = time(&draws)
+    operation.times.read.confirmed = time(&draws)
+    operation.times.read.indexKnown = time(&draws)
     return operation
   }
 
@@ -50,7 +50,7 @@ final class LatencySplitTests: XCTestCase {
       let finished =
         operation.intended + SimDuration(nanoseconds: Int64(draws.below(1_000_000_000)))
       let parts = LatencySplit.parts(
-        of: operation, server: 1 + draws.below(3), finished: finished)
+        of: operation, server: MemberID(1 + draws.below(3)), until: finished)
       XCTAssertEqual(
         parts.reduce(0, +), (finished - operation.intended).nanoseconds, "round \(round)")
       XCTAssertTrue(parts.allSatisfy { $0 >= 0 }, "round \(round)")

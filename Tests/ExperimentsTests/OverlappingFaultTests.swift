@@ -2,6 +2,7 @@ import Plans
 import RaftHost
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import SimNetwork
 import XCTest
@@ -28,7 +29,7 @@ final class OverlappingFaultTests: XCTestCase {
   private func world(_ builder: PlanBuilder, at second: Int64) throws -> Simulation {
     var world = try Simulation(plan: builder.plan, seed: 1)
     world.start()
-    while let event = world.engine.agenda.next(by: .zero + .seconds(second)) { world.handle(event) }
+    world.run(until: .zero + .seconds(second))
     return world
   }
 
@@ -42,7 +43,7 @@ final class OverlappingFaultTests: XCTestCase {
     ]
       as [(Int64, Int64, Int64)]
     {
-      let link = try world(plan, at: second).engine.network.links[3]
+      let link = try world(plan, at: second).system.engine.network.links[3]
       XCTAssertEqual(link.oneWay, .milliseconds(delay), "\(second) s")
       XCTAssertEqual(link.lossPartsPerMillion, loss, "\(second) s")
     }
@@ -58,8 +59,9 @@ final class OverlappingFaultTests: XCTestCase {
       let plan = builder([(long, 10, 40), (short, 20, 5)])
       for (second, serves) in [(30, false), (45, false), (55, true)] as [(Int64, Bool)] {
         let world = try world(plan, at: second)
-        let m = MemberPlace(2)
-        let isRunning = world.engine.members[m].isUp && !world.engine.runtimes[m].isPaused
+        let m = MemberIndex(2)
+        let isRunning =
+          world.system.engine.members[m].isUp && !world.system.engine.runtimes[m].isPaused
         XCTAssertEqual(isRunning, serves, "\(long), \(short) at \(second) s")
       }
     }
@@ -75,8 +77,8 @@ final class OverlappingFaultTests: XCTestCase {
           start: .event(.at(.seconds(10))), patience: patience, text: "restart")
       ]
       let world = try world(builder, at: 55)
-      XCTAssertTrue(world.engine.members[MemberPlace(1)].isUp, "\(patience)")
-      XCTAssertFalse(world.engine.runtimes[MemberPlace(1)].isDraining, "\(patience)")
+      XCTAssertTrue(world.system.engine.members[MemberIndex(1)].isUp, "\(patience)")
+      XCTAssertFalse(world.system.engine.runtimes[MemberIndex(1)].isDraining, "\(patience)")
     }
   }
 
@@ -92,8 +94,8 @@ final class OverlappingFaultTests: XCTestCase {
         kind: .addMember(group: 0, member: 3, isLearner: true), start: .event(.at(.seconds(30))),
         text: "add")
     ]
-    XCTAssertFalse(try world(builder, at: 25).engine.members[MemberPlace(3)].isUp)
-    XCTAssertTrue(try world(builder, at: 50).engine.members[MemberPlace(3)].isUp)
+    XCTAssertFalse(try world(builder, at: 25).system.engine.members[MemberIndex(3)].isUp)
+    XCTAssertTrue(try world(builder, at: 50).system.engine.members[MemberIndex(3)].isUp)
   }
 
   /// People watch from outside of the region that is lost, and go on.

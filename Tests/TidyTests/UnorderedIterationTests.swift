@@ -1,19 +1,12 @@
 import TestSupport
 import XCTest
 
-/// Nothing walks over a dictionary or set whose order could reach an outcome (simulation testing:
-/// D4). Text alone cannot know every type; it knows what a file declares as one.
+/// No library iterates over a dictionary or set without sorting, because their order differs
+/// between processes. The check knows only the types that a file itself declares.
 final class UnorderedIterationTests: XCTestCase {
-  /// Walks whose order reaches nothing, each with its reason.
-  private static let harmless = [
-    "Sources/Simulation/Experiments/Setup/KeySpace.swift blocks":
-      "the blocks fill separate stretches"
-  ]
-
   func testLibrariesDoNotWalkOverDictionariesAndSets() throws {
     for file in try SwiftFile.ofLibraries() {
-      for (line, name) in Self.walks(in: file)
-      where Self.harmless["\(file.path) \(name)"] == nil {
+      for (line, name) in Self.walks(in: file) {
         XCTFail("\(file.path):\(line): walks over \(name), whose order differs between processes")
       }
     }

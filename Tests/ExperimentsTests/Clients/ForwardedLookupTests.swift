@@ -46,8 +46,9 @@ final class ForwardedLookupTests: XCTestCase {
   func testFinishedLookupsLeaveNoStateBehind() throws {
     var world = try Simulation(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
     world.start()
-    while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-    XCTAssertLessThanOrEqual(world.services.calls.count, 1, "of 1,000 lookups")
+    world.run()
+    let services = try XCTUnwrap(world.system.kinds.first as? ServiceClients)
+    XCTAssertLessThanOrEqual(services.calls.count, 1, "of 1,000 lookups")
   }
 
   private func milliseconds(_ result: SeedResult) throws -> ClosedRange<Int64> {

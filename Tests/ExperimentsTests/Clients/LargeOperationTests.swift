@@ -3,6 +3,7 @@ import Plans
 import RaftHost
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import XCTest
 
@@ -109,16 +110,16 @@ final class LargeOperationTests: XCTestCase {
 
   func testAFullBackendRaisesTheAlarmAndRefusesWritesOnly() throws {
     var world = try Simulation(plan: builder(.put).plan, seed: 1)
-    XCTAssertEqual(Set(world.engine.members.map(\.options.store.quotaInBytes)), [2 << 30])
+    XCTAssertEqual(Set(world.system.engine.members.map(\.options.store.quotaInBytes)), [2 << 30])
     var builder = builder(.put)
     builder.groups[0].quota = 20_000
     world = try Simulation(plan: builder.plan, seed: 1)
     world.start()
-    while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
+    world.run()
     let result = world.result(isComplete: true)
     XCTAssertEqual(errors(result).keys.sorted(), ["etcdserver: mvcc: database space exceeded"])
-    XCTAssertEqual(world.engine.members.map(\.store.alarms.isEmpty), [false, false, false])
-    XCTAssertLessThanOrEqual(world.engine.members[MemberPlace(0)].store.backendSize, 20_000)
+    XCTAssertEqual(world.system.engine.members.map(\.store.alarms.isEmpty), [false, false, false])
+    XCTAssertLessThanOrEqual(world.system.engine.members[MemberIndex(0)].store.backendSize, 20_000)
   }
 
   func testAnAlarmLastsUntilItIsDisarmed() throws {
@@ -135,8 +136,8 @@ final class LargeOperationTests: XCTestCase {
       }
       var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
-      while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-      let alarms = world.engine.members.map(\.store.alarms.isEmpty)
+      world.run()
+      let alarms = world.system.engine.members.map(\.store.alarms.isEmpty)
       XCTAssertEqual(alarms, Array(repeating: isDisarmed, count: 3))
     }
   }

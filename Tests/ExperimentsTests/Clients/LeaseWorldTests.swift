@@ -3,6 +3,7 @@ import Plans
 import RaftHost
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import XCTest
 
@@ -90,10 +91,12 @@ final class LeaseWorldTests: XCTestCase {
       ]
       var world = try Simulation(plan: builder.plan, seed: 5)
       world.start()
-      while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-      XCTAssertEqual(Array(world.engine.recorder.keysExpired), [expired])
-      XCTAssertEqual(world.engine.recorder.violations, [])
-      for member in world.engine.members {
+      world.run()
+      let result = world.result(isComplete: true)
+      XCTAssertEqual(
+        builder.plan.outcome(of: [result]).value(.leaseKeysExpired, .value).merged, expired)
+      XCTAssertEqual(result.violations, [])
+      for member in world.system.engine.members {
         XCTAssertEqual(Int64(member.store.keyCount), 10 - expired)
         XCTAssertEqual(member.store.leases.all.count, expired == 0 ? 5 : 0)
       }
@@ -122,14 +125,20 @@ final class LeaseWorldTests: XCTestCase {
     }
   }
 
-  func testTheObserverSeesALeaseThatEndsEarly() {
-    var watch = LeaseWatch()
-    let lease = KeyLeaseID(7)
-    let start = SimTime(nanoseconds: 1_000)
-    watch.renewed(lease, ttl: 5, at: start)
-    XCTAssertNotNil(watch.expired(lease, at: start + .milliseconds(4_999)))
-    XCTAssertNil(watch.expired(lease, at: start + .seconds(5)))
-    watch.ended(lease)
-    XCTAssertNil(watch.expired(lease, at: start))
+  func testTheObserverReportsALeaseThatIsRevokedEarly() throws {
+    for (elapsed, expected) in [(4, ["lease.never-early"]), (6, [])] as [(Int64, [String])] {
+      var world = try Simulation(plan: builder(holders: 1, ttl: 60).plan, seed: 1)
+      var (observer, records) = (LeaseObserver(world.system.context), RunRecords())
+      let lease = KeyLeaseID(7)
+      observer.consume(.renewed(lease, ttl: .seconds(5)), world.system.engine, into: &records)
+      world.start()
+      world.run(until: .zero + .seconds(elapsed))
+      // The second revocation is of a lease that no longer exists.
+      for _ in 0..<2 {
+        let revoked = LeaseObservation.revoked(lease, keyCount: 0, MemberIndex(0))
+        observer.consume(revoked, world.system.engine, into: &records)
+      }
+      XCTAssertEqual(records.violations.map(\.invariant), expected)
+    }
   }
 }

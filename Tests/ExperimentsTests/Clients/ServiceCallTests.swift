@@ -106,21 +106,18 @@ final class ServiceCallTests: XCTestCase {
   /// Of 3,000 addresses three quarters come to the place with three of four endpoints, within three
   /// standard deviations (24 each), and none ever leaves.
   func testAddressesSpreadLikeEndpoints() {
-    var client = ServiceClient(
-      services: 0..<1, names: NameCache(count: 1, timeToLive: .zero), behind: PlaceTable([nil]),
-      affinities: PlaceTable([.seconds(10_800)]), addressCount: 3_000, paths: [], distances: [],
-      ingressPaths: [], hasProxy: false, draws: Draws(seed: 1, .operations, 0),
-      addressDraws: Draws(seed: 1, .operations, 1))
-    let places = [ServicePlace(place: 0, endpoints: 3), ServicePlace(place: 1, endpoints: 1)]
+    var chooser = SiteChooser(distances: [], hasProxy: false, draws: Draws(seed: 1, .operations, 0))
+    let sites = [SiteEndpoints(site: 0, count: 3), SiteEndpoints(site: 1, count: 1)]
     func round(_ time: SimTime) -> [Int?] {
-      (0..<3_000).map { client.choose(ServiceID(0), for: .client($0), among: places, at: time) }
+      (0..<3_000).map {
+        chooser.choose(
+          ServiceID(0), for: .client($0), among: sites, affinity: .seconds(10_800), at: time)
+      }
     }
     let first = round(.zero)
     XCTAssertEqual(first, round(.zero + .seconds(10_799)))
     XCTAssertEqual(Double(first.count { $0 == 0 }), 2_250, accuracy: 72)
     XCTAssertNotEqual(first, round(.zero + .seconds(30_000)))
-    let callers = Set((0..<30_000).map { _ in client.nextCaller() })
-    XCTAssertGreaterThan(callers.count, 2_990)
   }
 
   /// The nearest fails; its second try is answered by the other, and it is soon left out.

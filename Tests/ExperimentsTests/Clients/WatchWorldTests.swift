@@ -3,6 +3,7 @@ import KeyValue
 import Plans
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import XCTest
 
@@ -86,8 +87,9 @@ final class WatchWorldTests: XCTestCase {
       ]
       var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
-      while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-      XCTAssertEqual(world.watches.watchers[0].member != MemberPlace(1), row.hasLeft, "\(row)")
+      world.run()
+      let watches = try XCTUnwrap(world.system.kinds.first as? WatchClients)
+      XCTAssertEqual(watches.clients[0].member != MemberIndex(1), row.hasLeft, "\(row)")
     }
   }
 
@@ -138,24 +140,20 @@ final class WatchWorldTests: XCTestCase {
 
   // MARK: The observers
 
-  /// A world whose only watcher has begun, and whose log holds puts of key 0 at revisions 2 to 5,
-  /// the last beside one of key 1.
-  private func observed() throws -> Simulation {
-    var world = try Simulation(plan: builder(watchers: 0, count: 1).plan, seed: 1)
-    world.start()
+  /// A log with puts of key 0 at revisions 2 to 5, the last together with a put of key 1.
+  private var log: ChangeLog {
     var log = ChangeLog(memberCount: 3)
-    let first = world.watches.watchers[0].range.lower
-    let second = KeyID(first.index + 1)
     for raw in Int64(2)...5 {
       let revision = Revision(raw)
-      var events = [WatchEvent(revision: revision, key: first, value: value(raw))]
-      if raw == 5 { events.append(WatchEvent(revision: revision, key: second, value: value(9))) }
+      var events = [WatchEvent(revision: revision, key: KeyID(0), value: value(raw))]
+      if raw == 5 { events.append(WatchEvent(revision: revision, key: KeyID(1), value: value(9))) }
       log.append(ChangeLog.Origin(revision: revision), events)
     }
-    world.watches.changes[ClusterID(0)] = log
-    world.watches.watchers[0].next = Revision(2)
-    world.watches.beginContract(0, &world.clients)
-    return world
+    return log
+  }
+
+  private var checker: WatchChecker {
+    WatchChecker(KeyRange(KeyID(0), to: KeyID(10)), from: Revision(2), wantsPrevious: true, in: log)
   }
 
   private func value(_ identity: Int64) -> Value {
@@ -194,27 +192,13 @@ final class WatchWorldTests: XCTestCase {
       ),
     ]
     for row in rows {
-      var world = try observed()
-      for response in row.responses {
-        let first = world.watches.watchers[0].range.lower.index
-        world.watches.check(
-          response.map {
-            var event = $0
-            event.key = KeyID(first + $0.key.index)
-            return event
-          }, 0, &world.clients, &world.engine)
-        world.watches.watchers[0].next = response.last?.revision.next ?? Revision(2)
-      }
-      XCTAssertEqual(
-        world.engine.recorder.violations.map(\.invariant), row.expected, line: row.line)
+      var checker = checker
+      let violations = row.responses.flatMap { checker.check($0, in: log) }
+      XCTAssertEqual(violations.map(\.invariant), row.expected, line: row.line)
     }
-    var world = try observed()
-    world.watches.noteProgress(
-      WatchResponse(id: WatchID(0), revision: Revision(3)), 0, &world.clients, &world.engine)
-    var refusal = WatchResponse(id: WatchID(0), revision: Revision(5))
-    refusal.compactRevision = Revision(2)
-    world.watches.checkCompaction(refusal, 0, &world.clients, &world.engine)
-    XCTAssertEqual(
-      world.engine.recorder.violations.map(\.invariant), ["watch.bookmark", "watch.resumable"])
+    var checker = checker
+    let violations =
+      checker.checkProgress(to: Revision(3), in: log) + checker.checkCompaction(to: Revision(2))
+    XCTAssertEqual(violations.map(\.invariant), ["watch.bookmark", "watch.resumable"])
   }
 }

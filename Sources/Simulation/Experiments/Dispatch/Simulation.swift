@@ -29,6 +29,12 @@ struct Simulation {
   /// Handles the next event. Returns false if none is due by `limit`.
   mutating func handleNextEvent(until limit: SimTime) -> Bool {
     guard let delivery = system.engine.advance(until: limit) else { return false }
+    handle(delivery)
+    return true
+  }
+
+  /// Passes an event that the engine has just taken from its queue to its owner.
+  mutating func handle(_ delivery: Delivery) {
     switch delivery {
     case .memberEvent: break
     case .memberStarted(let member): system.handleStart(of: member)
@@ -42,7 +48,6 @@ struct Simulation {
     }
     finishEvent()
     observers.sampleIfDue(system.context, isUnderMaintenance: operators.isAnyStepRunning)
-    return true
   }
 
   /// Handles all events up to `limit`, or up to the end of the plan, and reports the progress to
