@@ -3,12 +3,6 @@ import Federation
 import SimKernel
 
 extension FederationOracle {
-  private static func uniform(_ span: SimDuration, _ draws: inout Draws) -> SimDuration {
-    SimDuration(nanoseconds: Int64(draws.below(UInt64(span.nanoseconds))))
-  }
-
-  private static func seconds(_ span: SimDuration) -> Double { Double(span.nanoseconds) / 1e9 }
-
   /// Polls, caches, limits, backoff, division and the bill of full-state objects.
   static func arithmetic(seed: UInt64, samples: Int) -> [OracleRow] {
     [
@@ -26,11 +20,10 @@ extension FederationOracle {
     let delay = SimDuration.milliseconds(50)
     let lags = (0..<samples).map { n in
       var draws = draws(seed, 500 + UInt64(periods.count), n)
-      let change = SimTime.zero + .seconds(100) + uniform(.seconds(100), &draws)
+      let change = SimTime.zero + .seconds(100) + draws.duration(below: .seconds(100))
       var present = change
       for period in periods {
-        var poll = PollSchedule(
-          period: period, first: .zero + uniform(period, &draws))
+        var poll = PollSchedule(period: period, first: .zero + draws.duration(below: period))
         while poll.next < present { _ = poll.poll(at: poll.next, draws: &draws) }
         present = poll.next + delay
       }
@@ -63,7 +56,7 @@ extension FederationOracle {
     let lags = (0..<samples).map { n in
       var draws = draws(seed, 511, n)
       var cache = CachedAnswer<Bool>(timeToLive: .seconds(5))
-      let death = SimTime.zero + .seconds(20) + uniform(.seconds(5), &draws)
+      let death = SimTime.zero + .seconds(20) + draws.duration(below: .seconds(5))
       var (now, last) = (SimTime.zero, death)
       while now < death + .seconds(6) {
         now = now + draws.exponential(mean: .milliseconds(20))
@@ -106,8 +99,8 @@ extension FederationOracle {
     let waits = (0..<samples).map { n in
       var draws = draws(seed, rule.resetsOnReconnect ? 521 : 520, n)
       var backoff = RetryBackoff(rule)
-      let heal = SimTime.zero + longest * 3 + uniform(longest * 4, &draws)
-      var next = SimTime.zero + uniform(longest, &draws)
+      let heal = SimTime.zero + longest * 3 + draws.duration(below: longest * 4)
+      var next = SimTime.zero + draws.duration(below: longest)
       while next < heal { next = next + (backoff.fail(0, at: next) ?? longest) }
       if !backoff.reconnect([0]).isEmpty { next = heal }
       return seconds(next - heal)
@@ -141,7 +134,9 @@ extension FederationOracle {
   private static func driftUntilLook(_ seed: UInt64, _ samples: Int) -> OracleRow {
     var (rules, draws) = (SystemRules(), draws(seed, 530, 0))
     rules.driftLooks = SystemRules.ocmLooks
-    let waits = (0..<max(2_000, samples)).map { _ in seconds(rules.timeToLook(draws: &draws)) }
+    let waits = (0..<max(2_000, samples)).map { _ in
+      seconds(rules.driftCorrectionDelay(draws: &draws))
+    }
     return OracleRow(
       name: "time until the OCM agent detects drift", rule: "the agent resyncs every 240 to 360 s",
       unit: "s", expected: .init(range: 0...360, mean: 152), simulated: .init(waits),

@@ -130,7 +130,7 @@ extension FederationOracle {
       ),
     ]
     return table.enumerated().map { index, row in
-      let wait = Double((row.rule.evictAfter ?? .zero).nanoseconds) / 1e9
+      let wait = seconds(row.rule.evictAfter ?? .zero)
       let times = (0..<samples).map { n in
         var trial = DetectionTrial(
           row.rule.preset, .blackHoled, draws: draws(seed, 150 + UInt64(index), n))

@@ -1,7 +1,8 @@
+import Controllers
 import Federation
 import SimKernel
 
-/// One cluster watched by one detector, until a while after it crashes.
+/// One cluster watched by one detector without network delay, until it has crashed and is detected.
 struct DetectionTrial: ~Copyable {
   enum Fault { case refused, blackHoled }
 
@@ -14,20 +15,15 @@ struct DetectionTrial: ~Copyable {
 
   let preset: HealthPreset
   let fault: Fault
-  /// One way between observer and cluster.
-  let delay: SimDuration
-  /// The cluster's clock is ahead of the observer's by this.
-  var skew = SimDuration.zero
 
   private var agenda = Agenda<Event>(actorCount: 1)
   private var detector: HealthDetector
   private var draws: Draws
   private var crashedAt: SimTime?
 
-  init(_ preset: HealthPreset, _ fault: Fault, delay: SimDuration = .zero, draws: Draws) {
+  init(_ preset: HealthPreset, _ fault: Fault, draws: Draws) {
     self.preset = preset
     self.fault = fault
-    self.delay = delay
     self.draws = draws
     detector = preset.detector
   }
@@ -36,17 +32,17 @@ struct DetectionTrial: ~Copyable {
   mutating func run(limit: SimDuration = .seconds(3_600)) -> Double? {
     let period = preset.cycle
     var effects: [HealthEffect] = []
-    detector.start(at: .zero, phase: uniform(below: period), into: &effects)
+    detector.start(at: .zero, phase: draws.duration(below: period), into: &effects)
     carryOut(effects)
-    if preset.renewals != nil { schedule(.renew, after: uniform(below: period)) }
+    if preset.renewals != nil { schedule(.renew, after: draws.duration(below: period)) }
     let warmUp = period * 12
-    schedule(.crash, after: warmUp + uniform(below: period * 4))
+    schedule(.crash, after: warmUp + draws.duration(below: period * 4))
     let end = SimTime.zero + warmUp + period * 4 + limit
     while let event = agenda.next(by: end) {
       effects.removeAll(keepingCapacity: true)
       handle(event, &effects)
       if let crashedAt, effects.contains(.verdict(.bad)) {
-        return Double((agenda.now - crashedAt).nanoseconds) / 1e9
+        return seconds(agenda.now - crashedAt)
       }
       carryOut(effects)
     }
@@ -60,13 +56,13 @@ struct DetectionTrial: ~Copyable {
       detector.step(input, at: agenda.now, draws: &draws, into: &effects)
     case .renew:
       guard crashedAt == nil, let renewals = preset.renewals else { return }
-      schedule(.input(.renewed(sentAt: agenda.now + skew)), after: delay)
+      schedule(.input(.renewed(sentAt: agenda.now)))
       schedule(.renew, after: renewals.wait(draws: &draws))
     case .probe(let number):
       if crashedAt == nil {
-        schedule(.input(.probeAnswered(number)), after: delay)
+        schedule(.input(.probeAnswered(number)))
       } else if fault == .refused {
-        schedule(.input(.probeFailed(number)), after: delay)
+        schedule(.input(.probeFailed(number)))
       }
     }
   }
@@ -74,19 +70,15 @@ struct DetectionTrial: ~Copyable {
   private mutating func carryOut(_ effects: [HealthEffect]) {
     for effect in effects {
       switch effect {
-      case .probe(let number): schedule(.probe(number), after: delay)
+      case .probe(let number): schedule(.probe(number))
       case .wake(let at): schedule(.input(.wake), after: max(.zero, at - agenda.now))
       case .verdict: break
       }
     }
   }
 
-  private mutating func schedule(_ event: Event, after wait: SimDuration) {
+  private mutating func schedule(_ event: Event, after wait: SimDuration = .zero) {
     agenda.schedule(event, at: agenda.now + wait, .control, actor: Self.actor)
-  }
-
-  private mutating func uniform(below span: SimDuration) -> SimDuration {
-    SimDuration(nanoseconds: Int64(draws.below(UInt64(span.nanoseconds))))
   }
 }
 

@@ -33,3 +33,8 @@ public enum FederationOracle {
     Draws(seed: seed, .federation, row, UInt64(n))
   }
 }
+
+/// Returns `duration` in seconds; infinity for nil.
+func seconds(_ duration: SimDuration?) -> Double {
+  duration.map { Double($0.nanoseconds) / 1e9 } ?? .infinity
+}

@@ -48,7 +48,7 @@ struct GossipTrial: ~Copyable {
     let sends = agents.reduce(0) { $0 + $1.sends }
     guard learnedAt.allSatisfy({ $0 != nil }) else { return (nil, sends) }
     let last = learnedAt.compactMap { $0 }.max() ?? begin
-    return (Double((last - begin).nanoseconds) / 1e9, sends)
+    return (seconds(last - begin), sends)
   }
 
   private mutating func carryOut(_ effects: [GossipEffect], of i: Int) {

@@ -4,9 +4,9 @@ import Plans
 import ScenarioFormat
 import SimKernel
 
-// The constants of the presets that scenarios name, by what they lead to.
+// The rows that check the constants of each preset through their effects.
 extension FederationOracle {
-  /// The federation that a scenario gets by the name of a system alone.
+  /// Returns the federation of a scenario that names only a preset.
   private static func plan(_ preset: String) -> FederationPlan {
     let text = """
       { "format": "fedsim.scenario/1", "duration": "1s", "regions": ["a", "b"], "links": [
@@ -21,16 +21,12 @@ extension FederationOracle {
     return plan
   }
 
-  private static func seconds(_ span: SimDuration?) -> Double {
-    span.map { Double($0.nanoseconds) / 1e9 } ?? .infinity
-  }
-
   static func presets(seed: UInt64, samples: Int) -> [OracleRow] {
-    streams(seed, samples) + evenWaits() + limits() + workers() + retries()
-      + [reports(seed, samples)] + evictions(samples) + times()
+    streams(seed, samples) + fixedBackoffs() + limits() + workers() + retries()
+      + [reports(seed, samples)] + evictions(samples) + constants()
   }
 
-  /// Watches between clusters: how soon they are opened again, found dead, and closed.
+  /// Returns the rows for the backoff, failure detection and lifetime of watches.
   private static func streams(_ seed: UInt64, _ samples: Int) -> [OracleRow] {
     func trials(_ preset: String, _ row: UInt64, _ run: (inout StreamTrial) -> Double) -> [Double] {
       let settings = plan(preset).watches
@@ -39,7 +35,15 @@ extension FederationOracle {
         return run(&trial)
       }
     }
-    let reflector = "client-go tools/cache/reflector.go"
+    func informer(
+      _ name: String, _ rule: String, _ range: ClosedRange<Double>, mean: Double, row: UInt64,
+      _ run: (inout StreamTrial) -> Double
+    ) -> OracleRow {
+      OracleRow(
+        name: "informers: " + name, rule: rule, unit: "s",
+        expected: .init(range: range, mean: mean),
+        simulated: .init(trials("ocm", row, run)), source: "client-go tools/cache/reflector.go")
+    }
     let silences:
       [(preset: String, rule: String, range: ClosedRange<Double>, mean: Double, source: String)] = [
         (
@@ -57,44 +61,36 @@ extension FederationOracle {
         ),
       ]
     return [
-      OracleRow(
-        name: "informers: first backoff", rule: "0.8 s plus up to 100% jitter", unit: "s",
-        expected: .init(range: 0.8...1.6, mean: 1.2),
-        simulated: .init(trials("ocm", 600) { $0.waits(1)[0] }), source: reflector),
-      OracleRow(
-        name: "informers: tenth backoff", rule: "doubles up to 30 s, plus up to 100% jitter",
-        unit: "s",
-        expected: .init(range: 30...60, mean: 45),
-        simulated: .init(trials("ocm", 601) { $0.waits(10)[9] }), source: reflector),
-      OracleRow(
-        name: "informers: backoff 2 min after the tenth", rule: "the backoff has been reset",
-        unit: "s",
-        expected: .init(range: 0.8...1.6, mean: 1.2),
-        simulated: .init(trials("ocm", 603) { $0.wait(after: 10, andRestOf: .seconds(121)) }),
-        source: reflector),
-      OracleRow(
-        name: "informers: backoff 1 min after the tenth",
-        rule: "the backoff has not been reset yet", unit: "s",
-        expected: .init(range: 30...60, mean: 45),
-        simulated: .init(trials("ocm", 604) { $0.wait(after: 10, andRestOf: .seconds(60)) }),
-        source: reflector),
-      OracleRow(
-        name: "informers: watch duration",
-        rule: "the client requests a timeout of 5 min plus up to 100% jitter",
-        unit: "s", expected: .init(range: 300...600, mean: 450),
-        simulated: .init(trials("ocm", 602) { $0.lifetime() }), source: reflector),
+      informer("first backoff", "0.8 s plus up to 100% jitter", 0.8...1.6, mean: 1.2, row: 600) {
+        $0.backoffs(1)[0]
+      },
+      informer(
+        "tenth backoff", "doubles up to 30 s, plus up to 100% jitter", 30...60, mean: 45, row: 601
+      ) { $0.backoffs(10)[9] },
+      informer(
+        "backoff 2 min after the tenth", "the backoff has been reset", 0.8...1.6, mean: 1.2,
+        row: 603
+      ) { $0.backoff(afterRefusals: 10, thenWatchingFor: .seconds(121)) },
+      informer(
+        "backoff 1 min after the tenth", "the backoff has not been reset yet", 30...60, mean: 45,
+        row: 604
+      ) { $0.backoff(afterRefusals: 10, thenWatchingFor: .seconds(60)) },
+      informer(
+        "watch duration", "the client requests a timeout of 5 min plus up to 100% jitter",
+        300...600, mean: 450, row: 602
+      ) { $0.watchLifetime() },
     ]
       + silences.enumerated().map { number, row in
         OracleRow(
           name: "time to detect a dead watch connection: " + row.preset, rule: row.rule, unit: "s",
           expected: .init(range: row.range, mean: row.mean, tolerance: 0.05),
-          simulated: .init(trials(row.preset, 610 + UInt64(number)) { $0.silence() }),
+          simulated: .init(trials(row.preset, 610 + UInt64(number)) { $0.timeToDetectSilence() }),
           source: row.source)
       }
   }
 
-  /// The waits before a connection to another cluster is tried again, where none is drawn.
-  private static func evenWaits() -> [OracleRow] {
+  /// Returns the rows for reconnection backoffs that have no jitter.
+  private static func fixedBackoffs() -> [OracleRow] {
     let table: [(preset: String, text: String, waits: [Double], source: String)] = [
       (
         "consul-peering", "2, 4, 8, 16, 32 and 64 s", [2, 4, 8, 16, 32, 64, 64, 64],
@@ -112,10 +108,11 @@ extension FederationOracle {
         name: "backoff over eight refused connections: " + row.preset, rule: row.text, unit: "s",
         expected: .init(
           range: row.waits[0]...row.waits[7], mean: row.waits.reduce(0, +) / 8, tolerance: 0.001),
-        simulated: .init(trial.waits(8)), source: row.source)
+        simulated: .init(trial.backoffs(8)), source: row.source)
     }
   }
 
+  /// Returns the rows for the number of workers per controller.
   private static func workers() -> [OracleRow] {
     let table: [(preset: String, expected: Double, source: String)] = [
       ("karmada-push", 5, "Karmada options.go"), ("ocm", 5, "OCM pkg/work/hub/manager.go"),
@@ -129,7 +126,7 @@ extension FederationOracle {
     }
   }
 
-  /// A thousand calls at once: the first `burst` go, then one each 1 / rate.
+  /// Returns the rows for 1,000 simultaneous requests under each rate limit.
   private static func limits() -> [OracleRow] {
     let kubefed = plan("kubefed").controllers
     let table: [(name: String, limit: RateLimit?, rate: Double, burst: Double, source: String)] = [
@@ -156,7 +153,7 @@ extension FederationOracle {
     }
   }
 
-  /// The waits of something that fails again and again.
+  /// Returns the rows for the backoff of a key that keeps failing.
   private static func retries() -> [OracleRow] {
     let clusternet = plan("clusternet").controllers.retry
     let karmada = plan("karmada-push").controllers.retry
@@ -189,17 +186,15 @@ extension FederationOracle {
     }
   }
 
-  /// An instant meets a wait of 10 to 19 s the more likely the longer it is: (10^2 + 10 x 19 +
-  /// 19^2) / 3 over twice the mean of 14.5 s.
+  /// Returns the row for OCM's status polling. Longer intervals are more likely to contain a given
+  /// change, so the mean delay is (10^2 + 10 x 19 + 19^2) / 3 divided by twice the mean of 14.5 s.
   private static func reports(_ seed: UInt64, _ samples: Int) -> OracleRow {
     let period = plan("ocm").controllers.reportEvery ?? .zero
     let waits = (0..<max(1_000, samples)).map { n in
       var draws = draws(seed, 630, n)
       var looks = PollSchedule(
         period: period, jitterPerMille: ControllerSettings.reportJitter, first: .zero)
-      let change =
-        SimTime.zero + .seconds(200)
-        + SimDuration(nanoseconds: Int64(draws.below(100_000_000_000)))
+      let change = SimTime.zero + .seconds(200) + draws.duration(below: .seconds(100))
       while looks.next < change { _ = looks.poll(at: looks.next, draws: &draws) }
       return seconds(looks.next - change)
     }
@@ -210,7 +205,7 @@ extension FederationOracle {
       source: "OCM manifestwork status controller")
   }
 
-  /// From the silence of a member until its objects go elsewhere.
+  /// Returns the rows for the time from the failure of a member cluster to its eviction.
   private static func evictions(_ samples: Int) -> [OracleRow] {
     let table: [(preset: String, text: String, range: ClosedRange<Double>, mean: Double)] = [
       ("kubefed", "detected after 3 to 13 s, and evicted 60 s later", 63...73, 68),
@@ -232,29 +227,27 @@ extension FederationOracle {
     }
   }
 
-  /// What is one time, whatever happens.
-  private static func times() -> [OracleRow] {
-    let karmada = plan("karmada-pull").system
+  /// Returns the rows for durations that are constants in the real systems.
+  private static func constants() -> [OracleRow] {
+    let (karmada, kubefed) = (plan("karmada-pull"), plan("kubefed"))
     let table: [(name: String, value: SimDuration?, expected: Double, source: String)] = [
-      ("Karmada: graceful eviction timeout", karmada.evictionLasts, 600, "Karmada options.go"),
       (
-        "KubeFed: delay before a recovered cluster is used", plan("kubefed").health.failbackAfter,
-        20,
+        "Karmada: graceful eviction timeout", karmada.system.evictionLasts, 600,
+        "Karmada options.go"
+      ),
+      (
+        "KubeFed: delay before a recovered cluster is used", kubefed.health.failbackAfter, 20,
         "KubeFed defaults.go"
       ),
       (
         "KubeFed: delay before a recovered cluster is resynced",
-        plan("kubefed").controllers.retry.reconnectAfter, 23,
-        "KubeFed defaults.go, sync/controller.go"
+        kubefed.controllers.retry.reconnectAfter, 23, "KubeFed defaults.go, sync/controller.go"
       ),
       (
-        "KubeFed: request timeout", plan("kubefed").controllers.callTimeout, 30,
+        "KubeFed: request timeout", kubefed.controllers.callTimeout, 30,
         "KubeFed sync/dispatch/operation.go"
       ),
-      (
-        "KubeFed: drift correction delay", plan("kubefed").system.driftDelay, 10,
-        "KubeFed util/worker.go"
-      ),
+      ("KubeFed: drift correction delay", kubefed.system.driftDelay, 10, "KubeFed util/worker.go"),
       (
         "Consul: minimum interval between lists", plan("consul-wan").watches.listEvery, 1,
         "Consul config.go"
@@ -268,7 +261,7 @@ extension FederationOracle {
         "linkerd2 controller/k8s"
       ),
       ("Consul: DNS TTL", plan("consul-wan").nameTTL, 0, "Consul agent/config"),
-      ("Kubernetes: DNS TTL", plan("karmada-pull").nameTTL, 5, "CoreDNS plugin/kubernetes"),
+      ("Kubernetes: DNS TTL", karmada.nameTTL, 5, "CoreDNS plugin/kubernetes"),
       ("Serf: full state sync interval", GossipRule.wan.exchangePeriod, 60, "memberlist config.go"),
       ("Federation v1: DNS TTL", plan("federation-v1").nameTTL, 180, "federation dns.go"),
     ]

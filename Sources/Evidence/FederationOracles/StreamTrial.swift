@@ -1,11 +1,12 @@
+import Controllers
 import Federation
 import KeyValue
 import SimKernel
 
-/// One watch between two clusters without any distance, whose other end answers at once, refuses
-/// everything, or is gone.
+/// A single watch between two clusters without network delay. The server responds at once, refuses
+/// every request, or falls silent.
 struct StreamTrial {
-  /// By then everything has happened that ever will.
+  /// The time at which a trial gives up and returns infinity.
   private static let end = SimTime.zero + .seconds(86_400)
 
   private let settings: PeerWatchSettings
@@ -16,7 +17,7 @@ struct StreamTrial {
   private var now = SimTime.zero
   private var wakes: [SimTime] = []
   private var requests: [FederationMessage] = []
-  private var seen: [MirrorObservation] = []
+  private var observations: [MirrorObservation] = []
 
   init(_ settings: PeerWatchSettings, draws: Draws) {
     (self.settings, self.draws) = (settings, draws)
@@ -27,40 +28,39 @@ struct StreamTrial {
     step(.started(cursor: store.record(of: cursor), epoch: 1, isSettled: true))
   }
 
-  /// The waits in seconds before each of `count` tries that are refused.
-  mutating func waits(_ count: Int) -> [Double] {
-    var waits: [Double] = []
-    while waits.count < count {
+  /// Refuses `count` connections in a row, and returns the backoff after each, in seconds.
+  mutating func backoffs(_ count: Int) -> [Double] {
+    var backoffs: [Double] = []
+    while backoffs.count < count {
       guard now < Self.end else { return Array(repeating: .infinity, count: count) }
       if let request = requests.popLast() {
         step(.message(.closed(request.stream, .refused)))
       } else {
         wake()
       }
-      for case .backingOff(let end) in seen { waits.append(seconds(end - now)) }
-      seen.removeAll()
+      for case .backingOff(let end) in observations { backoffs.append(seconds(end - now)) }
+      observations.removeAll()
     }
-    return waits
+    return backoffs
   }
 
-  /// The wait in seconds after a watch that followed `count` refusals, and ran for `span`.
-  mutating func wait(after count: Int, andRestOf span: SimDuration) -> Double {
-    _ = waits(count)
+  /// Returns the backoff in seconds after a watch that followed `count` refusals and ran for
+  /// `span`.
+  mutating func backoff(afterRefusals count: Int, thenWatchingFor span: SimDuration) -> Double {
+    _ = backoffs(count)
     while requests.isEmpty, now < Self.end { wake() }
     guard let stream = requests.popLast()?.stream else { return .infinity }
     step(.message(.opened(stream, at: Revision(1))))
     now = now + span
     step(.message(.closed(stream, .refused)))
-    for case .backingOff(let end) in seen { return seconds(end - now) }
+    for case .backingOff(let end) in observations { return seconds(end - now) }
     return .infinity
   }
 
-  /// The seconds from the silence of the other end until that is known.
-  mutating func silence() -> Double {
-    let quiet = settings.streamDeadAfter.nanoseconds
-    let end =
-      SimTime.zero + .seconds(1_000) + SimDuration(nanoseconds: Int64(draws.below(UInt64(quiet))))
-    while !seen.contains(.streamDead) {
+  /// Returns the seconds from a random moment at which the server falls silent until the timeout.
+  mutating func timeToDetectSilence() -> Double {
+    let end = SimTime.zero + .seconds(1_000) + draws.duration(below: settings.streamDeadAfter)
+    while !observations.contains(.streamDead) {
       guard now < Self.end else { return .infinity }
       guard now <= end, let request = requests.popLast() else {
         requests.removeAll()
@@ -76,14 +76,14 @@ struct StreamTrial {
     return seconds(now - end)
   }
 
-  /// The seconds after which a server ends a watch in good order.
-  mutating func lifetime() -> Double {
+  /// Returns the seconds after which the server closes a healthy watch.
+  mutating func watchLifetime() -> Double {
     var server = WatchServer(
       origin: ClusterID(0), importer: ClusterID(1), settings: settings, draws: draws)
     let stream = StreamID(epoch: 1, attempt: 1)
     let request = OpenRequest(start: .watch(after: Revision(1)), isNewConnection: true)
     var input = WatchServer.Input.message(.open(stream, request))
-    var (time, wakes, heard) = (SimTime.zero, [SimTime](), SimTime.zero)
+    var (time, wakes, lastPing) = (SimTime.zero, [SimTime](), SimTime.zero)
     while time < Self.end {
       var effects: [AgentEffect] = []
       server.step(input, store: store, catalogue: catalogue, now: time, into: &effects)
@@ -94,14 +94,14 @@ struct StreamTrial {
         default: break
         }
       }
-      // The other end shows that it lives.
-      let ping = heard + .seconds(20)
+      // Pings keep the server from dropping the stream as idle.
+      let ping = lastPing + .seconds(20)
       if let wake = wakes.min(), wake <= ping {
         time = max(time, wake)
         wakes.removeAll { $0 <= time }
         input = .wake
       } else {
-        (time, heard) = (ping, ping)
+        (time, lastPing) = (ping, ping)
         input = .message(.ping(stream))
       }
     }
@@ -121,11 +121,9 @@ struct StreamTrial {
       switch effect {
       case .send(.stream(let message), _, _): requests.append(message)
       case .wake(_, let time): wakes.append(time)
-      case .observe(let observation, _): seen.append(observation)
+      case .observe(let observation, _): observations.append(observation)
       default: break
       }
     }
   }
-
-  private func seconds(_ span: SimDuration) -> Double { Double(span.nanoseconds) / 1e9 }
 }

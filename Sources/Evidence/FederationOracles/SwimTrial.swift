@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import SimKernel
 
@@ -28,10 +29,10 @@ struct SwimTrial: ~Copyable {
     let interval = members[0].rule.probeInterval
     for i in members.indices {
       var effects: [SwimEffect] = []
-      members[i].start(at: .zero, phase: uniform(below: interval), into: &effects)
+      members[i].start(at: .zero, phase: draws.duration(below: interval), into: &effects)
       carryOut(effects, of: i)
     }
-    let crash = SimTime.zero + interval + uniform(below: interval * Int64(members.count))
+    let crash = SimTime.zero + interval + draws.duration(below: interval * Int64(members.count))
     agenda.schedule(.crash, at: crash, .control, actor: ActorID(0))
     let end = crash + .seconds(3_600)
     while declaredAt == nil, let event = agenda.next(by: end) {
@@ -42,7 +43,7 @@ struct SwimTrial: ~Copyable {
       spread()
     }
     guard let crashedAt, let declaredAt else { return nil }
-    return Double((declaredAt - crashedAt).nanoseconds) / 1e9
+    return seconds(declaredAt - crashedAt)
   }
 
   private func isDown(_ i: Int) -> Bool { crashedAt != nil && i == Int(victim.index) }
@@ -77,9 +78,5 @@ struct SwimTrial: ~Copyable {
         for i in members.indices where ClusterID(i) != from { step(i, .heard(rumour)) }
       }
     }
-  }
-
-  private mutating func uniform(below span: SimDuration) -> SimDuration {
-    SimDuration(nanoseconds: Int64(draws.below(UInt64(span.nanoseconds))))
   }
 }

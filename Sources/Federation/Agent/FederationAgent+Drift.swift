@@ -21,7 +21,7 @@ extension FederationAgent {
     else { return }
     let rules = setup.placement?.rules ?? SystemRules()
     var draws = draws
-    drift?.plan(at: context.now) { rules.timeToLook(draws: &draws) }
+    drift?.plan(at: context.now) { rules.driftCorrectionDelay(draws: &draws) }
     self.draws = draws
   }
 

@@ -94,9 +94,9 @@ extension FederationAgent {
     }
     guard let renewals = setup.placement?.health?.renewals else { return }
     let clock = context.now + (setup.clockOffsets[cluster] ?? .zero)
-    ownStatus?.look(isServing: isServing, at: context.now)
-    let isReady = ownStatus?.isReady ?? isServing
-    if isReady || ownStatus != nil {
+    readiness?.recordProbe(isServing: isServing, at: context.now)
+    let isReady = readiness?.isReady ?? isServing
+    if isReady || readiness != nil {
       let sign: AgentMessage = isReady ? .renewal(clock) : .unready(clock)
       context.effects.append(.send(sign, to: peer, .heartbeat))
     }

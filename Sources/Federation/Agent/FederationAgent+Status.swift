@@ -28,7 +28,7 @@ extension FederationAgent {
   public var hubBlocker: Blocker? {
     guard let hub else { return nil }
     if let calls, calls.waitingCount > hub.waitingCount { return calls.blocker }
-    if outbox.nextTurn < .distantFuture { return .writeLimit }
+    if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
     return hub.areWorkersBusy ? .workers : calls?.blocker
   }
 

@@ -40,7 +40,7 @@ public struct FederationAgent: Sendable {
   var peers: PeerRoster?
   /// Of a member of a hub.
   var fence: Fence?
-  var ownStatus: OwnStatus?
+  var readiness: ReadinessReporter?
   var drift: DriftWatch?
   var gossip: GossipAgent?
   /// Own deletions whose stamps the store does not show yet; looked up only.
@@ -96,7 +96,7 @@ public struct FederationAgent: Sendable {
     copies = setup.watches.writes.map { TokenBucket($0) }
     if let authority = setup.authority, authority != cluster {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
-      ownStatus = setup.placement?.health?.statusLasts.map { OwnStatus(lasting: $0) }
+      readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
     if let placement = setup.placement, setup.authority == cluster {
       hub = HubPipeline(cluster, placement)
@@ -276,7 +276,7 @@ public struct FederationAgent: Sendable {
     workOnCalls(&context)
     // Where its store is behind what it has seen, it goes on once that has caught up.
     if seen <= context.store.revision, let time = hub?.nextStart() {
-      let next = min(time, outbox.nextTurn)
+      let next = min(time, outbox.nextReleaseTime)
       alarms.hub.plan(.hub, at: next, now: context.now, into: &context.effects)
     }
     if let time = calls?.nextDeadline() {

@@ -1,25 +1,24 @@
-/// The way in which clusters get copies of each other's objects.
+/// The method by which objects are replicated between clusters.
 public enum FederationStrategy: String, CaseIterable, Hashable, Sendable {
-  /// Each cluster mirrors every other one's own objects over a watch.
+  /// Each cluster watches every other one and mirrors that cluster's own objects.
   case peerWatch
-  /// Everybody's objects go to a broker, which passes them on.
+  /// A broker mirrors the objects of all clusters, and the others watch the broker.
   case broker
-  /// As peerWatch, but each cluster asks for a whole list whenever something changed.
+  /// Like `peerWatch`, but each cluster fetches a complete list whenever something has changed.
   case snapshotDiff
-  /// Each cluster tells some others what is new, who tell others; now and then two compare all
-  /// they have.
+  /// Clusters forward changes to random peers, and periodically compare their full state in pairs.
   case gossip
-  /// As peerWatch, by a mirror that forgets deletes, its place and its errors: etcdctl
-  /// make-mirror. No recommendation.
+  /// Like `peerWatch`, with the flaws of etcdctl make-mirror: it misses deletions, cannot resume,
+  /// and stops silently. It is not recommended.
   case naiveMirror
-  /// A hub owns all objects; agents in its members fetch what is placed there.
+  /// A hub owns all objects, and an agent in each member cluster fetches those assigned to it.
   case hubPull
-  /// A hub owns all objects, and writes them into its members.
+  /// A hub owns all objects and writes them into its member clusters.
   case hubPush
 
-  /// Whether one cluster has a part of its own.
+  /// Whether one cluster has a special role, as a hub or a broker.
   public var hasCenter: Bool { self == .broker || hasHub }
-  /// Whether that cluster owns all objects and places them.
+  /// Whether one cluster owns all objects and assigns them to the others.
   public var hasHub: Bool { self == .hubPull || self == .hubPush }
   /// Whether each cluster mirrors every other one.
   public var mirrorsPeers: Bool {

@@ -2,28 +2,28 @@ import Controllers
 import KeyValue
 import SimKernel
 
-/// Transactions of a hub's controllers that wait for their turn: all of them together may write
-/// only so often.
+/// The queue in which the transactions of all of a hub's controllers wait for its write rate limit.
 struct Outbox: Sendable {
   private var bucket: TokenBucket?
   private var waiting: ContiguousArray<(token: CommitToken, mutations: [Mutation])> = []
-  /// Those before it have gone.
+  /// The index of the first transaction in `waiting` that has not been released.
   private var head = 0
 
-  /// Without a `limit` nothing waits.
+  /// Creates an empty queue. Without a `limit`, transactions are released at once.
   init(_ limit: RateLimit? = nil) { bucket = limit.map { TokenBucket($0) } }
 
   mutating func add(_ token: CommitToken, _ mutations: [Mutation]) {
     waiting.append((token, mutations))
   }
 
-  /// The next one that may go at `now`. Each of its mutations is a call.
+  /// Removes and returns the next transaction if the limit allows it. Each mutation costs one
+  /// token.
   mutating func next(at now: SimTime) -> (token: CommitToken, mutations: [Mutation])? {
     guard head < waiting.count, bucket.map({ $0.nextToken <= now }) ?? true else { return nil }
     let first = waiting[head]
     bucket?.take(first.mutations.count, at: now)
     head += 1
-    // The front is given back once it outweighs the rest: O(1) amortised.
+    // Dropping released elements only when they are the majority takes amortized O(1) time.
     if head > waiting.count / 2 {
       waiting.removeFirst(head)
       head = 0
@@ -31,8 +31,8 @@ struct Outbox: Sendable {
     return first
   }
 
-  /// The instant at which something may go; never if nothing waits.
-  var nextTurn: SimTime {
+  /// The earliest time at which `next` returns a transaction; the distant future if none is queued.
+  var nextReleaseTime: SimTime {
     head < waiting.count ? bucket?.nextToken ?? .zero : .distantFuture
   }
 

@@ -14,32 +14,33 @@ extension RateLimit {
 }
 
 extension RetryPolicy {
-  /// client-go's default limiter: 5 ms doubling to 1,000 s, never reset, and 10 keys a second with
-  /// a burst of 100 in all (Karmada: pkg/sharedcli/ratelimiterflag).
+  /// client-go's default limiter: 5 ms doubling to 1,000 s, not reset on reconnection, and an
+  /// overall limit of 10 keys per second with a burst of 100 (Karmada:
+  /// pkg/sharedcli/ratelimiterflag).
   public static let karmada: RetryPolicy = {
     var rule = RetryPolicy(base: .milliseconds(5), longest: .seconds(1_000))
     rule.overall = RateLimit(perSecond: 10, burst: 100)
     return rule
   }()
-  /// KubeFed v0.10.0: 5 s doubling to 60 s (pkg/controller/util/worker.go); all objects again 20 s
-  /// after a member is back (core/v1beta1/defaults), and 3 s more (smallDelay of the sync
-  /// controller).
+  /// KubeFed v0.10.0: 5 s doubling to 60 s (pkg/controller/util/worker.go). All objects are retried
+  /// 20 s (core/v1beta1/defaults) plus 3 s (smallDelay of the sync controller) after a cluster
+  /// recovers.
   public static let kubefed: RetryPolicy = {
     var rule = RetryPolicy(base: .seconds(5), longest: .seconds(60), resetsOnReconnect: true)
     rule.reconnectAfter = .seconds(23)
     return rule
   }()
-  /// 50 ms doubling to 30 s (admiral).
+  /// Submariner Lighthouse: 50 ms doubling to 30 s (admiral).
   public static let lighthouse = RetryPolicy(base: .milliseconds(50), longest: .seconds(30))
-  /// Always 5 s.
+  /// Clusternet: a constant 5 s.
   public static let clusternet = RetryPolicy(base: .seconds(5), longest: .seconds(5))
-  /// Always 30 s.
+  /// Nomad: a constant 30 s.
   public static let nomad = RetryPolicy(base: .seconds(30), longest: .seconds(30))
-  /// Tried again three times, then dropped (--event-requeue-limit of the service mirror); waits as
-  /// client-go's.
+  /// Linkerd: client-go's backoff, and the key is dropped after three retries
+  /// (--event-requeue-limit of the service mirror).
   public static let linkerd = RetryPolicy(
     base: .milliseconds(5), longest: .seconds(1_000), giveUpAfter: 3)
-  /// Ours: at most 30 s, forgotten when the member is back.
+  /// The default: 50 ms doubling to 30 s, and reset when the member cluster reconnects.
   public static let fedsim = RetryPolicy(
     base: .milliseconds(50), longest: .seconds(30), resetsOnReconnect: true)
 }

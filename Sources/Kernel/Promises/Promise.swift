@@ -1,10 +1,10 @@
-/// What must hold of a run or a trial, under one of its names: violations and expectations of runs
-/// say "federation.isolation", findings of trials "F9".
+/// The description of an invariant under one of its names. Scenario runs use names such as
+/// "federation.isolation", and randomized trials use codes such as "F9".
 public struct Promise: Sendable {
-  /// The kind of a promise, called like the class of its findings.
+  /// The class of an invariant, which is also the class of its violations.
   public enum Kind: String, Sendable { case safety, client, liveness }
 
-  /// What keeps a promise, as `fedsim list promises` says it.
+  /// The commands that check an invariant, as `fedsim list promises` prints them.
   public enum Watcher: String, Sendable {
     case check, run
     case both = "check --federation, run"
@@ -20,7 +20,7 @@ public struct Promise: Sendable {
   public let kind: Kind
   public let watcher: Watcher
 
-  /// The promise called `name`; nil if there is none.
+  /// Returns the invariant called `name`; nil if there is none.
   public static func named(_ name: String) -> Promise? { all.first { $0.name == name } }
 
   /// Returns one invariant under all its names. `alias` has the same statement as `name`; each of

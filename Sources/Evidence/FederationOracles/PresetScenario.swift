@@ -4,32 +4,37 @@ import Results
 import ScenarioFormat
 import Statistics
 
-/// A whole run of a preset on the clusters hub, a, b and c, which are 20 ms apart.
-struct RunTrial {
+/// A scenario that runs a preset on the clusters hub, a, b and c, with 20 ms round trips.
+struct PresetScenario {
+  /// A fault, as the members of its JSON object. By default it starts after 20 s.
+  struct Fault {
+    let json: String
+
+    static func partition(_ region: String, for seconds: Int, at start: Int = 20) -> Fault {
+      timed(#""kind": "partition", "isolate": "\#(region)""#, start, seconds)
+    }
+    static func regionLoss(_ region: String, for seconds: Int, at start: Int = 20) -> Fault {
+      timed(#""kind": "regionLoss", "region": "\#(region)""#, start, seconds)
+    }
+    static func crash(_ target: String, for seconds: Int) -> Fault {
+      timed(#""kind": "crash", "target": "\#(target)""#, 20, seconds)
+    }
+    private static func timed(_ json: String, _ start: Int, _ seconds: Int) -> Fault {
+      Fault(json: #""at": "\#(start)s", "for": "\#(seconds)s", \#(json)"#)
+    }
+  }
+
   let preset: String
-  /// Keys of the federation, the load and the faults, as a scenario has them.
+  /// Additional members of the JSON object `federation`.
   var keys: [String] = []
-  var load = RunTrial.writes("1/m", to: 1)
-  var faults: [String] = []
+  var load = PresetScenario.writes("1/m", to: 1)
+  var faults: [Fault] = []
   var seconds = 30
 
+  /// Returns a load of writes at the hub to `count` existing objects.
   static func writes(_ rate: String, to count: Int) -> String {
     #""from": "hub", "arrivals": { "fixed": "\#(rate)" }, "#
       + #""keys": { "count": \#(count), "exist": true }"#
-  }
-
-  static func calls(_ rate: String, from place: String = "a") -> String {
-    #""from": "\#(place)", "arrivals": { "fixed": "\#(rate)" }, "#
-      + #""operation": "call", "service": "s", "timeout": "1s""#
-  }
-
-  static func service(_ keys: String) -> String { #""services": [{ "name": "s", \#(keys) }]"# }
-
-  static func fault(_ kind: String, _ place: String, for seconds: Int, at start: Int = 20) -> String
-  {
-    let key = kind == "partition" ? "isolate" : kind == "crash" ? "target" : "region"
-    return #"{ "at": "\#(start)s", "for": "\#(seconds)s","#
-      + #" "kind": "\#(kind)", "\#(key)": "\#(place)" }"#
   }
 
   var experiment: Experiment {
@@ -40,7 +45,8 @@ struct RunTrial {
           { "name": "b", "rtt": { "c": "20ms" } }, "c"],
         "groups": [{ "name": "l", "perRegion": 1, "heartbeat": "400ms", "electionTimeout": "2s" }],
         "federation": { \(keys.map { $0 + ", " }.joined())"preset": "\(preset)" },
-        "load": [{ \(load) }], "faults": [\(faults.joined(separator: ", "))] }
+        "load": [{ \(load) }],
+        "faults": [\(faults.map { "{ \($0.json) }" }.joined(separator: ", "))] }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: preset)
     guard let plan = read.plan else { preconditionFailure("\(text): \(read.diagnostics)") }
@@ -49,7 +55,7 @@ struct RunTrial {
 }
 
 extension Outcome {
-  /// Times are in seconds, and infinite where there was none.
+  /// Returns a statistic of `metric`. Durations are in seconds, and infinite if none was recorded.
   func figure(_ metric: Metric, _ statistic: Statistic = .value, _ labels: Labels.Pair...) -> Double
   {
     let found = value(metric, statistic, filter: Labels(labels)).merged.map { Double($0) }
@@ -57,10 +63,12 @@ extension Outcome {
       ? (found ?? .infinity) / 1e9 : found ?? 0
   }
 
+  /// Returns the longest time from a fault to an impact of this `kind`, in seconds.
   func last(_ kind: String) -> Double { figure(.aftermath, .max, .init(.kind, kind)) }
+  /// Returns the number of fault impacts of this `kind`.
   func count(_ kind: String) -> Double { figure(.aftermath, .count, .init(.kind, kind)) }
 
-  /// Per cent of the calls that were too quick to have left their region.
+  /// The percentage of calls that were too fast to have left their region.
   var localCalls: Double {
     let calls = histogram(.callLatency)
     let quick = calls.nonZero.reduce(0) { $1.value < 15_000_000 ? $0 + $1.count : $0 }

@@ -1,0 +1,376 @@
+import Experiments
+import Results
+import SimKernel
+
+extension FederationOracle {
+  /// Returns the rows that measure presets in complete runs. Each uses one run per 125 `samples`.
+  public static func conduct(seed: UInt64, samples: Int) -> [OracleRow] {
+    let all: [[ScenarioCheck]] = [
+      ScenarioCheck.replication, ScenarioCheck.detection, ScenarioCheck.evictions,
+      ScenarioCheck.placement, ScenarioCheck.discovery,
+    ]
+    return all.joined().map { $0.row(seed: seed, runs: max(1, samples / 125)) }
+  }
+}
+
+/// A measurement of a scenario, and the range that the real system's rule predicts for it.
+private struct ScenarioCheck {
+  let name: String
+  let range: ClosedRange<Double>
+  let mean: Double
+  let unit: String
+  let rule: String
+  let source: String
+  let scenario: PresetScenario
+  let measure: (Outcome) -> Double
+
+  init(
+    _ name: String, _ range: ClosedRange<Double>, mean: Double? = nil, _ unit: String, rule: String,
+    source: String, _ scenario: PresetScenario, measure: @escaping (Outcome) -> Double
+  ) {
+    (self.name, self.range, self.unit, self.rule) = (name, range, unit, rule)
+    (self.source, self.scenario, self.measure) = (source, scenario, measure)
+    self.mean = mean ?? (range.lowerBound + range.upperBound) / 2
+  }
+
+  /// Simulates the scenario `runs` times. A run that fails or has a violation counts as infinite.
+  func row(seed: UInt64, runs: Int) -> OracleRow {
+    let experiment = scenario.experiment
+    let values = (0..<runs).map { n -> Double in
+      var draws = FederationOracle.draws(seed, 700, n)
+      guard let run = try? experiment.run(seed: draws.next()), run.violations.isEmpty else {
+        return .infinity
+      }
+      return measure(experiment.outcome(of: [run]))
+    }
+    // About 3.5 standard errors of a uniform distribution over the range.
+    let tolerance = (range.upperBound - range.lowerBound) / Double(min(runs, 16)).squareRoot()
+    return OracleRow(
+      name: name, rule: rule, unit: unit,
+      expected: .init(range: range, mean: mean, tolerance: tolerance, isAbsolute: true),
+      simulated: .init(values), source: source)
+  }
+}
+
+extension ScenarioCheck {
+  private static let immediateEviction = #""evictAfter": "0s""#
+  private static let onlyInA = #""placement": { "only": ["a"] }"#
+  private static let onePod = service(#""replicas": 1"#)
+  private static let fourEndpoints = #""endpoints": { "a": 1, "b": 3 }"#
+  private static let endpointRemoval = PresetScenario.Fault(
+    json: #""at": "21s", "kind": "endpoints", "service": "s", "group": "b", "ready": 0"#)
+
+  private static func service(_ keys: String) -> String {
+    #""services": [{ "name": "s", \#(keys) }]"#
+  }
+
+  /// Returns a load of calls to the service from `region`.
+  private static func calls(_ rate: String, from region: String = "a") -> String {
+    #""from": "\#(region)", "arrivals": { "fixed": "\#(rate)" }, "#
+      + #""operation": "call", "service": "s", "timeout": "1s""#
+  }
+
+  private static func singleCluster(_ division: String) -> String {
+    #""placement": { "clusters": 1, "prefer": ["a"], "division": "\#(division)" }"#
+  }
+
+  /// Returns a load of `count` writes within one second.
+  private static func burst(_ count: Int) -> String {
+    #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
+  }
+
+  private static let manyKeys = #", "keys": { "count": 100000 }"#
+
+  /// Checks how long a reconnected agent needs for 300 Works that were created within one second.
+  private static func backlog(
+    _ preset: String, rate: Double, burst most: Double, source: String
+  ) -> Self {
+    let time = (300 - most) / rate
+    return Self(
+      "time for an agent to apply a backlog of 300 objects: " + preset, time...time + 1.1,
+      mean: time + 0.8,
+      "s",
+      rule:
+        "(300 - \(Int(most))) / \(Int(rate)) s, plus most of the second over which the Work "
+        + "objects were created",
+      source: source,
+      .init(
+        preset: preset, keys: [onlyInA], load: burst(300) + manyKeys,
+        faults: [.partition("a", for: 50, at: 8)], seconds: 100)
+    ) { $0.figure(.syncLag, .max) - $0.figure(.syncLag, .min) }
+  }
+
+  /// Checks that a partition of `seconds` causes `count` relists.
+  private static func relists(
+    _ count: Double, _ preset: String, after name: String, seconds: Int, runFor duration: Int,
+    rule: String, source: String
+  ) -> Self {
+    Self(
+      "relists after \(name): \(preset)", count...count, "lists", rule: rule, source: source,
+      .init(preset: preset, faults: [.partition("a", for: seconds)], seconds: duration)
+    ) { $0.figure(.federationResyncs) }
+  }
+
+  /// Checks how long clients call removed endpoints if the hub, which relays them, is down.
+  private static func deadEndpoints(_ preset: String, source: String) -> Self {
+    Self(
+      "time calling dead endpoints while the hub is down: " + preset, 52...59, mean: 57.5, "s",
+      rule: "nearly all of the 59 s between the endpoints' removal and the end of the run",
+      source: source,
+      .init(
+        preset: preset, keys: [service(fourEndpoints)], load: calls("2/s"),
+        faults: [.regionLoss("hub", for: 60), endpointRemoval], seconds: 80)
+    ) { $0.figure(.callsToDeadFor) }
+  }
+
+  /// Checks that a partition of `seconds` deletes the only copy of a workload `count` times.
+  private static func onlyCopyDeleted(
+    _ count: Double, _ preset: String, seconds: Int, keys: [String] = [], rule: String,
+    source: String
+  ) -> Self {
+    Self(
+      "only copy deleted after a \(seconds) s partition: \(preset)", count...count, "times",
+      rule: rule, source: source,
+      .init(
+        preset: preset, keys: keys + [onlyInA, onePod], faults: [.partition("a", for: seconds)],
+        seconds: seconds + 140)
+    ) { $0.count("lostRun") }
+  }
+
+  /// Checks that KubeFed starts `count` pods elsewhere when the region of a workload fails.
+  private static func rescheduled(_ count: Double, _ division: String, rule: String) -> Self {
+    Self(
+      division + " pods rescheduled after a region outage: kubefed", count...count, "pods",
+      rule: rule, source: "KubeFed sync/controller.go",
+      .init(
+        preset: "kubefed", keys: [onePod, singleCluster(division)],
+        faults: [.regionLoss("a", for: 100)], seconds: 125)
+    ) { $0.count("started") }
+  }
+
+  /// Checks that a workload with one replica is duplicated into every member cluster.
+  private static func duplicatedReplica(_ preset: String, source: String) -> Self {
+    Self(
+      "calls served locally with one replica: " + preset, 20...47, "%",
+      rule: "each of the three member clusters runs the replica, so a third of 250 calls are local",
+      source: source,
+      .init(preset: preset, keys: [onePod, #""endpointChoice": "all""#], load: calls("10/s"))
+    ) { $0.localCalls }
+  }
+
+  /// Checks the percentage of objects that the scheduler places on the first of equal clusters.
+  private static func firstClusterShare(
+    _ range: ClosedRange<Double>, _ preset: String, rule: String, source: String
+  ) -> Self {
+    Self(
+      "objects placed on the first of three member clusters: " + preset, range, "%", rule: rule,
+      source: source,
+      .init(
+        preset: preset, keys: [#""placement": { "clusters": 1 }"#],
+        load: PresetScenario.writes("5/s", to: 300))
+    ) { 100 * $0.figure(.syncLag, .count, .init(.to, "a")) / $0.figure(.syncLag, .count) }
+  }
+
+  /// Checks that calls are spread evenly over all endpoints, local or not.
+  private static func evenCalls(_ preset: String, source: String) -> Self {
+    Self(
+      "calls served locally: " + preset, 13...37, "%",
+      rule: "one of the four endpoints is local; 250 calls", source: source,
+      .init(preset: preset, keys: [service(fourEndpoints)], load: calls("10/s"))
+    ) { $0.localCalls }
+  }
+
+  static var replication: [Self] {
+    [
+      relists(
+        6, "istio", after: "a partition", seconds: 60, runFor: 190,
+        rule: "one of four clusters is isolated, so 3 watches relist in each direction",
+        source: "client-go tools/cache/reflector.go"),
+      relists(
+        0, "clustermesh", after: "a 42 s partition", seconds: 42, runFor: 190,
+        rule: "watches resume, and no heartbeat reaches the two-minute timeout",
+        source: "Cilium pkg/kvstore/etcd.go"),
+      relists(
+        6, "clustermesh", after: "a 151 s partition", seconds: 151, runFor: 290,
+        rule: "every heartbeat reaches the two-minute timeout, which a check detects within 30 s",
+        source: "Cilium pkg/kvstore/etcd.go, remote_cluster.go"),
+      backlog("karmada-pull", rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
+      backlog("ocm", rate: 50, burst: 100, source: "OCM pkg/common/options"),
+      Self(
+        "maximum lag for 100 objects created in 1 s: karmada-push", 5...8.6, "s",
+        rule:
+          "each object needs 3 or 4 writes (binding, scheduling result, Work, status): (300 to 400 "
+          + "- 60) / 40 s, minus up to 1 s",
+        source: "Karmada controllermanager.go",
+        .init(preset: "karmada-push", keys: [onlyInA], load: burst(100) + manyKeys)
+      ) { $0.figure(.syncLag, .max) },
+      Self(
+        "maximum lag for 400 updates in 1 s: clustermesh", 1.7...2.3, "s",
+        rule: "(400 - 100) / 100 s, minus the 1 s over which the updates arrive",
+        source: "Cilium etcd.qps",
+        .init(preset: "clustermesh", load: burst(400))
+      ) { $0.figure(.syncLag, .max) },
+      Self(
+        "maximum lag for 60 updates in 1 s: lighthouse", 8.6...9.4, "s",
+        rule: "(60 - 10) / 5 s, minus the 1 s over which the updates arrive",
+        source: "client-go rest/config.go",
+        .init(preset: "lighthouse", load: burst(60))
+      ) { $0.figure(.syncLag, .max) },
+      deadEndpoints("karmada-pull", source: "Karmada endpointslice_collect_controller.go"),
+      deadEndpoints("clusternet", source: "Clusternet serviceexport_controller.go"),
+    ]
+  }
+
+  static var detection: [Self] {
+    [
+      Self(
+        "healthy clusters evicted after a hub outage: ocm", 1...3, mean: 2.9, "members",
+        rule:
+          "every stored lease is over 300 s old; a few are renewed before the hub's first check",
+        source: "OCM hub/lease",
+        .init(
+          preset: "ocm", faults: [.regionLoss("hub", for: 310, at: 200)],
+          seconds: 530)
+      ) { $0.count("evicted") },
+      Self(
+        "healthy clusters evicted after a hub outage: clusternet", 1...3, mean: 2.9, "members",
+        rule:
+          "every stored status report is over 540 s old; a few are updated before the hub's first "
+          + "check",
+        source: "Clusternet lifecycle",
+        .init(
+          preset: "clusternet", faults: [.regionLoss("hub", for: 550, at: 200)],
+          seconds: 770)
+      ) { $0.count("evicted") },
+      Self(
+        "healthy clusters evicted after a hub outage: karmada-1.11-operator", 0...0, "members",
+        rule: "the grace period restarts when the hub restarts",
+        source: "Karmada cluster_controller.go",
+        .init(
+          preset: "karmada-1.11-operator", faults: [.regionLoss("hub", for: 100)],
+          seconds: 320)
+      ) { $0.count("evicted") },
+      Self(
+        "time to detect an API server failure: karmada-pull", 30...40.1, "s",
+        rule: "the next probe comes within 10 s, and probes must then fail for 30 s",
+        source: "Karmada cluster_condition_cache.go",
+        .init(preset: "karmada-pull", faults: [.crash("a", for: 50)], seconds: 75)
+      ) { $0.last("detected") },
+      Self(
+        "NotReady to eviction: Karmada 1.11, API server failure", 599.9...600.1, "s",
+        rule: "tainted after 300 s, tolerated for 300 s",
+        source: "Karmada v1.11.0 cluster_controller.go",
+        .init(preset: "karmada-1.11", faults: [.crash("a", for: 650)], seconds: 675)
+      ) { $0.last("evicted") - $0.last("detected") },
+      Self(
+        "NotReady to eviction: Karmada 1.11 operator, push", 59.9...60.1, "s",
+        rule: "tainted after 30 s, tolerated for 30 s",
+        source: "Karmada v1.11.0 cluster_controller.go",
+        .init(
+          preset: "karmada-1.11-operator",
+          keys: [#""strategy": "hubPush", "health": "karmadaPush""#],
+          faults: [.partition("a", for: 150)], seconds: 175)
+      ) { $0.last("evicted") - $0.last("detected") },
+    ]
+  }
+
+  static var evictions: [Self] {
+    [
+      Self(
+        "time to evict 60 objects that are being updated: karmada-pull", 37.8...38.4, "s",
+        rule: "three objects are evicted every 2 s, so the last waits for 19 intervals",
+        source: "Karmada eviction_worker.go, taint_toleration.go",
+        .init(
+          preset: "karmada-pull", keys: [immediateEviction, singleCluster("duplicated")],
+          load: PresetScenario.writes("5/s", to: 60), faults: [.partition("a", for: 95)],
+          seconds: 120)
+      ) { $0.last("placed") - $0.last("evicted") },
+      onlyCopyDeleted(
+        1, "karmada-1.11-operator", seconds: 100, rule: "evicted within 85 s, and deleted at once",
+        source: "Karmada v1.11.0 evictiontask.go"),
+      onlyCopyDeleted(
+        0, "karmada-pull", seconds: 600, keys: [immediateEviction],
+        rule: "the cluster returns before detection (35 s) plus the eviction timeout (600 s)",
+        source: "Karmada evictiontask.go"),
+      onlyCopyDeleted(
+        1, "karmada-pull", seconds: 660, keys: [immediateEviction],
+        rule: "evicted within 50 s, and deleted 600 s later", source: "Karmada evictiontask.go"),
+      onlyCopyDeleted(
+        1, "ocm", seconds: 310,
+        rule: "removed from the placement within 300 s, and deleted at once",
+        source: "OCM manifestworkreplicasetcontroller"),
+      rescheduled(0, "duplicated", rule: "a placement does not replace a failed cluster"),
+      rescheduled(1, "divided", rule: "replicas are moved to healthy clusters"),
+    ]
+  }
+
+  static var placement: [Self] {
+    [
+      duplicatedReplica("karmada-pull", source: "Karmada propagation_helper.go"),
+      duplicatedReplica("kubefed", source: "KubeFed sync/controller.go"),
+      duplicatedReplica("ocm", source: "OCM manifestworkreplicasetcontroller"),
+      Self(
+        "aggregated pods that fail back: Karmada 1.11", 0...0, "%",
+        rule: "running pods are not moved while the replica count is correct",
+        source: "Karmada assignment.go",
+        .init(
+          preset: "karmada-1.11-operator",
+          keys: [onePod, #""placement": { "division": "aggregated", "prefer": ["a"] }"#],
+          load: calls("2/s") + #", "during": ["220s", "240s"]"#,
+          faults: [.regionLoss("a", for: 120)], seconds: 240)
+      ) { $0.count("started") > 0 ? $0.localCalls : .infinity },
+      firstClusterShare(
+        100...100, "karmada-pull", rule: "ties go to the first cluster by name",
+        source: "Karmada spreadconstraint/util.go"),
+      firstClusterShare(
+        11...56, "ocm", rule: "placement is balanced, so each cluster gets a third",
+        source: "OCM placement"),
+    ]
+  }
+
+  static var discovery: [Self] {
+    [
+      evenCalls("istio", source: "Istio loadbalancer.go"),
+      evenCalls("karmada-pull", source: "Karmada endpointslice_dispatch_controller.go"),
+      Self(
+        "headless service calls served locally: lighthouse", 13...37, "%",
+        rule: "lookups return the pods of all clusters, and one of the four is local; 250 calls",
+        source: "Lighthouse coredns/resolver",
+        .init(
+          preset: "lighthouse", keys: [service(fourEndpoints + #", "headless": true"#)],
+          load: calls("10/s"))
+      ) { $0.localCalls },
+      Self(
+        "calls sent to the cluster with three of four endpoints: lighthouse", 38...62, "%",
+        rule:
+          "both clusters have equal weight regardless of their endpoints, so each gets half of 200 "
+          + "calls",
+        source: "Lighthouse coredns/resolver/service_info.go",
+        .init(
+          preset: "lighthouse", keys: [service(fourEndpoints)],
+          load: calls("50/s", from: "c") + #", "during": ["21s", "25s"]"#,
+          faults: [.regionLoss("b", for: 8)])
+      ) { 100 * $0.figure(.operationsFailed) / $0.figure(.operationsOffered) },
+      Self(
+        "calls served locally with session affinity: istio", 7...43, "%",
+        rule: "each of 200 client addresses picks one of the four endpoints at random",
+        source: "kube-proxy, ClientIP",
+        .init(
+          preset: "istio", keys: [service(fourEndpoints + #", "affinity": "3h""#)],
+          load: calls("10/s") + #", "addresses": 200"#)
+      ) { $0.localCalls },
+      Self(
+        "time that lookups still return the only, failed cluster: lighthouse", 9.7...10.1, mean: 10,
+        "s",
+        rule:
+          "six pings are lost in 6 to 7 s; the status is published every 5 s from the fault on, "
+          + "and then the DNS record is removed",
+        source: "Lighthouse coredns/resolver",
+        .init(
+          preset: "lighthouse", keys: [service(#""endpoints": { "b": 1 }"#)],
+          load: calls("5/s"), faults: [.regionLoss("b", for: 25)],
+          seconds: 50)
+      ) { $0.figure(.callsToDeadFor) },
+    ]
+  }
+}
