@@ -139,35 +139,6 @@ final class DiscoveryTests: XCTestCase {
     XCTAssertEqual(setting.resolve(from: 2, .locality), answer((2, 1)))
   }
 
-  func testNamesInTextAndAFairPick() throws {
-    var setting = try Setting(distances)
-    setting.export(from: 0, ready: 2)
-    func resolve(_ name: String) -> ServiceAnswer {
-      setting.directory.resolve(
-        name: name, from: ClusterID(0), view: setting.store, choice: .nearest)
-    }
-    XCTAssertEqual(resolve("web.shop.svc.clusterset.local"), answer((0, 2)))
-    setting.export(from: 2, ready: 3)
-    XCTAssertEqual(resolve("web-2.c2.web.shop.svc.clusterset.local"), answer((2, 1)))
-    for name in [
-      "web-3.c2.web.shop.svc.clusterset.local", "web-0.c1.web.shop.svc.clusterset.local",
-      "api-0.c2.web.shop.svc.clusterset.local", "c2.web.shop.svc.clusterset.local",
-      "api.shop.svc.clusterset.local", "web.shop.svc.cluster.local", "web",
-      "east.web.shop.svc.clusterset.local",
-    ] {
-      XCTAssertEqual(resolve(name), .nxdomain, name)
-    }
-
-    // The pick is uniform over endpoints.
-    let answer = answer((0, 1), (2, 3))
-    let step = UInt64.max / 400
-    let picks = (0..<400).map { answer.pick($0 * step) }
-    XCTAssertEqual(picks.count { $0 == ClusterID(0) }, 101, "a quarter, and the rounded edge")
-    XCTAssertEqual(picks.count { $0 == ClusterID(2) }, 299)
-    XCTAssertEqual(answer.pick(.max), ClusterID(2))
-    XCTAssertNil(ServiceAnswer.nxdomain.pick(0))
-  }
-
   /// An importer that is cut off goes on answering with what it last heard: wrong, and told so.
   func testAStaleAnswerIsJudgedByTheTruth() throws {
     var options = FederationWorld.Options()

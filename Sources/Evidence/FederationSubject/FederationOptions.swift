@@ -91,9 +91,7 @@ public struct FederationOptions: Sendable {
   ) -> HubSettings? {
     guard let slots = slots(of: count) else { return nil }
     let members = (1..<max(1, count)).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol($0), region: Symbol($0),
-        provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: $0)
     }
     var hub = HubSettings(
       members: members, pushes: design.strategy == .hubPush, controllers: controllers, seed: tieSeed

@@ -18,7 +18,4 @@ public struct CachedAnswer<Answer: Sendable>: Sendable {
     held = (answer, now)
     return (answer, .zero)
   }
-
-  /// Forgets what is held.
-  public mutating func flush() { held = nil }
 }

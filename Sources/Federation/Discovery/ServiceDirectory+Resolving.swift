@@ -45,18 +45,6 @@ public enum ServiceAnswer: Hashable, Sendable {
   public var backends: [ServiceBackend] {
     if case .endpoints(let backends) = self { backends } else { [] }
   }
-
-  /// The cluster of one of its endpoints, each as likely for a uniform `draw`; nil for NXDOMAIN.
-  public func pick(_ draw: UInt64) -> ClusterID? {
-    let total = backends.reduce(0) { $0 + $1.readyEndpoints }
-    guard total > 0 else { return nil }
-    var place = Int(draw.multipliedFullWidth(by: UInt64(total)).high)
-    for backend in backends {
-      if place < backend.readyEndpoints { return backend.cluster }
-      place -= backend.readyEndpoints
-    }
-    return nil
-  }
 }
 
 extension ServiceDirectory {
@@ -131,33 +119,11 @@ extension ServiceDirectory {
     return .endpoints([ServiceBackend(cluster: cluster, readyEndpoints: ready)])
   }
 
-  /// Returns the answer to the text of a name: of a service, or of one of its pods. A name that is
-  /// malformed, of a cluster alone (KEP-1645) or of nothing gives NXDOMAIN.
-  public func resolve(
-    name text: String, from cluster: ClusterID, view store: Store, choice: EndpointChoice
-  ) -> ServiceAnswer {
-    if let pod = try? PodName(clusterSetName: text), let service = service(named: pod.service),
-      let place = sites.firstIndex(where: { $0.name == pod.cluster }),
-      case .endpoints(let there) = resolve(service, in: ClusterID(place), view: store)
-    {
-      guard pod.ordinal < there[0].readyEndpoints else { return .nxdomain }
-      return .endpoints([ServiceBackend(cluster: ClusterID(place), readyEndpoints: 1)])
-    }
-    guard let name = try? ServiceName(clusterSetName: text), let service = service(named: name)
-    else { return .nxdomain }
-    return resolve(service, from: cluster, view: store, choice: choice)
-  }
-
   private func nearest(
     of backends: [ServiceBackend], to cluster: ClusterID
   ) -> ServiceBackend? {
     if let local = backends.first(where: { $0.cluster == cluster }) { return local }
-    var nearest = backends.first
-    for backend in backends.dropFirst() {
-      guard let other = nearest?.cluster else { break }
-      if distance(cluster, backend.cluster) < distance(cluster, other) { nearest = backend }
-    }
-    return nearest
+    return backends.min { distance(cluster, $0.cluster) < distance(cluster, $1.cluster) }
   }
 
   private func site(_ cluster: ClusterID) -> Site { sites[Int(cluster.index)] }

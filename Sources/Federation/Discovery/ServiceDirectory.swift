@@ -38,7 +38,7 @@ public struct ServiceDirectory: Sendable {
   let distances: ContiguousArray<SimDuration>
   let sites: [Site]
 
-  /// The region of a cluster, and its name in the names of single pods.
+  /// The region of a cluster, and its name, which breaks ties between exports.
   public struct Site: Hashable, Sendable {
     public var name: String
     public var region: Int
@@ -117,9 +117,6 @@ public struct ServiceDirectory: Sendable {
   static let perSlice = ResourceKind.endpointsPerSlice
 
   public func name(of service: ServiceID) -> ServiceName { entries[Int(service.index)].name }
-
-  /// The service of this name, or nil.
-  public func service(named name: ServiceName) -> ServiceID? { numbers[name] }
 
   /// Returns the key of the first endpoints of `service` in `cluster`; nil if it does not back it.
   public func endpoints(of service: ServiceID, in cluster: ClusterID) -> KeyID? {

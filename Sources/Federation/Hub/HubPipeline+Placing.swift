@@ -20,24 +20,13 @@ extension HubPipeline {
         avoided.insert(member.id)
       }
     }
-    let outcome = scheduler.place(
-      current: ClusterSet(current), avoiding: avoided,
-      lot: settings.rules.choosesByName ? nil : mixed(settings.seed ^ UInt64(object.index)),
-      orFewer: true)
-    if case .placed(let members) = outcome { return inOrder(members) }
-    return []
+    let lot = settings.rules.choosesByName ? nil : mixed(settings.seed ^ UInt64(object.index))
+    return inOrder(scheduler.place(current: ClusterSet(current), avoiding: avoided, lot: lot))
   }
 
   /// The preferred ones first: that is the order in which they get a change.
   func inOrder(_ members: [ClusterID]) -> [ClusterID] {
-    let weights = policy.placement.score.staticWeights
-    guard !weights.isEmpty else { return members.sorted() }
-    func weight(_ member: ClusterID) -> Int64 {
-      Int(member.index) < weights.count ? weights[Int(member.index)] : 0
-    }
-    return members.sorted { a, b in
-      weight(a) != weight(b) ? weight(a) > weight(b) : a < b
-    }
+    members.sorted { (policy.placement.weight(of: $1), $0) < (policy.placement.weight(of: $0), $1) }
   }
 
   /// Whether objects are to leave `member`, as it is lost or an operator empties it.

@@ -54,7 +54,7 @@ struct HubPipeline: Sendable {
     self.hub = hub
     self.settings = settings
     policy = settings.policy(0)
-    scheduler = ClusterScheduler(policy.placement, .deployment, among: settings.members)
+    scheduler = ClusterScheduler(policy.placement, among: settings.members)
     worklist = ControllerQueue(
       workers: settings.controllers.workers, retry: settings.controllers.retry)
   }
@@ -63,7 +63,7 @@ struct HubPipeline: Sendable {
     guard number != policyNumber else { return false }
     policyNumber = number
     policy = settings.policy(number)
-    scheduler = ClusterScheduler(policy.placement, .deployment, among: settings.members)
+    scheduler = ClusterScheduler(policy.placement, among: settings.members)
     return true
   }
 
@@ -102,7 +102,7 @@ struct HubPipeline: Sendable {
       if case .work(let member) = role { targets[Int(object.index)].append(member) }
     }
     _ = learnOrders(from: store, catalogue)
-    if !policy.placement.score.staticWeights.isEmpty { targets = .init(targets.map(inOrder)) }
+    if !policy.placement.weights.isEmpty { targets = .init(targets.map(inOrder)) }
     guard !isSettled else { return }
     for object in catalogue.keys(ownedBy: hub) {
       notice(object, catalogue, at: now)

@@ -1,60 +1,55 @@
 import SimKernel
 
-/// A placement policy held against the clusters of a federation, for objects of one kind: filters
-/// and scores once, and then places object after object.
+/// Chooses member clusters for objects. It filters and scores the clusters once, when created.
 public struct ClusterScheduler: Sendable {
   private struct Candidate: Sendable {
     var id: ClusterID
     var worth: Int64
-    /// Its place in the order of names.
+    /// The position of the cluster in the order of names.
     var rank: Int
-    var place: Symbol?
+    var region: Int
     /// The value that is mixed with an object's lot for the draw between candidates.
     var salt: UInt64
   }
 
   private let policy: PlacementPolicy
-  /// By group of the policy, those that pass its filters.
-  private let groups: [[Candidate]]
-  private let removals: PlacementRemovals
+  private let candidates: [Candidate]
 
-  /// O(n log n + groups x n).
-  public init(_ policy: PlacementPolicy, _ kind: ResourceKind, among profiles: [ClusterProfile]) {
+  /// Creates a scheduler that chooses among the `profiles` that `policy` allows.
+  public init(_ policy: PlacementPolicy, among profiles: [ClusterProfile]) {
     self.policy = policy
-    let byName = profiles.sorted { a, b in a.name != b.name ? a.name < b.name : a.id < b.id }
-    var last = PlacementRemovals()
-    groups = (policy.groups.isEmpty ? [PlacementPolicy.Affinity()] : policy.groups).map { group in
-      last = PlacementRemovals()
-      return byName.enumerated().compactMap { rank, profile in
-        guard policy.passes(profile, kind, group, &last) else { return nil }
-        return Candidate(
-          id: profile.id, worth: policy.worth(of: profile), rank: rank,
-          place: policy.spread.map { profile.place($0.domain) },
-          salt: mixed(UInt64(profile.id.index) &+ 1))
-      }
+    let allowed = profiles.filter { policy.allowed?.contains($0.id) ?? true }
+    candidates = allowed.sorted { ($0.name, $0.id) < ($1.name, $1.id) }.enumerated().map {
+      Candidate(
+        id: $1.id, worth: policy.weight(of: $1.id), rank: $0, region: $1.region,
+        salt: mixed(UInt64($1.id.index) &+ 1))
     }
-    removals = last
   }
 
-  /// Chooses for an object that now stands in `current`, without the clusters of `avoided`.
+  /// Returns the clusters for an object that is now in `current`, best first and without those in
+  /// `avoided`. There may be fewer than the policy wants.
   ///
   /// Ties go to the first name; with a `lot`, which is the object's own, they are drawn, so that
   /// many objects spread evenly and few move when a cluster comes or goes (Thaler, Ravishankar
-  /// 1998, highest random weight). `orFewer`: all that there are, if the policy wants more.
-  /// O(n x clusters chosen), with a spread O(n log n).
+  /// 1998, highest random weight). O(n x clusters chosen), or O(n log n) with `regionCount`.
   public func place(
     current: ClusterSet = ClusterSet(), avoiding avoided: ClusterSet = ClusterSet(),
-    lot: UInt64? = nil, orFewer: Bool = false
-  ) -> PlacementOutcome {
-    var passing = 0
-    for group in groups {
-      let ranked = best(of: group, current, avoided, lot)
-      if let chosen = chosen(from: ranked, orFewer: orFewer) { return .placed(chosen) }
-      passing = group.count
+    lot: UInt64? = nil
+  ) -> [ClusterID] {
+    let ranked = best(of: candidates, current, avoided, lot)
+    guard let regionCount = policy.regionCount else { return ranked.map(\.id) }
+    // Take the best cluster of each of the best regions, and then the best others in those regions.
+    var (regions, chosen, others): ([Int], [Int], [Int]) = ([], [], [])
+    for (i, candidate) in ranked.enumerated() {
+      if regions.contains(candidate.region) {
+        others.append(i)
+      } else if regions.count < min(regionCount, policy.clusters.upperBound) {
+        regions.append(candidate.region)
+        chosen.append(i)
+      }
     }
-    var removals = removals
-    removals.spread = passing
-    return .nothingFits(removals)
+    chosen += others.prefix(policy.clusters.upperBound - chosen.count)
+    return chosen.sorted().map { ranked[$0].id }
   }
 
   /// The candidates in order of merit, as many as can matter.
@@ -66,15 +61,16 @@ public struct ClusterScheduler: Sendable {
       if a.worth != b.worth { return a.worth > b.worth }
       return a.draw != b.draw ? a.draw > b.draw : a.candidate.rank < b.candidate.rank
     }
-    let most = policy.spread == nil ? min(policy.clusters.upperBound, group.count) : group.count
+    let most =
+      policy.regionCount == nil ? min(policy.clusters.upperBound, group.count) : group.count
     var best: [Entry] = []
     best.reserveCapacity(most + 1)
     // What the last of a full list has: all but a few of a thousand candidates stop at it.
     var bar = (worth: Int64.min, draw: UInt64.min)
     for candidate in group {
-      let isHere = policy.score.steadiness != 0 && current.contains(candidate.id)
+      let isHere = policy.stickiness != 0 && current.contains(candidate.id)
       let draw = lot.map { mixed($0 ^ candidate.salt) } ?? 0
-      let worth = candidate.worth + (isHere ? policy.score.steadiness : 0)
+      let worth = candidate.worth + (isHere ? policy.stickiness : 0)
       if (worth, draw) < bar || avoided.contains(candidate.id) { continue }
       let entry = (candidate, worth, draw)
       if best.count == most {
@@ -92,30 +88,6 @@ public struct ClusterScheduler: Sendable {
       if best.count == most, let last = best.last { bar = (last.worth, last.draw) }
     }
     return best.map(\.candidate)
-  }
-
-  /// The best within the bounds, or nil when they cannot be kept: the places of the best clusters
-  /// first, one cluster in each, then the best that are left in those places.
-  private func chosen(from ranked: [Candidate], orFewer: Bool) -> [ClusterID]? {
-    var (chosen, rest): ([Int], [Int]) = ([], [])
-    if let spread = policy.spread {
-      var places: [Symbol?] = []
-      for (i, candidate) in ranked.enumerated() {
-        if places.contains(candidate.place) {
-          rest.append(i)
-        } else if places.count < min(spread.places.upperBound, policy.clusters.upperBound) {
-          places.append(candidate.place)
-          chosen.append(i)
-        }
-      }
-      guard places.count >= spread.places.lowerBound else { return nil }
-    } else {
-      rest = Array(ranked.indices)
-    }
-    let most = min(policy.clusters.upperBound, ranked.count)
-    chosen = (chosen + rest.prefix(max(0, most - chosen.count))).sorted()
-    guard chosen.count >= (orFewer ? 1 : max(1, policy.clusters.lowerBound)) else { return nil }
-    return chosen.map { ranked[$0].id }
   }
 }
 

@@ -12,9 +12,7 @@ final class DeletionTests: XCTestCase {
   ) {
     for pushes in [false, true] {
       let members = (1...2).map {
-        ClusterProfile(
-          id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0),
-          provider: Symbol(0))
+        ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
       }
       var hub = HubSettings(members: members, pushes: pushes)
       hub.deletion = deletion

@@ -8,8 +8,7 @@ final class DriftTests: XCTestCase {
   /// A hub with two members and one object that all have.
   private func world(pushes: Bool, corrects: Bool = true) -> PlaneWorld {
     let members = (1...2).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     var hub = HubSettings(members: members, pushes: pushes)
     hub.correctsDrift = corrects

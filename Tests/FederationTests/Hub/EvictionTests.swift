@@ -9,8 +9,7 @@ final class EvictionTests: XCTestCase {
     members: Int, workload: Workload? = nil, _ change: (inout HubSettings) -> Void
   ) -> PlaneWorld {
     let profiles = (1...members).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     var hub = HubSettings(members: profiles, pushes: false)
     for number in 0..<20 { hub.workloads[KeyID(UInt32(members + 1 + number))] = workload }

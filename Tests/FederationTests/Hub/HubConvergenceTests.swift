@@ -10,8 +10,7 @@ import XCTest
 final class HubConvergenceTests: XCTestCase {
   private func converges(_ strategy: FederationStrategy, _ draws: inout Draws) {
     let members = (1...3).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     let controllers = ControllerSettings(
       workers: draws.int(in: 1...4), processing: .milliseconds(Int64(draws.below(3))),

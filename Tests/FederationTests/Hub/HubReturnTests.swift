@@ -9,8 +9,7 @@ final class HubReturnTests: XCTestCase {
     let member = ClusterID(1)
     var settings = HubSettings(
       members: [
-        ClusterProfile(
-          id: member, name: "c1", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+        ClusterProfile(id: member, name: "c1", region: 0)
       ], pushes: false)
     settings.health = HealthRule(preset)
     let catalogue = ObjectCatalogue(clusterCount: 2)

@@ -11,8 +11,7 @@ final class HubTests: XCTestCase {
     var policy = PlacementPolicy()
     if let placement { policy.clusters = placement...placement }
     let profiles = (1...members).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     let controllers = ControllerSettings(workers: workers)
     return FederationSetup(
@@ -172,8 +171,7 @@ final class FailoverTests: XCTestCase {
     policy.score.steadiness = 1
     if let placement { policy.clusters = placement...placement }
     let profiles = (1...members).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     var hub = HubSettings(placement: policy, members: profiles, pushes: false)
     hub.health = HealthRule(preset, evictAfter: evictAfter, fenceAfter: fenceAfter)

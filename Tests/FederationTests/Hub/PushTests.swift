@@ -9,8 +9,7 @@ final class PushTests: XCTestCase {
   /// A hub with two members and one object.
   private func world(_ change: (inout FederationSetup) -> Void) -> PlaneWorld {
     let members = (1...2).map {
-      ClusterProfile(
-        id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
     }
     var setup = FederationSetup(
       .hubPush, clusterCount: 3, placement: HubSettings(members: members, pushes: true))

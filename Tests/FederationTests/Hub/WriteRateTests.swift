@@ -8,8 +8,7 @@ import XCTest
 final class WriteRateTests: XCTestCase {
   private func world(objects: Int, _ change: (inout FederationSetup) -> Void) -> PlaneWorld {
     let members = [
-      ClusterProfile(
-        id: ClusterID(1), name: "c1", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+      ClusterProfile(id: ClusterID(1), name: "c1", region: 0)
     ]
     var setup = FederationSetup(
       .hubPull, clusterCount: 2, placement: HubSettings(members: members, pushes: false))

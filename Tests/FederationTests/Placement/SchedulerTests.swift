@@ -9,23 +9,17 @@ final class SchedulerTests: XCTestCase {
     var policy = PlacementPolicy()
     policy.clusters = places...places
     return ClusterScheduler(
-      policy, .deployment,
+      policy,
       among: (0..<count).map {
-        ClusterProfile(
-          id: ClusterID($0), name: "c\($0)", zone: Symbol(0), region: Symbol(0),
-          provider: Symbol(0))
+        ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
       })
-  }
-
-  private func placed(_ outcome: PlacementOutcome) -> [ClusterID] {
-    if case .placed(let clusters) = outcome { clusters } else { [] }
   }
 
   func testLotsSpreadObjectsEvenly() {
     let scheduler = scheduler(50, places: 3)
     var counts = Array(repeating: 0, count: 50)
     for object in 0..<10_000 as Range<UInt64> {
-      for cluster in placed(scheduler.place(lot: mixed(object))) { counts[Int(cluster.index)] += 1 }
+      for cluster in scheduler.place(lot: mixed(object)) { counts[Int(cluster.index)] += 1 }
     }
     XCTAssertEqual(counts.reduce(0, +), 30_000)
     XCTAssertLessThan(ChiSquare.statistic(uniform: counts), ChiSquare.bound(cells: 50))
@@ -36,8 +30,8 @@ final class SchedulerTests: XCTestCase {
     let lost = ClusterSet([ClusterID(7)])
     var moved = 0
     for object in 0..<2_000 as Range<UInt64> {
-      let before = placed(scheduler.place(lot: mixed(object)))
-      let after = placed(scheduler.place(avoiding: lost, lot: mixed(object)))
+      let before = scheduler.place(lot: mixed(object))
+      let after = scheduler.place(avoiding: lost, lot: mixed(object))
       XCTAssertFalse(after.contains(ClusterID(7)))
       XCTAssertEqual(
         Set(before).subtracting(after), Set(before).intersection([ClusterID(7)]),

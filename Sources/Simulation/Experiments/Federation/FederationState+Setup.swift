@@ -109,9 +109,7 @@ extension FederationSetup {
     let center = ClusterID(federation.hub ?? 0)
     let placement = PlacementPolicy(federation.placement, clusterCount: agents.count)
     let members = agents.indices.filter { $0 != center }.map { g in
-      ClusterProfile(
-        id: g, name: plan.groups[g].name, zone: Symbol(agents[g].zone),
-        region: Symbol(agents[g].region), provider: Symbol(0))
+      ClusterProfile(id: g, name: plan.groups[g].name, region: agents[g].region)
     }
     var hub = HubSettings(
       placement: placement, members: members, pushes: federation.strategy == .hubPush,
@@ -154,17 +152,13 @@ extension PlacementPolicy {
   init(_ plan: FederationPlan.Placement, clusterCount: Int) {
     self.init()
     if let count = plan.clusters { clusters = count...count }
-    if let count = plan.regions { spread = Spread(by: .region, places: 1...count) }
-    if !plan.allowed.isEmpty {
-      groups = [Affinity(clusters: ClusterSet(plan.allowed.map { ClusterID($0) }))]
-    }
-    if !plan.preferred.isEmpty {
-      score.staticWeights = Array(repeating: 0, count: clusterCount)
-      for (rank, group) in plan.preferred.enumerated().reversed() {
-        score.staticWeights[group] = Int64(plan.preferred.count - rank)
-      }
+    regionCount = plan.regions
+    if !plan.allowed.isEmpty { allowed = ClusterSet(plan.allowed.map { ClusterID($0) }) }
+    if !plan.preferred.isEmpty { weights = Array(repeating: 0, count: clusterCount) }
+    for (rank, group) in plan.preferred.enumerated().reversed() {
+      weights[group] = Int64(plan.preferred.count - rank)
     }
     // A placed object does not move when a more preferred cluster recovers.
-    score.steadiness = Int64(plan.preferred.count) + 1
+    stickiness = Int64(plan.preferred.count) + 1
   }
 }
