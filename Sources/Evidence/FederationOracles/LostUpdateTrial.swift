@@ -9,7 +9,6 @@ struct LostUpdateTrial: ~Copyable {
     case arrival(KeyState)
   }
 
-  private let terms = WriteTerms(policy: .shared(.lastWriter), manager: Symbol(0))
   private let path = Symbol(0)
   /// Mean time between the writes of one cluster.
   private let pause: SimDuration
@@ -47,13 +46,14 @@ struct LostUpdateTrial: ~Copyable {
         _ = states[i].merge(state, clock: &clocks[i], at: agenda.now)
       }
     }
-    let shown = states[0].visible(under: terms.policy)?.writes ?? []
+    let shown = states[0].visible(under: .lastWriter)?.writes ?? []
     return ancestry.fates(finals: shown.compactMap { names[$0] })
   }
 
   private mutating func create() {
     let uid = ObjectUID(origin: ClusterID(0), counter: 0)
-    _ = states[0].write(.create(uid, Fields()), terms, clock: &clocks[0], at: agenda.now)
+    _ = states[0].write(
+      .create(uid, Fields()), under: .lastWriter, clock: &clocks[0], at: agenda.now)
     for i in states.indices.dropFirst() {
       _ = states[i].merge(states[0], clock: &clocks[i], at: agenda.now)
     }
@@ -65,9 +65,9 @@ struct LostUpdateTrial: ~Copyable {
   }
 
   private mutating func write(at i: Int) {
-    let edit = FieldEdit(path, .integer(Int64(ancestry.count)))
+    let edit = FieldEdit(path, Int64(ancestry.count))
     let outcome = states[i].write(
-      .update([edit]), terms, clock: &clocks[i], at: agenda.now)
+      .update([edit]), under: .lastWriter, clock: &clocks[i], at: agenda.now)
     guard case .accepted(let stamp, let over) = outcome else { return }
     names[stamp] = ancestry.acknowledge(over: over.compactMap { names[$0] })
     for other in states.indices where other != i {

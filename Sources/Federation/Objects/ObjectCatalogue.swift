@@ -20,7 +20,7 @@ public struct ObjectKey: Hashable, Sendable {
 
 /// The reason why a local write was refused before it reached the store.
 public enum WriteRefusal: Hashable, Sendable {
-  /// Another cluster owns the object; only a write there can change it (policy `originOwned`).
+  /// Another cluster owns the object; only a write there can change it.
   case notOwner(origin: ClusterID)
   /// The key is the federation's own bookkeeping, or names no object of this run.
   case notAnObject

@@ -1,29 +1,8 @@
-import SimKernel
-
-/// A name under a number: a path of a field, a manager, a text. Numbers are dense in their table.
+/// A name under a number: the path of a field, or the name of a port. Numbers are dense in their table.
 public struct Symbol: Hashable, Comparable, Sendable {
   public var index: UInt32
   public init(_ index: Int) { self.index = UInt32(index) }
   public static func < (a: Symbol, b: Symbol) -> Bool { a.index < b.index }
-}
-
-/// A value of one field.
-public enum Scalar: Hashable, Sendable {
-  case integer(Int64)
-  case truth(Bool)
-  case text(Symbol)
-  /// Contents that the simulator need not know, told apart by their digest.
-  case opaque(digest: UInt64, sizeInBytes: UInt32)
-
-  /// 64 bits that differ between different values, but for chance.
-  public var digest: UInt64 {
-    switch self {
-    case .integer(let value): mixed(UInt64(bitPattern: value) &+ 0x9E37_79B9)
-    case .truth(let value): mixed(value ? 0x7F4A_7C15 : 0x7F4A_7C16)
-    case .text(let symbol): mixed(UInt64(symbol.index) &+ 0xD1B5_4A32_0000_0000)
-    case .opaque(let digest, let size): mixed(digest ^ UInt64(size) << 32)
-    }
-  }
 }
 
 /// A spec or a status: fields in order of their paths, each path once. A list's elements are keyed
@@ -31,9 +10,9 @@ public enum Scalar: Hashable, Sendable {
 public struct Fields: Hashable, Sendable {
   public struct Field: Hashable, Sendable {
     public var path: Symbol
-    public var value: Scalar
+    public var value: Int64
 
-    public init(path: Symbol, value: Scalar) {
+    public init(path: Symbol, value: Int64) {
       self.path = path
       self.value = value
     }
@@ -49,7 +28,7 @@ public struct Fields: Hashable, Sendable {
   }
 
   /// The value at `path`; nil removes the field. O(log fields) to read, O(fields) to write.
-  public subscript(path: Symbol) -> Scalar? {
+  public subscript(path: Symbol) -> Int64? {
     get {
       let i = position(of: path)
       return i < entries.count && entries[i].path == path ? entries[i].value : nil
@@ -63,13 +42,6 @@ public struct Fields: Hashable, Sendable {
       case (false, nil): break
       case (false, let value?): entries.insert(Field(path: path, value: value), at: i)
       }
-    }
-  }
-
-  /// Equal for equal fields, and different for others but for chance; the same everywhere.
-  public var digest: UInt64 {
-    entries.reduce(0x51ED_270B) { sum, field in
-      mixed(sum &+ mixed(UInt64(field.path.index)) ^ field.value.digest)
     }
   }
 

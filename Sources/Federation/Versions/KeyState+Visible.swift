@@ -4,16 +4,14 @@ extension KeyState {
   ///
   /// Lives are walked by creation. A life whose creator had seen the shown one follows it, for it
   /// must have seen that deleted; another is concurrent with it and stays hidden, with a conflict.
-  public func visible(
-    under policy: MergePolicy, _ deletion: DeletionRule = .deleteWins
-  ) -> VisibleVersion? {
+  public func visible(under policy: ConflictRule) -> VisibleVersion? {
     if records.count <= 1 {  // most keys, most of the time
       return Self.combined(records.filter { !$0.isTombstone }, policy)
     }
     var conflicts: [VersionConflict] = []
     var shown: [VersionRecord] = []
-    for life in lives() {
-      let alive = Self.living(life, deletion)
+    // A deletion wins over all concurrent versions of the same life.
+    for alive in lives() where !alive.contains(where: \.isTombstone) {
       guard let candidate = alive.first else { continue }
       guard let current = shown.first else {
         shown = alive
@@ -48,41 +46,18 @@ extension KeyState {
     return lives
   }
 
-  /// The versions of one life that no deletion took away.
-  private static func living(
-    _ life: [VersionRecord], _ deletion: DeletionRule
-  ) -> [VersionRecord] {
-    let tombstones = life.filter(\.isTombstone)
-    let versions = life.filter { !$0.isTombstone }
-    guard !tombstones.isEmpty else { return versions }
-    switch deletion {
-    case .deleteWins: return []
-    case .updateWins:
-      return versions.filter { version in
-        !tombstones.contains { $0.vector.dominates(version.vector) }
-      }
-    }
-  }
-
-  private static func combined(
-    _ versions: [VersionRecord], _ policy: MergePolicy
-  ) -> VisibleVersion? {
+  private static func combined(_ versions: [VersionRecord], _ policy: ConflictRule)
+    -> VisibleVersion?
+  {
     guard let newest = versions.last else { return nil }
     switch policy {
-    case .shared(.lastWriter): return plain(newest)
-    case .originOwned(let authority), .primary(let authority):
-      let winner = versions.last { $0.stamp.cluster == authority } ?? newest
-      var version = plain(winner)
-      version.conflicts = versions.filter { $0.stamp != winner.stamp }.map {
-        .overruled($0.stamp)
-      }
-      return version
-    case .shared(.keepBoth):
+    case .lastWriter: return plain(newest)
+    case .keepBoth:
       var version = plain(newest)
       version.writes = versions.map(\.stamp)
       if versions.count > 1 { version.conflicts = [.siblings(version.writes)] }
       return version
-    case .shared(.fieldMerge): return fieldwise(versions, newest)
+    case .fieldMerge: return fieldwise(versions, newest)
     }
   }
 
@@ -116,8 +91,7 @@ extension KeyState {
       if field.stamp == winner.stamp {
         holders.append(holder)
       } else if !holders.contains(where: { $0[field.stamp.cluster] >= field.count }) {
-        let lost = VersionConflict.field(
-          path: field.path, lost: field, managersDiffer: field.manager != winner.manager)
+        let lost = VersionConflict.field(path: field.path, lost: field)
         if conflicts.last != lost { conflicts.append(lost) }
       }
     }

@@ -50,7 +50,6 @@ public struct SharedObjects: Sendable {
   }
 
   private let rule: ConflictRule
-  private let terms: WriteTerms
   private var clocks: [HybridClock]
   /// The time by which each cluster's clock is ahead of true time.
   private let offsets: [SimDuration]
@@ -74,12 +73,11 @@ public struct SharedObjects: Sendable {
   public init(_ rule: ConflictRule, offsets: [SimDuration]) {
     self.rule = rule
     self.offsets = offsets
-    terms = WriteTerms(policy: .shared(rule), manager: Symbol(0), force: true)
     clocks = offsets.indices.map { HybridClock(cluster: ClusterID($0)) }
     settled = Array(repeating: Counts(), count: offsets.count)
     var (state, clock) = (KeyState(), HybridClock(cluster: ClusterID(0)))
     _ = state.write(
-      .create(ObjectUID(origin: ClusterID(0), counter: 0), Fields()), terms, clock: &clock,
+      .create(ObjectUID(origin: ClusterID(0), counter: 0), Fields()), under: rule, clock: &clock,
       at: .zero)
     for i in clocks.indices { _ = clocks[i].receive(clock.latest, at: .zero + offsets[i]) }
     unborn = state
@@ -100,7 +98,8 @@ public struct SharedObjects: Sendable {
     retry(&object, at: cluster, now)
     let i = Int(cluster.index)
     let change = change(identity, of: &object, at: cluster)
-    let outcome = object.states[i].write(change, terms, clock: &clocks[i], at: now + offsets[i])
+    let outcome = object.states[i].write(
+      change, under: rule, clock: &clocks[i], at: now + offsets[i])
     if case .accepted(let stamp, let over) = outcome {
       // Who creates an object has seen the last one's end.
       let seen = over.isEmpty ? object.states[i].deletions : over
@@ -120,8 +119,8 @@ public struct SharedObjects: Sendable {
   ) -> LocalChange {
     if deletions.remove(identity) != nil { return .delete }
     let path = Symbol(rule == .fieldMerge ? Int((identity >> 8) % Self.fields) : 0)
-    let value = Scalar.integer(Int64(truncatingIfNeeded: identity))
-    guard object.states[Int(cluster.index)].visible(under: terms.policy) == nil else {
+    let value = Int64(truncatingIfNeeded: identity)
+    guard object.states[Int(cluster.index)].visible(under: rule) == nil else {
       return .update([FieldEdit(path, value)])
     }
     object.births += 1
@@ -165,7 +164,7 @@ public struct SharedObjects: Sendable {
 
   private func born() -> Object {
     var object = Object(states: Array(repeating: unborn, count: offsets.count))
-    carry(unborn.visible(under: terms.policy)?.writes ?? [], into: &object)
+    carry(unborn.visible(under: rule)?.writes ?? [], into: &object)
     return object
   }
 
@@ -195,14 +194,14 @@ public struct SharedObjects: Sendable {
     }
     object.refused = left
     guard rule != .lastWriter else { return }
-    for conflict in object.states[i].visible(under: terms.policy)?.conflicts ?? [] {
+    for conflict in object.states[i].visible(under: rule)?.conflicts ?? [] {
       switch conflict {
       case .siblings(let writes): object.conflicts.formUnion(writes)
-      case .field(_, let lost, _): object.conflicts.insert(lost.stamp)
+      case .field(_, let lost): object.conflicts.insert(lost.stamp)
       case .concurrentCreation(let hidden, _):
         let record = object.states[i].records.first { $0.uid == hidden }
         if let record { object.conflicts.insert(record.birthStamp) }
-      case .superseded, .overruled: break
+      case .superseded: break
       }
     }
   }
@@ -211,7 +210,7 @@ public struct SharedObjects: Sendable {
   private mutating func settle(_ object: inout Object) {
     var whole = KeyState()
     for state in object.states { whole.merge(state) }
-    let shown = (whole.visible(under: terms.policy)?.writes ?? []) + whole.deletions
+    let shown = (whole.visible(under: rule)?.writes ?? []) + whole.deletions
     for case let writer? in object.writers { settled[Int(writer.index)].accepted += 1 }
     for write in object.ancestry.lost(finals: shown.compactMap { object.names[$0] }) {
       if let writer = object.writers[write.index] { settled[Int(writer.index)].lost += 1 }

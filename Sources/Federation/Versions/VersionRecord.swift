@@ -19,8 +19,7 @@ public struct ObjectUID: Hashable, Comparable, Sendable {
 public struct OwnedField: Hashable, Sendable {
   public var path: Symbol
   /// Nil when that write removed the field.
-  public var value: Scalar?
-  public var manager: Symbol
+  public var value: Int64?
   /// Names the write.
   public var stamp: Stamp
   /// The write's number among its cluster's writes of this key.

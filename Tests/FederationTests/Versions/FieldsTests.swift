@@ -4,7 +4,7 @@ import TestSupport
 import XCTest
 
 final class FieldsTests: XCTestCase {
-  func testFieldsAreSortedAndTheirDigestIsOfTheirContents() {
+  func testFieldsAreSortedAndEqualByTheirContents() {
     forEverySeed(count: 200) { draws in
       var (fields, naive) = (Fields(), [Int: Int64]())
       for _ in 0..<20 {
@@ -13,16 +13,15 @@ final class FieldsTests: XCTestCase {
           fields[Symbol(path)] = nil
           naive[path] = nil
         } else {
-          fields[Symbol(path)] = .integer(value)
+          fields[Symbol(path)] = value
           naive[path] = value
         }
       }
       let rebuilt = Fields(
-        naive.keys.sorted(by: >).map { .init(path: Symbol($0), value: .integer(naive[$0] ?? 0)) })
+        naive.keys.sorted(by: >).map { .init(path: Symbol($0), value: naive[$0] ?? 0) })
       XCTAssertEqual(fields, rebuilt)
-      XCTAssertEqual(fields.digest, rebuilt.digest)
-      fields[Symbol(3)] = .integer(77)
-      XCTAssertNotEqual(fields.digest, rebuilt.digest)
+      fields[Symbol(3)] = 77
+      XCTAssertNotEqual(fields, rebuilt)
     }
   }
 }

@@ -5,13 +5,9 @@ import XCTest
 
 /// Merging is commutative, associative and idempotent (invariant F18), on every small history.
 final class MergeLawTests: XCTestCase {
-  private func terms(_ rule: ConflictRule, _ deletion: DeletionRule = .deleteWins) -> WriteTerms {
-    WriteTerms(policy: .shared(rule), deletion: deletion, manager: Symbol(0), force: true)
-  }
-
   /// Every history of two clusters in which one creates an object, and `steps` steps of both
   /// follow: create, update, delete, or take from the other.
-  private func everyHistory(steps: Int, _ terms: WriteTerms, _ body: (Replicas) -> Void) {
+  private func everyHistory(steps: Int, _ rule: ConflictRule, _ body: (Replicas) -> Void) {
     func extend(_ replicas: Replicas, _ left: Int) {
       guard left > 0 else { return body(replicas) }
       for action in [0, 1, 3, 4] {
@@ -24,25 +20,23 @@ final class MergeLawTests: XCTestCase {
       }
     }
     // Before that there is nothing, and whose the first step is makes no difference.
-    var replicas = Replicas(2, terms)
+    var replicas = Replicas(2, rule)
     replicas.act(0, at: 0, other: 1)
     extend(replicas, steps)
   }
 
   func testEveryOrderOfEverySmallHistoryGivesOneState() {
     var (concurrent, twoLives) = (0, 0)
-    for deletion in [DeletionRule.deleteWins, .updateWins] {
-      everyHistory(steps: 4, terms(.lastWriter, deletion)) { replicas in
-        let records = replicas.history
-        var whole = KeyState()
-        for record in records { whole.insert(record) }
-        if whole.records.count > 1 { concurrent += 1 }
-        if Set(whole.records.map(\.uid)).count > 1 { twoLives += 1 }
-        forEveryOrder(of: records.count) { order in
-          var state = KeyState()
-          for i in order { state.insert(records[i]) }
-          if state != whole { XCTFail("\(order) of \(records)") }
-        }
+    everyHistory(steps: 4, .lastWriter) { replicas in
+      let records = replicas.history
+      var whole = KeyState()
+      for record in records { whole.insert(record) }
+      if whole.records.count > 1 { concurrent += 1 }
+      if Set(whole.records.map(\.uid)).count > 1 { twoLives += 1 }
+      forEveryOrder(of: records.count) { order in
+        var state = KeyState()
+        for i in order { state.insert(records[i]) }
+        if state != whole { XCTFail("\(order) of \(records)") }
       }
     }
     XCTAssertGreaterThan(concurrent, 500, "too few histories had concurrent writes")
@@ -51,28 +45,26 @@ final class MergeLawTests: XCTestCase {
 
   func testTheLawsHoldForStatesUnderEveryPolicy() {
     for policy in ConflictRule.allCases {
-      for deletion in [DeletionRule.deleteWins, .updateWins] {
-        forEverySeed(count: 60) { draws in
-          var replicas = Replicas(3, terms(policy, deletion))
-          var seen: [KeyState] = []
-          for _ in 0..<14 {
-            replicas.now = replicas.now + .milliseconds(1)
-            let i = Int(draws.below(3))
-            replicas.act(Int(draws.below(7)), at: i, other: Int(draws.below(3)))
-            seen.append(replicas.states[i])
+      forEverySeed(count: 60) { draws in
+        var replicas = Replicas(3, policy)
+        var seen: [KeyState] = []
+        for _ in 0..<14 {
+          replicas.now = replicas.now + .milliseconds(1)
+          let i = Int(draws.below(3))
+          replicas.act(Int(draws.below(7)), at: i, other: Int(draws.below(3)))
+          seen.append(replicas.states[i])
+        }
+        for _ in 0..<6 {
+          let (a, b, c) = (draws.pick(seen), draws.pick(seen), draws.pick(seen))
+          func merged(_ x: KeyState, _ y: KeyState) -> KeyState {
+            var result = x
+            result.merge(y)
+            return result
           }
-          for _ in 0..<6 {
-            let (a, b, c) = (draws.pick(seen), draws.pick(seen), draws.pick(seen))
-            func merged(_ x: KeyState, _ y: KeyState) -> KeyState {
-              var result = x
-              result.merge(y)
-              return result
-            }
-            XCTAssertEqual(merged(a, b), merged(b, a))
-            XCTAssertEqual(merged(merged(a, b), c), merged(a, merged(b, c)))
-            XCTAssertEqual(merged(a, a), a)
-            XCTAssertEqual(merged(merged(a, b), b), merged(a, b))
-          }
+          XCTAssertEqual(merged(a, b), merged(b, a))
+          XCTAssertEqual(merged(merged(a, b), c), merged(a, merged(b, c)))
+          XCTAssertEqual(merged(a, a), a)
+          XCTAssertEqual(merged(merged(a, b), b), merged(a, b))
         }
       }
     }
@@ -82,7 +74,7 @@ final class MergeLawTests: XCTestCase {
     var seenPairs = 0
     forEverySeed(count: 200) { draws in
       let skews = (0..<3).map { _ in SimDuration.milliseconds(Int64(draws.below(400))) }
-      var replicas = Replicas(3, terms(.lastWriter), skews: skews)
+      var replicas = Replicas(3, .lastWriter, skews: skews)
       for _ in 0..<20 {
         replicas.now = replicas.now + .milliseconds(Int64(draws.below(50)))
         replicas.act(

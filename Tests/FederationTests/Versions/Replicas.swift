@@ -4,12 +4,7 @@ import SimKernel
 /// Clusters that hold one key, each with a skewed clock, and the ancestry of what they
 /// acknowledged.
 struct Replicas {
-  static let policies: [MergePolicy] =
-    [
-      .originOwned(origin: ClusterID(0)), .primary(ClusterID(1)),
-    ] + ConflictRule.allCases.map { .shared($0) }
-
-  let terms: WriteTerms
+  let rule: ConflictRule
   var states: [KeyState]
   var clocks: [HybridClock]
   var skews: [SimDuration]
@@ -20,8 +15,8 @@ struct Replicas {
   var history: [VersionRecord] = []
   private var creations: UInt32 = 0
 
-  init(_ count: Int, _ terms: WriteTerms, skews: [SimDuration]? = nil) {
-    self.terms = terms
+  init(_ count: Int, _ rule: ConflictRule, skews: [SimDuration]? = nil) {
+    self.rule = rule
     states = Array(repeating: KeyState(), count: count)
     clocks = (0..<count).map { HybridClock(cluster: ClusterID($0)) }
     self.skews = skews ?? Array(repeating: .zero, count: count)
@@ -31,7 +26,7 @@ struct Replicas {
 
   mutating func write(_ i: Int, _ change: LocalChange) -> LocalWriteOutcome {
     let before = states[i]
-    let outcome = states[i].write(change, terms, clock: &clocks[i], at: reading(i))
+    let outcome = states[i].write(change, under: rule, clock: &clocks[i], at: reading(i))
     if case .accepted(let stamp, let over) = outcome {
       writes[stamp] = ancestry.acknowledge(over: over.compactMap { writes[$0] })
       history += states[i].records.filter { !before.records.contains($0) }
@@ -50,15 +45,15 @@ struct Replicas {
   }
 
   func visible(_ i: Int) -> VisibleVersion? {
-    states[i].visible(under: terms.policy, terms.deletion)
+    states[i].visible(under: rule)
   }
 
   /// One of what a client or the network may do, small whole numbers standing for each.
   mutating func act(_ action: Int, at i: Int, other: Int) {
     let path = Symbol(action % 2)
     switch action {
-    case 0: _ = create(i, Fields([.init(path: path, value: .integer(Int64(i)))]))
-    case 1, 2: _ = write(i, .update([FieldEdit(path, .integer(Int64(history.count)))]))
+    case 0: _ = create(i, Fields([.init(path: path, value: Int64(i))]))
+    case 1, 2: _ = write(i, .update([FieldEdit(path, Int64(history.count))]))
     case 3: _ = write(i, .delete)
     default: _ = sync(other, i)
     }

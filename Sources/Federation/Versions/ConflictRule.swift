@@ -1,13 +1,3 @@
-/// The rule that says who may write a key, and what shows when writes are concurrent.
-public enum MergePolicy: Hashable, Sendable {
-  /// Only the cluster `origin` writes.
-  case originOwned(origin: ClusterID)
-  /// Writes go to `cluster`; where others wrote all the same, its version shows.
-  case primary(ClusterID)
-  /// Everyone writes.
-  case shared(ConflictRule)
-}
-
 /// The rule for what shows of concurrent writes where everyone writes.
 public enum ConflictRule: String, CaseIterable, Sendable {
   /// The larger stamp, whole. Loses updates silently.
@@ -18,14 +8,6 @@ public enum ConflictRule: String, CaseIterable, Sendable {
   case keepBoth
 }
 
-/// The effect of a deletion on a concurrent version of the same life.
-public enum DeletionRule: Hashable, Sendable {
-  /// The tombstone absorbs it (default).
-  case deleteWins
-  /// It cancels the deletion.
-  case updateWins
-}
-
 /// The reason why something that a user wrote does not show.
 public enum VersionConflict: Hashable, Sendable {
   /// Created on both sides of a cut; the older life shows.
@@ -33,11 +15,9 @@ public enum VersionConflict: Hashable, Sendable {
   /// A life went on after a deletion that the shown life's creator had seen.
   case superseded(hidden: ObjectUID, shown: ObjectUID)
   /// Two writes set one field without seeing each other.
-  case field(path: Symbol, lost: OwnedField, managersDiffer: Bool)
+  case field(path: Symbol, lost: OwnedField)
   /// Concurrent versions stand side by side.
   case siblings([Stamp])
-  /// A write outside the authoritative cluster was overruled.
-  case overruled(Stamp)
 }
 
 /// The version that readers of a key get.
