@@ -83,18 +83,18 @@ final class SystemHabitTests: XCTestCase {
     }
   }
 
-  func testThePromisesClockStandsOnlyUnderFullUse() {
+  func testTheLivenessClockPausesOnlyUnderSaturation() {
     for (work, span) in [(Int64(50), Int64(15)), (100, 75)] {
-      var spare = UnsaturatedClock(clusterCount: 1)
+      var clock = UnsaturatedClock(clusterCount: 1)
       for tenth in Int64(0)..<600 {
-        spare.use(
+        clock.use(
           .writes, of: ClusterID(0), for: .milliseconds(work),
           at: .zero + .milliseconds(100 * tenth))
       }
       XCTAssertEqual(
-        spare.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
+        clock.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
       XCTAssertEqual(
-        spare.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
+        clock.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
     }
   }
 

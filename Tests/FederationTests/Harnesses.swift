@@ -1,6 +1,8 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
+
+@testable import Federation
 
 extension SimTime {
   static func seconds(_ count: Int64) -> SimTime { .zero + .seconds(count) }

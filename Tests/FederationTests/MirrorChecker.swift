@@ -1,3 +1,4 @@
+import Controllers
 import Federation
 import KeyValue
 

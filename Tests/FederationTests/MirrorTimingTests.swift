@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class MirrorTimingTests: XCTestCase {
   private func deaths(_ harness: MirrorHarness) -> Int {

@@ -1,6 +1,7 @@
-import Federation
 import KeyValue
 import SimKernel
+
+@testable import Federation
 
 /// Staleness recomputed from the full log by definition: nothing is forgotten, everything is
 /// searched.

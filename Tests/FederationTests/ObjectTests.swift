@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class ObjectTests: XCTestCase {
   private func key(_ name: String, _ origin: Int, _ kind: ResourceKind = .configMap) -> ObjectKey {

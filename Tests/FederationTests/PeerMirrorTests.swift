@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class PeerMirrorTests: XCTestCase {
   private func copy(_ harness: MirrorHarness, _ key: KeyID) -> UInt64? {

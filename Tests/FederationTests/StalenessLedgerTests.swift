@@ -1,8 +1,9 @@
-import Federation
 import KeyValue
 import SimKernel
 import TestSupport
 import XCTest
+
+@testable import Federation
 
 final class StalenessLedgerTests: XCTestCase {
   private func seconds(_ count: Int64) -> SimTime { .zero + .seconds(count) }

@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class WatchServerTests: XCTestCase {
   private func frames(_ messages: [FederationMessage]) -> [EventFrame] {

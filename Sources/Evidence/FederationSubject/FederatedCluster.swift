@@ -50,6 +50,7 @@ public struct FederatedCluster: SimulatedNode {
   private var givenUp = ClusterSet()
   /// The instants at which each part is to be woken; looked up only.
   private var wakes: [AgentComponent: [SimTime]] = [:]
+  private var timerOwners: [Int: AgentComponent] = [:]
 
   public init(
     id: NodeID, peers: [NodeID], options: Options, image: DurableImage,
@@ -176,7 +177,7 @@ public struct FederatedCluster: SimulatedNode {
       }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
-      guard let part = AgentComponent(code: UInt64(key.number)) else { return }
+      guard let part = timerOwners[key.number] else { return }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
@@ -228,9 +229,10 @@ public struct FederatedCluster: SimulatedNode {
     effects.removeAll(keepingCapacity: true)
   }
 
-  private func setTimer(for part: AgentComponent, _ io: inout NodeIO<AgentPayload>) {
+  private mutating func setTimer(for part: AgentComponent, _ io: inout NodeIO<AgentPayload>) {
     guard let time = wakes[part]?.min() else { return }
-    io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
+    timerOwners[part.timerNumber] = part
+    io.setTimer(TimerKey(part.timerNumber), after: max(.zero, time - io.now))
   }
 
   /// Returns the part of a transaction that the mutant lets through; nil if it drops all of it.
@@ -247,6 +249,25 @@ public struct FederatedCluster: SimulatedNode {
         return false
       }
     default: return mutations
+    }
+  }
+}
+
+extension AgentComponent {
+  /// The number of the component's timer, which is part of a trial's digest.
+  fileprivate var timerNumber: Int {
+    switch self {
+    case .mirror(let cluster): 1 << 16 | Int(cluster.index)
+    case .server(let cluster): 2 << 16 | Int(cluster.index)
+    case .hub: 3 << 16
+    case .calls: 4 << 16
+    case .writer: 5 << 16
+    case .health(let cluster): 6 << 16 | Int(cluster.index)
+    case .gossip: 7 << 16
+    case .fence: 8 << 16
+    case .drift: 9 << 16
+    case .peers: 10 << 16
+    case .peer(let cluster): 11 << 16 | Int(cluster.index)
     }
   }
 }

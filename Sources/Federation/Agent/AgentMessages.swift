@@ -2,103 +2,69 @@ import Controllers
 import KeyValue
 import SimKernel
 
-/// One of the controllers of a control plane.
+/// A component of a `FederationAgent` that has its own timer or transactions.
 public enum AgentComponent: Hashable, Sendable {
-  /// The copies of what another cluster shows.
+  /// The mirror that keeps copies of this cluster's objects.
   case mirror(ClusterID)
-  /// The data that another cluster is shown.
+  /// The watch server for this importing cluster.
   case server(ClusterID)
-  /// The hub's pipeline.
+  /// The hub's controllers.
   case hub
-  /// The writes that others are asked for.
+  /// The outgoing writes to other clusters.
   case calls
-  /// The writes that others asked for here.
+  /// The incoming writes from other clusters.
   case writer
-  /// At a hub, whether that member lives; at a member, the signs of life for that hub.
+  /// At a hub, the failure detector for this member cluster; in a member, its heartbeats to the
+  /// hub.
   case health(ClusterID)
-  /// The news that reaches everybody by gossip.
+  /// The gossip rounds.
   case gossip
-  /// At a member, whether the hub was heard of lately.
+  /// In a member cluster, the timer that stops its workloads when it loses the hub.
   case fence
-  /// At a member, what others changed in its copies.
+  /// In a member cluster, the correction of manual edits.
   case drift
-  /// The presence of the others, by what they tell each other; and the presence of that one.
+  /// The SWIM membership protocol, and the direct probing of one peer.
   case peers
   case peer(ClusterID)
-
-  /// The part with this number.
-  public init?(code: UInt64) {
-    let cluster = ClusterID(Int(code & 0xFFFF))
-    switch code >> 16 {
-    case 1: self = .mirror(cluster)
-    case 2: self = .server(cluster)
-    case 3: self = .hub
-    case 4: self = .calls
-    case 5: self = .writer
-    case 6: self = .health(cluster)
-    case 7: self = .gossip
-    case 8: self = .fence
-    case 9: self = .drift
-    case 10: self = .peers
-    case 11: self = .peer(cluster)
-    default: return nil
-    }
-  }
-
-  /// A number of its own.
-  public var code: UInt64 {
-    switch self {
-    case .mirror(let cluster): 1 << 16 | UInt64(cluster.index)
-    case .server(let cluster): 2 << 16 | UInt64(cluster.index)
-    case .hub: 3 << 16
-    case .calls: 4 << 16
-    case .writer: 5 << 16
-    case .health(let cluster): 6 << 16 | UInt64(cluster.index)
-    case .gossip: 7 << 16
-    case .fence: 8 << 16
-    case .drift: 9 << 16
-    case .peers: 10 << 16
-    case .peer(let cluster): 11 << 16 | UInt64(cluster.index)
-    }
-  }
 }
 
-/// Names a local transaction of a control plane until its outcome is known.
+/// Identifies an agent's local transaction until its outcome is known.
 public struct CommitToken: Hashable, Sendable {
   public var part: AgentComponent
   var number: UInt64
 }
 
-/// A message between control planes.
+/// A message between the agents of two clusters.
 public enum AgentMessage: Hashable, Sendable {
-  /// Of a watch, for its server or its mirror.
+  /// A message of a watch stream, for a server or a mirror.
   case stream(FederationMessage)
   case write(RemoteWrite)
-  /// The write with this number holds.
+  /// The write with this number is stored.
   case written(UInt64)
-  /// The write with this number was refused on its way.
+  /// The connection for the write with this number was refused.
   case unwritten(UInt64)
-  /// The sender lives, by its clock at that time.
+  /// A heartbeat, with the time by the sender's clock.
   case renewal(SimTime)
-  /// The same, and its API server does not answer.
+  /// A heartbeat from a cluster whose API server is unavailable.
   case unready(SimTime)
-  /// A question whether the receiver lives, and the answer.
+  /// A health probe, and its response.
   case probe(UInt32)
   case probed(UInt32)
-  /// A hub's answer to a member, which has all its orders once its copies reach that revision.
+  /// A hub's response to a probe. The member cluster has all its Works once it reaches the
+  /// revision.
   case probedHub(UInt32, ordersUpTo: Revision)
-  /// The receiver of that question lives, and its API server does not.
+  /// The response to a probe from a cluster whose API server is unavailable.
   case refused(UInt32)
-  /// That question was refused on its way.
+  /// The connection for the probe was refused.
   case unreached(UInt32)
-  /// Whether the receiver reaches that cluster, and that it does.
+  /// SWIM's request for an indirect probe of a cluster, and the report of its success.
   case vouch(ClusterID, round: UInt32)
   case vouched(ClusterID, round: UInt32)
-  /// A rumour about a cluster.
+  /// A SWIM membership update.
   case hearsay(SwimRumour)
-  /// News that nobody answers to.
+  /// Gossiped writes, which are not acknowledged.
   case rumours([RemoteWrite])
-  /// All that the sender knows, to be compared; and what it would like to be told.
+  /// Anti-entropy: the versions of all of the sender's objects, and a request for some objects.
   case summary([KnownObject])
   case wanted([KeyID])
 
@@ -120,7 +86,7 @@ public enum AgentMessage: Hashable, Sendable {
     }
   }
 
-  /// The answer that its sender gets where connections are refused; nil if none.
+  /// The message that the sender receives if its connection is refused; nil if there is none.
   public var refusal: AgentMessage? {
     switch self {
     case .stream(let message) where message.isForServer:
@@ -131,7 +97,7 @@ public enum AgentMessage: Hashable, Sendable {
     }
   }
 
-  /// Objects that it names to who receives it.
+  /// The objects whose keys the message reveals to its receiver.
   public var objects: [KeyID] {
     switch self {
     case .stream(.events(_, let frame)): frame.events.map(\.key)
@@ -153,7 +119,7 @@ public enum AgentMessage: Hashable, Sendable {
     }
   }
 
-  /// The word that tells it from other messages of its size, for a run's digest.
+  /// A fingerprint of the message for the run's digest.
   public var digestWord: UInt64 {
     switch self {
     case .stream(let message): message.stream.rawValue
@@ -178,24 +144,24 @@ public enum AgentMessage: Hashable, Sendable {
   }
 }
 
-/// An action that a control plane requests.
+/// An action that an agent asks its host to perform, or an event for observers.
 public enum AgentEffect: Hashable, Sendable {
-  /// Send it to that cluster, as bytes of this cause.
+  /// Send the message to a cluster, and account its bytes to the cause.
   case send(AgentMessage, to: ClusterID, TrafficCause)
-  /// Propose the mutations to the own group as one transaction, after so much time of work.
+  /// Propose the mutations to the local etcd as one transaction, after this much processing time.
   case commit(CommitToken, [Mutation], after: SimDuration)
-  /// Be woken then, or a little earlier or oftener: a needless wake does nothing.
+  /// Wake the component at this time. Additional wakes are harmless.
   case wake(AgentComponent, at: SimTime)
-  /// Nothing to do; something for the observers.
+  /// For observers: an event of the mirror of this cluster.
   case observe(MirrorObservation, of: ClusterID)
-  /// The same, of what a hub thinks of a member.
+  /// For observers: the failure detector's verdict on this cluster has changed.
   case judged(ClusterID, HealthVerdict)
-  /// The cluster asked for so many objects that are not shared with it, and got none of them.
+  /// For observers: the cluster requested this many objects that are not shared with it.
   case refused(Int, to: ClusterID)
   /// For observers: a remote write was not applied, because the store has it or a newer version.
   case ignoredWrite(RemoteWrite, from: ClusterID)
-  /// The hub places the member's objects elsewhere.
+  /// For observers: the hub has started to move the objects of this cluster elsewhere.
   case evicted(ClusterID)
-  /// The cluster stops what it runs for its hub, or runs it again.
+  /// Stop the workloads that the hub has assigned to this cluster (true), or resume them (false).
   case stopped(Bool)
 }

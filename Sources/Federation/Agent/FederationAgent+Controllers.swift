@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 extension FederationAgent {
-  mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout Context) {
+  mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout AgentContext) {
     // What an earlier life was to be woken for never comes.
     alarms = (Alarm(), Alarm())
     writer.restart()
@@ -12,7 +12,7 @@ extension FederationAgent {
     outbox.removeAll()
     hubCommitCount = UInt64(epoch) << 32
     seen = context.store.revision
-    hub?.start(context.store, context.catalogue, isSettled: isSettled, at: context.now)
+    hub?.start(isSettled: isSettled, context)
     calls = nil
     if hub?.settings.pushes == true {
       calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
@@ -39,7 +39,7 @@ extension FederationAgent {
   }
 
   /// A process that starts does not know what others were told, and tells them all again.
-  private mutating func callForAll(_ context: inout Context) {
+  private mutating func callForAll(_ context: inout AgentContext) {
     guard calls != nil else { return }
     for (key, _) in context.store.all() {
       noticeForCalls(key, context.catalogue.meaning(of: key), context)
@@ -47,7 +47,7 @@ extension FederationAgent {
   }
 
   /// Looks at what is new in the own store, once for all who want to know.
-  mutating func readNews(_ context: inout Context) {
+  mutating func readNews(_ context: inout AgentContext) {
     let before = seen
     guard before < context.store.revision else { return }
     var told: ContiguousArray<Int> = []
@@ -74,7 +74,7 @@ extension FederationAgent {
       // The history between is gone: everything may have changed.
       hubCommits.removeAll()
       outbox.removeAll()
-      hub?.start(context.store, context.catalogue, isSettled: false, at: context.now)
+      hub?.start(isSettled: false, context)
       callForAll(&context)
       buryAll(&context)
       forgetDrift(&context)
@@ -87,7 +87,7 @@ extension FederationAgent {
   }
 
   private mutating func noticeForHub(
-    _ meaning: (role: ObjectRole, object: KeyID), _ context: Context
+    _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
   ) {
     switch meaning.role {
     case .object, .report, .deletion: break
@@ -95,7 +95,7 @@ extension FederationAgent {
       // Its own hand, or one of its transactions that was given up and took effect after all.
       if hub?.isAtWork(on: meaning.object) == true { return }
     case .cluster, .policy:
-      hub?.followOrders(context.store, context.catalogue, at: context.now)
+      hub?.followOrders(context)
       return
     case .stamp, .lease: return
     }
@@ -103,7 +103,7 @@ extension FederationAgent {
   }
 
   private mutating func noticeForCalls(
-    _ key: KeyID, _ meaning: (role: ObjectRole, object: KeyID), _ context: Context
+    _ key: KeyID, _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
   ) {
     switch (calls?.purpose, meaning.role) {
     case (.copies, .work(let member)):
@@ -125,12 +125,12 @@ extension FederationAgent {
     return looks.next
   }
 
-  mutating func workAsHub(_ context: inout Context) {
+  mutating func workAsHub(_ context: inout AgentContext) {
     // Another member may be behind the one that it read before.
     guard hub != nil, seen <= context.store.revision else { return }
     let processing = hub?.settings.controllers.processing ?? .zero
     var commits: [(KeyID, [Mutation])] = []
-    hub?.begin(context.store, context.catalogue, at: context.now) { commits.append(($0, $1)) }
+    hub?.begin(context) { commits.append(($0, $1)) }
     for (object, mutations) in commits {
       hubCommitCount += 1
       hubCommits[hubCommitCount] = object
@@ -141,7 +141,7 @@ extension FederationAgent {
     }
   }
 
-  mutating func workOnCalls(_ context: inout Context) {
+  mutating func workOnCalls(_ context: inout AgentContext) {
     guard let purpose = calls?.purpose else { return }
     let (store, catalogue, cluster) = (context.store, context.catalogue, cluster)
     let cause = purpose == .copies ? TrafficCause.change : .status
@@ -169,7 +169,7 @@ extension FederationAgent {
   }
 
   /// A write elsewhere holds. What a hub pushed counts as reported by its member.
-  mutating func answered(_ number: UInt64, _ context: inout Context) {
+  mutating func answered(_ number: UInt64, _ context: inout AgentContext) {
     guard let done = calls?.answered(number, at: context.now), calls?.purpose == .copies else {
       return
     }
@@ -178,7 +178,7 @@ extension FederationAgent {
       writer.receive(report, from: done.target, context.store, context.catalogue), &context)
   }
 
-  mutating func carryOut(_ step: RemoteWriter.Step?, _ context: inout Context) {
+  mutating func carryOut(_ step: RemoteWriter.Step?, _ context: inout AgentContext) {
     switch step {
     case .commit(let number, let mutations):
       context.effects.append(
@@ -193,14 +193,14 @@ extension FederationAgent {
   }
 
   /// Handles the outcome of a local transaction.
-  mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout Context) {
+  mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout AgentContext) {
     switch token.part {
     case .hub:
       guard let object = hubCommits.removeValue(forKey: token.number) else { return }
       var hasSucceeded = false
       if case .committed = outcome { hasSucceeded = true }
       hub?.ended(
-        object, succeeded: hasSucceeded, context.store, context.catalogue, at: context.now)
+        object, succeeded: hasSucceeded, context)
     case .writer:
       switch outcome {
       case .committed: carryOut(writer.committed(token.number), &context)

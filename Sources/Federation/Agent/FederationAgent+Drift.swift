@@ -4,7 +4,7 @@ import SimKernel
 // A member keeps its copies as the hub ordered them.
 extension FederationAgent {
   /// The process looks at what happened while it was away, as far as its store remembers.
-  mutating func startDriftWatch(isSettled: Bool, _ context: inout Context) {
+  mutating func startDriftWatch(isSettled: Bool, _ context: inout AgentContext) {
     guard let placement = setup.placement, let hub = setup.authority, hub != cluster,
       placement.correctsDrift, placement.deletion != .orphan
     else { return }
@@ -15,7 +15,7 @@ extension FederationAgent {
     watchDrift(events, &context)
   }
 
-  mutating func watchDrift(_ events: [WatchEvent], _ context: inout Context) {
+  mutating func watchDrift(_ events: [WatchEvent], _ context: inout AgentContext) {
     guard let hub = setup.authority,
       drift?.learn(from: events, copiesOf: hub, context.store, context.catalogue) == true
     else { return }
@@ -26,17 +26,17 @@ extension FederationAgent {
   }
 
   /// The history of its store has a gap: what an agent remembers of orders may be out of date.
-  mutating func forgetDrift(_ context: inout Context) {
+  mutating func forgetDrift(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let i = ordersMirror else { return }
     drift?.forget { _ in true }
-    mirrors[i].listAgain(context.now, &context.effects)
+    mirrors[i].listAgain(&context)
     step(mirror: i, .wake, &context)
   }
 
   private var ordersMirror: Int? { mirrors.firstIndex(where: \.view.scope.hasWorks) }
 
   /// Tells the mirror of the hub's orders which deleted copies it is to bring back now.
-  mutating func lendMissing(toMirror i: Int, _ context: Context) {
+  mutating func lendMissing(toMirror i: Int, _ context: AgentContext) {
     // The end of a copy that was overwritten shows in the store.
     if let withdrawn = mirrors[i].withdrawn {
       drift?.forget { $0.isDeleted && withdrawn.contains($0.copy) }
@@ -48,7 +48,7 @@ extension FederationAgent {
 
   /// An agent that fetches knows what was ordered, and needs no hub for it. Where the hub writes,
   /// it finds the difference and writes again.
-  mutating func correctDrift(_ context: inout Context) {
+  mutating func correctDrift(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
     let now = context.now
     let drifts = drift?.takeDue(at: now, retry: now + setup.agents.callTimeout) ?? []

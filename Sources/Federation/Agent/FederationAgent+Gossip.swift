@@ -14,7 +14,7 @@ public struct KnownObject: Hashable, Sendable {
 // S6: everybody tells some others what is new, and compares all it has with one of them now and
 // then. An owner's revisions order the versions of its objects; of a deletion the stamp stays.
 extension FederationAgent {
-  mutating func startGossip(isSettled: Bool, _ context: inout Context) {
+  mutating func startGossip(isSettled: Bool, _ context: inout AgentContext) {
     guard setup.strategy == .gossip else { return }
     var agent = GossipAgent(cluster, of: setup.clusterCount, rule: setup.gossip)
     var effects: [GossipEffect] = []
@@ -25,7 +25,7 @@ extension FederationAgent {
   }
 
   /// It may have missed a deletion, or died between one and its stamp.
-  mutating func buryAll(_ context: inout Context) {
+  mutating func buryAll(_ context: inout AgentContext) {
     guard gossip != nil else { return }
     unstamped.removeAll()
     for key in context.catalogue.keys(ownedBy: cluster) where context.store.record(of: key) == nil {
@@ -34,7 +34,7 @@ extension FederationAgent {
   }
 
   /// An object changed here: by its owner's client, or because a rumour said so.
-  mutating func spread(_ event: WatchEvent, _ context: inout Context) {
+  mutating func spread(_ event: WatchEvent, _ context: inout AgentContext) {
     guard gossip != nil else { return }
     guard let owner = context.catalogue.owner(of: event.key) else {
       unstamped[context.catalogue.meaning(of: event.key).object] = nil
@@ -56,18 +56,18 @@ extension FederationAgent {
   }
 
   /// Notes the deletion of an own object, so that late rumours do not bring it back.
-  mutating func bury(_ key: KeyID, at revision: Revision, _ context: inout Context) {
+  mutating func bury(_ key: KeyID, at revision: Revision, _ context: inout AgentContext) {
     let write = RemoteWrite(number: 0, content: .tombstone(key), stamp: revision)
     carryOut(writer.receive(write, from: cluster, context.store, context.catalogue), &context)
   }
 
-  mutating func tellGossip(_ input: GossipInput, _ context: inout Context) {
+  mutating func tellGossip(_ input: GossipInput, _ context: inout AgentContext) {
     var effects: [GossipEffect] = []
     gossip?.step(input, at: context.now, draws: &draws, into: &effects)
     carryOut(effects, &context)
   }
 
-  private func carryOut(_ effects: [GossipEffect], _ context: inout Context) {
+  private func carryOut(_ effects: [GossipEffect], _ context: inout AgentContext) {
     for effect in effects {
       switch effect {
       case .wake(let time): context.effects.append(.wake(.gossip, at: time))
@@ -84,7 +84,8 @@ extension FederationAgent {
 
   /// Compares what a peer knows with what is known here: sends what is newer here, and asks for
   /// what is newer there.
-  mutating func compare(_ theirs: [KnownObject], of peer: ClusterID, _ context: inout Context) {
+  mutating func compare(_ theirs: [KnownObject], of peer: ClusterID, _ context: inout AgentContext)
+  {
     var stamps: [KeyID: Revision] = [:]
     for object in theirs { stamps[object.key] = object.stamp }
     var (newer, older): ([KeyID], [KeyID]) = ([], [])
@@ -100,7 +101,7 @@ extension FederationAgent {
 
   /// Sends what is known of `keys` now.
   func tell(
-    _ peer: ClusterID, _ keys: [KeyID], _ cause: TrafficCause, _ context: inout Context
+    _ peer: ClusterID, _ keys: [KeyID], _ cause: TrafficCause, _ context: inout AgentContext
   ) {
     let writes = keys.filter { context.catalogue.isShared($0, with: peer) }.compactMap { key in
       state(of: key, context).map {
@@ -112,14 +113,14 @@ extension FederationAgent {
 
   /// The newest that this cluster knows of an object; nil for nothing, not even a deletion.
   private func state(
-    of key: KeyID, _ context: Context
+    of key: KeyID, _ context: AgentContext
   ) -> (value: Value?, stamp: Revision)? {
     let record = context.store.record(of: key)
     if let record, context.catalogue.owner(of: key) == cluster {
       return (record.value, record.modRevision)
     }
     if let revision = unstamped[key] { return (nil, revision) }
-    return context.store.record(of: context.catalogue.key(.stamp, of: key)).map {
+    return context.record(.stamp, of: key).map {
       (record?.value, Revision(Int64(bitPattern: $0.value.identity)))
     }
   }

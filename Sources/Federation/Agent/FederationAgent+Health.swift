@@ -4,7 +4,7 @@ import SimKernel
 
 extension FederationAgent {
   /// A hub begins to look after its members; a member to show that it lives, if it has to.
-  mutating func startHealth(isSettled: Bool, _ context: inout Context) {
+  mutating func startHealth(isSettled: Bool, _ context: inout AgentContext) {
     if health != nil {
       for member in hub?.settings.members ?? [] {
         var effects: [HealthEffect] = []
@@ -31,7 +31,7 @@ extension FederationAgent {
 
   /// The time of the last sign of life of `member` that the hub's store has, by the clock of the
   /// hub. Where it has none, the member renewed just now by its own clock.
-  private func lastRenewal(of member: ClusterID, _ context: Context) -> SimTime {
+  private func lastRenewal(of member: ClusterID, _ context: AgentContext) -> SimTime {
     let key = context.catalogue.key(.lease, of: context.catalogue.cursorKey(of: member))
     if let lease = context.store.record(of: key) {
       return SimTime(nanoseconds: Int64(bitPattern: lease.value.identity))
@@ -47,7 +47,7 @@ extension FederationAgent {
   }
 
   /// A member runs nothing again before it has fetched what its hub had for it when that answered.
-  mutating func resumeIfCaughtUp(_ context: inout Context) {
+  mutating func resumeIfCaughtUp(_ context: inout AgentContext) {
     guard let fence, context.now < fence.deadline, let orders = fence.ordersUpTo,
       let i = setup.authority.flatMap(mirror(of:)),
       let reached = mirrors[i].knownCursor.reflected, reached >= orders
@@ -55,14 +55,14 @@ extension FederationAgent {
     raiseFence(&context)
   }
 
-  private mutating func raiseFence(_ context: inout Context) {
+  private mutating func raiseFence(_ context: inout AgentContext) {
     guard let deadline = fence?.deadline else { return }
     if fence?.isDown == true { context.effects.append(.stopped(false)) }
     fence?.isDown = false
     context.effects.append(.wake(.fence, at: deadline))
   }
 
-  mutating func lookAtFence(_ context: inout Context) {
+  mutating func lookAtFence(_ context: inout AgentContext) {
     guard let fence, !fence.isDown else { return }
     guard fence.deadline <= context.now else {
       return context.effects.append(.wake(.fence, at: fence.deadline))
@@ -73,7 +73,7 @@ extension FederationAgent {
 
   /// A sign of life counts once the hub's store has it.
   mutating func renewLease(
-    of member: ClusterID, sentAt time: SimTime, _ context: inout Context
+    of member: ClusterID, sentAt time: SimTime, _ context: inout AgentContext
   ) {
     let number = UInt64(bitPattern: time.nanoseconds)
     let key = context.catalogue.key(.lease, of: context.catalogue.cursorKey(of: member))
@@ -83,7 +83,7 @@ extension FederationAgent {
         [.put(key, ClusterLease.value(renewedAt: number))], after: .zero))
   }
 
-  mutating func wakeHealth(_ peer: ClusterID, _ context: inout Context) {
+  mutating func wakeHealth(_ peer: ClusterID, _ context: inout AgentContext) {
     if health != nil {
       var effects: [HealthEffect] = []
       let renewal = lastRenewal(of: peer, context)
@@ -108,7 +108,7 @@ extension FederationAgent {
       .wake(.health(peer), at: context.now + renewals.wait(draws: &draws)))
   }
 
-  mutating func judge(_ member: ClusterID, _ input: HealthInput, _ context: inout Context) {
+  mutating func judge(_ member: ClusterID, _ input: HealthInput, _ context: inout AgentContext) {
     var effects: [HealthEffect] = []
     let turn = health?.step(member, input, at: context.now, into: &effects)
     carryOut(effects, for: member, &context)
@@ -123,7 +123,7 @@ extension FederationAgent {
   }
 
   private mutating func carryOut(
-    _ effects: [HealthEffect], for member: ClusterID, _ context: inout Context
+    _ effects: [HealthEffect], for member: ClusterID, _ context: inout AgentContext
   ) {
     for effect in effects {
       switch effect {

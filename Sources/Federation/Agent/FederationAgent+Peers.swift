@@ -3,7 +3,7 @@ import SimKernel
 
 // Which of the other clusters are there, where that is not told by whose watches are alive.
 extension FederationAgent {
-  mutating func startPeers(isSettled: Bool, _ context: inout Context) {
+  mutating func startPeers(isSettled: Bool, _ context: inout AgentContext) {
     peers = nil
     guard let rule = setup.peerHealth else { return }
     var roster = PeerRoster()
@@ -29,7 +29,7 @@ extension FederationAgent {
     }
   }
 
-  mutating func wakePeers(_ context: inout Context) {
+  mutating func wakePeers(_ context: inout AgentContext) {
     if peers?.retries(at: context.now) == true {
       for peer in peers?.gone.members ?? [] {
         context.effects.append(.send(.probe(0), to: peer, .heartbeat))
@@ -38,14 +38,14 @@ extension FederationAgent {
     tellSwim(.wake, &context)
   }
 
-  mutating func tellSwim(_ input: SwimInput, _ context: inout Context) {
+  mutating func tellSwim(_ input: SwimInput, _ context: inout AgentContext) {
     var effects: [SwimEffect] = []
     peers?.swim?.step(input, at: context.now, draws: &draws, into: &effects)
     carryOut(effects, &context)
   }
 
   mutating func probePeer(
-    _ peer: ClusterID, _ input: HealthInput, _ context: inout Context
+    _ peer: ClusterID, _ input: HealthInput, _ context: inout AgentContext
   ) {
     var effects: [HealthEffect] = []
     _ = peers?.probes?.step(peer, input, at: context.now, into: &effects)
@@ -53,7 +53,7 @@ extension FederationAgent {
   }
 
   /// `peer` is there, as it answers: its API server need not be.
-  mutating func answered(probe number: UInt32, by peer: ClusterID, _ context: inout Context) {
+  mutating func answered(probe number: UInt32, by peer: ClusterID, _ context: inout AgentContext) {
     guard peers != nil else { return }
     if let errand = peers?.returned(number, from: peer) {
       return context.effects.append(
@@ -65,20 +65,20 @@ extension FederationAgent {
     remind(peer, &context)
   }
 
-  mutating func remind(_ peer: ClusterID, _ context: inout Context) {
+  mutating func remind(_ peer: ClusterID, _ context: inout AgentContext) {
     guard let swim = peers?.swim, swim.verdict(on: peer) == .bad else { return }
     let rumour = SwimRumour.dead(peer, incarnation: swim.incarnations[Int(peer.index)])
     context.effects.append(.send(.hearsay(rumour), to: peer, .gossip))
   }
 
   mutating func probe(
-    _ target: ClusterID, round: UInt32, for asker: ClusterID, _ context: inout Context
+    _ target: ClusterID, round: UInt32, for asker: ClusterID, _ context: inout AgentContext
   ) {
     guard let number = peers?.run(round, for: asker, to: target) else { return }
     context.effects.append(.send(.probe(number), to: target, .heartbeat))
   }
 
-  private mutating func carryOut(_ effects: [SwimEffect], _ context: inout Context) {
+  private mutating func carryOut(_ effects: [SwimEffect], _ context: inout AgentContext) {
     for effect in effects {
       switch effect {
       case .probe(let target, let round):
@@ -100,7 +100,7 @@ extension FederationAgent {
   }
 
   private mutating func carryOut(
-    _ effects: [HealthEffect], probing peer: ClusterID, _ context: inout Context
+    _ effects: [HealthEffect], probing peer: ClusterID, _ context: inout AgentContext
   ) {
     for effect in effects {
       switch effect {

@@ -114,7 +114,7 @@ public struct FederationAgent: Sendable {
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,
     into effects: inout [AgentEffect]
   ) {
-    var context = Context(store: store, catalogue: catalogue, now: now, effects: [])
+    var context = AgentContext(store: store, catalogue: catalogue, now: now)
     swap(&effects, &context.effects)
     defer { swap(&effects, &context.effects) }
     handle(input, &context)
@@ -123,7 +123,9 @@ public struct FederationAgent: Sendable {
 
   /// Returns the index of the mirror that `input` is for, and the input for that mirror; nil if
   /// `input` is for another component.
-  func mirrorInput(for input: Input, _ context: Context) -> (index: Int, input: PeerMirror.Input)? {
+  func mirrorInput(for input: Input, _ context: AgentContext) -> (
+    index: Int, input: PeerMirror.Input
+  )? {
     let (component, result): (AgentComponent, PeerMirror.Input)
     switch input {
     case .message(.stream(let message), let peer) where !message.isForServer:
@@ -143,7 +145,7 @@ public struct FederationAgent: Sendable {
   }
 
   /// Passes `input` to the component that it is for.
-  mutating func handle(_ input: Input, _ context: inout Context) {
+  mutating func handle(_ input: Input, _ context: inout AgentContext) {
     if let (i, input) = mirrorInput(for: input, context) {
       return step(mirror: i, input, &context)
     }
@@ -204,14 +206,6 @@ public struct FederationAgent: Sendable {
     }
   }
 
-  /// The context in which one input is handled.
-  struct Context {
-    let store: Store
-    let catalogue: ObjectCatalogue
-    let now: SimTime
-    var effects: [AgentEffect]
-  }
-
   enum Outcome {
     case committed(at: Revision)
     case rejected
@@ -229,25 +223,21 @@ public struct FederationAgent: Sendable {
 
   // MARK: Its parts
 
-  mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout Context) {
+  mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout AgentContext) {
     mirrors[i].allowance = copies
     let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
     if isDrifting { lendMissing(toMirror: i, context) }
     defer { if isDrifting { mirrors[i].missing = [] } }
-    mirrors[i].step(
-      input, local: context.store, catalogue: context.catalogue, now: context.now,
-      into: &context.effects)
+    mirrors[i].step(input, &context)
     copies = mirrors[i].allowance
   }
 
-  mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout Context) {
+  mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout AgentContext) {
     servers[i].passOver(to: min(seen, context.store.revision))
-    servers[i].step(
-      input, store: context.store, catalogue: context.catalogue, now: context.now,
-      into: &context.effects)
+    servers[i].step(input, &context)
   }
 
-  private mutating func wake(_ part: AgentComponent, _ context: inout Context) {
+  private mutating func wake(_ part: AgentComponent, _ context: inout AgentContext) {
     switch part {
     case .server(let importer):
       if let i = server(for: importer) { step(server: i, .wake, &context) }
@@ -270,7 +260,7 @@ public struct FederationAgent: Sendable {
   }
 
   /// Lets the controllers begin what they can, and be woken for the rest.
-  mutating func work(_ context: inout Context) {
+  mutating func work(_ context: inout AgentContext) {
     if fence?.isDown == true { resumeIfCaughtUp(&context) }
     workAsHub(&context)
     workOnCalls(&context)
@@ -282,5 +272,24 @@ public struct FederationAgent: Sendable {
     if let time = calls?.nextDeadline() {
       alarms.calls.plan(.calls, at: time, now: context.now, into: &context.effects)
     }
+  }
+}
+
+/// What the components of an agent read while they handle one input, and the effects they produce.
+struct AgentContext {
+  /// The store of the etcd member that the agent reads, which may lag.
+  let store: Store
+  let catalogue: ObjectCatalogue
+  let now: SimTime
+  var effects: [AgentEffect] = []
+
+  /// Returns the stored record that has `role` for `object`; nil if there is none.
+  func record(_ role: ObjectRole, of object: KeyID) -> Store.KeyRecord? {
+    store.record(of: catalogue.key(role, of: object))
+  }
+
+  /// Sends a message of a watch stream to `peer`.
+  mutating func send(_ message: FederationMessage, to peer: ClusterID, _ cause: TrafficCause) {
+    effects.append(.send(.stream(message), to: peer, cause))
   }
 }

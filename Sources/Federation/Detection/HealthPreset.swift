@@ -5,12 +5,7 @@ import SimKernel
 public struct RenewalRule: Hashable, Sendable {
   public var period: SimDuration
   /// Each period is longer by a uniform draw of up to this many parts in a thousand.
-  public var jitterPerMille: Int64
-
-  public init(period: SimDuration, jitterPerMille: Int64 = 0) {
-    self.period = period
-    self.jitterPerMille = jitterPerMille
-  }
+  public var jitterPerMille: Int64 = 0
 
   /// The longest wait until the next renewal.
   public var longest: SimDuration { period * (1_000 + jitterPerMille) / 1_000 }

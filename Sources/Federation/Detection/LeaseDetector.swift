@@ -20,13 +20,6 @@ public struct LeaseRule: Hashable, Sendable {
   /// Judgement is passed at the multiples of this, counted from the start; nil means whenever the
   /// grace ends.
   public var checkPeriod: SimDuration?
-
-  public init(grace: SimDuration, basis: Basis, isStrict: Bool, checkPeriod: SimDuration?) {
-    self.grace = grace
-    self.basis = basis
-    self.isStrict = isStrict
-    self.checkPeriod = checkPeriod
-  }
 }
 
 /// An observer that listens for renewals.

@@ -28,24 +28,12 @@ public struct ProbeRule: Hashable, Sendable {
   public var period: SimDuration
   public var pace = Pace.starts
   /// Each period is longer by a uniform draw of up to this many parts in a thousand.
-  public var jitterPerMille: Int64
+  public var jitterPerMille: Int64 = 0
   /// A probe without an answer fails this long after it was sent.
   public var timeout: SimDuration
   public var threshold: Threshold
   /// The verdict is made known at the multiples of this, counted from the start; nil means at once.
   public var publishPeriod: SimDuration?
-
-  public init(
-    period: SimDuration, pace: Pace = .starts, jitterPerMille: Int64 = 0, timeout: SimDuration,
-    threshold: Threshold, publishPeriod: SimDuration? = nil
-  ) {
-    self.period = period
-    self.pace = pace
-    self.jitterPerMille = jitterPerMille
-    self.timeout = timeout
-    self.threshold = threshold
-    self.publishPeriod = publishPeriod
-  }
 
   /// The longest time from the fall of a cluster that nobody answers for until that is known.
   public var longestSilence: SimDuration {

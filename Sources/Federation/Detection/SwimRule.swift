@@ -9,26 +9,11 @@ public struct SwimRule: Hashable, Sendable {
   public var probeTimeout: SimDuration
   public var helpers: Int
   public var suspicionMultiplier: Int64
-  public var longestSuspicionMultiplier: Int64
-
-  public init(
-    probeInterval: SimDuration, probeTimeout: SimDuration, helpers: Int,
-    suspicionMultiplier: Int64, longestSuspicionMultiplier: Int64 = 6
-  ) {
-    self.probeInterval = probeInterval
-    self.probeTimeout = probeTimeout
-    self.helpers = helpers
-    self.suspicionMultiplier = suspicionMultiplier
-    self.longestSuspicionMultiplier = longestSuspicionMultiplier
-  }
+  public var longestSuspicionMultiplier: Int64 = 6
 
   /// DefaultWANConfig: 5 s, 3 s, 3 helpers, multiplier 6.
   public static let wan = SwimRule(
     probeInterval: .seconds(5), probeTimeout: .seconds(3), helpers: 3, suspicionMultiplier: 6)
-  /// DefaultLANConfig: 1 s, 500 ms, 3 helpers, multiplier 4.
-  public static let lan = SwimRule(
-    probeInterval: .seconds(1), probeTimeout: .milliseconds(500), helpers: 3,
-    suspicionMultiplier: 4)
 
   /// multiplier x max(1, log10 n) x interval, as memberlist rounds it (thousandths of the factor).
   public func leastSuspicion(members: Int) -> SimDuration {

@@ -26,9 +26,6 @@ public struct GossipRule: Hashable, Sendable {
 
   /// WAN: 4 peers each 500 ms, full exchange each 60 s.
   public static let wan = GossipRule()
-  /// LAN: 3 peers each 200 ms, full exchange each 30 s.
-  public static let lan = GossipRule(
-    interval: .milliseconds(200), fanOut: 3, exchangePeriod: .seconds(30))
 
   /// Sends of one rumour by one agent of a group of `members`.
   public func sendLimit(members: Int) -> Int {

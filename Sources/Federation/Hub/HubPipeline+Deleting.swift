@@ -9,74 +9,67 @@ extension HubPipeline {
   }
 
   /// Works of members that are not chosen any more.
-  mutating func withdrawals(
-    of object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [[Mutation]] {
+  mutating func withdrawals(of object: KeyID, _ context: AgentContext) -> [[Mutation]] {
     guard let members = leaving[object] else { return [] }
-    let rest = members.filter {
-      store.record(of: catalogue.key(.work($0), of: object)) != nil
-    }
+    let rest = members.filter { context.record(.work($0), of: object) != nil }
     leaving[object] = rest.isEmpty ? nil : rest
-    return rest.compactMap { removal(ofWorkAt: $0, of: object, store, catalogue) }
+    return rest.compactMap { removal(ofWorkAt: $0, of: object, context) }
   }
 
   /// The template is marked, and goes when its works are gone; or when they had their time, and
   /// these go when their members are back.
-  mutating func finalization(
-    of object: KeyID, since mark: Store.KeyRecord, _ store: Store, _ catalogue: ObjectCatalogue,
-    at now: SimTime
-  ) -> [[Mutation]] {
+  mutating func finalization(of object: KeyID, since mark: Store.KeyRecord, _ context: AgentContext)
+    -> [[Mutation]]
+  {
     soaked[object] = nil
-    let members = holders(of: object, store, catalogue)
+    let members = holders(of: object, context)
     if settings.deletion == .foreground, let grace = settings.deletionGrace {
       soaked[object] = SimTime(nanoseconds: Int64(mark.value.identity)) + grace
     }
-    guard members.isEmpty || soaked[object].map({ $0 <= now }) == true else {
-      return members.compactMap { removal(ofWorkAt: $0, of: object, store, catalogue) }
+    guard members.isEmpty || soaked[object].map({ $0 <= context.now }) == true else {
+      return members.compactMap { removal(ofWorkAt: $0, of: object, context) }
     }
     soaked[object] = nil
-    return [[.delete(object), .delete(catalogue.key(.deletion, of: object))]]
+    return [[.delete(object), .delete(context.catalogue.key(.deletion, of: object))]]
   }
 
   /// The template is gone: so go the works, and with the last of them all that was known.
-  mutating func removal(
-    of object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [[Mutation]] {
-    let members = holders(of: object, store, catalogue)
+  mutating func removal(of object: KeyID, _ context: AgentContext) -> [[Mutation]] {
+    let members = holders(of: object, context)
     guard members.isEmpty else {
-      return members.compactMap { removal(ofWorkAt: $0, of: object, store, catalogue) }
+      return members.compactMap { removal(ofWorkAt: $0, of: object, context) }
     }
     targets[Int(object.index)] = []
     leaving[object] = nil
     endReturn(of: object)
-    let rest = [ObjectRole.binding, .status, .deletion].map { catalogue.key($0, of: object) }
-      .filter { store.record(of: $0) != nil }
-    return rest.isEmpty ? [] : [rest.map { .delete($0) }]
+    let rest = [ObjectRole.binding, .status, .deletion].filter {
+      context.record($0, of: object) != nil
+    }
+    return rest.isEmpty ? [] : [rest.map { .delete(context.catalogue.key($0, of: object)) }]
   }
 
   /// Members with a work on `object`.
-  private func holders(
-    of object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [ClusterID] {
+  private func holders(of object: KeyID, _ context: AgentContext) -> [ClusterID] {
     (targets(of: object) + (leaving[object] ?? [])).filter { member in
-      store.record(of: catalogue.key(.work(member), of: object)) != nil
+      context.record(.work(member), of: object) != nil
     }
   }
 
   /// An agent that fetches sees that its work is gone. Where somebody has to know that the copy is,
   /// the work stays, empty, until that was confirmed.
-  private func removal(
-    ofWorkAt member: ClusterID, of object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [Mutation]? {
-    let key = catalogue.key(.work(member), of: object)
-    guard let work = store.record(of: key) else { return nil }
+  private func removal(ofWorkAt member: ClusterID, of object: KeyID, _ context: AgentContext)
+    -> [Mutation]?
+  {
+    let key = context.catalogue.key(.work(member), of: object)
+    guard let work = context.store.record(of: key) else { return nil }
     let isLetGo =
-      settings.deletion == .orphan && !work.value.isRemoval && store.record(of: object) == nil
+      settings.deletion == .orphan && !work.value.isRemoval
+      && context.store.record(of: object) == nil
     if confirmsRemovals, !isLetGo {
       if !work.value.isRemoval { return [.put(key, .removal)] }
-      if !hasCaughtUp(member, with: object, store, catalogue) { return nil }
+      if !hasCaughtUp(member, with: object, context) { return nil }
     }
-    return [.delete(key), .delete(catalogue.key(.report(member), of: object))]
+    return [.delete(key), .delete(context.catalogue.key(.report(member), of: object))]
   }
 }
 

@@ -4,32 +4,31 @@ import SimKernel
 // What operators write in a hub's store about its members and its placement.
 extension HubPipeline {
   /// Learns what the store says of both; what is new.
-  mutating func learnOrders(
-    from store: Store, _ catalogue: ObjectCatalogue
-  ) -> (members: Bool, policy: Bool) {
+  mutating func learnOrders(_ context: AgentContext) -> (members: Bool, policy: Bool) {
     let drained = ClusterSet(
       settings.members.map(\.id).filter { member in
-        let key = catalogue.key(.cluster, of: catalogue.cursorKey(of: member))
-        return ClusterRecord(store.record(of: key))?.isDrained == true
+        let key = context.catalogue.key(.cluster, of: context.catalogue.cursorKey(of: member))
+        return ClusterRecord(context.store.record(of: key))?.isDrained == true
       })
     let hasNewMembers = drained != self.drained
     self.drained = drained
-    let record = store.record(of: catalogue.key(.policy, of: catalogue.cursorKey(of: hub)))
+    let record = context.store.record(
+      of: context.catalogue.key(.policy, of: context.catalogue.cursorKey(of: hub)))
     return (hasNewMembers, take(policy: PolicyRecord(record)?.number ?? 0))
   }
 
   /// Something was written there: objects go where they are to be now, and leave where they were
   /// once others have taken over.
-  mutating func followOrders(
-    _ store: Store, _ catalogue: ObjectCatalogue, at now: SimTime
-  ) {
+  mutating func followOrders(_ context: AgentContext) {
     guard isCurrent else { return }
-    let news = learnOrders(from: store, catalogue)
+    let news = learnOrders(context)
     guard news.members || news.policy else { return }
     turns += 1
     plannedTurn = turns
     if news.policy { freshTurn = turns }
-    for object in catalogue.keys(ownedBy: hub) { notice(object, catalogue, at: now) }
+    for object in context.catalogue.keys(ownedBy: hub) {
+      notice(object, context.catalogue, at: context.now)
+    }
   }
 }
 

@@ -74,40 +74,36 @@ struct HubPipeline: Sendable {
 
   /// The process starts. It begins with a write of its own, as it may read from a member that is
   /// behind: what the store has when that is committed is no older than the start.
-  mutating func start(
-    _ store: Store, _ catalogue: ObjectCatalogue, isSettled: Bool, at now: SimTime
-  ) {
+  mutating func start(isSettled: Bool, _ context: AgentContext) {
     worklist = ControllerQueue(
       workers: settings.controllers.workers, retry: settings.controllers.retry)
     open.removeAll()
     unsure.removeAll()
     isCurrent = isSettled
     if isCurrent {
-      learn(from: store, catalogue, isSettled: isSettled, at: now)
+      learn(isSettled: isSettled, context)
     } else {
-      worklist.add(Int(catalogue.cursorKey(of: hub).index), at: now)
+      worklist.add(Int(context.catalogue.cursorKey(of: hub).index), at: context.now)
     }
   }
 
   /// Learns from the store what was decided. Every object is looked at anew, and placed as it would
   /// be now, unless all is known to be settled. O(keys of the store).
-  private mutating func learn(
-    from store: Store, _ catalogue: ObjectCatalogue, isSettled: Bool, at now: SimTime
-  ) {
+  private mutating func learn(isSettled: Bool, _ context: AgentContext) {
     leaving.removeAll()
-    targets = ContiguousArray(repeating: [], count: catalogue.keyCount)
-    placedAt = ContiguousArray(repeating: turns, count: catalogue.keyCount)
-    for (key, _) in store.all() {
-      let (role, object) = catalogue.meaning(of: key)
+    targets = ContiguousArray(repeating: [], count: context.catalogue.keyCount)
+    placedAt = ContiguousArray(repeating: turns, count: context.catalogue.keyCount)
+    for (key, _) in context.store.all() {
+      let (role, object) = context.catalogue.meaning(of: key)
       if case .work(let member) = role { targets[Int(object.index)].append(member) }
     }
-    _ = learnOrders(from: store, catalogue)
+    _ = learnOrders(context)
     if !policy.placement.weights.isEmpty { targets = .init(targets.map(inOrder)) }
     guard !isSettled else { return }
-    for object in catalogue.keys(ownedBy: hub) {
-      notice(object, catalogue, at: now)
-      if store.record(of: object) != nil {
-        place(object, catalogue, at: now)
+    for object in context.catalogue.keys(ownedBy: hub) {
+      notice(object, context.catalogue, at: context.now)
+      if context.store.record(of: object) != nil {
+        place(object, context.catalogue, at: context.now)
       } else {
         // Some of its works may be gone: it is placed anew if it comes back.
         placedAt[Int(object.index)] = turns &- 1
@@ -123,19 +119,18 @@ struct HubPipeline: Sendable {
 
   /// Begins what can begin now: each list of mutations is to be one transaction for the object.
   mutating func begin(
-    _ store: Store, _ catalogue: ObjectCatalogue, at now: SimTime,
-    commit: (KeyID, [Mutation]) -> Void
+    _ context: AgentContext, commit: (KeyID, [Mutation]) -> Void
   ) {
-    while let number = worklist.take(at: now) {
+    while let number = worklist.take(at: context.now) {
       let object = KeyID(UInt32(number))
-      let transactions = next(for: object, store, catalogue, at: now)
+      let transactions = next(for: object, context)
       guard !transactions.isEmpty else {
         let times = [soaked[object], returning[object], evictionEnds[object]]
-        let time = times.compactMap(\.self).filter { now < $0 }.min() ?? .distantFuture
+        let time = times.compactMap(\.self).filter { context.now < $0 }.min() ?? .distantFuture
         if time < .distantFuture {
-          worklist.postpone(number, until: time, at: now)
+          worklist.postpone(number, until: time, at: context.now)
         } else {
-          worklist.finish(number, at: now)
+          worklist.finish(number, at: context.now)
         }
         continue
       }
@@ -148,10 +143,7 @@ struct HubPipeline: Sendable {
   func isAtWork(on object: KeyID) -> Bool { open[object] != nil }
 
   /// One transaction for `object` ended.
-  mutating func ended(
-    _ object: KeyID, succeeded: Bool, _ store: Store, _ catalogue: ObjectCatalogue,
-    at now: SimTime
-  ) {
+  mutating func ended(_ object: KeyID, succeeded: Bool, _ context: AgentContext) {
     guard var state = open[object] else { return }
     state.count -= 1
     state.failed = state.failed || !succeeded
@@ -162,16 +154,16 @@ struct HubPipeline: Sendable {
     open[object] = nil
     if state.failed {
       unsure.insert(object)
-      worklist.fail(Int(object.index), at: now)
+      worklist.fail(Int(object.index), at: context.now)
       return
     }
     unsure.remove(object)
     if !isCurrent {
       isCurrent = true
-      worklist.finish(Int(object.index), at: now)
-      learn(from: store, catalogue, isSettled: false, at: now)
+      worklist.finish(Int(object.index), at: context.now)
+      learn(isSettled: false, context)
     } else {
-      worklist.finish(Int(object.index), again: true, at: now)
+      worklist.finish(Int(object.index), again: true, at: context.now)
     }
   }
 
@@ -180,24 +172,22 @@ struct HubPipeline: Sendable {
   // MARK: What is to be done
 
   /// A write that changes nothing: once it is committed, the store has all that was before it.
-  private func barrier(_ store: Store, _ catalogue: ObjectCatalogue) -> Mutation {
-    .put(catalogue.cursorKey(of: hub), MirrorCursor.watching(store.revision).value)
+  private func barrier(_ context: AgentContext) -> Mutation {
+    .put(context.catalogue.cursorKey(of: hub), MirrorCursor.watching(context.store.revision).value)
   }
 
   /// The first thing that is not right about `object`, made right.
-  private mutating func next(
-    for object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue, at now: SimTime
-  ) -> [[Mutation]] {
+  private mutating func next(for object: KeyID, _ context: AgentContext) -> [[Mutation]] {
     // What may yet take effect must have done so before anybody decides by the store.
-    guard isCurrent, !unsure.contains(object) else { return [[barrier(store, catalogue)]] }
-    guard let template = store.record(of: object) else {
-      return removal(of: object, store, catalogue)
+    guard isCurrent, !unsure.contains(object) else { return [[barrier(context)]] }
+    guard let template = context.store.record(of: object) else {
+      return removal(of: object, context)
     }
-    if let mark = store.record(of: catalogue.key(.deletion, of: object)) {
-      return finalization(of: object, since: mark, store, catalogue, at: now)
+    if let mark = context.record(.deletion, of: object) {
+      return finalization(of: object, since: mark, context)
     }
-    let bindingKey = catalogue.key(.binding, of: object)
-    let binding = BindingRecord(store.record(of: bindingKey))
+    let bindingKey = context.catalogue.key(.binding, of: object)
+    let binding = BindingRecord(context.store.record(of: bindingKey))
     if binding == nil {
       let new = BindingRecord(template: template.modRevision, isScheduled: false)
       return [[.put(bindingKey, new.value)]]
@@ -207,41 +197,40 @@ struct HubPipeline: Sendable {
     if binding?.isScheduled != true || placedAt[Int(object.index)] != turns
       || targets(of: object).isEmpty
     {
-      place(object, catalogue, at: now)
+      place(object, context.catalogue, at: context.now)
     }
     let hasWorksNext = rebound.remove(object) != nil && binding?.isScheduled == true
     if binding != current, !hasWorksNext {
       rebound.insert(object)
       return [[.put(bindingKey, current.value)]]
     }
-    let wanted = works(for: object, template.value, store, catalogue)
-    var works = wave(of: wanted, for: object, store, catalogue, at: now)
-    if hasTakenOver(object, wanted, store, catalogue, at: now) {
-      works += withdrawals(of: object, store, catalogue)
+    let wanted = works(for: object, template.value, context)
+    var works = wave(of: wanted, for: object, context)
+    if hasTakenOver(object, wanted, context) {
+      works += withdrawals(of: object, context)
     }
     if !works.isEmpty { return works }
     if binding != current { return [[.put(bindingKey, current.value)]] }
-    return wanted.isEmpty ? status(of: object, template, store, catalogue) : []
+    return wanted.isEmpty ? status(of: object, template, context) : []
   }
 
   /// Works that are not what the template wants.
-  private func works(
-    for object: KeyID, _ template: Value, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [[Mutation]] {
+  private func works(for object: KeyID, _ template: Value, _ context: AgentContext) -> [[Mutation]]
+  {
     let targets = targets(of: object)
-    let keys = targets.map { catalogue.key(.work($0), of: object) }
+    let keys = targets.map { context.catalogue.key(.work($0), of: object) }
     let isRun = settings.workloads[object] != nil
     let running =
       !isRun
       ? []
       : dividedAnew.contains(object)
-        ? keys.map { _ in 0 } : keys.map { store.record(of: $0)?.value.replicas ?? 0 }
+        ? keys.map { _ in 0 } : keys.map { context.store.record(of: $0)?.value.replicas ?? 0 }
     return zip(targets, contents(of: object, template, for: targets, running)).compactMap {
       member, content in
-      let key = catalogue.key(.work(member), of: object)
-      let work = store.record(of: key)?.value
+      let key = context.catalogue.key(.work(member), of: object)
+      let work = context.store.record(of: key)?.value
       if settings.rules.removesFirst, work?.isRemoval == true,
-        !hasCaughtUp(member, with: object, store, catalogue)
+        !hasCaughtUp(member, with: object, context)
       {
         return nil
       }
@@ -252,24 +241,23 @@ struct HubPipeline: Sendable {
   /// Whether others do without the clusters that are not chosen any more: at once, but where an
   /// object returns, when the clusters that it returns to have had it for as long as pods start.
   private mutating func hasTakenOver(
-    _ object: KeyID, _ wanted: [[Mutation]], _ store: Store, _ catalogue: ObjectCatalogue,
-    at now: SimTime
+    _ object: KeyID, _ wanted: [[Mutation]], _ context: AgentContext
   ) -> Bool {
     guard let time = returning[object] else { return true }
-    if let end = evictionEnds[object], end <= now {
+    if let end = evictionEnds[object], end <= context.now {
       endReturn(of: object)
       return true
     }
     let areThere = targets(of: object).allSatisfy { member in
-      hasCaughtUp(member, with: object, store, catalogue)
+      hasCaughtUp(member, with: object, context)
     }
     guard wanted.isEmpty, areThere else { return false }
     if time == .distantFuture {
       let isHomeless = targets(of: object).isEmpty
       returning[object] =
-        now + (isHomeless ? settings.rules.emptiesAfter ?? .zero : settings.startTime)
+        context.now + (isHomeless ? settings.rules.emptiesAfter ?? .zero : settings.startTime)
     }
-    guard let end = returning[object], end <= now else { return false }
+    guard let end = returning[object], end <= context.now else { return false }
     endReturn(of: object)
     return true
   }
@@ -282,25 +270,24 @@ struct HubPipeline: Sendable {
   }
 
   /// Returns those of the `wanted` works that may be changed now.
-  private mutating func wave(
-    of wanted: [[Mutation]], for object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue,
-    at now: SimTime
-  ) -> [[Mutation]] {
+  private mutating func wave(of wanted: [[Mutation]], for object: KeyID, _ context: AgentContext)
+    -> [[Mutation]]
+  {
     guard let rollout = settings.rollout else { return wanted }
     guard !wanted.isEmpty else {
       soaked[object] = nil
       return wanted
     }
     let isUnderWay = targets(of: object).contains { member in
-      store.record(of: catalogue.key(.work(member), of: object)) != nil
-        && !hasCaughtUp(member, with: object, store, catalogue)
+      context.record(.work(member), of: object) != nil
+        && !hasCaughtUp(member, with: object, context)
     }
     // The reports will bring it back here.
     if isUnderWay { return [] }
     let isFirst = wanted.count == targets(of: object).count
-    let time = soaked[object] ?? (isFirst ? now : now + rollout.soak)
-    soaked[object] = time <= now ? nil : time
-    return time <= now ? Array(wanted.prefix(rollout.wave)) : []
+    let time = soaked[object] ?? (isFirst ? context.now : context.now + rollout.soak)
+    soaked[object] = time <= context.now ? nil : time
+    return time <= context.now ? Array(wanted.prefix(rollout.wave)) : []
   }
 
   /// Returns the copy of `object` that each of `targets` gets. For a workload, `running` holds the
@@ -317,26 +304,25 @@ struct HubPipeline: Sendable {
   }
 
   /// Once all members have come to the newest work, the object says so.
-  private func status(
-    of object: KeyID, _ template: Store.KeyRecord, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> [[Mutation]] {
-    let key = catalogue.key(.status, of: object)
+  private func status(of object: KeyID, _ template: Store.KeyRecord, _ context: AgentContext)
+    -> [[Mutation]]
+  {
+    let key = context.catalogue.key(.status, of: object)
     let wanted = UInt64(bitPattern: template.modRevision.rawValue)
-    guard !targets(of: object).isEmpty, store.record(of: key)?.value.identity != wanted else {
+    guard !targets(of: object).isEmpty, context.store.record(of: key)?.value.identity != wanted
+    else {
       return []
     }
     let areAllThere = targets(of: object).allSatisfy { member in
-      hasCaughtUp(member, with: object, store, catalogue)
+      hasCaughtUp(member, with: object, context)
     }
     return areAllThere
       ? [[.put(key, Value(identity: wanted, sizeInBytes: RemoteWrite.reportBytes))]] : []
   }
 
-  func hasCaughtUp(
-    _ member: ClusterID, with object: KeyID, _ store: Store, _ catalogue: ObjectCatalogue
-  ) -> Bool {
-    guard let work = store.record(of: catalogue.key(.work(member), of: object)),
-      let report = store.record(of: catalogue.key(.report(member), of: object))
+  func hasCaughtUp(_ member: ClusterID, with object: KeyID, _ context: AgentContext) -> Bool {
+    guard let work = context.record(.work(member), of: object),
+      let report = context.record(.report(member), of: object)
     else { return false }
     return report.value.identity >= UInt64(bitPattern: work.modRevision.rawValue)
   }

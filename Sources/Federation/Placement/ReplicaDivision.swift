@@ -99,15 +99,6 @@ public struct ReplicaDivision: Hashable, Sendable {
       counts: zip(current, rest.counts).map { $0 + $1 }, unplaced: rest.unplaced)
   }
 
-  /// The ordinals of a StatefulSet that each candidate runs: disjoint ranges that cover all placed.
-  public var ordinals: [Range<Int>] {
-    var next = 0
-    return counts.map { count in
-      defer { next += count }
-      return next..<(next + count)
-    }
-  }
-
   private struct Claim: Sendable {
     var index: Int
     var held: Int

@@ -21,12 +21,6 @@ public struct RemoteWrite: Hashable, Sendable {
   /// receiver, up to which all work is done.
   public var stamp: Revision
 
-  public init(number: UInt64, content: Content, stamp: Revision) {
-    self.number = number
-    self.content = content
-    self.stamp = stamp
-  }
-
   var object: KeyID {
     switch content {
     case .copy(let key, _), .tombstone(let key), .report(let key): key

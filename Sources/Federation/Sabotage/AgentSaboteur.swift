@@ -27,7 +27,7 @@ public struct AgentSaboteur: Sendable {
     _ agent: inout FederationAgent, _ input: FederationAgent.Input, store: Store,
     catalogue: ObjectCatalogue, now: SimTime, into effects: inout [AgentEffect]
   ) {
-    var context = FederationAgent.Context(store: store, catalogue: catalogue, now: now, effects: [])
+    var context = AgentContext(store: store, catalogue: catalogue, now: now)
     let seen = agent.seen
     if bug == .cursorRunsAhead, let (i, input) = agent.mirrorInput(for: input, context) {
       agent.mirrors[i].stepWithCursorAhead(input, &context)
@@ -47,7 +47,7 @@ public struct AgentSaboteur: Sendable {
   /// Records the deletions after revision `seen`, and drops old tombstones in each gossip round.
   private mutating func expireTombstones(
     after age: SimDuration, _ input: FederationAgent.Input, since seen: Revision,
-    _ context: inout FederationAgent.Context
+    _ context: inout AgentContext
   ) {
     let (store, catalogue) = (context.store, context.catalogue)
     if case .storeAdvanced = input, seen < store.revision,
@@ -72,7 +72,7 @@ public struct AgentSaboteur: Sendable {
 
 extension FederationAgent {
   /// Replaces each ignored write among the effects, and its acknowledgement, with a transaction.
-  fileprivate mutating func applyIgnoredWrites(_ context: inout Context) {
+  fileprivate mutating func applyIgnoredWrites(_ context: inout AgentContext) {
     var original = context.effects[...]
     context.effects = []
     while let effect = original.popFirst() {
@@ -88,27 +88,26 @@ extension FederationAgent {
 
 extension HubPipeline {
   /// Pretends that the write with which a starting hub waits for its cache has committed.
-  fileprivate mutating func skipBarrier(_ context: FederationAgent.Context) {
+  fileprivate mutating func skipBarrier(_ context: AgentContext) {
     guard !isCurrent else { return }
-    let (store, catalogue) = (context.store, context.catalogue)
-    begin(store, catalogue, at: context.now) { _, _ in }
-    ended(catalogue.cursorKey(of: hub), succeeded: true, store, catalogue, at: context.now)
+    begin(context) { _, _ in }
+    ended(context.catalogue.cursorKey(of: hub), succeeded: true, context)
   }
 }
 
 extension PeerMirror {
   /// Does what `step` does, but first commits a cursor for all frames that have been received.
   fileprivate mutating func stepWithCursorAhead(
-    _ input: Input, _ context: inout FederationAgent.Context
+    _ input: Input, _ context: inout AgentContext
   ) {
-    guard handle(input, context.now, &context.effects) else { return }
-    compareCopies(context.store, context.catalogue, context.now, &context.effects)
+    guard handle(input, &context) else { return }
+    compareCopies(&context)
     if pending == nil, reflector.list.revision == nil, inbox.first != nil,
       cursor.floor < inbox.received
     {
       let commit = PendingCommit(copies: [], cursor: .watching(inbox.received))
-      submit(commit, context.catalogue, context.now, &context.effects)
+      submit(commit, &context)
     }
-    advance(context.store, context.catalogue, context.now, &context.effects)
+    advance(&context)
   }
 }

@@ -49,11 +49,6 @@ public struct Staleness: Hashable, Sendable {
   public var versionsBehind: Int
 
   public static let fresh = Staleness(age: .zero, versionsBehind: 0)
-
-  public init(age: SimDuration, versionsBehind: Int) {
-    self.age = age
-    self.versionsBehind = versionsBehind
-  }
 }
 
 /// One acknowledged version reached one replica: it, or a successor, was served there first.
@@ -63,16 +58,6 @@ public struct LagSample: Hashable, Sendable {
   public var replica: ReplicaID
   public var acknowledgedAt: SimTime
   public var lag: SimDuration
-
-  public init(
-    key: KeyID, source: ReplicaID, replica: ReplicaID, acknowledgedAt: SimTime, lag: SimDuration
-  ) {
-    self.key = key
-    self.source = source
-    self.replica = replica
-    self.acknowledgedAt = acknowledgedAt
-    self.lag = lag
-  }
 }
 
 /// Watches which acknowledged version each replica has served, and says how stale it is.

@@ -1,4 +1,5 @@
-/// A name under a number: the path of a field, or the name of a port. Numbers are dense in their table.
+/// A name under a number: the path of a field, or the name of a port. Numbers are dense in their
+/// table.
 public struct Symbol: Hashable, Comparable, Sendable {
   public var index: UInt32
   public init(_ index: Int) { self.index = UInt32(index) }

@@ -26,11 +26,6 @@ public struct Stamp: Hashable, Comparable, Sendable {
   public var time: HybridTime
   public var cluster: ClusterID
 
-  public init(time: HybridTime, cluster: ClusterID) {
-    self.time = time
-    self.cluster = cluster
-  }
-
   public static func < (a: Stamp, b: Stamp) -> Bool {
     a.time != b.time ? a.time < b.time : a.cluster < b.cluster
   }

@@ -11,22 +11,19 @@ public struct WriteAncestry: Sendable {
   public struct Fates: Hashable, Sendable {
     /// Ancestors of what shows in the end, or shown.
     public var survived = 0
-    /// Lost, and reported to their writers as a conflict.
-    public var reported = 0
     /// Lost without a word.
     public var lostSilently = 0
-    public var count: Int { survived + reported + lostSilently }
+    public var count: Int { survived + lostSilently }
   }
 
   private var parents: [Int] = []
   /// The place in `parents` at which the parents of each write begin; one entry more than writes.
   private var starts: [Int] = [0]
-  private var isReported: [Bool] = []
 
   public init() {}
 
   /// Writes acknowledged so far.
-  public var count: Int { isReported.count }
+  public var count: Int { starts.count - 1 }
 
   /// Notes a write whose author had read `parents`, all noted before.
   public mutating func acknowledge(over parents: [WriteID]) -> WriteID {
@@ -35,19 +32,13 @@ public struct WriteAncestry: Sendable {
       self.parents.append(parent.index)
     }
     starts.append(self.parents.count)
-    isReported.append(false)
     return WriteID(index: count - 1)
   }
 
-  /// Notes that the author of `write` was told of a conflict.
-  public mutating func report(_ write: WriteID) { isReported[write.index] = true }
-
   /// The fates if `finals` is what shows in the end. O(writes + parents).
   public func fates(finals: [WriteID]) -> Fates {
-    let lost = lost(finals: finals)
-    let reported = lost.count { isReported[$0.index] }
-    return Fates(
-      survived: count - lost.count, reported: reported, lostSilently: lost.count - reported)
+    let lost = lost(finals: finals).count
+    return Fates(survived: count - lost, lostSilently: lost)
   }
 
   /// The writes that are no ancestors of `finals`, ascending. O(writes + parents).

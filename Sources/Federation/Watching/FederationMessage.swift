@@ -46,13 +46,6 @@ public struct EventFrame: Hashable, Sendable {
   /// In some bookmarks, what all copies come to that the importer should have by now
   /// (`WatchView.digest`).
   public var digest: UInt64?
-
-  public init(after: Revision, through: Revision, asOf: SimTime?, events: [WatchEvent]) {
-    self.after = after
-    self.through = through
-    self.asOf = asOf
-    self.events = events
-  }
 }
 
 /// The reason why a stream ended.

@@ -22,42 +22,36 @@ struct PendingCommit: Sendable {
 
 extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
-  mutating func proposeNext(
-    _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  mutating func proposeNext(_ context: inout AgentContext) {
     guard pending == nil, reflector.phase != .stopped else { return }
-    let room = min(settings.batchLimit, allowance?.available(at: now) ?? .max)
+    let room = min(settings.batchLimit, allowance?.available(at: context.now) ?? .max)
     allowedAt = .distantFuture
     if room == 0, hasWork {
-      allowedAt = allowance?.nextToken ?? now
+      allowedAt = allowance?.nextToken ?? context.now
       return
     }
     let next =
       if let revision = reflector.list.revision {
-        nextListingCommit(at: revision, room, local, catalogue, now)
+        nextListingCommit(at: revision, room, context.store, context.catalogue, context.now)
       } else {
-        nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
+        nextRestoration(room, &context) ?? nextWatchCommit(room, &context)
       }
-    if let next { submit(next, catalogue, now, &effects) }
+    if let next { submit(next, &context) }
   }
 
   /// Proposes the copies of `commit` and its cursor in one transaction.
-  mutating func submit(
-    _ commit: PendingCommit, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  mutating func submit(_ commit: PendingCommit, _ context: inout AgentContext) {
     var commit = commit
     noteOrders(commit.copies)
-    allowance?.take(commit.copies.count, at: now)
-    let key = catalogue.cursorKey(of: origin)
+    allowance?.take(commit.copies.count, at: context.now)
+    let key = context.catalogue.cursorKey(of: origin)
     // The comparison fences: whoever read an older cursor changes nothing.
     commit.mutations =
       commit.copies + [
         .compareAndSwap(key, expected: cursorModRevision, commit.cursor.value)
       ]
     commit.copies = []
-    propose(commit, &effects)
+    propose(commit, &context)
   }
 
   /// Whether it has copies to write.
@@ -65,21 +59,21 @@ extension PeerMirror {
     reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
   }
 
-  private mutating func propose(_ commit: PendingCommit, _ effects: inout [AgentEffect]) {
+  private mutating func propose(_ commit: PendingCommit, _ context: inout AgentContext) {
     nextToken += 1
     let token = CommitToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
-    effects.append(.commit(token, commit.mutations, after: .zero))
+    context.effects.append(.commit(token, commit.mutations, after: .zero))
     pending = commit
     pending?.token = token
   }
 
   /// Whole frames up to `room` copies, or part of a larger one.
-  private mutating func nextWatchCommit(
-    _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
-  ) -> PendingCommit? {
+  private mutating func nextWatchCommit(_ room: Int, _ context: inout AgentContext)
+    -> PendingCommit?
+  {
     guard let first = inbox.first else { return nil }
     if inbox.takenOfFirst > 0 || first.events.count > room {
-      return nextPart(of: first, room, local, &effects)
+      return nextPart(of: first, room, &context)
     }
     var events: [WatchEvent] = []
     var through = first.through
@@ -96,19 +90,20 @@ extension PeerMirror {
     }
     // The cursor never moves backward.
     return PendingCommit(
-      copies: copies(of: events, local), cursor: .watching(max(through, cursor.floor)), asOf: seen)
+      copies: copies(of: events, context.store), cursor: .watching(max(through, cursor.floor)),
+      asOf: seen)
   }
 
-  private mutating func nextPart(
-    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [AgentEffect]
-  ) -> PendingCommit {
+  private mutating func nextPart(of frame: EventFrame, _ room: Int, _ context: inout AgentContext)
+    -> PendingCommit
+  {
     let start = inbox.takenOfFirst
     if start == 0, frame.events.count > settings.batchLimit {
-      effects.append(
+      context.effects.append(
         .observe(.torn(revision: frame.through, operations: frame.events.count), of: origin))
     }
     let end = min(start + room, frame.events.count)
-    let copies = copies(of: frame.events[start..<end], local)
+    let copies = copies(of: frame.events[start..<end], context.store)
     let isLast = end == frame.events.count
     inbox.takenOfFirst = end
     tornUntil = frame.through
@@ -142,18 +137,16 @@ extension PeerMirror {
   }
 
   mutating func commitSucceeded(
-    _ token: CommitToken, _ revision: Revision, _ now: SimTime,
-    _ effects: inout [AgentEffect]
+    _ token: CommitToken, _ revision: Revision, _ context: inout AgentContext
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
     cursorModRevision = revision
-    finish(commit, at: revision, now, &effects)
+    finish(commit, at: revision, &context)
   }
 
   private mutating func finish(
-    _ commit: PendingCommit, at revision: Revision, _ now: SimTime,
-    _ effects: inout [AgentEffect]
+    _ commit: PendingCommit, at revision: Revision, _ context: inout AgentContext
   ) {
     cursor = commit.cursor
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
@@ -161,7 +154,7 @@ extension PeerMirror {
     switch commit.cursor {
     case .none, .watching, .torn: break
     case .listing: listFence = listFence ?? revision
-    case .listed(let through): finishListing(at: through, now, &effects)
+    case .listed(let through): finishListing(at: through, &context)
     }
   }
 
@@ -176,8 +169,7 @@ extension PeerMirror {
 
   /// Either an earlier try of this very transaction was applied after all, or someone else wrote.
   mutating func commitRejected(
-    _ token: CommitToken, _ record: Store.KeyRecord?, _ now: SimTime,
-    _ effects: inout [AgentEffect]
+    _ token: CommitToken, _ record: Store.KeyRecord?, _ context: inout AgentContext
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -185,12 +177,12 @@ extension PeerMirror {
     if let record, present == commit.cursor, present.isExact, present.reflected != cursor.reflected
     {
       cursorModRevision = record.modRevision
-      return finish(commit, at: record.modRevision, now, &effects)
+      return finish(commit, at: record.modRevision, &context)
     }
-    effects.append(.observe(.commitRejected, of: origin))
+    context.effects.append(.observe(.commitRejected, of: origin))
     adopt(record)
     endStream()
-    connect(now, &effects)
+    connect(&context)
   }
 
   mutating func commitUnknown(_ token: CommitToken, _ now: SimTime) {
@@ -209,9 +201,9 @@ extension PeerMirror {
     pending?.retryAt = now + rule.wait(afterFailures: commit.failures)
   }
 
-  mutating func retryCommit(_ effects: inout [AgentEffect]) {
+  mutating func retryCommit(_ context: inout AgentContext) {
     guard var commit = pending else { return }
     commit.retryAt = nil
-    propose(commit, &effects)
+    propose(commit, &context)
   }
 }

@@ -6,37 +6,32 @@ import SimKernel
 extension PeerMirror {
   /// Once the copies have come as far as the source was when it last said what they must come to,
   /// they are held against that, and listed anew if they are something else.
-  mutating func compareCopies(
-    _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  mutating func compareCopies(_ context: inout AgentContext) {
     guard let frame = comparison, reflector.phase == .watching, pending == nil,
       let reached = cursor.reflected, reached >= frame.through
     else { return }
     comparison = nil
     // The source knows nothing of orphans.
     guard !settings.keepsOrphans, cursor.floor == frame.through,
-      local.revision >= cursorModRevision,
-      view.digest(of: local, catalogue, isImporters: true) != frame.digest
+      context.store.revision >= cursorModRevision,
+      view.digest(of: context.store, context.catalogue, isImporters: true) != frame.digest
     else { return }
-    listAgain(now, &effects)
+    listAgain(&context)
   }
 
-  mutating func listAgain(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func listAgain(_ context: inout AgentContext) {
     reflector.relistReason = .differed
-    if reflector.phase == .watching || reflector.phase == .opening { connect(now, &effects) }
+    if reflector.phase == .watching || reflector.phase == .opening { connect(&context) }
   }
 
   /// The transaction that brings back the `missing` copies. It is the mirror's, behind the fence of
   /// its cursor, as a key that is absent cannot be compared with what it was.
-  mutating func nextRestoration(
-    _ room: Int, _ local: Store, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) -> PendingCommit? {
+  mutating func nextRestoration(_ room: Int, _ context: inout AgentContext) -> PendingCommit? {
     guard !missing.isEmpty, reflector.relistReason == nil, let reached = cursor.reflected,
-      local.revision >= cursorModRevision
+      context.store.revision >= cursorModRevision
     else { return nil }
     guard let withdrawn else {
-      listAgain(now, &effects)
+      listAgain(&context)
       return nil
     }
     let copies = missing.filter { !withdrawn.contains($0.key) }.prefix(room)

@@ -8,16 +8,17 @@ extension PeerMirror {
   static let sweepPoll = SimDuration.milliseconds(100)
 
   /// Adds `page` to the list in progress, and requests the next page if there is one.
-  mutating func receivePage(_ page: ListPage, _ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func receivePage(_ page: ListPage, _ context: inout AgentContext) {
     guard reflector.phase == .fetching, page.index == reflector.list.nextPage else { return }
     // A list from a member that lags behind the copies would revert them.
     guard reflector.list.revision != nil || page.revision >= floor else {
-      effects.append(.observe(.oldListRefused(revision: page.revision, floor: floor), of: origin))
+      context.effects.append(
+        .observe(.oldListRefused(revision: page.revision, floor: floor), of: origin))
       endStream()
-      return backOff(now, &effects)
+      return backOff(&context)
     }
-    guard reflector.accept(page) else { return connect(now, &effects) }
-    if page.isLast { resendAt = .distantFuture } else { startRequest(now, &effects) }
+    guard reflector.accept(page) else { return connect(&context) }
+    if page.isLast { resendAt = .distantFuture } else { startRequest(&context) }
   }
 
   /// Returns the next transaction of the list at `revision`, with at most `limit` copies; nil if it
@@ -59,13 +60,12 @@ extension PeerMirror {
   }
 
   /// Ends a list whose last transaction has committed, and watches or polls from its `revision`.
-  mutating func finishListing(at revision: Revision, _ now: SimTime, _ effects: inout [AgentEffect])
-  {
+  mutating func finishListing(at revision: Revision, _ context: inout AgentContext) {
     let (objects, swept) = (reflector.list.entries.count, reflector.list.deletionsTaken)
-    effects.append(
+    context.effects.append(
       .observe(.listed(objects: objects, swept: swept, revision: revision), of: origin))
-    reflector.finishList(pollAt: settings.fetchesLists ? now + settings.listEvery : nil)
+    reflector.finishList(pollAt: settings.fetchesLists ? context.now + settings.listEvery : nil)
     resetInbox(after: revision)
-    if !settings.fetchesLists { connect(now, &effects) }
+    if !settings.fetchesLists { connect(&context) }
   }
 }

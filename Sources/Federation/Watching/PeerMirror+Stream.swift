@@ -4,19 +4,19 @@ import SimKernel
 
 extension PeerMirror {
   /// Opens a new stream for what the mirror needs: a list, or the changes since its cursor.
-  mutating func connect(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func connect(_ context: inout AgentContext) {
     inbox.endStream()
     attempts += 1
     stream = StreamID(epoch: epoch, attempt: attempts)
     let reason = listingReason
-    reflector.open(isList: reason != nil, at: now)
+    reflector.open(isList: reason != nil, at: context.now)
     if let reason {
       resetInbox(after: cursor.floor)
-      effects.append(.observe(.listing(reason), of: origin))
+      context.effects.append(.observe(.listing(reason), of: origin))
     } else {
       acknowledged = inbox.received
     }
-    startRequest(now, &effects)
+    startRequest(&context)
     hasConnection = true
   }
 
@@ -30,10 +30,9 @@ extension PeerMirror {
     }
   }
 
-  private func sendRequest(_ effects: inout [AgentEffect]) {
+  private func sendRequest(_ context: inout AgentContext) {
     if reflector.phase == .fetching, reflector.list.nextPage > 0 {
-      effects.append(
-        .send(.stream(.nextPage(stream, index: reflector.list.nextPage)), to: origin, .list))
+      context.send(.nextPage(stream, index: reflector.list.nextPage), to: origin, .list)
       return
     }
     let start: OpenRequest.Start =
@@ -46,22 +45,22 @@ extension PeerMirror {
       }
     let request = OpenRequest(start: start, isNewConnection: !hasConnection)
     let message = FederationMessage.open(stream, request)
-    effects.append(.send(.stream(message), to: origin, message.cause))
+    context.send(message, to: origin, message.cause)
   }
 
   /// Sends the request that the current phase needs, and restarts its retransmission timer.
-  mutating func startRequest(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func startRequest(_ context: inout AgentContext) {
     patience.reset()
-    resendAt = now + patience.next()
-    sendRequest(&effects)
+    resendAt = context.now + patience.next()
+    sendRequest(&context)
   }
 
   /// The watch was granted, however that became known.
-  mutating func watchRuns(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func watchRuns(_ context: inout AgentContext) {
     if reflector.confirmWatch() {
-      effects.append(.observe(.watching(after: inbox.received), of: origin))
+      context.effects.append(.observe(.watching(after: inbox.received), of: origin))
     }
-    quiet(now)
+    quiet(context.now)
   }
 
   /// Nothing is owed to us; the next thing to send is a ping after a silence.
@@ -72,7 +71,7 @@ extension PeerMirror {
     firstPing = nil
   }
 
-  mutating func receiveFrame(_ frame: EventFrame, _ effects: inout [AgentEffect]) {
+  mutating func receiveFrame(_ frame: EventFrame, _ context: inout AgentContext) {
     guard reflector.phase == .watching else { return }
     if frame.events.isEmpty {
       bookmark = frame
@@ -83,16 +82,16 @@ extension PeerMirror {
     inbox.accept(frame)
     if inbox.received == before {
       // Repeated or early: say again where we are, for the sender's timers.
-      effects.append(.send(.stream(acknowledgement), to: origin, .control))
+      context.send(acknowledgement, to: origin, .control)
       acknowledged = inbox.acknowledgeable
     }
   }
 
   /// Lets the sender go on if there is more to acknowledge than was.
-  mutating func acknowledge(_ now: SimTime, _ effects: inout [AgentEffect]) {
+  mutating func acknowledge(_ context: inout AgentContext) {
     guard reflector.phase == .watching, inbox.acknowledgeable > acknowledged else { return }
     acknowledged = inbox.acknowledgeable
-    effects.append(.send(.stream(acknowledgement), to: origin, .control))
+    context.send(acknowledgement, to: origin, .control)
   }
 
   private var acknowledgement: FederationMessage {
@@ -106,26 +105,27 @@ extension PeerMirror {
   }
 
   /// Waits before opening again.
-  mutating func backOff(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    effects.append(.observe(.backingOff(until: reflector.backOff(at: now)), of: origin))
+  mutating func backOff(_ context: inout AgentContext) {
+    context.effects.append(
+      .observe(.backingOff(until: reflector.backOff(at: context.now)), of: origin))
   }
 
-  mutating func meetDeadlines(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    if let waiting = pending?.retryAt, now >= waiting { retryCommit(&effects) }
-    if now >= sweepAt { sweepAt = .distantFuture }
-    switch reflector.fireTimers(at: now) {
-    case .reopen: return connect(now, &effects)
+  mutating func meetDeadlines(_ context: inout AgentContext) {
+    if let waiting = pending?.retryAt, context.now >= waiting { retryCommit(&context) }
+    if context.now >= sweepAt { sweepAt = .distantFuture }
+    switch reflector.fireTimers(at: context.now) {
+    case .reopen: return connect(&context)
     case .timedOut:
-      effects.append(.observe(.streamDead, of: origin))
+      context.effects.append(.observe(.streamDead, of: origin))
       endStream()
-      return backOff(now, &effects)
-    case nil: guard reflector.isListening, now >= resendAt else { return }
+      return backOff(&context)
+    case nil: guard reflector.isListening, context.now >= resendAt else { return }
     }
-    resendAt = now + patience.next()
+    resendAt = context.now + patience.next()
     if reflector.phase == .watching {
-      effects.append(.send(.stream(.ping(stream)), to: origin, .heartbeat))
+      context.send(.ping(stream), to: origin, .heartbeat)
     } else {
-      sendRequest(&effects)
+      sendRequest(&context)
     }
   }
 }

@@ -110,39 +110,44 @@ public struct PeerMirror: Sendable {
     _ input: Input, local: Store, catalogue: ObjectCatalogue, now: SimTime,
     into effects: inout [AgentEffect]
   ) {
-    guard handle(input, now, &effects) else { return }
-    compareCopies(local, catalogue, now, &effects)
-    advance(local, catalogue, now, &effects)
+    var context = AgentContext(store: local, catalogue: catalogue, now: now)
+    step(input, &context)
+    effects += context.effects
+  }
+
+  /// Handles `input` as a component of an agent.
+  mutating func step(_ input: Input, _ context: inout AgentContext) {
+    guard handle(input, &context) else { return }
+    compareCopies(&context)
+    advance(&context)
   }
 
   /// Updates the state for `input`. Returns false if it is a message of a stream that has ended.
-  mutating func handle(_ input: Input, _ now: SimTime, _ effects: inout [AgentEffect]) -> Bool {
+  mutating func handle(_ input: Input, _ context: inout AgentContext) -> Bool {
     switch input {
     case .started(let record, let newEpoch, let isSettled):
-      start(record, newEpoch, isSettled: isSettled, now, &effects)
+      start(record, newEpoch, isSettled: isSettled, &context)
     case .message(let message):
       guard reflector.isListening, message.stream == stream else { return false }
-      receive(message, now, &effects)
-    case .committed(let token, let revision): commitSucceeded(token, revision, now, &effects)
-    case .rejected(let token, let record): commitRejected(token, record, now, &effects)
-    case .outcomeUnknown(let token): commitUnknown(token, now)
+      receive(message, &context)
+    case .committed(let token, let revision): commitSucceeded(token, revision, &context)
+    case .rejected(let token, let record): commitRejected(token, record, &context)
+    case .outcomeUnknown(let token): commitUnknown(token, context.now)
     case .wake:
-      alarm.rang(at: now)
-      meetDeadlines(now, &effects)
+      alarm.rang(at: context.now)
+      meetDeadlines(&context)
     }
     return true
   }
 
   /// Proposes the next transaction, acknowledges received frames, and sets the timer.
-  mutating func advance(
-    _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
-    proposeNext(local, catalogue, now, &effects)
-    acknowledge(now, &effects)
+  mutating func advance(_ context: inout AgentContext) {
+    proposeNext(&context)
+    acknowledge(&context)
     let resend = reflector.isListening ? resendAt : .distantFuture
     let deadline = min(
       reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt)
-    alarm.plan(.mirror(origin), at: deadline, now: now, into: &effects)
+    alarm.plan(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
 
   /// Gives the first ping a random phase, as if the stream had been open for a long time.
@@ -152,20 +157,19 @@ public struct PeerMirror: Sendable {
   }
 
   private mutating func start(
-    _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ now: SimTime,
-    _ effects: inout [AgentEffect]
+    _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ context: inout AgentContext
   ) {
     precondition(
       reflector.phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
     alarm = Alarm()
     (epoch, attempts) = (newEpoch, 0)
-    reflector.restart(at: now)
+    reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
     hasConnection = false
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
     if settings.habits.contains(.forgetsCursor), !isSettled { reflector.relistReason = .restarted }
-    connect(now, &effects)
+    connect(&context)
   }
 
   /// The newest origin revision that some copy shows, or may show once what is under way is
@@ -187,29 +191,27 @@ public struct PeerMirror: Sendable {
     inbox = FrameInbox(after: revision, limit: settings.windowFrames)
   }
 
-  private mutating func receive(
-    _ message: FederationMessage, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
-    reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: now)
+  private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {
+    reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: context.now)
     switch message {
-    case .opened: watchRuns(now, &effects)
+    case .opened: watchRuns(&context)
     case .events(_, let frame), .bookmark(_, let frame):
-      watchRuns(now, &effects)
-      receiveFrame(frame, &effects)
-    case .page(_, let page): receivePage(page, now, &effects)
+      watchRuns(&context)
+      receiveFrame(frame, &context)
+    case .page(_, let page): receivePage(page, &context)
     case .gone where settings.habits.contains(.stopsWhenGone):
       endStream()
       reflector.stop()
     case .gone:
-      if reflector.handleCompaction() { connect(now, &effects) } else { backOff(now, &effects) }
-    case .pong: quiet(now)
+      if reflector.handleCompaction() { connect(&context) } else { backOff(&context) }
+    case .pong: quiet(context.now)
     case .closed(_, let reason):
-      effects.append(.observe(.streamClosed(reason), of: origin))
+      context.effects.append(.observe(.streamClosed(reason), of: origin))
       // An orderly end costs no wait and leaves the connection; anything else may meet a server
       // that cannot serve.
-      if reason == .expired { return connect(now, &effects) }
+      if reason == .expired { return connect(&context) }
       endStream()
-      backOff(now, &effects)
+      backOff(&context)
     case .open, .nextPage, .acknowledge, .ping: break
     }
   }

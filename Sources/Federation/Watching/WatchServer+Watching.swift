@@ -3,21 +3,15 @@ import SimKernel
 
 extension WatchServer {
   /// Sends what the store has that was not sent, as far as the window allows.
-  mutating func sendNews(
-    _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  mutating func sendNews(_ context: inout AgentContext) {
     guard mode == .watching, let stream else { return }
-    while !window.isFull, scanned < store.revision {
-      guard let events = nextEvents(store, catalogue) else {
-        forget()
-        effects.append(
-          .send(.stream(.gone(stream, compacted: store.compactedRevision)), to: importer, .control))
-        return
+    while !window.isFull, scanned < context.store.revision {
+      guard let events = nextEvents(context.store, context.catalogue) else {
+        return closeAsCompacted(stream, &context)
       }
-      if !events.isEmpty { send(events, store, now, &effects) }
+      if !events.isEmpty { send(events, &context) }
     }
-    isBehind = scanned < store.revision
+    isBehind = scanned < context.store.revision
   }
 
   /// Whole revisions of what the importer may see, at most `batchLimit` or one revision, moving
@@ -42,51 +36,42 @@ extension WatchServer {
     return found
   }
 
-  private mutating func send(
-    _ events: [WatchEvent], _ store: Store, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  private mutating func send(_ events: [WatchEvent], _ context: inout AgentContext) {
     guard let stream else { return }
     let frame = EventFrame(
-      after: sent, through: scanned, asOf: asOf(store, now), events: events)
+      after: sent, through: scanned, asOf: asOf(context.store, context.now), events: events)
     sent = scanned
-    bookmarkAt = now + settings.bookmarkEvery
-    window.append(frame, now: now)
+    bookmarkAt = context.now + settings.bookmarkEvery
+    window.append(frame, now: context.now)
     let message = Self.message(stream, frame)
-    effects.append(.send(.stream(message), to: importer, message.cause))
+    context.send(message, to: importer, message.cause)
   }
 
-  mutating func meetDeadlines(
-    _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  mutating func meetDeadlines(_ context: inout AgentContext) {
     guard mode != .idle, let stream else { return }
-    if now >= lastHeard + settings.serverForgetsAfter { return forget() }
-    if now >= expiresAt {
+    if context.now >= lastHeard + settings.serverForgetsAfter { return forget() }
+    if context.now >= expiresAt {
       forget()
-      effects.append(.send(.stream(.closed(stream, .expired)), to: importer, .control))
+      context.send(.closed(stream, .expired), to: importer, .control)
       return
     }
     guard mode == .watching else { return }
-    if let frame = window.timedOut(at: now) { resend(frame, &effects) }
-    if now >= bookmarkAt { sendBookmark(store, now, &effects) }
-    if now >= compareAt { sendDigest(store, catalogue, now, &effects) }
+    if let frame = window.timedOut(at: context.now) { resend(frame, &context) }
+    if context.now >= bookmarkAt { sendBookmark(&context) }
+    if context.now >= compareAt { sendDigest(&context) }
   }
 
   /// Says what the importer must have, once it was told of everything.
-  private mutating func sendDigest(
-    _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
+  private mutating func sendDigest(_ context: inout AgentContext) {
     guard let stream, let pause = settings.compareEvery else { return }
-    guard scanned == sent, let time = asOf(store, now) else {
-      compareAt = now + Self.digestRetry
+    guard scanned == sent, let time = asOf(context.store, context.now) else {
+      compareAt = context.now + Self.digestRetry
       return
     }
-    compareAt = now + pause
+    compareAt = context.now + pause
     var frame = EventFrame(after: sent, through: sent, asOf: time, events: [])
-    frame.digest = view.digest(of: store, catalogue, isImporters: false)
-    effects.append(.send(.stream(.bookmark(stream, frame)), to: importer, .antiEntropy))
+    frame.digest = view.digest(of: context.store, context.catalogue, isImporters: false)
+    context.send(.bookmark(stream, frame), to: importer, .antiEntropy)
   }
 
   /// The wait before it checks again whether everything was sent.
@@ -94,16 +79,15 @@ extension WatchServer {
 
   /// One that moves the importer on must arrive and is sent like events; the others are signs of
   /// life.
-  private mutating func sendBookmark(
-    _ store: Store, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
+  private mutating func sendBookmark(_ context: inout AgentContext) {
     guard let stream else { return }
-    if scanned > sent, !window.isFull { return send([], store, now, &effects) }
-    bookmarkAt = now + settings.bookmarkEvery
+    if scanned > sent, !window.isFull { return send([], &context) }
+    bookmarkAt = context.now + settings.bookmarkEvery
     let isComplete = scanned == sent
     let frame = EventFrame(
-      after: sent, through: sent, asOf: isComplete ? asOf(store, now) : nil, events: [])
-    effects.append(.send(.stream(.bookmark(stream, frame)), to: importer, .heartbeat))
+      after: sent, through: sent, asOf: isComplete ? asOf(context.store, context.now) : nil,
+      events: [])
+    context.send(.bookmark(stream, frame), to: importer, .heartbeat)
   }
 
   /// Now, if all that the store has was looked at.
@@ -115,9 +99,5 @@ extension WatchServer {
     guard mode != .idle else { return .distantFuture }
     let forgetting = lastHeard + settings.serverForgetsAfter
     return min(min(forgetting, expiresAt, compareAt), min(window.retransmitAt, bookmarkAt))
-  }
-
-  mutating func planWake(_ now: SimTime, _ effects: inout [AgentEffect]) {
-    alarm.plan(.server(importer), at: nextDeadline(), now: now, into: &effects)
   }
 }

@@ -76,54 +76,54 @@ public struct WatchServer: Sendable {
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,
     into effects: inout [AgentEffect]
   ) {
+    var context = AgentContext(store: store, catalogue: catalogue, now: now)
+    step(input, &context)
+    effects += context.effects
+  }
+
+  /// Handles `input` as a component of an agent.
+  mutating func step(_ input: Input, _ context: inout AgentContext) {
     switch input {
-    case .message(let message): receive(message, store, catalogue, now, &effects)
+    case .message(let message): receive(message, &context)
     case .storeAdvanced:
-      if mode == .awaitingNews { listNews(store, catalogue, now, &effects) }
+      if mode == .awaitingNews { listNews(&context) }
       guard mode == .watching else { break }
-      sendNews(store, catalogue, now, &effects)
+      sendNews(&context)
     case .wake:
-      alarm.rang(at: now)
-      meetDeadlines(store, catalogue, now, &effects)
+      alarm.rang(at: context.now)
+      meetDeadlines(&context)
     case .restarted:
       forget()
       alarm = Alarm()
     }
-    planWake(now, &effects)
+    alarm.plan(.server(importer), at: nextDeadline(), now: context.now, into: &context.effects)
   }
 
-  private mutating func receive(
-    _ message: FederationMessage, _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
-    if case .open(let asked, let request) = message {
-      return open(asked, request, store, catalogue, now, &effects)
-    }
+  private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {
+    if case .open(let asked, let request) = message { return open(asked, request, &context) }
     guard message.isForServer, let stream, mode != .idle, message.stream == stream else {
       // Only a newer stream can be one that was forgotten; an older one has nobody at its end.
       if message.isForServer, mode == .idle || stream.map({ message.stream > $0 }) ?? true {
-        effects.append(
-          .send(.stream(.closed(message.stream, .unknownStream)), to: importer, .control))
+        context.send(.closed(message.stream, .unknownStream), to: importer, .control)
       }
       return
     }
-    lastHeard = now
+    lastHeard = context.now
     switch message {
-    case .nextPage(_, let index): sendPage(index, store, now, &effects)
+    case .nextPage(_, let index): sendPage(index, &context)
     case .acknowledge(_, let through, let hasGap):
       guard mode == .watching else { return }
-      for frame in window.acknowledge(through: through, hasGap: hasGap, now: now) {
-        resend(frame, &effects)
+      for frame in window.acknowledge(through: through, hasGap: hasGap, now: context.now) {
+        resend(frame, &context)
       }
-      sendNews(store, catalogue, now, &effects)
-    case .ping: effects.append(.send(.stream(.pong(stream)), to: importer, .heartbeat))
+      sendNews(&context)
+    case .ping: context.send(.pong(stream), to: importer, .heartbeat)
     case .open, .opened, .events, .bookmark, .page, .gone, .pong, .closed: break
     }
   }
 
   private mutating func open(
-    _ asked: StreamID, _ request: OpenRequest, _ store: Store, _ catalogue: ObjectCatalogue,
-    _ now: SimTime, _ effects: inout [AgentEffect]
+    _ asked: StreamID, _ request: OpenRequest, _ context: inout AgentContext
   ) {
     if let stream, asked < stream { return }
     let isRepeated = stream == asked && mode != .idle
@@ -131,51 +131,43 @@ public struct WatchServer: Sendable {
       forget()
       stream = asked
     }
-    lastHeard = now
+    lastHeard = context.now
     switch request.start {
     case .news(let revision):
-      guard !isRepeated || mode == .awaitingNews else { return sendPage(0, store, now, &effects) }
+      guard !isRepeated || mode == .awaitingNews else { return sendPage(0, &context) }
       (mode, newsSince) = (.awaitingNews, revision)
-      listNews(store, catalogue, now, &effects)
+      listNews(&context)
       // A sign of life, for who has to wait.
-      if mode == .awaitingNews {
-        effects.append(.send(.stream(.pong(asked)), to: importer, .heartbeat))
-      }
+      if mode == .awaitingNews { context.send(.pong(asked), to: importer, .heartbeat) }
     case .list:
       if !isRepeated {
-        snapshot = ListSnapshot(of: store, view, catalogue, now: now)
+        snapshot = ListSnapshot(of: context.store, view, context.catalogue, now: context.now)
         mode = .listing
       }
-      sendPage(0, store, now, &effects)
+      sendPage(0, &context)
     case .watch(let after):
       if !isRepeated {
-        guard after >= store.compactedRevision else {
-          effects.append(
-            .send(.stream(.gone(asked, compacted: store.compactedRevision)), to: importer, .control)
-          )
-          return
+        guard after >= context.store.compactedRevision else {
+          return closeAsCompacted(asked, &context)
         }
-        beginWatch(after: after, now)
+        beginWatch(after: after, context.now)
       }
-      effects.append(.send(.stream(.opened(asked, at: store.revision)), to: importer, .control))
-      sendNews(store, catalogue, now, &effects)
+      context.send(.opened(asked, at: context.store.revision), to: importer, .control)
+      sendNews(&context)
     }
   }
 
   /// Lists everything if there is something new to see.
-  private mutating func listNews(
-    _ store: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [AgentEffect]
-  ) {
-    if case .events(let events, let through) = store.events(after: newsSince),
-      !events.contains(where: { view.arrival(of: $0.key, catalogue) != nil })
+  private mutating func listNews(_ context: inout AgentContext) {
+    if case .events(let events, let through) = context.store.events(after: newsSince),
+      !events.contains(where: { view.arrival(of: $0.key, context.catalogue) != nil })
     {
       newsSince = through
       return
     }
-    snapshot = ListSnapshot(of: store, view, catalogue, now: now)
+    snapshot = ListSnapshot(of: context.store, view, context.catalogue, now: context.now)
     mode = .listing
-    sendPage(0, store, now, &effects)
+    sendPage(0, &context)
   }
 
   private mutating func beginWatch(after revision: Revision, _ now: SimTime) {
@@ -186,28 +178,29 @@ public struct WatchServer: Sendable {
     expiresAt = now + draws.duration(in: settings.watchLifetime)
   }
 
-  private mutating func sendPage(
-    _ index: Int, _ store: Store, _ now: SimTime, _ effects: inout [AgentEffect]
-  ) {
+  private mutating func sendPage(_ index: Int, _ context: inout AgentContext) {
     guard mode == .listing, let stream else { return }
     // etcd answers a range at a compacted revision with an error, so the list must begin anew.
-    guard snapshot.revision >= store.compactedRevision else {
-      forget()
-      effects.append(
-        .send(.stream(.gone(stream, compacted: store.compactedRevision)), to: importer, .control))
-      return
+    guard snapshot.revision >= context.store.compactedRevision else {
+      return closeAsCompacted(stream, &context)
     }
     guard let page = snapshot.page(index, size: settings.pageSize) else { return }
-    effects.append(.send(.stream(.page(stream, page)), to: importer, .list))
+    context.send(.page(stream, page), to: importer, .list)
   }
 
-  func resend(_ frame: EventFrame, _ effects: inout [AgentEffect]) {
+  func resend(_ frame: EventFrame, _ context: inout AgentContext) {
     guard let stream else { return }
-    effects.append(.send(.stream(Self.message(stream, frame)), to: importer, .retry))
+    context.send(Self.message(stream, frame), to: importer, .retry)
   }
 
   static func message(_ stream: StreamID, _ frame: EventFrame) -> FederationMessage {
     frame.events.isEmpty ? .bookmark(stream, frame) : .events(stream, frame)
+  }
+
+  /// Ends `stream`, and tells the importer that the history that it needs has been compacted.
+  mutating func closeAsCompacted(_ stream: StreamID, _ context: inout AgentContext) {
+    forget()
+    context.send(.gone(stream, compacted: context.store.compactedRevision), to: importer, .control)
   }
 
   /// Ends what runs; the number of the last stream is kept, so that older ones stay dead.

@@ -1,7 +1,8 @@
-import Federation
 import SimKernel
 import TestSupport
 import XCTest
+
+@testable import Federation
 
 /// The rules of detectors at their edges, instant by instant.
 final class HealthDetectorTests: XCTestCase {

@@ -32,11 +32,10 @@ final class ReplicaDivisionTests: XCTestCase {
       XCTAssertTrue(zip(counts, more).allSatisfy { $0 <= $1 }, "\(counts) then \(more)")
     }
 
-    // The aggregated use the fewest clusters, and ordinals are disjoint.
+    // The aggregated use the fewest clusters.
     let division = ReplicaDivision.aggregated(9, rooms: [3, 8, 8, 1])
     XCTAssertEqual(division.counts, [0, 8, 1, 0])
     XCTAssertEqual(ReplicaDivision.aggregated(30, rooms: [3, 8]).unplaced, 19)
-    XCTAssertEqual(division.ordinals, [0..<0, 0..<8, 8..<9, 9..<9])
     XCTAssertEqual(ReplicaDivision.duplicated(2, over: 3), [2, 2, 2])
   }
 

@@ -1,7 +1,8 @@
-import Federation
 import SimKernel
 import TestSupport
 import XCTest
+
+@testable import Federation
 
 /// Hybrid logical clocks: the rules one by one, and what they are for.
 final class HybridClockTests: XCTestCase {
