@@ -168,7 +168,7 @@ final class FailoverTests: XCTestCase {
     failbackAfter: SimDuration? = nil
   ) -> PlaneWorld {
     var policy = PlacementPolicy()
-    policy.score.steadiness = 1
+    policy.stickiness = 1
     if let placement { policy.clusters = placement...placement }
     let profiles = (1...members).map {
       ClusterProfile(id: ClusterID($0), name: "c\($0)", region: 0)
