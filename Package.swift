@@ -212,7 +212,9 @@ let package = Package(
     tests(
       "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),
     tests("WorkloadsTests", needs: ["Workloads", "Plans", "SimKernel", "TestSupport"]),
-    tests("FederationTests", needs: ["Federation", "Controllers", "SimKernel", "KeyValue", "TestSupport"]),
+    tests(
+      "FederationTests",
+      needs: ["Federation", "Controllers", "SimKernel", "KeyValue", "TestSupport"]),
     tests(
       "FederationSubjectTests",
       needs: ["FederationSubject", "ConsensusTesting", "HostileWorld", "TestSupport"],

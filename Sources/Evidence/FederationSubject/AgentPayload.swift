@@ -2,7 +2,7 @@ import Federation
 import HostileWorld
 import SimKernel
 
-/// A message between control planes in a hostile world.
+/// A message between federation agents in a trial.
 public struct AgentPayload: SimPayload {
   public var message: AgentMessage
 

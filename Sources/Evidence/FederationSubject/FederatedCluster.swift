@@ -4,8 +4,8 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-/// A cluster of a federation as a subject: its control plane, and a store that commits as fast as
-/// the disk. A crash ends the control plane; what was committed stays.
+/// A federated cluster under test: its agent, and a store that commits as fast as the disk. A crash
+/// stops the agent and keeps the committed data.
 ///
 /// Key k of its clients is the object k. Every fifth value stands for a deletion.
 public struct FederatedCluster: SimulatedNode {
@@ -23,7 +23,7 @@ public struct FederatedCluster: SimulatedNode {
   let id: NodeID
   let options: Options
   let catalogue: ObjectCatalogue
-  /// The catalogue that the control plane takes for the true one.
+  /// The catalog that the agent uses, which differs from the true one under `secretsForAll`.
   private let agentCatalogue: ObjectCatalogue
   let service: TrialService?
   var reportedImports: UInt64?
@@ -32,7 +32,7 @@ public struct FederatedCluster: SimulatedNode {
   var store = Store()
   /// Under way, in order.
   var commits: [Commit] = []
-  /// What the control plane reads while that is behind the store.
+  /// The outdated store that the agent reads after a restart; nil once it has caught up.
   private var lagging: Store?
   /// Nil unless the hub monitors the health of its member clusters.
   var health: HealthChecker?
@@ -50,6 +50,7 @@ public struct FederatedCluster: SimulatedNode {
   private var givenUp = ClusterSet()
   /// The instants at which each part is to be woken; looked up only.
   private var wakes: [AgentComponent: [SimTime]] = [:]
+  /// The component that each timer number belongs to.
   private var timerOwners: [Int: AgentComponent] = [:]
 
   public init(

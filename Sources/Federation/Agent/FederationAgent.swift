@@ -63,7 +63,7 @@ public struct FederationAgent: Sendable {
   var toldAt: ContiguousArray<Revision>
   var alarms: (hub: Alarm, calls: Alarm) = (Alarm(), Alarm())
 
-  /// The control plane of `cluster`; it does nothing before its first `started`.
+  /// Creates the agent of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
     self.cluster = cluster
     self.setup = setup

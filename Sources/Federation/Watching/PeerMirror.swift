@@ -29,6 +29,7 @@ public struct PeerMirror: Sendable {
 
   let view: WatchView
   let settings: PeerWatchSettings
+  /// Decides when to list, watch and back off. The mirror sends the requests and stores the copies.
   var reflector: Reflector
   var alarm = Alarm()
   var epoch: UInt32 = 0
