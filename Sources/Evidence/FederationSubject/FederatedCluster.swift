@@ -4,8 +4,8 @@ import HostileWorld
 import KeyValue
 import SimKernel
 
-/// A cluster of a federation as a subject: its control plane, and a store that commits as fast as
-/// the disk. A crash ends the control plane; what was committed stays.
+/// A federated cluster under test: its agent, and a store that commits as fast as the disk. A crash
+/// stops the agent and keeps the committed data.
 ///
 /// Key k of its clients is the object k. Every fifth value stands for a deletion.
 public struct FederatedCluster: SimulatedNode {
@@ -23,7 +23,7 @@ public struct FederatedCluster: SimulatedNode {
   let id: NodeID
   let options: Options
   let catalogue: ObjectCatalogue
-  /// The catalogue that the control plane takes for the true one.
+  /// The catalog that the agent uses, which differs from the true one under `secretsForAll`.
   private let agentCatalogue: ObjectCatalogue
   let service: TrialService?
   var reportedImports: UInt64?
@@ -32,7 +32,7 @@ public struct FederatedCluster: SimulatedNode {
   var store = Store()
   /// Under way, in order.
   var commits: [Commit] = []
-  /// What the control plane reads while that is behind the store.
+  /// The outdated store that the agent reads after a restart; nil once it has caught up.
   private var lagging: Store?
   /// Nil unless the hub monitors the health of its member clusters.
   var health: HealthChecker?
@@ -50,6 +50,8 @@ public struct FederatedCluster: SimulatedNode {
   private var givenUp = ClusterSet()
   /// The instants at which each part is to be woken; looked up only.
   private var wakes: [AgentComponent: [SimTime]] = [:]
+  /// The component that each timer number belongs to.
+  private var timerOwners: [Int: AgentComponent] = [:]
 
   public init(
     id: NodeID, peers: [NodeID], options: Options, image: DurableImage,
@@ -176,7 +178,7 @@ public struct FederatedCluster: SimulatedNode {
       }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
-      guard let part = AgentComponent(code: UInt64(key.number)) else { return }
+      guard let part = timerOwners[key.number] else { return }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
@@ -228,9 +230,10 @@ public struct FederatedCluster: SimulatedNode {
     effects.removeAll(keepingCapacity: true)
   }
 
-  private func setTimer(for part: AgentComponent, _ io: inout NodeIO<AgentPayload>) {
+  private mutating func setTimer(for part: AgentComponent, _ io: inout NodeIO<AgentPayload>) {
     guard let time = wakes[part]?.min() else { return }
-    io.setTimer(TimerKey(Int(part.code)), after: max(.zero, time - io.now))
+    timerOwners[part.timerNumber] = part
+    io.setTimer(TimerKey(part.timerNumber), after: max(.zero, time - io.now))
   }
 
   /// Returns the part of a transaction that the mutant lets through; nil if it drops all of it.
@@ -247,6 +250,25 @@ public struct FederatedCluster: SimulatedNode {
         return false
       }
     default: return mutations
+    }
+  }
+}
+
+extension AgentComponent {
+  /// The number of the component's timer, which is part of a trial's digest.
+  fileprivate var timerNumber: Int {
+    switch self {
+    case .mirror(let cluster): 1 << 16 | Int(cluster.index)
+    case .server(let cluster): 2 << 16 | Int(cluster.index)
+    case .hub: 3 << 16
+    case .calls: 4 << 16
+    case .writer: 5 << 16
+    case .health(let cluster): 6 << 16 | Int(cluster.index)
+    case .gossip: 7 << 16
+    case .fence: 8 << 16
+    case .drift: 9 << 16
+    case .peers: 10 << 16
+    case .peer(let cluster): 11 << 16 | Int(cluster.index)
     }
   }
 }
