@@ -7,6 +7,8 @@ public enum EtcdTiming {
   public static let longestElectionTimeout: SimDuration = .seconds(50)
   /// The election timeout that etcd's tuning guide asks for, in round trips.
   public static let advisedRoundTrips: Int64 = 10
+  /// A request times out after this plus two election timeouts (server/config, ReqTimeout).
+  public static let baseRequestTimeout: SimDuration = .seconds(5)
 }
 
 extension GroupPlan {

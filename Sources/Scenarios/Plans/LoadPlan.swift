@@ -110,6 +110,7 @@ public struct LoadPlan: Hashable, Sendable {
   public var service: Int?
   /// Host and path of what a `call` asks an Ingress for.
   public var request: String?
+  public static let defaultRequest: String = "/"
   /// The group whose endpoints alone are meant, by the names of a headless service's pods.
   public var endpointsIn: Int?
   /// Client addresses that its calls come from; nil for one of each client, or, where operations
@@ -124,7 +125,7 @@ public struct LoadPlan: Hashable, Sendable {
 
   /// People outlive a data centre. What holds leases and watches, or calls services by the names of
   /// a cluster, runs there.
-  static func isUsuallyLostWithRegion(_ mix: [Share]) -> Bool {
+  package static func isUsuallyLostWithRegion(_ mix: [Share]) -> Bool {
     mix.contains { $0.operation.isHeld || $0.operation.namesService }
   }
   /// nil when nobody looks.
@@ -140,6 +141,9 @@ public struct LoadPlan: Hashable, Sendable {
   public var during: Stretch?
   /// The parameters of a `txn`, a range, a lease or a watch.
   public var shape = LoadShape()
+
+  /// The index of the group that receives the requests; nil for the nearest group.
+  public var group: Int? { if case .group(let index) = target { index } else { nil } }
 
   /// The number of client addresses that its calls come from, at least 1.
   public var addressCount: Int {

@@ -10,7 +10,6 @@ struct ExpectationDecoder {
   /// The rule that `view` writes; nil after a report. `line` and `column` say where it stands.
   mutating func rule(_ view: ObjectView, line: Int, column: Int) -> ExpectRule? {
     let before = findings.errorCount
-    let level: ExpectRule.Level = view.choice("level") ?? .error
     let hold = hold(view.node("acrossSeeds"))
     let rule: ExpectRule?
     if let invariant = view.node("invariant") {
@@ -19,7 +18,6 @@ struct ExpectationDecoder {
       rule = metricRule(view)
     }
     guard var rule, findings.errorCount == before else { return nil }
-    rule.level = level
     rule.hold = hold
     rule.line = line
     rule.column = column
@@ -74,7 +72,7 @@ struct ExpectationDecoder {
       limit: limit, window: window,
       minSamples: view.grains("minSamples") ?? (statistic == .count ? 0 : 1),
       versus: view.text("versus"))
-    if let other = view.view("against", ScenarioSchema.operand) {
+    if let other = view.view("against") {
       rule.against = operand(other, besides: found.metric, statistic, rule)
       let isRatio = Self.ratios.contains { view.node[$0.0] != nil }
       rule.against?.relation = isRatio ? .ratio : .difference

@@ -13,7 +13,7 @@ extension Override {
         prefixed(["load", "arrivals"], $0)
       }.ifEmpty([self])
     }
-    if ScenarioSchema.network.field(names[0]) != nil {
+    if ScenarioSchema.networkKeys.object.field(names[0]) != nil {
       // A link that has its own value would override the network's default.
       let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
       return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
@@ -115,18 +115,6 @@ extension Override {
 extension SchemaObject {
   /// Returns the field called `key`, now or formerly, of any variant.
   func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.isNamed(key) } }
-}
-
-extension SchemaType {
-  /// The object that values of this type, or their elements, can be.
-  var object: SchemaObject? {
-    switch self {
-    case .object(let object): object
-    case .list(let element, _): element.object
-    case .either(let types): types.lazy.compactMap(\.object).first
-    default: nil
-    }
-  }
 }
 
 extension JSONNode {

@@ -13,13 +13,13 @@ struct GivenRoundTrips {
   init(_ root: ObjectView, declared: [String], matrix names: [String]) {
     self.declared = declared.map { $0.lowercased() }
     self.heads = Set(names.map { $0.lowercased() })
-    for link in root.views("links", ScenarioSchema.link)
+    for link in root.views("links")
     where link.node("rtt") != nil || link.node("oneWay") != nil {
       let pair = [link.node("from"), link.node("to")].compactMap(\.self)
       let names = (link.node("between")?.elements ?? pair).compactMap(\.string)
       if names.count == 2 { add(names[0], names[1]) }
     }
-    for region in root.views("regions", ScenarioSchema.regionObject) {
+    for region in root.views("regions") {
       guard let name = region.text("name") else { continue }
       for entry in region.entries("rtt") { add(name, entry.key) }
     }

@@ -22,13 +22,12 @@ struct GroupDraft {
 
   var voters: [MemberPlan] { plan.members.filter { !$0.isLearner && !$0.joinsLater } }
   var quorum: Int { voters.count / 2 + 1 }
-  var electionTimeout: Int64 { plan.heartbeat.nanoseconds * Int64(plan.electionTicks) }
 }
 
-/// Members before they are named: a region, and a zone if the file says so.
-struct Seat {
+/// A member of a group before it has a name.
+struct MemberDraft {
   var region: Int
-  var zone: Int?
   var isLearner = false
-  var electionTimeout: SimDuration?
+  /// The member's own object in the file; nil if the file gives only its region.
+  var view: ObjectView?
 }

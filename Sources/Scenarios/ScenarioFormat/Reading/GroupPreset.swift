@@ -8,7 +8,6 @@ struct GroupPreset: Sendable {
   let heartbeat: SimDuration
   let electionTimeout: SimDuration
   let version: EtcdVersion
-  let snapshotKeep: Int
   let machine: MachinePlan
 
   init(
@@ -20,9 +19,21 @@ struct GroupPreset: Sendable {
     self.heartbeat = .milliseconds(heartbeat)
     self.electionTimeout = .milliseconds(electionTimeout)
     self.version = version
-    // Entries kept for slow followers (etcd server/etcdserver/server.go).
-    snapshotKeep = 5_000
     self.machine = machine
+  }
+
+  /// Returns a group of this preset that runs `version`, without members or a request timeout.
+  func plan(version: EtcdVersion) -> GroupPlan {
+    // The log entries retained for slow followers are etcd's (server/etcdserver/server.go), and the
+    // compaction interval is the API server's (k8s.io/apiserver, storagebackend).
+    var plan = GroupPlan(
+      name: "", members: [], preferredLeaderRegion: nil, heartbeat: heartbeat,
+      electionTicks: Int(electionTimeout.nanoseconds / heartbeat.nanoseconds),
+      preVote: version.preVote, checkQuorum: true, snapshotEvery: version.snapshotEvery,
+      snapshotKeep: 5_000, compactEvery: .seconds(300), machine: machine, requestTimeout: .zero,
+      preset: name, readRetryReusesContext: version.readRetryReusesContext)
+    plan.version = version
+    return plan
   }
 
   /// The first is the default. Times are etcd's (server/embed/config.go) unless said otherwise.

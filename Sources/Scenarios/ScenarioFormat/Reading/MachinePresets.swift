@@ -5,14 +5,13 @@ extension MachinePlan {
   /// An assumption, for presets that nobody calibrated.
   static let assumed = MachinePlan(request: .microseconds(30), message: .microseconds(15))
 
-  /// Every time of a machine with its name in a scenario.
+  /// The processing times that presets set and that calibration fits, with their scenario keys.
   public static var times: [(name: String, path: WritableKeyPath<MachinePlan, SimDuration>)] {
-    [
-      ("request", \.request), ("message", \.message), ("clientHop", \.clientHop),
-      ("peerHop", \.peerHop), ("walWrite", \.walWrite), ("wakeUp", \.wakeUp),
-      ("idleAfter", \.idleAfter), ("backendCommit", \.backendCommit),
-      ("apply", \.apply),
-    ]
+    ScenarioSchema.processingKeys.keys.compactMap { key in
+      let path = key.storage?.path as? WritableKeyPath<MachinePlan, SimDuration>
+      return key.field.fallback == ScenarioSchema.fromPreset
+        ? path.map { (key.field.key, $0) } : nil
+    }
   }
 
   /// Fitted with `fedsim calibrate` to a real etcd 3.5.1 whose members shared two virtual cores.
@@ -36,28 +35,7 @@ extension MachinePlan {
       .init(750_000, 1_900_000), .init(900_000, 4_400_000), .init(970_000, 6_500_000),
       .init(990_000, 7_000_000), .init(998_000, 14_000_000), .init(1_000_000, 30_000_000),
     ])
-}
 
-extension PlanBuilder {
-  /// The machine of a group: the preset's, with what `processing` says in its place.
-  mutating func machine(_ view: ObjectView, _ preset: MachinePlan) -> MachinePlan {
-    guard let own = view.view("processing", ScenarioSchema.processing) else { return preset }
-    var machine = preset
-    for (key, path) in MachinePlan.times {
-      if let time = own.duration(key) { machine[keyPath: path] = time }
-    }
-    machine.requestMegabyte = own.duration("requestMegabyte") ?? machine.requestMegabyte
-    machine.messageMegabyte = own.duration("messageMegabyte") ?? machine.messageMegabyte
-    if let node = own.node("hopSpread"),
-      let points = points(node, .decimal(0...100_000_000))
-    {
-      machine.hopSpread = DistributionPlan(name: "own points", points: points)
-    }
-    return machine
-  }
-}
-
-extension MachinePlan {
   /// The machine of the group preset `name`.
   public static func preset(_ name: String) -> MachinePlan? { GroupPreset.named(name)?.machine }
 

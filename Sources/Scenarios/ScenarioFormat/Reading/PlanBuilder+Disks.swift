@@ -6,7 +6,7 @@ import SimKernel
 extension PlanBuilder {
   /// The disk of each region's members of one group.
   mutating func diskTable(_ view: ObjectView) -> [DistributionPlan] {
-    let standard = DistributionPlan.profile(DiskProfile.cloudSSDFleet)
+    let standard = MemberPlan.defaults.disk
     guard let node = view.node("disk") else {
       return Array(repeating: standard, count: regions.count)
     }
@@ -24,10 +24,8 @@ extension PlanBuilder {
 
   private mutating func disk(_ node: JSONNode) -> DistributionPlan? {
     if let name = node.string, let profile = DiskProfile.named(name) { return .profile(profile) }
-    let duration = SchemaType.duration(DurationRange.disk)
-    if node.elements != nil {
-      return points(node, duration).map { DistributionPlan(name: "own points", points: $0) }
-    }
+    let duration = SchemaType.duration(.disk)
+    if node.elements != nil { return distribution(node, of: duration) }
     return duration.grainsAssumingUnit(node).map { .constant($0, name: durationText($0)) }
   }
 }

@@ -8,11 +8,14 @@ extension PlanBuilder {
       regions: regions.map(\.name), groups: groups.map(\.plan.name), loads: loads,
       hasFederation: federation != nil, hasFault: !faults.isEmpty, duration: duration)
     context.steps = steps.map(\.plan)
-    var decoder = ExpectationDecoder(findings: findings, context: context)
-    for view in root.views("expect", ScenarioSchema.expectation) {
-      let place = view.node.span.origin == .file ? locate(view.node.span) : (0, 0)
-      if let rule = decoder.rule(view, line: place.0, column: place.1) { rules.append(rule) }
+    for view in root.views("expect") {
+      let (line, column) = view.node.span.origin == .file ? locate(view.node.span) : (0, 0)
+      var decoder = ExpectationDecoder(findings: findings, context: context)
+      let rule = decoder.rule(view, line: line, column: column)
+      findings = decoder.findings
+      if let rule {
+        plan.rules.append(read(ScenarioSchema.expectationKeys, from: view, onto: rule))
+      }
     }
-    findings = decoder.findings
   }
 }

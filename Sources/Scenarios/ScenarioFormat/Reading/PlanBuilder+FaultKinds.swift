@@ -15,14 +15,8 @@ extension PlanBuilder {
     case "linkDelay":
       let oneWay = oneWay(of: view)
       guard let ends = linkEnds(view) else { return nil }
-      guard let oneWay else {
-        if view.node["rtt"] == nil && view.node["oneWay"] == nil {
-          findings.add(
-            .missingKey, "a linkDelay fault needs \"rtt\" or \"oneWay\"", at: view.node.span.opening
-          )
-        }
-        return nil
-      }
+      requireAny(of: ["rtt", "oneWay"], in: view, subject: "a linkDelay fault")
+      guard let oneWay else { return nil }
       let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
       warnOfSpeed([GivenRoundTrip(from: ends.from, to: ends.to, time: oneWay * 2, span: span)])
       return .linkDelay(
@@ -194,7 +188,7 @@ extension PlanBuilder {
   // MARK: - Partitions
 
   private mutating func partition(_ view: ObjectView) -> ScenarioFault.Kind? {
-    let bothWays = !(view.flag("oneWay") ?? false)
+    let bothWays = view.flag("oneWay") != true
     let (from, to) = (view.node("from"), view.node("to"))
     if let isolated = view.node("isolate") {
       if let other = from ?? to {

@@ -7,58 +7,44 @@ import SimKernel
 
 extension PlanBuilder {
   mutating func readFederation() {
-    guard let view = root.view("federation", ScenarioSchema.federation) else { return }
-    // A misspelt name is read as the one that was meant, of which nothing is sure enough to warn.
+    guard let view = root.view("federation") else { return }
+    // A misspelled preset is read as the nearest one, which is too uncertain to warn about.
     let preset = view.text("preset")
       .flatMap { nearestName(to: $0, among: FederationPreset.allCases.map(\.rawValue)) }
       .flatMap(FederationPreset.init)
     let known = findings.all.count
     defer { if preset?.rawValue != view.text("preset") { findings.dropWarnings(from: known) } }
-    if view.node("strategy") == nil, view.node("preset") == nil {
-      findings.add(
-        .missingKey, "a federation needs \"strategy\" or \"preset\"", at: view.node.span.opening,
-        help: "\"strategy\": \"peerWatch\", or \"preset\": \"karmada-pull\"")
-    }
-    let given: FederationStrategy? = view.choice("strategy")
-    let strategy =
-      view.text("strategy") == "none"
-      ? nil
-      : given ?? preset?.strategy
-        // What follows a mistake there is read as if it were not.
-        ?? (view.node("preset") != nil && view.node("strategy") == nil ? .peerWatch : nil)
+    requireAny(
+      of: ["strategy", "preset"], in: view, subject: "a federation",
+      help: "\"strategy\": \"peerWatch\", or \"preset\": \"karmada-pull\"")
+    // After an unknown preset, the other keys are still checked.
+    let isUnknown = view.node("preset") != nil && view.node("strategy") == nil
+    let strategy: FederationStrategy? =
+      view.choice("strategy") ?? preset?.plan.strategy ?? (isUnknown ? .peerWatch : nil)
     let services = readServices(view)
-    guard let strategy else {
-      warnOfUnused(view)
-      return
+    guard let strategy, view.text("strategy") != "none" else { return warnOfUnused(view) }
+    var plan = read(ScenarioSchema.federationKeys, from: view, onto: base(preset, strategy, view))
+    plan.services = services
+    plan.headlessChoice = view.choice("endpointChoice") ?? plan.headlessChoice
+    plan.watches.writes = plan.controllers.ownWrites
+    plan.watches.backoff = backoff(view.view("backoff"), default: plan.watches.backoff)
+    if strategy != .peerWatch, strategy != .broker { plan.watches.compareEvery = nil }
+    var retry = plan.controllers.retry
+    let delays = backoff(
+      view.view("controllers")?.view("retry"), default: retry.base...retry.longest)
+    (retry.base, retry.longest) = (delays.lowerBound, delays.upperBound)
+    plan.controllers.retry = retry
+    plan.clocksAhead = byGroup(view, "clocksAhead").sorted { $0.key < $1.key }.map {
+      FederationPlan.ClockAhead(group: $0.key, by: SimDuration(nanoseconds: Int64($0.value)))
     }
-    federation = FederationPlan(
-      strategy: strategy,
-      endpointChoice: view.choice("endpointChoice") ?? preset?.endpointChoice ?? .nearest,
-      services: services)
-    federation?.headlessChoice = view.choice("endpointChoice") ?? .all
-    if let preset {
-      federation?.system = preset.system
-      let placement = view.node("placement")
-      federation?.system.changes =
-        Self.presetKeys.flatMap { Self.settings($0, view.node($0)) }
-        + ["division", "deletion", "correctDrift"].flatMap { Self.settings($0, placement?[$0]) }
+    if let placement = view.view("placement") {
+      readPlacement(placement, into: &plan.placement, hub: plan.hub ?? 0)
     }
-    if let choice = federation?.endpointChoice, choice != .nearest,
-      federation?.system.forwardsLookups == true
-    {
-      findings.add(
-        .withoutEffect,
-        "\"endpointChoice\" has no effect with the preset \(preset?.rawValue ?? "")",
-        at: view.caret("endpointChoice"),
-        help: "it queries clusters one at a time and uses the nearest that has endpoints")
-    }
-    readWatches(view, preset)
-    federation?.nameTTL = view.duration("nameTTL") ?? preset?.nameTTL ?? .seconds(5)
-    federation?.staleEndpoints = view.choice("staleEndpoints") ?? preset?.staleEndpoints ?? .keep
-    readCenter(view, strategy, preset)
-    readClocks(view, strategy)
+    if preset != nil { plan.system.changes = Self.presetChanges(view) }
+    federation = plan
+    checkConflicts(plan, view)
+    warnOfUnusedKeys(plan, view)
     checkFence(view, strategy)
-    readComparison(view, strategy, preset)
     connectServices(view, strategy)
     warnOfLostEndpoints(view)
     readShares(view)
@@ -70,42 +56,119 @@ extension PlanBuilder {
     }
   }
 
-  /// Keys of a federation that a preset has an answer to.
-  private static let presetKeys = [
-    "strategy", "controllers", "health", "evictAfter", "failbackAfter", "fenceAfter",
-    "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
-    "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
-  ]
-
-  /// "controllers.writes 100/s", for each value in `node`.
-  private static func settings(_ path: String, _ node: JSONNode?) -> [String] {
-    guard let node else { return [] }
-    guard let members = node.members else {
-      return ["\(path) \(node.string ?? node.text(.compact))"]
+  /// Returns the preset's federation, without the defaults that `strategy` or the keys of `view`
+  /// rule out.
+  private func base(_ preset: FederationPreset?, _ strategy: FederationStrategy, _ view: ObjectView)
+    -> FederationPlan
+  {
+    var plan = preset?.plan ?? .defaults
+    plan.strategy = strategy
+    if strategy != .snapshotDiff { plan.hub = nil }
+    if !strategy.hasHub { plan.health = FederationPlan.defaults.health }
+    if view.text("health") != nil { plan.health.preset = .none }
+    if strategy != .hubPull || view.has("health") || view.duration("failbackAfter") != nil {
+      plan.health.fenceAfter = nil
     }
-    return members.filter { !$0.key.hasPrefix("x-") }.flatMap {
-      settings("\(path).\($0.key)", $0.value)
+    if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
+    if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
+    if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
+    // Nodes that open their own watches do not go through KVStoreMesh.
+    if preset == .clustermesh, view.integer("watchers") ?? plan.watchers > 1 {
+      plan.controllers.ownWrites = nil
+    }
+    return plan
+  }
+
+  /// Returns the preset's settings that the scenario overrides, such as "controllers.writes 100/s".
+  private static func presetChanges(_ view: ObjectView) -> [String] {
+    let leading = [
+      "strategy", "controllers", "health", "evictAfter", "failbackAfter", "fenceAfter",
+      "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
+      "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
+    ]
+    let others = view.object.fields.filter { $0.fallback.contains(ScenarioSchema.orPreset("")) }
+    let keys = leading + others.map(\.key).filter { !leading.contains($0) }
+    let placement = view.node("placement")
+    let settings =
+      keys.flatMap { view.node($0)?.leaves(at: $0) ?? [] }
+      + ["division", "deletion", "correctDrift"].flatMap { placement?[$0]?.leaves(at: $0) ?? [] }
+    return settings.map { "\($0.path) \($0.text)" }
+  }
+
+  /// Returns the `min` and `max` delays of an exponential backoff.
+  private mutating func backoff(_ view: ObjectView?, default delays: ClosedRange<SimDuration>)
+    -> ClosedRange<SimDuration>
+  {
+    let least = view?.duration("min") ?? delays.lowerBound
+    let most = view?.duration("max") ?? max(delays.upperBound, least)
+    if most < least, let view {
+      findings.add(
+        .conflictingKeys, "the backoff's \"max\" is less than its \"min\"", at: view.caret("max"),
+        label: "\(durationText(most.nanoseconds)) is less than \(durationText(least.nanoseconds))")
+    }
+    return least...max(least, most)
+  }
+
+  /// Returns the rate limit under `key`, or nil if it is unusable.
+  mutating func rateLimit(_ view: ObjectView, _ key: String) -> RateLimit? {
+    guard let rate = view.grains(key) else { return nil }
+    // Rates are in thousandths per hour.
+    if rate >= 1_000 { return RateLimit(rate: rate) }
+    findings.add(
+      .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
+      help: "use \"unlimited\" to remove the limit")
+    return nil
+  }
+
+  private mutating func checkConflicts(_ plan: FederationPlan, _ view: ObjectView) {
+    if view.duration("fenceAfter") != nil, plan.health.failbackAfter != nil {
+      findings.add(
+        .conflictingKeys,
+        "\"failbackAfter\" cannot be used with \"fenceAfter\": failback briefly runs a workload in "
+          + "two clusters",
+        at: view.caret("failbackAfter"),
+        related: [(view.caret("fenceAfter"), "fencing forbids that")])
+    }
+    if plan.strategy.hasHub || plan.strategy == .snapshotDiff && plan.hub != nil {
+      rejectIfSet(
+        "conflicts", in: view, "cannot be used with a hub or primary, which is the only writer")
     }
   }
 
-  private mutating func readWatches(_ view: ObjectView, _ preset: FederationPreset?) {
-    var watches = PeerWatchSettings()
-    watches.backoff = waits(
-      view.view("backoff", ScenarioSchema.backoff),
-      usual: preset?.backoff ?? PeerWatchSettings.informerBackoff)
-    watches.batchLimit = view.integer("batchLimit") ?? watches.batchLimit
-    watches.streamDeadAfter =
-      view.duration("streamDeadAfter") ?? preset?.streamDeadAfter ?? watches.streamDeadAfter
-    watches.bookmarkEvery = view.duration("bookmarkEvery") ?? watches.bookmarkEvery
-    watches.listEvery = view.duration("listEvery") ?? preset?.listEvery ?? watches.listEvery
-    preset?.shape(&watches)
-    watches.copyRetry = preset?.copyRetry
-    if view.node("streamDeadAfter") == nil { watches.keepalive = preset?.keepalive }
-    federation?.watches = watches
-    federation?.watchers = view.integer("watchers") ?? 1
+  private mutating func warnOfUnusedKeys(_ plan: FederationPlan, _ view: ObjectView) {
+    let strategy = plan.strategy
+    let reason = "with the strategy \(strategy.rawValue)"
+    if plan.endpointChoice != .nearest, plan.system.forwardsLookups {
+      warnIfSet(
+        "endpointChoice", in: view, "with the preset \(plan.system.name ?? "")",
+        help: "it queries clusters one at a time and uses the nearest that has endpoints")
+    }
+    let applies: KeyValuePairs<String, Bool> = [
+      "hub": strategy.hasCenter || strategy == .snapshotDiff, "placement": strategy.hasHub,
+      "controllers": strategy != .gossip, "health": strategy.hasHub,
+      "watchers": strategy == .peerWatch, "listEvery": strategy == .snapshotDiff,
+      "compareEvery": strategy == .peerWatch || strategy == .broker,
+    ]
+    for (key, isUsed) in applies where !isUsed { warnIfSet(key, in: view, reason) }
+    // An invalid `health` counts as set, so that one error does not cause further warnings.
+    let hasHealth = view.text("health") != nil || plan.health.preset != .none
+    for key in ["evictAfter", "fenceAfter", "failbackAfter"] where !strategy.hasHub || !hasHealth {
+      warnIfSet(key, in: view, strategy.hasHub ? "without \"health\"" : reason)
+    }
+    for entry in view.entries("controllers")
+    where !strategy.hasHub && strategy != .gossip && entry.key != "writes" {
+      findings.add(.withoutEffect, "\"\(entry.key)\" has no effect \(reason)", at: entry.keySpan)
+    }
+    if strategy == .hubPush, let controllers = view.view("controllers") {
+      warnIfSet("reportEvery", in: controllers, "\(reason), which has no agents")
+    }
+    if plan.conflicts == nil, !hasHealth, plan.services.allSatisfy(\.ports.isEmpty) {
+      warnIfSet(
+        "clocksAhead", in: view, "without \"conflicts\", \"health\" or a service with \"ports\"")
+    }
   }
 
-  /// Pods that move do not help clients who are still sent to the lost ones.
+  /// Warns if pods fail over while clients keep calling the endpoints of the failed cluster.
   private mutating func warnOfLostEndpoints(_ view: ObjectView) {
     guard let federation, federation.health.evictAfter != nil, federation.staleEndpoints == .keep,
       federation.services.contains(where: { $0.replicas != nil && !$0.hasVolumes }),
@@ -121,8 +184,8 @@ extension PlanBuilder {
         : "set \"staleEndpoints\": \"withdraw\" to remove their endpoints")
   }
 
-  /// A member must be able to hear of its hub before it takes it for lost, and must have stopped
-  /// before the hub has others take over.
+  /// Checks that a member cluster can renew its lease before it fences itself, and that it fences
+  /// itself before the hub fails over.
   private mutating func checkFence(_ view: ObjectView, _ strategy: FederationStrategy) {
     guard strategy.hasHub, let rule = federation?.health, let fence = rule.fenceAfter,
       rule.preset != .none
@@ -162,201 +225,21 @@ extension PlanBuilder {
     )
   }
 
-  /// Reads the settings that only strategies with a hub or a broker have.
-  private mutating func readCenter(
-    _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
-  ) {
-    let hub = group(view.node("hub"))
-    let hasPrimary = strategy == .snapshotDiff && preset?.hasPrimary == true
-    federation?.hub = hub ?? (hasPrimary ? 0 : nil)
-    federation?.placement.deletion = preset?.deletion ?? .background
-    federation?.placement.division = preset?.division ?? .divided
-    if let placement = view.view("placement", ScenarioSchema.placement) {
-      readPlacement(placement, hub: hub ?? 0)
-    }
-    readControllers(view.view("controllers", ScenarioSchema.controllers), preset)
-    readHealth(view, strategy, preset)
-    let watches = strategy.hasHub && hasHealth(view)
-    let needs = [
-      ("hub", strategy.hasCenter || strategy == .snapshotDiff), ("placement", strategy.hasHub),
-      ("controllers", strategy != .gossip), ("health", strategy.hasHub),
-      ("evictAfter", watches), ("fenceAfter", watches), ("failbackAfter", watches),
-    ]
-    for entry in view.entries("controllers")
-    where !strategy.hasHub && strategy != .gossip && entry.key != "writes" {
-      findings.add(
-        .withoutEffect, "\"\(entry.key)\" has no effect with the strategy \(strategy.rawValue)",
-        at: entry.keySpan)
-    }
-    for (key, isUsed) in needs where !isUsed && view.node(key) != nil {
-      findings.add(
-        .withoutEffect,
-        key.hasSuffix("After") && strategy.hasHub
-          ? "\"\(key)\" has no effect without \"health\""
-          : "\"\(key)\" has no effect with the strategy \(strategy.rawValue)",
-        at: view.caret(key))
-    }
-  }
-
-  private mutating func readHealth(
-    _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
-  ) {
-    let usual = strategy.hasHub ? preset : nil
-    func wait(_ key: String, usual: SimDuration?) -> SimDuration? {
-      view.text(key) == "never" ? nil : view.duration(key) ?? usual
-    }
-    var rule = HealthRule(
-      view.text("health") == nil ? usual?.health ?? .none : view.choice("health") ?? .none,
-      evictAfter: wait("evictAfter", usual: usual?.evictAfter))
-    if view.node("evictAfter") == nil { rule.evictUnreadyAfter = usual?.evictUnreadyAfter }
-    let usualFence =
-      strategy == .hubPull && view.duration("failbackAfter") == nil && view.node("health") == nil
-      ? preset?.fenceAfter : nil
-    rule.fenceAfter = wait("fenceAfter", usual: usualFence)
-    let isFenced = view.duration("fenceAfter") != nil
-    rule.failbackAfter = wait("failbackAfter", usual: isFenced ? nil : usual?.failbackAfter)
-    federation?.health = rule
-    if isFenced, rule.failbackAfter != nil, let node = view.node("failbackAfter") {
-      findings.add(
-        .conflictingKeys,
-        "\"failbackAfter\" cannot be used with \"fenceAfter\": failback briefly runs a workload in "
-          + "two clusters",
-        at: node.caret,
-        related: [(view.caret("fenceAfter"), "fencing forbids that")])
-    }
-  }
-
-  /// Whether the hub looks after its members, by whatever rule: what a mistake there makes useless
-  /// is not told.
-  private func hasHealth(_ view: ObjectView) -> Bool {
-    view.text("health") != nil || federation?.health.preset != HealthPreset.none
-  }
-
-  /// The first and the longest of waits that double; `usual` where nothing is said.
-  private mutating func waits(
-    _ view: ObjectView?, usual: ClosedRange<SimDuration>
-  ) -> ClosedRange<SimDuration> {
-    let least = view?.duration("min") ?? usual.lowerBound
-    let most = view?.duration("max") ?? max(usual.upperBound, least)
-    if most < least, let view {
-      findings.add(
-        .conflictingKeys, "the backoff's \"max\" is less than its \"min\"", at: view.caret("max"),
-        label: "\(durationText(most.nanoseconds)) is less than \(durationText(least.nanoseconds))")
-    }
-    return least...max(least, most)
-  }
-
-  private mutating func limit(_ view: ObjectView?, _ key: String, usual: RateLimit?) -> RateLimit? {
-    if view?.text(key) == "unlimited" { return nil }
-    guard let view, let rate = view.grains(key) else { return usual }
-    // Rates are in thousandths an hour.
-    if rate >= 1_000 { return RateLimit(rate: rate) }
-    findings.add(
-      .outOfRange, "\"\(key)\" must be at least 1/h", at: view.caret(key),
-      help: "use \"unlimited\" to remove the limit")
-    return usual
-  }
-
-  private mutating func readControllers(_ view: ObjectView?, _ preset: FederationPreset?) {
-    var controllers = ControllerSettings()
-    controllers.workers = view?.integer("workers") ?? preset?.workers ?? controllers.workers
-    controllers.callsTogether = preset == .kubefed
-    controllers.limit = limit(view, "calls", usual: preset?.calls ?? .karmada)
-    // Nodes that watch by themselves have no KVStoreMesh between.
-    let isDirect = preset == .clustermesh && federation?.watchers != 1
-    controllers.ownWrites = limit(view, "writes", usual: isDirect ? nil : preset?.ownWrites)
-    federation?.watches.writes = controllers.ownWrites
-    controllers.reportEvery = view?.duration("reportEvery") ?? preset?.reportEvery
-    let usual = preset?.retry ?? .fedsim
-    let retry = waits(
-      view?.view("retry", ScenarioSchema.retry), usual: usual.base...usual.longest)
-    controllers.retry = usual
-    (controllers.retry.base, controllers.retry.longest) = (retry.lowerBound, retry.upperBound)
-    controllers.retry.resetsOnReconnect =
-      view?.flag("resetBackoffOnReconnect") ?? usual.resetsOnReconnect
-    federation?.controllers = controllers
-    guard let view, view.node("reportEvery") != nil, federation?.strategy == .hubPush else {
-      return
-    }
-    findings.add(
-      .withoutEffect,
-      "\"reportEvery\" has no effect with the strategy hubPush, which has no agents",
-      at: view.caret("reportEvery"))
-  }
-
-  /// Clocks, and what they decide.
-  private mutating func readClocks(_ view: ObjectView, _ strategy: FederationStrategy) {
-    federation?.conflicts = view.choice("conflicts")
-    let isPrimary = strategy == .snapshotDiff && federation?.hub != nil
-    if strategy.hasHub || isPrimary, let node = view.node("conflicts") {
-      findings.add(
-        .conflictingKeys,
-        "\"conflicts\" cannot be used with a hub or primary, which is the only writer",
-        at: node.caret)
-    }
-    let ahead = byGroup(view, "clocksAhead", .duration(DurationRange.instant))
-    federation?.clocksAhead = ahead.sorted { $0.key < $1.key }.map {
-      FederationPlan.ClockAhead(group: $0.key, by: SimDuration(nanoseconds: Int64($0.value)))
-    }
-    let areCompared = federation?.services.contains { !$0.ports.isEmpty } == true
-    if federation?.conflicts == nil, !hasHealth(view), !areCompared,
-      let node = view.node("clocksAhead")
-    {
-      findings.add(
-        .withoutEffect,
-        "\"clocksAhead\" has no effect without \"conflicts\", \"health\" or a service with "
-          + "\"ports\"",
-        at: node.caret)
-    }
-  }
-
-  /// Reads how often copies are compared.
-  private mutating func readComparison(
-    _ view: ObjectView, _ strategy: FederationStrategy, _ preset: FederationPreset?
-  ) {
-    let isPossible = strategy == .peerWatch || strategy == .broker
-    let isNever = view.text("compareEvery") == "never"
-    if isPossible, !isNever {
-      federation?.watches.compareEvery =
-        view.duration("compareEvery") ?? preset?.compareEvery ?? .seconds(300)
-    }
-    if strategy != .peerWatch, view.node("watchers") != nil {
-      findings.add(
-        .withoutEffect, "\"watchers\" has no effect with the strategy \(strategy.rawValue)",
-        at: view.caret("watchers"))
-    }
-    if strategy != .snapshotDiff, view.node("listEvery") != nil {
-      findings.add(
-        .withoutEffect, "\"listEvery\" has no effect with the strategy \(strategy.rawValue)",
-        at: view.caret("listEvery"))
-    }
-    if !isPossible, view.node("compareEvery") != nil {
-      findings.add(
-        .withoutEffect, "\"compareEvery\" has no effect with the strategy \(strategy.rawValue)",
-        at: view.caret("compareEvery"))
-    }
-  }
-
   private mutating func readShares(_ view: ObjectView) {
-    for share in view.views("share", ScenarioSchema.share) {
-      let kind: ResourceKind? = share.choice("resource")
-      let namespace = share.text("namespace")
-      if share.node["resource"] == nil, share.node["namespace"] == nil {
-        findings.add(
-          .missingKey, "a sharing rule needs \"resource\" or \"namespace\"",
-          at: share.node.span.opening,
-          help: "without either, the rule would restrict every object")
-      }
-      let groups = share.elements("with").flatMap { self.groups(selectedBy: $0) }
-      if federation?.strategy == .broker, !groups.contains(federation?.hub ?? 0) {
+    for share in view.views("share") {
+      requireAny(
+        of: ["resource", "namespace"], in: share,
+        help: "without either, the rule would restrict every object")
+      var rule = read(ScenarioSchema.shareKeys, from: share)
+      rule.groups = share.elements("with").flatMap { groups(selectedBy: $0) }
+      if federation?.strategy == .broker, !rule.groups.contains(federation?.hub ?? 0) {
         findings.add(
           .withoutEffect,
           "the broker is not listed, so it cannot relay these objects to any cluster",
           at: share.caret("with"))
       }
-      if let namespace { sharedNamespaces.append((namespace, share.caret("namespace"))) }
-      federation?.shares.append(
-        FederationPlan.Share(resource: kind, namespace: namespace, groups: groups))
+      if let name = rule.namespace { sharedNamespaces.append((name, share.caret("namespace"))) }
+      federation?.shares.append(rule)
     }
   }
 
@@ -367,5 +250,15 @@ extension PlanBuilder {
     findings.add(
       .withoutEffect, "\"\(first)\" has no effect without a federation", at: view.caret(first),
       related: [(view.caret("strategy"), "no federation")])
+  }
+}
+
+extension JSONNode {
+  /// Returns the values in this node that are not objects, each with its dotted path below `path`.
+  func leaves(at path: String) -> [(path: String, text: String)] {
+    guard let members else { return [(path, string ?? text(.compact))] }
+    return members.filter { !$0.key.hasPrefix("x-") }.flatMap {
+      $0.value.leaves(at: "\(path).\($0.key)")
+    }
   }
 }

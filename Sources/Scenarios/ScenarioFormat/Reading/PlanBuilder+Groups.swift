@@ -8,7 +8,7 @@ extension PlanBuilder {
   private static let memberLimit = 51
 
   mutating func readGroups() {
-    for view in root.views("groups", ScenarioSchema.group) {
+    for view in root.views("groups") {
       if let each = view.node("perRegion") {
         readGroupsPerRegion(view, each)
       } else {
@@ -20,23 +20,15 @@ extension PlanBuilder {
   private mutating func readSingleGroup(_ view: ObjectView) {
     guard let name = view.text("name") else { return }
     guard let node = view.node("members") else {
-      if view.node["members"] == nil {
-        findings.add(
-          .missingKey, "a cluster needs \"members\" or \"perRegion\"", at: view.node.span.opening,
-          help:
-            "use \"members\": { REGION: 3 } for one cluster, or \"perRegion\": 3 for a cluster in "
-            + "each region"
-        )
-      }
-      return
+      return requireAny(
+        of: ["members", "perRegion"], in: view,
+        help: "use \"members\": { REGION: 3 } for one cluster, or \"perRegion\": 3 for a cluster "
+          + "in each region")
     }
-    for key in ["regions", "clusters"] {
-      guard let other = view.node(key) else { continue }
-      findings.add(.conflictingKeys, "\"\(key)\" requires \"perRegion\"", at: other.caret)
-    }
+    for key in ["regions", "clusters"] { rejectIfSet(key, in: view, "requires \"perRegion\"") }
     let errorsBefore = findings.errorCount
-    let voters = seats(node)
-    let learners = view.node("learners").map { seats($0, areLearners: true) } ?? []
+    let voters = drafts(node)
+    let learners = view.node("learners").map { drafts($0, areLearners: true) } ?? []
     if voters.isEmpty {
       if findings.errorCount == errorsBefore && node.members?.isEmpty == true {
         findings.add(.outOfRange, "the cluster has no members", at: node.caret)
@@ -67,48 +59,44 @@ extension PlanBuilder {
       }
     }
     for index in chosen {
-      let seats = Array(repeating: Seat(region: index), count: count)
+      let drafts = Array(repeating: MemberDraft(region: index), count: count)
       guard let clusters = view.integer("clusters") else {
-        addGroup(regions[index].name, view, seats, at: view.nameSpan)
+        addGroup(regions[index].name, view, drafts, at: view.nameSpan)
         continue
       }
       for number in 1...max(1, clusters) {
         let before = groups.count
-        addGroup("\(regions[index].name)-\(number)", view, seats, at: view.nameSpan)
+        addGroup("\(regions[index].name)-\(number)", view, drafts, at: view.nameSpan)
         // The other clusters of this region would repeat the error.
         if groups.count == before { break }
       }
     }
   }
 
-  /// Members by region, or as a list has them.
-  private mutating func seats(_ node: JSONNode, areLearners: Bool = false) -> [Seat] {
-    var seats: [Seat] = []
+  /// Returns the members that an object of counts by region, or a list, declares.
+  private mutating func drafts(_ node: JSONNode, areLearners: Bool = false) -> [MemberDraft] {
+    var drafts: [MemberDraft] = []
     for (region, member) in byRegion(node.members ?? []) {
-      let count = SchemaType.integer(1...51).grainsAssumingUnit(member.value) ?? 1
-      let seat = Seat(region: region, isLearner: areLearners)
-      seats += Array(repeating: seat, count: Int(count))
+      let count = SchemaType.memberCount.grainsAssumingUnit(member.value) ?? 1
+      drafts += Array(
+        repeating: MemberDraft(region: region, isLearner: areLearners), count: Int(count))
     }
     for element in node.elements ?? [] {
-      let view = element.members == nil ? nil : ObjectView(element, ScenarioSchema.member)
+      let view =
+        element.members == nil ? nil : ObjectView(element, ScenarioSchema.memberKeys.object)
       guard let index = region(view?.node("region") ?? element) else { continue }
-      let zone = view?.integer("zone")
-      if let zone, zone >= regions[index].zones {
+      if let view, let zone = view.integer("zone"), zone >= regions[index].zones {
         findings.add(
           .outOfRange, "region \(quoted(regions[index].name)) has no zone \(zone)",
-          at: view?.caret("zone") ?? element.caret,
-          help: "its zones are 0 to \(regions[index].zones - 1)")
+          at: view.caret("zone"), help: "its zones are 0 to \(regions[index].zones - 1)")
       }
-      seats.append(
-        Seat(
-          region: index, zone: zone, isLearner: areLearners,
-          electionTimeout: view?.duration("electionTimeout")))
+      drafts.append(MemberDraft(region: index, isLearner: areLearners, view: view))
     }
-    return seats
+    return drafts
   }
 
   private mutating func addGroup(
-    _ name: String, _ view: ObjectView, _ seats: [Seat], at span: SourceSpan
+    _ name: String, _ view: ObjectView, _ drafts: [MemberDraft], at span: SourceSpan
   ) {
     if let twin = groupSpans[name] {
       findings.add(
@@ -117,41 +105,31 @@ extension PlanBuilder {
       return
     }
     let membersSpan = view.caret(view.node("members") == nil ? "perRegion" : "members")
-    guard seats.count <= Self.memberLimit else {
+    guard drafts.count <= Self.memberLimit else {
       findings.add(
-        .outOfRange, "cluster \(quoted(name)) has \(seats.count) members", at: membersSpan,
+        .outOfRange, "cluster \(quoted(name)) has \(drafts.count) members", at: membersSpan,
         label: "at most \(Self.memberLimit)")
       return
     }
     let preset = view.text("preset").flatMap(GroupPreset.named) ?? GroupPreset.all[0]
     let version = version(view) ?? preset.version
-    let timing = readTiming(view, preset)
-    var plan = GroupPlan(
-      name: name, members: members(seats, view, heartbeat: timing.heartbeat),
-      preferredLeaderRegion: leaderRegion(view, seats),
-      heartbeat: SimDuration(nanoseconds: timing.heartbeat), electionTicks: timing.ticks,
-      preVote: view.flag("preVote") ?? version.preVote,
-      checkQuorum: view.flag("checkQuorum") ?? true,
-      snapshotEvery: view.integer("snapshotEvery") ?? version.snapshotEvery,
-      snapshotKeep: view.integer("snapshotCatchUpEntries") ?? preset.snapshotKeep,
-      compactEvery: compaction(view),
-      machine: machine(view, preset.machine),
-      requestTimeout: requestTimeout(view, timing), preset: preset.name,
-      readRetryReusesContext: view.flag("readRetryReusesContext")
-        ?? version.readRetryReusesContext)
-    plan.version = version
-    plan.sharedProcessors = view.integer("sharedProcessors")
-    plan.quota = view.grains("quota") ?? plan.quota
-    groupSpans[name] = span
-    groups.append(
-      GroupDraft(
-        plan: plan, disks: diskTable(view), span: span, membersSpan: membersSpan,
-        electionSpan: view.node("electionTimeout")?.caret ?? span,
-        heartbeatSpan: view.node("heartbeat")?.caret ?? span,
-        writesHeartbeat: view.node("heartbeat") != nil, hasDoubtfulTiming: timing.isDoubtful))
-    for label in view.entries("labels") {
-      groups[groups.count - 1].labels[label.key] = label.value.string
+    var group = read(ScenarioSchema.groupKeys, from: view, onto: preset.plan(version: version))
+    let ticks = electionTicks(view, heartbeat: group.heartbeat, default: preset.electionTimeout)
+    (group.name, group.electionTicks) = (name, ticks ?? 2)
+    if view.duration("requestTimeout") == nil {
+      group.requestTimeout = EtcdTiming.baseRequestTimeout + group.electionTimeout * 2
     }
+    let disks = diskTable(view)
+    group.members = members(drafts, view, disks: disks, heartbeat: group.heartbeat)
+    group.preferredLeaderRegion = leaderRegion(view, drafts)
+    groupSpans[name] = span
+    var draft = GroupDraft(
+      plan: group, disks: disks, span: span, membersSpan: membersSpan,
+      electionSpan: view.node("electionTimeout")?.caret ?? span,
+      heartbeatSpan: view.node("heartbeat")?.caret ?? span,
+      writesHeartbeat: view.node("heartbeat") != nil, hasDoubtfulTiming: ticks == nil)
+    for label in view.entries("labels") { draft.labels[label.key] = label.value.string }
+    groups.append(draft)
   }
 
   /// The release that the group's members are, or an upgrade makes of them.
@@ -168,42 +146,45 @@ extension PlanBuilder {
   // MARK: - Members
 
   private mutating func members(
-    _ seats: [Seat], _ view: ObjectView, heartbeat: Int64
+    _ drafts: [MemberDraft], _ view: ObjectView, disks: [DistributionPlan], heartbeat: SimDuration
   ) -> [MemberPlan] {
-    let disks = diskTable(view)
-    var taken = Array(repeating: 0, count: regions.count)
-    return seats.map { seat in
-      let region = regions[seat.region]
-      let number = taken[seat.region]
-      taken[seat.region] += 1
-      var member = MemberPlan(
-        name: memberName(region.shortName, number), region: seat.region,
-        zone: min(seat.zone ?? number % region.zones, region.zones - 1),
-        isLearner: seat.isLearner, disk: disks[seat.region])
-      let profile = DiskProfile.named(member.disk.name)
+    var counts = Array(repeating: 0, count: regions.count)
+    return drafts.map { draft in
+      var member = newMember(counts[draft.region], in: draft.region, disk: disks[draft.region])
+      counts[draft.region] += 1
+      member.isLearner = draft.isLearner
+      member.zone = min(draft.view?.integer("zone") ?? member.zone, regions[draft.region].zones - 1)
       member.diskThroughput =
-        view.grains("diskThroughput") ?? profile?.throughput ?? MemberPlan.usualThroughput
-      member.hasLogDisk = view.flag("dedicatedWalDisk") ?? false
-      member.electionTicks = seat.electionTimeout.map {
-        max(2, Int($0.nanoseconds / max(1, heartbeat)))
+        view.grains("diskThroughput") ?? DiskProfile.named(member.disk.name)?.throughput
+        ?? member.diskThroughput
+      member.hasLogDisk = view.flag("dedicatedWalDisk") ?? member.hasLogDisk
+      member.electionTicks = draft.view?.grains("electionTimeout").map {
+        max(2, Int($0 / max(1, heartbeat.nanoseconds)))
       }
-      return member
+      return read(ScenarioSchema.memberKeys, from: draft.view, onto: member)
     }
   }
 
+  /// Returns a voter that follows `count` other members of its group in `region`.
+  func newMember(_ count: Int, in region: Int, disk: DistributionPlan) -> MemberPlan {
+    MemberPlan(
+      name: memberName(regions[region].shortName, count), region: region,
+      zone: count % regions[region].zones, isLearner: false, disk: disk)
+  }
+
   /// "us-east-1a"; a region that ends with a letter gets a hyphen between: "lab-a".
-  func memberName(_ region: String, _ number: Int) -> String {
+  private func memberName(_ region: String, _ number: Int) -> String {
     let letters = "abcdefghijklmnopqrstuvwxyz".map(String.init)
     let suffix = number < 26 ? letters[number] : letters[number / 26 - 1] + letters[number % 26]
     return region + (region.last?.isNumber == true ? "" : "-") + suffix
   }
 
-  private mutating func leaderRegion(_ view: ObjectView, _ seats: [Seat]) -> Int? {
+  private mutating func leaderRegion(_ view: ObjectView, _ drafts: [MemberDraft]) -> Int? {
     // A local group starts out led by its first member, beside the clients of its region.
-    if view.node("perRegion") != nil { return seats.first?.region }
+    if view.node("perRegion") != nil { return drafts.first?.region }
     guard let node = view.node("leader") else { return nil }
     guard let index = region(node) else { return nil }
-    if seats.contains(where: { $0.region == index && !$0.isLearner }) { return index }
+    if drafts.contains(where: { $0.region == index && !$0.isLearner }) { return index }
     findings.add(
       .unknownMember,
       "the leader cannot be in \(quoted(regions[index].name)), where the cluster has no voter",
@@ -211,45 +192,27 @@ extension PlanBuilder {
     return nil
   }
 
-  // MARK: - Times
-
-  private struct Timing {
-    var heartbeat: Int64
-    var ticks: Int
-    var isDoubtful = false
-  }
-
-  private mutating func readTiming(_ view: ObjectView, _ preset: GroupPreset) -> Timing {
-    let heartbeat = view.grains("heartbeat") ?? preset.heartbeat.nanoseconds
-    let election = view.grains("electionTimeout") ?? preset.electionTimeout.nanoseconds
+  /// Returns the election timeout in heartbeat intervals, or nil after reporting it as too short.
+  private mutating func electionTicks(
+    _ view: ObjectView, heartbeat: SimDuration, default timeout: SimDuration
+  ) -> Int? {
+    let heartbeat = heartbeat.nanoseconds
+    let election = view.grains("electionTimeout") ?? timeout.nanoseconds
     let ticks = election / heartbeat
-    let key = view.node("electionTimeout") != nil ? "electionTimeout" : "heartbeat"
-    let span = view.node(key)?.caret ?? view.nameSpan
+    let span = (view.node("electionTimeout") ?? view.node("heartbeat"))?.caret ?? view.nameSpan
     if ticks < 2 {
       findings.add(
         .impossibleTiming, "the election timeout is shorter than two heartbeats", at: span,
         label: "\(durationText(election)), with a heartbeat of \(durationText(heartbeat))",
         help: "etcd requires at least 5 heartbeats")
-      return Timing(heartbeat: heartbeat, ticks: 2, isDoubtful: true)
+      return nil
     }
-    guard election % heartbeat != 0 else { return Timing(heartbeat: heartbeat, ticks: Int(ticks)) }
-    findings.add(
-      .withoutEffect, "electionTimeout is not a multiple of heartbeat", at: span,
-      label: "rounded down to \(durationText(ticks * heartbeat)) (\(ticks) ticks)",
-      note: "etcd measures the election timeout in whole heartbeat intervals")
-    return Timing(heartbeat: heartbeat, ticks: Int(ticks))
-  }
-
-  /// etcd waits 5 s and two election timeouts (server/config/config.go, ReqTimeout).
-  private func requestTimeout(_ view: ObjectView, _ timing: Timing) -> SimDuration {
-    let election = timing.heartbeat * Int64(timing.ticks)
-    return view.duration("requestTimeout")
-      ?? SimDuration.seconds(5) + SimDuration(nanoseconds: election * 2)
-  }
-
-  /// An API server compacts every 5 minutes (k8s.io/apiserver, storagebackend).
-  private func compaction(_ view: ObjectView) -> SimDuration? {
-    if view.text("compactEvery") == "never" { return nil }
-    return view.duration("compactEvery") ?? .seconds(300)
+    if election % heartbeat != 0 {
+      findings.add(
+        .withoutEffect, "electionTimeout is not a multiple of heartbeat", at: span,
+        label: "rounded down to \(durationText(ticks * heartbeat)) (\(ticks) ticks)",
+        note: "etcd measures the election timeout in whole heartbeat intervals")
+    }
+    return Int(ticks)
   }
 }

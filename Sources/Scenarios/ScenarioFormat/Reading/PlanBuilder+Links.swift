@@ -4,17 +4,6 @@ import Regions
 import Results
 import SimKernel
 
-/// The properties of a link, whatever its delay.
-struct LinkQuality {
-  var jitter: DistributionPlan
-  var lossPartsPerMillion: Int64 = 0
-  var isReliable = true
-  var bytesPerSecond: Int64?
-  var window: Int64? = LinkPlan.usualWindow
-  /// The place where the bandwidth is written.
-  var bandwidthSpan: SourceSpan?
-}
-
 /// One or both directions between two regions, as a link or a fault names them.
 struct LinkEnds {
   var from: Int
@@ -27,31 +16,22 @@ struct LinkEnds {
 extension PlanBuilder {
   mutating func readLinks() {
     let count = regions.count
-    var defaults = LinkQuality(jitter: .profile(.interRegion))
-    if let view = root.view("network", ScenarioSchema.network) {
-      readQuality(view, into: &defaults)
-    }
-    qualities = Array(repeating: defaults, count: count * count)
+    let network = root.view("network")
+    links = Array(repeating: read(ScenarioSchema.networkKeys, from: network), count: count * count)
+    bandwidthSpans = Array(repeating: network?.caret("bandwidth"), count: count * count)
     var given = GivenDelays(regions: count)
-    var givenAt: [Int: SourceSpan] = [:]
-    for view in root.views("links", ScenarioSchema.link) {
+    for view in root.views("links") {
       guard let ends = linkEnds(view) else { continue }
       let oneWay = oneWay(of: view)
-      if let oneWay {
-        let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
-        for (from, to) in ends.directions {
-          if let first = givenAt[from * count + to] {
-            reportTwice(from, to, at: span, first: first)
-          }
-          givenAt[from * count + to] = span
-          given[from, to] = DelayEntry(
-            oneWay: oneWay, isEstimated: false, source: "Set in the scenario.", span: span)
-        }
-      }
       for (from, to) in ends.directions {
-        var quality = qualities[from * count + to]
-        readQuality(view, into: &quality)
-        qualities[from * count + to] = quality
+        let index = from * count + to
+        links[index] = read(ScenarioSchema.linkKeys, from: view, onto: links[index])
+        if view.grains("bandwidth") != nil { bandwidthSpans[index] = view.caret("bandwidth") }
+        guard let oneWay else { continue }
+        let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
+        if let first = given[from, to]?.span { reportTwice(from, to, at: span, first: first) }
+        given[from, to] = DelayEntry(
+          oneWay: oneWay, isEstimated: false, source: "Set in the scenario.", span: span)
       }
       warnIfIdle(view, hasDelay: oneWay != nil)
     }
@@ -75,7 +55,7 @@ extension PlanBuilder {
   }
 
   private mutating func warnIfIdle(_ view: ObjectView, hasDelay: Bool) {
-    let keys = ["jitter", "loss", "bandwidth", "window", "mode", "rtt", "oneWay"]
+    let keys = ScenarioSchema.networkKeys.object.fields.map(\.key) + ["rtt", "oneWay"]
     guard !hasDelay, keys.allSatisfy({ view.node[$0] == nil }),
       !findings.hasError(inside: view.node.span)
     else { return }
@@ -117,38 +97,17 @@ extension PlanBuilder {
 
   /// Nanoseconds one way, from `rtt` or `oneWay`.
   mutating func oneWay(of view: ObjectView) -> Int64? {
-    if let roundTrip = view.node("rtt"), let single = view.node("oneWay") {
-      findings.add(
-        .conflictingKeys, "use either \"rtt\" or \"oneWay\", not both", at: single.caret,
-        related: [(roundTrip.caret, "\"rtt\" is given here")])
-    }
+    rejectBoth("rtt", "oneWay", in: view)
     return view.grains("oneWay") ?? view.grains("rtt").map { $0 / 2 }
   }
 
-  private mutating func readQuality(_ view: ObjectView, into quality: inout LinkQuality) {
-    if let loss = view.grains("loss") { quality.lossPartsPerMillion = loss }
-    if let bandwidth = view.grains("bandwidth") {
-      quality.bytesPerSecond = bandwidth
-      quality.bandwidthSpan = view.caret("bandwidth")
-    }
-    if let window = view.grains("window") { quality.window = window }
-    if let mode = view.text("mode") { quality.isReliable = mode != "datagram" }
-    guard let jitter = view.node("jitter") else { return }
-    if let name = jitter.string {
-      if name == "none" { quality.jitter = .constant(1_000_000, name: "none") }
-      if let profile = JitterProfile.named(name) { quality.jitter = .profile(profile) }
-    } else if let points = points(jitter, .decimal(0...100_000_000)) {
-      quality.jitter = DistributionPlan(name: "own points", points: points)
-    }
-  }
-
-  /// Points of [probability, value] that describe a distribution.
-  mutating func points(_ node: JSONNode, _ type: SchemaType) -> [DistributionPlan.Point]? {
-    guard let pairs = node.elements else { return nil }
+  /// Returns the distribution that a list of [probability, value] points describes, if it is valid.
+  mutating func distribution(_ node: JSONNode?, of type: SchemaType) -> DistributionPlan? {
+    guard let node, let pairs = node.elements else { return nil }
     var points: [DistributionPlan.Point] = []
     for pair in pairs {
       guard let values = pair.elements, values.count == 2,
-        let probability = ScenarioSchema.probability.grainsAssumingUnit(values[0]),
+        let probability = SchemaType.probability.grainsAssumingUnit(values[0]),
         let value = type.grainsAssumingUnit(values[1])
       else { return nil }
       points.append(DistributionPlan.Point(probability, value))
@@ -161,21 +120,23 @@ extension PlanBuilder {
         help:
           "probabilities must run from 0 to 1, and neither probabilities nor values may decrease")
     }
-    return table == nil ? nil : points
+    return table == nil ? nil : DistributionPlan(name: DistributionPlan.customName, points: points)
   }
 
   private mutating func resolveLinks(_ given: GivenDelays, reportsGaps: Bool) {
     let count = regions.count
     var gaps: [[Int]] = Array(repeating: [], count: count)
     var entries: [DelayEntry?] = []
-    links.reserveCapacity(count * count)
     for from in 0..<count {
       for to in 0..<count {
         let entry = from == to ? nil : delay(from: from, to: to, given: given)
         if entry == nil && from != to { noteGap(from, to, &gaps) }
-        let known = entry ?? DelayEntry(oneWay: 0, isEstimated: false, source: "")
-        links.append(LinkPlan(known, qualities[from * count + to]))
         entries.append(entry)
+        let index = from * count + to
+        if !links[index].isReliable { links[index].window = nil }
+        guard let entry else { continue }
+        links[index].oneWay = SimDuration(nanoseconds: entry.oneWay)
+        (links[index].isEstimated, links[index].source) = (entry.isEstimated, entry.source)
       }
     }
     if reportsGaps { reportGaps(gaps) }
@@ -225,18 +186,10 @@ extension PlanBuilder {
   }
 }
 
-extension LinkPlan {
-  fileprivate init(_ delay: DelayEntry, _ quality: LinkQuality) {
-    self.init(
-      oneWay: SimDuration(nanoseconds: delay.oneWay), jitter: quality.jitter,
-      lossPartsPerMillion: quality.lossPartsPerMillion, isReliable: quality.isReliable,
-      bytesPerSecond: quality.bytesPerSecond, isEstimated: delay.isEstimated,
-      source: delay.source)
-    window = quality.isReliable ? quality.window : nil
-  }
-}
-
 extension DistributionPlan {
+  /// The name of a distribution that a scenario gives as points.
+  static let customName: String = "own points"
+
   /// Always the same value.
   static func constant(_ value: Int64, name: String) -> DistributionPlan {
     DistributionPlan(name: name, points: [Point(0, value), Point(1_000_000, value)])

@@ -99,12 +99,7 @@ extension PlanBuilder {
     }
     guard let number else { return nil }
     let names = groups[number].plan.members.map(\.name)
-    let wanted = String(parts[parts.count - 1])
-    let table = NameTable(
-      noun: "member", code: .unknownMember,
-      index: Dictionary(
-        zip(names, names.indices), uniquingKeysWith: { first, _ in first }),
-      names: names, declaration: groups[number].membersSpan)
-    return table.find(wanted, at: span, &findings).map { (number, $0) }
+    return NameTable("member", .unknownMember, names, at: groups[number].membersSpan)
+      .find(String(parts[parts.count - 1]), at: span, &findings).map { (number, $0) }
   }
 }

@@ -4,33 +4,24 @@ import Plans
 import SimKernel
 
 extension PlanBuilder {
-  /// Reads where a hub puts its objects, and what it has run there.
-  mutating func readPlacement(_ view: ObjectView, hub: Int) {
-    guard var placement = federation?.placement else { return }
-    placement.wave = view.integer("wave")
-    placement.soak = view.duration("soak") ?? .zero
-    placement.deletion = view.choice("deletion") ?? placement.deletion
-    placement.deletionGrace = view.duration("deletionGrace")
-    placement.correctsDrift = view.flag("correctDrift") ?? true
-    placement.division = view.choice("division") ?? placement.division
-    placement.weights = byGroup(view, "weights", .integer(0...1_000_000))
-    placement.room = byGroup(view, "capacity", .integer(0...255))
-    for (key, other, isUsed) in [
-      ("soak", "\"wave\"", view.node("wave") != nil),
-      ("deletionGrace", "\"deletion\": \"foreground\"", placement.deletion == .foreground),
-      ("weights", "\"division\": \"divided\"", placement.division == .divided),
-    ] where !isUsed && view.node(key) != nil {
-      findings.add(
-        .withoutEffect, "\"\(key)\" has no effect without \(other)", at: view.caret(key))
+  /// Completes `federation.placement`, whose stored keys have already been read.
+  mutating func readPlacement(
+    _ view: ObjectView, into placement: inout FederationPlan.Placement, hub: Int
+  ) {
+    if !view.has("wave") { warnIfSet("soak", in: view, "without \"wave\"") }
+    if placement.deletion != .foreground {
+      warnIfSet("deletionGrace", in: view, "without \"deletion\": \"foreground\"")
+    }
+    if placement.division != .divided {
+      warnIfSet("weights", in: view, "without \"division\": \"divided\"")
     }
     readPlaces(view, of: &placement, hub: hub)
-    federation?.placement = placement
   }
 
   /// The placement that counts after a step.
   mutating func newPlacement(_ view: ObjectView) -> FederationPlan.Placement? {
     guard let federation = federationWithHub(view) else { return nil }
-    var placement = federation.placement
+    var placement = read(ScenarioSchema.placementKeys, from: view, onto: federation.placement)
     readPlaces(view, of: &placement, hub: federation.hub ?? 0)
     if placement == federation.placement {
       findings.add(
@@ -64,8 +55,6 @@ extension PlanBuilder {
   private mutating func readPlaces(
     _ view: ObjectView, of placement: inout FederationPlan.Placement, hub: Int
   ) {
-    placement.clusters = view.integer("clusters") ?? placement.clusters
-    placement.regions = view.integer("regions") ?? placement.regions
     for (key, path) in [("prefer", \FederationPlan.Placement.preferred), ("only", \.allowed)]
     where view.node(key) != nil {
       placement[keyPath: path] = []
@@ -129,7 +118,7 @@ extension PlanBuilder {
   /// By group, bytes that its copies have more.
   private mutating func readOverrides(_ view: ObjectView, hub: Int) -> [Int: Int] {
     var added: [Int: Int] = [:]
-    for override in view.views("overrides", ScenarioSchema.override) {
+    for override in view.views("overrides") {
       for node in override.elements("clusters") {
         guard let group = group(node) else { continue }
         if group == hub {
@@ -144,7 +133,10 @@ extension PlanBuilder {
   }
 
   /// The numbers of a map whose keys name groups, or regions with one group.
-  mutating func byGroup(_ view: ObjectView, _ key: String, _ type: SchemaType) -> [Int: Int] {
+  mutating func byGroup(_ view: ObjectView, _ key: String) -> [Int: Int] {
+    guard case .map(_, let type) = view.field(key).type else {
+      preconditionFailure("\(key) is not a map")
+    }
     var numbers: [Int: Int] = [:]
     for entry in view.entries(key) {
       guard let number = type.grainsAssumingUnit(entry.value),

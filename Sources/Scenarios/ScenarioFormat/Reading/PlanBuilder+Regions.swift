@@ -13,7 +13,7 @@ extension PlanBuilder {
       matrix: matrix.map(RoundTripMatrix.names) ?? [])
     var views: [ObjectView?] = []
     for node in nodes {
-      let view = node.members == nil ? nil : ObjectView(node, ScenarioSchema.regionObject)
+      let view = root.view("regions", of: node)
       guard let name = node.string ?? view?.text("name") else { continue }
       let span = view?.nameSpan ?? node.span
       let isDescribed = view?.node("near") ?? view?.node("latitude") ?? view?.node("rtt") != nil
@@ -100,15 +100,10 @@ extension PlanBuilder {
 
   private mutating func describe(_ index: Int, _ view: ObjectView) {
     if let zones = view.integer("zones") { regions[index].zones = zones }
-    if let inter = view.grains("interZone") {
-      regions[index].interZone = SimDuration(nanoseconds: inter)
-    }
-    if let intra = view.grains("intraZone") {
-      regions[index].intraZone = SimDuration(nanoseconds: intra)
-    }
+    regions[index].plan = read(ScenarioSchema.regionKeys, from: view, onto: regions[index].plan)
     rejectSecondPlaces(index, view)
     for (other, entry) in byRegion(view.entries("rtt")) {
-      guard let roundTrip = ScenarioSchema.roundTrip.grainsAssumingUnit(entry.value) else {
+      guard let roundTrip = SchemaType.roundTrip.grainsAssumingUnit(entry.value) else {
         continue
       }
       guard other != index else {

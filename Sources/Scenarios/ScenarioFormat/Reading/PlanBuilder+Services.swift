@@ -7,64 +7,40 @@ extension PlanBuilder {
   /// The services as they are written, but for what they say of each other.
   mutating func readServices(_ view: ObjectView) -> [ServicePlan] {
     var services: [ServicePlan] = []
-    for service in view.views("services", ScenarioSchema.service) {
-      guard let name = service.text("name") else { continue }
-      let namespace = service.text("namespace") ?? "default"
+    for view in view.views("services") {
+      guard let name = view.text("name") else { continue }
+      let namespace = view.text("namespace") ?? ServicePlan.defaults.namespace
       if services.contains(where: { $0.name == name && $0.namespace == namespace }) {
         findings.add(
           .duplicateName, "service \(quoted(name)) is declared twice in its namespace",
-          at: service.nameSpan)
+          at: view.nameSpan)
         continue
       }
-      let kinds = ["endpoints", "replicas", "externalEndpoints", "externalName"].filter {
-        service.node($0) != nil
-      }
-      if kinds.count != 1 {
-        findings.add(
-          kinds.isEmpty ? .missingKey : .conflictingKeys,
-          "a service takes exactly one of \"endpoints\", \"replicas\", \"externalEndpoints\" and "
-            + "\"externalName\"",
-          at: kinds.isEmpty ? service.node.span.opening : service.caret(kinds[1]))
-      }
-      let endpoints = byGroup(service, "endpoints", .integer(0...100_000))
-      let backends = endpoints.sorted { $0.key < $1.key }.map {
+      requireOne(
+        of: ["endpoints", "replicas", "externalEndpoints", "externalName"], in: view,
+        subject: "a service")
+      var service = read(ScenarioSchema.serviceKeys, from: view)
+      service.backends = byGroup(view, "endpoints").sorted { $0.key < $1.key }.map {
         ServicePlan.Backend(group: $0.key, endpoints: $0.value)
       }
-      services.append(ServicePlan(name: name, namespace: namespace, backends: backends))
-      services[services.count - 1].outside = service.elements("externalEndpoints").compactMap {
-        region($0)
+      let named =
+        ["ports": service.ports.keys.sorted(), "exportedAt": service.exportedAt.keys.sorted()]
+        as KeyValuePairs
+      for (key, clusters) in named {
+        for group in clusters where !service.backends.contains(where: { $0.group == group }) {
+          warnIfSet(
+            key, in: view,
+            "for \(quoted(groups[group].plan.name)), which has no endpoints of \(quoted(name))")
+        }
       }
-      services[services.count - 1].replicas = service.integer("replicas")
-      services[services.count - 1].startTime = service.duration("startTime") ?? .seconds(5)
-      services[services.count - 1].hasVolumes = service.flag("volumes") ?? false
-      services[services.count - 1].affinity = service.duration("affinity")
-      services[services.count - 1].isHeadless = service.flag("headless") ?? false
-      readExports(service, &services[services.count - 1])
+      services.append(service)
     }
     return services
   }
 
-  /// In what the clusters' exports of a service differ.
-  private mutating func readExports(_ view: ObjectView, _ service: inout ServicePlan) {
-    service.ports = byGroup(view, "ports", .integer(1...65_535))
-    service.exportedAt = byGroup(view, "exportedAt", .duration(DurationRange.instant))
-      .mapValues { SimDuration(nanoseconds: Int64($0)) }
-    for (key, named) in [
-      ("ports", service.ports.keys.sorted()), ("exportedAt", service.exportedAt.keys.sorted()),
-    ] {
-      for group in named where !service.backends.contains(where: { $0.group == group }) {
-        findings.add(
-          .withoutEffect,
-          "\"\(key)\" has no effect for \(quoted(groups[group].plan.name)), which has no endpoints "
-            + "of \(quoted(service.name))",
-          at: view.caret(key))
-      }
-    }
-  }
-
   /// Reads what services say of each other, and checks whether all of it is possible.
   mutating func connectServices(_ view: ObjectView, _ strategy: FederationStrategy) {
-    let views = view.views("services", ScenarioSchema.service)
+    let views = view.views("services")
     guard views.count == federation?.services.count else { return }
     var aliases: [(service: Int, node: JSONNode)] = []
     // What a misspelt preset was meant to be may have a hub.
@@ -84,12 +60,12 @@ extension PlanBuilder {
         .missingKey, "an Ingress needs \"endpoints\"", at: node.caret,
         help: "list the clusters in which its ingress controllers run")
     }
-    for route in view.views("routes", ScenarioSchema.route) {
-      let path = route.text("path") ?? "/"
-      if !path.hasPrefix("/") {
+    for route in view.views("routes") {
+      var rule = read(ScenarioSchema.routeKeys, from: route)
+      if !rule.path.hasPrefix("/") {
         findings.add(
           .outOfRange, "a path must begin with \"/\"", at: route.caret("path"),
-          help: "write \(quoted("/" + path))")
+          help: "write \(quoted("/" + rule.path))")
       }
       guard let service = service(route.node("service")) else { continue }
       if service == number || federation?.services[service].routes.isEmpty == false {
@@ -98,30 +74,9 @@ extension PlanBuilder {
           at: route.caret("service"))
         continue
       }
-      federation?.services[number].routes.append(
-        IngressRoute(host: route.text("host")?.lowercased(), path: path, service: service))
+      (rule.host, rule.service) = (rule.host?.lowercased(), service)
+      federation?.services[number].routes.append(rule)
     }
-  }
-
-  /// Reads what a load asks services for, beside their names.
-  mutating func readRequest(_ view: ObjectView, of service: Int?) -> (request: String?, in: Int?) {
-    let request = view.text("request")
-    let final = service.map { federation?.services[$0].alias ?? $0 }
-    if let final, let ingress = federation?.services[final], !ingress.routes.isEmpty {
-      if ingress.route(of: request ?? "/") == nil {
-        findings.add(
-          .unknownReference,
-          "no route of \(quoted(ingress.name)) matches \(quoted(request ?? "/"))",
-          at: view.caret(request == nil ? "service" : "request"),
-          help: "its routes: "
-            + ingress.routes.map { ($0.host ?? "") + $0.path }.joined(separator: ", "))
-      }
-    } else if final != nil, request != nil {
-      findings.add(
-        .withoutEffect, "\"request\" has no effect unless the service has \"routes\"",
-        at: view.caret("request"))
-    }
-    return (request, group(view.node("endpointCluster")))
   }
 
   /// Whether somebody runs what a service wants run.
@@ -135,14 +90,9 @@ extension PlanBuilder {
         at: view.caret("replicas"),
         help: "use \"endpoints\" instead, or the strategy hubPull or hubPush")
     }
-    if service.replicas == nil, view.node("startTime") != nil {
-      findings.add(
-        .withoutEffect, "\"startTime\" has no effect without \"replicas\"",
-        at: view.caret("startTime"))
-    }
-    if service.hasVolumes, service.replicas == nil {
-      findings.add(
-        .withoutEffect, "\"volumes\" has no effect without \"replicas\"", at: view.caret("volumes"))
+    if service.replicas == nil {
+      warnIfSet("startTime", in: view, "without \"replicas\"")
+      if service.hasVolumes { warnIfSet("volumes", in: view, "without \"replicas\"") }
     }
     warnOfRoom(for: service, view)
     let hub = federation?.hub ?? 0

@@ -17,7 +17,7 @@ extension PlanBuilder {
   mutating func checkExpansion() -> Bool {
     let regionCount = root.elements("regions").count
     var (clusters, members): ([Share], [Share]) = ([], [])
-    for view in root.views("groups", ScenarioSchema.group) {
+    for view in root.views("groups") {
       let places = view.node("regions") == nil ? regionCount : view.elements("regions").count
       let each = view.integer("perRegion")
       let count = Int128(each == nil ? 1 : places * (view.integer("clusters") ?? 1))
@@ -25,16 +25,16 @@ extension PlanBuilder {
       clusters.append((count, span))
       members.append((count * Int128(each ?? Self.seatCount(view)), span))
     }
-    let streams: [Share] = root.views("load", ScenarioSchema.load).map { view in
+    let streams: [Share] = root.views("load").map { view in
       let isEverywhere = view.text("from")?.lowercased() == "everywhere"
       let count = isEverywhere ? regionCount : max(1, view.elements("from").count)
       return (Int128(count), view.caret("from"))
     }
-    let faults: [Share] = root.views("faults", ScenarioSchema.fault).map {
+    let faults: [Share] = root.views("faults").map {
       (Int128(occurrences(of: $0)), $0.node("times")?.caret ?? $0.caret("every"))
     }
     let memberCount = members.reduce(0) { $0 + $1.count }
-    let services = root.view("federation", ScenarioSchema.federation)?.elements("services").count
+    let services = root.view("federation")?.elements("services").count
     return fits(clusters, .clusters) && fits(members, .members) && fits(faults, .faults)
       && fits(clusters.map { ($0.count * Int128(services ?? 0), $0.span) }, .serviceImports)
       && fits(streams, .streams)
@@ -45,7 +45,7 @@ extension PlanBuilder {
     ["members", "learners"].reduce(0) { sum, key in
       sum + view.elements(key).count
         + view.entries(key).reduce(0) {
-          $0 + Int(SchemaType.integer(1...51).grainsAssumingUnit($1.value) ?? 1)
+          $0 + Int(SchemaType.memberCount.grainsAssumingUnit($1.value) ?? 1)
         }
     }
   }
@@ -67,7 +67,7 @@ extension PlanBuilder {
       let endpoints = (federation?.services ?? []).flatMap(\.backends).map(\.endpoints)
       _ = fits([(Int128(endpoints.reduce(0, +)), root.caret("federation"))], .endpoints)
     }
-    let views = root.views("load", ScenarioSchema.load)
+    let views = root.views("load")
     let viewsByName = Dictionary(zip(loadNames, views), uniquingKeysWith: { first, _ in first })
     func span(_ load: LoadPlan, _ keys: String...) -> SourceSpan {
       keys.lazy.compactMap { viewsByName[load.name]?.node($0)?.caret }.first ?? root.caret("load")

@@ -21,7 +21,7 @@ extension PlanBuilder {
       guard let group = stepGroup(view) else { return nil }
       var members: [Int] = []
       for (region, entry) in byRegion(view.entries("members")) {
-        let count = SchemaType.integer(1...51).grainsAssumingUnit(entry.value) ?? 1
+        let count = SchemaType.memberCount.grainsAssumingUnit(entry.value) ?? 1
         for _ in 0..<count { members.append(join(group, region)) }
       }
       return (group, members)
@@ -32,11 +32,9 @@ extension PlanBuilder {
   /// A member of `group` that joins in the course of the run.
   private mutating func join(_ group: Int, _ region: Int) -> Int {
     let number = groups[group].plan.members.count(where: { $0.region == region })
-    groups[group].plan.members.append(
-      MemberPlan(
-        name: memberName(regions[region].shortName, number), region: region,
-        zone: number % regions[region].zones, isLearner: false, disk: groups[group].disks[region],
-        joinsLater: true))
+    var member = newMember(number, in: region, disk: groups[group].disks[region])
+    member.joinsLater = true
+    groups[group].plan.members.append(member)
     return groups[group].plan.members.count - 1
   }
 
@@ -72,12 +70,12 @@ extension PlanBuilder {
       guard let new else { return nil }
       return .restoreSnapshot(
         group: new.group, members: new.members,
-        savedEvery: view.duration("savedEvery") ?? .seconds(300),
-        takes: view.duration("takes") ?? .seconds(30))
+        savedEvery: view.durationOrDefault("savedEvery"),
+        takes: view.durationOrDefault("takes"))
     case "forceNewCluster":
       return stepMember(view).map {
         .forceNewCluster(
-          group: $0.group, member: $0.member, takes: view.duration("takes") ?? .seconds(30))
+          group: $0.group, member: $0.member, takes: view.durationOrDefault("takes"))
       }
     case "saveSnapshot":
       return rolled(view).map { .saveSnapshot(group: $0.group, members: $0.members) }
@@ -111,7 +109,7 @@ extension PlanBuilder {
         return nil
       }
     }
-    let down = view.duration("downFor") ?? .seconds(2)
+    let down = view.durationOrDefault("downFor")
     guard let (group, members) = rolled(view) else { return nil }
     if let version = change.version { warnOfJump(to: version, of: group, view) }
     return .restart(group: group, members: members, down: down, change)

@@ -65,12 +65,12 @@ extension PlanBuilder {
 
   private func roundTrip(_ one: MemberPlan, _ other: MemberPlan) -> Int64 {
     if one.region != other.region { return roundTrip(one.region, other.region) }
-    let region = regions[one.region]
+    let region = regions[one.region].plan
     return (one.zone == other.zone ? region.intraZone : region.interZone).nanoseconds
   }
 
   private func roundTrip(_ one: Int, _ other: Int) -> Int64 {
-    guard one != other else { return regions[one].intraZone.nanoseconds }
+    guard one != other else { return regions[one].plan.intraZone.nanoseconds }
     let count = regions.count
     return links[one * count + other].oneWay.nanoseconds
       + links[other * count + one].oneWay.nanoseconds
@@ -84,7 +84,7 @@ extension PlanBuilder {
     let roundTrip = slowestRoundTrip(group)
     let heartbeat = group.plan.heartbeat.nanoseconds
     let label = "slowest voter RTT is \(milliseconds(roundTrip)) ms"
-    if group.electionTimeout < 10 * roundTrip {
+    if group.plan.electionTimeout.nanoseconds < EtcdTiming.advisedRoundTrips * roundTrip {
       findings.addOnce(
         .shortElectionTimeout,
         "electionTimeout is shorter than 10 times the slowest round trip",
@@ -127,12 +127,12 @@ extension PlanBuilder {
   /// cross: to the serving member, to a declared leader, and from there to the other members.
   private mutating func warnOfOverload() {
     let count = regions.count
-    guard qualities.contains(where: { $0.bytesPerSecond != nil }) else { return }
+    guard links.contains(where: { $0.bytesPerSecond != nil }) else { return }
     var needed = Array(repeating: Int64(0), count: count * count)
     for load in loads { addTraffic(of: load, to: &needed) }
     for index in needed.indices {
-      guard let limit = qualities[index].bytesPerSecond, needed[index] > limit,
-        let span = qualities[index].bandwidthSpan
+      guard let limit = links[index].bytesPerSecond, needed[index] > limit,
+        let span = bandwidthSpans[index]
       else { continue }
       let (from, to) = (regions[index / count].name, regions[index % count].name)
       // Between arrivals lie whole nanoseconds, so that their rates are a little off.
@@ -173,7 +173,7 @@ extension PlanBuilder {
   }
 
   private func servingGroup(_ load: LoadPlan) -> GroupDraft? {
-    if case .group(let number) = load.target { return groups[number] }
+    if let number = load.group { return groups[number] }
     return groups.min { a, b in
       distance(from: load.region, to: a) < distance(from: load.region, to: b)
     }

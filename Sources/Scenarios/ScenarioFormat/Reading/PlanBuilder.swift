@@ -14,17 +14,19 @@ struct PlanBuilder {
   /// Line and column of a span of the file.
   let locate: (SourceSpan) -> (Int, Int)
 
-  var duration: Int64 = 0
-  var warmup: Int64 = 0
+  /// The top-level keys and the expectations. `build` adds the other parts at the end.
+  var plan = Plan.defaults
+  /// The length of the run, in nanoseconds.
+  var duration: Int64 { plan.duration.nanoseconds }
   var regions: [RegionEntry] = []
   /// Declared regions by name and, where it is unique, by short name.
   var regionIndex: [String: Int] = [:]
   var matrix: MatrixEntry?
   /// The matrix file, when something in it is to be shown.
   var matrixText: SourceText?
-  /// Row-major like `links`.
-  var qualities: [LinkQuality] = []
   var links: [LinkPlan] = []
+  /// The position of the `bandwidth` that applies to each of `links`.
+  var bandwidthSpans: [SourceSpan?] = []
   var groups: [GroupDraft] = []
   /// Where each of `groups` is declared, by its name.
   var groupSpans: [String: SourceSpan] = [:]
@@ -34,15 +36,12 @@ struct PlanBuilder {
   /// Names of the loads in the file, one each.
   var loadNames: [String] = []
   var federation: FederationPlan?
-  var faults: [FaultDraft] = []
-  /// Faults that wait for the end of a step, until steps are known.
-  var faultsAfterSteps: [(fault: Int, name: String, delay: SimDuration, span: SourceSpan)] = []
-  var steps: [StepDraft] = []
+  var faults: [EventDraft<ScenarioFault>] = []
+  var steps: [EventDraft<StepPlan>] = []
   /// Namespaces that `share` names.
   var sharedNamespaces: [(name: String, span: SourceSpan)] = []
   /// By step: the members that it brings in.
   var newcomers: [(group: Int, members: [Int])?] = []
-  var rules: [ExpectRule] = []
 
   init(
     _ root: JSONNode, findings: Findings, matrixFile: Result<[UInt8], FileProblem>,
@@ -57,7 +56,11 @@ struct PlanBuilder {
   /// Everything but the findings; nil parts of the file are left at their defaults. Returns nil
   /// for a scenario that is too large to build.
   mutating func build(name: String, document: String) -> Plan? {
-    readTimes()
+    (plan.name, plan.title, plan.document) = (baseName(name), baseName(name), document)
+    plan = read(ScenarioSchema.rootKeys, from: root, onto: plan)
+    plan.published = root.view("published").map { read(ScenarioSchema.publishedKeys, from: $0) }
+    plan.measuresOnceServing = root.node("warmup") == nil
+    checkWarmup()
     guard checkExpansion() else { return nil }
     readRegions()
     readLinks()
@@ -72,36 +75,20 @@ struct PlanBuilder {
     warn()
     let accepted = root.node("suppressWarnings")?.elements?.compactMap(\.string) ?? []
     findings.accept(accepted.compactMap(DiagnosticCode.init))
-    var plan = Plan(
-      name: baseName(name), title: root.text("title") ?? baseName(name),
-      question: root.text("question") ?? "",
-      duration: SimDuration(nanoseconds: duration), warmup: SimDuration(nanoseconds: warmup),
-      seed: UInt64(root.grains("seed") ?? 1),
-      regions: regions.map(\.plan), links: links, groups: groups.map(\.plan), loads: loads,
-      federation: federation, faults: faults.map(\.plan),
-      steps: steps.map(\.plan), rules: rules,
-      warnings: [], document: document)
-    if let claim = root.view("published", ScenarioSchema.published) {
-      plan.published = PublishedClaim(
-        text: claim.text("claim") ?? "", source: claim.text("source") ?? "",
-        note: claim.text("note") ?? "")
-    }
-    plan.measuresOnceServing = root.node("warmup") == nil
+    (plan.regions, plan.links, plan.groups) = (regions.map(\.plan), links, groups.map(\.plan))
+    (plan.loads, plan.federation) = (loads, federation)
+    (plan.faults, plan.steps) = (faults.map(\.plan), steps.map(\.plan))
     return plan
   }
 
-  private mutating func readTimes() {
-    duration = root.grains("duration") ?? SimDuration.seconds(60).nanoseconds
-    warmup = root.grains("warmup") ?? 0
+  private mutating func checkWarmup() {
     // A bare number was refused for its missing unit, and may mean more than it says.
-    guard warmup >= duration, let written = root.node["duration"], written.number == nil else {
-      return
-    }
+    guard plan.warmup >= plan.duration, let written = root.node["duration"], written.number == nil
+    else { return }
     findings.add(
       .warmupTooLong, "the warm-up covers the whole run", at: root.caret("warmup"),
       related: [(root.caret("duration"), "the duration of the run")],
       help: "nothing would be measured: shorten \"warmup\" or lengthen \"duration\"")
-    warmup = 0
   }
 
   /// File name without folder and extension; "-" for standard input.
@@ -135,6 +122,16 @@ struct NameTable {
       related: declaration.map { [($0, "declared here")] } ?? [],
       help: near.map { "did you mean \(quoted($0))?" } ?? declared)
     return near.flatMap { index[$0] }
+  }
+}
+
+extension NameTable {
+  /// Creates a table of the items that have a name. Of equal names, the first is found.
+  init(_ noun: String, _ code: DiagnosticCode, _ names: [String?], at span: SourceSpan? = nil) {
+    let pairs = names.enumerated().compactMap { index, name in name.map { ($0, index) } }
+    self.init(
+      noun: noun, code: code, index: Dictionary(pairs) { first, _ in first }, names: pairs.map(\.0),
+      declaration: span)
   }
 }
 

@@ -5,7 +5,8 @@ import SimKernel
 
 /// A declared region and what is known of its distances.
 struct RegionEntry {
-  var name: String
+  var plan = RegionPlan.defaults
+  var name: String { plan.name }
   /// The name without its provider, where that is unique.
   var shortName: String
   /// The place where it is declared.
@@ -17,9 +18,8 @@ struct RegionEntry {
   var near: Neighbour?
   /// Round trips to other declared regions in nanoseconds, and where they are written.
   var roundTrips: [(region: Int, nanoseconds: Int64, span: SourceSpan)] = []
-  var zones = 3
-  var interZone: SimDuration
-  var intraZone: SimDuration
+  var zones = defaultZones
+  static let defaultZones: Int = 3
 
   /// The place that a region is near to.
   struct Neighbour {
@@ -31,23 +31,12 @@ struct RegionEntry {
     case catalogued(CloudRegion)
   }
 
-  /// Round trips inside a region of which nothing is known: what most regions of the catalogue
-  /// have between zones, and the middle of what was measured inside one.
-  static let assumedInterZone = SimDuration.milliseconds(1)
-  static let assumedIntraZone = SimDuration.microseconds(200)
-
   init(name: String, span: SourceSpan, catalogued: CloudRegion?) {
-    self.name = name
-    self.span = span
-    self.catalogued = catalogued
-    shortName = name
-    point = catalogued?.coordinates
-    let catalogue = RegionCatalogue.builtIn
-    interZone =
-      catalogued.map { catalogue.interZoneRoundTrip(in: $0).duration } ?? Self.assumedInterZone
-    intraZone =
-      catalogued.map { catalogue.intraZoneRoundTrip(in: $0).duration } ?? Self.assumedIntraZone
+    (shortName, self.span, self.catalogued) = (name, span, catalogued)
+    plan.name = name
+    guard let catalogued else { return }
+    point = catalogued.coordinates
+    plan.interZone = RegionCatalogue.builtIn.interZoneRoundTrip(in: catalogued).duration
+    plan.intraZone = RegionCatalogue.builtIn.intraZoneRoundTrip(in: catalogued).duration
   }
-
-  var plan: RegionPlan { RegionPlan(name: name, interZone: interZone, intraZone: intraZone) }
 }

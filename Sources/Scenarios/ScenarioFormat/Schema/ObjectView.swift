@@ -16,7 +16,7 @@ struct ObjectView {
   }
 
   /// The field of `key`, which must be in the table.
-  private func field(_ key: String) -> SchemaField {
+  func field(_ key: String) -> SchemaField {
     guard let field = fields.first(where: { $0.key == key }) else {
       preconditionFailure("\(object.name) has no key \(key)")
     }
@@ -29,6 +29,11 @@ struct ObjectView {
     return node[key].flatMap { $0.isInvalid ? nil : $0 }
   }
 
+  /// Returns whether `key` is among this object's keys and has a readable value.
+  func has(_ key: String) -> Bool {
+    node[key]?.isInvalid == false && fields.contains { $0.key == key }
+  }
+
   /// The number behind `key`: nanoseconds, bytes, parts per million or a count.
   func grains(_ key: String) -> Int64? {
     node[key].flatMap { field(key).type.grainsAssumingUnit($0) }
@@ -38,12 +43,20 @@ struct ObjectView {
     grains(key).map { SimDuration(nanoseconds: $0) }
   }
 
+  /// Returns the duration of `key`, or else the default that the key must have declared.
+  func durationOrDefault(_ key: String) -> SimDuration {
+    guard
+      let value = grains(key) ?? field(key).defaultValue.flatMap(field(key).type.grainsAssumingUnit)
+    else { preconditionFailure("\(key) has no default") }
+    return SimDuration(nanoseconds: value)
+  }
+
   func integer(_ key: String) -> Int? { grains(key).map { Int($0) } }
 
   func text(_ key: String) -> String? { node(key)?.string }
 
   func flag(_ key: String) -> Bool? {
-    if case .bool(let flag)? = node(key)?.value { flag } else { nil }
+    if case .bool(let flag)? = (node(key) ?? field(key).defaultValue)?.value { flag } else { nil }
   }
 
   /// Returns the case that `key` names. Raw values are part of digests and saved results, so the
@@ -66,12 +79,15 @@ struct ObjectView {
     (node(key)?.members ?? []).filter { !$0.key.hasPrefix("x-") && !$0.value.isInvalid }
   }
 
-  func views(_ key: String, _ object: SchemaObject) -> [ObjectView] {
-    elements(key).filter { $0.members != nil }.map { ObjectView($0, object) }
-  }
+  /// Returns the objects in the list under `key`.
+  func views(_ key: String) -> [ObjectView] { elements(key).compactMap { view(key, of: $0) } }
 
-  func view(_ key: String, _ object: SchemaObject) -> ObjectView? {
-    node(key).flatMap { $0.members == nil ? nil : ObjectView($0, object) }
+  /// Returns the object under `key`, or nil if the key is absent or has another type.
+  func view(_ key: String) -> ObjectView? { node(key).flatMap { view(key, of: $0) } }
+
+  /// Returns `value` as the kind of object that `key` takes, or nil if it is not an object.
+  func view(_ key: String, of value: JSONNode) -> ObjectView? {
+    value.members == nil ? nil : field(key).type.object.map { ObjectView(value, $0) }
   }
 
   /// Returns the span to underline for `key`: its value if written, else the object's beginning.

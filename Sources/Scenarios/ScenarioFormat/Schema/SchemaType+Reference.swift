@@ -39,4 +39,7 @@ extension SchemaType {
     default: []
     }
   }
+
+  /// The object that values of this type, or their elements, can be.
+  var object: SchemaObject? { objects.first }
 }

@@ -108,6 +108,8 @@ public struct SchemaField: Sendable {
   /// The default, as JSON where it is a fixed value and otherwise in words; empty for a required
   /// key.
   public let fallback: String
+  /// The default of a key that has no property in which to keep one; otherwise nil.
+  let defaultValue: JSONNode?
   /// What the key controls and when it applies, in sentences that can be read on their own.
   public let summary: String
   /// The matching flag of etcd or of a federation product, such as "etcd --heartbeat-interval";
@@ -121,8 +123,9 @@ public struct SchemaField: Sendable {
   /// An optional key without a `fallback` has the default "none". A `choice` may list a value by
   /// its former name, as the raw values of an enumeration in `Plans` do.
   init(
-    _ key: String, _ type: SchemaType, required: Bool = false, fallback: String = "none",
-    flag: String = "", formerly formerKeys: [String] = [], formerValues: [FormerValue] = [],
+    _ key: String, _ type: SchemaType, required: Bool = false, default value: JSONNode? = nil,
+    fallback: String = "none", flag: String = "", formerly formerKeys: [String] = [],
+    formerValues: [FormerValue] = [],
     _ summary: String
   ) {
     self.flag = flag
@@ -136,16 +139,9 @@ public struct SchemaField: Sendable {
       self.type = type
     }
     self.isRequired = required
-    self.fallback = required ? "" : fallback
+    self.fallback = required ? "" : value?.text(.compact) ?? fallback
+    self.defaultValue = value
     self.summary = summary
-  }
-
-  /// Creates the required key whose value selects one of `cases`.
-  init(_ key: String, selecting cases: [SchemaObject.Case], _ summary: String) {
-    let formerValues = cases.flatMap { variant in
-      variant.formerValues.map { FormerValue(name: $0, currentName: variant.value) }
-    }
-    self.init(key, .choice(cases.map(\.value)), required: true, formerValues: formerValues, summary)
   }
 
   /// Returns this field as an optional key with the default `fallback`.
@@ -181,16 +177,6 @@ public struct SchemaObject: Sendable {
     public let fields: [SchemaField]
     /// Earlier names of `value`, which are still accepted.
     public let formerValues: [String]
-
-    init(
-      _ value: String, formerly formerValues: [String] = [], _ summary: String,
-      _ fields: [SchemaField] = []
-    ) {
-      self.value = value
-      self.formerValues = formerValues
-      self.summary = summary
-      self.fields = fields
-    }
   }
 
   init(
@@ -210,18 +196,13 @@ public struct SchemaObject: Sendable {
   /// only those needed that every case needs.
   public func fields(variant: String?) -> [SchemaField] {
     guard let variants else { return fields }
-    let chosen = variants.cases.filter { $0.isNamed(variant ?? "") }
-    var result = fields
-    if chosen.isEmpty {
-      for field in variants.cases.flatMap(\.fields)
-      where !result.contains(where: { $0.key == field.key }) {
-        result.append(field.isRequired ? field.optional(fallback: "none") : field)
-      }
-      return result
+    if let chosen = variants.cases.first(where: { $0.isNamed(variant ?? "") }) {
+      return fields + chosen.fields
     }
-    for field in chosen.flatMap(\.fields)
+    var result = fields
+    for field in variants.cases.flatMap(\.fields)
     where !result.contains(where: { $0.key == field.key }) {
-      result.append(field)
+      result.append(field.isRequired ? field.optional(fallback: "none") : field)
     }
     return result
   }

@@ -1,0 +1,251 @@
+import JSON
+import Plans
+import Regions
+import SimKernel
+
+extension GroupPlan: ScenarioSection {
+  static let defaults = GroupPreset.all[0].plan(version: GroupPreset.all[0].version)
+}
+
+extension MemberPlan: ScenarioSection {
+  static let defaults = MemberPlan(
+    name: "", region: 0, zone: 0, isLearner: false, disk: .profile(DiskProfile.cloudSSDFleet))
+}
+
+extension MachinePlan: ScenarioSection {
+  static let defaults = GroupPlan.defaults.machine
+}
+
+extension ScenarioSchema {
+  private static let diskTypes: [SchemaType] = [
+    .choice(DiskProfile.all.map(\.name)), .duration(.disk), .points(.duration(.disk)),
+  ]
+
+  /// The default of `diskThroughput`, which depends on the disk profile.
+  private static var defaultThroughput: String {
+    let literal = ValueFormat<Int64>.bandwidth.literal
+    return DiskProfile.all.reduce(literal(MemberPlan.usualThroughput)) { text, disk in
+      text + (disk.throughput.map { ", or \(literal($0)) for the \(quoted(disk.name)) disk" } ?? "")
+    }
+  }
+
+  static let groupKeys: KeyTable<GroupPlan> = KeyTable(
+    "group", "a cluster", plural: "clusters",
+    "An etcd cluster, or with `perRegion` a set of identical clusters.",
+    refusals: [
+      "voters": "set the number of voters in \"members\"",
+      "snapshotCount": "etcd's --snapshot-count is called \"snapshotEvery\" here",
+      "zones": "set \"zones\" on a region, in \"regions\"",
+    ],
+    [
+      .manual(
+        "name", .name, required: true,
+        "The unique name of the cluster. Clusters created by `perRegion` are named after their "
+          + "regions instead."),
+      .manual(
+        "members",
+        .either([
+          .map(keys: "regions", .memberCount),
+          .list(.either([.region, .object(memberKeys.object)]), 1...51),
+        ]),
+        "The voting members: an object that maps regions to member counts, or a list with one "
+          + "region or object per member. Either this or `perRegion` is required."),
+      .manual(
+        "perRegion", .memberCount,
+        "Creates a separate cluster with this many voters in each region, named after the region. "
+          + "Use it instead of `members`."),
+      .manual(
+        "clusters", .integer(1...10_000), fallback: "1",
+        "The number of clusters that `perRegion` creates in each region. They are named REGION-1, "
+          + "REGION-2 and so on."),
+      .manual(
+        "regions", .list(.region, 1...256), fallback: "all regions",
+        "The regions in which `perRegion` creates clusters."),
+      .manual(
+        "labels", .map(keys: "names", .text),
+        "Labels by which `federation.placement.labels` can select the cluster, such as { \"tier\": "
+          + "\"production\" }."),
+      .manual(
+        "learners", .either([.map(keys: "regions", .memberCount), .list(.region, 1...51)]),
+        "The learners (non-voting members): an object that maps regions to counts, or a list with "
+          + "one region per learner."),
+      .manual(
+        "leader", .region, fallback: "decided by the first election",
+        "The region of the initial leader. Leadership can still move later in the run."),
+      .manual(
+        "preset", .choice(GroupPreset.all.map(\.name)), fallback: quoted(GroupPlan.defaults.preset),
+        "A set of defaults for the cluster's etcd version, timeouts and processing times. "
+          + GroupPreset.all.map { "`\($0.name)` is \($0.summary)." }.joined(separator: " ")),
+      .manual(
+        "version", .text, fallback: fromPreset,
+        "The etcd release that the members run, which determines defaults and known bugs. Write a "
+          + "full version from 3.4.0 on, such as \"3.5.12\", or \"3.5\" for the latest known patch "
+          + "release."),
+      .stored(
+        "heartbeat", \.heartbeat, .duration(.between("1ms", "10s")), fallback: orPreset(),
+        flag: "etcd --heartbeat-interval",
+        "The interval between the leader's heartbeats, which is also one Raft tick."),
+      .manual(
+        "electionTimeout", .duration(.electionTimeout),
+        fallback: orPreset(GroupPlan.defaults.electionTimeout), flag: "etcd --election-timeout",
+        "The minimum time without a message from the leader before a follower starts an election. "
+          + "It is rounded down to a multiple of `heartbeat`."),
+      .stored(
+        "preVote", \.preVote, .boolean, fallback: "{default}, or false for etcd 3.4",
+        flag: "etcd --pre-vote",
+        "Whether a member checks that it could win an election before it increments its term (Raft "
+          + "pre-vote)."),
+      .stored(
+        "readRetryReusesContext", \.readRetryReusesContext, .boolean,
+        fallback: "true for etcd releases before 3.4.42, 3.5.28 and 3.6.9, otherwise false",
+        "Whether a ReadIndex request that is retried after 500 ms reuses its request ID, as in "
+          + "older etcd releases. A response to the first attempt can then confirm a linearizable "
+          + "read too early."),
+      .stored(
+        "checkQuorum", \.checkQuorum, .boolean,
+        "Whether a leader steps down when it has had no contact with a quorum for an election "
+          + "timeout."),
+      .manual(
+        "disk", .either(diskTypes + [.map(keys: "regions", .either(diskTypes))]),
+        fallback: quoted(MemberPlan.defaults.disk.name),
+        "The latency of a WAL fsync: a profile from `fedsim list disks`, a fixed duration, or a "
+          + "list of [cumulative probability, duration] points. An object maps regions, or "
+          + "\"default\", to any of these."),
+      .manual(
+        "diskThroughput", .bandwidth, fallback: defaultThroughput,
+        "The write throughput of each member's disk, which the WAL, the backend database and "
+          + "snapshots share."),
+      .manual(
+        "dedicatedWalDisk", .boolean, fallback: "\(MemberPlan.defaults.hasLogDisk)",
+        flag: "etcd --wal-dir", formerly: ["logDisk"],
+        "Whether each member writes its WAL to a separate disk, where the backend database and "
+          + "snapshots cannot delay it."),
+      .nested(
+        "processing", \.machine, processingKeys, fallback: fromPreset,
+        "The time that a member spends on requests and messages, apart from network delay and "
+          + "fsync."),
+      .stored(
+        "sharedProcessors", \.sharedProcessors, .optional(.integer(1...1_024)),
+        fallback: "each member has its own machine",
+        "The number of CPU cores that all members of the cluster share, to model a cluster that "
+          + "runs on one machine."),
+      .stored(
+        "snapshotEvery", \.snapshotEvery, .integer(1...100_000_000),
+        fallback: "{default}, or \(EtcdVersion(minor: 5, patch: 0).snapshotEvery) before etcd 3.6",
+        flag: "etcd --snapshot-count",
+        "The number of log entries that a member applies between two Raft snapshots."),
+      .stored(
+        "snapshotCatchUpEntries", \.snapshotKeep, .integer(0...100_000_000),
+        flag: "etcd --snapshot-catchup-entries", formerly: ["snapshotKeep"],
+        "The number of log entries that a member retains when it truncates its log, so that a slow "
+          + "follower can catch up without a snapshot."),
+      .stored(
+        "compactEvery", \.compactEvery, .either(.duration(.wait), or: "never"),
+        flag: "kube-apiserver --etcd-compaction-interval",
+        "The interval between compactions, which discard old revisions of keys."),
+      .stored(
+        "quota", \.quota, .size(1...1_000_000_000_000), flag: "etcd --quota-backend-bytes",
+        "The size of a member's backend database above which the cluster raises the NOSPACE alarm "
+          + "and rejects writes."),
+      .stored(
+        "requestTimeout", \.requestTimeout, .duration(.wait),
+        fallback: "\(EtcdTiming.baseRequestTimeout.text) plus twice the election timeout",
+        "The server-side timeout after which a member fails a client request."),
+    ],
+    resolvedOrder: [
+      "name", "preset", "version", "leader", "heartbeat", "electionTimeout", "preVote",
+      "checkQuorum", "snapshotEvery", "snapshotKeep", "compactEvery", "quota",
+      "readRetryReusesContext", "processing", "sharedProcessors", "requestTimeout",
+    ],
+    derived: { group, resolved in
+      [
+        "name": .string(group.name), "preset": .string(group.preset),
+        "version": .string("\(group.version)"), "electionTimeout": .duration(group.electionTimeout),
+        "leader": group.preferredLeaderRegion.map(resolved.region) ?? .null,
+        "members": .array(group.members.map { resolved.write($0, of: group) }),
+      ]
+    })
+
+  static let memberKeys: KeyTable<MemberPlan> = KeyTable(
+    "member", "a member", "One voting member of an etcd cluster.",
+    [
+      .manual("region", .region, required: true, "The region in which the member runs."),
+      .manual(
+        "zone", .integer(0...25), fallback: "assigned round robin",
+        "The availability zone in which the member runs, numbered from 0."),
+      .manual(
+        "electionTimeout", .duration(.electionTimeout), fallback: "the cluster's election timeout",
+        flag: "etcd --election-timeout",
+        "The election timeout of this member alone. A longer timeout makes the member less likely "
+          + "to become leader."),
+    ])
+
+  static let processingKeys: KeyTable<MachinePlan> = KeyTable(
+    "processing", "the processing times", plural: "processing times",
+    "The time that a member spends on requests and messages, apart from network delay and fsync.",
+    [
+      cost("request", \.request, "The CPU time that a member spends on each client request."),
+      cost("message", \.message, "The CPU time that a member spends on each message from a peer."),
+      cost(
+        "clientHop", \.clientHop,
+        "The median delay that gRPC and the network stack add to each message between a client and "
+          + "a member."),
+      cost(
+        "peerHop", \.peerHop,
+        "The median delay that the transport and the network stack add to each message between "
+          + "members."),
+      .stored(
+        "hopSpread", \.hopSpread, .multipliers, fallback: fromPreset,
+        "The variation of `clientHop` and `peerHop`, as a list of [cumulative probability, "
+          + "multiple of the median] points."),
+      cost(
+        "walWrite", \.walWrite,
+        "The time to write a batch of entries to the WAL, excluding the fsync."),
+      cost(
+        "wakeUp", \.wakeUp, "The time that a CPU needs to wake up after being idle for `idleAfter`."
+      ),
+      cost(
+        "idleAfter", \.idleAfter,
+        "The idle time after which a CPU sleeps, so that its next task is delayed by `wakeUp`."),
+      cost(
+        "backendCommit", \.backendCommit,
+        "The time for which each commit of the backend database blocks writes from being applied. "
+          + "etcd commits every 100 ms or 10,000 writes."),
+      cost(
+        "apply", \.apply, "The time to apply one committed entry. It does not delay other CPU work."
+      ),
+      cost(
+        "requestMegabyte", \.requestMegabyte, fallback: "{default}",
+        "The additional time per megabyte of values in a client request or response."),
+      cost(
+        "messageMegabyte", \.messageMegabyte, fallback: "{default}",
+        "The additional time per megabyte of values in a message from a peer."),
+    ],
+    resolvedOrder: [
+      "request", "message", "clientHop", "peerHop", "walWrite", "wakeUp", "idleAfter",
+      "backendCommit", "apply", "requestMegabyte", "messageMegabyte", "hopSpread",
+    ],
+    derived: { machine, _ in ["hopSpreadPoints": machine.hopSpread.customPoints] })
+
+  private static func cost(
+    _ key: String, _ path: ScenarioKey<MachinePlan>.Path<SimDuration>,
+    fallback: String = fromPreset, _ summary: String
+  ) -> ScenarioKey<MachinePlan> {
+    .stored(key, path, .duration(.cost), fallback: fallback, summary)
+  }
+}
+
+extension ResolvedPlan {
+  /// Returns a member as an object, including the values that it inherits from its `group`.
+  fileprivate func write(_ member: MemberPlan, of group: GroupPlan) -> JSONNode {
+    let ticks = member.electionTicks ?? group.electionTicks
+    let values: JSONNode = [
+      "name": .string(member.name), "region": region(member.region), "zone": .number(member.zone),
+      "learner": .bool(member.isLearner), "joinsLater": .bool(member.joinsLater),
+      "electionTimeout": .duration(group.heartbeat * Int64(ticks)),
+      "disk": .string(member.disk.name), "diskPoints": member.disk.customPoints,
+      "diskThroughput": .number(member.diskThroughput), "logDisk": .bool(member.hasLogDisk),
+    ]
+    return values + write(ScenarioSchema.memberKeys, member)
+  }
+}

@@ -1,0 +1,141 @@
+import JSON
+import Plans
+import Regions
+import SimKernel
+
+extension RegionPlan: ScenarioSection {
+  /// A custom region. It has the round trip between zones of most catalog regions, and the median
+  /// of those measured within a zone.
+  static let defaults = RegionPlan(
+    name: "", interZone: .milliseconds(1), intraZone: .microseconds(200))
+}
+
+extension LinkPlan: ScenarioSection {
+  static let defaults = LinkPlan(
+    oneWay: .zero, jitter: .profile(.interRegion), lossPartsPerMillion: 0, isReliable: true,
+    bytesPerSecond: nil, isEstimated: false, source: "")
+}
+
+extension ScenarioSchema {
+  static let regionKeys: KeyTable<RegionPlan> = KeyTable(
+    "region", "a region",
+    "A cloud region from the built-in catalog, or a custom region that is defined by a nearby "
+      + "region, by coordinates or by its round-trip times.",
+    [
+      .manual(
+        "name", .name, required: true,
+        "The name of a region in the catalog, such as \"aws:us-east-1\", or a name for a custom "
+          + "region."),
+      .manual(
+        "near", .region,
+        "A region that this custom region is close to. Its round-trip time to any other region is "
+          + "that of the nearby region plus `rtt`."),
+      .manual(
+        "rtt", .either([.roundTrip, .map(keys: "regions", .roundTrip)]),
+        "The round-trip time to the region named in `near`, or an object that maps other regions "
+          + "to their round-trip times from this one."),
+      .manual(
+        "latitude", .decimal(-90_000_000...90_000_000),
+        "The latitude of a custom region in degrees north. With `longitude`, it is used to "
+          + "estimate round-trip times from distance."),
+      .manual(
+        "longitude", .decimal(-180_000_000...180_000_000),
+        "The longitude of a custom region in degrees east. Requires `latitude`."),
+      .manual(
+        "zones", .integer(1...26), fallback: "\(RegionEntry.defaultZones)",
+        "The number of availability zones in the region. A cluster's members are spread evenly "
+          + "across them."),
+      .stored(
+        "interZone", \.interZone, .duration(.roundTrip),
+        fallback: "from the catalog, or {default} for a custom region",
+        "The round-trip time between two zones of the region."),
+      .stored(
+        "intraZone", \.intraZone, .duration(.roundTrip),
+        fallback: "from the catalog, or \"\(defaultIntraZone)ms\" for a custom region",
+        "The round-trip time within one zone of the region."),
+    ],
+    derived: { region, _ in ["name": .string(region.name)] })
+
+  private static let defaultIntraZone = decimalText(RegionPlan.defaults.intraZone.nanoseconds)
+
+  /// The keys of a link other than its regions and its delay.
+  private static let quality: [ScenarioKey<LinkPlan>] = [
+    .stored(
+      "jitter", \.jitter, .jitter,
+      "The variation in packet delay: \"none\", a profile from `fedsim list jitters`, or a list of "
+        + "[cumulative probability, multiple of the median delay] points."),
+    .stored(
+      "loss", \.lossPartsPerMillion, .percentage, resolvedName: "lossPpm",
+      "The percentage of packets that are lost."),
+    .stored(
+      "bandwidth", \.bytesPerSecond, .optional(.bandwidth), fallback: "unlimited",
+      resolvedName: "bytesPerSecond",
+      "The bandwidth of a link in each direction."),
+    .stored(
+      "window", \.window, .optional(.size(1_024...1_000_000_000_000)),
+      "The TCP window: the maximum number of bytes in flight on one connection, and so the most "
+        + "that it transfers per round trip."),
+    .stored(
+      "mode", \.isReliable, .transport, resolvedName: "reliable",
+      "The transport. With `tcp`, messages arrive in order and packet loss delays them. With "
+        + "`datagram`, messages can be reordered or lost."),
+  ]
+
+  static let networkKeys: KeyTable<LinkPlan> = KeyTable(
+    "network", "the network settings", plural: "networks",
+    "The default properties of all network links.", quality)
+
+  /// Returns the keys with which a link, or a fault on a link, names its regions.
+  static func linkEnds<Root>() -> [ScenarioKey<Root>] {
+    [
+      .manual(
+        "between", .list(.region, 2...2),
+        "The two regions of a link, for both directions. Use either this or `from` and `to`."),
+      .manual("from", .region, "The sending region, for one direction of a link. Requires `to`."),
+      .manual("to", .region, "The receiving region, for one direction of a link. Requires `from`."),
+    ]
+  }
+
+  static let linkKeys: KeyTable<LinkPlan> = KeyTable(
+    "link", "a link", "The network properties between two regions.",
+    linkEnds() + [
+      .manual(
+        "rtt", .roundTrip, fallback: "from the regions, the matrix or the catalog",
+        "The median round-trip time of the link. The one-way delay is half of it."),
+      .manual(
+        "oneWay", .roundTrip, fallback: "half the round-trip time",
+        "The median one-way delay of the link, as an alternative to `rtt`."),
+    ] + quality.map { $0.inherited(from: "network") },
+    resolvedOrder: [
+      "oneWay", "jitter", "jitterPoints", "lossPpm", "reliable", "bytesPerSecond", "window",
+    ],
+    derived: { link, _ in
+      [
+        "oneWay": .duration(link.oneWay), "jitterPoints": link.jitter.customPoints,
+        "estimated": .bool(link.isEstimated), "source": .string(link.source),
+      ]
+    })
+
+}
+
+extension ValueFormat<Bool> {
+  /// The transport of a link, which is stored as whether the link is reliable.
+  fileprivate static let transport = Self(
+    type: .choice(["tcp", "datagram"]), read: { view, key, _ in view.text(key) != "datagram" },
+    write: boolean.write, literal: { quoted($0 ? "tcp" : "datagram") })
+}
+
+extension ValueFormat<DistributionPlan> {
+  /// A distribution of multiples of a median, given as points.
+  static let multipliers = Self(
+    type: .points(.multiplier), read: { $2.distribution($0.node($1), of: .multiplier) },
+    write: { distribution, _ in .string(distribution.name) })
+
+  fileprivate static let jitter = Self(
+    type: .either([.choice(["none"] + JitterProfile.all.map(\.name)), multipliers.type]),
+    read: { view, key, builder in
+      guard let name = view.text(key) else { return multipliers.read(view, key, &builder) }
+      if name == "none" { return .constant(1_000_000, name: name) }
+      return JitterProfile.named(name).map { .profile($0) }
+    }, write: multipliers.write, literal: { quoted($0.name) })
+}

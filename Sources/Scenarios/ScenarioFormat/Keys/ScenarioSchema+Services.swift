@@ -1,0 +1,101 @@
+import JSON
+import Plans
+
+extension ServicePlan: ScenarioSection {
+  static let defaults = ServicePlan(name: "", namespace: LoadPlan.usualNamespace, backends: [])
+}
+
+extension IngressRoute: ScenarioSection {
+  static let defaults = IngressRoute(host: nil, path: "/", service: 0)
+}
+
+extension ScenarioSchema {
+  static let serviceKeys: KeyTable<ServicePlan> = KeyTable(
+    "service", "a service",
+    "A multi-cluster Service. It takes exactly one of `endpoints`, `replicas`, `externalEndpoints` "
+      + "and `externalName`.",
+    [
+      .stored(
+        "name", \.name, .name, required: true,
+        "The name of the service, unique within its namespace."),
+      .stored("namespace", \.namespace, .name, "The namespace of the service."),
+      .manual(
+        "endpoints", .perCluster(.integer(0...100_000)),
+        "The clusters that export the service, each with its initial number of ready endpoints."),
+      .stored(
+        "replicas", \.replicas, .optional(.integer(1...255)),
+        flag: "Kubernetes Deployment spec.replicas",
+        "The number of pods behind the service, which the hub schedules onto member clusters "
+          + "according to `federation.placement`. Requires a hub."),
+      .stored(
+        "startTime", \.startTime, .duration(.wait),
+        "The maximum time from creating a pod until it is ready. Each pod takes between 20% and "
+          + "100% of this time. Requires `replicas`."),
+      .stored(
+        "ports", \.ports, .perCluster(1...65_535),
+        fallback: "\(ServicePlan.usualPort) in every cluster",
+        "The port on which each cluster exports the service. If the ports conflict, the oldest "
+          + "export wins (KEP-1645), and clusters with a different port receive no traffic. "
+          + "Requires `endpoints`."),
+      .stored(
+        "exportedAt", \.exportedAt, .instantPerCluster, fallback: "the start of the run",
+        "The time at which each cluster exports the service. Requires `endpoints`."),
+      .stored(
+        "volumes", \.hasVolumes, .boolean,
+        "Whether the pods use persistent volumes, as in a StatefulSet, and therefore cannot move "
+          + "to another cluster. Requires `replicas`."),
+      .stored(
+        "headless", \.isHeadless, .boolean, flag: "Kubernetes Service spec.clusterIP: None",
+        "Whether the service name resolves to pod addresses, which clients cache for "
+          + "`federation.nameTTL`. Otherwise it resolves to a virtual IP that routes to the "
+          + "endpoints known to the client's cluster."),
+      .stored(
+        "externalEndpoints", \.outside, .regions, formerly: ["outside"],
+        "The regions in which the service has a static endpoint outside of any cluster. These "
+          + "endpoints are not health-checked."),
+      .manual(
+        "externalName", .service, flag: "Kubernetes Service spec.externalName",
+        "Another service for which this service is a DNS alias."),
+      .manual(
+        "routes", .list(.object(routeKeys.object), 1...1_000),
+        flag: "Kubernetes Ingress spec.rules",
+        "Makes the service an Ingress, whose endpoints forward requests to other services by these "
+          + "rules. Requires `endpoints`."),
+      .stored(
+        "affinity", \.affinity, .optional(.duration(.wait), nilAs: "none"),
+        fallback: "no session affinity",
+        flag: "Kubernetes Service spec.sessionAffinityConfig.clientIP.timeoutSeconds",
+        "The session affinity timeout. For this long after its last call, a client IP address "
+          + "keeps using the same cluster, provided that the service still resolves to it."),
+    ],
+    resolvedOrder: [
+      "name", "namespace", "backends", "replicas", "startTime", "volumes", "headless", "outside",
+      "externalName", "ports", "exportedAt", "routes",
+    ],
+    derived: { service, resolved in
+      [
+        "backends": .object(
+          service.backends.map { (resolved.plan.groups[$0.group].name, .number($0.endpoints)) }),
+        "externalName": service.alias.map(resolved.service) ?? .null,
+        "routes": resolved.list(routeKeys, service.routes),
+      ]
+    })
+
+  static let routeKeys: KeyTable<IngressRoute> = KeyTable(
+    "route", "a route",
+    "An Ingress rule. A request uses the rule with the most specific matching host, and then the "
+      + "longest matching path.",
+    [
+      .stored(
+        "host", \.host, .optional(.text), fallback: "any host",
+        "The host that the Ingress rule matches, such as \"shop.example\". In \"*.example\", the "
+          + "wildcard matches one DNS label."),
+      .stored(
+        "path", \.path, .text,
+        "The path prefix that the Ingress rule matches, compared by whole path segments."),
+      .manual(
+        "service", .service, required: true, "The service that receives the matching requests."),
+    ],
+    resolvedOrder: ["host", "path"],
+    derived: { route, resolved in ["service": resolved.service(route.service)] })
+}

@@ -1,0 +1,130 @@
+import JSON
+import Plans
+import Promises
+import Results
+import SimKernel
+
+extension Plan: ScenarioSection {
+  static let defaults = Plan(
+    name: "", title: "", question: "", duration: .seconds(60), warmup: .zero, seed: 1, regions: [],
+    links: [], groups: [], loads: [], federation: nil, faults: [], rules: [], warnings: [],
+    document: "")
+}
+
+extension PublishedClaim: ScenarioSection {
+  static let defaults = PublishedClaim(text: "", source: "")
+}
+
+/// The declarations of all scenario keys, in one `KeyTable` for each kind of object.
+public enum ScenarioSchema {
+  /// The version that this reader reads, as written in a file's `format`.
+  public static let format = "fedsim.scenario/1"
+
+  static let publishedKeys: KeyTable<PublishedClaim> = KeyTable(
+    "published", "a published figure",
+    "A published result that the scenario tries to reproduce. The rules in `expect` define the "
+      + "tolerance.",
+    [
+      .stored(
+        "claim", \.text, .text, required: true, "The published result, including its numbers."),
+      .stored("source", \.source, .text, required: true, "Where the result was published."),
+      .stored(
+        "note", \.note, .text,
+        "An explanation that is printed if the simulation disagrees with the published result."),
+    ])
+
+  /// The whole file.
+  public static var root: SchemaObject { rootKeys.object }
+
+  static let rootKeys: KeyTable<Plan> = KeyTable(
+    "scenario", "a scenario",
+    "A simulation to run: its regions, etcd clusters, client load, faults and expected results.",
+    refusals: [
+      "clusters": "clusters are declared in \"groups\"",
+      "seeds": "set one seed with \"seed\", or several on the command line: --seeds 1..16",
+    ],
+    [
+      .manual(
+        "format", .choice([format]), fallback: "\"\(format)\"",
+        "The version of the scenario file format."),
+      .stored("title", \.title, .text, fallback: "the file name", "A one-line title for reports."),
+      .stored(
+        "question", \.question, .text, "The question that the scenario answers, for reports."),
+      .manual(
+        "published", .object(publishedKeys.object),
+        "A published result that the scenario tries to reproduce."),
+      .stored(
+        "duration", \.duration, .duration(.run), required: true,
+        "The length of a run in simulated time, including the warm-up."),
+      .stored(
+        "warmup", \.warmup, .duration(.instant), fallback: "until every cluster can serve requests",
+        "The time at the start of a run that is simulated but excluded from measurements."),
+      .stored(
+        "seed", \.seed, .integer(0...9_007_199_254_740_991),
+        "The random seed of the run. Seeds given on the command line take precedence."),
+      .manual(
+        "regions", .list(.either([.name, .object(regionKeys.object)]), 1...256), required: true,
+        "The regions in which clusters and clients run. Each entry is a name, such as "
+          + "\"aws:us-east-1\", or an object that describes the region."),
+      .manual(
+        "matrix", .text,
+        "The path of a CSV file of round-trip times, relative to the scenario file. The file is "
+          + "either a table with one row and one column per region, or a list with columns such as "
+          + "from,to,rtt. Values are in milliseconds unless the header names another unit."),
+      .manual(
+        "network", .object(networkKeys.object),
+        "The default jitter, packet loss, bandwidth and transport of all network links."),
+      .manual(
+        "links", .list(.object(linkKeys.object), 0...65_536),
+        "Settings for individual pairs of regions. They take precedence over `network` and over "
+          + "every other source of round-trip times."),
+      .manual(
+        "groups", .list(.object(groupKeys.object), 1...256), required: true,
+        "The etcd clusters to simulate."),
+      .manual(
+        "load", .list(.object(loadKeys.object), 0...1_000),
+        "The client workloads that send requests."),
+      .manual(
+        "federation", .object(federationKeys.object),
+        "How the clusters replicate objects to each other. Without this key they are independent."),
+      .manual(
+        "faults", .list(.object(faultKeys.object), 0...1_000),
+        "The faults to inject during the run."),
+      .manual(
+        "steps", .list(.object(stepKeys.object), 0...1_000),
+        "The operator actions to perform during the run, such as replacing a member."),
+      .manual(
+        "expect", .list(.object(expectationKeys.object), 0...1_000),
+        "The expectations that the results are checked against after the run."),
+      .manual(
+        "suppressWarnings", .list(.choice(DiagnosticCode.warnings.map(\.rawValue)), 0...100),
+        formerly: ["accept"],
+        "The codes of warnings not to report for this scenario, such as \"W202\". `fedsim list "
+          + "codes` lists them."),
+    ],
+    resolvedOrder: ["name", "title", "question", "published", "duration", "warmup", "seed"],
+    derived: { _, resolved in resolved.sections })
+
+  /// The JSON Schema (2020-12) of a scenario file, ending with a newline.
+  public static var jsonSchema: String {
+    JSONSchemaText.text(of: root, identifier: "fedsim-scenario.schema.json")
+  }
+
+  /// The safety properties that every run watches, by the names that violations carry.
+  public static let invariants = Promise.all.filter { $0.name.contains(".") }
+    .map { (name: $0.name, meaning: $0.meaning) }
+
+  /// The default of a key that the object's preset always sets.
+  static let fromPreset: String = "set by the preset"
+
+  /// Returns the default of a key that some presets change from `value`.
+  static func orPreset(_ value: String = "{default}") -> String {
+    "\(value), unless the preset changes it"
+  }
+
+  static func orPreset(_ value: SimDuration) -> String { orPreset(quoted(value.compactText)) }
+
+  static func orPreset(_ range: ClosedRange<SimDuration>) -> String {
+    orPreset("\(range.lowerBound.text) to \(range.upperBound.text)")
+  }
+}
