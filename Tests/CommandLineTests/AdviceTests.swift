@@ -79,7 +79,7 @@ final class AdviceTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "advice", overrides: overrides)
     let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    let outcome = experiment.outcome(of: [try experiment.run(seed: 1)])
+    let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     return try XCTUnwrap(
       WhySplit.all(of: outcome, one.operation).first { $0.region == one.region })
   }

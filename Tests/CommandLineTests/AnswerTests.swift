@@ -91,7 +91,7 @@ final class AnswerTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array("{ \(one.scenario) }".utf8), name: "answer")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)
       let experiment = Experiment(plan: plan)
-      let outcome = experiment.outcome(of: [try experiment.run(seed: 1)])
+      let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
       let screen = RunReport.text(
         outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120)
       )

@@ -5,6 +5,7 @@ import Plans
 import Reporting
 import Results
 import Runner
+import ScenarioFormat
 import SimKernel
 import Synchronization
 import TestSupport

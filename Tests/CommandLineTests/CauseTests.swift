@@ -20,7 +20,7 @@ final class CauseTests: XCTestCase {
   private func outcome(_ overrides: [String]) throws -> Outcome {
     let read = ScenarioReader.read(bytes: Array(Self.base.utf8), name: "a", overrides: overrides)
     let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 
   /// Checks that the scenario's summary names `setting`, and that `--set setting=value` at least

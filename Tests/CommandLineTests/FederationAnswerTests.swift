@@ -22,7 +22,7 @@ final class FederationAnswerTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "karmada-pull")
     let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 
   private func report(of outcome: Outcome) -> String {
@@ -49,7 +49,7 @@ final class FederationAnswerTests: XCTestCase {
       let file = try Repository.text(of: "scenarios/\(name).json")
       let read = ScenarioReader.read(bytes: Array(file.utf8), name: name)
       let experiment = Experiment(plan: try XCTUnwrap(read.plan))
-      let text = report(of: experiment.outcome(of: [try experiment.run(seed: 1)]))
+      let text = report(of: experiment.plan.outcome(of: [try experiment.run(seed: 1)]))
       XCTAssertTrue(text.contains(words), text)
       // Its calls go to two distances, of which the median may be either.
       XCTAssertFalse(text.contains("from then on"), text)

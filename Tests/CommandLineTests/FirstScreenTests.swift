@@ -56,7 +56,7 @@ final class FirstScreenTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
       let (result, probe) = try run(experiment.plan, seed: UInt64(number))
-      let outcome = experiment.outcome(of: [result])
+      let outcome = experiment.plan.outcome(of: [result])
       let screen = RunReport.text(
         outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120))
       try check(screen, Self.met(probe, fault: Double(start)), "\(fault)\n\(topology)\n\(screen)")
@@ -84,7 +84,7 @@ final class FirstScreenTests: XCTestCase {
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: ["today", "stretched"][number])
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-      return experiment.outcome(of: [try experiment.run(seed: 1)])
+      return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     }
     let answer = CompareAnswer(outcomes).sentences()
     let story = answer.joined(separator: "\n")

@@ -1,14 +1,14 @@
 import Controllers
 import Federation
+import JSON
 import Plans
 import Results
-import ScenarioFormat
 import SimKernel
 import XCTest
 
-@testable import Commands
+@testable import ScenarioFormat
 
-/// That `validate --print-resolved` leaves nothing out: whatever of a plan is changed shows.
+/// Checks that the resolved scenario and the digest cover every stored property of a plan.
 final class ResolvedPlanTests: XCTestCase {
   private struct Change<Root> {
     var label: String
@@ -21,20 +21,85 @@ final class ResolvedPlanTests: XCTestCase {
     Change(label: label) { $0[keyPath: path] = value }
   }
 
-  /// Holds that `changes` name all that is stored at `path`, but for `unseen`, and that each shows.
+  /// The properties that only describe a scenario, and so must not change its digest.
+  private static let descriptions: Set<String> = [
+    "Plan.name", "Plan.title", "Plan.question", "Plan.published", "Plan.seed", "Plan.rules",
+    "LinkPlan.isEstimated", "LinkPlan.source", "GroupPlan.preset", "ScenarioFault.text",
+    "StepPlan.text",
+  ]
+
+  /// Asserts that a change of each stored property at `path` shows in the resolved scenario and in
+  /// the digest. `unseen` are the properties that no scenario can set. A property needs no entry in
+  /// `changes` if a key is declared for it.
   private func check<Root>(
     _ path: WritableKeyPath<Plan, Root>, _ changes: [Change<Root>], unseen: Set<String> = [],
     line: UInt = #line
   ) {
-    let stored = Mirror(reflecting: plan[keyPath: path]).children.compactMap(\.label)
-    XCTAssertEqual(
-      Set(stored), Set(changes.map(\.label)).union(unseen), "\(Root.self)", line: line)
-    let before = ResolvedPlan(plan: plan).text
+    let (resolved, digest) = (ResolvedPlan(plan: plan).text, plan.scenarioDigest)
+    var uncovered = Set(properties(of: plan[keyPath: path]).keys).subtracting(unseen)
     for change in changes {
       var changed = plan
       change.apply(&changed[keyPath: path])
-      XCTAssertNotEqual(
-        ResolvedPlan(plan: changed).text, before, "\(Root.self).\(change.label)", line: line)
+      let name = "\(Root.self).\(change.label)"
+      XCTAssertNotEqual(ResolvedPlan(plan: changed).text, resolved, name, line: line)
+      XCTAssertEqual(
+        changed.scenarioDigest == digest, Self.descriptions.contains(name), name, line: line)
+      uncovered.remove(change.label)
+    }
+    let before = properties(of: plan[keyPath: path])
+    for changed in uncovered.isEmpty ? [] : plansWithOneKeySet
+    where changed.scenarioDigest != digest && ResolvedPlan(plan: changed).text != resolved {
+      let labels = properties(of: changed[keyPath: path]).filter { before[$0] != $1 }.keys
+      if labels.count == 1 { uncovered.subtract(labels) }
+    }
+    XCTAssertEqual(uncovered, [], "the digest does not cover these of \(Root.self)", line: line)
+  }
+
+  private func properties(of value: Any) -> [String: String] {
+    Dictionary(
+      uniqueKeysWithValues: Mirror(reflecting: value).children.map {
+        ($0.label ?? "", "\($0.value)")
+      })
+  }
+
+  /// For each stored key and each sample of its type, `plan` after that key has been read.
+  private var plansWithOneKeySet: [Plan] {
+    typealias Keys = ScenarioSchema
+    let lists: [[Plan]] = [
+      plans(\.self, Keys.rootKeys), plans(\.regions[0], Keys.regionKeys),
+      plans(\.links[1], Keys.linkKeys), plans(\.groups[0], Keys.groupKeys),
+      plans(\.groups[0].members[0], Keys.memberKeys), plans(\.loads[0], Keys.loadKeys),
+      plans(\.federation!, Keys.federationKeys), plans(\.federation!.shares[0], Keys.shareKeys),
+      plans(\.federation!.services[0], Keys.serviceKeys), plans(\.faults[0], Keys.faultKeys),
+      plans(\.steps[0], Keys.stepKeys),
+    ]
+    return lists.flatMap(\.self)
+  }
+
+  private func plans<Root>(_ path: WritableKeyPath<Plan, Root>, _ table: KeyTable<Root>) -> [Plan] {
+    var builder = PlanBuilder([:], findings: Findings(), matrixFile: .success([])) { _ in (0, 0) }
+    return (table.keys + table.variants.flatMap(\.keys)).flatMap { key in
+      guard let storage = key.storage else { return [Plan]() }
+      return samples(of: key.field.type).map { value in
+        var changed = plan
+        let view = ObjectView([key.field.key: value], SchemaObject("", "", "", [key.field]))
+        storage.read(view, &changed[keyPath: path], &builder)
+        return changed
+      }
+    }
+  }
+
+  private func samples(of type: SchemaType) -> [JSONNode] {
+    switch type {
+    case .boolean: [.bool(true), .bool(false)]
+    case .integer(let range), .size(let range): [.number(range.upperBound)]
+    case .duration(let range): [.string("\(range.upperBound)ns")]
+    case .text, .name, .rate, .percentage, .bandwidth: ["7/s", "7%", "7MB/s"]
+    case .choice(let names): names.prefix(2).map { .string($0) }
+    case .either(let types): types.flatMap(samples)
+    case .object(let object):
+      object.fields.flatMap { field in samples(of: field.type).map { [field.key: $0] } }
+    default: []
     }
   }
 
@@ -187,7 +252,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("addresses", \.addresses, 2),
         to("isByHand", \.isByHand, true), to("isLostWithRegion", \.isLostWithRegion, true),
         to("session", \.session, .wait), to("member", \.member, 1), to("chain", \.chain, 2),
-        to("keepAlive", \.keepAlive, second), to("failsOver", \.failsOver, true),
+        to("failsOver", \.failsOver, true),
         to("during", \.during, .init(start: .zero, end: second)),
         to("shape", \.shape.puts, 2),
       ])

@@ -20,7 +20,7 @@ final class PublishedScenarioTests: XCTestCase {
       XCTAssertFalse(plan.rules.isEmpty, plan.name)
       guard ["f23-"].contains(where: plan.name.hasPrefix) else { continue }
       let experiment = Experiment(plan: plan)
-      let outcome = experiment.outcome(of: [try experiment.run(seed: 1)])
+      let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
       for item in Judgement(outcome).items {
         XCTAssertEqual(item.verdict, .met, "\(plan.name) line \(item.rule.line)")
       }

@@ -114,7 +114,7 @@ final class ScenarioStoryTests: XCTestCase {
 
   private static func outcome(of plan: Plan) throws -> Outcome {
     let experiment = Experiment(plan: plan)
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 
   // By letters, so that several processes can share the work.

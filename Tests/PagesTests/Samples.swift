@@ -48,6 +48,6 @@ enum Samples {
 
   private static func simulate(_ plan: Plan) throws -> Outcome {
     let experiment = Experiment(plan: plan)
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 }

@@ -1,6 +1,8 @@
 import Plans
+import Results
 import ScenarioFormat
 import SimKernel
+import TestSupport
 import XCTest
 
 final class PlanTests: XCTestCase {
@@ -60,6 +62,33 @@ final class PlanTests: XCTestCase {
       XCTAssertNotEqual(
         try readPlan(["load": Self.load], set: [override]).loadSignature, base, override)
     }
+  }
+
+  func testTheSignatureIsTheOneThatEarlierReleasesSaved() throws {
+    for release in ["a0fafcf", "0f295fa7"] {
+      let folder = "Tests/CommandLineTests/Releases/\(release)"
+      let saved = try ResultFile.decode(
+        Array(try Repository.text(of: "\(folder)/saved/calm.result.json").utf8))
+      let plan = try XCTUnwrap(read(try Repository.text(of: "\(folder)/calm.json")).plan)
+      XCTAssertEqual(plan.loadSignature, saved.loadSignature, release)
+    }
+  }
+
+  func testTheDigestCoversWhatTheResolvedScenarioDoesNotShow() throws {
+    func digest(_ federation: String, _ steps: String = "[]") throws -> String {
+      let groups = #"[{ "name": "g", "perRegion": 3 }]"#
+      return try readPlan(["groups": groups, "federation": "{ \(federation) }", "steps": steps])
+        .scenarioDigest
+    }
+    // Setting these keys to the preset's own values changes the keepalive interval and the burst.
+    let preset = #""preset": "clustermesh""#
+    for key in [#""streamDeadAfter": "40s""#, #""controllers": { "writes": "100/s" }"#] {
+      XCTAssertNotEqual(try digest(preset), try digest("\(preset), \(key)"), key)
+    }
+    let restarts = ["east", "west"].map {
+      #"[{ "id": "a", "at": "9s", "do": "restart", "target": "\#($0)/leader" }]"#
+    }
+    XCTAssertNotEqual(try digest(preset, restarts[0]), try digest(preset, restarts[1]))
   }
 
   func testTheDigestKnowsAllThatDecidesARun() throws {

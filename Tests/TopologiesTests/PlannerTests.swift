@@ -42,7 +42,7 @@ final class PlannerTests: XCTestCase {
   private func simulate(_ plans: [Plan]) throws -> [Outcome] {
     try plans.map { plan in
       let experiment = Experiment(plan: plan)
-      return experiment.outcome(of: [try experiment.run(seed: 1)])
+      return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     }
   }
 

@@ -1,5 +1,6 @@
 import Experiments
 import Results
+import ScenarioFormat
 import SimKernel
 
 extension FederationOracle {
@@ -39,7 +40,7 @@ private struct Conduct {
       guard let run = try? experiment.run(seed: draws.next()), run.violations.isEmpty else {
         return .infinity
       }
-      return measure(experiment.outcome(of: [run]))
+      return measure(experiment.plan.outcome(of: [run]))
     }
     // Three and a half standard errors of an even draw over the range.
     let tolerance = (range.upperBound - range.lowerBound) / Double(min(runs, 16)).squareRoot()

@@ -1,6 +1,7 @@
 import Experiments
 import Plans
 import Results
+import ScenarioFormat
 
 /// The functions that turn plans into results; a cache wraps them, and tests replace them.
 package struct Simulator: Sendable {
@@ -38,5 +39,5 @@ extension Simulator {
         throw SimulatorBug(scenario: plan.name, seed: seed, reason: "\(error)")
       }
     },
-    outcome: { plan, runs in Experiment(plan: plan).outcome(of: runs) })
+    outcome: { plan, runs in plan.outcome(of: runs) })
 }

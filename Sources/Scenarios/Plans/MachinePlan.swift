@@ -84,22 +84,4 @@ public struct MachinePlan: Hashable, Sendable {
     guard bytes > bytesIncluded else { return .zero }
     return megabyte * Int64(bytes - bytesIncluded) / 1_000_000
   }
-
-  /// Everything, as one line of a plan's canonical text.
-  var canonicalText: String {
-    let times = [
-      request, message, clientHop, peerHop, walWrite, wakeUp, idleAfter, backendCommit, apply,
-    ]
-    let spread = hopSpread.points.map { "\($0.partsPerMillion):\($0.value)" }
-    return times.map { "\($0.nanoseconds)" }.joined(separator: " ") + " "
-      + spread.joined(separator: ",") + sizeText
-  }
-
-  /// Nothing for what is usual.
-  private var sizeText: String {
-    let usual = MachinePlan()
-    guard (requestMegabyte, messageMegabyte) != (usual.requestMegabyte, usual.messageMegabyte)
-    else { return "" }
-    return " megabyte \(requestMegabyte.nanoseconds) \(messageMegabyte.nanoseconds)"
-  }
 }

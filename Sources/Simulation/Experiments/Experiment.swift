@@ -40,7 +40,4 @@ public struct Experiment: Sendable {
       events: world.engine.agenda.delivered)
     return world.result(isComplete: isComplete)
   }
-
-  /// The results of all seeds, with what a report must say of the scenario.
-  public func outcome(of runs: [SeedResult]) -> Outcome { plan.outcome(of: runs) }
 }

@@ -18,6 +18,8 @@ struct KeyTable<Root: ScenarioSection>: Sendable {
   let object: SchemaObject
   let keys: [ScenarioKey<Root>]
   let variants: [Variant]
+  /// The stored keys, including those of the variants.
+  let storages: [ScenarioKey<Root>.Storage]
   /// The names with which the resolved object begins. Other values follow in declaration order, so
   /// a new key need not be listed.
   let resolvedOrder: [String]
@@ -37,6 +39,7 @@ struct KeyTable<Root: ScenarioSection>: Sendable {
       name, phrase, plural: plural, summary, refusals: refusals,
       variants: variants.isEmpty ? nil : cases, keys.map(\.field))
     (self.keys, self.variants) = (keys, variants)
+    storages = (keys + variants.flatMap(\.keys)).compactMap(\.storage)
     (self.resolvedOrder, self.derived) = (resolvedOrder, derived)
   }
 }
@@ -61,10 +64,13 @@ extension ResolvedPlan {
   /// Returns `root` as an object of the resolved scenario.
   func write<Root>(_ table: KeyTable<Root>, _ root: Root) -> JSONNode {
     var members = table.derived(root, self).members ?? []
-    for storage in (table.keys + table.variants.flatMap(\.keys)).compactMap(\.storage)
-    where !members.contains(where: { $0.key == storage.resolvedName }) {
-      members.append(JSONMember(key: storage.resolvedName, value: storage.write(root, self)))
+    // A digest also covers the stored keys that a derived value replaces.
+    for storage in table.storages
+    where omitsDefaults || !members.contains(where: { $0.key == storage.resolvedName }) {
+      guard let value = storage.write(root, self) else { continue }
+      members.append(JSONMember(key: storage.resolvedName, value: value))
     }
+    if omitsDefaults { return JSONNode(value: .object(members)) }
     let leading = table.resolvedOrder.compactMap { name in members.first { $0.key == name } }
     let rest = members.filter { !table.resolvedOrder.contains($0.key) }
     return JSONNode(value: .object(leading + rest))

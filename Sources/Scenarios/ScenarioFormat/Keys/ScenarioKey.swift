@@ -15,7 +15,8 @@ struct ScenarioKey<Root: ScenarioSection>: Sendable {
     let path: any PartialKeyPath<Root> & Sendable
     let resolvedName: String
     let read: @Sendable (ObjectView, inout Root, inout PlanBuilder) -> Void
-    let write: @Sendable (Root, ResolvedPlan) -> JSONNode
+    /// Returns the resolved value, or nil if it is omitted as a default.
+    let write: @Sendable (Root, ResolvedPlan) -> JSONNode?
   }
 
   /// The key's name, type, limits and documentation.
@@ -33,7 +34,8 @@ struct ScenarioKey<Root: ScenarioSection>: Sendable {
     fallback: String = "{default}", flag: String = "", formerly: [String] = [],
     formerValues: [FormerValue] = [], resolvedName: String? = nil, _ summary: String
   ) -> Self {
-    let literal = format.literal(Root.defaults[keyPath: path])
+    let defaultValue = Root.defaults[keyPath: path]
+    let literal = format.literal(defaultValue)
     let current = formerValues.first { quoted($0.name) == literal }.map { quoted($0.currentName) }
     let field = SchemaField(
       name, format.type, required: required,
@@ -44,7 +46,10 @@ struct ScenarioKey<Root: ScenarioSection>: Sendable {
       read: { view, root, builder in
         if let value = format.read(view, name, &builder) { root[keyPath: path] = value }
       },
-      write: { root, resolved in format.write(root[keyPath: path], resolved) })
+      write: { root, resolved in
+        let value = root[keyPath: path]
+        return resolved.omitsDefaults && value == defaultValue ? nil : format.write(value, resolved)
+      })
     return Self(field: field, storage: storage)
   }
 
@@ -58,7 +63,10 @@ struct ScenarioKey<Root: ScenarioSection>: Sendable {
       read: { view, root, builder in
         root[keyPath: path] = builder.read(table, from: view.view(name), onto: root[keyPath: path])
       },
-      write: { root, resolved in resolved.write(table, root[keyPath: path]) })
+      write: { root, resolved in
+        let object = resolved.write(table, root[keyPath: path])
+        return object.members == [] ? nil : object
+      })
     let field = SchemaField(name, .object(table.object), fallback: fallback, summary)
     return Self(field: field, storage: storage)
   }

@@ -6,10 +6,12 @@ import SimKernel
 /// A plan as a JSON document, with all defaults and delays filled in and with names for indexes.
 public struct ResolvedPlan {
   let plan: Plan
+  /// Whether stored keys are left out while they have their defaults, so that declaring a new key
+  /// does not change the digests of existing scenarios.
+  var omitsDefaults = false
 
-  public init(plan: Plan) { self.plan = plan }
-
-  public var text: String { write(ScenarioSchema.rootKeys, plan).text(.fitted) + "\n" }
+  var document: JSONNode { write(ScenarioSchema.rootKeys, plan) }
+  public var text: String { document.text(.fitted) + "\n" }
 
   /// The top-level values that are not stored keys.
   var sections: JSONNode {
@@ -60,6 +62,10 @@ public struct ResolvedPlan {
   func byCluster<Value>(_ values: [Int: Value], _ write: (Value) -> JSONNode) -> JSONNode {
     .object(values.sorted { $0.key < $1.key }.map { (plan.groups[$0.key].name, write($0.value)) })
   }
+}
+
+extension ResolvedPlan {
+  public init(plan: Plan) { self.plan = plan }
 }
 
 extension JSONNode {

@@ -1,4 +1,5 @@
 import Federation
+import Plans
 import Results
 import SimKernel
 
@@ -23,13 +24,6 @@ extension Plan {
     outcome.system = federation.map(summary)
     outcome.settings = settings
     return outcome
-  }
-
-  /// Digest of everything a run depends on beside its seed: 32 hexadecimal digits.
-  public var scenarioDigest: String {
-    var digest = RunDigest()
-    digest.combine(bytes: digestText.utf8)
-    return digest.description
   }
 
   private var summary: String {

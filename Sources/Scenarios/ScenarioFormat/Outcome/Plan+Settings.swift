@@ -1,5 +1,6 @@
 import Controllers
 import Federation
+import Plans
 import SimKernel
 
 extension Plan {

@@ -1,3 +1,4 @@
+import Plans
 import SimKernel
 
 // The words with which a report names the clusters of a plan, their faults and operators' steps.

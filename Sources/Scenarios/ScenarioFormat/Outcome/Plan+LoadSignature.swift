@@ -1,0 +1,75 @@
+import Federation
+import JSON
+import Plans
+import SimKernel
+
+extension Plan {
+  /// The duration and the client load, as text. Results are comparable if their signatures are
+  /// equal, so the text leaves out the clusters and the network. It must not change between
+  /// releases, because saved results contain it.
+  public var loadSignature: String {
+    let lines = loads.map { load in
+      "load from \(regions[load.region].name): \(summary(of: load))\(otherKeys(of: load))"
+    }
+    let times = [
+      "duration \(durationText(duration.nanoseconds))",
+      "warmup \(durationText(warmup.nanoseconds))",
+    ]
+    return (times + lines.sorted()).joined(separator: "\n") + "\n"
+  }
+
+  /// The resolved keys that `summary(of:)` covers, or that only say where requests are sent.
+  private static let summarizedKeys: Set<Substring> = [
+    "name", "from", "to", "member", "failover", "during", "objects", "resource", "namespace",
+    "valueSize", "timeout", "chain", "keepAlive", "service", "request", "in", "addresses", "byHand",
+    "lostWithRegion", "session", "keys.count", "keys.choice", "keys.exist", "txn.puts",
+    "range.keys", "range.limit", "lease.ttl", "lease.keys", "watch.processing",
+    "watch.progressEvery", "watch.requireLeader", "watch.previousValue",
+  ]
+
+  /// Returns the other keys of `load` that differ from their defaults, each as ", key value".
+  private func otherKeys(of load: LoadPlan) -> String {
+    let object = ResolvedPlan(plan: self, omitsDefaults: true).write(ScenarioSchema.loadKeys, load)
+    return object.without("mix").without("arrivals").leaves(at: "")
+      .filter { !Self.summarizedKeys.contains($0.path.dropFirst()) }
+      .map { ", \($0.path.dropFirst()) \($0.text)" }.joined()
+  }
+
+  private func summary(of load: LoadPlan) -> String {
+    let shape = load.shape
+    var text =
+      switch load.arrivals {
+      case .poisson(let gap): "poisson every \(durationText(gap.nanoseconds))"
+      case .fixed(let gap): "fixed every \(durationText(gap.nanoseconds))"
+      case .closed(let clients, let think):
+        "\(clients) clients thinking \(durationText(think.nanoseconds))"
+      }
+    text += ", " + load.mix.map { "\($0.operation.rawValue) \($0.weight)" }.joined(separator: " ")
+    text += ", \(load.keyCount) \(load.keyChoice.rawValue) keys of \(load.ownership.rawValue) "
+    if load.namespace != LoadPlan.usualNamespace { text += "\(load.namespace)/" }
+    text += "\(load.resource.rawValue), \(load.valueSize) bytes\(load.keysExist ? " there" : "")"
+    if let time = load.timeout { text += ", timeout \(durationText(time.nanoseconds))" }
+    if let time = load.keepAlive { text += ", keepalive \(durationText(time.nanoseconds))" }
+    if let index = load.service, let federation {
+      text += ", service \(federation.services[index].name)"
+    }
+    if load.isByHand { text += ", by hand" }
+    if load.isLostWithRegion != LoadPlan.isUsuallyLostWithRegion(load.mix) {
+      text += ", \(load.isLostWithRegion ? "" : "not ")lost with their region"
+    }
+    if load.memberChoice != .nearest { text += ", members \(load.memberChoice.rawValue)" }
+    if load.chain != 1 { text += ", \(load.chain) in a chain" }
+    if let session = load.session { text += ", session \(session.rawValue)" }
+    if let request = load.request { text += ", asks for \(request)" }
+    if let cluster = load.endpointsIn { text += " in \(cluster)" }
+    if let addresses = load.addresses { text += ", of \(addresses) addresses" }
+    if let span = load.during {
+      text += " from \(span.start.nanoseconds) to \(span.end.nanoseconds)"
+    }
+    guard shape != .defaults else { return text }
+    return text + ", puts \(shape.puts), span \(shape.span?.description ?? "all") "
+      + "limit \(shape.limit), ttl \(shape.ttl.nanoseconds) keys \(shape.leaseKeys), "
+      + "watch \(shape.processing.nanoseconds) \(shape.progressEvery?.nanoseconds ?? 0) "
+      + "\(shape.requiresLeader) \(shape.wantsPrevious)"
+  }
+}

@@ -1,0 +1,65 @@
+import Controllers
+import Federation
+import JSON
+import Plans
+import SimKernel
+
+extension Plan {
+  /// A digest of everything that a run depends on except its seed, as 32 hexadecimal digits.
+  public var scenarioDigest: String {
+    var digest = RunDigest()
+    digest.combine(bytes: digestText.utf8)
+    return digest.description
+  }
+
+  /// The text that `scenarioDigest` is computed from: the resolved scenario, without descriptions
+  /// and without keys that have their default. Equal texts give equal runs.
+  public var digestText: String {
+    let resolved = ResolvedPlan(plan: withoutDescriptions, omitsDefaults: true)
+    // The resolved scenario does not show these. A preset sets them unless a key overrides it.
+    let presetValues: [JSONNode] = [
+      .number(federation?.watches.keepalive?.nanoseconds),
+      .number(federation?.controllers.ownWrites?.burst),
+    ]
+    // Nor does it show the cluster of a step that lists no members.
+    let hidden = presetValues + steps.map { .number($0.group) }
+    return (resolved.document + ["hidden": .array(hidden)]).text(.compact)
+  }
+
+  /// This plan without the text that only describes it. Names by which the resolved scenario refers
+  /// to an item are replaced by ones that identify the item.
+  private var withoutDescriptions: Plan {
+    var plan = self
+    (plan.name, plan.title, plan.question, plan.seed) = ("", "", "", 0)
+    (plan.published, plan.rules) = (nil, [])
+    for index in links.indices {
+      (plan.links[index].isEstimated, plan.links[index].source) = (false, "")
+      plan.links[index].jitter.nameByContent()
+    }
+    for (index, group) in groups.enumerated() {
+      plan.groups[index].preset = ""
+      plan.groups[index].machine.hopSpread.nameByContent()
+      for member in group.members.indices {
+        plan.groups[index].members[member].disk.nameByContent()
+      }
+    }
+    for (index, service) in (federation?.services ?? []).enumerated() {
+      plan.federation?.services[index].name = "\(service.namespace)/\(service.name)"
+    }
+    for index in faults.indices { plan.faults[index].text = "\(index)" }
+    for index in steps.indices { plan.steps[index].text = "\(index)" }
+    return plan
+  }
+}
+
+extension DistributionPlan {
+  /// Replaces the name with a digest of the points.
+  fileprivate mutating func nameByContent() {
+    var digest = RunDigest()
+    for point in points {
+      digest.combine(point.partsPerMillion)
+      digest.combine(point.value)
+    }
+    name = digest.description
+  }
+}
