@@ -152,7 +152,7 @@ final class ReferenceTests: XCTestCase {
       + "\nThese limits apply to a scenario as a whole, after `--set` and `--vary`.\n\n"
       + Listing(
         ["Total of", "Counted as", "Limit"],
-        SizeLimit.allCases.map { [$0.noun, $0.formula, $0.most.grouped] }
+        SizeLimit.allCases.map { [$0.noun, $0.formula, $0.maximum.grouped] }
       ).rendered(as: .markdown, width: 0)
   }
 }

@@ -58,7 +58,7 @@ final class ScenarioSizeTests: XCTestCase {
       let message =
         result.diagnostics.first { $0.code.rawValue == "E109" }?.message.filter { $0 != "," } ?? ""
       XCTAssertTrue(
-        message.hasSuffix("\(limit.noun) but the limit is \(limit.most)"), message)
+        message.hasSuffix("\(limit.noun) but the limit is \(limit.maximum)"), message)
     }
   }
 

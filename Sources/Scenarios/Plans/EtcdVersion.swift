@@ -1,7 +1,7 @@
-/// A release of etcd, as far as its members behave differently from others': 3.4.0 to 3.6.
+/// An etcd release from 3.4.0 to 3.6, with the defaults and bugs that differ between releases.
 ///
-/// That 3.5 up to 3.5.19 does not save who was promoted has no rule: each release of 3.6 mends it
-/// as it starts (bootstrap.go, SyncLearnerPromotionIfNeeded).
+/// Releases up to 3.5.19 do not persist the promotion of a learner. That is not modeled, because
+/// every 3.6 release repairs it at startup (bootstrap.go, SyncLearnerPromotionIfNeeded).
 public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
   public let minor: Int
   public let patch: Int
@@ -14,7 +14,7 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
     self.patch = patch
   }
 
-  /// Reads "3.5.12", or "3.5" for the newest patch of it that is known here; nil for anything else.
+  /// Parses "3.5.12", or "3.5" for its latest known patch release. Fails for any other text.
   public init?(_ text: String) {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
     guard 2...3 ~= parts.count, parts[0] == 3, let minor = parts[1], Self.minors ~= minor else {
@@ -30,43 +30,43 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
 
   public var description: String { "3.\(minor).\(patch)" }
 
-  /// Whether `patches` has a release of its minor version from which on this one is; later minor
-  /// versions than those named are.
-  private func isFrom(_ patches: [Int: Int]) -> Bool {
+  /// Returns whether this release has a fix, given the first patch release of each minor version
+  /// that has it. Minor versions later than those listed have it too.
+  private func hasFix(since patches: [Int: Int]) -> Bool {
     guard let first = patches[minor] else { return minor > patches.keys.max() ?? 0 }
     return patch >= first
   }
 
-  /// Entries between two snapshots by default (--snapshot-count).
+  /// The default number of log entries between two snapshots (--snapshot-count).
   public var snapshotEvery: Int { minor >= 6 ? 10_000 : 100_000 }
 
-  /// Entries after which the log is cut between snapshots; nil for not at all (server.go,
-  /// memorySnapshotCount).
+  /// The number of entries after which the in-memory log is truncated between snapshots; nil if it
+  /// is not (server.go, memorySnapshotCount).
   public var logCutEvery: Int? { minor >= 6 ? 100 : nil }
 
-  /// Whether candidates ask before they enter a term, by default (--pre-vote).
+  /// Whether Raft pre-vote is enabled by default (--pre-vote).
   public var preVote: Bool { minor >= 5 }
 
-  /// Whether a linearizable read that had no answer for 500 ms is asked again under the same id, so
-  /// that an answer to the first question confirms it (v3_server.go, requestCurrentIndex).
-  public var readRetryReusesContext: Bool { !isFrom([4: 42, 5: 28, 6: 9]) }
+  /// Whether a ReadIndex request that is retried after 500 ms reuses its request ID, so that a
+  /// response to the first attempt confirms the read (v3_server.go, requestCurrentIndex).
+  public var readRetryReusesContext: Bool { !hasFix(since: [4: 42, 5: 28, 6: 9]) }
 
-  /// Whether a member can be added while another is down and a quorum is not (server.go,
-  /// mayAddMember).
-  public var addsMembersByQuorum: Bool { isFrom([5: 30, 6: 11]) }
+  /// Whether a member can be added while another is down, as long as a quorum is available
+  /// (server.go, mayAddMember).
+  public var addsMembersByQuorum: Bool { hasFix(since: [5: 30, 6: 11]) }
 
-  /// Whether a learner counts as started when it is promoted; else the only voter can never get a
-  /// second (membership/cluster.go, IsReadyToPromoteMember).
-  public var countsPromoted: Bool { isFrom([4: 4]) }
+  /// Whether the quorum check for a promotion counts the learner as started. Without that, a single
+  /// voter can never be joined by a second (membership/cluster.go, IsReadyToPromoteMember).
+  public var countsPromoted: Bool { hasFix(since: [4: 4]) }
 
-  /// Whether a compaction pauses after a batch however long that took; else the next follows a slow
-  /// one at once (kvstore_compaction.go, scheduleCompaction; issue 19406).
+  /// Whether a compaction pauses after every batch. Otherwise the batch after a slow one starts
+  /// immediately (kvstore_compaction.go, scheduleCompaction; etcd issue 19406).
   public var pausesAfterSlowBatches: Bool { !(minor == 5 && 16...18 ~= patch) }
 
-  /// Whether the end of a lease is committed at once (lessor.go, Revoke).
-  public var commitsEndedLeases: Bool { isFrom([4: 30, 5: 12, 6: 0]) }
+  /// Whether revoking a lease forces a commit of the backend database (lessor.go, Revoke).
+  public var commitsEndedLeases: Bool { hasFix(since: [4: 30, 5: 12, 6: 0]) }
 
-  /// Whether a leader that stood still asks whether it still leads before it revokes leases
+  /// Whether a leader that was stalled confirms its leadership before it revokes expired leases
   /// (server.go, ensureLeadership).
-  public var confirmsBeforeRevoking: Bool { isFrom([4: 31, 5: 13, 6: 0]) }
+  public var confirmsBeforeRevoking: Bool { hasFix(since: [4: 31, 5: 13, 6: 0]) }
 }

@@ -16,12 +16,6 @@ public struct ReadResult: Sendable {
   public var diagnostics: [Diagnostic]
   /// Errors found beyond those.
   public var omittedErrors: Int
-
-  public init(plan: Plan?, diagnostics: [Diagnostic], omittedErrors: Int = 0) {
-    self.plan = plan
-    self.diagnostics = diagnostics
-    self.omittedErrors = omittedErrors
-  }
 }
 
 /// Turns the bytes of a scenario file into a plan, or into all that is wrong with it.
@@ -69,10 +63,8 @@ private struct Reading {
       joined.append(UInt8(ascii: "\n"))
     }
     overrideRanges = ranges
-    // An input too large is refused at its first byte; its lines need no looking up.
-    let kept = bytes.count > JSONParser.sizeLimit ? Array(bytes.prefix(1_000)) : bytes
     texts = [
-      .file: SourceText(name: name, bytes: kept),
+      .file: SourceText(name: name, bytes: bytes, limit: JSONParser.sizeLimit),
       .overrides: SourceText(name: "--set", bytes: joined),
     ]
   }

@@ -15,17 +15,6 @@ public struct Diagnostic: Hashable, Sendable {
     /// Byte offset of the place in its file, for sorting.
     public var offset: Int
     public var excerpt: Excerpt
-
-    public init(
-      file: String, line: Int, column: Int, length: Int, offset: Int, excerpt: Excerpt
-    ) {
-      self.file = file
-      self.line = line
-      self.column = column
-      self.length = length
-      self.offset = offset
-      self.excerpt = excerpt
-    }
   }
 
   /// The part of a source line around a place; lines of ordinary length are whole.
@@ -35,24 +24,12 @@ public struct Diagnostic: Hashable, Sendable {
     public var indent: Int
     public var isCutBefore: Bool
     public var isCutAfter: Bool
-
-    public init(text: String, indent: Int, isCutBefore: Bool = false, isCutAfter: Bool = false) {
-      self.text = text
-      self.indent = indent
-      self.isCutBefore = isCutBefore
-      self.isCutAfter = isCutAfter
-    }
   }
 
   /// Another place that explains the first, such as a declaration.
   public struct Related: Hashable, Sendable {
     public var place: Place
     public var label: String
-
-    public init(place: Place, label: String) {
-      self.place = place
-      self.label = label
-    }
   }
 
   public var code: DiagnosticCode
@@ -66,19 +43,6 @@ public struct Diagnostic: Hashable, Sendable {
   public var note: String
   /// Advice on what to do about it, or empty.
   public var help: String
-
-  public init(
-    code: DiagnosticCode, message: String, place: Place, label: String = "",
-    related: [Related] = [], note: String = "", help: String = ""
-  ) {
-    self.code = code
-    self.message = message
-    self.place = place
-    self.label = label
-    self.related = related
-    self.note = note
-    self.help = help
-  }
 
   public var severity: Severity { code.severity }
 }

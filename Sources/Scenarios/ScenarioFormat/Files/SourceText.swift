@@ -7,7 +7,9 @@ struct SourceText: Sendable {
   /// Characters of a line shown on each side of a place.
   private static let excerptReach = 160
 
-  init(name: String, bytes: [UInt8]) {
+  /// A text of more than `limit` bytes is refused at its first byte, so only its start is kept.
+  init(name: String, bytes: [UInt8], limit: Int = .max) {
+    let bytes = bytes.count > limit ? Array(bytes.prefix(1_000)) : bytes
     self.name = name
     self.bytes = bytes
     var starts = [0]

@@ -42,48 +42,48 @@ extension ScenarioSchema {
     "expectation", "an expectation",
     "A condition that is checked after the run: either one limit on a metric, or an invariant.",
     [
-      .manual(
+      Key.manual(
         "metric", .reference("a metric"),
         "The name or alias of the metric to check, from `fedsim list metrics`. Either this or "
           + "`invariant` is required."),
-      .manual(
+      Key.manual(
         "stat", .choice(Statistic.allCases.map(\.rawValue)),
         fallback: "\"value\" for a metric with one value per run",
         "The statistic of the metric to check. It is required for distributions such as "
           + "latencies."),
-      .manual(
+      Key.manual(
         "where", labels, fallback: "all samples",
         "Restricts the metric to samples with these labels, such as { \"region\": "
           + "\"aws:us-east-1\" }."),
       limitKey("below", "less than"), limitKey("above", "greater than"),
       limitKey("atMost", "at most"), limitKey("atLeast", "at least"),
-      .manual(
+      Key.manual(
         "during", .interval, fallback: "the whole run after the warm-up",
         "Restricts the metric to operations scheduled to start in this [start, end] interval. Only "
           + "replication lag and some client metrics support it."),
-      .manual(
+      Key.manual(
         "minSamples", .integer(1...1_000_000_000_000),
         fallback: "1, or 0 for the statistic \"count\"",
         "The minimum number of samples needed to evaluate the expectation. With fewer, it is "
           + "undecided."),
-      .stored(
+      Key.stored(
         "level", \.level, .choice(),
         "Whether an unmet expectation fails the run (`error`) or only produces a warning "
           + "(`warn`)."),
-      .manual(
+      Key.manual(
         "acrossSeeds", .reference("\"every seed\", \"median\" or \"90% of seeds\""),
         fallback: quoted(ExpectRule.defaults.hold.text), formerly: ["hold"],
         "How the expectation is evaluated when several seeds are run. It must be met by \"every "
           + "seed\", by the \"median\" of the seeds, or by a percentage such as \"90% of seeds\"."),
-      .manual(
+      Key.manual(
         "invariant", .name,
         "The name of an invariant that must not be violated, from `fedsim list invariants`. Use it "
           + "instead of `metric`."),
-      .manual(
+      Key.manual(
         "versus", .name,
         "The name of another scenario. The limit then applies to this scenario's value divided by "
           + "that scenario's value. Only `fedsim compare` evaluates it."),
-      .manual(
+      Key.manual(
         "against", .object(operand),
         "A reference value from the same run. Ratio limits such as `ratioBelow` then apply to the "
           + "value divided by the reference value, and limits such as `below` to the value minus "
@@ -93,13 +93,13 @@ extension ScenarioSchema {
     ],
     derived: { rule, _ in rule.derivedValues })
 
-  private static func limitKey(_ key: String, _ relation: String) -> ScenarioKey<ExpectRule> {
-    .manual(
+  private static func limitKey(_ key: String, _ relation: String) -> Key<ExpectRule> {
+    Key.manual(
       key, limit, "Expects the value to be \(relation) this limit, written in the metric's unit.")
   }
 
-  private static func ratioKey(_ key: String, _ relation: String) -> ScenarioKey<ExpectRule> {
-    .manual(
+  private static func ratioKey(_ key: String, _ relation: String) -> Key<ExpectRule> {
+    Key.manual(
       key, ratio,
       "Expects the value divided by the `versus` or `against` value to be \(relation) this ratio.")
   }

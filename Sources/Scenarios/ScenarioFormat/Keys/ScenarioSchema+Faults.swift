@@ -10,7 +10,7 @@ extension ScenarioFault: ScenarioSection {
 extension ScenarioSchema {
   private static let endpoint = SchemaType.reference("a region or a member")
   private static let endpoints = SchemaType.either([endpoint, .list(endpoint, 1...256)])
-  private static let groupOfTarget: ScenarioKey<ScenarioFault> = .manual(
+  private static let groupOfTarget: Key<ScenarioFault> = .manual(
     "group", .cluster, fallback: "the only cluster",
     "The cluster that `target` refers to, if the scenario has several and `target` does not name "
       + "one.")
@@ -23,27 +23,26 @@ extension ScenarioSchema {
     ],
     variants: kindsOfFault,
     [
-      .selector(
+      Key.selector(
         "kind", of: kindsOfFault,
         "The kind of fault, which determines the other keys that it takes. `fedsim list faults` "
           + "lists the kinds."),
-      .manual(
+      Key.manual(
         "id", .name,
         "A name for the fault, which appears in charts and which `afterFault` can refer to."),
-      .manual(
+      Key.manual(
         "at", .duration(.instant),
         "The time at which the fault starts, measured from the start of the run. Either this or "
           + "`when` is required."),
-      .manual(
+      Key.manual(
         "when", .object(trigger), "The event that starts the fault, as an alternative to `at`."),
-      .stored(
+      Key.stored(
         "for", \.duration, .optional(.duration(.wait), nilAs: "the rest of the run"),
-        fallback: "the rest of the run",
-        "How long the fault lasts."),
-      .manual(
+        fallback: "the rest of the run", "How long the fault lasts."),
+      Key.manual(
         "every", .duration(.wait), fallback: "the fault does not repeat",
         "The interval at which the fault repeats, from one start to the next. Requires `at`."),
-      .manual(
+      Key.manual(
         "times", .integer(2...10_000), fallback: "until the end of the run",
         "The total number of occurrences of a fault that repeats. Requires `every`."),
     ],
@@ -81,14 +80,14 @@ extension ScenarioSchema {
     "Transfers leadership to another member, like etcdctl move-leader."
 
   /// Returns the `target` key of `transferLeader`.
-  static func newLeader<Root>() -> ScenarioKey<Root> {
-    .manual(
+  static func newLeader<Root>() -> Key<Root> {
+    Key.manual(
       "target", .reference("a member such as \"etcd/us-east-1a\", or a region"), required: true,
       "The member that becomes leader. A region means the cluster's first voter in that region.")
   }
 
-  private static func faultTarget(_ subject: String) -> ScenarioKey<ScenarioFault> {
-    .manual(
+  private static func faultTarget(_ subject: String) -> Key<ScenarioFault> {
+    Key.manual(
       "target", .memberOrRegion, required: true,
       "\(subject): \"leader\", a member such as \"etcd/us-east-1a\", or a region for all of its "
         + "members.")
@@ -101,29 +100,29 @@ extension ScenarioSchema {
         + "ends.",
       [
         faultTarget("The member to crash"), groupOfTarget,
-        .manual(
+        Key.manual(
           "restartAfter", .duration(.wait), fallback: "the value of `for`",
           "The time until the crashed member restarts, as an alternative to `for`."),
       ]),
     .init(
       "regionLoss", "Takes down all members and pods in a region until the fault ends.",
-      [.manual("region", .region, required: true, "The region that goes down.")]),
+      [Key.manual("region", .region, required: true, "The region that goes down.")]),
     .init(
       "partition", "Drops all packets between two sets of regions or members.",
       [
-        .manual(
+        Key.manual(
           "isolate", endpoints,
           "The regions or members to partition from everything else. Use either this or `from` and "
             + "`to`."),
-        .manual(
+        Key.manual(
           "from", endpoints, "The regions or members on one side of the partition. Requires `to`."),
-        .manual(
+        Key.manual(
           "to", endpoints,
           "The regions or members on the other side of the partition. Requires `from`."),
-        .manual(
+        Key.manual(
           "oneWay", .boolean, default: .bool(false),
           "Whether the partition drops only the packets sent by the `from` or `isolate` side."),
-        .stored(
+        Key.stored(
           "refuse", \.refuses, .boolean,
           "Whether connections between federated clusters are refused instead of silently dropped, "
             + "so that the caller gets an error after one round trip."),
@@ -131,28 +130,28 @@ extension ScenarioSchema {
     .init(
       "linkDelay", "Changes the latency of the link between two regions.",
       linkEnds() + [
-        .manual(
+        Key.manual(
           "rtt", .roundTrip,
           "The median round-trip time of the link during the fault. Either this or `oneWay` is "
             + "required."),
-        .manual(
+        Key.manual(
           "oneWay", .roundTrip,
           "The median one-way delay of the link during the fault, as an alternative to `rtt`."),
       ]),
     .init(
       "linkLoss", "Drops a percentage of the packets between two regions or members.",
       [
-        .manual(
+        Key.manual(
           "between", .list(endpoint, 2...2),
           "The two regions or members between which packets are lost in both directions. Use "
             + "either this or `from` and `to`."),
-        .manual(
+        Key.manual(
           "from", endpoint,
           "The sending region or member, for packet loss in one direction. Requires `to`."),
-        .manual(
+        Key.manual(
           "to", endpoint,
           "The receiving region or member, for packet loss in one direction. Requires `from`."),
-        .manual(
+        Key.manual(
           "loss", .percentage, required: true,
           "The percentage of packets that are lost during the fault."),
       ]),
@@ -165,7 +164,7 @@ extension ScenarioSchema {
       "slowDisk", "Adds latency to each fsync of a member.",
       [
         faultTarget("The member whose disk is slow"), groupOfTarget,
-        .manual(
+        Key.manual(
           "extra", .duration(.disk), required: true,
           "The latency added to each fsync during the fault."),
       ]),
@@ -173,11 +172,11 @@ extension ScenarioSchema {
     .init(
       "endpoints", "Changes the number of ready endpoints that a service has in one cluster.",
       [
-        .manual("service", .service, required: true, "The service whose endpoints change."),
-        .manual(
+        Key.manual("service", .service, required: true, "The service whose endpoints change."),
+        Key.manual(
           "group", .cluster, required: true,
           "The cluster in which the endpoints change, by its name or its region."),
-        .manual(
+        Key.manual(
           "ready", .integer(0...100_000), required: true,
           "The number of ready endpoints during the fault."),
       ]),
@@ -185,7 +184,7 @@ extension ScenarioSchema {
       "unauthorized", formerly: ["overreach"],
       "Makes a compromised cluster request objects that `federation.share` withholds from it.",
       [
-        .manual(
+        Key.manual(
           "group", .cluster, required: true, "The cluster that sends the unauthorized requests.")
       ]),
   ]

@@ -30,7 +30,7 @@ extension ScenarioSchema {
     "federation", "the federation", plural: "federations",
     "How clusters replicate objects to each other. Every cluster in `groups` takes part.",
     [
-      .manual(
+      Key.manual(
         "strategy", .choice(["none"] + FederationStrategy.allCases.map(\.rawValue)),
         fallback: fromPreset,
         "The replication strategy. With `peerWatch`, every cluster watches every other cluster. "
@@ -39,64 +39,64 @@ extension ScenarioSchema {
           + "`naiveMirror` behaves like etcdctl make-mirror. With `hubPull` and `hubPush`, a hub "
           + "owns all objects, which agents in the member clusters pull or the hub pushes. `none` "
           + "turns replication off."),
-      .manual(
+      Key.manual(
         "preset", .choice(FederationPreset.allCases.map(\.rawValue)),
         "A federation system, such as Karmada, whose defaults apply to the keys that are not set. "
           + "`fedsim list federations` describes each. Either this or `strategy` is required."),
-      .stored(
+      Key.stored(
         "hub", \.hub, .optional(.cluster),
         fallback: "the first cluster; with `snapshotDiff`, none unless the preset has a primary",
         "The cluster that acts as the hub or broker. With `snapshotDiff`, it is the primary "
           + "cluster, which owns all objects."),
-      .nested(
+      Key.nested(
         "placement", \.placement, placementKeys,
         fallback: "every object goes to every member cluster",
         "The policy by which a hub places objects in member clusters."),
-      .nested(
+      Key.nested(
         "controllers", \.controllers, controllersKeys,
         "The concurrency, rate limits and retries of the controllers that replicate objects. "
           + "Without a hub, only `writes` applies."),
-      .stored(
+      Key.stored(
         "health", \.health.preset, .choice(FederationPlan.healthPresets),
         fallback: orPreset("no health checks"),
         "The health check by which a hub marks a member cluster NotReady. Each value uses the "
           + "probe or lease timing of the system that it is named after."),
-      .stored(
+      Key.stored(
         "evictAfter", \.health.evictAfter, .either(.duration(.instant), or: "never"),
         fallback: orPreset(), flag: "\(placementPolicy).clusterTolerations[].tolerationSeconds",
         "The time from when the hub marks a member cluster NotReady until it moves the cluster's "
           + "workloads to other clusters. Requires `health`."),
-      .stored(
+      Key.stored(
         "failbackAfter", \.health.failbackAfter, .either(.duration(.wait), or: "never"),
         fallback: orPreset(),
         "How long a recovered member cluster must be healthy before the hub moves evicted "
           + "workloads back to it. Requires `evictAfter`."),
-      .stored(
+      Key.stored(
         "fenceAfter", \.health.fenceAfter, .either(.duration(.wait), or: "never"),
         fallback: orPreset(),
         "The time without contact with the hub after which a member cluster stops its workloads, "
           + "so that they never run in two clusters. Requires `hubPull` and a lease-based `health` "
           + "check, and must be longer than the lease renewal interval."),
-      .stored(
+      Key.stored(
         "conflicts", \.conflicts, .optional(.choice()),
         fallback: "only one cluster writes each object",
         "Lets every cluster write every object, and sets how concurrent updates are resolved. "
           + "`lastWriter` keeps the update with the latest timestamp, `fieldMerge` does so for "
           + "each field, and `keepBoth` keeps all versions until the next write. It cannot be used "
           + "with a hub."),
-      .manual(
+      Key.manual(
         "clocksAhead", .perCluster(.duration(.instant)), fallback: "all clocks are correct",
         "How far each cluster's clock is ahead of true time. Clocks timestamp service exports, "
           + "lease renewals and, with `conflicts`, updates. A cluster ignores an update while its "
           + "timestamp is more than 500 ms ahead of the local clock."),
-      .manual(
+      Key.manual(
         "share", .list(.object(shareKeys.object), 0...10),
         "Rules that restrict which clusters receive which objects. Objects that match no rule can "
           + "go to any cluster, except Secrets, which are replicated only if a rule allows it."),
-      .manual(
+      Key.manual(
         "services", .list(.object(serviceKeys.object), 0...1_000),
         "The multi-cluster services, which clients in every cluster can resolve and call."),
-      .stored(
+      Key.stored(
         "endpointChoice", \.endpointChoice, .choice(),
         fallback: orPreset()
           + "; \(quoted(defaultFederation.headlessChoice.rawValue)) for headless services",
@@ -105,39 +105,39 @@ extension ScenarioSchema {
           + "if there are any, and otherwise all remote ones. `all` uses all endpoints equally. "
           + "`ambassador` models a client-side proxy that calls the nearest endpoint, tries "
           + "another after 1 s, and ejects one after five consecutive failures."),
-      .stored(
+      Key.stored(
         "staleEndpoints", \.staleEndpoints, .choice(), fallback: orPreset(),
         "What happens to the service endpoints of an unreachable cluster. `keep` leaves them in "
           + "use, `withdraw` removes them unless the service has no others, and `withdrawAll` "
           + "always removes them."),
-      .stored(
+      Key.stored(
         "nameTTL", \.nameTTL, .duration(.instant), fallback: orPreset(),
         "The DNS TTL: how long clients cache the addresses of a service. It applies to headless "
           + "services, to services with `routes`, and to all services for clients in a region "
           + "without a cluster."),
-      .manual(
+      Key.manual(
         "backoff", .object(backoff), fallback: orPreset(defaultFederation.watches.backoff),
         "The exponential backoff before a broken watch on another cluster is reopened."),
-      .stored(
+      Key.stored(
         "batchLimit", \.watches.batchLimit, .integer(1...10_000), flag: "etcd --max-txn-ops",
         "The maximum number of replicated changes that a cluster writes in one etcd transaction."),
-      .stored(
+      Key.stored(
         "streamDeadAfter", \.watches.streamDeadAfter, .duration(.wait), fallback: orPreset(),
         "The time after which an unresponsive watch on another cluster is considered broken: the "
           + "keepalive interval plus the keepalive timeout."),
-      .stored(
+      Key.stored(
         "bookmarkEvery", \.watches.bookmarkEvery, .duration(.wait),
         "The interval between bookmark events on an idle watch between clusters."),
-      .stored(
+      Key.stored(
         "compareEvery", \.watches.compareEvery, .either(.duration(.wait), or: "never"),
         fallback: orPreset(),
         "The anti-entropy interval: how often a cluster compares its copies with the originals, "
           + "and relists if they differ. It applies to `peerWatch` and `broker`."),
-      .stored(
+      Key.stored(
         "watchers", \.watchers, .integer(1...100_000),
         "The number of nodes in each cluster that open their own watch on every other cluster, as "
           + "in Cilium without KVStoreMesh. It applies to `peerWatch`."),
-      .stored(
+      Key.stored(
         "listEvery", \.watches.listEvery, .duration(.wait), fallback: orPreset(),
         "The minimum interval between two full lists that a cluster fetches from another. It "
           + "applies to `snapshotDiff`."),
@@ -155,13 +155,13 @@ extension ScenarioSchema {
     "Restricts the objects of a kind, of a namespace, or of both to certain clusters. It needs "
       + "`resource` or `namespace`.",
     [
-      .stored(
+      Key.stored(
         "resource", \.resource, .optional(.choice(resources), nilAs: "all"), fallback: "all kinds",
         "The Kubernetes kind that the sharing rule applies to."),
-      .stored(
+      Key.stored(
         "namespace", \.namespace, .optional(.name, nilAs: "all"), fallback: "all namespaces",
         "The namespace that the sharing rule applies to."),
-      .manual(
+      Key.manual(
         "with", .list(.cluster, 0...1_000), required: true,
         "The clusters that may receive the matching objects, in addition to the cluster that owns "
           + "each object."),
@@ -173,28 +173,28 @@ extension ScenarioSchema {
     "controllers", "the controller settings", plural: "controllers",
     "The concurrency, rate limits and retries of the controllers that replicate objects.",
     [
-      .stored(
+      Key.stored(
         "workers", \.workers, .integer(1...10_000), fallback: orPreset(),
         flag: "karmada-controller-manager --concurrent-work-syncs",
         "The number of objects that each controller reconciles concurrently. Requires a hub."),
-      .stored(
+      Key.stored(
         "calls", \.limit, .either(.rate, or: "unlimited"), fallback: orPreset(),
         flag: "karmada-controller-manager --cluster-api-qps", resolvedName: "callsPerSecond",
         "The rate limit on API requests between the hub and each member cluster."),
-      .stored(
+      Key.stored(
         "writes", \.ownWrites, .either(.rate, or: "unlimited"), fallback: orPreset(),
         flag: "karmada-controller-manager --kube-api-qps", resolvedName: "writesPerSecond",
         "The rate limit on writes by controllers to their own cluster. All controllers of a hub "
           + "share one limit, and each agent that writes copies has its own."),
-      .manual(
+      Key.manual(
         "retry", .object(retry), fallback: orPreset(defaultRetry),
         "The exponential backoff before a controller retries a failed request. Requires a hub."),
-      .stored(
+      Key.stored(
         "reportEvery", \.reportEvery, .optional(.duration(.wait), nilAs: "at once"),
         fallback: orPreset("status is reported immediately"),
         "The interval at which agents poll for status changes to report to the hub, plus up to 90% "
           + "jitter. It applies to `hubPull`."),
-      .stored(
+      Key.stored(
         "resetBackoffOnReconnect", \.retry.resetsOnReconnect, .boolean, fallback: orPreset(),
         formerly: ["forgetFailures"],
         "Whether controllers reset their retry backoff when an unreachable cluster reconnects. "

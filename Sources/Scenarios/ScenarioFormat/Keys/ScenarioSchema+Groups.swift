@@ -38,11 +38,11 @@ extension ScenarioSchema {
       "zones": "set \"zones\" on a region, in \"regions\"",
     ],
     [
-      .manual(
+      Key.manual(
         "name", .name, required: true,
         "The unique name of the cluster. Clusters created by `perRegion` are named after their "
           + "regions instead."),
-      .manual(
+      Key.manual(
         "members",
         .either([
           .map(keys: "regions", .memberCount),
@@ -50,104 +50,104 @@ extension ScenarioSchema {
         ]),
         "The voting members: an object that maps regions to member counts, or a list with one "
           + "region or object per member. Either this or `perRegion` is required."),
-      .manual(
+      Key.manual(
         "perRegion", .memberCount,
         "Creates a separate cluster with this many voters in each region, named after the region. "
           + "Use it instead of `members`."),
-      .manual(
+      Key.manual(
         "clusters", .integer(1...10_000), fallback: "1",
         "The number of clusters that `perRegion` creates in each region. They are named REGION-1, "
           + "REGION-2 and so on."),
-      .manual(
+      Key.manual(
         "regions", .list(.region, 1...256), fallback: "all regions",
         "The regions in which `perRegion` creates clusters."),
-      .manual(
+      Key.manual(
         "labels", .map(keys: "names", .text),
         "Labels by which `federation.placement.labels` can select the cluster, such as { \"tier\": "
           + "\"production\" }."),
-      .manual(
+      Key.manual(
         "learners", .either([.map(keys: "regions", .memberCount), .list(.region, 1...51)]),
         "The learners (non-voting members): an object that maps regions to counts, or a list with "
           + "one region per learner."),
-      .manual(
+      Key.manual(
         "leader", .region, fallback: "decided by the first election",
         "The region of the initial leader. Leadership can still move later in the run."),
-      .manual(
+      Key.manual(
         "preset", .choice(GroupPreset.all.map(\.name)), fallback: quoted(GroupPlan.defaults.preset),
         "A set of defaults for the cluster's etcd version, timeouts and processing times. "
           + GroupPreset.all.map { "`\($0.name)` is \($0.summary)." }.joined(separator: " ")),
-      .manual(
+      Key.manual(
         "version", .text, fallback: fromPreset,
         "The etcd release that the members run, which determines defaults and known bugs. Write a "
           + "full version from 3.4.0 on, such as \"3.5.12\", or \"3.5\" for the latest known patch "
           + "release."),
-      .stored(
+      Key.stored(
         "heartbeat", \.heartbeat, .duration(.between("1ms", "10s")), fallback: orPreset(),
         flag: "etcd --heartbeat-interval",
         "The interval between the leader's heartbeats, which is also one Raft tick."),
-      .manual(
+      Key.manual(
         "electionTimeout", .duration(.electionTimeout),
         fallback: orPreset(GroupPlan.defaults.electionTimeout), flag: "etcd --election-timeout",
         "The minimum time without a message from the leader before a follower starts an election. "
           + "It is rounded down to a multiple of `heartbeat`."),
-      .stored(
+      Key.stored(
         "preVote", \.preVote, .boolean, fallback: "{default}, or false for etcd 3.4",
         flag: "etcd --pre-vote",
         "Whether a member checks that it could win an election before it increments its term (Raft "
           + "pre-vote)."),
-      .stored(
+      Key.stored(
         "readRetryReusesContext", \.readRetryReusesContext, .boolean,
         fallback: "true for etcd releases before 3.4.42, 3.5.28 and 3.6.9, otherwise false",
         "Whether a ReadIndex request that is retried after 500 ms reuses its request ID, as in "
           + "older etcd releases. A response to the first attempt can then confirm a linearizable "
           + "read too early."),
-      .stored(
+      Key.stored(
         "checkQuorum", \.checkQuorum, .boolean,
         "Whether a leader steps down when it has had no contact with a quorum for an election "
           + "timeout."),
-      .manual(
+      Key.manual(
         "disk", .either(diskTypes + [.map(keys: "regions", .either(diskTypes))]),
         fallback: quoted(MemberPlan.defaults.disk.name),
         "The latency of a WAL fsync: a profile from `fedsim list disks`, a fixed duration, or a "
           + "list of [cumulative probability, duration] points. An object maps regions, or "
           + "\"default\", to any of these."),
-      .manual(
+      Key.manual(
         "diskThroughput", .bandwidth, fallback: defaultThroughput,
         "The write throughput of each member's disk, which the WAL, the backend database and "
           + "snapshots share."),
-      .manual(
+      Key.manual(
         "dedicatedWalDisk", .boolean, fallback: "\(MemberPlan.defaults.hasLogDisk)",
         flag: "etcd --wal-dir", formerly: ["logDisk"],
         "Whether each member writes its WAL to a separate disk, where the backend database and "
           + "snapshots cannot delay it."),
-      .nested(
+      Key.nested(
         "processing", \.machine, processingKeys, fallback: fromPreset,
         "The time that a member spends on requests and messages, apart from network delay and "
           + "fsync."),
-      .stored(
+      Key.stored(
         "sharedProcessors", \.sharedProcessors, .optional(.integer(1...1_024)),
         fallback: "each member has its own machine",
         "The number of CPU cores that all members of the cluster share, to model a cluster that "
           + "runs on one machine."),
-      .stored(
+      Key.stored(
         "snapshotEvery", \.snapshotEvery, .integer(1...100_000_000),
         fallback: "{default}, or \(EtcdVersion(minor: 5, patch: 0).snapshotEvery) before etcd 3.6",
         flag: "etcd --snapshot-count",
         "The number of log entries that a member applies between two Raft snapshots."),
-      .stored(
+      Key.stored(
         "snapshotCatchUpEntries", \.snapshotKeep, .integer(0...100_000_000),
         flag: "etcd --snapshot-catchup-entries", formerly: ["snapshotKeep"],
         "The number of log entries that a member retains when it truncates its log, so that a slow "
           + "follower can catch up without a snapshot."),
-      .stored(
+      Key.stored(
         "compactEvery", \.compactEvery, .either(.duration(.wait), or: "never"),
         flag: "kube-apiserver --etcd-compaction-interval",
         "The interval between compactions, which discard old revisions of keys."),
-      .stored(
+      Key.stored(
         "quota", \.quota, .size(1...1_000_000_000_000), flag: "etcd --quota-backend-bytes",
         "The size of a member's backend database above which the cluster raises the NOSPACE alarm "
           + "and rejects writes."),
-      .stored(
+      Key.stored(
         "requestTimeout", \.requestTimeout, .duration(.wait),
         fallback: "\(EtcdTiming.baseRequestTimeout.text) plus twice the election timeout",
         "The server-side timeout after which a member fails a client request."),
@@ -169,11 +169,11 @@ extension ScenarioSchema {
   static let memberKeys: KeyTable<MemberPlan> = KeyTable(
     "member", "a member", "One voting member of an etcd cluster.",
     [
-      .manual("region", .region, required: true, "The region in which the member runs."),
-      .manual(
+      Key.manual("region", .region, required: true, "The region in which the member runs."),
+      Key.manual(
         "zone", .integer(0...25), fallback: "assigned round robin",
         "The availability zone in which the member runs, numbered from 0."),
-      .manual(
+      Key.manual(
         "electionTimeout", .duration(.electionTimeout), fallback: "the cluster's election timeout",
         flag: "etcd --election-timeout",
         "The election timeout of this member alone. A longer timeout makes the member less likely "
@@ -194,7 +194,7 @@ extension ScenarioSchema {
         "peerHop", \.peerHop,
         "The median delay that the transport and the network stack add to each message between "
           + "members."),
-      .stored(
+      Key.stored(
         "hopSpread", \.hopSpread, .multipliers, fallback: fromPreset,
         "The variation of `clientHop` and `peerHop`, as a list of [cumulative probability, "
           + "multiple of the median] points."),
@@ -228,10 +228,10 @@ extension ScenarioSchema {
     derived: { machine, _ in ["hopSpreadPoints": machine.hopSpread.customPoints] })
 
   private static func cost(
-    _ key: String, _ path: ScenarioKey<MachinePlan>.Path<SimDuration>,
+    _ key: String, _ path: Key<MachinePlan>.Path<SimDuration>,
     fallback: String = fromPreset, _ summary: String
-  ) -> ScenarioKey<MachinePlan> {
-    .stored(key, path, .duration(.cost), fallback: fallback, summary)
+  ) -> Key<MachinePlan> {
+    Key.stored(key, path, .duration(.cost), fallback: fallback, summary)
   }
 }
 

@@ -21,22 +21,22 @@ extension ScenarioSchema {
   static let loadKeys: KeyTable<LoadPlan> = KeyTable(
     "load", "a load", "A stream of operations that clients in one or more regions send.",
     [
-      .manual(
+      Key.manual(
         "name", .name, fallback: "the name of its operation, or \"mix\"",
         "The unique name of the load, which is the value of the `load` label in metrics."),
-      .manual(
+      Key.manual(
         "from", .either([.region, .list(.region, 1...256)]), required: true,
         "Where the clients are: a region, a list of regions, or \"everywhere\" for all regions."),
-      .stored(
+      Key.stored(
         "lostWithRegion", \.isLostWithRegion, .boolean,
         fallback: "true for the operations `lease`, `watch`, `resolve` and `call`, otherwise false",
         "Whether the clients go down with their region in a region outage. If false, they keep "
           + "sending requests during the outage, as end users would."),
-      .manual(
+      Key.manual(
         "to", .cluster, fallback: "\"nearest\"",
         "The cluster that receives the requests, or \"nearest\" for the cluster with the member "
           + "nearest to the clients."),
-      .stored(
+      Key.stored(
         "members", \.memberChoice, .choice(),
         formerValues: [
           FormerValue(name: "inTurn", currentName: "roundRobin"),
@@ -46,113 +46,115 @@ extension ScenarioSchema {
           + "`roundRobin` rotates over all members that respond, as clientv3 does. `nearestOnly` "
           + "uses the nearest member even when it is down, like an API server with one etcd "
           + "endpoint. `leader` uses the current leader."),
-      .manual(
+      Key.manual(
         "member", .reference("a member"),
         "The one etcd member that receives all requests of the load, as an alternative to "
           + "`members`."),
-      .stored(
+      Key.stored(
         "failover", \.failsOver, .boolean,
         "Whether clients switch to the nearest other cluster while their own is unavailable. "
           + "Requires `federation.conflicts`, which lets every cluster write every object."),
-      .manual(
+      Key.manual(
         "arrivals", .object(arrivals),
         "The rate of an open-loop load, in which operations start on schedule even if earlier ones "
           + "are still in flight. Either this or `clients` is required."),
-      .manual(
+      Key.manual(
         "clients", .integer(1...1_000_000),
         "The number of clients per region in a closed-loop load, in which each client waits for a "
           + "response before it starts its next operation."),
-      .manual(
+      Key.manual(
         "think", .duration(.instant), default: "0s",
         "The think time of a closed-loop client: the pause between a response and its next "
           + "operation."),
-      .stored(
+      Key.stored(
         "during", \.during, .optional(.interval, nilAs: "the whole run"), fallback: "the whole run",
         "The [start, end] interval in which the load starts operations, measured from the start of "
           + "the run."),
-      .manual(
+      Key.manual(
         "split", .boolean, default: .bool(false),
         "Whether `arrivals` or `clients` is a total that is divided among the regions in `from`, "
           + "instead of a value per region."),
-      .manual(
+      Key.manual(
         "operation", .choice(LoadPlan.Operation.allCases.map(\.rawValue)),
         fallback: quoted(LoadPlan.defaults.mix[0].operation.rawValue),
         "The operation that clients perform. Most are single etcd requests. `update` reads a key "
           + "and writes it with compare-and-swap until it succeeds, as an API server does. With "
           + "`lease` and `watch`, each client keeps a lease or a watch open. `resolve` looks up a "
           + "service, and `call` also sends a request to one of its endpoints."),
-      .manual(
+      Key.manual(
         "mix", .map(keys: "operations", .integer(1...1_000_000)),
         "Several operations with their relative weights, such as { \"put\": 1, "
           + "\"linearizableGet\": 3 }. Use it instead of `operation`."),
-      .stored(
+      Key.stored(
         "sequentialRequests", \.chain, .integer(1...1_000), formerly: ["chain"],
         "The number of requests in each operation. Each request is sent after the response to the "
           + "previous one."),
-      .nested(
+      Key.nested(
         "keys", \.self, keySpaceKeys,
         fallback: "\(LoadPlan.defaults.keyCount) keys per region, chosen uniformly",
         "The number of keys that the load uses, and how it chooses among them."),
-      .stored(
+      Key.stored(
         "objects", \.ownership, .choice(),
         "Which regions' objects the clients use. Each region has its own set of keys: `own` "
           + "selects that of the client's region, `others` those of the other regions, and `any` "
           + "all of them."),
-      .stored(
+      Key.stored(
         "resource", \.resource, .choice(resources),
         "The Kubernetes kind of the objects that the load reads and writes."),
-      .stored(
+      Key.stored(
         "namespace", \.namespace, .name,
         "The namespace of the objects that the load reads and writes."),
-      .stored(
+      Key.stored(
         "valueSize", \.valueSize, .size(1...16_000_000),
         "The size of each written value, in bytes."),
-      .stored(
+      Key.stored(
         "timeout", \.timeout,
-        .optional(.duration(.wait), nilAs: "the member's request timeout and 2s"),
-        fallback: "the cluster's `requestTimeout` plus 2 s",
+        .optional(
+          .duration(.wait),
+          nilAs: "the member's request timeout and \(EtcdTiming.clientTimeoutMargin.compactText)"),
+        fallback: "the cluster's `requestTimeout` plus \(EtcdTiming.clientTimeoutMargin.text)",
         "The client timeout: how long a client waits for a response."),
-      .stored(
+      Key.stored(
         "keepAlive", \.keepAlive,
         .optional(.duration(.wait), nilAs: "the first request that times out"),
         fallback: "the connection is closed when a request times out",
         flag: "etcd clientv3.Config DialKeepAliveTime plus DialKeepAliveTimeout",
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
           + "API server uses 40 s."),
-      .nested(
+      Key.nested(
         "txn", \.shape, txnKeys, fallback: "one put per transaction",
         "The settings of the `txn` operation."),
-      .nested(
+      Key.nested(
         "range", \.shape, rangeKeys, fallback: "all keys, without a limit",
         "The key range of the operations `linearizableRange`, `serializableRange`, `deleteRange` "
           + "and `watch`."),
-      .nested(
+      Key.nested(
         "lease", \.shape, leaseKeys,
         fallback: "a TTL of \(LoadShape.defaults.ttl.text) and one key per lease",
         "The settings of the `lease` operation."),
-      .nested("watch", \.shape, watchKeys, "The settings of the `watch` operation."),
-      .stored(
+      Key.nested("watch", \.shape, watchKeys, "The settings of the `watch` operation."),
+      Key.stored(
         "service", \.service, .optional(.service), fallback: "all services, round robin",
         "The service that `resolve` and `call` operations use."),
-      .stored(
+      Key.stored(
         "request", \.request, .optional(.text), fallback: quoted(LoadPlan.defaultRequest),
         "The host and path that a `call` requests from an Ingress (a service with `routes`), such "
           + "as \"shop.example/cart\"."),
-      .stored(
+      Key.stored(
         "endpointCluster", \.endpointsIn, .optional(.cluster), fallback: "any cluster",
         formerly: ["in"],
         "Restricts `resolve` and `call` operations to the endpoints in this cluster, like the "
           + "per-cluster DNS names of a headless service."),
-      .stored(
+      Key.stored(
         "addresses", \.addresses, .optional(.integer(1...1_000_000)),
         fallback: "the value of `clients`, or \(LoadPlan.usualAddresses) with `arrivals`",
         "The number of client IP addresses that `call` operations come from, for a service with "
           + "`affinity`. Use 1 for clients behind a NAT gateway."),
-      .stored(
+      Key.stored(
         "manualEdit", \.isByHand, .boolean, formerly: ["byHand"],
         "Whether `put` and `delete` operations change the replicated copy in the client's cluster "
           + "directly, bypassing the cluster that owns the object. This causes drift."),
-      .stored(
+      Key.stored(
         "session", \.session, .optional(.choice()),
         fallback: "read-your-writes consistency is not tracked",
         formerValues: [FormerValue(name: "accept", currentName: "allowStale")],
@@ -192,16 +194,16 @@ extension ScenarioSchema {
   static let keySpaceKeys: KeyTable<LoadPlan> = KeyTable(
     "keys", "the key settings", plural: "keys", "The keys that a load reads and writes.",
     [
-      .stored(
+      Key.stored(
         "count", \.keyCount, .integer(1...10_000_000),
         fallback: "{default}, or for `lease` the number of keys attached to leases",
         "The number of keys per client region."),
-      .stored(
+      Key.stored(
         "choice", \.keyChoice, .choice(),
         "How each operation chooses its key. `uniform` chooses at random, `zipf` chooses the nth "
           + "key with a probability proportional to 1/n, and `sequential` cycles through the keys "
           + "in order."),
-      .stored(
+      Key.stored(
         "exist", \.keysExist, .boolean,
         "Whether the keys already exist, fully replicated, when the run starts."),
     ])
@@ -209,7 +211,7 @@ extension ScenarioSchema {
   static let txnKeys: KeyTable<LoadShape> = KeyTable(
     "txn", "a transaction", "The transaction that each `txn` operation of a load sends.",
     [
-      .stored(
+      Key.stored(
         "puts", \.puts, .integer(1...1_000),
         "The number of consecutive keys that each transaction writes. Like etcd, the simulated "
           + "cluster rejects more than 128.")
@@ -220,10 +222,10 @@ extension ScenarioSchema {
     "The key range of a range read, `deleteRange` or `watch`. It starts at the key chosen for the "
       + "operation.",
     [
-      .stored(
+      Key.stored(
         "keys", \.span, .optional(.integer(1...10_000_000), nilAs: "all"), fallback: "all keys",
         "The number of consecutive keys in the range, whether or not they exist."),
-      .stored(
+      Key.stored(
         "limit", \.limit, .integer(0...10_000_000), flag: "etcd clientv3.WithLimit",
         "The maximum number of keys that a range read returns; 0 means no limit."),
     ])
@@ -233,11 +235,11 @@ extension ScenarioSchema {
     "The lease that each client of a `lease` load holds. The client sends a keepalive every third "
       + "of the TTL.",
     [
-      .stored(
+      Key.stored(
         "ttl", \.ttl, .duration(.between("1s", "24h")),
         "The time to live of the lease, in whole seconds. etcd raises it to at least 1.5 election "
           + "timeouts."),
-      .stored(
+      Key.stored(
         "keys", \.leaseKeys, .integer(0...100_000), "The number of keys attached to each lease."),
     ])
 
@@ -245,19 +247,19 @@ extension ScenarioSchema {
     "watch", "a watch", plural: "watches",
     "The watch that each client of a `watch` load keeps open.",
     [
-      .stored(
+      Key.stored(
         "processing", \.processing, .duration(.instant),
         "The time that a client spends on each watch event before it reads the next one."),
-      .stored(
+      Key.stored(
         "progressEvery", \.progressEvery, .optional(.duration(.wait), nilAs: "never"),
         fallback: "no progress notifications", flag: "etcd --watch-progress-notify-interval",
         "The interval between progress notifications on an idle watch. etcd uses 10 minutes for "
           + "clients that request them."),
-      .stored(
+      Key.stored(
         "requireLeader", \.requiresLeader, .boolean, flag: "etcd clientv3.WithRequireLeader",
         "Whether a member cancels the watch when it has no leader. The Kubernetes API server "
           + "requests this."),
-      .stored(
+      Key.stored(
         "previousValue", \.wantsPrevious, .boolean, flag: "etcd clientv3.WithPrevKV",
         "Whether each watch event includes the previous value of the key."),
     ])

@@ -22,34 +22,34 @@ extension ScenarioSchema {
     "A cloud region from the built-in catalog, or a custom region that is defined by a nearby "
       + "region, by coordinates or by its round-trip times.",
     [
-      .manual(
+      Key.manual(
         "name", .name, required: true,
         "The name of a region in the catalog, such as \"aws:us-east-1\", or a name for a custom "
           + "region."),
-      .manual(
+      Key.manual(
         "near", .region,
         "A region that this custom region is close to. Its round-trip time to any other region is "
           + "that of the nearby region plus `rtt`."),
-      .manual(
+      Key.manual(
         "rtt", .either([.roundTrip, .map(keys: "regions", .roundTrip)]),
         "The round-trip time to the region named in `near`, or an object that maps other regions "
           + "to their round-trip times from this one."),
-      .manual(
+      Key.manual(
         "latitude", .decimal(-90_000_000...90_000_000),
         "The latitude of a custom region in degrees north. With `longitude`, it is used to "
           + "estimate round-trip times from distance."),
-      .manual(
+      Key.manual(
         "longitude", .decimal(-180_000_000...180_000_000),
         "The longitude of a custom region in degrees east. Requires `latitude`."),
-      .manual(
+      Key.manual(
         "zones", .integer(1...26), fallback: "\(RegionEntry.defaultZones)",
         "The number of availability zones in the region. A cluster's members are spread evenly "
           + "across them."),
-      .stored(
+      Key.stored(
         "interZone", \.interZone, .duration(.roundTrip),
         fallback: "from the catalog, or {default} for a custom region",
         "The round-trip time between two zones of the region."),
-      .stored(
+      Key.stored(
         "intraZone", \.intraZone, .duration(.roundTrip),
         fallback: "from the catalog, or \"\(defaultIntraZone)ms\" for a custom region",
         "The round-trip time within one zone of the region."),
@@ -59,23 +59,23 @@ extension ScenarioSchema {
   private static let defaultIntraZone = decimalText(RegionPlan.defaults.intraZone.nanoseconds)
 
   /// The keys of a link other than its regions and its delay.
-  private static let quality: [ScenarioKey<LinkPlan>] = [
-    .stored(
+  private static let quality: [Key<LinkPlan>] = [
+    Key.stored(
       "jitter", \.jitter, .jitter,
       "The variation in packet delay: \"none\", a profile from `fedsim list jitters`, or a list of "
         + "[cumulative probability, multiple of the median delay] points."),
-    .stored(
+    Key.stored(
       "loss", \.lossPartsPerMillion, .percentage, resolvedName: "lossPpm",
       "The percentage of packets that are lost."),
-    .stored(
+    Key.stored(
       "bandwidth", \.bytesPerSecond, .optional(.bandwidth), fallback: "unlimited",
       resolvedName: "bytesPerSecond",
       "The bandwidth of a link in each direction."),
-    .stored(
+    Key.stored(
       "window", \.window, .optional(.size(1_024...1_000_000_000_000)),
       "The TCP window: the maximum number of bytes in flight on one connection, and so the most "
         + "that it transfers per round trip."),
-    .stored(
+    Key.stored(
       "mode", \.isReliable, .transport, resolvedName: "reliable",
       "The transport. With `tcp`, messages arrive in order and packet loss delays them. With "
         + "`datagram`, messages can be reordered or lost."),
@@ -86,23 +86,25 @@ extension ScenarioSchema {
     "The default properties of all network links.", quality)
 
   /// Returns the keys with which a link, or a fault on a link, names its regions.
-  static func linkEnds<Root>() -> [ScenarioKey<Root>] {
+  static func linkEnds<Root>() -> [Key<Root>] {
     [
-      .manual(
+      Key.manual(
         "between", .list(.region, 2...2),
         "The two regions of a link, for both directions. Use either this or `from` and `to`."),
-      .manual("from", .region, "The sending region, for one direction of a link. Requires `to`."),
-      .manual("to", .region, "The receiving region, for one direction of a link. Requires `from`."),
+      Key.manual(
+        "from", .region, "The sending region, for one direction of a link. Requires `to`."),
+      Key.manual(
+        "to", .region, "The receiving region, for one direction of a link. Requires `from`."),
     ]
   }
 
   static let linkKeys: KeyTable<LinkPlan> = KeyTable(
     "link", "a link", "The network properties between two regions.",
     linkEnds() + [
-      .manual(
+      Key.manual(
         "rtt", .roundTrip, fallback: "from the regions, the matrix or the catalog",
         "The median round-trip time of the link. The one-way delay is half of it."),
-      .manual(
+      Key.manual(
         "oneWay", .roundTrip, fallback: "half the round-trip time",
         "The median one-way delay of the link, as an alternative to `rtt`."),
     ] + quality.map { $0.inherited(from: "network") },

@@ -15,53 +15,53 @@ extension ScenarioSchema {
     "A multi-cluster Service. It takes exactly one of `endpoints`, `replicas`, `externalEndpoints` "
       + "and `externalName`.",
     [
-      .stored(
+      Key.stored(
         "name", \.name, .name, required: true,
         "The name of the service, unique within its namespace."),
-      .stored("namespace", \.namespace, .name, "The namespace of the service."),
-      .manual(
+      Key.stored("namespace", \.namespace, .name, "The namespace of the service."),
+      Key.manual(
         "endpoints", .perCluster(.integer(0...100_000)),
         "The clusters that export the service, each with its initial number of ready endpoints."),
-      .stored(
+      Key.stored(
         "replicas", \.replicas, .optional(.integer(1...255)),
         flag: "Kubernetes Deployment spec.replicas",
         "The number of pods behind the service, which the hub schedules onto member clusters "
           + "according to `federation.placement`. Requires a hub."),
-      .stored(
+      Key.stored(
         "startTime", \.startTime, .duration(.wait),
         "The maximum time from creating a pod until it is ready. Each pod takes between 20% and "
           + "100% of this time. Requires `replicas`."),
-      .stored(
+      Key.stored(
         "ports", \.ports, .perCluster(1...65_535),
         fallback: "\(ServicePlan.usualPort) in every cluster",
         "The port on which each cluster exports the service. If the ports conflict, the oldest "
           + "export wins (KEP-1645), and clusters with a different port receive no traffic. "
           + "Requires `endpoints`."),
-      .stored(
+      Key.stored(
         "exportedAt", \.exportedAt, .instantPerCluster, fallback: "the start of the run",
         "The time at which each cluster exports the service. Requires `endpoints`."),
-      .stored(
+      Key.stored(
         "volumes", \.hasVolumes, .boolean,
         "Whether the pods use persistent volumes, as in a StatefulSet, and therefore cannot move "
           + "to another cluster. Requires `replicas`."),
-      .stored(
+      Key.stored(
         "headless", \.isHeadless, .boolean, flag: "Kubernetes Service spec.clusterIP: None",
         "Whether the service name resolves to pod addresses, which clients cache for "
           + "`federation.nameTTL`. Otherwise it resolves to a virtual IP that routes to the "
           + "endpoints known to the client's cluster."),
-      .stored(
+      Key.stored(
         "externalEndpoints", \.outside, .regions, formerly: ["outside"],
         "The regions in which the service has a static endpoint outside of any cluster. These "
           + "endpoints are not health-checked."),
-      .manual(
+      Key.manual(
         "externalName", .service, flag: "Kubernetes Service spec.externalName",
         "Another service for which this service is a DNS alias."),
-      .manual(
+      Key.manual(
         "routes", .list(.object(routeKeys.object), 1...1_000),
         flag: "Kubernetes Ingress spec.rules",
         "Makes the service an Ingress, whose endpoints forward requests to other services by these "
           + "rules. Requires `endpoints`."),
-      .stored(
+      Key.stored(
         "affinity", \.affinity, .optional(.duration(.wait), nilAs: "none"),
         fallback: "no session affinity",
         flag: "Kubernetes Service spec.sessionAffinityConfig.clientIP.timeoutSeconds",
@@ -86,14 +86,14 @@ extension ScenarioSchema {
     "An Ingress rule. A request uses the rule with the most specific matching host, and then the "
       + "longest matching path.",
     [
-      .stored(
+      Key.stored(
         "host", \.host, .optional(.text), fallback: "any host",
         "The host that the Ingress rule matches, such as \"shop.example\". In \"*.example\", the "
           + "wildcard matches one DNS label."),
-      .stored(
+      Key.stored(
         "path", \.path, .text,
         "The path prefix that the Ingress rule matches, compared by whole path segments."),
-      .manual(
+      Key.manual(
         "service", .service, required: true, "The service that receives the matching requests."),
     ],
     resolvedOrder: ["host", "path"],

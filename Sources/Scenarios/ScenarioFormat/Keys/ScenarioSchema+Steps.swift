@@ -8,33 +8,31 @@ extension StepPlan: ScenarioSection {
 }
 
 extension ScenarioSchema {
-  private typealias Key = ScenarioKey<StepPlan>
-
   private static let oneMember = SchemaType.reference("a member such as \"etcd/us-east-1a\"")
   private static let memberOrLeader = SchemaType.reference(
     "\"leader\", or a member such as \"etcd/us-east-1a\"")
-  private static let ofGroup: Key = .manual(
+  private static let ofGroup: Key<StepPlan> = .manual(
     "group", .cluster, fallback: "the cluster of `target`, or the only cluster",
     "The cluster that the step applies to.")
-  private static let newMember: [Key] = [
-    .manual("region", .region, required: true, "The region in which the new member runs."),
+  private static let newMember: [Key<StepPlan>] = [
+    Key.manual("region", .region, required: true, "The region in which the new member runs."),
     ofGroup, startsAfter,
   ]
-  private static let startsAfter: Key = .stored(
+  private static let startsAfter: Key<StepPlan> = .stored(
     "startsAfter", \.startsAfter, .duration(.wait), fallback: "no delay",
     "The delay between adding the new member to the cluster and starting its process.")
-  private static let takes: Key = .manual(
+  private static let takes: Key<StepPlan> = .manual(
     "takes", .duration(.wait), default: "30s",
     "The time from the start of the recovery until the first process of the new cluster starts.")
-  private static let oneByOne: [Key] = [
-    .manual(
+  private static let oneByOne: [Key<StepPlan>] = [
+    Key.manual(
       "target", memberOrLeader, fallback: "all members, one at a time",
       "The member that the step applies to, or \"leader\"."),
     ofGroup,
   ]
-  private static let rolling: [Key] =
+  private static let rolling: [Key<StepPlan>] =
     oneByOne + [
-      .manual(
+      Key.manual(
         "downFor", .duration(.wait), default: "2s",
         "How long each member stays down before it is started again.")
     ]
@@ -47,19 +45,19 @@ extension ScenarioSchema {
     ],
     variants: kindsOfStep,
     [
-      .selector(
+      Key.selector(
         "do", of: kindsOfStep,
         "The action to perform, which determines the other keys that the step takes."),
-      .manual(
+      Key.manual(
         "id", .name,
         "A name for the step, which appears in charts and which `afterStep` can refer to."),
-      .manual(
+      Key.manual(
         "at", .duration(.instant),
         "The time at which the step starts, measured from the start of the run. Either this or "
           + "`when` is required."),
-      .manual(
+      Key.manual(
         "when", .object(stepTrigger), "The event that starts the step, as an alternative to `at`."),
-      .stored(
+      Key.stored(
         "timeout", \.patience, .duration(.wait), formerly: ["patience"],
         "The time after which an unfinished step fails. Until then, requests that etcd temporarily "
           + "rejects are retried every second."),
@@ -92,18 +90,19 @@ extension ScenarioSchema {
       "promoteMember",
       "Promotes a learner to a voter once it has 90% of the leader's log, like etcdctl member "
         + "promote.",
-      [.manual("target", oneMember, required: true, "The learner to promote."), ofGroup]),
+      [Key.manual("target", oneMember, required: true, "The learner to promote."), ofGroup]),
     .init(
       "removeMember", "Removes a member from the cluster, like etcdctl member remove.",
       [
-        .manual("target", memberOrLeader, required: true, "The member to remove, or \"leader\"."),
+        Key.manual(
+          "target", memberOrLeader, required: true, "The member to remove, or \"leader\"."),
         ofGroup,
       ]),
     .init(
       "replaceMember", "Removes a member, adds a new one as a learner, and promotes it.",
       [
-        .manual("target", oneMember, required: true, "The member to replace."), ofGroup,
-        .manual(
+        Key.manual("target", oneMember, required: true, "The member to replace."), ofGroup,
+        Key.manual(
           "region", .region, fallback: "the region of `target`",
           "The region in which the new member runs."),
         startsAfter,
@@ -116,15 +115,15 @@ extension ScenarioSchema {
       "Restarts members one at a time with a new etcd version or pre-vote setting. Requires "
         + "`version`, `preset` or `preVote`.",
       rolling + [
-        .manual(
+        Key.manual(
           "preset", .choice(GroupPreset.all.map(\.name)), fallback: "unchanged",
           "The preset whose etcd version the members are upgraded to. Their timeouts and "
             + "processing times do not change."),
-        .manual(
+        Key.manual(
           "version", .text, fallback: "the version of `preset`, or unchanged",
           "The etcd release that the members are upgraded to, such as \"3.6.4\", or \"3.6\" for "
             + "the latest known patch release."),
-        .manual(
+        Key.manual(
           "preVote", .boolean, fallback: "unchanged", flag: "etcd --pre-vote",
           "Whether the upgraded members use Raft pre-vote."),
       ]),
@@ -133,7 +132,7 @@ extension ScenarioSchema {
       "Defragments members one at a time, like etcdctl defrag. Meanwhile, the member takes part in "
         + "Raft but does not apply entries or serve reads.",
       oneByOne + [
-        .manual(
+        Key.manual(
           "takes", .duration(.wait),
           fallback: "computed from the database size and the disk throughput",
           "How long the defragmentation of each member takes. Times of 15 to 20 s have been "
@@ -153,7 +152,7 @@ extension ScenarioSchema {
       "destroy", formerly: ["loseForever"],
       "Permanently destroys a member, or all members in a region, including their disks.",
       [
-        .manual(
+        Key.manual(
           "target", .memberOrRegion, required: true,
           "The member or region to destroy, or \"leader\"."), ofGroup,
       ]),
@@ -163,12 +162,12 @@ extension ScenarioSchema {
         + "used in a federation.",
       [
         ofGroup,
-        .manual(
+        Key.manual(
           "members", .map(keys: "regions", .memberCount),
           fallback: "the members that have not been destroyed",
           "The number of members of the restored cluster in each region. They replace all existing "
             + "members."),
-        .manual(
+        Key.manual(
           "savedEvery", .duration(.wait), default: "5m",
           "The interval between backups, counted from the start of the run. Writes after the "
             + "latest backup are lost."),
@@ -179,19 +178,19 @@ extension ScenarioSchema {
       "Restarts one member as a single-member cluster with its existing data, like etcd "
         + "--force-new-cluster. It cannot be used in a federation.",
       [
-        .manual("target", oneMember, required: true, "The member that forms the new cluster."),
+        Key.manual("target", oneMember, required: true, "The member that forms the new cluster."),
         ofGroup, takes,
       ]),
     .init(
       "drainCluster",
       "Makes the hub move all workloads from a member cluster to the other member clusters.",
       [
-        .manual("group", .cluster, required: true, "The member cluster to drain.")
+        Key.manual("group", .cluster, required: true, "The member cluster to drain.")
       ]),
     .init(
       "uncordonCluster", "Allows the hub to place workloads in a drained member cluster again.",
       [
-        .manual("group", .cluster, required: true, "The member cluster to uncordon.")
+        Key.manual("group", .cluster, required: true, "The member cluster to uncordon.")
       ]),
     .init(
       "changePlacement",

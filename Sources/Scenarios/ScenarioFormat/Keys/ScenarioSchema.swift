@@ -17,6 +17,10 @@ extension PublishedClaim: ScenarioSection {
 
 /// The declarations of all scenario keys, in one `KeyTable` for each kind of object.
 public enum ScenarioSchema {
+  /// Declarations name this type: with `.stored` alone, the compiler can take minutes to report an
+  /// error in a table.
+  typealias Key = ScenarioKey
+
   /// The version that this reader reads, as written in a file's `format`.
   public static let format = "fedsim.scenario/1"
 
@@ -25,10 +29,10 @@ public enum ScenarioSchema {
     "A published result that the scenario tries to reproduce. The rules in `expect` define the "
       + "tolerance.",
     [
-      .stored(
+      Key.stored(
         "claim", \.text, .text, required: true, "The published result, including its numbers."),
-      .stored("source", \.source, .text, required: true, "Where the result was published."),
-      .stored(
+      Key.stored("source", \.source, .text, required: true, "Where the result was published."),
+      Key.stored(
         "note", \.note, .text,
         "An explanation that is printed if the simulation disagrees with the published result."),
     ])
@@ -44,59 +48,60 @@ public enum ScenarioSchema {
       "seeds": "set one seed with \"seed\", or several on the command line: --seeds 1..16",
     ],
     [
-      .manual(
+      Key.manual(
         "format", .choice([format]), fallback: "\"\(format)\"",
         "The version of the scenario file format."),
-      .stored("title", \.title, .text, fallback: "the file name", "A one-line title for reports."),
-      .stored(
+      Key.stored(
+        "title", \.title, .text, fallback: "the file name", "A one-line title for reports."),
+      Key.stored(
         "question", \.question, .text, "The question that the scenario answers, for reports."),
-      .manual(
+      Key.manual(
         "published", .object(publishedKeys.object),
         "A published result that the scenario tries to reproduce."),
-      .stored(
+      Key.stored(
         "duration", \.duration, .duration(.run), required: true,
         "The length of a run in simulated time, including the warm-up."),
-      .stored(
+      Key.stored(
         "warmup", \.warmup, .duration(.instant), fallback: "until every cluster can serve requests",
         "The time at the start of a run that is simulated but excluded from measurements."),
-      .stored(
+      Key.stored(
         "seed", \.seed, .integer(0...9_007_199_254_740_991),
         "The random seed of the run. Seeds given on the command line take precedence."),
-      .manual(
+      Key.manual(
         "regions", .list(.either([.name, .object(regionKeys.object)]), 1...256), required: true,
         "The regions in which clusters and clients run. Each entry is a name, such as "
           + "\"aws:us-east-1\", or an object that describes the region."),
-      .manual(
+      Key.manual(
         "matrix", .text,
         "The path of a CSV file of round-trip times, relative to the scenario file. The file is "
           + "either a table with one row and one column per region, or a list with columns such as "
           + "from,to,rtt. Values are in milliseconds unless the header names another unit."),
-      .manual(
+      Key.manual(
         "network", .object(networkKeys.object),
         "The default jitter, packet loss, bandwidth and transport of all network links."),
-      .manual(
+      Key.manual(
         "links", .list(.object(linkKeys.object), 0...65_536),
         "Settings for individual pairs of regions. They take precedence over `network` and over "
           + "every other source of round-trip times."),
-      .manual(
+      Key.manual(
         "groups", .list(.object(groupKeys.object), 1...256), required: true,
         "The etcd clusters to simulate."),
-      .manual(
+      Key.manual(
         "load", .list(.object(loadKeys.object), 0...1_000),
         "The client workloads that send requests."),
-      .manual(
+      Key.manual(
         "federation", .object(federationKeys.object),
         "How the clusters replicate objects to each other. Without this key they are independent."),
-      .manual(
+      Key.manual(
         "faults", .list(.object(faultKeys.object), 0...1_000),
         "The faults to inject during the run."),
-      .manual(
+      Key.manual(
         "steps", .list(.object(stepKeys.object), 0...1_000),
         "The operator actions to perform during the run, such as replacing a member."),
-      .manual(
+      Key.manual(
         "expect", .list(.object(expectationKeys.object), 0...1_000),
         "The expectations that the results are checked against after the run."),
-      .manual(
+      Key.manual(
         "suppressWarnings", .list(.choice(DiagnosticCode.warnings.map(\.rawValue)), 0...100),
         formerly: ["accept"],
         "The codes of warnings not to report for this scenario, such as \"W202\". `fedsim list "

@@ -30,8 +30,9 @@ public enum MeasurementReader {
       measurement = reading.measurement(root, name: name)
       findings = reading.findings
     }
-    let kept = bytes.count > JSONParser.sizeLimit ? Array(bytes.prefix(1_000)) : bytes
-    let diagnostics = findings.diagnostics(in: [.file: SourceText(name: name, bytes: kept)])
+    let diagnostics = findings.diagnostics(in: [
+      .file: SourceText(name: name, bytes: bytes, limit: JSONParser.sizeLimit)
+    ])
     let shown = diagnostics.count { $0.severity == .error }
     return MeasurementResult(
       measurement: findings.errorCount == 0 ? measurement : nil, diagnostics: diagnostics,
@@ -57,8 +58,6 @@ struct MeasurementReading {
     "load_average_at_end", "latency_leader_kept", "wal_fsync_during_latency", "throughput_note",
     "throughput_leader_kept", "fsync_ms",
   ]
-
-  init(findings: Findings) { self.findings = findings }
 
   mutating func measurement(_ root: JSONNode, name: String) -> ClusterMeasurement? {
     guard let keys = root.members else {

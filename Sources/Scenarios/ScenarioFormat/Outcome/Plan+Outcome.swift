@@ -72,14 +72,7 @@ extension Plan {
   }
 
   private var roundTrips: [[Int64]] {
-    let n = regions.count
-    return (0..<n).map { a in
-      (0..<n).map { b in
-        a == b
-          ? regions[a].interZone.nanoseconds
-          : (links[a * n + b].oneWay + links[b * n + a].oneWay).nanoseconds
-      }
-    }
+    regions.indices.map { a in regions.indices.map { roundTrip(a, $0).nanoseconds } }
   }
 
   private var estimatedLinks: [String] {

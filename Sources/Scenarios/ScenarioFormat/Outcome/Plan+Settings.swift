@@ -4,7 +4,8 @@ import Plans
 import SimKernel
 
 extension Plan {
-  /// The settings that a report may name as a cause, by the path that `--set` accepts.
+  /// The settings that a report may name as a cause, by the path that `--set` accepts. A value is
+  /// empty if it differs between the clusters or loads.
   var settings: [String: String] {
     var settings: [String: String] = [:]
     func add(_ key: String, _ values: [String]) {
@@ -19,9 +20,7 @@ extension Plan {
     add("groups.processing.request", groups.map(\.machine.request))
     add(
       "load.timeout",
-      loads.flatMap { load in
-        load.timeout.map { [$0] } ?? groups.map { $0.requestTimeout + .seconds(2) }
-      })
+      loads.flatMap { $0.timeout.map { [$0] } ?? groups.map(\.defaultClientTimeout) })
     add("load.keepAlive", loads.compactMap(\.keepAlive))
     add(
       "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
@@ -65,7 +64,7 @@ extension Plan {
     return settings
   }
 
-  /// Returns the setting that decides how long clients keep calling endpoints that are gone.
+  /// Returns the setting that decides how long clients keep calling unreachable endpoints.
   private static func endpointSetting(of federation: FederationPlan) -> (key: String, value: String)
   {
     let services = federation.services

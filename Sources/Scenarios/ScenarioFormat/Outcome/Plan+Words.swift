@@ -59,10 +59,10 @@ extension Plan {
       return bothWays
         ? "the round-trip time between \(one) and \(other) is \(time) ms"
         : "the one-way delay from \(one) to \(other) is \(time) ms"
-    case .linkLoss(let from, let to, let loss, _):
-      let percent = "\(loss / 10_000)" + (loss % 10_000 == 0 ? "" : ".\(loss % 10_000 / 1_000)")
-      return
-        "\(percent)% of the packets between \(regions[from].name) and \(regions[to].name) are lost"
+    case .linkLoss(let from, let to, let loss, let bothWays):
+      return clause(
+        of: .memberLoss(
+          from: [.region(from)], to: [.region(to)], partsPerMillion: loss, bothWays: bothWays))
     case .memberLoss(let from, let to, let loss, _):
       let percent = "\(loss / 10_000)" + (loss % 10_000 == 0 ? "" : ".\(loss % 10_000 / 1_000)")
       return "\(percent)% of the packets between \(names(of: from)) and \(names(of: to)) are lost"

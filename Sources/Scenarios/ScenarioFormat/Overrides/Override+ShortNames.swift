@@ -29,8 +29,8 @@ extension Override {
     return [parents.first.map { prefixed($0) } ?? self]
   }
 
-  /// Returns the shortest paths to the objects that have a key `name`, in the parts of the scenario
-  /// that `root` has. Faults and steps count only if nothing else has such a key.
+  /// Returns the shortest paths to the objects that have a key `name`, in the sections that
+  /// `root` has. Faults and steps count only if nothing else has such a key.
   private static func parents(of name: String, in root: JSONNode) -> [[String]] {
     for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
@@ -118,11 +118,13 @@ extension SchemaObject {
 }
 
 extension JSONNode {
+  /// Returns whether any load of this scenario has `kind` in its `arrivals`.
   fileprivate func hasArrivals(_ kind: String) -> Bool {
     self["load"]?.elements?.contains { $0["arrivals"]?[kind] != nil } == true
   }
 }
 
 extension Array {
+  /// Returns this array, or `fallback` if it is empty.
   fileprivate func ifEmpty(_ fallback: [Element]) -> [Element] { isEmpty ? fallback : self }
 }

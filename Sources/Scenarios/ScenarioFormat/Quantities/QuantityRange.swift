@@ -1,41 +1,40 @@
 import Plans
 
-/// The values between two quantities of one kind, as scenarios write them: from "1ms" to "300ms",
-/// or from "3" to "9".
+/// A range between two quantities of one kind, such as "1ms" to "300ms", or "3" to "9".
 package struct QuantityRange: Hashable, Sendable {
   private enum Unit: Hashable, Sendable {
-    /// Its place among `tables`.
+    /// The index of a unit table in `tables`.
     case table(Int)
-    /// Millionths of a number.
+    /// A number without a unit, in millionths.
     case number
   }
 
-  /// In grains of the unit; `first` is less than `last`.
+  /// The bounds, in base units such as nanoseconds or bytes; `first` <= `last`.
   package let first: Int64
   package let last: Int64
   private let unit: Unit
-  /// Every value is a multiple of it: whole numbers stay whole.
+  /// The granularity of the values, in base units. A range of integers yields only integers.
   private let step: Int64
 
   private static let tables: [UnitTable] = [.duration, .percentage, .size, .bandwidth, .rate]
 
-  /// nil unless both are quantities of one kind, the second one larger.
+  /// Fails unless both texts are quantities of one kind and the second is larger.
   package init?(from first: String, to last: String) {
     if let low = Self.millionths(first), let high = Self.millionths(last) {
       (self.first, self.last, unit) = (low, high, .number)
       step = low % 1_000_000 == 0 && high % 1_000_000 == 0 ? 1_000_000 : 1
     } else {
-      let found = Self.tables.enumerated().lazy.compactMap { place, table in
+      let found = Self.tables.enumerated().lazy.compactMap { index, table in
         (try? table.reading(first).get()).flatMap { low in
-          (try? table.reading(last).get()).map { (place, low, $0) }
+          (try? table.reading(last).get()).map { (index, low, $0) }
         }
       }.first
-      guard let (place, low, high) = found else { return nil }
-      (self.first, self.last, unit) = (low, high, .table(place))
+      guard let (index, low, high) = found else { return nil }
+      (self.first, self.last, unit) = (low, high, .table(index))
       // Thousandths of the unit that is written.
       let name = last.drop { $0.isNumber || $0 == "." || $0 == " " }
-      let worth = (Self.tables[place].factor(of: name) ?? 1) / Self.tables[place].divisor
-      step = worth >= 1_000 && worth % 1_000 == 0 ? worth / 1_000 : 1
+      let factor = (Self.tables[index].factor(of: name) ?? 1) / Self.tables[index].divisor
+      step = factor >= 1_000 && factor % 1_000 == 0 ? factor / 1_000 : 1
     }
     guard self.first < self.last else { return nil }
   }
@@ -60,28 +59,29 @@ package struct QuantityRange: Hashable, Sendable {
   /// Whether the values are durations.
   package var isDuration: Bool { unit == .table(0) }
 
-  /// `value` as a scenario writes it.
+  /// Returns `value`, which is in base units, as a scenario writes it.
   package func text(_ value: Int64) -> String {
     switch unit {
-    case .table(let place): Self.tables[place].text(value)
+    case .table(let index): Self.tables[index].text(value)
     case .number: decimalText(value)
     }
   }
 
-  /// The value that `text` writes; nil for another kind of quantity.
+  /// Parses `text` into base units. Returns nil if it is another kind of quantity.
   package func value(of text: String) -> Int64? {
     switch unit {
-    case .table(let place): try? Self.tables[place].reading(text).get()
+    case .table(let index): try? Self.tables[index].reading(text).get()
     case .number: Self.millionths(text)
     }
   }
 
-  /// A value about half-way from `low` to `high`, of three digits; nil where none lies between.
-  /// Half the way is meant as a ratio where the range spans a factor of ten or more.
+  /// Returns a value about halfway between `low` and `high`, rounded to three significant digits,
+  /// or nil if none lies between them. If the range spans a factor of ten or more, halfway is the
+  /// geometric mean.
   package func middle(_ low: Int64, _ high: Int64) -> Int64? {
     let (a, b) = (Int128(low), Int128(high))
     let isWide = first > 0 && Int128(last) >= 10 * Int128(first)
-    let exact = isWide ? Self.root(of: a * b) : (a + b) / 2
+    let exact = isWide ? Self.squareRoot(of: a * b) : (a + b) / 2
     var grain = Int128(step)
     while exact / grain >= 1_000 { grain *= 10 }
     for grain in [grain, Int128(step)] {
@@ -91,7 +91,7 @@ package struct QuantityRange: Hashable, Sendable {
     return nil
   }
 
-  /// Up to nine values from the first to the last; all of so many whole numbers.
+  /// Up to nine values from `first` to `last`, or every value if there are no more than nine.
   package var points: [Int64] {
     if case .number = unit, (last - first) / step < 9 {
       return Array(stride(from: first, through: last, by: Int(step)))
@@ -107,8 +107,8 @@ package struct QuantityRange: Hashable, Sendable {
     return points
   }
 
-  /// The whole square root, by Newton's method.
-  private static func root(of number: Int128) -> Int128 {
+  /// Returns the integer square root of `number`, by Newton's method.
+  private static func squareRoot(of number: Int128) -> Int128 {
     guard number > 1 else { return number }
     var guess = Int128(1) << ((128 - number.leadingZeroBitCount + 1) / 2)
     while true {
@@ -118,6 +118,7 @@ package struct QuantityRange: Hashable, Sendable {
     }
   }
 
+  /// Parses a decimal number without a unit into millionths.
   private static func millionths(_ text: String) -> Int64? {
     guard let match = text.wholeMatch(of: /(\d{1,12})(?:\.(\d{1,6}))?/) else { return nil }
     let decimals = match.2 ?? ""

@@ -157,15 +157,11 @@ extension PlanBuilder {
   }
 
   private func namesMember(_ view: ObjectView) -> Bool {
-    ends(view).contains { end in
-      end.string.map { name in
-        regionIndex[name] == nil
-          && groups.contains { group in
-            group.plan.members.contains {
-              name == $0.name || name == "\(group.plan.name)/\($0.name)"
-            }
-          }
-      } ?? false
+    ends(view).compactMap(\.string).contains { name in
+      regionIndex[name] == nil
+        && groups.contains { group in
+          group.plan.members.contains { name == $0.name || name == "\(group.plan.name)/\($0.name)" }
+        }
     }
   }
 

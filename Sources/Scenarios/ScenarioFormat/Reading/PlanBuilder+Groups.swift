@@ -132,7 +132,7 @@ extension PlanBuilder {
     groups.append(draft)
   }
 
-  /// The release that the group's members are, or an upgrade makes of them.
+  /// Returns the etcd release that a group or an upgrade names, and reports an unsupported one.
   mutating func version(_ view: ObjectView) -> EtcdVersion? {
     guard let text = view.text("version") else { return nil }
     if let version = EtcdVersion(text) { return version }

@@ -51,8 +51,7 @@ extension PlanBuilder {
         )
       }
     } catch {
-      let shown = bytes.count > RoundTripMatrix.maximumBytes ? Array(bytes.prefix(1_000)) : bytes
-      let text = SourceText(name: path, bytes: shown)
+      let text = SourceText(name: path, bytes: bytes, limit: RoundTripMatrix.maximumBytes)
       matrixText = text
       for problem in error.problems {
         let start = text.offset(line: problem.line, column: problem.column)

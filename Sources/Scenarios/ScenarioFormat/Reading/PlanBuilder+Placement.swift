@@ -15,14 +15,14 @@ extension PlanBuilder {
     if placement.division != .divided {
       warnIfSet("weights", in: view, "without \"division\": \"divided\"")
     }
-    readPlaces(view, of: &placement, hub: hub)
+    readClusterSelection(view, of: &placement, hub: hub)
   }
 
-  /// The placement that counts after a step.
+  /// Returns the placement after a `changePlacement` step.
   mutating func newPlacement(_ view: ObjectView) -> FederationPlan.Placement? {
     guard let federation = federationWithHub(view) else { return nil }
     var placement = read(ScenarioSchema.placementKeys, from: view, onto: federation.placement)
-    readPlaces(view, of: &placement, hub: federation.hub ?? 0)
+    readClusterSelection(view, of: &placement, hub: federation.hub ?? 0)
     if placement == federation.placement {
       findings.add(
         .withoutEffect, "this step does not change the placement", at: view.caret("do"),
@@ -51,8 +51,8 @@ extension PlanBuilder {
     return nil
   }
 
-  /// Reads which clusters are taken, and in what their copies differ; the rest stays.
-  private mutating func readPlaces(
+  /// Reads the keys that select member clusters, and the overrides of their copies.
+  private mutating func readClusterSelection(
     _ view: ObjectView, of placement: inout FederationPlan.Placement, hub: Int
   ) {
     for (key, path) in [("prefer", \FederationPlan.Placement.preferred), ("only", \.allowed)]
@@ -132,7 +132,7 @@ extension PlanBuilder {
     return added
   }
 
-  /// The numbers of a map whose keys name groups, or regions with one group.
+  /// Returns the numbers of a map whose keys name clusters, or regions with one cluster.
   mutating func byGroup(_ view: ObjectView, _ key: String) -> [Int: Int] {
     guard case .map(_, let type) = view.field(key).type else {
       preconditionFailure("\(key) is not a map")

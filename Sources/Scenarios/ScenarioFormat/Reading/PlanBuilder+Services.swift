@@ -4,7 +4,7 @@ import Plans
 import SimKernel
 
 extension PlanBuilder {
-  /// The services as they are written, but for what they say of each other.
+  /// Returns the services of a federation, without their references to each other.
   mutating func readServices(_ view: ObjectView) -> [ServicePlan] {
     var services: [ServicePlan] = []
     for view in view.views("services") {

@@ -29,8 +29,8 @@ struct EventDependency {
 }
 
 extension PlanBuilder {
-  /// Returns when a fault or step starts, or nil after an error. With a dependency, `start` is only
-  /// a placeholder.
+  /// Returns when a fault or step starts, or nil after an error. With a dependency, `start` is time
+  /// zero until the dependency is resolved.
   mutating func start(of view: ObjectView) -> (start: ScenarioFault.Start, after: EventDependency?)?
   {
     let isStep = view.object.name == "step"

@@ -68,9 +68,6 @@ struct JSONSchemaText {
   private mutating func properties(_ fields: [SchemaField]) -> JSONNode {
     var properties: JSONNode = [:]
     for field in fields {
-      var description = field.summary
-      if !field.fallback.isEmpty { description += " Default: \(field.fallback)." }
-      if !field.flag.isEmpty { description += " Corresponds to \(field.flag)." }
       var values = schema(of: field.type)
       if !field.formerValues.isEmpty {
         let formers = field.formerValues.map {
@@ -78,7 +75,7 @@ struct JSONSchemaText {
         }
         values = ["anyOf": .array([values] + formers)]
       }
-      properties += [field.key: ["description": .string(description)] + values]
+      properties += [field.key: ["description": .string(field.documentation)] + values]
       for former in field.formerKeys {
         properties += [former: deprecation(inFavorOf: field.key) + values]
       }

@@ -2,8 +2,9 @@ import JSON
 import Plans
 import SimKernel
 
-/// An object of the file read by its table of keys. It gives what fits and is silent about the
-/// rest, which `SchemaChecker` reports. Former names of keys and values read as the current ones.
+/// An object of a scenario file, together with the declarations of its keys. Its accessors return
+/// nil for unusable values, which `SchemaChecker` reports. Former names of keys and values read as
+/// the current ones.
 struct ObjectView {
   let node: JSONNode
   let object: SchemaObject
@@ -15,7 +16,7 @@ struct ObjectView {
     self.object = object
   }
 
-  /// The field of `key`, which must be in the table.
+  /// Returns the declaration of `key`, which must exist.
   func field(_ key: String) -> SchemaField {
     guard let field = fields.first(where: { $0.key == key }) else {
       preconditionFailure("\(object.name) has no key \(key)")
@@ -34,7 +35,7 @@ struct ObjectView {
     node[key]?.isInvalid == false && fields.contains { $0.key == key }
   }
 
-  /// The number behind `key`: nanoseconds, bytes, parts per million or a count.
+  /// Returns the value of `key` in base units: nanoseconds, bytes, parts per million or a count.
   func grains(_ key: String) -> Int64? {
     node[key].flatMap { field(key).type.grainsAssumingUnit($0) }
   }

@@ -2,7 +2,7 @@ import JSON
 import Plans
 
 extension SchemaType {
-  /// The type with its limits or its choices, as the reference states it.
+  /// The type with its limits or its choices, in the words of the reference page.
   public var reference: String {
     func limits(_ range: ClosedRange<Int64>, _ text: (Int64) -> String) -> String {
       guard range.upperBound < .max else { return "" }

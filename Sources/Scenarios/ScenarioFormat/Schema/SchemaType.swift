@@ -144,6 +144,12 @@ public struct SchemaField: Sendable {
     self.summary = summary
   }
 
+  /// The summary, followed by the default and the matching flag.
+  var documentation: String {
+    summary + (fallback.isEmpty ? "" : " Default: \(fallback).")
+      + (flag.isEmpty ? "" : " Corresponds to \(flag).")
+  }
+
   /// Returns this field as an optional key with the default `fallback`.
   func optional(fallback: String) -> SchemaField {
     SchemaField(

@@ -1,7 +1,23 @@
-import Plans
+import Text
 
 extension Templates {
-  static let annotated = """
+  /// The example below, followed by a comment for each declared key that it does not mention.
+  static var annotated: String {
+    let mentioned = Set(example.split(separator: "\"").map(String.init))
+    return example + comments(on: ScenarioSchema.root, except: mentioned).joined()
+  }
+
+  /// Returns the comment lines that describe the keys of `object` and of the objects below it.
+  static func comments(on object: SchemaObject, except mentioned: Set<String>) -> [String] {
+    object.fields(variant: nil).flatMap { field in
+      let nested = field.type.objects.flatMap { comments(on: $0, except: mentioned) }
+      if mentioned.contains(field.key) { return nested }
+      let text = "\"\(field.key)\" in \(object.phrase): \(field.documentation)"
+      return text.wrapped(to: 96).map { "// \($0)\n" } + nested
+    }
+  }
+
+  private static let example: String = """
     // A scenario that shows every key. Keys that conflict with this example appear in comments.
     // `fedsim explain <key>` gives the type, default and meaning of each key.
     {
