@@ -18,6 +18,11 @@ extension ScenarioSchema {
   /// The kinds that clients write; services are exported by `services`.
   static let resources: [ResourceKind] = ResourceKind.allCases.filter { $0 != .serviceExport }
 
+  /// Returns a count in words, such as "one key" or "2 keys".
+  private static func count(_ number: Int, _ noun: String) -> String {
+    number == 1 ? "one \(noun)" : counted(number, noun)
+  }
+
   static let loadKeys: KeyTable<LoadPlan> = KeyTable(
     "load", "a load", "A stream of operations that clients in one or more regions send.",
     [
@@ -122,7 +127,8 @@ extension ScenarioSchema {
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
           + "API server uses 40 s."),
       Key.nested(
-        "txn", \.shape, txnKeys, fallback: "one put per transaction",
+        "txn", \.shape, txnKeys,
+        fallback: count(LoadShape.defaults.puts, "put") + " per transaction",
         "The settings of the `txn` operation."),
       Key.nested(
         "range", \.shape, rangeKeys, fallback: "all keys, without a limit",
@@ -130,7 +136,8 @@ extension ScenarioSchema {
           + "and `watch`."),
       Key.nested(
         "lease", \.shape, leaseKeys,
-        fallback: "a TTL of \(LoadShape.defaults.ttl.text) and one key per lease",
+        fallback: "a TTL of \(LoadShape.defaults.ttl.text) and "
+          + "\(count(LoadShape.defaults.leaseKeys, "key")) per lease",
         "The settings of the `lease` operation."),
       Key.nested("watch", \.shape, watchKeys, "The settings of the `watch` operation."),
       Key.stored(
