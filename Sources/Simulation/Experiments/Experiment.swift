@@ -23,7 +23,4 @@ public struct Experiment: Sendable {
     let isComplete = simulation.run(control: control)
     return simulation.result(isComplete: isComplete)
   }
-
-  /// Merges the results of several seeds, and adds what reports need to know of the scenario.
-  public func outcome(of runs: [SeedResult]) -> Outcome { plan.outcome(of: runs) }
 }

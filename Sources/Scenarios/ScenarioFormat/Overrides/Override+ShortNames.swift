@@ -13,7 +13,7 @@ extension Override {
         prefixed(["load", "arrivals"], $0)
       }.ifEmpty([self])
     }
-    if ScenarioSchema.network.field(names[0]) != nil {
+    if ScenarioSchema.networkKeys.object.field(names[0]) != nil {
       // A link that has its own value would override the network's default.
       let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
       return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
@@ -29,8 +29,8 @@ extension Override {
     return [parents.first.map { prefixed($0) } ?? self]
   }
 
-  /// Returns the shortest paths to the objects that have a key `name`, in the parts of the scenario
-  /// that `root` has. Faults and steps count only if nothing else has such a key.
+  /// Returns the shortest paths to the objects that have a key `name`, in the sections that
+  /// `root` has. Faults and steps count only if nothing else has such a key.
   private static func parents(of name: String, in root: JSONNode) -> [[String]] {
     for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
@@ -117,24 +117,14 @@ extension SchemaObject {
   func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.isNamed(key) } }
 }
 
-extension SchemaType {
-  /// The object that values of this type, or their elements, can be.
-  var object: SchemaObject? {
-    switch self {
-    case .object(let object): object
-    case .list(let element, _): element.object
-    case .either(let types): types.lazy.compactMap(\.object).first
-    default: nil
-    }
-  }
-}
-
 extension JSONNode {
+  /// Returns whether any load of this scenario has `kind` in its `arrivals`.
   fileprivate func hasArrivals(_ kind: String) -> Bool {
     self["load"]?.elements?.contains { $0["arrivals"]?[kind] != nil } == true
   }
 }
 
 extension Array {
+  /// Returns this array, or `fallback` if it is empty.
   fileprivate func ifEmpty(_ fallback: [Element]) -> [Element] { isEmpty ? fallback : self }
 }

@@ -15,14 +15,8 @@ extension PlanBuilder {
     case "linkDelay":
       let oneWay = oneWay(of: view)
       guard let ends = linkEnds(view) else { return nil }
-      guard let oneWay else {
-        if view.node["rtt"] == nil && view.node["oneWay"] == nil {
-          findings.add(
-            .missingKey, "a linkDelay fault needs \"rtt\" or \"oneWay\"", at: view.node.span.opening
-          )
-        }
-        return nil
-      }
+      requireAny(of: ["rtt", "oneWay"], in: view, subject: "a linkDelay fault")
+      guard let oneWay else { return nil }
       let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
       warnOfSpeed([GivenRoundTrip(from: ends.from, to: ends.to, time: oneWay * 2, span: span)])
       return .linkDelay(
@@ -163,15 +157,11 @@ extension PlanBuilder {
   }
 
   private func namesMember(_ view: ObjectView) -> Bool {
-    ends(view).contains { end in
-      end.string.map { name in
-        regionIndex[name] == nil
-          && groups.contains { group in
-            group.plan.members.contains {
-              name == $0.name || name == "\(group.plan.name)/\($0.name)"
-            }
-          }
-      } ?? false
+    ends(view).compactMap(\.string).contains { name in
+      regionIndex[name] == nil
+        && groups.contains { group in
+          group.plan.members.contains { name == $0.name || name == "\(group.plan.name)/\($0.name)" }
+        }
     }
   }
 
@@ -194,7 +184,7 @@ extension PlanBuilder {
   // MARK: - Partitions
 
   private mutating func partition(_ view: ObjectView) -> ScenarioFault.Kind? {
-    let bothWays = !(view.flag("oneWay") ?? false)
+    let bothWays = view.flag("oneWay") != true
     let (from, to) = (view.node("from"), view.node("to"))
     if let isolated = view.node("isolate") {
       if let other = from ?? to {

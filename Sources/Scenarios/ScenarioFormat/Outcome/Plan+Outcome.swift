@@ -1,4 +1,5 @@
 import Federation
+import Plans
 import Results
 import SimKernel
 
@@ -33,13 +34,6 @@ extension Plan {
     outcome.system = federation.map(summary)
     outcome.settings = settings
     return outcome
-  }
-
-  /// Digest of everything a run depends on beside its seed: 32 hexadecimal digits.
-  public var scenarioDigest: String {
-    var digest = RunDigest()
-    digest.combine(bytes: digestText.utf8)
-    return digest.description
   }
 
   private var summary: String {
@@ -88,14 +82,7 @@ extension Plan {
   }
 
   private var roundTrips: [[Int64]] {
-    let n = regions.count
-    return (0..<n).map { a in
-      (0..<n).map { b in
-        a == b
-          ? regions[a].interZone.nanoseconds
-          : (links[a * n + b].oneWay + links[b * n + a].oneWay).nanoseconds
-      }
-    }
+    regions.indices.map { a in regions.indices.map { roundTrip(a, $0).nanoseconds } }
   }
 
   private var estimatedLinks: [String] {
