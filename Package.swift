@@ -68,7 +68,6 @@ let package = Package(
     // Scenarios and reports.
     library("Text", on: "Formats", isHot: false),
     library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
-    library("Pages", on: "Reports", isHot: false, needs: ["Text", "JSON"]),
     library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", needs: ["SimKernel"]),
     library(
@@ -88,9 +87,7 @@ let package = Package(
       ]),
     library(
       "Reporting", on: "Reports", isHot: false,
-      needs: [
-        "Text", "JSON", "Pages", "SimKernel", "Statistics", "Results", "Plans", "Topologies",
-      ]),
+      needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Plans", "Topologies"]),
 
     // How long and how much: what `fedsim run` simulates.
     library("SimNetwork", on: "Simulation", needs: ["SimKernel"]),
@@ -225,7 +222,7 @@ let package = Package(
       exclude: ["testdata"]),
     tests(
       "PagesTests",
-      needs: ["Pages", "Reporting", "Results", "ScenarioFormat", "Experiments", "TestSupport"]),
+      needs: ["Reporting", "Results", "ScenarioFormat", "Experiments", "TestSupport"]),
     tests(
       "ConformanceTests", needs: ["Conformance", "RaftCore", "RaftText", "TestSupport"],
       exclude: ["Scripts"]),

@@ -66,10 +66,10 @@ final class AccountingTests: XCTestCase {
       let answered = Int64(finished.count(where: \.succeeded))
       let outdated = outdatedObjects(in: &world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
-      let report = RunReport.text(
-        outcome, judgement: Judgement(outcome),
-        options: ReportOptions(width: 120, charts: [.answer]))
-      let first = RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions())
+      let report = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions(width: 120, charts: [.answer]))
+      let first = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions())
       XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)
       XCTAssertEqual(first.contains("(log scale"), answered > 0 || plan.federation != nil, first)
       let (screen, story) = (report.replacing("\n", with: " "), "\(text)\n\(report)")

@@ -92,8 +92,8 @@ final class AnswerTests: XCTestCase {
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)
       let experiment = Experiment(plan: plan)
       let outcome = experiment.outcome(of: [try experiment.run(seed: 1)])
-      let screen = RunReport.text(
-        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120)
+      let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions(width: 120)
       )
       .replacing("\n", with: " ")
       for words in one.says { XCTAssertTrue(screen.contains(words), screen, line: one.line) }

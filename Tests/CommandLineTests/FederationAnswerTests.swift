@@ -26,8 +26,8 @@ final class FederationAnswerTests: XCTestCase {
   }
 
   private func report(of outcome: Outcome) -> String {
-    RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(width: 80, charts: [.answer])
+    ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(width: 80, charts: [.answer])
     )
     .split(separator: "\n").joined(separator: " ")
   }
@@ -82,7 +82,7 @@ final class FederationAnswerTests: XCTestCase {
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
     var options = ReportOptions(width: 120, charts: [.answer])
     options.pricePerGigabyte = 20_000
-    let text = CompareReport.text(all, judgements: Judgement.comparing(all), options: options)
+    let text = ScenarioReport(all, Judgement.comparing(all)).rendered(as: .terminal, options)
     let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     for start in [
       "workloads evicted after failover off", "new pod ready after", "traffic cost per month $",

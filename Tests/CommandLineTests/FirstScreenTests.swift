@@ -57,8 +57,8 @@ final class FirstScreenTests: XCTestCase {
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
       let (result, probe) = try run(experiment.plan, seed: UInt64(number))
       let outcome = experiment.outcome(of: [result])
-      let screen = RunReport.text(
-        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120))
+      let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions(width: 120))
       try check(screen, Self.met(probe, fault: Double(start)), "\(fault)\n\(topology)\n\(screen)")
     }
   }

@@ -12,11 +12,11 @@ final class BrowserTests: XCTestCase {
     let options = ReportOptions()
     let points = zip(["1s", "2s"], outcomes).map { SweepPoint(values: [$0], outcome: $1) }
     let pages = [
-      RunReport.page(outcomes[0], judgement: judgements[0], options: options),
-      RunReport.page(outcomes, judgements: judgements, options: options),
-      CompareReport.page(outcomes, judgements: judgements, options: options),
-      SweepReport(paths: ["x"], points: points).page(options),
-      try Samples.plan.get().page(options),
+      ScenarioReport([outcomes[0]], [judgements[0]]).rendered(as: .html, options),
+      ScenarioListReport(outcomes, judgements).rendered(as: .html, options),
+      ScenarioReport(outcomes, judgements).rendered(as: .html, options),
+      SweepReport(paths: ["x"], points: points).rendered(as: .html, options),
+      try Samples.plan.get().rendered(as: .html, options),
     ]
     let found = try look(at: pages, with: browser)
     XCTAssertEqual(found.count, pages.count * 3)

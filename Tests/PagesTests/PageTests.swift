@@ -1,56 +1,57 @@
 import XCTest
 
-@testable import Pages
+@testable import Reporting
 
 final class PageTests: XCTestCase {
   private static let hostile = "</title><script>alert(\"1\")</script> & 'x' \u{0}\u{1B}[31m"
 
-  /// A page that says `text` wherever a page can say something.
-  private func page(saying text: String, rows: Int = 1) -> Page {
-    let (axis, name) = ([Tick(0, text), Tick(1, text)], Name(text, letter: text, detail: text))
-    var curve = LineChart.Curve(name, points: [.init(0, 0), nil, .init(1, 1)], end: text)
-    curve.boundary = Tick(0.5, text)
-    var chart = LineChart(text, x: axis, y: axis, curves: [curve, curve], limit: Tick(0.5, text))
-    (chart.xTitle, chart.bands) = (text, [.init(from: 0, to: 1, text, .warmup)])
+  private func html(_ cover: PageCover, _ sections: [ReportSection] = []) -> String {
+    HTMLRenderer(Report(cover: { cover }, sections: sections)).text
+  }
+
+  /// Returns a page that has `text` in every place that takes text.
+  private func page(saying text: String, rows: Int = 1) -> String {
+    let axis = [Tick(0, text), Tick(1, text)]
+    let name = BadgedName(text, letter: text, detail: text)
+    let curve = LineChart.Curve(
+      name: name, points: [.init(x: 0, y: 0), nil, .init(x: 1, y: 1)], endLabel: text, boundary: Tick(0.5, text))
+    let chart = LineChart(
+      title: text, xTicks: axis, yTicks: axis, curves: [curve, curve], limit: Tick(0.5, text),
+      height: 200, xTitle: text, bands: [.init(from: 0, to: 1, label: text, kind: .warmup)])
     let map = MemberMap(
-      sites: [.init(text, members: [text]), .init(text, members: [])],
-      links: [.init(0, 1, weight: 1, label: text)],
-      state: .init(sites: [text, text], members: [[.leads], []], links: [.busy]), linkLegend: text)
+      sites: [.init(name: text, members: [text]), .init(name: text, members: [])],
+      links: [.init(ends: (0, 1), weight: 1, label: text)],
+      state: .init(sites: [text, text], members: [[.leader], []], links: [.busy]), linkLegend: text)
     let replay = Replay(
       name: name, sites: map.sites, links: map.links,
-      moments: [.init(place: 0, news: text, words: text, state: map.state)], start: 0,
-      lanes: [.init(text, spans: [.init(from: 0, to: 1, text, .fault)])], charts: [chart],
-      axis: axis, readings: [.init(text, values: [text])], step: 1, length: 60, unit: "s")
-    let table = PageTable(
-      text, columns: [.init(text), .init(name)],
-      rows: Array(repeating: [.init(text), .init(text, .best)], count: rows))
-    let total = Waterfall.Total(
-      name, value: text, parts: [.init(text, value: text, share: 1)], note: text)
-    return Page(
-      title: text, question: text, key: [name], alerts: [text], answer: [text, text],
-      tiles: [Tile(text, values: [name], note: text)], verdict: .init(text, isGood: true),
-      sections: [
-        PageSection(text, [.paragraph(text), .list([text]), .verbatim(text), .table(table)]),
-        PageSection(
-          text, isFolded: true,
-          [
-            .lines(chart), .replays([replay]), .map(map),
-            .waterfalls([Waterfall(text, totals: [total])]),
-            .bars(BarTable(text, columns: [text], rows: [(name, [.init(text, range: nil)])])),
-          ]),
-      ], footer: [text])
+      snapshots: [.init(time: 0, events: text, status: text, state: map.state)], start: 0,
+      lanes: [.init(title: text, intervals: [.init(from: 0, to: 1, label: text, kind: .fault)])],
+      charts: [chart], timeTicks: axis, readouts: [(text, [text])], step: 1, length: 60, unit: "s")
+    var table = ReportTable(text, labels: Array(repeating: text, count: rows))
+    table.add(.init(title: text, pageName: name), cells: Array(repeating: Span(text, .best), count: rows))
+    table.caption = text
+    let total = Waterfall.Total(name: name, value: text, parts: [(text, text, 1)], note: text)
+    let cover = PageCover(
+      title: text, subtitle: text, legend: [name], alerts: [text], summary: [text, text],
+      tiles: [Tile(label: text, values: [name], note: text)], verdict: (text, true), footer: [text])
+    let texts: [ReportBlock] = [.paragraph(text), .list([text]), .code(text), .table(table)]
+    let charts: [ReportBlock] = [
+      .lineChart(chart), .replays([replay]), .memberMap(map),
+      .waterfalls([Waterfall(title: text, totals: [total])]),
+      .barTable(BarTable(title: text, columns: [text], rows: [(name, [.init(text: text)])])),
+    ]
+    return html(cover, [ReportSection(text, texts), ReportSection(text, isCollapsed: true, charts)])
   }
 
   func testUnitsAndHyphenatedNamesAreNotBroken() {
-    let html = Page(title: "", answer: ["2.5 ms in us-east-1, 3 regions `<a>`"], sections: [])
-      .html()
+    let html = html(PageCover(title: "", summary: ["2.5 ms in us-east-1, 3 regions `<a>`"]))
     let kept = ["2.5 ms", "us-east-1,"].map { "<span class=\"nb\">\($0)</span>" }
     XCTAssertTrue(html.contains("\(kept[0]) in \(kept[1]) 3 regions <code>&lt;a&gt;</code>"), html)
   }
 
   func testTextStaysText() {
-    let plain = page(saying: "word").html()
-    let page = page(saying: Self.hostile).html()
+    let plain = page(saying: "word")
+    let page = page(saying: Self.hostile)
     func count(_ part: String, _ text: String) -> Int { text.components(separatedBy: part).count }
     for tag in ["<script", "</script", "</title", "<svg", "<"] {
       XCTAssertEqual(count(tag, page), count(tag, plain), tag)
@@ -61,24 +62,24 @@ final class PageTests: XCTestCase {
 
   func testAPageIsTheSameEachTimeAndNeedsNothingElse() {
     let page = page(saying: "word")
-    XCTAssertEqual(page.html(), page.html())
+    XCTAssertEqual(page, self.page(saying: "word"))
     for word in ["http:", "https:", "src=", "@import", "url("] {
-      XCTAssertFalse(page.html().contains(word), word)
+      XCTAssertFalse(page.contains(word), word)
     }
   }
 
   func testAPageIsNeverLargerThanTwoMillionBytes() {
-    let large = page(saying: String(repeating: "long ", count: 2_000), rows: 150).html()
+    let large = page(saying: String(repeating: "long ", count: 2_000), rows: 150)
     XCTAssertLessThan(large.utf8.count, 2_000_000)
     XCTAssertTrue(large.contains("is left out"))
     XCTAssertTrue(large.hasSuffix("</html>\n"))
   }
 
   func testPlacesOutsideTheirAxisAreHeld() {
-    let points: [LineChart.Point?] = [.init(-.infinity, .nan), .init(7, -3), nil, .init(0.5, 2)]
+    let points: [LineChart.Point?] = [.init(x: -.infinity, y: .nan), .init(x: 7, y: -3), nil, .init(x: 0.5, y: 2)]
     let chart = LineChart(
-      "x", x: [], y: [Tick(.nan, "?")], curves: [.init(Name("x"), points: points)])
-    let html = Page(title: "", answer: [], sections: [PageSection("", [.lines(chart)])]).html()
+      title: "x", yTicks: [Tick(.nan, "?")], curves: [.init(name: BadgedName("x"), points: points)], height: 200)
+    let html = html(PageCover(title: "", summary: []), [ReportSection("", [.lineChart(chart)])])
     XCTAssertTrue(html.contains("M0 199L1000 199\""), html)
     XCTAssertTrue(html.contains("cx=\"50%\" cy=\"18\""), html)
     XCTAssertFalse(html.contains("nan"))

@@ -1,4 +1,3 @@
-import Pages
 import Results
 import Topologies
 import XCTest
@@ -9,9 +8,9 @@ import XCTest
 final class ReportPageTests: XCTestCase {
   private let options = ReportOptions()
 
-  private func comparison() throws -> Page {
+  private func comparison() throws -> Report {
     let outcomes = try Samples.outcomes.get()
-    return ComparePage(outcomes, Judgement.comparing(outcomes), options).page
+    return ScenarioReport(outcomes, Judgement.comparing(outcomes)).report(in: Frame(options, .html))
   }
 
   /// Returns the text of a page without its tags.
@@ -21,25 +20,26 @@ final class ReportPageTests: XCTestCase {
 
   func testKeyFiguresAreThoseOfTheTerminalReport() throws {
     for outcome in try Samples.outcomes.get() {
-      let tiles = RunPage(outcome, Judgement(outcome), options).page.tiles
+      let tiles = ScenarioReport([outcome], [Judgement(outcome)]).report(in: Frame(options, .html))
+        .cover().tiles
       let last = outcome.hasFederation ? "Replication lag" : "Read latency"
       XCTAssertEqual(tiles.map(\.label), ["Write latency", "Downtime", "Failed requests", last])
-      let summary = FirstScreen(outcome, Judgement(outcome)).paragraphs.joined()
+      let summary = ReportSummary(outcome, Judgement(outcome)).paragraphs.joined()
       for value in tiles.flatMap(\.values) { XCTAssertTrue(summary.contains(value.text), summary) }
     }
   }
 
   func testAComparisonOpensWithWhatDiffers() throws {
-    let page = try comparison()
+    let page = try comparison().cover()
     XCTAssertEqual(page.title, "Stretched cluster vs. federation")
-    XCTAssertTrue(page.answer[0].hasPrefix("The federation (B) does better on write latency"))
+    XCTAssertTrue(page.summary[0].hasPrefix("The federation (B) does better on write latency"))
     XCTAssertTrue(page.tiles[0].values[0].text.contains(" to "), "the regions differ")
     XCTAssertEqual(page.tiles[0].best, [1])
   }
 
   func testAnInterruptionAndFailedExpectationsPrecedeTheSummary() throws {
     let outcome = try Samples.outcomes.get()[0].interrupted(leaving: 2)
-    let html = RunReport.page(outcome, judgement: Judgement(outcome), options: options)
+    let html = ScenarioReport([outcome], [Judgement(outcome)]).rendered(as: .html, options)
     let top = html.components(separatedBy: "class=\"lead\"")[0]
     XCTAssertTrue(top.contains("Interrupted"))
     XCTAssertTrue(top.contains("The scenario file's own checks: 0 of 1 expectation met."))
@@ -55,26 +55,28 @@ final class ReportPageTests: XCTestCase {
       (["-", "37 ms"], []), (["never", "1 s", "9 s"], []), (["at least 2 s", "9 s"], []),
       (["3,387 of 11,463", "9,000 of 11,463"], []),
     ]
-    for row in rows { XCTAssertEqual(Magnitude.best(of: row.cells), row.best, "\(row.cells)") }
+    for row in rows {
+      XCTAssertEqual(ParsedQuantity.bestIndexes(of: row.cells), row.best, "\(row.cells)")
+    }
   }
 
   func testComparedTimelinesShareTheirAxesAndLeaveOutTheWarmUp() throws {
-    let replays = try comparison().sections.flatMap(\.parts).flatMap { part -> [Replay] in
+    let replays = try comparison().blocks(in: .html).flatMap { part -> [Replay] in
       if case .replays(let replays) = part { replays } else { [] }
     }
     XCTAssertEqual(replays.count, 2)
     XCTAssertEqual(replays[0].start, replays[1].start)
-    XCTAssertEqual(replays[0].charts.map(\.y), replays[1].charts.map(\.y))
+    XCTAssertEqual(replays[0].charts.map(\.yTicks), replays[1].charts.map(\.yTicks))
     XCTAssertTrue(replays[0].charts[0].title.hasSuffix("(log scale)"))
     for (index, replay) in replays.enumerated() {
       let curves = replay.charts.flatMap(\.curves)
-      XCTAssertTrue(curves.allSatisfy { $0.name.tone == .series(index) })
+      XCTAssertTrue(curves.allSatisfy { $0.name.style == .series(index) })
       XCTAssertTrue(curves.flatMap(\.points).allSatisfy { $0?.x ?? 1 > 0.1 }, "3 s of 30 s")
     }
   }
 
   func testEveryScenarioHasBarsHoweverFastItIs() throws {
-    let charts = try comparison().sections.flatMap(\.parts).flatMap { part -> [Waterfall] in
+    let charts = try comparison().blocks(in: .html).flatMap { part -> [Waterfall] in
       if case .waterfalls(let charts) = part { charts } else { [] }
     }
     XCTAssertEqual(charts.map(\.totals.count), [2, 2, 2])
@@ -83,7 +85,7 @@ final class ReportPageTests: XCTestCase {
 
   func testAPlanMarksItsRecommendationAndEveryVerdict() throws {
     let report = try Samples.plan.get()
-    let page = text(report.page(options))
+    let page = text(report.rendered(as: .html, options))
     func count(_ part: String) -> Int { page.components(separatedBy: part).count - 1 }
     XCTAssertEqual(count("✓ Recommended"), 1)
     XCTAssertTrue(page.contains("AStretched cluster, 3 voters ✓ Recommended"), page)
@@ -98,15 +100,15 @@ final class ReportPageTests: XCTestCase {
 
   func testASweepMarksItsLimitAndThePointsThatFail() {
     func page(_ found: String) -> String {
-      let sweep = SweepNumbers(
+      let sweep = SweepData(
         title: "Three regions", paths: ["rtt"],
         measures: [.number(.writeLatency, .p99, .none), .number(.okRatio, .value, .none)],
         rows: [
           .init(values: ["100ms"], numbers: [200_000_000, 1_000_000]),
           .init(values: ["1.1s"], numbers: [2_200_000_000, 1_000_000]),
           .init(values: ["20s"], numbers: [nil, 0]),
-        ], found: ["client.write.latency p99 < 1200ms \(found)."], limit: 1_200_000_000)
-      return sweep.page(options, footer: [])
+        ], searchResults: ["client.write.latency p99 < 1200ms \(found)."], limit: 1_200_000_000)
+      return sweep.rendered(as: .html, options)
     }
     let html = page("holds up to rtt=600ms")
     XCTAssertTrue(
@@ -114,5 +116,11 @@ final class ReportPageTests: XCTestCase {
     XCTAssertTrue(html.contains("class=\"boundary\" x1=\"25%\""))
     XCTAssertTrue(html.contains("class=\"cross bad\" x=\"100%\""))
     XCTAssertFalse(page("holds nowhere from rtt=100ms to 20s").contains("class=\"boundary\""))
+  }
+}
+
+extension Report {
+  fileprivate func blocks(in format: ReportFormat) -> [ReportBlock] {
+    sections.flatMap { $0.blocks(in: format) }
   }
 }

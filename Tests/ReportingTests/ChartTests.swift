@@ -12,8 +12,10 @@ final class ChartTests: XCTestCase {
   ]
 
   private func lines(_ outcomes: [Outcome], _ options: ReportOptions) -> [String] {
-    TextReport(outcomes, outcomes.map { Judgement($0) }, options, .done).text
-      .split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
+    ScenarioReport(outcomes, outcomes.map { Judgement($0) }, exitCode: .done).rendered(
+      as: .terminal, options
+    )
+    .split(separator: "\n", omittingEmptySubsequences: false).dropLast().map(String.init)
   }
 
   func testTheFirstScreenHasAChartAndFitsFortyLines() {
@@ -34,7 +36,8 @@ final class ChartTests: XCTestCase {
       let sizes = [(80, 24), (160, 50)].map { width, height in
         var options = ReportOptions(width: width, charset: .braille, charts: [kind])
         options.height = height
-        let chart = Charts(outcomes: outcomes, judgements: [], frame: Frame(options)).lines(kind)
+        let chart = TerminalCharts(outcomes: outcomes, judgements: [], frame: Frame(options)).lines(
+          kind)
         return (width: chart.map(\.columns).max() ?? 0, height: chart.count)
       }
       XCTAssertTrue((70...80).contains(sizes[0].width), "\(kind) \(sizes)")
@@ -72,7 +75,8 @@ final class ChartTests: XCTestCase {
 
   func testATableLosesNoCellAndCutsNoTitleAtAnyWidth() {
     forEverySeed(count: 200) { draws in
-      var table = ReportTable(columns: [.init(title: "", alignment: .left)], fills: draws.oneIn(2))
+      var table = ReportTable()
+      table.fills = draws.oneIn(2)
       let count = draws.int(in: 1...12)
       table.columns += (0..<count).map {
         .init(title: "a rather-long t\($0)x", gap: 2, priority: draws.int(in: 0...3))

@@ -5,9 +5,8 @@ import XCTest
 /// A folder of scenarios that are held against published figures.
 final class ClaimTableTests: XCTestCase {
   private func text(_ outcomes: [Outcome]) -> String {
-    RunReport.text(
-      outcomes, judgements: outcomes.map { Judgement($0) }, options: ReportOptions(width: 80),
-      exitCode: .done)
+    ScenarioListReport(outcomes, outcomes.map { Judgement($0) }, exitCode: .done).rendered(
+      as: .terminal, ReportOptions(width: 80))
   }
 
   private func outcome(_ limit: Int64) -> Outcome {

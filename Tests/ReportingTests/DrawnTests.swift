@@ -17,9 +17,8 @@ final class DrawnTests: XCTestCase {
   }
 
   private func rows(_ outcomes: [Outcome], width: Int) -> [Substring] {
-    CompareReport.text(
-      outcomes, judgements: Judgement.comparing(outcomes),
-      options: ReportOptions(width: width, charset: .braille, charts: [.table])
+    ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
+      as: .terminal, ReportOptions(width: width, charset: .braille, charts: [.table])
     ).split(separator: "\n")
   }
 

@@ -100,9 +100,8 @@ final class HostileTests: XCTestCase {
         charts: ChartKind.allCases, by: random.below(2) == 0 ? .region : nil,
         noisePercent: random.below(30))
       let texts = [
-        RunReport.text(outcomes[0], judgement: Judgement(outcomes[0]), options: options),
-        CompareReport.text(
-          outcomes, judgements: Judgement.comparing(outcomes), options: options),
+        ScenarioReport([outcomes[0]], [Judgement(outcomes[0])]).rendered(as: .terminal, options),
+        ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(as: .terminal, options),
       ]
       for text in texts {
         for line in text.split(separator: "\n", omittingEmptySubsequences: false) {
@@ -114,13 +113,12 @@ final class HostileTests: XCTestCase {
         }
         XCTAssertTrue(controls.isEmpty, "seed \(seed)")
       }
-      _ = CompareReport.markdown(
-        outcomes, judgements: Judgement.comparing(outcomes), options: options)
-      _ = RunReport.csv(outcomes[0])
+      _ = ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(as: .markdown, options)
+      _ = ScenarioReport([outcomes[0]], []).csv(options)
       let pages = [
-        RunReport.page(outcomes[0], judgement: Judgement(outcomes[0]), options: options),
-        RunReport.page(outcomes, judgements: outcomes.map { Judgement($0) }, options: options),
-        CompareReport.page(outcomes, judgements: Judgement.comparing(outcomes), options: options),
+        ScenarioReport([outcomes[0]], [Judgement(outcomes[0])]).rendered(as: .html, options),
+        ScenarioListReport(outcomes, outcomes.map { Judgement($0) }).rendered(as: .html, options),
+        ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(as: .html, options),
       ]
       for page in pages {
         XCTAssertLessThan(page.utf8.count, 2_000_000, "seed \(seed)")
@@ -151,12 +149,12 @@ final class HostileTests: XCTestCase {
     func withoutCurves(_ text: String) -> String {
       text.replacing(/[\u{2800}-\u{28FF}]/, with: " ").replacing(/\ +\n/, with: "\n")
     }
-    let plain = CompareReport.text(outcomes, judgements: judgements, options: options)
+    let plain = ScenarioReport(outcomes, judgements).rendered(as: .terminal, options)
     options.color = true
     for theme in ReportOptions.Theme.allCases {
       for has256 in [true, false] {
         (options.theme, options.has256Colors) = (theme, has256)
-        let colored = CompareReport.text(outcomes, judgements: judgements, options: options)
+        let colored = ScenarioReport(outcomes, judgements).rendered(as: .terminal, options)
         let stripped = colored.split(separator: "\u{1B}", omittingEmptySubsequences: false)
           .enumerated().map { index, piece in
             index == 0 ? String(piece) : String(piece.drop { $0 != "m" }.dropFirst())

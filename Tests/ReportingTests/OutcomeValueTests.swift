@@ -127,8 +127,8 @@ final class OutcomeValueTests: XCTestCase {
     var older = SampleOutcome.stretched(seeds: 1..<2)
     older.topology = ""
     func compared(_ outcomes: [Outcome]) -> String {
-      CompareReport.text(
-        outcomes, judgements: outcomes.map { Judgement($0) }, options: ReportOptions(width: 200))
+      ScenarioReport(outcomes, outcomes.map { Judgement($0) }).rendered(
+        as: .terminal, ReportOptions(width: 200))
     }
     XCTAssertTrue(compared([newer, older]).contains("was saved by an older fedsim"))
     XCTAssertFalse(compared([older, older]).contains("older"))

@@ -66,7 +66,7 @@ final class SnapshotTests: XCTestCase {
           charts: [.summary, .percentiles, .cdf, .histogram, .timeline, .leaders, .heatmap, .why],
           by: .region)
         try check(
-          RunReport.text(outcome, judgement: judgement, options: options),
+          ScenarioReport([outcome], [judgement]).rendered(as: .terminal, options),
           "run-\(width)-\(charset)", width: width)
       }
     }
@@ -78,9 +78,8 @@ final class SnapshotTests: XCTestCase {
     for width in Self.widths {
       for charset in Self.charsets {
         try check(
-          CompareReport.text(
-            outcomes, judgements: judgements,
-            options: ReportOptions(width: width, charset: charset)),
+          ScenarioReport(outcomes, judgements).rendered(
+            as: .terminal, ReportOptions(width: width, charset: charset)),
           "compare-\(width)-\(charset)", width: width)
       }
     }
@@ -95,9 +94,8 @@ final class SnapshotTests: XCTestCase {
     for (count, width) in [(3, 80), (4, 80), (3, 120), (4, 120)] {
       let outcomes = Array(all.prefix(count))
       try check(
-        CompareReport.text(
-          outcomes, judgements: Judgement.comparing(outcomes),
-          options: ReportOptions(width: width, charset: .braille, charts: [.table])),
+        ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
+          as: .terminal, ReportOptions(width: width, charset: .braille, charts: [.table])),
         "table-of-\(count)-\(width)", width: width)
     }
   }
@@ -121,7 +119,7 @@ final class SnapshotTests: XCTestCase {
     for (width, charset) in [(40, ReportOptions.Charset.ascii), (80, .ascii), (80, .braille)] {
       let options = ReportOptions(width: width, charset: charset, charts: [.staleness])
       try check(
-        RunReport.text(outcome, judgement: judgement, options: options),
+        ScenarioReport([outcome], [judgement]).rendered(as: .terminal, options),
         "staleness-\(width)-\(charset)", width: width)
     }
   }
@@ -130,12 +128,12 @@ final class SnapshotTests: XCTestCase {
     let outcomes = [stretched, federated]
     let judgements = Judgement.comparing(outcomes)
     let options = ReportOptions()
-    let text = CompareReport.markdown(outcomes, judgements: judgements, options: options)
+    let text = ScenarioReport(outcomes, judgements).rendered(as: .markdown, options)
     try check(text, "compare-markdown", width: 400)
     XCTAssertEqual(
-      text, CompareReport.markdown(outcomes, judgements: judgements, options: options))
+      text, ScenarioReport(outcomes, judgements).rendered(as: .markdown, options))
     try check(
-      RunReport.markdown(outcomes[0], judgement: judgements[0], options: options),
+      ScenarioReport([outcomes[0]], [judgements[0]]).rendered(as: .markdown, options),
       "run-markdown", width: 400)
   }
 }

@@ -29,7 +29,7 @@ final class WhyTests: XCTestCase {
       var random = SplitMix(state: seed)
       let columns = (0..<(1 + random.below(4))).map { number in
         let limit = [2_000_000, 90_000_000, 3_000_000_000][random.below(3)]
-        return WhyTable.Column(
+        return LatencyComponentTable.Column(
           title: "c\(number)",
           parts: LatencyPart.allCases.map { _ in
             random.below(3) == 0 ? 0 : Int64(random.below(limit))
@@ -37,7 +37,7 @@ final class WhyTests: XCTestCase {
       }
       for unit in [ReportOptions.TimeUnit.auto, .microseconds, .seconds] {
         let frame = Frame(ReportOptions(width: 120, timeUnit: unit))
-        let lines = WhyTable(columns: columns, frame: frame).lines(caption: "WHY")
+        let lines = LatencyComponentTable(columns: columns, frame: frame).lines(caption: "WHY")
         for index in columns.indices where columns[index].parts.contains(where: { $0 > 0 }) {
           let (parts, total) = shown(lines, column: index)
           XCTAssertEqual(parts.reduce(0, +), total, "seed \(seed), column \(index)")
@@ -67,13 +67,13 @@ final class WhyTests: XCTestCase {
   func testRowsCountWhatTookTime() throws {
     // Parts that are zero everywhere have no row.
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
-    let text = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let text = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertFalse(text.contains("no leader known"))
     XCTAssertTrue(text.contains("forward to leader"))
     outcome.runs[0].attributions[0].meanParts[LatencyPart.noLeader.rawValue] = 5_000_000
-    let other = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let other = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertTrue(other.contains("no leader known"))
 
     // Seeds count by their operations.

@@ -1,9 +1,10 @@
-/// A part of a report. The raw values are the names of `--chart` and `list charts`.
+/// A table or chart that a terminal report can include. The raw values are the names that `--chart`
+/// accepts.
 public enum ChartKind: String, CaseIterable, Sendable {
   case answer, table, summary, percentiles, cdf, histogram, timeline, heatmap, leaders, staleness
   case traffic, failover, why, setup
 
-  /// One line for `list charts`.
+  /// The description that `fedsim list charts` prints.
   public var meaning: String {
     switch self {
     case .answer: "The summary and its table, in full."

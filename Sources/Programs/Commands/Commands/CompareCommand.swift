@@ -87,7 +87,7 @@ struct CompareCommand: Subcommand {
       guard let folder = own.saveFolder else { break }
       let file = OutputFile("\(folder)/\(outcome.name).result.json")
       try file.write(
-        RunReport.json(outcome, exitCode: isInterrupted ? .interrupted : nil))
+        ScenarioReport.resultFile(outcome, exitCode: isInterrupted ? .interrupted : nil))
     }
     try report(comparison, in: context)
     return comparison.exitCode
@@ -180,7 +180,7 @@ struct CompareCommand: Subcommand {
     }
     let measured = MeasuredRuns(comparison.outcomes, comparison.judgements)
     try context.write(shared.exports, measured) { render($0, true) }
-    if let path = shared.pagePath { try OutputFile(path).write(comparison.page(options(true))) }
+    try comparison.report.writePage(to: shared.pagePath, options(true))
     try context.publish(measured, render)
     let global = context.options
     if global.isQuiet || global.format != .text || global.toolFormat != nil {

@@ -68,17 +68,10 @@ struct PlanCommand: Subcommand {
       throw CommandFailure(.badInput, (error as? PlanningError)?.message ?? "\(error)")
     }
     let report = TopologyReport(result)
-    if let pagePath {
-      try OutputFile(pagePath).write(report.page(context.reportOptions(isFile: true)))
-    }
+    try report.writePage(to: pagePath, context.reportOptions(isFile: true))
     let next = try save(result, comparing: report.rivals, in: context)
     try context.publish { format, isFile in
-      switch format {
-      case .text: report.text(context.reportOptions(isFile: isFile)) + next
-      case .json: report.json
-      case .csv: report.csv
-      case .markdown: report.markdown(context.reportOptions(isFile: isFile))
-      }
+      report.document(format, context.reportOptions(isFile: isFile)) + (format == .text ? next : "")
     }
     return result.recommended == nil ? .expectationFailed : .done
   }

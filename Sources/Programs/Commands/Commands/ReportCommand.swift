@@ -53,7 +53,7 @@ struct ReportCommand: Subcommand {
   private func draw(
     numbersIn bytes: [UInt8], in context: CommandContext
   ) throws(CommandFailure) -> ExitCode {
-    guard let saved = SavedNumbers(FileText(bytes).bytes) else {
+    guard let saved = SavedReport(FileText(bytes).bytes) else {
       let kind = SavedFile(bytes)
       if let kind, kind == .compare || kind == .sweep {
         throw CommandFailure(
@@ -71,10 +71,8 @@ struct ReportCommand: Subcommand {
           + "--html."
       )
     }
-    if let path = shared.pagePath {
-      try OutputFile(path).write(saved.page(context.reportOptions(isFile: true)))
-    }
-    try context.publish { _, isFile in saved.text(context.reportOptions(isFile: isFile)) }
+    try saved.writePage(to: shared.pagePath, context.reportOptions(isFile: true))
+    try context.publish { saved.rendered(as: .terminal, context.reportOptions(isFile: $1)) }
     return saved.exitCode
   }
 }

@@ -104,7 +104,8 @@ package struct RunCommand: Subcommand {
     let report = Report(
       outcomes: outcomes, isList: isList, isInterrupted: isInterrupted, shared: shared)
     if let savePath {
-      try OutputFile(savePath).write(RunReport.json(outcomes[0], exitCode: report.exitCode))
+      try OutputFile(savePath).write(
+        ScenarioReport.resultFile(outcomes[0], exitCode: report.exitCode))
     }
     try report.publish(in: context)
     return report.exitCode

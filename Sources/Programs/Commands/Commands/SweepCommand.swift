@@ -122,15 +122,10 @@ struct SweepCommand: Subcommand {
       options.metrics = metrics
       return options
     }
-    if let pagePath { try OutputFile(pagePath).write(report.page(options(true))) }
-    try context.publish(report.measured) { format, isFile in
-      switch format {
-      case .text: report.text(options(isFile))
-      case .json: report.json(options(isFile))
-      case .csv: report.csv(options(isFile))
-      case .markdown: report.markdown(options(isFile))
-      }
-    }
+    try report.writePage(to: pagePath, options(true))
+    let outcomes = report.points.map(\.outcome)
+    let measured = MeasuredRuns(outcomes, outcomes.map { Judgement($0) })
+    try context.publish(measured) { report.document($0, options($1)) }
     return report.isInterrupted ? .interrupted : .done
   }
 }

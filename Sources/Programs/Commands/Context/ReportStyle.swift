@@ -18,3 +18,22 @@ extension CommandContext {
     return report
   }
 }
+
+extension Exportable {
+  /// Returns the document that `--format` selects.
+  func document(_ format: GlobalOptions.Format, _ options: ReportOptions) -> String {
+    switch format {
+    case .text: rendered(as: .terminal, options)
+    case .markdown: rendered(as: .markdown, options)
+    case .json: json(options)
+    case .csv: csv(options)
+    }
+  }
+}
+
+extension Reportable {
+  /// Writes the HTML page to `path`, unless that is nil.
+  func writePage(to path: String?, _ options: ReportOptions) throws(CommandFailure) {
+    if let path { try OutputFile(path).write(rendered(as: .html, options)) }
+  }
+}

@@ -29,7 +29,7 @@ package struct Listing: Sendable {
     case .text: text(width: width)
     case .json: json
     case .csv: csv
-    case .markdown: Markdown.table(columns, rows, keepsCode: true)
+    case .markdown: MarkdownRenderer.table(columns, rows, keepsCode: true)
     }
   }
 

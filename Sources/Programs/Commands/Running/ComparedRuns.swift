@@ -37,27 +37,16 @@ struct ComparedRuns: Sendable {
       : ExitCode.combined(judgements.map(\.exitCode) + findings.map(\.exitCode))
   }
 
-  func rendered(as format: GlobalOptions.Format, _ options: ReportOptions) -> String {
-    switch format {
-    case .text:
-      CompareReport.text(
-        outcomes, judgements: judgements, options: options,
-        exitCode: findings.isEmpty ? exitCode : .done) + findingsText
-    case .json:
-      CompareReport.json(
-        outcomes, judgements: judgements, options: options, exitCode: exitCode)
-    case .csv: CompareReport.csv(outcomes)
-    case .markdown: CompareReport.markdown(outcomes, judgements: judgements, options: options)
-    }
-  }
+  var report: ScenarioReport { ScenarioReport(outcomes, judgements, exitCode: exitCode) }
 
-  func page(_ options: ReportOptions) -> String {
-    CompareReport.page(outcomes, judgements: judgements, options: options)
+  func rendered(as format: GlobalOptions.Format, _ options: ReportOptions) -> String {
+    guard format == .text, !findings.isEmpty else { return report.document(format, options) }
+    return ScenarioReport(outcomes, judgements, exitCode: .done).document(.text, options)
+      + findingsText
   }
 
   /// The last lines of the report, for rules of `--fail-on`, with the exit code below them.
   private var findingsText: String {
-    guard !findings.isEmpty else { return "" }
     let failed = findings.count { $0.exitCode == .expectationFailed }
     let head =
       "FAIL-ON  \(failed) of \(findings.count) \(findings.count == 1 ? "rule" : "rules") failed\n"

@@ -33,7 +33,7 @@ final class FinishedPoints: Sendable {
       points: [SweepPoint(values: variant.values, outcome: outcome)], rule: variant.rule)
     var options = ReportOptions()
     options.metrics = sweep.metrics
-    let line = report.line(options)
+    let line = report.progressLine(options)
     if !line.isEmpty { state.withLock { $0.lines += line + "\n" } }
   }
 

@@ -17,7 +17,7 @@ struct CompareAnswer {
       [Overload(ofRequestsIn: facts.outcome), Overload(ofChangesIn: facts.outcome)]
         .compactMap { $0.map { "In \(letter(index)), \($0.sentence.uncapitalizedFirst)" } }
     }
-    let losses = Decision(facts.map(\.outcome))?.sentences ?? []
+    let losses = FailoverComparison(facts.map(\.outcome))?.sentences ?? []
     let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
     let found = overloads + losses + rest.compactMap(\.self)
     return found.isEmpty ? ["No difference was found."] : found
@@ -25,11 +25,8 @@ struct CompareAnswer {
 
   /// The cause of the worst number of each outcome. Outcomes with the same cause share a sentence.
   var causes: [String] {
-    let firsts = facts.map { Diagnosis(facts: $0, isBrief: isBrief).sentences.first }
-    return firsts.indices.compactMap { index in
-      guard let text = firsts[index], firsts.firstIndex(of: text) == index else { return nil }
-      return "\(Self.list(firsts.indices.filter { firsts[$0] == text }.map(letter))): \(text)"
-    }
+    let firsts = facts.map { CauseSummary(facts: $0, isBrief: isBrief).sentences.first }
+    return firsts.groupedByText.map { "\($1.listed): \($0)" }
   }
 
   /// "B (a cluster in each of three regions)" where that tells them apart, else "B (federated)".
@@ -38,7 +35,7 @@ struct CompareAnswer {
     guard !texts.contains(""), Set(texts).count == texts.count, texts.count == 2 else {
       return name(index)
     }
-    return "\(letter(index)) (\(facts[index].plain(texts[index])))"
+    return "\(letter(index)) (\(facts[index].outcome.withoutProvider(texts[index])))"
   }
 
   private func name(_ index: Int) -> String {
@@ -53,9 +50,7 @@ struct CompareAnswer {
         + "normal operation. Simulate it again to compare latencies."
     }
     // An overloaded cluster has no usual latency, and its own sentence says so.
-    if facts.contains(where: { !$0.hasFaults && Overload(ofRequestsIn: $0.outcome) != nil }) {
-      return nil
-    }
+    if facts.contains(where: { !$0.hasFaults && $0.isOverloaded }) { return nil }
     let kinds = ServiceKind.allCases.filter { kind in facts.allSatisfy { $0.usual(kind) != nil } }
     guard let first = kinds.first else { return nil }
     let ranges = facts.compactMap { $0.range(of: first) }
@@ -66,7 +61,7 @@ struct CompareAnswer {
     text +=
       Set(texts).count == 1
       ? "\(texts[0]) in \(facts.count == 2 ? "both" : "all of them")"
-      : Self.list(facts.indices.map { "\(texts[$0]) in \(subject($0))" })
+      : facts.indices.map { "\(texts[$0]) in \(subject($0))" }.listed
     if ranges.contains(where: PlainNumber.differs) { text += ", depending on the client's region" }
     return text + (kinds.dropFirst().first.map { remark(on: $0, beside: ranges) } ?? "") + "."
   }
@@ -79,19 +74,20 @@ struct CompareAnswer {
       return PlainNumber.differs(min(a, b)...max(a, b)) ? (a < b ? 0 : 1) : nil
     }
     guard facts.count == 2, let winner = faster(ranges), winner != faster(first) else { return "" }
-    return "; a \(kind.noun) takes \(Self.each(ranges.map(PlainNumber.span)))"
+    return
+      "; a \(kind.noun) takes \(ranges.map { PlainNumber.span($0) as String? }.listedByScenario)"
   }
 
   // MARK: An outage
 
   private var outage: String? {
-    guard facts.contains(where: { $0.hasTrouble || $0.hasFaults }) else { return nil }
-    let conditions = facts.map { EventWords(outcome: $0.outcome).condition }
+    guard facts.contains(where: { $0.hasFailures || $0.hasFaults }) else { return nil }
+    let conditions = facts.map { EventDescription(outcome: $0.outcome).condition }
     let isShared = Set(conditions).count == 1
     if facts.count > 2 { return longestGaps(isShared ? conditions[0] : nil) }
     let texts = facts.map { facts in
-      let words = ServiceWords(facts: facts)
-      return words.briefTrouble + (isBrief ? "" : words.slower)
+      let words = DowntimeDescription(facts: facts)
+      return words.briefText + (isBrief ? "" : words.slowdownClause)
     }
     if let shared = conditions.first, isShared {
       return (shared.map { "Then \($0.dropFirst("When ".count)). " } ?? "") + Self.sentences(texts)
@@ -104,29 +100,15 @@ struct CompareAnswer {
 
   /// Of several outcomes the longest time alone; the table has the places.
   private func longestGaps(_ condition: String?) -> String {
-    let texts = facts.map { facts in
-      facts.gaps.first?.text ?? "none"
-    }
-    let text = "the longest downtime is \(Self.each(texts))."
+    let texts: [String?] = facts.map { $0.gaps.first?.text ?? "none" }
+    let text = "the longest downtime is \(texts.listedByScenario)."
     return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
   }
 
-  /// "3 s in A and B and 5 s in C".
-  static func each(_ texts: [String?]) -> String {
-    var distinct: [String] = []
-    for case let text? in texts where !distinct.contains(text) { distinct.append(text) }
-    return list(
-      distinct.map { text in
-        "\(text) in \(list(texts.indices.filter { texts[$0] == text }.map(letter)))"
-      })
-  }
-
   /// Returns one sentence for each distinct text, with the letters of the scenarios that have it.
-  private static func sentences(_ texts: [String]) -> String {
-    texts.indices.filter { texts.firstIndex(of: texts[$0]) == $0 }.map { index in
-      let letters = texts.indices.filter { texts[$0] == texts[index] }.map(letter)
-      return "In \(letters.count < texts.count ? list(letters) : "both"), \(texts[index])."
-    }.joined(separator: " ")
+  private static func sentences(_ texts: [String?]) -> String {
+    texts.groupedByText.map { "In \($1.count < texts.count ? $1.listed : "both"), \($0)." }
+      .joined(separator: " ")
   }
 
   // MARK: The price
@@ -136,7 +118,7 @@ struct CompareAnswer {
     let texts = facts.enumerated().compactMap { index, facts -> String? in
       guard facts.outcome.hasFederation else { return nil }
       let replication = ReplicationFacts(facts.outcome)
-      let stale = replication?.isCutShort == true ? nil : StaleReadSummary(facts.outcome)
+      let stale = replication?.isLowerBound == true ? nil : StaleReadSummary(facts.outcome)
       return (stale.map { $0.text + "." } ?? replication?.sentence).map {
         "In \(letter(index)), \($0.uncapitalizedFirst)"
       }
@@ -150,10 +132,10 @@ struct CompareAnswer {
     let found = times.indices.compactMap { index in
       times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
     }
-    let others = times.indices.filter { times[$0] == nil }.map(letter)
+    let others = times.letters { $0 == nil }
     guard !found.isEmpty else { return nil }
-    return "The hub detects a lost cluster after \(Self.list(found))"
-      + (others.isEmpty ? "." : "; it is not detected in \(Self.list(others)).")
+    return "The hub detects a lost cluster after \(found.listed)"
+      + (others.isEmpty ? "." : "; it is not detected in \(others.listed).")
   }
 
   private var staleReads: String? {
@@ -162,14 +144,12 @@ struct CompareAnswer {
         found.share > 0 ? "\(letter(index)) (\(PlainNumber.share(found.share)))" : nil
       }
     }
-    return parts.isEmpty ? nil : "Some reads are stale in \(Self.list(parts))."
+    return parts.isEmpty ? nil : "Some reads are stale in \(parts.listed)."
   }
 
   /// The sentence that names the outcome with much more traffic between regions, if there is one.
   private var traffic: String? {
-    let bytes = facts.map { facts in
-      Measure.traffic.values(of: facts.outcome).interval?.median ?? 0
-    }
+    let bytes = facts.map { $0.trafficPerSecond ?? 0 }
     guard facts.count == 2, let most = bytes.max(), let least = bytes.min(), least > 0,
       most * 2 >= least * 3, let times = PlainNumber.times(most, least)
     else { return nil }
@@ -177,12 +157,4 @@ struct CompareAnswer {
     return "\(letter(index)) sends \(times) as much traffic between regions."
   }
 
-  static func list(_ parts: [String]) -> String {
-    guard let last = parts.last, parts.count > 1 else { return parts.joined() }
-    return parts.dropLast().joined(separator: ", ") + " and " + last
-  }
-}
-
-extension String {
-  var uncapitalizedFirst: String { prefix(1).lowercased() + dropFirst() }
 }

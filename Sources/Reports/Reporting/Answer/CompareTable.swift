@@ -2,40 +2,43 @@ import Results
 import Statistics
 import Text
 
-/// The outcomes side by side: what a normal day is like, what an outage costs, and the price.
+/// The main numbers of several scenarios side by side: latency, the effect of faults, and costs.
 struct CompareTable {
-  let facts: [ServiceFacts]
-  let frame: Frame
-  let decision: Decision?
-
+  private let facts: [ServiceFacts]
+  private let frame: Frame
   /// Whether to leave out the rows that matter least.
   private let isBrief: Bool
+  /// The failover of each scenario; nil unless all are federations with faults.
+  let failover: FailoverComparison?
 
   init(_ outcomes: [Outcome], _ frame: Frame, isBrief: Bool = false) {
     facts = outcomes.map { ServiceFacts(outcome: $0) }
-    (self.frame, self.isBrief, decision) = (frame, isBrief, Decision(outcomes))
+    (self.frame, self.isBrief, failover) = (frame, isBrief, FailoverComparison(outcomes))
   }
 
-  func lines() -> [Line] {
-    table.rows.isEmpty ? [] : table.lines(in: frame.options.width)
-  }
+  private var isBeforeFaults: Bool { facts.contains(where: \.isBeforeFaults) }
 
-  /// Says which part of the run the latencies are from, if there are faults.
-  var caption: String? {
-    facts.contains(where: \.isBeforeFaults)
-      ? "Latencies are from before the fault unless stated otherwise." : nil
-  }
-
-  var table: ReportTable {
-    var table = ReportTable(
-      columns: [.init(title: "", alignment: .left, preferred: 26)], fills: false)
-    table.columns += facts.enumerated().map {
-      .init(title: "\(letter($0)) \($1.outcome.name)", gap: 2, style: .series($0))
+  /// The table with the best values of each row marked; empty if it has no rows.
+  var blocks: [ReportBlock] {
+    let outcomes = facts.map(\.outcome)
+    var table = ReportTable(preferred: 26)
+    table.isFullWidth = true
+    for (index, name) in outcomes.pageNames.enumerated() {
+      table.add(
+        .init(title: outcomes.letteredName(index), gap: 2, style: name.style, pageName: name))
     }
-    table.rows = rows().filter { row in
-      row.cells.contains { $0 != nil } && (row.isEssential || !isBrief)
-    }.map { row in [.init(row.title)] + row.cells.map { .init($0 ?? "-") } }
-    return table
+    for row in rows()
+    where row.cells.contains(where: { $0 != nil }) && (row.isEssential || !isBrief) {
+      let texts = row.cells.map { $0 ?? "-" }
+      let best = ParsedQuantity.bestIndexes(of: texts)
+      table.rows.append(
+        [Span(row.title)] + texts.enumerated().map { Span($1, best.contains($0) ? .best : .plain) })
+    }
+    let note =
+      "✓ marks the best value of a row and any value within 10% or 1 ms of it, unless all are that "
+      + "close. Ranges cover the regions and are compared by their upper end. "
+      + (isBeforeFaults ? "Latencies are from before the fault unless stated otherwise." : "")
+    return table.rows.isEmpty ? [] : [.table(table), .smallPrint(note)]
   }
 
   struct Row {
@@ -45,88 +48,64 @@ struct CompareTable {
     var cells: [String?]
   }
 
-  func rows() -> [Row] {
-    guard let decision else { return usualRows() }
+  private func rows() -> [Row] {
+    guard let failover else { return usualRows() }
     let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
     // The short form has room for the effects of the faults, or for the rest, but not for both.
-    let effects = isBrief && decision.sentences.isEmpty ? [] : decision.rows
+    let effects = isBrief && failover.sentences.isEmpty ? [] : failover.rows
     guard !effects.isEmpty else { return rest }
     return effects + [Row(title: "Overall", cells: facts.map { _ in "" })]
       + rest.map { Row(title: " " + $0.title, cells: $0.cells) }
   }
 
   private func usualRows() -> [Row] {
-    let kinds = ServiceKind.allCases.filter { kind in
-      facts.contains { $0.outcome.hasData(kind.metric) }
-    }.prefix(3)
-    let phase = caption == nil ? "" : " (no fault)"
-    var rows = kinds.enumerated().flatMap { index, kind in
-      [
-        Row(
-          title: "\(kind.noun), median\(phase)", isEssential: index < 2,
-          cells: facts.map { $0.range(of: kind).map(PlainNumber.span) }),
-        Row(
-          title: "\(kind.noun), p99\(phase)",
-          cells: facts.map { $0.range(of: kind, \.p99).map(PlainNumber.span) }),
-      ].prefix(index == 0 ? 2 : 1)
+    var rows: [Row] = []
+    func add(_ title: String, isEssential: Bool = true, _ cell: (ServiceFacts) -> String?) {
+      rows.append(Row(title: title, isEssential: isEssential, cells: facts.map(cell)))
     }
-    if decision == nil, facts.contains(where: \.hasFaults), let kind = kinds.first {
-      rows.append(
-        Row(
-          title: "\(kind.noun), median (in fault)", isEssential: true,
-          cells: facts.map { duringFault(kind, $0) }))
+    let phase = isBeforeFaults ? " (no fault)" : ""
+    for (index, kind) in facts.kinds.prefix(3).enumerated() {
+      add("\(kind.noun), median\(phase)", isEssential: index < 2) {
+        $0.range(of: kind).map(PlainNumber.span)
+      }
+      guard index == 0 else { continue }
+      add("\(kind.noun), p99\(phase)", isEssential: false) {
+        $0.range(of: kind, \.p99).map(PlainNumber.span)
+      }
     }
-    rows.append(Row(title: "downtime", isEssential: true, cells: facts.map(gap)))
-    rows.append(Row(title: "failed requests", isEssential: true, cells: facts.map(failures)))
-    let overloads = facts.map { Overload(ofRequestsIn: $0.outcome) }
-    rows.append(
-      Row(
-        title: "answered of offered, per s", isEssential: true,
-        cells: overloads.map {
-          $0.map { "\(Overload.rate($0.achieved)) of \(Overload.rate($0.offered))" }
-        }))
+    if failover == nil, facts.contains(where: \.hasFaults), let kind = facts.kinds.first {
+      add("\(kind.noun), median (in fault)") { duringFault(kind, $0) }
+    }
+    add("downtime", downtime)
+    add("failed requests") { $0.failureRate() }
+    add("answered of offered, per s") {
+      Overload(ofRequestsIn: $0.outcome).map {
+        "\(Overload.rate($0.achieved)) of \(Overload.rate($0.offered))"
+      }
+    }
     let isOfOthers = facts.contains { StaleReadSummary($0.outcome)?.isOfOthers == true }
-    let stale = isOfOthers ? "stale remote reads" : "stale reads"
-    rows.append(Row(title: stale, isEssential: true, cells: facts.map(staleness)))
-    rows.append(
-      Row(
-        title: "replication lag, median", isEssential: true,
-        cells: facts.map { ReplicationFacts($0.outcome)?.medianText }))
-    let traffic = Measure.traffic
-    rows.append(
-      Row(
-        title: "cross-region traffic",
-        cells: facts.map { facts in
-          traffic.values(of: facts.outcome).interval.map { traffic.quantity.text($0.median) }
-        }))
+    add(isOfOthers ? "stale remote reads" : "stale reads", staleness)
+    add("replication lag, median") { ReplicationFacts($0.outcome)?.medianText }
+    add("cross-region traffic", isEssential: false) {
+      $0.trafficPerSecond.map { Quantity.byteRate.text($0) }
+    }
     if let price = frame.options.pricePerGigabyte {
-      rows.append(
-        Row(
-          title: "traffic cost per month", isEssential: true,
-          cells: facts.map { cost($0.outcome, price) }))
+      add("traffic cost per month") {
+        $0.trafficPerSecond.map { TrafficTable.cost(ofBytes: Int128($0) * 2_592_000, price: price) }
+      }
     }
     return rows
   }
 
-  private func gap(_ service: ServiceFacts) -> String? {
+  private func downtime(_ service: ServiceFacts) -> String? {
     if service.users.isEmpty { return nil }
     let gaps = service.gaps
     guard let worst = gaps.first else { return "none" }
-    var time = worst.text
-    if worst.missing == .writes { time += " (writes)" }
-    if worst.missing == .reads { time += " (reads)" }
-    if facts.count > 2 || decision != nil { return time }
-    if service.everybodyWaited { return "\(time) everywhere" }
+    let time = worst.textWithOperation
+    if facts.count > 2 || failover != nil { return time }
+    if service.allClientsWereDown { return "\(time) everywhere" }
     return gaps.count == 1
-      ? "\(time) in \(service.plain(worst.users.name))" : "up to \(time) in \(gaps.count) regions"
-  }
-
-  func failures(_ facts: ServiceFacts) -> String? {
-    let offered = facts.count(.operationsOffered)
-    guard offered > 0 else { return nil }
-    let failed = facts.count(.operationsFailed)
-    return failed == 0
-      ? "none" : PlainNumber.share(Int64(Int128(failed) * 1_000_000 / Int128(offered)))
+      ? "\(time) in \(service.name(of: worst.users))" : "up to \(time) in \(gaps.count) regions"
   }
 
   private func staleness(_ facts: ServiceFacts) -> String? {
@@ -142,12 +121,8 @@ struct CompareTable {
 
   private func duringFault(_ kind: ServiceKind, _ facts: ServiceFacts) -> String? {
     if facts.mostFailDuringFaults { return "most fail" }
-    let medians = facts.users.compactMap { facts.latency(kind, .fault, of: $0)?.median }
-    return medians.min().flatMap { low in medians.max().map { PlainNumber.span(low...$0) } }
+    return facts.users.compactMap { facts.latency(kind, .fault, of: $0)?.median }.range.map(
+      PlainNumber.span)
   }
 
-  private func cost(_ outcome: Outcome, _ price: Int64) -> String? {
-    guard let bytes = Measure.traffic.values(of: outcome).interval?.median else { return nil }
-    return "$" + TrafficTable.dollars(bytes: Int64(clamping: Int128(bytes) * 2_592_000), price)
-  }
 }

@@ -12,6 +12,14 @@ enum PlainNumber {
     return "\(number(nanoseconds, per: scale.size)) \(scale.name)"
   }
 
+  /// Returns a duration, or "none" if it is 0.
+  static func durationOrNone(_ nanoseconds: Int64) -> String {
+    nanoseconds == 0 ? "none" : duration(nanoseconds)
+  }
+
+  /// Returns a count with its thousands grouped, or "none" if it is 0.
+  static func countOrNone(_ count: Int64) -> String { count == 0 ? "none" : count.grouped }
+
   /// Two durations in one unit: "145 / 254 ms".
   static func pair(_ one: Int64, _ other: Int64) -> String {
     // In the unit of the first, unless the second would be long in it.

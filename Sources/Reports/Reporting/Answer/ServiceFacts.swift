@@ -52,6 +52,8 @@ struct ServiceFacts {
     var isScattered: Bool { longest * 4 < time || time < failing / 10 }
     /// "121 s", "43 s in total".
     var text: String { PlainNumber.duration(time) + (longest * 10 < time * 8 ? " in total" : "") }
+    /// `text`, followed by " (writes)" or " (reads)" if only those failed.
+    var textWithOperation: String { text + (missing.operation.map { " (\($0)s)" } ?? "") }
   }
 
   let outcome: Outcome
@@ -72,8 +74,7 @@ struct ServiceFacts {
     let present = Set(outcome.labelValues(.region, of: .operationsOffered))
     // One pass, as there may be a thousand clusters.
     var served: [String: Set<String>] = [:]
-    for record in outcome.runs.lazy.flatMap(\.records)
-    where record.metric == .unserved && record.window == nil {
+    for record in outcome.wholeRunRecords(.unserved) {
       guard let region = record.labels[.region], let cluster = record.labels[.cluster] else {
         continue
       }
@@ -90,25 +91,37 @@ struct ServiceFacts {
   var isOlder: Bool { !outcome.faults.isEmpty && outcome.topology.isEmpty }
 
   /// Whether there was normal time beside that of faults.
-  var hasFaults: Bool { outcome.runs.contains { !$0.disturbances.isEmpty } }
+  var hasFaults: Bool { outcome.isDisturbed }
+
+  /// Whether requests were offered faster than the clusters answered them.
+  var isOverloaded: Bool { Overload(ofRequestsIn: outcome) != nil }
+
+  /// The median over the seeds of the traffic between regions in bytes per second; nil without data.
+  var trafficPerSecond: Int64? { Measure.traffic.values(of: outcome).interval?.median }
 
   /// Whether `usual` latencies are those before the first fault.
   var isBeforeFaults: Bool { hasFaults && hasNormalDay }
 
+  /// Returns the name of `users` without the provider that all regions have in common.
+  func name(of users: Users) -> String { outcome.withoutProvider(users.name) }
+
   /// Returns " from" and the region of `users`, or nothing if there are no other clients.
-  func origin(_ users: Users) -> String { self.users.count > 1 ? " from \(plain(users.name))" : "" }
+  func origin(_ users: Users) -> String { self.users.count > 1 ? " from \(name(of: users))" : "" }
 
   /// Returns the lowest and the highest `usual` value of any region; nil without data.
   func range(of kind: ServiceKind, _ value: (Latency) -> Int64 = \.median) -> ClosedRange<Int64>? {
-    var values: [Int64] = users.compactMap { usual(kind, of: $0).map(value) }
-    if values.isEmpty { values = usual(kind).map { [value($0)] } ?? [] }
-    return values.min().flatMap { low in values.max().map { low...$0 } }
+    usualByUsers(kind).map { value($0.latency) }.range ?? usual(kind).map { value($0)...value($0) }
+  }
+
+  /// Returns the `usual` latency of each client region that has one.
+  func usualByUsers(_ kind: ServiceKind) -> [(users: Users, latency: Latency)] {
+    users.compactMap { users in usual(kind, of: users).map { (users, $0) } }
   }
 
   /// Returns the median of the region with the highest `usual` one, for each seed.
   func slowestMedians(_ kind: ServiceKind) -> [Int64] {
-    let medians = users.compactMap { users in usual(kind, of: users).map { (users, $0.median) } }
-    let labels = medians.max { $0.1 < $1.1 }?.0.labels ?? .none
+    let labels =
+      usualByUsers(kind).max { $0.latency.median < $1.latency.median }?.users.labels ?? .none
     let values = outcome.value(
       kind.metric, .p50, filter: labels, phase: hasNormalDay ? .normal : .after
     ).present
@@ -122,10 +135,8 @@ struct ServiceFacts {
 
   /// Whether most of what is asked for during faults fails.
   var mostFailDuringFaults: Bool {
-    func count(_ metric: Metric) -> Int64 {
-      outcome.value(metric, .value, phase: .fault).present.reduce(0, +)
-    }
-    return count(.operationsFailed) * 2 > count(.operationsOffered)
+    outcome.total(.operationsFailed, phase: .fault) * 2
+      > outcome.total(.operationsOffered, phase: .fault)
   }
 
   /// Whether one fault lasted a while, and requests fail only once it is over.
@@ -133,44 +144,30 @@ struct ServiceFacts {
     guard outcome.faults.count == 1, outcome.steps.isEmpty, let start = outcome.faults[0].start,
       let end = outcome.faults[0].end, start < end, end < outcome.duration
     else { return false }
-    func failures(_ phase: RunPhase) -> Int64 {
-      outcome.value(.operationsFailed, .value, phase: phase).present.reduce(0, +)
-    }
+    func failures(_ phase: RunPhase) -> Int64 { outcome.total(.operationsFailed, phase: phase) }
     return failures(.after) > 0 && failures(.fault) == 0 && failures(.normal) == 0
   }
 
   /// Whether a cluster had no leader in all the time that was measured, of any run.
   var hasClusterWithoutLeader: Bool {
     outcome.runs.contains { run in
-      let time = run.endTime - (run.measuredFrom ?? outcome.warmup)
-      return run.records.contains { record in
-        guard record.metric == .leaderless, record.window == nil,
-          case .scalar(let value) = record.value
-        else { return false }
-        return time > 0 && value >= time
-      }
+      let time = run.endTime - outcome.measurementStart(of: run)
+      return time > 0 && run.wholeRunRecords(.leaderless).contains { $0.scalar >= time }
     }
   }
 
   /// The error that most failed requests are answered with, in etcd's words.
   var mainError: String? {
     var counts: [String: Int64] = [:]
-    var all: Int64 = 0
-    for record in outcome.runs.lazy.flatMap(\.records)
-    where record.metric == .errors && record.window == nil {
-      guard let error = record.labels[.kind], case .scalar(let count) = record.value else {
-        continue
-      }
-      counts[error, default: 0] += count
-      all += count
+    for record in outcome.wholeRunRecords(.errors) {
+      if let error = record.labels[.kind] { counts[error, default: 0] += record.scalar }
     }
+    let all = counts.values.reduce(0, +)
     // Only one can be more than half.
     return counts.sorted { $0.key < $1.key }.first { 2 * $0.value > all }?.key
   }
 
-  func latency(
-    _ kind: ServiceKind, _ phase: RunPhase?, of users: Users? = nil
-  ) -> Latency? {
+  func latency(_ kind: ServiceKind, _ phase: RunPhase?, of users: Users? = nil) -> Latency? {
     let histogram = outcome.histogram(kind.metric, filter: users?.labels ?? .none, phase: phase)
     guard histogram.count > 0 else { return nil }
     let found = histogram.quantiles(partsPerMillion: [400_000, 500_000, 600_000, 990_000])
@@ -185,9 +182,9 @@ struct ServiceFacts {
     func found(_ metric: Metric, _ labels: Labels, _ missing: Gap.Missing) -> Gap? {
       let bySeed = outcome.value(metric, .value, filter: labels).perSeed.map { $0.value ?? 0 }
       let times = bySeed.filter { $0 > 0 }
-      guard let middle = times.sorted().dropFirst(times.count / 2).first,
-        let run = bySeed.firstIndex(of: middle)
-      else { return nil }
+      guard let middle = times.upperMedian, let run = bySeed.firstIndex(of: middle) else {
+        return nil
+      }
       let failing =
         Int128(outcome.duration) * Int128(count(.operationsFailed, of: users))
         / Int128(max(1, count(.operationsOffered, of: users)))
@@ -216,16 +213,29 @@ struct ServiceFacts {
     outcome.labelValues(.region, of: .absent).compactMap { region in
       let users = Users(region: region)
       let times = outcome.value(.absent, .value, filter: users.labels).present
-      guard let middle = times.sorted().dropFirst(times.count / 2).first, middle > 0 else {
-        return nil
-      }
+      guard let middle = times.upperMedian, middle > 0 else { return nil }
       return Gap(users: users, time: middle, run: 0, bySeed: times)
     }
   }
 
   /// Of all runs.
   func count(_ metric: Metric, of users: Users? = nil) -> Int64 {
-    outcome.value(metric, .value, filter: users?.labels ?? .none).present.reduce(0, +)
+    outcome.total(metric, filter: users?.labels ?? .none)
   }
 
+  /// Returns the share of requests that failed, such as "2.2%" or "none"; nil without requests.
+  func failureRate(of users: Users? = nil) -> String? {
+    let (failed, offered) = (
+      count(.operationsFailed, of: users), count(.operationsOffered, of: users)
+    )
+    guard offered > 0 else { return nil }
+    return failed == 0 ? "none" : PlainNumber.share(partsPerMillion(failed, of: offered))
+  }
+}
+
+extension [ServiceFacts] {
+  /// The kinds of request that any of the scenarios has.
+  var kinds: [ServiceKind] {
+    ServiceKind.allCases.filter { kind in contains { $0.kinds.contains(kind) } }
+  }
 }

@@ -17,15 +17,15 @@ struct StaleReadSummary {
   init?(_ outcome: Outcome) {
     guard outcome.measuresStaleness else { return nil }
     var (all, foreign) = (Histogram(), Histogram())
-    for record in outcome.runs.lazy.flatMap(\.records) where record.metric == .staleness {
-      guard record.window == nil, case .distribution(let found) = record.value else { continue }
+    for record in outcome.wholeRunRecords(.staleness) {
+      guard let found = record.samples else { continue }
       all.merge(found)
       if let from = record.labels[.from], from != record.labels[.to] { foreign.merge(found) }
     }
     isOfOthers = outcome.hasFederation && foreign.count > 0 && foreign.count < all.count
     let histogram = isOfOthers ? foreign : all
     let stale = histogram.nonZero.reduce(Int64(0)) { $1.value > 0 ? $0 + $1.count : $0 }
-    share = Int64(Int128(stale) * 1_000_000 / Int128(max(1, histogram.count)))
+    share = partsPerMillion(stale, of: histogram.count)
     age = histogram.quantile(partsPerMillion: 1_000_000 - share / 2)
     (most, reads) = (histogram.max, histogram.count)
   }
@@ -48,9 +48,7 @@ extension Outcome {
     guard hasData(.staleness) else { return false }
     guard hasFederation else { return true }
     return runs.contains { run in
-      run.records.contains { record in
-        record.metric == .staleness && record.labels[.from] != record.labels[.to]
-      }
+      run.records.contains { $0.metric == .staleness && $0.labels[.from] != $0.labels[.to] }
     }
   }
 }

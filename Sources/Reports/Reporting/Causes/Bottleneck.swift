@@ -6,28 +6,25 @@ import Text
 struct Bottleneck {
   let cause: Cause
 
-  /// Finds the queue with the largest total wait among those whose mean wait is `least` nanoseconds
-  /// or more, and that existed for `lasting` nanoseconds per run. `isWanted` can restrict the
-  /// kinds.
+  /// Finds the queue with the largest total wait, among those of a wanted kind that had a mean wait
+  /// of at least `minWait` for `lasting` per run. Both are in nanoseconds.
   init?(
-    in outcome: Outcome, waitingAtLeast least: Int64, lasting: Int64 = 500_000_000,
+    in outcome: Outcome, waitingAtLeast minWait: Int64, lasting: Int64 = 500_000_000,
     where isWanted: (QueueKind) -> Bool = { _ in true }
   ) {
     var waits: [Labels: Histogram] = [:]
     for record in outcome.runs.lazy.flatMap(\.records) where record.metric == .queueWait {
-      if case .distribution(let samples) = record.value {
-        waits[record.labels, default: Histogram()].merge(samples)
-      }
+      if let samples = record.samples { waits[record.labels, default: Histogram()].merge(samples) }
     }
     let longest = waits.sorted { $0.key < $1.key }.filter { labels, samples in
       // Queues are sampled every 100 ms.
-      samples.count >= lasting / 100_000_000 * Int64(outcome.runs.count) && samples.mean >= least
+      samples.count >= lasting / 100_000_000 * Int64(outcome.runs.count) && samples.mean >= minWait
         && labels[.kind].flatMap(QueueKind.init).map(isWanted) == true
     }.max { $0.value.sum < $1.value.sum }
     guard let labels = longest?.key, let kind = labels[.kind].flatMap(QueueKind.init) else {
       return nil
     }
-    let names = [labels[.from], labels[.to]].map { ServiceFacts(outcome: outcome).plain($0 ?? "") }
+    let names = [labels[.from], labels[.to]].map { outcome.withoutProvider($0 ?? "") }
     let cause = kind.cause(
       at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])")
     let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
@@ -53,7 +50,8 @@ extension QueueKind {
 
 /// A period in which work was offered faster than it was completed.
 struct Overload {
-  /// Thousandths of a request or change per second, from the run with the median offered rate.
+  /// The offered and the completed rate, in thousandths of a request or change per second. They are
+  /// from the run with the median offered rate.
   let offered: Int64
   let achieved: Int64
   let cause: Cause
@@ -67,7 +65,7 @@ struct Overload {
   init?(ofChangesIn outcome: Outcome) { self.init(outcome, ofRequests: false) }
 
   private init?(_ outcome: Outcome, ofRequests: Bool) {
-    let found = outcome.runs.compactMap { Self.worst(in: $0, ofRequests: ofRequests) }
+    let found = outcome.runs.compactMap { Self.largestBacklog(in: $0, ofRequests: ofRequests) }
       .sorted { $0.offered < $1.offered }
     guard let median = found.dropFirst(found.count / 2).first, let kind = median.labels[.kind]
     else { return nil }
@@ -87,18 +85,19 @@ struct Overload {
     let counted =
       outcome.value(ofRequests ? .operationsSucceeded : .changesDelivered, .value).merged ?? 0
     let expected = Int128(achieved) * Int128(outcome.duration - outcome.warmup) / 1_000_000_000_000
-    let isEarlier = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
+    let includesWarmUpBacklog = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
     sentence =
       "\(subject) is overloaded\(runs): \(Self.rate(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
       + " and \(Self.rate(achieved)) are \(ofRequests ? "answered" : "delivered")"
-      + (isEarlier ? ", including the backlog from the warm-up. " : ". ")
+      + (includesWarmUpBacklog ? ", including the backlog from the warm-up. " : ". ")
       + "The bottleneck is \(cause.described(in: outcome))."
   }
 
   private typealias Rates = (labels: Labels, offered: Int64, achieved: Int64)
 
-  private static func worst(in run: SeedResult, ofRequests: Bool) -> Rates? {
+  /// Returns the overload of `run` with the largest difference between its rates; nil for none.
+  private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> Rates? {
     let offered = run.records.filter {
       $0.metric == .overloadOffered && $0.isRequestOverload == ofRequests
     }

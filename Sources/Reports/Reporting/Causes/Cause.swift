@@ -2,7 +2,7 @@ import Results
 import Statistics
 import Text
 
-/// The largest cause of a bad number, and the setting that controls it.
+/// The main cause of a poor result, such as high latency, and the setting that controls it.
 struct Cause: Equatable {
   /// A noun phrase, such as "the round trip to the leader".
   var text: String
@@ -19,67 +19,61 @@ struct Cause: Equatable {
   }
 }
 
-/// The explanations that the first screen gives for one scenario.
-struct Diagnosis {
+/// The sentences that explain one scenario's downtime, failures, latency and replication lag.
+struct CauseSummary {
   let facts: ServiceFacts
   /// Whether to name only the longest stage of the downtime.
   var isBrief: Bool = false
 
-  /// One sentence for each number that is bad, the most serious first.
+  /// One sentence for each poor result, the most serious first.
   var sentences: [String] {
-    let outcome = facts.outcome
     let latency = LatencyCause(facts: facts)
-    let isOverloaded = Overload(ofRequestsIn: outcome) != nil
-    let service: [String?] =
-      isOverloaded && !facts.hasFaults
-      ? []
-      : [
-        DowntimeSplit(worstOf: facts)?.sentence(isBrief: isBrief) ?? failures,
-        latency.usualSentence,
-        latency.changeSentence,
-      ]
-    return
-      (service + [ReplicationFacts(outcome)?.causeSentence, leases, latency.watchSentence, startUp])
-      .compactMap(\.self)
-  }
-
-  /// Explains failed requests that did not add up to any downtime.
-  private var failures: String? {
-    let failed = facts.count(.operationsFailed)
-    guard failed > 0 else { return nil }
-    let cause: Cause
-    if facts.count(.callsToDead) > failed / 2 {
-      cause = DowntimeStage.deadEndpoints.cause(in: facts, members: [])
-    } else if let error = facts.mainError {
-      let isTimeout = ["timed out", "deadline exceeded", "unanswered"].contains(
-        where: error.contains)
-      let queue = isTimeout ? Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) : nil
-      if let queue {
-        cause = queue.cause
-      } else if isTimeout, facts.outcome.settings["steps.takes"] != nil {
-        cause = DowntimeStage.backendBlocked.cause(in: facts, members: [])
-      } else if isTimeout, facts.count(.leaderless) > 0 {
-        cause = Cause("the time without a leader", "groups.electionTimeout")
-      } else if error == "context deadline exceeded" {
-        cause = Cause("requests that get no answer within the clients' timeout", "load.timeout")
-      } else {
-        cause = facts.cause(ofError: error)
-      }
-    } else {
-      return nil
+    var sentences: [String?] = []
+    if facts.hasFaults || !facts.isOverloaded {
+      let downtime = DowntimeSplit(worstOf: facts)?.sentence(isBrief: isBrief)
+      sentences = [downtime ?? failureSentence, latency.baselineSentence, latency.changeSentence]
     }
-    return "Most failures are caused by \(cause.described(in: facts.outcome))."
+    let replication = ReplicationFacts(facts.outcome)?.causeSentence
+    sentences += [replication, leaseSentence, latency.watchSentence, slowRestartSentence]
+    return sentences.compactMap(\.self)
   }
 
-  /// Explains leases that were lost, or that outlived their TTL by more than two seconds.
-  private var leases: String? {
+  /// The main cause of failed requests; nil if none failed or no error dominates.
+  private var failureSentence: String? {
+    guard facts.count(.operationsFailed) > 0 else { return nil }
+    return failureCause.map { "Most failures are caused by \($0.described(in: facts.outcome))." }
+  }
+
+  private var failureCause: Cause? {
+    if facts.count(.callsToDead) > facts.count(.operationsFailed) / 2 {
+      return DowntimeStage.deadEndpoints.cause(in: facts, members: [])
+    }
+    guard let error = facts.mainError else { return nil }
+    if ["timed out", "deadline exceeded", "unanswered"].contains(where: error.contains) {
+      if let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) {
+        return queue.cause
+      }
+      if facts.outcome.settings["steps.takes"] != nil {
+        return DowntimeStage.backendBlocked.cause(in: facts, members: [])
+      }
+      if facts.count(.leaderless) > 0 {
+        return Cause("the time without a leader", "groups.electionTimeout")
+      }
+    }
+    return error == "context deadline exceeded"
+      ? Cause("requests that get no answer within the clients' timeout", "load.timeout")
+      : Cause(error: error)
+  }
+
+  /// The cause of leases that were lost or outlived their TTL by over two seconds; nil if none did.
+  private var leaseSentence: String? {
     let outcome = facts.outcome
     if facts.count(.leasesLost) > 0 {
       let cause = Cause("keepalives that did not get through within the TTL", "load.lease.ttl")
       return "Leases were lost because of \(cause.described(in: outcome))."
     }
     let delays = LeaseDelay.allCases.map { delay in
-      (delay: delay, times: outcome.histogram(.leaseOverdue, filter: .kind(delay.rawValue)))
+      (delay: delay, times: outcome.histogram(.leaseOverdue, filter: Labels(.kind, delay.rawValue)))
     }
     guard let (delay, times) = delays.max(by: { $0.times.max < $1.times.max }),
       times.max > 2_000_000_000
@@ -98,8 +92,8 @@ struct Diagnosis {
       + ". The cause is \(cause.described(in: outcome))."
   }
 
-  /// Mentions a slow restart that the downtime, if there is any, does not already explain.
-  private var startUp: String? {
+  /// A sentence about a slow restart that the downtime does not already explain; nil for none.
+  private var slowRestartSentence: String? {
     let longest = facts.outcome.histogram(.startUp).max
     guard longest >= 1_000_000_000, DowntimeSplit(worstOf: facts)?.time(of: .startUp) ?? 0 == 0
     else { return nil }
@@ -108,23 +102,16 @@ struct Diagnosis {
   }
 }
 
-extension ServiceFacts {
-  /// Returns the cause behind an error that etcd or its client returned.
-  func cause(ofError error: String) -> Cause {
-    if error.contains("database space exceeded") { return Cause("a full database", "groups.quota") }
-    if error.contains("too large") || error.contains("larger than max") {
-      return Cause("requests that exceed etcd's size limit", "load.valueSize")
+extension Cause {
+  /// Creates the cause behind an error that etcd or its client returned.
+  init(error: String) {
+    if error.contains("database space exceeded") {
+      self.init("a full database", "groups.quota")
+    } else if error.contains("too large") || error.contains("larger than max") {
+      self.init("requests that exceed etcd's size limit", "load.valueSize")
+    } else {
+      let isRefused = error.hasPrefix("connection re")
+      self.init(isRefused ? "requests to processes that are down" : "the error \"\(error)\"", nil)
     }
-    if error.hasPrefix("connection re") { return Cause("requests to processes that are down", nil) }
-    return Cause("the error \"\(error)\"", nil)
   }
-}
-
-extension Labels {
-  static func kind(_ kind: String) -> Labels { Labels([.init(.kind, kind)]) }
-}
-
-/// Returns a count with its noun: "1 lease", "2,000 leases".
-func counted(_ count: some BinaryInteger, _ noun: String) -> String {
-  "\(Int64(count).grouped) \(noun)\(count == 1 ? "" : "s")"
 }

@@ -30,6 +30,7 @@ struct DowntimeSplit {
     self.init(gap, of: facts)
   }
 
+  /// Returns the nanoseconds spent in `stage`.
   func time(of stage: DowntimeStage) -> Int64 { stages.first { $0.stage == stage }?.time ?? 0 }
 
   /// The cause of the longest stage.
@@ -38,7 +39,8 @@ struct DowntimeSplit {
     return longest.stage.cause(in: facts, members: longest.members)
   }
 
-  /// Names the longest stage with its setting, and lists the others unless `isBrief`.
+  /// Returns a sentence that names the longest stage with its setting, and lists the other stages
+  /// unless `isBrief`.
   func sentence(isBrief: Bool) -> String {
     let ranked = stages.sorted { $0.time > $1.time }
     let cause = cause.described(in: facts.outcome)
@@ -57,7 +59,7 @@ struct DowntimeSplit {
     }
     return "Of the \(PlainNumber.duration(gap.time)) of downtime, "
       + "\(PlainNumber.duration(ranked[0].time)) is caused by \(cause); the rest is "
-      + "\(CompareAnswer.list(parts))."
+      + "\(parts.listed)."
   }
 
   /// Returns a table with a row for each stage and a column for each of up to four regions, the
@@ -67,22 +69,17 @@ struct DowntimeSplit {
     guard !splits.isEmpty else { return nil }
     let stages = DowntimeStage.allCases.filter { stage in splits.contains { $0.time(of: stage) > 0 }
     }
-    let columns = splits.map { split -> [String] in
-      let hundredths = Apportion.rounded(stages.map(split.time), unit: 10_000_000)
-      return (hundredths + [hundredths.reduce(0, +)]).map {
+    let columns = splits.map { split -> ReportTable.BarColumn in
+      let times = stages.map(split.time)
+      let hundredths = Apportion.rounded(times, unit: 10_000_000)
+      let texts = (hundredths + [hundredths.reduce(0, +)]).map {
         NumberText.fixed($0, per: 100, decimals: 2)
       }
+      return (
+        facts.name(of: split.gap.users), .plain, texts.map { $0.paddedLeft(to: texts.width) }, times
+      )
     }
-    var table = ReportTable.bars(
-      labels: stages.map(\.title) + ["total"],
-      zip(splits, columns).map { split, texts in
-        (
-          facts.plain(split.gap.users.name), .plain, texts.map { $0.paddedLeft(to: texts.width) },
-          stages.map(split.time)
-        )
-      }, frame)
-    table.totalRow = stages.count
-    return table
+    return ReportTable(parts: stages.map(\.title), columns, frame)
   }
 }
 
@@ -155,8 +152,7 @@ extension DowntimeStage {
         ? Cause("a member loading its database", "groups.diskThroughput")
         : Cause("defragmentation, which blocks the member's backend", "steps.takes")
     case .lostRequest:
-      return Cause(
-        "clients waiting for requests that were lost in the fault", "load.timeout")
+      return Cause("clients waiting for requests that were lost in the fault", "load.timeout")
     case .noEndpoints:
       return settings["federation.evictAfter"] == nil
         ? Cause("a service that has no endpoint left", "federation.services.endpoints")
@@ -166,7 +162,7 @@ extension DowntimeStage {
       return Cause(
         "calls to dead endpoints that clients still know",
         keys.map { "federation.\($0)" }.first { settings[$0] != nil })
-    case .rejected: return facts.cause(ofError: facts.mainError ?? "various")
+    case .rejected: return Cause(error: facts.mainError ?? "various")
     case .clientPause:
       return Cause(
         "the pause until the clients' next request",
@@ -175,13 +171,8 @@ extension DowntimeStage {
       let lasting = (facts.gaps.first?.time ?? 0) / 4
       let isTimeout = facts.mainError == "context deadline exceeded"
       return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: lasting)?.cause
-        ?? (isTimeout ? nil : LatencyCause(facts: facts).largest)
+        ?? (isTimeout ? nil : LatencyCause(facts: facts).baselineCause)
         ?? Cause("requests that take longer than the clients wait", "load.timeout")
     }
   }
-}
-
-extension MetricRecord {
-  /// The value of a scalar record; 0 for a distribution.
-  var scalar: Int64 { if case .scalar(let value) = value { value } else { 0 } }
 }

@@ -1,11 +1,12 @@
 import Results
 import Statistics
 
-/// Finds the largest cause of high latency, from the split that `--chart why` shows.
+/// Finds the main cause of high latency, from the components that `--chart why` shows.
 struct LatencyCause {
-  /// The median from which latency counts as high; a healthy cluster in one region stays below it.
+  /// The median in nanoseconds from which latency counts as high. A healthy cluster in one region
+  /// stays below it.
   static let highMedian: Int64 = 20_000_000
-  /// The p99 from which the tail counts as high even though the median is not.
+  /// The p99 in nanoseconds from which the tail counts as high even though the median is not.
   static let highTail: Int64 = 500_000_000
 
   let facts: ServiceFacts
@@ -17,9 +18,7 @@ struct LatencyCause {
   /// The kind of request and the region with the highest median, or else the highest p99, if that
   /// is high. An earlier kind is preferred unless a later one is twice as slow.
   private var slowest: (found: Slowest, isTail: Bool)? {
-    let users = facts.users
-    let all = facts.kinds.map { kind -> [Slowest] in
-      users.compactMap { users in facts.usual(kind, of: users).map { (kind, users, $0) } }
+    let all: [[Slowest]] = facts.kinds.map { kind in facts.usualByUsers(kind).map { (kind, $0, $1) }
     }
     for (value, least) in [(\ServiceFacts.Latency.median, Self.highMedian), (\.p99, Self.highTail)]
     {
@@ -35,9 +34,10 @@ struct LatencyCause {
   }
 
   /// The cause of the latency before any fault; nil if that is not high.
-  var largest: Cause? { slowest.flatMap { cause(of: $0.found, isTail: $0.isTail)?.cause } }
+  var baselineCause: Cause? { slowest.flatMap { cause(of: $0.found, isTail: $0.isTail)?.cause } }
 
-  var usualSentence: String? {
+  /// A sentence with the main cause of the latency before any fault; nil if that is not high.
+  var baselineSentence: String? {
     guard let (found, isTail) = slowest, let (cause, percent) = cause(of: found, isTail: isTail)
     else { return nil }
     let subject =
@@ -47,7 +47,7 @@ struct LatencyCause {
     return "\(part) \(subject) is \(cause.described(in: facts.outcome))."
   }
 
-  /// Explains the slowdown during or after a fault that the summary reports.
+  /// A sentence with the cause of the slowdown during or after a fault; nil if there is none.
   var changeSentence: String? {
     guard let change = facts.latencyChange, change.now >= Self.highMedian / 2,
       change.now > change.before,
@@ -72,16 +72,15 @@ struct LatencyCause {
     return "The slowdown \(time) the fault is caused by \(cause.described(in: facts.outcome))."
   }
 
-  /// Explains watch events that usually take a second or more.
+  /// A sentence with the cause of the watch delay; nil if its median is under a second.
   var watchSentence: String? {
     guard facts.outcome.histogram(.watchDelay).value(of: .p50) ?? 0 >= 1_000_000_000,
       let split = WhySplit.whole(of: facts.outcome, .watch),
       var (cause, _) = cause(of: split.mean, in: split)
     else { return nil }
     if cause.setting == "groups.processing" { cause = Self.slowWatchers }
-    let (events, pending) = (
-      facts.outcome.histogram(.watchDelay).count, facts.count(.watchEventsPending)
-    )
+    let events = facts.outcome.histogram(.watchDelay).count
+    let pending = facts.count(.watchEventsPending)
     let time =
       Int128(facts.outcome.duration - facts.outcome.warmup) * Int128(facts.outcome.runs.count)
     let rates = [events, events - pending].map {
@@ -99,6 +98,7 @@ struct LatencyCause {
   private static let slowWatchers = Cause(
     "watchers that read events too slowly", "load.watch.processing")
 
+  /// Returns the latency components of one kind of request from `users`; nil if none were recorded.
   private func split(_ kind: ServiceKind, _ users: ServiceFacts.Users, _ phase: RunPhase)
     -> WhySplit?
   {
@@ -108,6 +108,8 @@ struct LatencyCause {
     }
   }
 
+  /// Returns the main cause of the median or the tail, with its percentage if the latency is split
+  /// into components.
   private func cause(of found: Slowest, isTail: Bool) -> (cause: Cause, percent: Int?)? {
     guard let split = split(found.kind, found.users, .normal) else {
       // These requests involve one member or endpoint only, so they either queue or travel.
@@ -134,9 +136,7 @@ struct LatencyCause {
     Cause, Int64
   )? {
     // Waiting for the previous ReadIndex round takes as long as a round, so it has the same cause.
-    let times = WhyCause.allCases.filter { $0 != .readBatch }.map { cause in
-      (cause: cause, time: cause.parts.reduce(0) { $0 + parts[$1.rawValue] })
-    }
+    let times = WhyCause.allCases.filter { $0 != .readBatch }.map { ($0, time: $0.time(in: parts)) }
     guard let (cause, time) = times.max(by: { $0.time < $1.time }), time > 0 else { return nil }
     let isDistance = [.replication, .leaderTrip, .clientTrip].contains(cause)
     let isQueued = !isDistance || split.isHeldUp(cause, time)
@@ -151,7 +151,7 @@ struct LatencyCause {
         Cause("the round trip to the cluster that owns the objects", "federation.hub")
       case _ where isDistance && duringFault && facts.outcome.settings["faults.rtt"] != nil:
         Cause("the delay that the fault adds to a link", "faults.rtt")
-      // No way takes longer than two round trips, so the rest is not distance.
+      // No path takes longer than two round trips, so the rest is not distance.
       case _
       where isDistance && time > 2 * (facts.outcome.roundTrips.joined().max() ?? 0) + 1_000_000:
         Cause("the time that members need to handle messages", "groups.processing")

@@ -4,66 +4,65 @@ import Text
 
 /// The replication lag of a federation, its causes, and the changes that have not arrived.
 struct ReplicationFacts {
-  /// The p99 from which replication lag counts as high.
+  /// The p99 in nanoseconds from which replication lag counts as high.
   static let highLag: Int64 = 1_000_000_000
 
   let outcome: Outcome
   /// The lowest and the highest median lag of any pair of regions.
   let medians: ClosedRange<Int64>
-  /// The lag of all copies. Those that had not arrived at the end count with their age then.
+  /// The lag of all copies. A copy that had not arrived at the end of the run counts with its age
+  /// at that time.
   let lag: Histogram
 
   /// Fails if no change was replicated or waiting.
   init?(_ outcome: Outcome) {
     var pairs: [Labels: Histogram] = [:]
     var lag = Histogram()
-    for record in outcome.runs.lazy.flatMap(\.records)
-    where record.metric == .syncLag && record.window == nil {
-      guard case .distribution(let samples) = record.value else { continue }
+    for record in outcome.wholeRunRecords(.syncLag) {
+      guard let samples = record.samples else { continue }
       pairs[record.labels, default: Histogram()].merge(samples)
       lag.merge(samples)
     }
-    let medians = pairs.values.compactMap { $0.value(of: .p50) }.sorted()
-    guard let low = medians.first, let high = medians.last else { return nil }
-    (self.outcome, self.medians, self.lag) = (outcome, low...high, lag)
+    guard let medians = pairs.values.compactMap({ $0.value(of: .p50) }).range else { return nil }
+    (self.outcome, self.medians, self.lag) = (outcome, medians, lag)
   }
 
+  /// The p99 of the lag in nanoseconds, or its maximum if there are fewer than 100 samples.
   private var tail: Int64 { lag.count < 100 ? lag.max : lag.quantile(partsPerMillion: 990_000) }
 
-  /// Returns the sum of a count over all runs.
-  private func total(_ metric: Metric) -> Int64 {
-    outcome.value(metric, .value).present.reduce(0, +)
-  }
-
   /// Whether the lag is high, or any change is lost.
-  var isPoor: Bool { tail >= Self.highLag || total(.changesLost) > 0 }
+  var isPoor: Bool { tail >= Self.highLag || outcome.total(.changesLost) > 0 }
 
   /// Whether so many changes were still waiting at the end that the lag is only a lower bound.
-  var isCutShort: Bool { tail >= Self.highLag && total(.changesPending) > total(.changesMade) / 20 }
+  var isLowerBound: Bool {
+    tail >= Self.highLag && outcome.total(.changesPending) > outcome.total(.changesMade) / 20
+  }
 
   /// The median lag as a table shows it: "35 to 105 ms", "at least 12 s".
-  var medianText: String { (isCutShort ? "at least " : "") + PlainNumber.span(medians) }
+  var medianText: String { (isLowerBound ? "at least " : "") + PlainNumber.span(medians) }
 
-  /// States the lag, and how many changes are missing if that affects it.
+  /// A sentence that states the lag, and the number of missing changes if that affects it.
   var sentence: String {
     var text = "Median replication lag is \(medianText)"
     if PlainNumber.differs(medians) { text += ", depending on the regions" }
     if tail * 10 > medians.upperBound * 13 {
       text += " (\(lag.count < 100 ? "maximum" : "p99") \(PlainNumber.duration(tail)))"
     }
-    let (lost, made) = (total(.changesLost), counted(total(.changesMade), "change"))
-    if isCutShort {
-      text += "; \(total(.changesPending).grouped) of \(made) had not arrived when the run ended"
+    let (lost, made) = (outcome.total(.changesLost), counted(outcome.total(.changesMade), "change"))
+    if isLowerBound {
+      text +=
+        "; \(outcome.total(.changesPending).grouped) of \(made) had not arrived when the run ended"
     }
     if lost > 0 { text += "; \(lost.grouped) of \(made) never arrive" }
     return text + "."
   }
 
-  /// Names the largest cause of high lag. If that is the fault itself, it also names the next one.
+  /// A sentence with the main cause of high lag, and with the next one if the first is the fault
+  /// itself; nil if the lag is low or replication is overloaded.
   var causeSentence: String? {
     guard isPoor, Overload(ofChangesIn: outcome) == nil else { return nil }
     let shares = LagCause.allCases.compactMap { cause -> (cause: LagCause, share: Int64)? in
-      let shares = outcome.value(.lagShare, .value, filter: .kind(cause.rawValue)).present
+      let shares = outcome.value(.lagShare, .value, filter: Labels(.kind, cause.rawValue)).present
       return shares.isEmpty ? nil : (cause, shares.reduce(0, +) / Int64(outcome.runs.count))
     }.sorted { $0.share > $1.share }
     guard let first = shares.first else { return nil }
@@ -78,6 +77,7 @@ struct ReplicationFacts {
 }
 
 extension LagCause {
+  /// Returns the description of this cause, with the setting that controls it.
   func cause(in outcome: Outcome) -> Cause {
     switch self {
     case .hubWriteLimit:

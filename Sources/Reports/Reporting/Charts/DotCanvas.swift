@@ -1,23 +1,23 @@
 /// How a curve is drawn: its color, and the mark or dash pattern that identifies it without color.
 struct Pen {
-  var number: Int
+  /// The index of the mark and dash pattern, from 0 to 3.
+  var index: Int
   var style: Style
 
-  /// The pen of the scenario or region with this index.
-  init(_ number: Int) { (self.number, style) = (number % 4, .series(number)) }
+  /// Creates the pen of the scenario or region with this index.
+  init(_ index: Int, style: Style? = nil) {
+    (self.index, self.style) = (index % 4, style ?? .series(index))
+  }
 
   /// The pen of a p99 beside its median. It has no color of its own.
-  static let tail: Pen = {
-    var pen = Pen(1)
-    pen.style = .faint
-    return pen
-  }()
+  static let tail: Pen = Pen(1, style: .faint)
 
-  var mark: Character { Array("*+ox")[number] }
+  /// The character with which a curve is drawn without braille.
+  var mark: Character { Array("*+ox")[index] }
 
-  /// Returns whether the dot with this index along the curve is set.
-  func isOn(_ step: Int) -> Bool {
-    let pattern = Array(["#", "#####   ", "#  ", "#####  #  "][number])
+  /// Returns whether the dash pattern has a dot at this step along the curve.
+  func drawsDot(_ step: Int) -> Bool {
+    let pattern = Array(["#", "#####   ", "#  ", "#####  #  "][index])
     return pattern[step % pattern.count] == "#"
   }
 }
@@ -52,7 +52,7 @@ struct DotCanvas {
   private static let braille: [[UInt8]] = [[0x01, 0x02, 0x04, 0x40], [0x08, 0x10, 0x20, 0x80]]
 
   /// Draws a curve with one height for each dot column; nil leaves a gap. Jumps are connected.
-  mutating func trace(_ heights: [Double?], with pen: Pen) {
+  mutating func draw(_ heights: [Double?], with pen: Pen) {
     var (step, previous) = (0, Int?.none)
     for (x, height) in heights.enumerated() {
       let (start, end) = (previous, height.map(dotRow))
@@ -61,19 +61,19 @@ struct DotCanvas {
       let direction = (end - (start ?? end)).signum()
       for y in stride(from: (start ?? end) + direction, through: end, by: direction | 1) {
         // The first dot after a gap is always set, because it may be the only one.
-        if !isBraille || hasColor || start == nil || pen.isOn(step) { set(x, y, pen) }
+        if !isBraille || hasColor || start == nil || pen.drawsDot(step) { setDot(x, y, pen) }
         step += 1
       }
     }
   }
 
-  private mutating func set(_ x: Int, _ y: Int, _ pen: Pen) {
+  private mutating func setDot(_ x: Int, _ y: Int, _ pen: Pen) {
     guard 0..<dotColumns ~= x, 0..<rows * dotsPerRow ~= y else { return }
     let cell = isBraille ? y / 4 * columns + x / 2 : y * columns + x
     cells[cell] = ((cells[cell]?.dots ?? 0) | Self.braille[x % 2][y % 4], pen)
   }
 
-  /// Returns one row as text.
+  /// Returns one row of the canvas as colored text.
   func line(_ row: Int) -> [Span] {
     var spans: [Span] = []
     for cell in cells[row * columns..<(row + 1) * columns] {

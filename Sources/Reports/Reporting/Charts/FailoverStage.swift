@@ -1,18 +1,19 @@
 import Results
 import Statistics
 
-/// The stages of a failover as runs name them, in their order.
+/// The stages of a failover in order. The raw values are the `kind` labels of the failover metric.
 enum FailoverStage: String, CaseIterable {
   case detected, evicted, placed, shown, started, published, found, reached, returned, mistaken
 
-  var filter: Labels { Labels([.init(.kind, rawValue)]) }
+  var filter: Labels { Labels(.kind, rawValue) }
 
-  /// The median over the runs of each one's median.
+  /// Returns the nanoseconds from the fault until this stage, as the median over the runs; nil if
+  /// it was never reached.
   func time(in outcome: Outcome) -> Int64? {
     outcome.value(.failover, .p50, filter: filter).interval?.median
   }
 
-  /// What has happened by then, as it continues "time from the fault until".
+  /// The event that marks the stage, as a clause that follows "time from the fault until".
   var meaning: String {
     switch self {
     case .detected: "the hub marks the cluster NotReady"
@@ -28,7 +29,7 @@ enum FailoverStage: String, CaseIterable {
     }
   }
 
-  /// The title of a row that holds the time until then.
+  /// The label of a table row with the time until this stage.
   var title: String {
     switch self {
     case .detected: "failure detected after"

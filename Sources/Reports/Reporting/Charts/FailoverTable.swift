@@ -1,42 +1,29 @@
 import Results
+import Statistics
 
-/// The way of a failover from the fault on, stage by stage, as clients wait for it.
+/// The time from a fault until each stage of the failover.
 struct FailoverTable {
   let outcomes: [Outcome]
   let frame: Frame
 
-  func lines() -> [Line] { table?.lines(in: frame.width) ?? [] }
-
-  /// nil where nothing failed over.
+  /// The median of each scenario, and the maximum if there is only one; nil without a failover.
   var table: ReportTable? {
     guard outcomes.contains(where: { $0.hasData(.failover) }) else { return nil }
-    let isAlone = outcomes.count == 1
-    let statistics: [Statistic] = isAlone ? [.p50, .max] : [.p50]
-    var table = ReportTable(columns: [
-      ReportTable.Column(title: "time from the fault until", alignment: .left)
-    ])
-    for i in outcomes.indices {
-      table.columns += statistics.map {
-        ReportTable.Column(
-          title: !isAlone ? letter(i) : $0 == .max ? "slowest" : "median", preferred: 10,
-          style: isAlone ? .plain : .series(i))
+    var table = ReportTable("time from the fault until")
+    if outcomes.count == 1 {
+      for title in ["median", "slowest"] { table.add(.init(title: title, preferred: 10)) }
+    } else {
+      for name in outcomes.pageNames {
+        table.add(.init(title: name.letter, preferred: 10, style: name.style, pageName: name))
       }
     }
-    table.fills = false
     for stage in FailoverStage.allCases {
-      let times = outcomes.flatMap { outcome in
-        statistics.map {
-          $0 == .p50
-            ? stage.time(in: outcome)
-            : outcome.histogram(.failover, filter: stage.filter).value(of: $0)
-        }
+      var times = outcomes.map(stage.time)
+      if outcomes.count == 1 {
+        times.append(outcomes[0].histogram(.failover, filter: stage.filter).value(of: .max))
       }
       guard times.contains(where: { $0 != nil }) else { continue }
-      let scale = Quantity(Metric.failover.entry.unit).scale(
-        for: times.compactMap { $0 }, unit: frame.options.timeUnit)
-      table.rows.append(
-        [ReportTable.Cell(stage.meaning)]
-          + times.map { ReportTable.Cell($0.map { scale.text($0) } ?? "-") })
+      table.addRow([stage.meaning] + frame.texts(.duration, times))
     }
     return table
   }

@@ -5,21 +5,17 @@ struct LogAxis {
   private let lowLog: Double
   private let span: Double
 
-  /// Ends on powers of ten around `values`, or on 1-2-5 steps when `isTight` or when they would
-  /// all lie in one decade. Zeros have no place on it.
-  init(covering values: [Int64], isTight: Bool) {
-    let positive = values.filter { $0 > 0 }
-    let least = positive.min() ?? 1
-    let most = Swift.max(least, positive.max() ?? 1)
-    var low = Self.step(atMost: least, [1])
-    var high = Self.step(atLeast: most, [1])
-    if isTight || high / low <= 10 {
-      low = Self.step(atMost: least, [1, 2, 5])
-      high = Self.step(atLeast: most, [1, 2, 5])
-    }
-    if high == low { high = Self.step(atLeast: low + 1, [1, 2, 5]) }
-    self.low = low
-    self.high = high
+  /// The round numbers 1, 2, 5, 10, 20 and so on, as far as `Int64` holds them.
+  static let roundNumbers: [Int64] = (0...18).flatMap { (exponent: Int) -> [Int64] in
+    let power: Int64 = (0..<exponent).reduce(1) { product, _ in product * 10 }
+    return [power, power * 2, power * 5]
+  }
+
+  /// Creates the shortest axis that covers the positive `values` and ends on 1-2-5 steps.
+  init(covering values: [Int64]) {
+    let range = values.filter { $0 > 0 }.range ?? 1...1
+    low = Self.roundNumbers.last { $0 <= range.lowerBound } ?? 1
+    high = Self.roundNumbers.first { [low] in $0 >= range.upperBound && $0 > low } ?? .max
     lowLog = Self.log2(low)
     span = Self.log2(high) - lowLog
   }
@@ -34,40 +30,19 @@ struct LogAxis {
     Int((1 - position(value)) * Double(count - 1) + 0.5)
   }
 
-  /// The ends and the powers of ten between, from the top.
-  var ticks: [Int64] {
-    var ticks = [low]
-    var power: Int64 = 1
-    while power > 0, power <= low { power = power > .max / 10 ? 0 : power * 10 }
-    while power > 0, power < high {
-      ticks.append(power)
-      power = power > .max / 10 ? 0 : power * 10
-    }
-    ticks.append(high)
-    return ticks.reversed()
-  }
+  /// The steps that lie strictly between the ends, from the lowest.
+  private var innerSteps: [Int64] { Self.roundNumbers.filter { low < $0 && $0 < high } }
 
-  private static func step(atMost value: Int64, _ digits: [Int64]) -> Int64 {
-    var best: Int64 = 1
-    var power: Int64 = 1
-    while power <= value {
-      for digit in digits where power <= .max / digit && digit * power <= value {
-        best = digit * power
-      }
-      guard power <= .max / 10 else { break }
-      power *= 10
-    }
-    return best
-  }
+  /// The powers of ten that lie strictly between the ends, from the highest.
+  var powersOfTen: [Int64] { innerSteps.filter { String($0).hasPrefix("1") }.reversed() }
 
-  private static func step(atLeast value: Int64, _ digits: [Int64]) -> Int64 {
-    var power: Int64 = 1
-    while true {
-      for digit in digits where power <= .max / digit && digit * power >= value {
-        return digit * power
-      }
-      guard power <= .max / 10 else { return .max }
-      power *= 10
+  /// All steps on the axis by importance: the ends, then the powers of ten, then the others.
+  var steps: [Int64] { ([high, low] + powersOfTen + innerSteps).distinct }
+
+  /// The ticks of an axis of durations: all steps if it is short, and else the powers of ten.
+  var ticks: [Tick] {
+    steps.prefix(high / low <= 100 ? .max : powersOfTen.count + 2).map {
+      Tick(position($0), Quantity.duration.shortText($0))
     }
   }
 
@@ -86,27 +61,5 @@ struct LogAxis {
       bit /= 2
     }
     return result
-  }
-}
-
-extension LogAxis {
-  /// "100 ms": a tick in its own unit, without decimals it does not need.
-  static func label(_ value: Int64, _ quantity: Quantity) -> String {
-    ExpectTable.shortest(quantity.text(value))
-  }
-
-  /// All 1-2-5 steps on the axis: the ends first, then the powers of ten, then the others.
-  var steps: [Int64] {
-    var all = [low]
-    while let last = all.last, last < high { all.append(Self.step(atLeast: last + 1, [1, 2, 5])) }
-    let powers = ticks.dropFirst().dropLast()
-    return [high, low] + powers + all.dropFirst().dropLast().filter { !powers.contains($0) }
-  }
-
-  /// The ticks of an axis of durations: all steps if it is short, and else the powers of ten.
-  var marks: [Plot.Tick] {
-    steps.prefix(high / low <= 100 ? .max : ticks.count).map {
-      (position($0), Self.label($0, .duration))
-    }
   }
 }

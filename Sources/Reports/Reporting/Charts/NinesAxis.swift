@@ -11,16 +11,14 @@ struct NinesAxis {
     nines = min(max(digits - 2, 2), 6)
   }
 
-  /// Percentiles that have a tick, with their places in nines.
-  var marks: [(text: String, nines: Double)] {
-    let all = [
+  /// The ticks from 0% to the right end.
+  var ticks: [Tick] {
+    let all: [(label: String, nines: Double)] = [
       ("0%", 0), ("50%", 0.3010299956639812), ("90%", 1), ("99%", 2), ("99.9%", 3),
       ("99.99%", 4), ("99.999%", 5), ("99.9999%", 6),
     ]
-    return all.filter { $0.1 <= Double(nines) }
+    return all.filter { $0.nines <= Double(nines) }.map { Tick($0.nines / Double(nines), $0.label) }
   }
-
-  var ticks: [Plot.Tick] { marks.reversed().map { ($0.nines / Double(nines), $0.text) } }
 
   var lastPartsPerMillion: Int64 { 1_000_000 - Self.beyond(Double(nines)) }
 

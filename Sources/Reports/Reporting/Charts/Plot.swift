@@ -1,21 +1,22 @@
+import Results
 import Text
 
-/// The layout that all charts share: labels on the left, a drawing area, and names on the right.
+/// The layout that all terminal charts share: labels on the left, a drawing area, and names on the
+/// right.
 struct Plot {
-  /// A labeled position between 0 and 1 on an axis. Earlier ticks win where labels would collide.
-  typealias Tick = (position: Double, label: String)
 
   struct Curve {
     /// One height between 0 and 1 for each dot column; nil where there is no data.
     var heights: [Double?]
     var pen: Pen
-    /// The text at its right end.
+    /// The text at the right end of the curve.
     var label: String
   }
 
   let frame: Frame
-  /// The width of the labels on the left, and of the drawing area.
+  /// The width of the labels on the left, in terminal columns.
   private let left: Int
+  /// The width of the drawing area, in terminal columns.
   let columns: Int
 
   /// Creates the widest plot that leaves room for the labels on both sides.
@@ -25,20 +26,23 @@ struct Plot {
     columns = width - self.left - 2 - min(right.width + 1, width / 3)
   }
 
+  /// The number of dots across the drawing area. A braille character is two dots wide.
   var dotColumns: Int { frame.glyphs.hasBraille ? 2 * columns : columns }
 
+  /// Returns `curves` drawn in `rows` lines. Where tick labels would collide, the earlier tick is
+  /// kept.
   func lines(_ curves: [Curve], ticks: [Tick], rows: Int) -> [Line] {
     var canvas = DotCanvas(columns: columns, rows: rows, frame: frame)
-    for curve in curves.reversed() { canvas.trace(curve.heights, with: curve.pen) }
+    for curve in curves.reversed() { canvas.draw(curve.heights, with: curve.pen) }
     var labels = [String?](repeating: nil, count: rows)
     for tick in ticks {
       let row = canvas.row(tick.position)
       let near = rows < 9 ? row...row : max(0, row - 1)...min(rows - 1, row + 1)
       if labels[near].allSatisfy({ $0 == nil }) { labels[row] = tick.label }
     }
-    let ends = Self.endRows(curves.map { $0.heights.compactMap(\.self).last }, canvas)
+    let ends = Self.labelRows(curves.map { $0.heights.compactMap(\.self).last }, canvas)
     return (0..<rows).map { row in
-      var line = start(labels[row] ?? "", isTick: labels[row] != nil)
+      var line = leftMargin(labels[row] ?? "", isTick: labels[row] != nil)
       line.spans += canvas.line(row)
       if let index = ends.firstIndex(of: row) {
         line.append(" " + curves[index].label, curves[index].pen.style)
@@ -48,7 +52,7 @@ struct Plot {
   }
 
   /// Returns a row of its own for the label of each curve, as near to the curve's end as possible.
-  private static func endRows(_ ends: [Double?], _ canvas: DotCanvas) -> [Int?] {
+  private static func labelRows(_ ends: [Double?], _ canvas: DotCanvas) -> [Int?] {
     let order = ends.indices.filter { ends[$0] != nil }.sorted { ends[$0] ?? 0 > ends[$1] ?? 0 }
     var (rows, next) = ([Int?](repeating: nil, count: ends.count), 0)
     for (rank, index) in order.enumerated() {
@@ -60,12 +64,18 @@ struct Plot {
 
   /// Returns one row of `cells` with a label on each side.
   func lane(_ label: String, _ cells: String, _ name: String = "", style: Style = .plain) -> Line {
-    var line = start(label, isTick: false)
+    var line = leftMargin(label, isTick: false)
     line.append(cells.paddedRight(to: columns) + " " + name, style)
     return line
   }
 
-  /// Returns the horizontal axis and its labels.
+  /// Returns the lanes that show the faults and operator steps of `run`.
+  func faultLanes(_ run: SeedResult, _ axis: TimeAxis) -> [Line] {
+    FaultLanes(axis: axis, run: run).lanes().map { lane("faults", $0) }
+  }
+
+  /// Returns the horizontal axis and its labels. Where labels would collide, the earlier tick is
+  /// kept.
   func axis(_ ticks: [Tick]) -> [Line] {
     var rule = [Character](repeating: "─", count: columns)
     var labels = [Character](repeating: " ", count: frame.options.width)
@@ -82,7 +92,7 @@ struct Plot {
     return [Line(String(repeating: " ", count: left + 1) + "└" + rule), Line(String(labels))]
   }
 
-  private func start(_ label: String, isTick: Bool) -> Line {
+  private func leftMargin(_ label: String, isTick: Bool) -> Line {
     Line(label.cut(to: left).paddedLeft(to: left) + (isTick ? " ┤" : " │"))
   }
 }

@@ -10,50 +10,52 @@ struct StalenessChart {
   let frame: Frame
 
   /// The staleness at which each darker shade begins, in nanoseconds.
-  private static let breaks: [Int64] = [100_000_000, 1_000_000_000, 10_000_000_000]
-  private static let mostStrips: Int = 12
+  private static let shadeThresholds: [Int64] = [100_000_000, 1_000_000_000, 10_000_000_000]
+  private static let maxStrips: Int = 12
 
   func lines() -> [Line] {
     let shown = outcomes.indices.filter { outcomes[$0].histogram(.staleness).count > 0 }
     guard !shown.isEmpty else { return [] }
-    let all = runs.map(Self.series)
+    let all = runs.map(staleSeries)
     guard frame.draws, !all.joined().isEmpty else {
       return joined(
-        shown.map { frame.title("Staleness of reads\(scope($0))") + table(outcomes[$0]) })
+        shown.map {
+          frame.title("Staleness of reads\(outcomes.titleSuffix($0))") + table(outcomes[$0])
+        })
     }
     let plot = Plot(
-      frame, left: zip(outcomes, all).flatMap { outcome, all in all.map { name($0, outcome) } },
-      right: all.joined().map(maximum))
-    let time = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+      frame,
+      left: zip(outcomes, all).flatMap { outcome, all in all.map { pairLabel($0, outcome) } },
+      right: all.joined().map(maximumLabel))
+    let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     var lines = frame.title("Staleness of reads over time (writing region → reading region)")
     for index in shown {
       let style = outcomes.count > 1 ? Style.series(index) : .plain
-      if outcomes.count > 1 {
-        lines.append(Line("\(letter(index)) \(outcomes[index].name)", style))
-      }
+      lines += outcomes.heading(index)
       guard !all[index].isEmpty else {
         lines.append(plot.lane("", "No read was stale."))
         continue
       }
-      for series in all[index].prefix(Self.mostStrips) {
+      for series in all[index].prefix(Self.maxStrips) {
         let cells = time.maxima(of: series).map { value in
-          value.map { age in age == 0 ? "·" : shade(Self.breaks.count { age >= $0 }) } ?? " "
+          value.map { age in age == 0 ? "·" : shade(Self.shadeThresholds.count { age >= $0 }) }
+            ?? " "
         }
         lines.append(
-          plot.lane(name(series, outcomes[index]), cells.joined(), maximum(series), style: style))
+          plot.lane(
+            pairLabel(series, outcomes[index]), cells.joined(), maximumLabel(series), style: style))
       }
-      let rest = all[index].count - Self.mostStrips
+      let rest = all[index].count - Self.maxStrips
       if rest > 0 { lines.append(plot.lane("", "\(counted(rest, "fresher pair")) not shown")) }
-      lines += FaultLanes(axis: time, events: runs[index].timeline).lanes()
-        .map { plot.lane("faults", $0) }
+      lines += plot.faultLanes(runs[index], time)
     }
     let legend = ["under 100 ms", "under 1 s", "under 10 s", "10 s or more"].enumerated()
       .map { "\(shade($0)) \($1)" }
-    return lines + plot.axis(time.marks) + folded(["· fresh"] + legend, to: frame.options.width)
+    return lines + plot.axis(time.ticks) + folded(["· fresh"] + legend, to: frame.options.width)
   }
 
   /// Returns the series in which any read was stale, the stalest first.
-  static func series(of run: SeedResult) -> [SeriesRecord] {
+  private func staleSeries(of run: SeedResult) -> [SeriesRecord] {
     run.series.filter { $0.metric == .staleness && $0.highest > 0 }.sorted {
       $0.highest > $1.highest
     }
@@ -63,32 +65,28 @@ struct StalenessChart {
     String(Array(frame.glyphs.charset == .ascii ? "-+*#" : "░▒▓█")[level])
   }
 
-  private func scope(_ index: Int) -> String {
-    outcomes.count > 1 ? " in \(letter(index)) \(outcomes[index].name)" : ""
-  }
-
-  private func name(_ series: SeriesRecord, _ outcome: Outcome) -> String {
-    let prefix = PlaceNames.commonProvider(outcome.regions)
+  private func pairLabel(_ series: SeriesRecord, _ outcome: Outcome) -> String {
+    let prefix = outcome.regions.commonProvider
     return [series.labels[.from], series.labels[.to]].compactMap { $0?.dropFirst(prefix.count) }
       .joined(separator: " → ")
   }
 
-  private func maximum(_ series: SeriesRecord) -> String {
+  private func maximumLabel(_ series: SeriesRecord) -> String {
     "max \(PlainNumber.duration(series.highest))"
   }
 
+  /// Returns the staleness by reading region as a table, which replaces the strips where they
+  /// cannot be drawn.
   private func table(_ outcome: Outcome) -> [Line] {
     let statistics: [Statistic] = [.p50, .p99, .max]
-    var table = ReportTable(
-      columns: [.init(title: "reading region", alignment: .left)], fills: false)
-    table.columns += (["reads"] + statistics.map(\.rawValue)).map {
-      .init(title: $0, preferred: 10)
+    var table = ReportTable("reading region")
+    for title in ["reads"] + statistics.map(\.rawValue) {
+      table.add(.init(title: title, preferred: 10))
     }
-    table.rows = outcome.labelValues(.to, of: .staleness).map { region in
-      let histogram = outcome.histogram(.staleness, filter: Labels([.init(.to, region)]))
+    for region in outcome.labelValues(.to, of: .staleness) {
+      let histogram = outcome.histogram(.staleness, filter: Labels(.to, region))
       let values = statistics.map { histogram.value(of: $0) ?? 0 }
-      let scale = Quantity.duration.scale(for: values, unit: frame.options.timeUnit)
-      return ([region, histogram.count.grouped] + values.map { scale.text($0) }).map { .init($0) }
+      table.addRow([region, histogram.count.grouped] + frame.texts(.duration, values))
     }
     return table.lines(in: frame.width)
   }

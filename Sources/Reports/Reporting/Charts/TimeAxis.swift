@@ -7,8 +7,7 @@ struct TimeAxis {
   let columns: Int
 
   init(duration: Int64, columns: Int) {
-    self.duration = Swift.max(1, duration)
-    self.columns = columns
+    (self.duration, self.columns) = (Swift.max(1, duration), columns)
   }
 
   /// The cell column of an instant; outside instants go to the ends.
@@ -32,40 +31,24 @@ struct TimeAxis {
     }
   }
 
-  private static let second: Int64 = 1_000_000_000
+  /// The unit of the labels.
+  var unit: Quantity.Scale {
+    let second: Int64 = 1_000_000_000
+    if duration > 100 * 3_600 * second { return .init(name: "d", size: 86_400 * second) }
+    if duration > 16 * 3_600 * second { return .init(name: "h", size: 3_600 * second) }
+    if duration > 999 * second { return .init(name: "min", size: 60 * second) }
+    return duration >= 2 * second
+      ? .init(name: "s", size: second) : .init(name: "ms", size: 1_000_000)
+  }
 
-  /// Unit of the labels, and distance of the ticks: the least of at least eight columns.
-  var scale: (unit: Quantity.Scale, step: Int64) {
-    let unit: Quantity.Scale =
-      if duration > 100 * 3_600 * Self.second {
-        .init(name: "d", size: 86_400 * Self.second)
-      } else if duration > 16 * 3_600 * Self.second {
-        .init(name: "h", size: 3_600 * Self.second)
-      } else if duration > 999 * Self.second {
-        .init(name: "min", size: 60 * Self.second)
-      } else if duration >= 2 * Self.second {
-        .init(name: "s", size: Self.second)
-      } else {
-        .init(name: "ms", size: 1_000_000)
-      }
-    var step = unit.size
-    var power: Int64 = 1
-    search: while power < 1_000_000_000 {
-      for digit in [1, 2, 5] as [Int64] {
-        step = digit * power * unit.size
-        if Int128(step) * Int128(columns - 1) >= 8 * Int128(duration) { break search }
-      }
-      power *= 10
+  /// Ticks at the smallest round step that is at least eight columns wide.
+  var ticks: [Tick] {
+    let unit = unit
+    let step = LogAxis.roundNumbers.first { step in
+      Int128(step) * Int128(unit.size) * Int128(columns - 1) >= 8 * Int128(duration)
     }
-    return (unit, step)
-  }
-
-  var ticks: [Int64] {
-    Array(stride(from: 0, through: duration, by: Int(scale.step))).map { Int64($0) }
-  }
-
-  var marks: [Plot.Tick] {
-    let unit = scale.unit
-    return ticks.map { (Double($0) / Double(duration), "\($0 / unit.size) \(unit.name)") }
+    return stride(from: 0, through: duration / unit.size, by: Int(step ?? .max)).map {
+      Tick(Double($0 * unit.size) / Double(duration), "\($0) \(unit.name)")
+    }
   }
 }

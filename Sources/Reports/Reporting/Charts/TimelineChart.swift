@@ -9,8 +9,8 @@ struct TimelineChart {
   let runs: [SeedResult]
   let frame: Frame
 
-  private typealias Trace = (series: SeriesRecord, pen: Pen, label: String)
-  /// The label on the left, the cells for a time axis, and the name on the right.
+  private typealias Curve = (series: SeriesRecord, pen: Pen, label: String)
+  /// A row below the plot: its left label, its lines for a given time axis, and its right label.
   private typealias Lane = (
     label: String, cells: (TimeAxis) -> [String], name: String, style: Style
   )
@@ -19,91 +19,84 @@ struct TimelineChart {
   /// the faults.
   func lines(rows: Int? = nil) -> [Line] {
     var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
-    if !panels.flatMap(\.subjects).contains(where: { series(metric, .p50, of: $0) != nil }) {
-      panels = [ChartPanel.pooled(outcomes, metric)]
+    if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
+      panels = [ChartPanel.allClients(outcomes, metric)]
     }
-    let subjects =
-      panels.count == 1 ? panels[0].subjects : ChartPanel.pooled(outcomes, metric).subjects
-    let plots = panels.map(narrowed).flatMap {
+    let sources =
+      panels.count == 1 ? panels[0].sources : ChartPanel.allClients(outcomes, metric).sources
+    let plots = panels.map(restrictedToSlowestRegion).flatMap {
       self.plots(of: $0, isBrief: rows != nil || panels.count > 1)
     }
     guard frame.draws else {
-      return joined(plots.map { frame.title($0.title + seeds) + table($0.curves) })
+      return joined(plots.map { frame.title($0.title + seedSuffix) + table($0.curves) })
     }
-    let lanes = self.lanes(subjects, isBrief: rows != nil)
+    let lanes = self.lanes(sources, isBrief: rows != nil)
     let plot = Plot(
       frame, left: lanes.map(\.label),
       right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.name))
-    let time = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+    let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     let values = plots.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
-    let axis = LogAxis(covering: values, isTight: true)
+    let axis = LogAxis(covering: values)
     let below =
       lanes.flatMap { lane in
         lane.cells(time).map { plot.lane(lane.label, $0, lane.name, style: lane.style) }
-      } + plot.axis(time.marks) + (rows == nil ? legend(subjects) : [])
+      } + plot.axis(time.ticks) + (rows == nil ? legend : [])
     let height = rows ?? frame.plotRows(panels: plots.count, beside: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
         Plot.Curve(heights: heights(series, time, axis, plot.dotColumns), pen: pen, label: label)
       }
-      return frame.title("\(title) (log scale\(seeds))")
-        + plot.lines(drawn, ticks: axis.marks, rows: height)
+      return frame.title("\(title) (log scale\(seedSuffix))")
+        + plot.lines(drawn, ticks: axis.ticks, rows: height)
     }
     return above.isEmpty ? [] : above + below
   }
 
   /// Restricts a panel of all clients to the slowest region, if regions differ. A median over all
   /// of them would jump between their latencies.
-  private func narrowed(_ panel: ChartPanel) -> ChartPanel {
+  private func restrictedToSlowestRegion(_ panel: ChartPanel) -> ChartPanel {
     let facts = outcomes.map { ServiceFacts(outcome: $0) }
-    guard panel.subjects.allSatisfy({ $0.filter == .none }),
+    guard panel.sources.allSatisfy({ $0.filter == .none }),
       let kind = ServiceKind.allCases.first(where: { $0.metric == metric }),
       facts.contains(where: { $0.range(of: kind).map(PlainNumber.differs) == true })
     else { return panel }
-    let medians = facts.flatMap { facts in
-      facts.users.compactMap { users in
-        facts.usual(kind, of: users).map { (users.region, $0.median) }
-      }
+    let slowest = facts.flatMap { $0.usualByUsers(kind) }.max {
+      $0.latency.median < $1.latency.median
     }
-    guard let region = medians.max(by: { $0.1 < $1.1 })?.0 else { return panel }
-    var narrowed = ChartPanel(scope: " from \(facts[0].plain(region))", subjects: panel.subjects)
-    for index in narrowed.subjects.indices {
-      narrowed.subjects[index].filter = Labels([.init(.region, region)])
-    }
-    return narrowed.subjects.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
+    guard let region = slowest?.users.region else { return panel }
+    let narrowed = panel.restricted(
+      to: Labels(.region, region), " from \(outcomes[0].withoutProvider(region))")
+    return narrowed.sources.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
   }
 
-  /// Names the seeds if there are others that the chart does not show.
-  private var seeds: String {
+  /// The charted seeds for the title, such as ", seed 3"; empty if there are no other runs.
+  private var seedSuffix: String {
     let shown = Set(runs.map(\.seed)).sorted()
     return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
   }
 
-  private func series(_ metric: Metric, _ statistic: Statistic, of subject: ChartPanel.Subject)
+  private func series(_ metric: Metric, _ statistic: Statistic, of source: ChartPanel.Source)
     -> SeriesRecord?
   {
-    runs[subject.scenario].series.first {
-      $0.metric == metric && $0.statistic == statistic && $0.labels == subject.filter
+    runs[source.scenario].series.first {
+      $0.metric == metric && $0.statistic == statistic && $0.labels == source.filter
     }
   }
 
-  /// Returns the median and the p99 in one plot if `panel` has one subject, and else a plot each.
-  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Trace])] {
-    func curve(_ statistic: Statistic, _ subject: ChartPanel.Subject, _ name: String, _ pen: Pen)
-      -> Trace?
+  /// Returns the median and the p99 in one plot if `panel` has one source, and else a plot for
+  /// each.
+  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Curve])] {
+    func curve(_ statistic: Statistic, _ source: ChartPanel.Source, _ name: String, _ pen: Pen)
+      -> Curve?
     {
-      series(metric, statistic, of: subject).map {
-        ($0, pen, frame.endLabel(name, pen: pen, of: 2))
-      }
+      series(metric, statistic, of: source).map { ($0, pen, frame.endLabel(name, pen: pen, of: 2)) }
     }
-    let title = "\(metric.entry.title)\(panel.scope) over time"
-    var plots: [(title: String, curves: [Trace?])] = [
-      ("median", Statistic.p50), ("tail (p99)", .p99),
-    ]
-    .prefix(isBrief ? 1 : 2).map { name, statistic in
-      ("\(name) \(title)", panel.subjects.map { curve(statistic, $0, $0.name, $0.pen) })
+    let title = "\(metric.entry.title)\(panel.titleSuffix) over time"
+    let statistics: [(String, Statistic)] = [("median", .p50), ("tail (p99)", .p99)]
+    var plots = statistics.prefix(isBrief ? 1 : 2).map { name, statistic in
+      ("\(name) \(title)", panel.sources.map { curve(statistic, $0, $0.name, $0.pen) })
     }
-    if let only = panel.subjects.first, panel.subjects.count == 1 {
+    if let only = panel.sources.first, panel.sources.count == 1 {
       plots = [(title, [curve(.p50, only, "median", only.pen), curve(.p99, only, "p99", .tail)])]
     }
     return plots.map { ($0, $1.compactMap(\.self)) }.filter { !$0.curves.isEmpty }
@@ -132,39 +125,39 @@ struct TimelineChart {
 
   // MARK: Lanes
 
-  private func lanes(_ subjects: [ChartPanel.Subject], isBrief: Bool) -> [Lane] {
-    let scenarios = ChartPanel.pooled(outcomes, metric).subjects
-    let failures = subjects.compactMap { subject -> Lane? in
-      guard var series = series(.okRatio, .value, of: subject) else { return nil }
+  /// Returns the lanes for throughput, failures, faults and leaders. With `isBrief`, returns only
+  /// failures and faults.
+  private func lanes(_ sources: [ChartPanel.Source], isBrief: Bool) -> [Lane] {
+    let scenarios = ChartPanel.allClients(outcomes, metric).sources
+    let failures = sources.compactMap { source -> Lane? in
+      guard var series = series(.okRatio, .value, of: source) else { return nil }
       series.values = series.values.map { $0.map { 1_000_000 - $0 } }
       guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
-      return ("% failed", { bars(series, full: 1_000_000, $0) }, subject.name, subject.pen.style)
+      return ("% failed", { bars(series, full: 1_000_000, $0) }, source.name, source.pen.style)
     }
     let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
-    let faults = scenarios.prefix(isShared ? 1 : 4).map { subject -> Lane in
-      let events = runs[subject.scenario].timeline
-      let most = !isBrief ? 4 : isShared ? 2 : 1
-      return (
-        "faults", { FaultLanes(axis: $0, events: events).lanes(atMost: most) },
-        isShared ? "" : subject.name, .plain
-      )
+    let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> Lane in
+      let (run, most) = (runs[source.scenario], !isBrief ? 4 : isShared ? 2 : 1)
+      let name = isShared ? "" : source.name
+      return ("faults", { FaultLanes(axis: $0, run: run).lanes(atMost: most) }, name, .plain)
     }
     guard !isBrief else { return failures + faults }
-    let rates = scenarios.compactMap { subject -> Lane? in
-      series(.okRate, .value, of: subject).map { series in
-        let style = outcomes.count > 1 ? subject.pen.style : .plain
-        return ("ok/s", { bars(series, full: fullRate, $0) }, subject.name, style)
+    let rates = scenarios.compactMap { source -> Lane? in
+      series(.okRate, .value, of: source).map { series in
+        let style = outcomes.count > 1 ? source.pen.style : .plain
+        return ("ok/s", { bars(series, full: fullScaleRate, $0) }, source.name, style)
       }
     }
     return rates + failures + faults + scenarios.flatMap(leaderLanes)
   }
 
   /// The throughput that fills a lane, in thousandths per second.
-  private var fullRate: Int64 {
+  private var fullScaleRate: Int64 {
     let rates = runs.flatMap(\.series).filter { $0.metric == .okRate }.flatMap(\.values)
-    return LogAxis(covering: [1_000] + rates.compactMap(\.self), isTight: true).high
+    return LogAxis(covering: [1_000] + rates.compactMap(\.self)).high
   }
 
+  /// Returns a line with a bar for each column of `axis`. The value `full` fills a cell.
   private func bars(_ series: SeriesRecord, full: Int64, _ axis: TimeAxis) -> [String] {
     let cells = axis.maxima(of: series).map { value in
       frame.glyphs.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
@@ -173,38 +166,43 @@ struct TimelineChart {
   }
 
   /// Returns a lane for a single cluster, or for each of up to four whose leader changed.
-  private func leaderLanes(of subject: ChartPanel.Subject) -> [Lane] {
-    let (clusters, events) = (subject.outcome.clusters.map(\.name), runs[subject.scenario].timeline)
-    let changed = clusters.filter {
-      clusters.count == 1 || LeaderLane.reigns(events, cluster: $0).count > 2
+  private func leaderLanes(of source: ChartPanel.Source) -> [Lane] {
+    let all = source.outcome.clusters.map {
+      runs[source.scenario].leaders(of: $0.name, until: .max)
     }
-    return changed.prefix(4).map { cluster in
-      (
-        "leader", { [LeaderLane(axis: $0, events: events, cluster: cluster).line()] }, subject.name,
-        .plain
-      )
+    return all.filter { all.count == 1 || $0.count > 2 }.prefix(4).map { leaders in
+      ("leader", { [leaderLine(leaders, $0)] }, source.name, .plain)
     }
   }
 
-  private func legend(_ subjects: [ChartPanel.Subject]) -> [Line] {
-    let rate = ExpectTable.shortest(Quantity(.rate).text(fullRate))
+  /// Returns the leaders of a cluster on one line: "├ us-east-1a ────???├ eu-west-1a ────".
+  private func leaderLine(_ leaders: [LeaderInterval], _ axis: TimeAxis) -> String {
+    let ends = leaders.dropFirst().map { axis.column($0.start) } + [axis.columns]
+    return zip(leaders, ends).map { interval, end in
+      let count = max(0, end - axis.column(interval.start))
+      guard let leader = interval.leader else { return String(repeating: "?", count: count) }
+      let named = "├ \(leader.singleWidth) "
+      let text = (named.count <= count ? named : "├") + String(repeating: "─", count: count)
+      return String(text.prefix(count))
+    }.joined()
+  }
+
+  private var legend: [Line] {
+    let rate = Quantity.rate.shortText(fullScaleRate)
     let items = ["A full bar is \(rate) answered (ok/s) or 100% failed.", "? marks no leader."]
     return frame.legend(outcomes) + folded(items, to: frame.options.width, gap: 1)
   }
 
   /// Returns the highest value of each curve in each tenth of the run.
-  private func table(_ curves: [Trace]) -> [Line] {
-    let duration = outcomes.map(\.duration).max() ?? 0
+  private func table(_ curves: [Curve]) -> [Line] {
+    let duration = outcomes.longestDuration
     let maxima = curves.map { TimeAxis(duration: duration, columns: 10).maxima(of: $0.series) }
-    let scale = Quantity.duration.scale(
-      for: maxima.joined().compactMap(\.self), unit: frame.options.timeUnit)
-    var table = ReportTable(columns: [.init(title: "maximum from", alignment: .left)], fills: false)
-    table.columns += curves.map {
-      .init(title: $0.label, preferred: 9, gap: 2, style: $0.pen.style)
-    }
-    table.rows = (0..<10).map { tenth in
-      [.init(PlainNumber.duration(duration / 10 * Int64(tenth)))]
-        + maxima.map { .init($0[tenth].map { scale.text($0) } ?? "-") }
+    let scale = frame.scale(.duration, for: maxima.joined().compactMap(\.self))
+    var table = ReportTable(
+      "maximum from", labels: (0..<10).map { PlainNumber.duration(duration / 10 * $0) })
+    for (curve, values) in zip(curves, maxima) {
+      let texts = values.map { $0.map(scale.text) ?? "-" }
+      table.add(.init(title: curve.label, preferred: 9, gap: 2, style: curve.pen.style), texts)
     }
     return table.lines(in: frame.width)
   }

@@ -1,102 +1,57 @@
 import Results
 
-/// Bytes and messages between regions by what they are for, as they would be in a day of such load,
-/// and what that costs where a price is given.
+/// The bytes and messages between regions by purpose, extrapolated to one day, and their cost.
 struct TrafficTable {
   let outcomes: [Outcome]
   let frame: Frame
 
-  static let title = "Cross-region traffic per day at this load"
+  func lines() -> [Line] {
+    table.map {
+      frame.title("Cross-region traffic per day at this load") + $0.lines(in: frame.width)
+    } ?? []
+  }
 
-  func lines() -> [Line] { table.map { frame.title(Self.title) + $0.lines(in: frame.width) } ?? [] }
-
-  /// nil where nothing passes between regions.
+  /// A row for each purpose and one for the total; nil if there is no traffic between regions.
   var table: ReportTable? {
-    let kinds = kinds()
+    let records = outcomes.flatMap(\.runs).flatMap { $0.records.filter { $0.metric == .wanBytes } }
+    let kinds = records.compactMap { $0.labels[.kind] }.distinct
     guard !kinds.isEmpty else { return nil }
+    let (groups, price) = (kinds.map { [$0] } + [kinds], frame.options.pricePerGigabyte)
     var table = ReportTable(
-      columns: [ReportTable.Column(title: "purpose", alignment: .left)]
-        + outcomes.indices.flatMap { place in
-          [
-            ReportTable.Column(
-              title: outcomes.count > 1 ? "\(letter(place)) bytes" : "bytes", preferred: 12,
-              style: outcomes.count > 1 ? .series(place) : .plain)
-          ] + (countsMessages ? [ReportTable.Column(title: "messages", preferred: 9)] : [])
-        })
-    table.fills = false
-    for kind in kinds {
-      table.rows.append(row(kind, outcomes.map { perDay($0, [kind]) }))
-    }
-    let totals = outcomes.map { perDay($0, kinds) }
-    table.rows.append(row("total", totals))
-    if let price = frame.options.pricePerGigabyte {
-      table.rows.append(
-        [ReportTable.Cell("cost per month")]
-          + totals.flatMap { total in
-            [ReportTable.Cell("$" + Self.dollars(bytes: total.bytes * 30, price))]
-              + (countsMessages ? [ReportTable.Cell("")] : [])
-          })
+      "purpose", labels: kinds + ["total"] + (price == nil ? [] : ["cost per month"]))
+    for (index, outcome) in outcomes.enumerated() {
+      let bytes = groups.map { perDay(.wanBytes, of: $0, in: outcome) }
+      let cost =
+        price.map { [Self.cost(ofBytes: Int128(bytes[kinds.count]) * 30, price: $0)] } ?? []
+      var column = ReportTable.Column(title: "bytes", preferred: 12)
+      if outcomes.count > 1 {
+        (column.title, column.style) = ("\(letter(index)) bytes", .series(index))
+      }
+      table.add(column, bytes.map { $0 == 0 ? "-" : Quantity.bytes.text($0) } + cost)
+      // There is no room for the messages of more than two scenarios.
+      guard outcomes.count < 3 else { continue }
+      let messages = groups.map { perDay(.wanMessages, of: $0, in: outcome) }
+      let texts = messages.map { $0 == 0 ? "-" : Quantity.count.text($0) } + cost.map { _ in "" }
+      table.add(.init(title: "messages", preferred: 9), texts)
     }
     return table
   }
 
-  /// More than two do not fit.
-  private var countsMessages: Bool { outcomes.count < 3 }
-
-  private func row(_ name: String, _ values: [(bytes: Int64, messages: Int64)]) -> [ReportTable
-    .Cell]
-  {
-    func cell(_ value: Int64, _ quantity: Quantity) -> ReportTable.Cell {
-      ReportTable.Cell(value == 0 ? "-" : quantity.scale(for: [value]).text(value))
+  /// Returns the sum of `metric` for the purposes `kinds`, per day of measured time.
+  private func perDay(_ metric: Metric, of kinds: [String], in outcome: Outcome) -> Int64 {
+    let time = outcome.runs.reduce(Int128(0)) {
+      $0 + Int128(max(1, $1.endTime - outcome.measurementStart(of: $1)))
     }
-    return [ReportTable.Cell(name)]
-      + values.flatMap {
-        [cell($0.bytes, .bytes)] + (countsMessages ? [cell($0.messages, .count)] : [])
-      }
+    let sum = outcome.wholeRunRecords(metric).filter {
+      $0.labels[.kind].map(kinds.contains) == true
+    }
+    .reduce(Int128(0)) { $0 + Int128($1.scalar) }
+    return time == 0 ? 0 : Int64(clamping: sum * 86_400_000_000_000 / time)
   }
 
-  /// Returns the kinds of traffic that someone sends, in the order in which runs list them.
-  private func kinds() -> [String] {
-    var found: [String] = []
-    for outcome in outcomes {
-      for run in outcome.runs {
-        for record in run.records where record.metric == .wanBytes {
-          guard let kind = kind(of: record), !found.contains(kind) else { continue }
-          found.append(kind)
-        }
-      }
-    }
-    return found
-  }
-
-  private func kind(of record: MetricRecord) -> String? {
-    record.labels.pairs.first { $0.name == .kind }?.value
-  }
-
-  /// The mean of all runs, and of their measured time.
-  private func perDay(
-    _ outcome: Outcome, _ kinds: [String]
-  ) -> (bytes: Int64, messages: Int64) {
-    let time = outcome.runs.reduce(Int128(0)) { sum, run in
-      sum + Int128(max(1, run.endTime - (run.measuredFrom ?? outcome.warmup)))
-    }
-    func sum(_ metric: Metric) -> Int64 {
-      var sum = Int128(0)
-      for record in outcome.runs.lazy.flatMap(\.records)
-      where record.metric == metric && record.window == nil {
-        guard case .scalar(let value) = record.value, let kind = kind(of: record),
-          kinds.contains(kind)
-        else { continue }
-        sum += Int128(value)
-      }
-      return time == 0 ? 0 : Int64(clamping: sum * 86_400_000_000_000 / time)
-    }
-    return (sum(.wanBytes), sum(.wanMessages))
-  }
-
-  /// `price` in millionths of a dollar for 10^9 bytes.
-  static func dollars(bytes: Int64, _ price: Int64) -> String {
-    let cents = Int128(bytes) * Int128(price) / 10_000_000_000_000
-    return "\(cents / 100).\(cents % 100 < 10 ? "0" : "")\(cents % 100)"
+  /// Returns the cost of `bytes`, such as "$1.50". `price` is in millionths of a dollar per GB.
+  static func cost(ofBytes bytes: Int128, price: Int64) -> String {
+    let cents = Int128(Int64(clamping: bytes)) * Int128(price) / 10_000_000_000_000
+    return "$\(cents / 100).\(cents % 100 < 10 ? "0" : "")\(cents % 100)"
   }
 }

@@ -2,7 +2,7 @@ import JSON
 import Results
 import Statistics
 
-/// A comparison as one JSON document, in the manner of the result file.
+/// The JSON document of `fedsim compare`.
 struct CompareDocument {
   static let format = "fedsim.compare/1"
 
@@ -11,17 +11,17 @@ struct CompareDocument {
   let exitCode: ExitCode
 
   var text: String {
-    let answer = CompareAnswer(comparison.outcomes)
-    let interruption = Caveats.interruption(of: comparison.outcomes)
+    let summary = ReportSummary(comparing: comparison.outcomes)
     let document: JSONNode = [
       "format": .string(Self.format),
-      "answer": .strings([interruption].compactMap(\.self) + answer.sentences() + answer.causes),
-      "notes": .strings(FirstScreen(comparing: comparison.outcomes).notes),
-      "interrupted": .bool(interruption != nil),
+      "answer": .strings(
+        [summary.interruption].compactMap(\.self) + summary.findings + summary.causes),
+      "notes": .strings(summary.notes),
+      "interrupted": .bool(summary.interruption != nil),
       "tool": ResultFile.tool,
-      "pairedSeeds": .numbers(comparison.pairedSeeds),
-      "outcomes": .array(comparison.outcomes.enumerated().map(outcome)),
-      "rows": .array(comparison.rows.map(row)),
+      "pairedSeeds": .numbers(comparison.outcomes.pairedSeeds),
+      "outcomes": .array(comparison.outcomes.enumerated().map(encodeOutcome)),
+      "rows": .array(comparison.rows.map(encodeRow)),
       "expect": .array(
         zip(comparison.outcomes, judgements).flatMap { outcome, judgement in
           judgement.items.map { ["scenario": .string(outcome.name), "rule": $0.encoded] }
@@ -31,7 +31,7 @@ struct CompareDocument {
     return document.text(.file) + "\n"
   }
 
-  private func outcome(_ index: Int, _ outcome: Outcome) -> JSONNode {
+  private func encodeOutcome(_ index: Int, _ outcome: Outcome) -> JSONNode {
     [
       "letter": .string(letter(index)), "name": .string(outcome.name),
       "summary": .string(outcome.summary), "scenarioDigest": .string(outcome.scenarioDigest),
@@ -41,7 +41,7 @@ struct CompareDocument {
     ]
   }
 
-  private func row(_ row: Comparison.Row) -> JSONNode {
+  private func encodeRow(_ row: Comparison.Row) -> JSONNode {
     let unit = row.measure.isPerSecond ? "bytes/s" : row.measure.metric.entry.unit.rawValue
     return [
       "id": .string(row.measure.metric.rawValue),
@@ -50,12 +50,12 @@ struct CompareDocument {
       "phase": .string(row.measure.phase?.rawValue),
       "title": .string(row.measure.title), "unit": .string(unit),
       "better": .string(row.measure.better.rawValue),
-      "values": .array(row.values.map { value($0.interval) }),
-      "changes": .array(row.changes.map(change)),
+      "values": .array(row.values.map { encodeInterval($0.interval) }),
+      "changes": .array(row.changes.map(encodeChange)),
     ]
   }
 
-  private func value(_ interval: Interval?) -> JSONNode {
+  private func encodeInterval(_ interval: Interval?) -> JSONNode {
     guard let interval else { return .null }
     return [
       "median": .number(interval.median),
@@ -64,7 +64,7 @@ struct CompareDocument {
     ]
   }
 
-  private func change(_ change: Change) -> JSONNode {
+  private func encodeChange(_ change: Change) -> JSONNode {
     func number(_ ratio: Double?) -> JSONNode {
       guard let ratio, ratio.isFinite else { return .null }
       return .verbatim("\(ratio)")

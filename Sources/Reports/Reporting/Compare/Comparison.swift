@@ -21,13 +21,6 @@ struct Comparison {
         ?? (unmeasured[outcome] ? "not measured" : "-")
     }
 
-    /// "[1,348, 1,591]" in the row's unit; "-" for a single seed or one value throughout.
-    func interval(_ outcome: Int) -> String {
-      guard let interval = values[outcome].interval, interval.low < interval.high else {
-        return "-"
-      }
-      return "[\(scale.number(interval.low)), \(scale.number(interval.high))]"
-    }
   }
 
   let outcomes: [Outcome]
@@ -52,17 +45,4 @@ struct Comparison {
     }
   }
 
-  /// Seeds that every outcome ran.
-  var pairedSeeds: [UInt64] {
-    guard let first = outcomes.first else { return [] }
-    return outcomes.dropFirst().reduce(first.runs.map(\.seed)) { seeds, outcome in
-      let own = Set(outcome.runs.map(\.seed))
-      return seeds.filter { own.contains($0) }
-    }
-  }
-
-  /// "95% CI", or what stands there when the seeds are too few for one.
-  var intervalTitle: String {
-    pairedSeeds.count >= Interval.least ? "95% CI" : "seed range"
-  }
 }

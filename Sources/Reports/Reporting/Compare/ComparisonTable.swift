@@ -1,106 +1,115 @@
 import Results
+import Text
 
-/// The comparison as a table: 80 columns show medians, ratios, their interval and a verdict; 120
-/// columns add the interval of each side and the expectation that a row serves.
+/// All metrics of a comparison. 80 columns show medians, ratios, their interval and a verdict; 120
+/// columns add the interval of each scenario and the verdict of the expectation on each metric.
 struct ComparisonTable {
   let comparison: Comparison
-  let judgements: [Judgement]
-  let frame: Frame
+  private let judgements: [Judgement]
+  private let frame: Frame
 
+  init(_ outcomes: [Outcome], _ judgements: [Judgement], _ frame: Frame) {
+    (comparison, self.judgements, self.frame) = (
+      Comparison(outcomes, frame.options), judgements, frame
+    )
+  }
+
+  private var outcomes: [Outcome] { comparison.outcomes }
   private var rows: [Comparison.Row] { comparison.rows.filter { !$0.measure.poolsStages } }
-  private var isPair: Bool { comparison.outcomes.count == 2 }
+  private var isPair: Bool { outcomes.count == 2 }
+  private var interval: String { intervalTitle(seeds: outcomes.pairedSeeds.count) }
 
-  func linesWithHead() -> [Line] {
-    guard !rows.isEmpty else { return ["No metric has data."] }
-    return CompareHead(comparison: comparison, frame: frame).lines() + table.lines(in: frame.width)
-      + folded(legend, to: frame.width)
+  /// The meanings of the signs in the table.
+  var legend: [String] {
+    ["÷n: \(isPair ? "B" : "it") is n times lower", "×n: n times higher", "~: no clear difference"]
+  }
+
+  /// Returns the text of `--chart table`: the scenarios, the seeds, the table and its legend.
+  func lines() -> [Line] {
+    guard !rows.isEmpty else { return [Line("No metric has data.")] }
+    var lines = outcomes.indices.flatMap(scenarioLines) + frame.wrapped(seeds)
+    if outcomes.common(\.loadSignature) == nil {
+      lines += frame.wrapped(
+        "Warning: the scenarios differ in load or duration, so their ratios can mislead.", .bad)
+    }
+    return lines + table.lines(in: frame.width) + folded(legend, to: frame.width)
   }
 
   var table: ReportTable {
-    var table = ReportTable(columns: columns)
-    table.rows = rows.map(cells)
+    var table = ReportTable("metric", labels: rows.map(\.measure.title))
+    table.fills = true
+    for index in outcomes.indices {
+      let (width, gap) = (isPair ? 10 + index : 9, frame.isWide && isPair && index > 0 ? 2 : 1)
+      table.add(
+        .init(title: "\(letter(index)) median", preferred: width, gap: gap, style: .series(index)),
+        rows.map { $0.median(index) })
+      if frame.isWide {
+        let title = "[\(isPair ? "" : letter(index) + " ")\(interval)]"
+        table.add(
+          .init(
+            title: title, alignment: .left, preferred: isPair ? 14 : 0, priority: isPair ? 5 : 8),
+          rows.map { $0.scale.bracketed($0.values[index].interval) })
+      }
+      if index > 0 { addChanges(ofScenario: index, to: &table) }
+    }
+    if frame.isWide, judgements.contains(where: { !$0.items.isEmpty }) {
+      table.add(
+        .init(title: "expect", alignment: .left, preferred: isPair ? 6 : 0, priority: 4),
+        cells: rows.map { expectation(on: $0.measure) })
+    }
     return table
   }
 
-  private var columns: [ReportTable.Column] {
-    var columns = [ReportTable.Column(title: "metric", alignment: .left)]
-    for index in comparison.outcomes.indices {
-      columns.append(
-        ReportTable.Column(
-          title: "\(letter(index)) median", preferred: isPair ? (index == 0 ? 10 : 11) : 9,
-          gap: frame.isWide && isPair && index > 0 ? 2 : 1, style: .series(index)))
-      if frame.isWide {
-        columns.append(
-          ReportTable.Column(
-            title: "[\(isPair ? "" : letter(index) + " ")\(sideTitle)]", alignment: .left,
-            preferred: isPair ? 14 : 0,
-            priority: isPair ? 5 : 8))
-      }
-      if index > 0 && !isPair { columns += changeColumns(index) }
+  /// Appends the columns that compare a scenario with the baseline: ratio, interval and verdict.
+  private func addChanges(ofScenario index: Int, to table: inout ReportTable) {
+    let (changes, isMarkdown) = (rows.map { $0.changes[index - 1] }, frame.format == .markdown)
+    let prefix = isPair || isMarkdown ? "" : "\(letter(index)) "
+    table.add(
+      .init(title: "\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3),
+      changes.map(\.text))
+    let title =
+      !prefix.isEmpty ? "\(prefix)vs A, \(interval)" : frame.isWide ? "[\(interval)]" : interval
+    var column = ReportTable.Column(
+      title: title, alignment: isMarkdown ? .right : .left, priority: 3)
+    if isPair { (column.preferred, column.gap, column.priority) = (12, 2, 6) }
+    table.add(column, changes.map(\.interval))
+    table.add(
+      .init(title: "\(prefix)verdict", alignment: .left, preferred: 7, priority: 3),
+      cells: changes.map { Span($0.verdict.rawValue, $0.verdict.style) })
+  }
+
+  /// Returns the verdict of the first expectation on `measure`, searching from the last scenario.
+  private func expectation(on measure: Measure) -> Span {
+    let item = judgements.reversed().flatMap(\.items).first { item in
+      item.rule.subject == .metric(measure.metric, measure.statistic)
+        && item.rule.filter == measure.filter && item.rule.window == nil
     }
-    if isPair { columns += changeColumns(1) }
-    if frame.isWide && hasExpectations {
-      columns.append(
-        ReportTable.Column(
-          title: "expect", alignment: .left, preferred: isPair ? 6 : 0, priority: 4))
+    return item.map { Span($0.word, $0.style) } ?? Span("")
+  }
+
+  /// Returns the letter, the name and the description of a scenario.
+  private func scenarioLines(_ index: Int) -> [Line] {
+    let (outcome, width) = (
+      outcomes[index], min(outcomes.map(\.name).width, frame.isNarrow ? 12 : 24)
+    )
+    let (baseline, indent) = (index == 0 ? "      (baseline)" : "", width + 6)
+    let fits = indent + outcome.summary.columns + baseline.columns <= frame.width
+    let parts =
+      fits ? [outcome.summary + baseline] : outcome.summary.wrapped(to: frame.width - indent)
+    var first = Line(letter(index), .series(index))
+    first.append("  " + outcome.name.cut(to: width).paddedRight(to: width))
+    first.append("   " + (parts.first ?? ""))
+    return [first] + parts.dropFirst().map { Line(String(repeating: " ", count: indent) + $0) }
+  }
+
+  /// The seeds, the duration and faults that all scenarios share, and the digests.
+  private var seeds: String {
+    var parts = ["Paired seeds \(seedText(outcomes.pairedSeeds))"]
+    if let duration = outcomes.common(\.duration) {
+      parts.append("\(Quantity.duration.text(duration)) simulated each")
     }
-    return columns
-  }
-
-  /// The name of the interval in the brackets of one side.
-  private var sideTitle: String { comparison.intervalTitle }
-
-  private func changeColumns(_ index: Int) -> [ReportTable.Column] {
-    let name = isPair ? "" : "\(letter(index)) "
-    return [
-      ReportTable.Column(title: "\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3),
-      ReportTable.Column(
-        title: isPair ? (frame.isWide ? "[\(sideTitle)]" : sideTitle) : "\(name)vs A, \(sideTitle)",
-        alignment: .left, preferred: isPair ? 12 : 0, gap: isPair ? 2 : 1,
-        priority: isPair ? 6 : 3),
-      ReportTable.Column(title: "\(name)verdict", alignment: .left, preferred: 7, priority: 3),
-    ]
-  }
-
-  private func cells(_ row: Comparison.Row) -> [ReportTable.Cell] {
-    var cells = [ReportTable.Cell(row.measure.title)]
-    for index in comparison.outcomes.indices {
-      cells.append(ReportTable.Cell(row.median(index)))
-      if frame.isWide { cells.append(ReportTable.Cell(row.interval(index))) }
-      if index > 0 && !isPair { cells += changeCells(row, index) }
-    }
-    if isPair { cells += changeCells(row, 1) }
-    if frame.isWide && hasExpectations { cells.append(expectation(row.measure)) }
-    return cells
-  }
-
-  private func changeCells(_ row: Comparison.Row, _ index: Int) -> [ReportTable.Cell] {
-    let change = row.changes[index - 1]
-    let style = change.verdict.style
-    return [
-      ReportTable.Cell(change.text), ReportTable.Cell(change.interval),
-      ReportTable.Cell(change.verdict.rawValue, style),
-    ]
-  }
-
-  private var hasExpectations: Bool { judgements.contains { !$0.items.isEmpty } }
-
-  /// Verdict of the first rule on the same number, the last outcome's before the others'.
-  private func expectation(_ measure: Measure) -> ReportTable.Cell {
-    for judgement in judgements.reversed() {
-      let served = judgement.items.first { item in
-        item.rule.subject == .metric(measure.metric, measure.statistic)
-          && item.rule.filter == measure.filter && item.rule.window == nil
-      }
-      if let served { return ReportTable.Cell(served.word, served.style) }
-    }
-    return ReportTable.Cell("")
-  }
-
-  var legend: [String] {
-    let other = isPair ? "B" : "it"
-    return [
-      "÷n: \(other) is n times lower", "×n: n times higher", "~: no clear difference",
-    ]
+    parts += (outcomes.common(\.faults) ?? []).map(\.textWithTimes)
+    let digests = outcomes.enumerated().map { "\(letter($0)) \($1.digestText.prefix(12))" }
+    return parts.joined(separator: ", ") + ", digests " + digests.joined(separator: " ")
   }
 }

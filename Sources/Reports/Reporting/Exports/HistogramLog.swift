@@ -2,8 +2,8 @@ import Results
 import Statistics
 import Text
 
-/// All distributions in the log format of HdrHistogram (version 1.3, `.hlog`), which its tools
-/// merge, cut and plot: a line for each metric, which is its tag.
+/// Exports all distributions of durations in HdrHistogram's log format (version 1.3, `.hlog`), with
+/// one line for each metric, tagged with its name.
 enum HistogramLog {
   static func text(_ outcomes: [Outcome]) -> String {
     var text = """
@@ -19,32 +19,34 @@ enum HistogramLog {
         let samples = outcome.histogram(metric)
         let scenario = outcomes.count > 1 ? tag + "/" : ""
         let times = [outcome.warmup, outcome.duration - outcome.warmup].map {
-          fixed($0, per: 1_000_000_000)
+          truncatedDecimal($0, per: 1_000_000_000)
         }
         text +=
           "Tag=\(scenario)\(metric.rawValue),\(times.joined(separator: ",")),"
-          + "\(fixed(samples.max, per: 1_000_000)),\(Base64.text(compressed(samples)))\n"
+          + "\(truncatedDecimal(samples.max, per: 1_000_000)),\(Base64.text(compressed(samples)))\n"
       }
     }
     return text
   }
 
-  /// A tag has no blanks and no commas.
+  /// Returns `name` as a tag, which must not contain white space or commas.
   private static func tag(_ name: String) -> String {
     terminalSafe(name).unicodeScalars.map {
       $0.properties.isWhitespace || $0 == "," ? "_" : String($0)
     }.joined()
   }
 
-  private static func fixed(_ value: Int64, per unit: Int64) -> String {
+  /// Returns `value / unit` truncated to exactly three decimals.
+  private static func truncatedDecimal(_ value: Int64, per unit: Int64) -> String {
     let text = decimal(value, per: unit)
     let decimals = text.split(separator: ".").dropFirst().first.map(String.init) ?? ""
     return text.prefix { $0 != "." } + "." + (decimals + "000").prefix(3)
   }
 
-  /// Version 2 of the encoding, with 3 significant digits, in a zlib stream that stores.
+  /// Returns `samples` in version 2 of the binary encoding, with 3 significant digits, wrapped in
+  /// an uncompressed zlib stream.
   private static func compressed(_ samples: Histogram) -> [UInt8] {
-    let payload = counts(samples)
+    let payload = encodedCounts(samples)
     var plain = bigEndian(Int32(0x1C84_9313)) + bigEndian(Int32(payload.count))
     plain += bigEndian(Int32(0)) + bigEndian(Int32(3))
     plain += bigEndian(Int64(1)) + bigEndian(Swift.max(samples.max, 2))
@@ -53,31 +55,34 @@ enum HistogramLog {
     return bigEndian(Int32(0x1C84_9314)) + bigEndian(Int32(stream.count)) + stream
   }
 
-  /// The counts of all buckets up to the last one in use, each as a number of one to nine bytes; a
-  /// stretch of empty ones is one negative number.
-  private static func counts(_ samples: Histogram) -> [UInt8] {
+  /// Returns the counts of all buckets up to the last one in use as varints. A run of several empty
+  /// buckets is one negative number.
+  private static func encodedCounts(_ samples: Histogram) -> [UInt8] {
     var (bytes, next) = ([UInt8](), 0)
     for (value, count) in samples.nonZero {
-      let place = place(of: Swift.max(samples.min, Swift.min(value, samples.max)))
-      if place - next == 1 { append(0, to: &bytes) }
-      if place - next > 1 { append(Int64(next - place), to: &bytes) }
-      append(count, to: &bytes)
-      next = place + 1
+      let index = bucketIndex(of: Swift.max(samples.min, Swift.min(value, samples.max)))
+      if index - next == 1 { appendVarint(0, to: &bytes) }
+      if index - next > 1 { appendVarint(Int64(next - index), to: &bytes) }
+      appendVarint(count, to: &bytes)
+      next = index + 1
     }
     return bytes
   }
 
-  /// Exact below 2,048, then 1,024 buckets for each doubling.
-  private static func place(of value: Int64) -> Int {
-    let doubling = buckets(upTo: value) - 1
-    return (doubling + 1) << 10 + Int(value >> Int64(doubling)) - 1_024
+  /// Returns the index of the bucket that counts `value`. Values below 2,048 have a bucket each;
+  /// above that, there are 1,024 for each power of two.
+  private static func bucketIndex(of value: Int64) -> Int {
+    let exponent = bucketCount(upTo: value) - 1
+    return (exponent + 1) << 10 + Int(value >> Int64(exponent)) - 1_024
   }
 
-  /// The number of doublings that it takes to reach `value`, the first of which ends at 2,047.
-  static func buckets(upTo value: Int64) -> Int { 54 - (value | 2_047).leadingZeroBitCount }
+  /// Returns the number of HdrHistogram's top-level buckets needed for `value`. The first ends at
+  /// 2,047, and each further one doubles the range.
+  static func bucketCount(upTo value: Int64) -> Int { 54 - (value | 2_047).leadingZeroBitCount }
 
-  /// ZigZag, then seven bits a byte, lowest first; a ninth byte has eight.
-  private static func append(_ number: Int64, to bytes: inout [UInt8]) {
+  /// Appends `number` as a ZigZag varint: seven bits per byte, lowest first, and eight bits in a
+  /// ninth byte.
+  private static func appendVarint(_ number: Int64, to bytes: inout [UInt8]) {
     var rest = UInt64(bitPattern: number << 1 ^ number >> 63)
     for _ in 0..<8 {
       if rest < 0x80 { break }
@@ -92,8 +97,9 @@ enum HistogramLog {
   }
 }
 
-/// RFC 1950: bytes in blocks that are not compressed.
+/// The zlib stream format (RFC 1950).
 private enum Zlib {
+  /// Returns `bytes` as a stream of uncompressed blocks, followed by their Adler-32 checksum.
   static func stored(_ bytes: [UInt8]) -> [UInt8] {
     var (stream, start) = ([UInt8](arrayLiteral: 0x78, 0x01), 0)
     repeat {
@@ -113,7 +119,7 @@ private enum Zlib {
   }
 }
 
-/// RFC 4648.
+/// The Base64 encoding (RFC 4648).
 private enum Base64 {
   private static let letters = Array(
     "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/".utf8)
@@ -123,9 +129,9 @@ private enum Base64 {
     for start in stride(from: 0, to: bytes.count, by: 3) {
       let part = bytes[start..<min(start + 3, bytes.count)]
       let number = (part + [0, 0]).prefix(3).reduce(0) { $0 << 8 | Int($1) }
-      for place in 0..<4 {
+      for digit in 0..<4 {
         text.append(
-          place > part.count ? UInt8(ascii: "=") : letters[number >> (18 - 6 * place) & 63])
+          digit > part.count ? UInt8(ascii: "=") : letters[number >> (18 - 6 * digit) & 63])
       }
     }
     return String(decoding: text, as: UTF8.self)

@@ -1,11 +1,12 @@
 import Results
 import Text
 
-/// Expectations as test cases, in the XML that build servers read.
+/// Exports expectations as test cases in JUnit XML, which CI servers read.
 enum JUnitReport {
-  private struct Case {
+  private struct TestCase {
     let name: String
-    /// "failure", "error", "skipped", "system-out"; nil for one that was met.
+    /// The name of the child element: "failure", "error", "skipped" or "system-out"; nil if the
+    /// test passed.
     var element: String?
     var text = ""
   }
@@ -13,82 +14,69 @@ enum JUnitReport {
   static func text(_ outcomes: [Outcome], _ judgements: [Judgement], interruption: String? = nil)
     -> String
   {
-    var suites = zip(outcomes, judgements).map { ($0.name, cases($0, $1)) }
+    var suites = zip(outcomes, judgements).map { ($0.name, testCases($1)) }
     if let interruption {
       suites.append(
-        ("fedsim", [Case(name: "all runs finish", element: "error", text: interruption)]))
+        ("fedsim", [TestCase(name: "all runs finish", element: "error", text: interruption)]))
     }
     var text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
     // Jenkins' junit-10.xsd allows the attribute `skipped` only on a single suite.
-    text += "<testsuites name=\"fedsim\"\(counts(suites.flatMap(\.1)))>\n"
+    text += "<testsuites name=\"fedsim\"\(countAttributes(suites.flatMap(\.1)))>\n"
     for (name, cases) in suites {
       let skipped = cases.count { $0.element == "skipped" }
-      text += "  <testsuite name=\"\(escaped(name))\"\(counts(cases)) skipped=\"\(skipped)\">\n"
+      text +=
+        "  <testsuite name=\"\(escaped(name))\"\(countAttributes(cases)) skipped=\"\(skipped)\">\n"
       text += cases.map { self.text($0, in: name) }.joined() + "  </testsuite>\n"
     }
     return text + "</testsuites>\n"
   }
 
-  private static func counts(_ cases: [Case]) -> String {
-    let kinds = [("failures", "failure"), ("errors", "error")]
-    return " tests=\"\(cases.count)\""
-      + kinds.map { name, element in
-        " \(name)=\"\(cases.count { $0.element == element })\""
-      }.joined()
+  private static func countAttributes(_ cases: [TestCase]) -> String {
+    let (failures, errors) = (
+      cases.count { $0.element == "failure" }, cases.count { $0.element == "error" }
+    )
+    return " tests=\"\(cases.count)\" failures=\"\(failures)\" errors=\"\(errors)\""
   }
 
-  private static func text(_ found: Case, in suite: String) -> String {
-    let head = "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(found.name))\""
-    guard let element = found.element else { return head + "/>\n" }
+  private static func text(_ testCase: TestCase, in suite: String) -> String {
+    let head = "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(testCase.name))\""
+    guard let element = testCase.element else { return head + "/>\n" }
     let body =
       element == "system-out"
-      ? "<system-out>\(escaped(found.text))</system-out>"
-      : "<\(element) message=\"\(escaped(found.text))\"/>"
+      ? "<system-out>\(escaped(testCase.text))</system-out>"
+      : "<\(element) message=\"\(escaped(testCase.text))\"/>"
     return "\(head)>\n      \(body)\n    </testcase>\n"
   }
 
-  private static func cases(_ outcome: Outcome, _ judgement: Judgement) -> [Case] {
-    let table = ExpectTable(outcome: outcome, judgement: judgement, frame: Frame(ReportOptions()))
-    let broken = judgement.violations.map {
+  /// Returns one test case for the safety invariants, and one for each expectation.
+  private static func testCases(_ judgement: Judgement) -> [TestCase] {
+    let violations = judgement.violations.map {
       "seed \($0.seed), \(decimal($0.violation.time, per: 1_000_000_000)) s: "
         + "\($0.violation.invariant): \($0.violation.text)"
     }
-    let safety = Case(
-      name: "no safety invariant is violated", element: broken.isEmpty ? nil : "failure",
-      text: broken.joined(separator: "; "))
+    let safety = TestCase(
+      name: "no safety invariant is violated", element: violations.isEmpty ? nil : "failure",
+      text: violations.joined(separator: "; "))
     return [safety]
       + judgement.items.map { item in
-        let cells = table.cells(item)
-        var found = Case(name: "\(table.subject(item)) \(cells[0])")
+        let (limit, actual, seeds) = item.figures(.auto)
+        var testCase = TestCase(name: "\(item.rule.subjectText) \(limit)")
         switch item.verdict {
         case .met: break
         case .failed:
-          found.element = item.isError ? "failure" : "system-out"
-          found.text =
-            "\(item.isError ? "" : "warning: ")the actual value is \(cells[1]), and \(cells[2]) "
+          testCase.element = item.isError ? "failure" : "system-out"
+          testCase.text =
+            "\(item.isError ? "" : "warning: ")the actual value is \(actual), and \(seeds) "
             + "seeds meet the limit"
-          if let worst = item.worstSeed { found.text += "; seed \(worst) is worst" }
+          if let worst = item.worstSeed { testCase.text += "; seed \(worst) is worst" }
         case .undecided:
-          (found.element, found.text) = (item.isError ? "error" : "system-out", item.reason)
-        case .notJudged: (found.element, found.text) = ("skipped", item.reason)
+          (testCase.element, testCase.text) = (item.isError ? "error" : "system-out", item.reason)
+        case .notJudged: (testCase.element, testCase.text) = ("skipped", item.reason)
         }
-        return found
+        return testCase
       }
   }
 
-  /// Text for an attribute or element; control characters, most of which XML cannot hold, are
-  /// replaced.
-  private static func escaped(_ text: String) -> String {
-    var result = ""
-    for scalar in terminalSafe(text).unicodeScalars {
-      switch scalar {
-      case "&": result += "&amp;"
-      case "<": result += "&lt;"
-      case ">": result += "&gt;"
-      case "\"": result += "&quot;"
-      default: result.unicodeScalars.append(scalar)
-      }
-    }
-    return result
-  }
+  /// Returns `text` escaped for XML. Control characters, which XML cannot hold, are replaced.
+  private static func escaped(_ text: String) -> String { Markup.escaped(terminalSafe(text)) }
 }

@@ -1,16 +1,13 @@
 import JSON
 import Results
 
-/// What runs measured, a JSON object a line: one metric under one set of labels in one run.
+/// Exports results as newline-delimited JSON, with one object for each run, metric and set of
+/// labels.
 enum NDJSON {
   static func text(_ outcomes: [Outcome]) -> String {
-    var text = ""
-    for outcome in outcomes {
-      for run in outcome.runs {
-        for record in run.records { text += line(record, outcome.name, run.seed) + "\n" }
-      }
-    }
-    return text
+    outcomes.flatMap { outcome in
+      outcome.runs.flatMap { run in run.records.map { line($0, outcome.name, run.seed) + "\n" } }
+    }.joined()
   }
 
   private static func line(_ record: MetricRecord, _ name: String, _ seed: UInt64) -> String {
@@ -23,13 +20,7 @@ enum NDJSON {
     if let window = record.window {
       members += [("windowFrom", .number(window.from)), ("windowTo", .number(window.to))]
     }
-    switch record.value {
-    case .scalar(let value): members.append((Statistic.value.rawValue, .number(value)))
-    case .distribution(let samples):
-      members += Statistic.allCases.filter { $0 != .value }.map {
-        ($0.rawValue, .number(samples.value(of: $0)))
-      }
-    }
+    members += record.statistics.map { ($0.rawValue, .number($1)) }
     return JSONNode.object(members).text(.compact)
   }
 }

@@ -2,25 +2,25 @@ import Results
 import Statistics
 import Text
 
-/// What runs measured in OpenMetrics' text format, which is Prometheus' too: a distribution is a
-/// summary, a number a gauge, and a sample without a label is of all that the label tells apart.
+/// Exports results in the OpenMetrics text format, which Prometheus reads. A distribution becomes a
+/// summary and a scalar a gauge. A sample that lacks a label covers all values of that label.
 enum OpenMetrics {
   static func text(_ outcomes: [Outcome]) -> String {
     var text = ""
     for metric in Metric.allCases {
       let samples = outcomes.flatMap { outcome in
         outcome.runs.flatMap { run in
-          run.records.filter { $0.metric == metric && $0.window == nil }.map { record in
-            sample(record, [("scenario", outcome.name), ("seed", "\(run.seed)")])
-          }
+          let labels = [("scenario", outcome.name), ("seed", "\(run.seed)")]
+          return run.wholeRunRecords(metric).map { sampleLines($0, labels) }
         }
       }
-      if !samples.isEmpty { text += head(of: metric) + samples.joined() }
+      if !samples.isEmpty { text += metadataLines(of: metric) + samples.joined() }
     }
     return text + "# EOF\n"
   }
 
-  private static func head(of metric: Metric) -> String {
+  /// Returns the TYPE, UNIT and HELP lines of `metric`.
+  private static func metadataLines(of metric: Metric) -> String {
     let (name, kind) = (name(of: metric), metric.entry.kind)
     let unit = unit(of: metric)
     return "# TYPE \(name) \(kind == .distribution ? "summary" : "gauge")\n"
@@ -28,25 +28,26 @@ enum OpenMetrics {
       + "# HELP \(name) \(escaped(metric.entry.meaning))\n"
   }
 
-  private static func sample(_ record: MetricRecord, _ run: [(String, String)]) -> String {
+  /// Returns the samples of `record`, with the labels of its `run` before the record's own.
+  private static func sampleLines(_ record: MetricRecord, _ run: [(String, String)]) -> String {
     let (metric, name) = (record.metric, name(of: record.metric))
     let labels = run + record.labels.pairs.map { ($0.name.rawValue, $0.value) }
     switch record.value {
-    case .scalar(let value): return "\(name)\(braced(labels)) \(number(value, metric))\n"
+    case .scalar(let value): return "\(name)\(labelSet(labels)) \(valueText(value, metric))\n"
     case .distribution(let samples):
       let quantiles = Statistic.allCases.compactMap { statistic -> String? in
         guard let share = statistic.partsPerMillion, let value = samples.value(of: statistic)
         else { return nil }
         let quantile = decimal(share, per: 1_000_000)
-        return "\(name)\(braced(labels + [("quantile", quantile)])) \(number(value, metric))\n"
+        return "\(name)\(labelSet(labels + [("quantile", quantile)])) \(valueText(value, metric))\n"
       }
       let sum = Int64(clamping: samples.sum)
-      return quantiles.joined() + "\(name)_sum\(braced(labels)) \(number(sum, metric))\n"
-        + "\(name)_count\(braced(labels)) \(samples.count)\n"
+      return quantiles.joined() + "\(name)_sum\(labelSet(labels)) \(valueText(sum, metric))\n"
+        + "\(name)_count\(labelSet(labels)) \(samples.count)\n"
     }
   }
 
-  /// "fedsim_client_write_latency_seconds".
+  /// Returns the exported name of `metric`, such as "fedsim_client_write_latency_seconds".
   private static func name(of metric: Metric) -> String {
     var name = "fedsim_"
     for character in metric.rawValue {
@@ -66,8 +67,8 @@ enum OpenMetrics {
     }
   }
 
-  /// In the format's base units: seconds, shares, events a second.
-  private static func number(_ value: Int64, _ metric: Metric) -> String {
+  /// Returns `value` in the format's base units: seconds, fractions or events per second.
+  private static func valueText(_ value: Int64, _ metric: Metric) -> String {
     switch metric.entry.unit {
     case .duration: decimal(value, per: 1_000_000_000)
     case .ratio: decimal(value, per: 1_000_000)
@@ -76,7 +77,7 @@ enum OpenMetrics {
     }
   }
 
-  private static func braced(_ labels: [(String, String)]) -> String {
+  private static func labelSet(_ labels: [(String, String)]) -> String {
     "{" + labels.map { "\($0.0)=\"\(escaped($0.1))\"" }.joined(separator: ",") + "}"
   }
 
@@ -90,7 +91,8 @@ enum OpenMetrics {
   }
 }
 
-/// `value / unit` to its last digit, for a `unit` that is a power of ten: "0.0425".
+/// Returns `value / unit` as an exact decimal number, such as "0.0425". `unit` must be a power of
+/// ten.
 func decimal(_ value: Int64, per unit: Int64) -> String {
   let (whole, rest) = value.magnitude.quotientAndRemainder(dividingBy: unit.magnitude)
   let digits = String(String(unit + Int64(rest)).dropFirst())

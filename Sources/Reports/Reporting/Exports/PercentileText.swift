@@ -2,16 +2,17 @@ import Results
 import Statistics
 import Text
 
-/// One distribution as HdrHistogram's tools print and plot it (`.hgrm`): its value at percentiles
-/// that come closer the nearer they are to 100, five for each half of the way.
+/// Exports one distribution as HdrHistogram's percentile table (`.hgrm`). The table has five rows
+/// for each halving of the distance to 100%.
 enum PercentileText {
+  /// Returns the table for the first distribution that has data.
   static func text(_ outcome: Outcome) -> String {
     let distributions = Metric.allCases.filter { $0.entry.kind == .distribution }
     let metric = distributions.first { outcome.hasData($0) } ?? .writeLatency
     return text(outcome.histogram(metric), metric.entry.unit == .duration ? 1_000_000 : 1)
   }
 
-  /// - Parameter unit: by which values are divided: nanoseconds are shown as milliseconds.
+  /// Returns the table for `samples`, with each value divided by `unit`.
   static func text(_ samples: Histogram, _ unit: Int64) -> String {
     var text = "       Value     Percentile TotalCount 1/(1-Percentile)\n\n"
     var (seen, step) = (Int64(0), 0)
@@ -19,7 +20,7 @@ enum PercentileText {
       seen += count
       let value = fixed(min(value, samples.max), per: unit)
       while step < 5 * 60 {
-        let share = self.share(step)
+        let share = quantile(atRow: step)
         guard seen < samples.count, Double(seen) >= share * Double(samples.count) else { break }
         text +=
           row([(value, 12), (share.fixed(12), 14), ("\(seen)", 10)])
@@ -33,8 +34,8 @@ enum PercentileText {
     return text + footer(samples, unit)
   }
 
-  /// 0, 0.1, ... 0.5, 0.55, ... 0.75, 0.775: the share of samples at a step.
-  private static func share(_ step: Int) -> Double {
+  /// Returns the quantile of a row: 0, 0.1, ... 0.5, 0.55, ... 0.75, 0.775 and so on.
+  private static func quantile(atRow step: Int) -> Double {
     let (halves, part) = step.quotientAndRemainder(dividingBy: 5)
     let rest = 1 / Double(Int64(1) << Int64(halves))
     return 1 - rest + rest / 2 * Double(part) / 5
@@ -56,7 +57,7 @@ enum PercentileText {
       + "StdDeviation   = \(cell((deviation / Double(unit)).fixed(3)))]\n"
       + "#[Max     = \(cell(fixed(samples.max, per: unit))), "
       + "Total count    = \(cell("\(samples.count)"))]\n"
-      + "#[Buckets = \(cell("\(HistogramLog.buckets(upTo: samples.max))")), "
+      + "#[Buckets = \(cell("\(HistogramLog.bucketCount(upTo: samples.max))")), "
       + "SubBuckets     = \(cell("2048"))]\n"
   }
 

@@ -1,12 +1,12 @@
 import Results
 
-/// A format in which other tools read what runs measured.
+/// An export format that other tools read, such as Prometheus or Perfetto.
 public enum ToolFormat: String, CaseIterable, Sendable {
-  /// A JSON object a line, for jq, DuckDB, pandas.
+  /// One JSON object per line, for jq, DuckDB and pandas.
   case ndjson
   /// OpenMetrics, for Prometheus.
   case openmetrics
-  /// JUnit's XML, for build servers: an expectation is a test case.
+  /// JUnit XML for CI servers, with one test case for each expectation.
   case junit
   /// HdrHistogram's percentiles of one metric, for its plotter.
   case hgrm
@@ -15,10 +15,10 @@ public enum ToolFormat: String, CaseIterable, Sendable {
   /// Chrome's trace events, for Perfetto.
   case perfetto
 
-  /// Those that hold more than one scenario.
+  /// The formats that can hold more than one scenario.
   public static let severalRuns = allCases.filter { $0 != .hgrm }
 
-  /// The document; `judgements` are of the `outcomes`, of which there is at least one.
+  /// Returns the document for `outcomes`, which must not be empty, and their `judgements`.
   public func text(_ outcomes: [Outcome], _ judgements: [Judgement]) -> String {
     let complete = outcomes.map(\.completeOrAll)
     // NDJSON and OpenMetrics report an interruption as the metric `run.unfinished`.

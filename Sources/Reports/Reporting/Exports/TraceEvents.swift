@@ -1,8 +1,9 @@
 import JSON
 import Results
 
-/// What happened in runs in Chrome's trace event format, which Perfetto opens: each run is a
-/// process, with a track for the leaders of each cluster, for faults and for operators, and curves.
+/// Exports timelines in Chrome's trace event format, which Perfetto opens. Each run is a process
+/// with tracks for each cluster's leaders, for faults and for operator steps, and a counter for
+/// each series.
 enum TraceEvents {
   private typealias Members = [(key: String, value: JSONNode)]
   private typealias Interval = (name: String, start: Int64, end: Int64)
@@ -13,7 +14,7 @@ enum TraceEvents {
       for run in outcome.runs {
         number += 1
         let name = "\(outcome.name), seed \(run.seed)" + (interruption.map { " (\($0))" } ?? "")
-        events.append(naming("process_name", name, number, 0))
+        events.append(metadataEvent("process_name", name, number, 0))
         events += self.events(of: run, outcome, process: number)
       }
     }
@@ -26,35 +27,33 @@ enum TraceEvents {
   ) -> [JSONNode] {
     var events: [JSONNode] = []
     for (track, cluster) in outcome.clusters.enumerated() {
-      events.append(naming("thread_name", "leader of \(cluster.name)", process, track + 1))
-      let reigns = LeaderLane.reigns(run.timeline, cluster: cluster.name)
-      for (index, reign) in reigns.enumerated() {
-        guard let leader = reign.leader else { continue }
-        let end = index + 1 < reigns.count ? reigns[index + 1].start : run.endTime
-        events.append(
-          span("\(leader), term \(reign.term)", reign.start, end, process, track + 1))
+      events.append(metadataEvent("thread_name", "leader of \(cluster.name)", process, track + 1))
+      for interval in run.leaders(of: cluster.name, until: run.endTime) {
+        guard let name = interval.leader.map({ "\($0), term \(interval.term)" }) else { continue }
+        events.append(durationEvent(name, interval.start, interval.end, process, track + 1))
       }
       for event in run.timeline where event.cluster == cluster.name {
-        guard let word = word(for: event.kind) else { continue }
-        events.append(instant("\(event.subject) \(word)", event.time, process, track + 1))
+        guard let verb = verb(for: event.kind) else { continue }
+        events.append(
+          Self.event("i", "\(event.subject) \(verb)", event.time, process, track + 1, [("s", "t")]))
       }
     }
     let tracks: [(String, TimelineEvent.Kind, TimelineEvent.Kind)] = [
       ("faults", .faultStarted, .faultEnded), ("operators", .stepStarted, .stepEnded),
     ]
     for (index, (name, start, end)) in tracks.enumerated() {
-      for (number, lane) in lanes(of: spans(from: start, to: end, in: run)).enumerated() {
+      for (number, lane) in lanes(of: intervals(from: start, to: end, in: run)).enumerated() {
         let track = outcome.clusters.count + 1 + index + number * tracks.count
         let title = number == 0 ? name : "\(name) \(number + 1)"
-        events.append(naming("thread_name", title, process, track))
-        events += lane.map { span($0.name, $0.start, $0.end, process, track) }
+        events.append(metadataEvent("thread_name", title, process, track))
+        events += lane.map { durationEvent($0.name, $0.start, $0.end, process, track) }
       }
     }
-    return events + run.series.flatMap { curve($0, process) }
+    return events + run.series.flatMap { counterEvents($0, process) }
   }
 
   /// Pairs each start with its end. What has not ended lasts until the end of the run.
-  private static func spans(
+  private static func intervals(
     from start: TimelineEvent.Kind, to end: TimelineEvent.Kind, in run: SeedResult
   ) -> [Interval] {
     var ends = run.timeline.filter { $0.kind == end }
@@ -80,7 +79,8 @@ enum TraceEvents {
     return lanes
   }
 
-  private static func word(for kind: TimelineEvent.Kind) -> String? {
+  /// Returns what a member does in an event that is shown as an instant; nil for other events.
+  private static func verb(for kind: TimelineEvent.Kind) -> String? {
     switch kind {
     case .preVote: "starts a pre-vote"
     case .crash: "crashes"
@@ -89,8 +89,8 @@ enum TraceEvents {
     }
   }
 
-  /// A counter: one value a step.
-  private static func curve(_ series: SeriesRecord, _ process: Int) -> [JSONNode] {
+  /// Returns a counter event for each step of `series` that has a value.
+  private static func counterEvents(_ series: SeriesRecord, _ process: Int) -> [JSONNode] {
     let labels = series.labels.pairs.map { " \($0.name.rawValue)=\($0.value)" }.joined()
     let name = "\(series.metric.rawValue) \(series.statistic.rawValue)\(labels)"
     let unit = series.statistic == .count ? Metric.Unit.count : series.metric.entry.unit
@@ -101,30 +101,28 @@ enum TraceEvents {
     }
   }
 
-  private static func span(
+  private static func durationEvent(
     _ name: String, _ start: Int64, _ end: Int64, _ process: Int, _ track: Int
   ) -> JSONNode {
     event("X", name, start, process, track, [("dur", microseconds(end - start))])
   }
 
-  private static func instant(
-    _ name: String, _ time: Int64, _ process: Int, _ track: Int
-  ) -> JSONNode { event("i", name, time, process, track, [("s", "t")]) }
-
-  private static func naming(
-    _ what: String, _ name: String, _ process: Int, _ track: Int
+  /// Returns the event that names a process or a track, as `key` says.
+  private static func metadataEvent(
+    _ key: String, _ name: String, _ process: Int, _ track: Int
   ) -> JSONNode {
-    event("M", what, 0, process, track, [("args", ["name": .string(name)])])
+    event("M", key, 0, process, track, [("args", ["name": .string(name)])])
   }
 
+  /// Returns a trace event of the type `phase`, with the `extra` members of that type.
   private static func event(
-    _ phase: String, _ name: String, _ time: Int64, _ process: Int, _ track: Int, _ more: Members
+    _ phase: String, _ name: String, _ time: Int64, _ process: Int, _ track: Int, _ extra: Members
   ) -> JSONNode {
     .object(
       [
         ("ph", .string(phase)), ("name", .string(name)), ("ts", microseconds(time)),
         ("pid", .number(process)), ("tid", .number(track)),
-      ] + more)
+      ] + extra)
   }
 
   private static func microseconds(_ time: Int64) -> JSONNode {

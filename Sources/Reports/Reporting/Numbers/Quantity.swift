@@ -1,4 +1,5 @@
 import Results
+import Statistics
 import Text
 
 /// A kind of number, and the units it can be shown in.
@@ -21,9 +22,19 @@ enum Quantity: Hashable, Sendable {
     var size: Int64
 
     /// "156 ms", "99.8%", "2".
-    func text(_ value: Int64) -> String {
-      let number = number(value)
-      return name.isEmpty || name == "%" ? number + name : "\(number) \(name)"
+    func text(_ value: Int64) -> String { withUnit(number(value)) }
+
+    /// Returns `value` without trailing zeros in its decimals: "2 s" and not "2.00 s".
+    func shortText(_ value: Int64) -> String { withUnit(NumberText.trimmed(number(value))) }
+
+    /// Returns an interval as "[1,348, 1,591]"; "-" if there is none or it is a single value.
+    func bracketed(_ interval: Interval?) -> String {
+      guard let interval, interval.low < interval.high else { return "-" }
+      return "[\(number(interval.low)), \(number(interval.high))]"
+    }
+
+    private func withUnit(_ number: String) -> String {
+      name.isEmpty || name == "%" ? number + name : "\(number) \(name)"
     }
 
     /// The number alone; whole where the unit is what is stored.
@@ -64,35 +75,24 @@ enum Quantity: Hashable, Sendable {
   func scale(for values: [Int64], unit: ReportOptions.TimeUnit = .auto) -> Scale {
     let sizes = values.filter { $0 != 0 }.map { Int64(clamping: $0.magnitude) }
     let scales = self.scales
-    var index = preferred(scales)
-    if let largest = sizes.max(), let smallest = sizes.min() {
-      if self == .duration, unit != .auto {
-        index = scales.firstIndex { $0.name == unit.rawValue } ?? index
-      } else {
-        index =
-          scales.indices.last { place in
-            switchesTo(place, largest)
-              && (place == 0
-                || largest >= scales[place].size && smallest >= scales[place].size / 10)
-          } ?? 0
-      }
-      while index + 1 < scales.count, largest / scales[index].size >= limit(unit) { index += 1 }
-    } else if self == .duration, unit != .auto {
-      index = scales.firstIndex { $0.name == unit.rawValue } ?? index
+    let fixed = self == .duration ? scales.firstIndex { $0.name == unit.rawValue } : nil
+    guard let largest = sizes.max(), let smallest = sizes.min() else {
+      // A row of zero durations is in milliseconds.
+      return scales[fixed ?? (self == .duration ? 2 : 0)]
     }
+    let fitting = scales.indices.last { index in
+      switchesTo(index) && largest >= scales[index].size && smallest >= scales[index].size / 10
+    }
+    var index = fixed ?? fitting ?? 0
+    while index + 1 < scales.count, largest / scales[index].size >= limit(unit) { index += 1 }
     return scales[index]
   }
 
-  /// The unit of a row of zeros.
-  private func preferred(_ scales: [Scale]) -> Int {
-    self == .duration ? 2 : 0
-  }
-
   /// Small counts, rates and shares are not shortened, and hours and days are a last resort.
-  private func switchesTo(_ place: Int, _ largest: Int64) -> Bool {
+  private func switchesTo(_ index: Int) -> Bool {
     switch self {
-    case .duration: place < 4
-    case .count, .rate, .ratio: place == 0
+    case .duration: index < 4
+    case .count, .rate, .ratio: index == 0
     case .bytes, .byteRate: true
     }
   }
@@ -110,4 +110,7 @@ enum Quantity: Hashable, Sendable {
   func text(_ value: Int64, unit: ReportOptions.TimeUnit = .auto) -> String {
     scale(for: [value], unit: unit).text(value)
   }
+
+  /// Returns `value` in the unit that suits it and without trailing zeros, as axes show it.
+  func shortText(_ value: Int64) -> String { scale(for: [value]).shortText(value) }
 }

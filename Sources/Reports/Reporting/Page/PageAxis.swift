@@ -1,22 +1,21 @@
-import Pages
-
-/// The y axis of a chart on a page.
+/// The linear or logarithmic y axis of an HTML chart.
 struct PageAxis {
   private let scale: LogAxis
   private let quantity: Quantity
   private let isLogarithmic: Bool
 
-  /// A linear axis starts at 0. Both kinds end at a round number.
+  /// Creates an axis that includes all `values` and ends at a round number. A linear one starts at
+  /// 0.
   init(covering values: [Int64], _ quantity: Quantity, isLogarithmic: Bool) {
-    scale = LogAxis(covering: isLogarithmic ? values : [1] + values, isTight: true)
+    scale = LogAxis(covering: isLogarithmic ? values : [1] + values)
     (self.quantity, self.isLogarithmic) = (quantity, isLogarithmic)
   }
 
   /// The end of a chart's title, which says so if the axis is logarithmic.
-  var suffix: String { isLogarithmic ? " (log scale)" : "" }
+  var titleSuffix: String { isLogarithmic ? " (log scale)" : "" }
 
   /// Returns the position of `value`, from 0 at the bottom to 1 at the top.
-  func place(_ value: Int64) -> Double {
+  func position(_ value: Int64) -> Double {
     isLogarithmic
       ? 1 - Double(scale.row(value, of: 10_001)) / 10_000 : Double(value) / Double(scale.high)
   }
@@ -26,12 +25,12 @@ struct PageAxis {
     let steps: Int64 = String(scale.high).hasPrefix("5") ? 5 : 2
     let values =
       isLogarithmic
-      ? [scale.low, scale.high] + scale.ticks
+      ? [scale.low, scale.high] + scale.powersOfTen
       : [0, scale.high] + (1..<(height < 120 ? 1 : steps)).map { scale.high / steps * $0 }
     var ticks: [Tick] = []
     for value in values
-    where !ticks.contains(where: { abs($0.place - place(value)) * Double(height) < 20 }) {
-      ticks.append(Tick(place(value), label(value)))
+    where !ticks.contains(where: { abs($0.position - position(value)) * Double(height) < 20 }) {
+      ticks.append(Tick(position(value), label(value)))
     }
     return ticks
   }
@@ -39,6 +38,6 @@ struct PageAxis {
   private func label(_ value: Int64) -> String {
     if value == 0 { return "0" }
     return quantity == .rate
-      ? PlainNumber.number(value, per: 1_000) : LogAxis.label(value, quantity)
+      ? PlainNumber.number(value, per: 1_000) : quantity.shortText(value)
   }
 }

@@ -1,107 +1,110 @@
-import Pages
 import Results
 import Statistics
 import Text
 
-/// The charts of latency and downtime, from the same figures as those on a terminal.
+/// The HTML charts of latency and downtime.
 struct PageCharts {
-  let parts: PageParts
+  let outcomes: [Outcome]
 
-  private var outcomes: [Outcome] { parts.outcomes }
-
-  /// The percentiles of writes, or of reads where nothing was written.
-  var percentiles: [PagePart] {
-    let metrics = ServiceKind.allCases.map(\.metric)
-    guard
-      let metric = metrics.first(where: { metric in
-        outcomes.contains { $0.histogram(metric).count > 0 }
-      })
-    else { return [] }
+  /// The latency by percentile of the first kind of request that has samples.
+  var percentiles: [ReportBlock] {
+    let metric = ServiceKind.allCases.map(\.metric).first { metric in
+      outcomes.contains { $0.histogram(metric).count > 0 }
+    }
+    guard let metric else { return [] }
     let histograms = outcomes.map { $0.histogram(metric) }
     let ranks = NinesAxis(for: histograms)
-    let places = ranks.ranks(201)
-    let values = histograms.map { $0.count > 0 ? $0.quantiles(partsPerMillion: places) : [] }
-    let axis = PageAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
-    let curves = zip(parts.names, values).map { name, values in
-      LineChart.Curve(
-        name, points: values.enumerated().map { .init(Double($0) / 200, axis.place($1)) },
-        end: values.last.map { "\(name.letter) \(PlainNumber.duration($0))" } ?? "")
+    let values = histograms.map {
+      $0.count > 0 ? $0.quantiles(partsPerMillion: ranks.ranks(201)) : []
     }
-    var chart = LineChart(
-      "\(metric.entry.title.capitalizedFirst), all regions and the whole run\(axis.suffix)",
-      x: ranks.marks.filter { $0.nines > 0 }.map { Tick($0.nines / Double(ranks.nines), $0.text) },
-      y: axis.ticks(height: 240), curves: curves, height: 240)
-    chart.xTitle = "Share of successful requests that are faster (log scale)"
-    return [.lines(chart)]
+    let axis = PageAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
+    let curves = zip(outcomes.pageNames, values).map { name, values in
+      LineChart.Curve(
+        name: name,
+        points: values.enumerated().map { .init(x: Double($0) / 200, y: axis.position($1)) },
+        endLabel: values.last.map { "\(name.letter) \(PlainNumber.duration($0))" } ?? "")
+    }
+    let chart = LineChart(
+      title: "\(metric.entry.title.capitalizedFirst), all regions and the whole run"
+        + axis.titleSuffix,
+      xTicks: Array(ranks.ticks.dropFirst()), yTicks: axis.ticks(height: 240), curves: curves,
+      height: 240,
+      xTitle: "Share of successful requests that are faster (log scale)")
+    return [.lineChart(chart)]
   }
 
   /// The downtime by stage, and the mean latency of each kind of request by cause.
-  var breakdowns: [PagePart] {
+  var breakdowns: [ReportBlock] {
     let latencies = Attribution.Operation.allCases.compactMap(latency)
     return [[downtime].compactMap(\.self), latencies].filter { !$0.isEmpty }.map { .waterfalls($0) }
   }
 
   /// A duration and its consecutive parts, in nanoseconds.
-  private typealias Split = (name: Name, total: Int64, parts: [(String, Int64)], note: String)
+  private typealias Breakdown = (
+    name: BadgedName, total: Int64, parts: [(String, Int64)], note: String
+  )
 
-  /// The regions of one scenario, or the worst region of each of several.
+  /// The downtime by stage: of up to four regions of one scenario, or of the worst region of each
+  /// of several.
   private var downtime: Waterfall? {
-    let splits = zip(outcomes, parts.names).flatMap { outcome, name -> [Split] in
+    let breakdowns = zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [Breakdown] in
       let facts = ServiceFacts(outcome: outcome)
       return facts.gaps.prefix(outcomes.count == 1 ? 4 : 1).compactMap { gap in
         var name = name
-        let place = "Clients in \(facts.plain(gap.users.name))"
-        if outcomes.count == 1 { name.text = place } else { name.detail = place.uncapitalizedFirst }
+        let clients = "Clients in \(facts.name(of: gap.users))"
+        if outcomes.count == 1 {
+          name.text = clients
+        } else {
+          name.detail = clients.uncapitalizedFirst
+        }
         return DowntimeSplit(gap, of: facts).map { split in
           (name, gap.time, split.stages.map { ($0.stage.title, $0.time) }, "")
         }
       }
     }
-    return waterfall("Downtime by stage", splits)
+    return waterfall("Downtime by stage", breakdowns)
   }
 
+  /// Returns the mean latency of `operation` by component: for each region of one scenario, or for
+  /// each of several scenarios.
   private func latency(_ operation: Attribution.Operation) -> Waterfall? {
-    func split(_ name: Name, _ source: WhySplit, note: String = "") -> Split {
-      let causes = WhyCause.allCases.map { cause in
-        (cause.shortName, cause.parts.reduce(0) { $0 + source.mean[$1.rawValue] })
-      }
+    func split(_ name: BadgedName, _ source: WhySplit, note: String = "") -> Breakdown {
+      let causes = WhyCause.allCases.map { ($0.shortName, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), note)
     }
     let isBefore = outcomes.contains { ServiceFacts(outcome: $0).isBeforeFaults }
-    let title =
-      "Mean \(operation.noun)\(operation == .watch ? "" : " latency")"
-      + (isBefore ? " before the fault" : "")
+    let title = "Mean \(operation.quantity)" + (isBefore ? " before the fault" : "")
     guard outcomes.count == 1 else {
-      let splits = zip(outcomes, parts.names).compactMap { outcome, name in
+      let breakdowns = zip(outcomes, outcomes.pageNames).compactMap { outcome, name in
         WhySplit.whole(of: outcome, operation).map { split(name, $0) }
       }
-      return waterfall("\(title), all regions", splits)
+      return waterfall("\(title), all regions", breakdowns)
     }
     let sources = WhySplit.all(of: outcomes[0], operation)
     let names = PlaceNames(outcomes[0], sources)
-    let splits = sources.map {
-      let place = names.sentencePlace($0)
+    let breakdowns = sources.map {
+      let clients = names.sentencePlace($0)
       return split(
-        Name(place, tone: .series(0)), $0,
-        note: $0.sentence(operation, from: place, near: names.region($0)))
+        BadgedName(clients, style: .series(0)), $0,
+        note: $0.sentence(operation, from: clients, near: names.region($0)))
     }
-    return waterfall("\(title), by \(operation == .watch ? "watcher" : "client") region", splits)
+    return waterfall(
+      "\(title), by \(operation == .watch ? "watcher" : "client") region", breakdowns)
   }
 
-  /// Draws `splits` on one scale. Parts under 3% of their total are summed up as "other".
-  private func waterfall(_ title: String, _ splits: [Split]) -> Waterfall? {
-    guard let longest = splits.map(\.total).max(), longest > 0 else { return nil }
-    let totals = splits.map { split in
+  /// Returns a chart of `breakdowns` on one scale; nil if all are zero. Parts under 3% of their
+  /// total are combined as "other".
+  private func waterfall(_ title: String, _ breakdowns: [Breakdown]) -> Waterfall? {
+    guard let longest = breakdowns.map(\.total).max(), longest > 0 else { return nil }
+    let totals = breakdowns.map { split in
       var shown = split.parts.filter { $0.1 > split.total / 33 }
       let rest = split.total - shown.reduce(0) { $0 + $1.1 }
       if rest > split.total / 200 { shown.append(("other", rest)) }
       if shown.count == 1 { shown[0].1 = split.total }
-      return Waterfall.Total(
-        split.name, value: PlainNumber.duration(split.total),
-        parts: shown.map {
-          .init($0, value: PlainNumber.duration($1), share: Double($1) / Double(longest))
-        }, note: split.note)
+      let parts = shown.map { ($0, PlainNumber.duration($1), Double($1) / Double(longest)) }
+      let total = PlainNumber.duration(split.total)
+      return Waterfall.Total(name: split.name, value: total, parts: parts, note: split.note)
     }
-    return Waterfall(title, totals: totals)
+    return Waterfall(title: title, totals: totals)
   }
 }

@@ -1,63 +1,56 @@
-import Pages
 import Results
-import Text
 
-/// One run as a replay, from what its result holds: events, series, and the traffic of the whole.
+/// Builds the `Replay` of one run from its timeline and its time series.
 struct RunReplay {
-  private let name: Name
-  private let outcome: Outcome
-  private let run: SeedResult
-  private let frame: Frame
-  private let stage: RunStage
+  let name: BadgedName
+  let history: MemberHistory
   /// The length of the time axis in nanoseconds, which compared runs share.
-  private let duration: Int64
+  let duration: Int64
 
-  init(_ name: Name, _ outcome: Outcome, _ run: SeedResult, _ frame: Frame, duration: Int64) {
-    (self.name, self.outcome, self.run, self.frame) = (name, outcome, run, frame)
-    (stage, self.duration) = (RunStage(outcome, run, frame), max(1, duration))
-  }
+  private var outcome: Outcome { history.outcome }
+  private var run: SeedResult { history.run }
 
   /// Whether there are members to draw, and one of them was ever elected.
   var hasLeaders: Bool {
-    !stage.sites.isEmpty && run.timeline.contains { $0.kind == .leaderElected }
+    !history.sites.isEmpty && run.timeline.contains { $0.kind == .leaderElected }
   }
 
   /// Returns the replay with the start time and the y axes that all `runs` share.
   func replay(among runs: [RunReplay]) -> Replay {
     let axis = TimeAxis(duration: duration, columns: 40)
-    let unit = axis.scale.unit
     return Replay(
-      name: name, sites: stage.sites.map { .init($0.name, members: $0.members.map(\.name)) },
-      links: stage.links, moments: moments,
-      start: runs.lazy.compactMap(\.firstFault).first ?? runs[0].busy, lanes: lanes,
-      charts: charts(among: runs),
-      axis: axis.ticks.map { Tick(share($0), "\($0 / unit.size) \(unit.name)") },
-      readings: readings, step: share(curves.first?.step ?? rates?.step ?? duration),
-      length: Double(duration) / Double(unit.size), unit: unit.name)
+      name: name,
+      sites: history.sites.map { .init(name: $0.name, members: $0.members.map(\.name)) },
+      links: history.links, snapshots: snapshots,
+      start: runs.lazy.compactMap(\.timeInFirstFault).first ?? runs[0].timeUnderLoad, lanes: lanes,
+      charts: charts(among: runs), timeTicks: axis.ticks, readouts: readouts,
+      step: position(latencies.first?.step ?? throughput?.step ?? duration),
+      length: Double(duration) / Double(axis.unit.size), unit: axis.unit.name)
   }
 
-  /// A time early in the first fault that lasts.
-  private var firstFault: Double? {
-    stage.troubles.first { $0.isFault && $0.to > $0.from }.map {
-      0.8 * share($0.from) + 0.2 * share($0.to)
+  /// A position early in the first fault that has a duration; nil if there is none.
+  private var timeInFirstFault: Double? {
+    history.disruptions.first { $0.isFault && $0.to > $0.from }.map {
+      0.8 * position($0.from) + 0.2 * position($0.to)
     }
   }
 
-  /// The middle of the run if any request succeeds there, else the time when most do.
-  private var busy: Double {
-    guard let rates, rates.value(at: duration / 2) ?? 0 == 0,
-      let most = rates.values.enumerated().max(by: { $0.element ?? 0 < $1.element ?? 0 })?.offset
+  /// The middle of the time axis if requests succeed there, and else the peak of the throughput.
+  private var timeUnderLoad: Double {
+    guard let rates = throughput,
+      rates.values.prefix(Int(clamping: duration / 2 / max(1, rates.step)) + 1).last?.flatMap(
+        \.self) ?? 0 == 0,
+      let peak = rates.values.enumerated().max(by: { $0.element ?? 0 < $1.element ?? 0 })?.offset
     else { return 0.5 }
-    return min((Double(most) + 0.5) * share(rates.step), 1)
+    return min((Double(peak) + 0.5) * position(rates.step), 1)
   }
 
-  private func share(_ time: Int64) -> Double { Double(time) / Double(duration) }
+  /// Returns a time in nanoseconds as a fraction of the time axis.
+  private func position(_ time: Int64) -> Double { Double(time) / Double(duration) }
 
-  // MARK: - Moments
-
-  /// What is the same for the eye is one moment, and more of them than anybody would step through
-  /// are drawn together.
-  private var moments: [Replay.Moment] {
+  /// The state after each group of events that are close in time. The groups grow until there are
+  /// at most 240.
+  private var snapshots: [Replay.Snapshot] {
     let events = run.timeline.filter { $0.kind != .preVote && $0.time <= duration }
     var (groups, window) = ([[TimelineEvent]](), duration / 1_000)
     repeat {
@@ -68,85 +61,84 @@ struct RunReplay {
       }
       window = window * 2 + 1
     } while groups.count > 240
-    let words = ReplayWords(outcome: outcome, stage: stage)
+    let captions = ReplayCaptions(history: history)
     return groups.map { events in
       let (first, last) = (events.first?.time ?? 0, events.last?.time ?? 0)
-      // The beginning of a run is where its first leaders are.
-      let place = first <= duration / 1_000 ? 0 : share(first)
-      return Replay.Moment(
-        place: place, news: words.news(events),
-        words: words.state(at: last, stage.activeFaults(at: last)),
-        state: .init(
-          sites: stage.sites.map { words.word($0, at: last) },
-          members: stage.sites.map { site in site.members.map { stage.state($0, at: last) } },
-          links: stage.links.map { stage.state($0, at: last) }))
+      let state = MemberMap.State(
+        sites: history.sites.map { captions.caption(of: $0, at: last) },
+        members: history.sites.map { site in site.members.map { history.state(of: $0, at: last) } },
+        links: history.links.map { history.state(of: $0, at: last) })
+      // The first events move to time 0, so that the replay starts with a state.
+      return Replay.Snapshot(
+        time: first <= duration / 1_000 ? 0 : position(first), events: captions.describe(events),
+        status: captions.status(at: last), state: state)
     }
   }
 
-  // MARK: - Lanes
+  // MARK: Lanes
 
+  /// The lanes of faults and steps, followed by those of the leaders of up to six clusters.
   private var lanes: [Replay.Lane] {
-    let title = stage.troubles.map { $0.isFault ? "faults" : "operator steps" }.distinct
-      .joined(separator: " and ").capitalizedFirst
-    let faults = faultLanes.enumerated().map { Replay.Lane($0 == 0 ? title : "", spans: $1) }
-    let all = outcome.clusters.map { cluster in
-      (cluster.name, LeaderLane.reigns(run.timeline, cluster: cluster.name))
+    let title = history.disruptions.map { $0.isFault ? "faults" : "operator steps" }.distinct.listed
+      .capitalizedFirst
+    let faults = faultLanes.enumerated().map {
+      Replay.Lane(title: $0 == 0 ? title : "", intervals: $1)
     }
-    if all.count == 1 { return faults + [Replay.Lane("Leader", spans: spans(all[0].1))] }
-    // Nobody leads, and then somebody: where no more happens there is nothing to see.
+    let all = outcome.clusters.map { ($0.name, run.leaders(of: $0.name, until: outcome.duration)) }
+    if all.count == 1 { return faults + [leaderLane("Leader", all[0].1)] }
+    // A cluster that keeps its first leader has two intervals, and gets no lane.
     let least = max(3, all.map(\.1.count).sorted(by: >).dropFirst(5).first ?? 0)
     let shown = all.filter { $0.1.count >= least }.prefix(6)
-    return faults
-      + shown.map { Replay.Lane("Leader of \(stage.plain($0))", spans: spans($1)) }
+    return faults + shown.map { leaderLane("Leader of \(outcome.withoutProvider($0))", $1) }
   }
 
-  private func spans(_ reigns: [LeaderLane.Reign]) -> [Replay.Span] {
-    reigns.enumerated().compactMap { place, reign in
-      let end = place + 1 < reigns.count ? reigns[place + 1].start : outcome.duration
-      // Nobody leads yet.
-      if place == 0, end < duration / 100 { return nil }
-      return Replay.Span(
-        from: share(reign.start), to: share(end), reign.leader ?? "no leader",
-        reign.leader == nil ? .gap : .reign)
+  private func leaderLane(_ title: String, _ leaders: [LeaderInterval]) -> Replay.Lane {
+    // A short wait for the first election is left out.
+    let intervals = leaders.dropFirst(leaders[0].end < duration / 100 ? 1 : 0).map {
+      Replay.Interval(
+        from: position($0.start), to: position($0.end), label: $0.leader ?? "no leader",
+        kind: $0.leader == nil ? .noLeader : .leader)
     }
+    return Replay.Lane(title: title, intervals: intervals)
   }
 
-  /// At most four lanes, in each of which names have room; what finds none is in the list alone.
-  private var faultLanes: [[Replay.Span]] {
-    var lanes: [[Replay.Span]] = []
-    for (from, to, name, isFault) in stage.troubles {
-      let span = Replay.Span(from: share(from), to: share(to), name, isFault ? .fault : .step)
-      let room = 0.02 * Double(name.count) + 0.03
-      let place =
-        lanes.firstIndex { lane in lane.last.map { $0.to + room <= span.from } ?? true }
-        ?? (lanes.count < 4
-          ? nil : lanes.firstIndex { lane in lane.last.map { $0.to <= span.from } ?? true })
-      if let place {
-        lanes[place].append(span)
+  /// The faults and steps in up to four lanes, with room for their labels where possible. One that
+  /// overlaps every lane appears only in the table of events.
+  private var faultLanes: [[Replay.Interval]] {
+    var lanes: [[Replay.Interval]] = []
+    for (from, to, name, isFault) in history.disruptions {
+      let interval = Replay.Interval(
+        from: position(from), to: position(to), label: name, kind: isFault ? .fault : .step)
+      func freeLane(margin: Double) -> Int? {
+        lanes.firstIndex { $0[$0.count - 1].to + margin <= interval.from }
+      }
+      if let index = freeLane(margin: 0.02 * Double(name.count) + 0.03) {
+        lanes[index].append(interval)
       } else if lanes.count < 4 {
-        lanes.append([span])
+        lanes.append([interval])
+      } else if let index = freeLane(margin: 0) {
+        lanes[index].append(interval)
       }
     }
     return lanes
   }
 
-  // MARK: - Curves
+  // MARK: Charts
 
-  private var curves: [SeriesRecord] {
+  /// The latency series, over all clients, of the first kind of request that has any.
+  private var latencies: [SeriesRecord] {
     ServiceKind.allCases.map { kind in
       run.series.filter { $0.metric == kind.metric && $0.labels == .none }
     }.first { !$0.isEmpty } ?? []
   }
 
-  private var measuredFrom: Int64 { run.measuredFrom ?? outcome.warmup }
-
   /// The successful requests per second. Steps outside the measured time have no value.
-  private var rates: SeriesRecord? {
+  private var throughput: SeriesRecord? {
     guard var rates = run.series.first(where: { $0.metric == .okRate && $0.labels == .none })
     else { return nil }
     rates.values = rates.values.enumerated().map { index, value in
       let start = Int128(index) * Int128(rates.step)
-      return start < measuredFrom || start >= run.endTime ? nil : value
+      return start < outcome.measurementStart(of: run) || start >= run.endTime ? nil : value
     }
     return rates
   }
@@ -162,69 +154,61 @@ struct RunReplay {
     return highest
   }
 
+  /// Returns the charts of latency, throughput and staleness, with y axes that cover all `runs`.
   private func charts(among runs: [RunReplay]) -> [LineChart] {
-    /// Returns nil if no run has a value above 0.
-    func chart(
+    let faults = history.disruptions.filter(\.isFault).prefix(20).map {
+      Replay.Interval(from: position($0.from), to: position($0.to), label: "", kind: .fault)
+    }
+    var charts: [LineChart] = []
+    /// Appends a chart unless no run has a value above 0.
+    func add(
       _ title: String, _ quantity: Quantity, isLogarithmic: Bool = false, height: Int = 90,
       series: (RunReplay) -> [SeriesRecord]
-    ) -> LineChart? {
+    ) {
       let values = runs.flatMap(series).flatMap(\.values).compactMap(\.self)
-      guard values.contains(where: { $0 > 0 }) else { return nil }
+      guard values.contains(where: { $0 > 0 }) else { return }
       let axis = PageAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
       let curves = series(self).map { series in
-        LineChart.Curve(
-          Name(Self.name(series), tone: name.tone),
-          points: series.values.enumerated().map { index, value in
-            value.map { .init((Double(index) + 0.5) * share(series.step), axis.place($0)) }
-          }, isDashed: series.statistic == .p99)
+        let points = series.values.enumerated().map { index, value in
+          value.map {
+            LineChart.Point(x: (Double(index) + 0.5) * position(series.step), y: axis.position($0))
+          }
+        }
+        let label = BadgedName(Self.statisticName(series), style: name.style)
+        return LineChart.Curve(name: label, points: points, isDashed: series.statistic == .p99)
       }
-      var chart = LineChart(
-        title + axis.suffix, x: [], y: axis.ticks(height: height), curves: curves,
-        height: height)
-      chart.bands = stage.troubles.filter(\.isFault).prefix(20).map {
-        .init(from: share($0.from), to: share($0.to), "", .fault)
-      }
-      return chart
+      let end = position(outcome.measurementStart(of: run))
+      let warmUp = Replay.Interval(
+        from: 0, to: end, label: charts.isEmpty ? "warm-up" : "", kind: .warmup)
+      charts.append(
+        LineChart(
+          title: title + axis.titleSuffix, yTicks: axis.ticks(height: height), curves: curves,
+          height: height, bands: faults + (end > 0 ? [warmUp] : [])))
     }
-    let latency = curves.first?.metric.entry.title.capitalizedFirst ?? "Latency"
-    var charts = [
-      chart(latency, .duration, isLogarithmic: true, height: 160, series: \.curves),
-      chart("Successful requests per second", .rate, series: { [$0.rates].compactMap(\.self) }),
-      chart(
-        "Staleness of the most outdated read", .duration,
-        series: { [$0.staleness].compactMap(\.self) }),
-    ].compactMap(\.self)
-    for index in charts.indices where measuredFrom > 0 {
-      charts[index].bands.append(
-        .init(from: 0, to: share(measuredFrom), index == 0 ? "warm-up" : "", .warmup))
-    }
+    let latency = latencies.first?.metric.entry.title.capitalizedFirst ?? "Latency"
+    add(latency, .duration, isLogarithmic: true, height: 160, series: \.latencies)
+    add("Successful requests per second", .rate) { [$0.throughput].compactMap(\.self) }
+    add("Staleness of the most outdated read", .duration) { [$0.staleness].compactMap(\.self) }
     return charts
   }
 
-  private static func name(_ series: SeriesRecord) -> String {
+  private static func statisticName(_ series: SeriesRecord) -> String {
     series.statistic == .p50 && series.labels == .none ? "median" : series.statistic.rawValue
   }
 
-  private var readings: [Replay.Reading] {
-    let latencies = curves.map { curve in
-      Replay.Reading(
-        "\(Self.name(curve).replacing("median", with: "Median")) latency",
-        values: curve.values.map { $0.map(PlainNumber.duration) ?? "no data" })
+  /// The latencies and the throughput of each step, as text.
+  private var readouts: [(name: String, values: [String])] {
+    var readouts = latencies.map { series in
+      let name = Self.statisticName(series).replacing("median", with: "Median")
+      return ("\(name) latency", series.values.map { $0.map(PlainNumber.duration) ?? "no data" })
     }
-    let successes = rates.map { rates in
-      Replay.Reading(
-        "Throughput",
-        values: rates.values.map {
-          $0.map { "\(PlainNumber.number($0, per: 1_000))/s" } ?? "no data"
-        })
+    if let rates = throughput?.values {
+      readouts.append(
+        (
+          "Throughput",
+          rates.map { $0.map { "\(PlainNumber.number($0, per: 1_000))/s" } ?? "no data" }
+        ))
     }
-    return latencies + [successes].compactMap(\.self)
-  }
-}
-
-extension SeriesRecord {
-  /// Returns the value of the step that contains `time`.
-  fileprivate func value(at time: Int64) -> Int64? {
-    values.isEmpty ? nil : values[min(Int(clamping: time / max(1, step)), values.count - 1)]
+    return readouts
   }
 }

@@ -11,15 +11,34 @@ struct SummaryTable {
   func lines() -> [Line] { joined(tables.map { $0.lines(in: frame.width) }) }
 
   /// Distributions, then single numbers, as far as there are any.
-  var tables: [ReportTable] { [distributions(), numbers()].compactMap(\.self) }
+  var tables: [ReportTable] { [distributions(), scalars()].compactMap(\.self) }
 
-  private var metrics: [Metric] {
-    // The stages of a failover have a table of their own.
-    let chosen = frame.options.metrics ?? Metric.allCases.filter { $0 != .failover }
-    return chosen.filter { outcome.hasData($0) }
+  /// The measures that a comparison would show, with their intervals. Markdown shows only these.
+  var mainMeasures: ReportTable {
+    var table = ReportTable("metric")
+    table.add(.init(title: "value"))
+    table.add(.init(title: spreadTitle, alignment: .left))
+    for measure in Measure.rows(for: [outcome], frame.options) where !measure.poolsStages {
+      let values = measure.values(of: outcome)
+      guard let merged = values.merged else { continue }
+      let scale = frame.scale(measure.quantity, for: [merged])
+      let spread = values.interval.map { "[\(scale.number($0.low)), \(scale.number($0.high))]" }
+      table.addRow([measure.title, scale.text(merged), hasSpread ? spread ?? "-" : "-"])
+    }
+    return table
   }
 
-  /// A metric under one filter, or in one phase, as a row is called.
+  private var hasSpread: Bool { outcome.runs.count > 1 }
+  private var spreadTitle: String { intervalTitle(seeds: outcome.runs.count) }
+
+  /// Returns the metrics of `kind` that have data.
+  private func metrics(_ kind: Metric.Kind) -> [Metric] {
+    // The stages of a failover have a table of their own.
+    let chosen = frame.options.metrics ?? Metric.allCases.filter { $0 != .failover }
+    return chosen.filter { $0.entry.kind == kind && outcome.hasData($0) }
+  }
+
+  /// A row of a table: a metric under one filter or in one phase.
   private struct Row {
     var title: String
     var filter = Labels.none
@@ -28,10 +47,10 @@ struct SummaryTable {
 
   private func rows(of metric: Metric) -> [Row] {
     var all = [Row(title: metric.entry.title)]
-    if frame.options.by == nil, outcome.runs.contains(where: { !$0.disturbances.isEmpty }) {
+    if frame.options.by == nil, outcome.isDisturbed {
       all += RunPhase.allCases.map { Row(title: "  \($0.title)", phase: $0) }
     }
-    // What went wrong is always told.
+    // Errors are always split, by default by their kind.
     let chosen = metric == .errors ? frame.options.by ?? .kind : frame.options.by
     guard let label = chosen, metric.entry.labels.contains(label) else { return all }
     let values = outcome.labelValues(label, of: metric)
@@ -39,83 +58,54 @@ struct SummaryTable {
     return all + values.map { Row(title: "  \($0)", filter: Labels([.init(label, $0)])) }
   }
 
-  /// The percentiles shown, and which of them leaves first.
-  static let statistics: [(statistic: Statistic, priority: Int)] = [
+  /// The percentiles that are shown, each with the priority of its column.
+  private static let statistics: [(statistic: Statistic, priority: Int)] = [
     (.p50, 0), (.p90, 2), (.p99, 0), (.p999, 3), (.max, 1),
   ]
 
   private func distributions() -> ReportTable? {
-    let metrics = metrics.filter { $0.entry.kind == .distribution }
-    guard !metrics.isEmpty else { return nil }
-    var table = ReportTable(
-      columns: [.init(title: "distribution", alignment: .left, preferred: 24)], fills: false)
-    table.columns.append(.init(title: "samples", preferred: 10, priority: 4))
-    table.columns += Self.statistics.map {
-      .init(title: $0.statistic.rawValue, preferred: 10, priority: $0.priority)
+    let (metrics, showsSeeds) = (metrics(.distribution), frame.isWide && hasSpread)
+    var table = ReportTable("distribution", preferred: 24)
+    table.add(.init(title: "samples", preferred: 10, priority: 4))
+    for (statistic, priority) in Self.statistics {
+      table.add(.init(title: statistic.rawValue, preferred: 10, priority: priority))
     }
     if showsSeeds {
-      table.columns.append(
-        .init(
-          title: "p99 per seed, \(spreadTitle)", alignment: .left, preferred: 22, gap: 2,
-          priority: 5))
+      let title = "p99 per seed, \(spreadTitle)"
+      table.add(.init(title: title, alignment: .left, preferred: 22, gap: 2, priority: 5))
     }
     for metric in metrics {
       for row in rows(of: metric) {
-        let whole = outcome.histogram(metric, filter: row.filter, phase: row.phase)
-        guard whole.count > 0 else { continue }
-        table.rows.append(cells(row, metric, whole))
+        let samples = outcome.histogram(metric, filter: row.filter, phase: row.phase)
+        guard samples.count > 0 else { continue }
+        let values = Self.statistics.map { samples.value(of: $0.statistic) ?? 0 }
+        let scale = frame.scale(Quantity(metric.entry.unit), for: values)
+        let p99 =
+          showsSeeds ? [outcome.value(metric, .p99, filter: row.filter, phase: row.phase)] : []
+        table.addRow(
+          [row.title, samples.count.grouped] + values.map(scale.text)
+            + p99.map { scale.bracketed($0.interval) })
       }
     }
-    return table
+    return metrics.isEmpty ? nil : table
   }
 
-  private func cells(_ row: Row, _ metric: Metric, _ whole: Histogram) -> [ReportTable.Cell] {
-    let values = Self.statistics.map { whole.value(of: $0.statistic) ?? 0 }
-    let scale = Quantity(metric.entry.unit).scale(for: values, unit: frame.options.timeUnit)
-    var cells = [ReportTable.Cell(row.title), ReportTable.Cell(whole.count.grouped)]
-    cells += values.map { ReportTable.Cell(scale.text($0)) }
-    if showsSeeds {
-      let seeds = outcome.value(metric, .p99, filter: row.filter, phase: row.phase)
-      cells.append(ReportTable.Cell(Self.spread(seeds.interval, scale)))
-    }
-    return cells
-  }
-
-  private func numbers() -> ReportTable? {
-    let metrics = metrics.filter { $0.entry.kind == .scalar }
-    guard !metrics.isEmpty else { return nil }
-    let hasSpread = outcome.runs.count > 1
-    var table = ReportTable(
-      columns: [
-        .init(title: "metric", alignment: .left, preferred: 24),
-        .init(title: hasSpread ? "median of seeds" : "value", preferred: 16),
-      ], fills: false)
+  private func scalars() -> ReportTable? {
+    let metrics = metrics(.scalar)
+    var table = ReportTable("metric", preferred: 24)
+    table.add(.init(title: hasSpread ? "median of seeds" : "value", preferred: 16))
     if hasSpread {
-      table.columns.append(
-        .init(title: spreadTitle, alignment: .left, preferred: 24, gap: 2, priority: 1))
+      table.add(.init(title: spreadTitle, alignment: .left, preferred: 24, gap: 2, priority: 1))
     }
     for metric in metrics {
       for row in rows(of: metric) {
         let values = outcome.value(metric, .value, filter: row.filter, phase: row.phase)
         guard let interval = values.interval else { continue }
-        let scale = Quantity(metric.entry.unit).scale(
-          for: [interval.median], unit: frame.options.timeUnit)
-        table.rows.append(
-          [.init(row.title), .init(scale.text(interval.median))]
-            + (hasSpread ? [.init(Self.spread(interval, scale))] : []))
+        let scale = frame.scale(Quantity(metric.entry.unit), for: [interval.median])
+        table.addRow(
+          [row.title, scale.text(interval.median)] + (hasSpread ? [scale.bracketed(interval)] : []))
       }
     }
-    return table
-  }
-
-  private var showsSeeds: Bool { frame.isWide && outcome.runs.count > 1 }
-
-  private var spreadTitle: String {
-    outcome.runs.count >= Interval.least ? "95% CI" : "seed range"
-  }
-
-  private static func spread(_ interval: Interval?, _ scale: Quantity.Scale) -> String {
-    guard let interval, interval.low < interval.high else { return "-" }
-    return "[\(scale.number(interval.low)), \(scale.number(interval.high))]"
+    return metrics.isEmpty ? nil : table
   }
 }

@@ -9,32 +9,22 @@ enum TidyRows {
 
   /// RFC 4180 with line feeds.
   static func csv(_ outcomes: [Outcome]) -> String {
-    var text = header + "\n"
-    for outcome in outcomes {
-      for run in outcome.completeOrAll.runs {
-        for record in run.records { append(record, outcome.name, run.seed, to: &text) }
+    let rows = outcomes.flatMap { outcome in
+      outcome.completeOrAll.runs.flatMap { run in
+        run.records.flatMap { Self.rows($0, outcome.name, run.seed) }
       }
     }
-    return text
+    return header + "\n" + rows.joined()
   }
 
-  private static func append(
-    _ record: MetricRecord, _ name: String, _ seed: UInt64, to text: inout String
-  ) {
+  private static func rows(_ record: MetricRecord, _ name: String, _ seed: UInt64) -> [String] {
     let labels = LabelName.allCases.map { csvField(record.labels[$0] ?? "") }
     let window = record.window.map { ["\($0.from)", "\($0.to)"] } ?? ["", ""]
     let start = ([csvField(name), "\(seed)", record.metric.rawValue] + labels + window)
       .joined(separator: ",")
-    func row(_ statistic: Statistic, _ value: Int64?) {
+    return record.statistics.map { statistic, value in
       let unit = statistic == .count ? Metric.Unit.count : record.metric.entry.unit
-      text += "\(start),\(statistic.rawValue),\(cells(value, unit))\n"
-    }
-    switch record.value {
-    case .scalar(let value): row(.value, value)
-    case .distribution(let histogram):
-      for statistic in Statistic.allCases where statistic != .value {
-        row(statistic, histogram.value(of: statistic))
-      }
+      return "\(start),\(statistic.rawValue),\(cells(value, unit))\n"
     }
   }
 

@@ -2,47 +2,46 @@ import JSON
 import Results
 import Text
 
-/// A scenario with other values, and what came of it.
-public struct SweepPoint: Sendable {
-  /// As a scenario writes them, in the order of the report's paths.
-  public var values: [String]
-  public var outcome: Outcome
+/// The outcome of a scenario for one combination of the varied settings.
+package struct SweepPoint: Sendable {
+  /// The value of each varied setting, as a scenario file writes it.
+  package var values: [String]
+  package var outcome: Outcome
   /// Whether a real etcd would refuse to start with these values.
-  public var isRefusedByEtcd: Bool
+  package var isRefusedByEtcd: Bool
 
-  public init(values: [String], outcome: Outcome, isRefusedByEtcd: Bool = false) {
+  package init(values: [String], outcome: Outcome, isRefusedByEtcd: Bool = false) {
     (self.values, self.outcome, self.isRefusedByEtcd) = (values, outcome, isRefusedByEtcd)
   }
 
   var overload: Overload? { Overload(ofRequestsIn: outcome) ?? Overload(ofChangesIn: outcome) }
 
-  /// The reason why the numbers of this point must not be taken at face value; usually empty.
+  /// The reason why the numbers of this point are not representative; usually empty.
   var note: String { isRefusedByEtcd ? "etcd refuses" : overload == nil ? "" : "overloaded" }
 }
 
-/// What becomes of a scenario when one or two of its values vary.
-public struct SweepReport: Sendable {
-  /// Name and version of the JSON document.
-  public static let format = "fedsim.sweep/1"
+/// The report of `fedsim sweep`: the results of a scenario as one or two of its settings vary.
+package struct SweepReport: Exportable, Sendable {
+  /// The name and version of the JSON document.
+  package static let format = "fedsim.sweep/1"
 
-  /// The places of the values that vary, as `--set` takes them.
-  public var paths: [String]
-  public var points: [SweepPoint]
-  /// What a search found, a sentence each; without any the report says where the first number is
-  /// lowest and highest.
-  public var answer: [String]
-  /// The rule that the search was about; its number comes first.
-  public var rule: ExpectRule?
-  public private(set) var isInterrupted: Bool = false
+  /// The varied settings, as `--set` names them.
+  package var paths: [String]
+  package var points: [SweepPoint]
+  /// The sentences that report the result of a search. If there are none, the report gives the
+  /// range of the first measure.
+  package var answer: [String] = []
+  /// The expectation that a search tested, whose metric becomes the first measure; nil without a
+  /// search.
+  package var rule: ExpectRule?
+  package private(set) var isInterrupted: Bool = false
 
-  public init(
-    paths: [String], points: [SweepPoint], answer: [String] = [], rule: ExpectRule? = nil
-  ) {
-    (self.paths, self.points, self.answer, self.rule) = (paths, points, answer, rule)
+  package init(paths: [String], points: [SweepPoint], rule: ExpectRule? = nil) {
+    (self.paths, self.points, self.rule) = (paths, points, rule)
   }
 
   /// Marks the report, and the outcome of each point, as interrupted.
-  public mutating func interrupt(leaving unfinished: Int, ofPoints total: Int) {
+  package mutating func interrupt(leaving unfinished: Int, ofPoints total: Int) {
     isInterrupted = true
     for index in points.indices {
       points[index].outcome = points[index].outcome.interrupted(leaving: unfinished)
@@ -54,11 +53,10 @@ public struct SweepReport: Sendable {
     ]
   }
 
-  /// The answer, a table with a line for each point, and a bar for its first number.
-  public func text(_ options: ReportOptions) -> String { numbers(options).text(options) }
+  package func report(in frame: Frame) -> Report { data(frame.options).report(in: frame) }
 
-  /// One number a row; without data its value is empty.
-  public func csv(_ options: ReportOptions) -> String {
+  /// Returns one row for each point and measure. The value is empty where there is no data.
+  package func csv(_ options: ReportOptions) -> String {
     let head =
       paths.map(csvField) + ["metric,statistic,value,unit,display_value,display_unit,note"]
     let measures = measures(options)
@@ -75,10 +73,9 @@ public struct SweepReport: Sendable {
     return ([head] + rows).map { $0.joined(separator: ",") + "\n" }.joined()
   }
 
-  public func markdown(_ options: ReportOptions) -> String { numbers(options).markdown }
-
-  public func json(_ options: ReportOptions) -> String {
-    let (measures, shown) = (measures(options), numbers(options))
+  package func json(_ options: ReportOptions) -> String {
+    let shown = data(options)
+    let measures = shown.measures
     let points = points.map { point -> JSONNode in
       let numbers = zip(measures, Measure.values(of: point.outcome, measures)).map {
         measure, values -> JSONNode in
@@ -95,7 +92,7 @@ public struct SweepReport: Sendable {
       ]
     }
     let document: JSONNode = [
-      "answer": .strings(shown.answer), "format": .string(Self.format), "tool": ResultFile.tool,
+      "answer": .strings(shown.summary), "format": .string(Self.format), "tool": ResultFile.tool,
       "limit": .number(shown.limit), "paths": .strings(paths), "points": .array(points),
       "title": .string(shown.title), "interrupted": .bool(isInterrupted),
       "notes": .strings(shown.notes),
@@ -103,37 +100,33 @@ public struct SweepReport: Sendable {
     return document.text(.file) + "\n"
   }
 
-  /// The first point and its first number: "heartbeat=50ms: write p50 2.40 ms".
-  public func line(_ options: ReportOptions) -> String {
-    let numbers = numbers(options)
-    guard let row = numbers.rows.first, let measure = numbers.measures.first else { return "" }
-    let settings = zip(paths, row.values).map { terminalSafe("\($0)=\($1)") }.joined(
-      separator: ", ")
-    let value = row.numbers.first.flatMap(\.self)
-    return "\(settings): \(measure.title) "
-      + (value.map { measure.quantity.scale(for: [$0]).text($0) } ?? "-")
+  /// Returns the first number of the first point: "heartbeat=50ms: write p50 2.40 ms".
+  package func progressLine(_ options: ReportOptions) -> String {
+    guard let point = points.first, let measure = measures(options).first else { return "" }
+    let settings = terminalSafe(assignments(paths, point.values).joined(separator: ", "))
+    return "\(settings): \(measure.title) \(measure.text(measure.values(of: point.outcome).merged))"
   }
 
-  // MARK: - Parts
-
+  /// Returns the measures to show. The first is that of the search, or the one that the settings
+  /// affect most.
   private func measures(_ options: ReportOptions) -> [Measure] {
     let outcomes = points.map(\.outcome)
-    var usual = Measure.columns(options.metrics, outcomes)
+    var columns = Measure.columns(options.metrics, outcomes)
     guard let rule, case .metric(let metric, let statistic) = rule.subject else {
-      if options.metrics == nil, let most = mostChanged(usual) {
-        usual.insert(usual.remove(at: most), at: 0)
+      if options.metrics == nil, let most = indexOfMostAffected(columns) {
+        columns.insert(columns.remove(at: most), at: 0)
       }
-      return usual
+      return columns
     }
-    usual.removeAll {
+    columns.removeAll {
       $0.metric == metric && $0.statistic == statistic && rule.filter.pairs.isEmpty
     }
-    return [Measure.number(metric, statistic, rule.filter)] + usual
+    return [Measure.number(metric, statistic, rule.filter)] + columns
   }
 
-  /// The place of what the values change, where that is hardly the first number: the time without
-  /// service, or else the number whose highest value is most times its lowest.
-  private func mostChanged(_ measures: [Measure]) -> Int? {
+  /// Returns the index of a measure that varies much more than the first: the downtime if it does,
+  /// and else the one with the largest ratio of highest to lowest value. Returns nil if none does.
+  private func indexOfMostAffected(_ measures: [Measure]) -> Int? {
     let spreads = measures.map { measure in
       let values = points.compactMap { measure.values(of: $0.outcome).merged }.map(Double.init)
       guard let low = values.min(), let high = values.max(), high > 0 else { return 1.0 }
@@ -144,27 +137,27 @@ public struct SweepReport: Sendable {
     return [outage, most].compactMap(\.self).first { spreads[$0] > spreads[0] * 1.5 }
   }
 
-  /// What is shown of it.
-  func numbers(_ options: ReportOptions) -> SweepNumbers {
+  /// Returns the numbers and sentences that the report shows.
+  private func data(_ options: ReportOptions) -> SweepData {
     let measures = measures(options)
     let rows = points.map { point in
-      SweepNumbers.Row(
+      SweepData.Row(
         values: point.values, numbers: Measure.values(of: point.outcome, measures).map(\.merged),
         note: point.note)
     }
     var limit: Int64?
     if let rule, !rule.isRatio, rule.limit > 0, case .metric = rule.subject { limit = rule.limit }
-    let title = points.first.map { $0.outcome.title.isEmpty ? $0.outcome.name : $0.outcome.title }
-    return SweepNumbers(
-      title: title ?? "", paths: paths, measures: measures, rows: rows, found: answer, limit: limit,
-      notes: notes(on: measures))
+    return SweepData(
+      title: points.first?.outcome.titleOrName ?? "", paths: paths, measures: measures, rows: rows,
+      searchResults: answer, limit: limit, notes: notes(on: measures),
+      footer: points.map(\.outcome).pageFooter)
   }
 
-  /// The first overload with its bottleneck, and warnings about the measurement.
+  /// Returns a sentence about the first overloaded point, and warnings about the measurement.
   private func notes(on measures: [Measure]) -> [String] {
     var notes: [String] = []
     if let point = points.first(where: { $0.overload != nil }), let overload = point.overload {
-      let settings = zip(paths, point.values).map { "\($0)=\($1)" }.joined(separator: ", ")
+      let settings = assignments(paths, point.values).joined(separator: ", ")
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
     if measures.contains(where: { $0.statistic != .value }),
@@ -175,20 +168,18 @@ public struct SweepReport: Sendable {
     let variesLoad = paths.contains { path in
       ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
     }
-    let capacity = points.lazy.compactMap {
-      Caveats.assumedCapacity(of: $0.outcome, isTested: variesLoad)
-    }.first
+    let capacity = points.compactMap {
+      Caveats.capacityWarning(of: $0.outcome, variesLoad: variesLoad)
+    }
     if points.contains(where: \.isRefusedByEtcd) {
       notes.append(
         "etcd would not start with the values marked \"etcd refuses\": it needs an election "
-          + "timeout of 5 heartbeats to 50 s."
-      )
+          + "timeout of 5 heartbeats to 50 s.")
     }
-    let warnings = points.lazy.map { Caveats([$0.outcome]).firstElectionWarning }.first {
-      $0 != nil
-    }
-    let samples = points.filter { $0.note.isEmpty }.lazy.map { Caveats([$0.outcome]).sampleWarning }
-      .first { $0 != nil }
-    return notes + [capacity, warnings ?? nil, samples ?? nil].compactMap(\.self)
+    let caveats = points.map { Caveats(facts: [ServiceFacts(outcome: $0.outcome)]) }
+    let election = caveats.lazy.compactMap(\.firstElectionWarning).first
+    let samples = zip(points, caveats).lazy.filter(\.0.note.isEmpty).compactMap(\.1.sampleWarning)
+      .first
+    return notes + [capacity.first, election, samples].compactMap(\.self)
   }
 }

@@ -5,15 +5,6 @@ import Text
 import Topologies
 
 extension TopologyReport {
-  /// The lists that follow the table.
-  var sections: [(title: String, items: [String])] {
-    [
-      ("How to set up A", setup),
-      ("How A was chosen", result.recommended == nil ? [] : [PlanResult.rule]),
-      ("Assumptions", assumptions),
-    ]
-    .filter { !$0.1.isEmpty }
-  }
 
   /// The etcd flags of the recommended layout; empty without one.
   var etcdFlags: [String] {
@@ -25,28 +16,24 @@ extension TopologyReport {
     ]
   }
 
-  private var setup: [String] {
-    guard let best = result.recommended else { return [] }
+  /// The instructions for deploying the recommended layout; empty without one.
+  var setupSteps: [String] {
+    guard let topology = result.recommended?.topology else { return [] }
     var items = ["etcd flags on every member: \(etcdFlags.joined(separator: " "))"]
-    let topology = best.topology
     switch topology.shape {
     case .stretched:
       items.append(
         "Keep the leader in \(request.shortName(topology.sites[0])). etcd has no setting for this, "
-          + "so run "
-          + "etcdctl move-leader after each election.")
+          + "so run etcdctl move-leader after each election.")
+      let learners = "Add the learners with etcdctl member add --learner."
       if !topology.learners.isEmpty {
-        items.append(
-          "Add the learners with etcdctl member add --learner. Clients must send writes to a voter."
-        )
+        items.append("\(learners) Clients must send writes to a voter.")
       }
     case .failover:
       items.append(
         "The clusters replicate asynchronously and accept writes to every object; the last writer "
-          + "wins. Clients "
-          + "must switch to the next cluster when theirs times out. Neither etcd nor Kubernetes "
-          + "does this by itself."
-      )
+          + "wins. Clients must switch to the next cluster when theirs times out. Neither etcd nor "
+          + "Kubernetes does this by itself.")
     case .federated:
       items.append("The clusters replicate asynchronously, and each object has one owner.")
     case .zones, .current: break
@@ -54,8 +41,8 @@ extension TopologyReport {
     return items
   }
 
+  /// The assumptions behind the numbers, as sentences that name the option that changes each.
   var assumptions: [String] {
-    let outcome = layouts[0].impacts[0].outcome
     let timers = layouts.map { layout -> String? in
       layout.plan.groups.first.map {
         "\(durationText($0.heartbeat.nanoseconds)) / "
@@ -72,7 +59,7 @@ extension TopologyReport {
     let remote =
       request.users.count > 1
       ? ". On top of that rate come 20% more requests that read another region's objects" : ""
-    let floor =
+    let minimum =
       request.rates.contains(PlanningRequest.leastRate * 1_000)
       ? " The total includes a minimum of \(PlanningRequest.leastRate) per second for each region."
       : ""
@@ -83,23 +70,23 @@ extension TopologyReport {
         : "Reads are serializable: the nearest member answers, possibly with stale data. For "
           + "etcd's default, use --reads linearizable.",
       leaders.contains { $0 != nil }
-        ? "The leader is \(CompareAnswer.each(leaders)); another leader changes the latencies."
+        ? "The leader is \(leaders.listedByScenario); another leader changes the latencies."
         : "Each cluster has its leader in its own region.",
-      "Heartbeat / election timeout: \(CompareAnswer.each(timers)).",
+      "Heartbeat / election timeout: \(timers.listedByScenario).",
       "Clients use the nearest member and time out after "
         + "\(durationText(request.clientTimeout.nanoseconds)) (--client-timeout)."
         + (request.keepAlive.map {
           " Like today's, they keep a silent connection for \(durationText($0.nanoseconds))."
         } ?? ""),
       "Load: \(rate) requests per second (--rate), \(PlanningRequest.writePercent)% of them writes "
-        + "of 256 bytes\(remote).\(floor)",
+        + "of 256 bytes\(remote).\(minimum)",
       request.current == nil
         ? "Disks are cloud SSDs."
         : "All layouts have today's disks, machines and etcd version. Today's layout gets the load "
           + "above instead of its own.",
       "Each outage lasts \(durationText(request.outage.nanoseconds)) (--outage). Users outlive "
         + "their region. "
-        + "Downtime, p99 and RPO are the worst of \(counted(outcome.runs.count, "seed"))\(spread). "
+        + "Downtime, p99 and RPO are the worst of \(counted(outcomes[0].runs.count, "seed"))\(downtimeRange). "
         + "RPO is the p99 replication lag to the nearest surviving cluster.",
       "Prices: \(Self.dollars(prices.gigabyte)) per GB between regions, "
         + "\(Self.dollars(prices.member)) per member and "
@@ -110,13 +97,14 @@ extension TopologyReport {
   }
 
   /// The range of the first layout's downtime over the seeds, in parentheses; empty if it has none.
-  private var spread: String {
+  private var downtimeRange: String {
     let times = layouts[0].worstImpact.downtimeBySeed
     guard times.count > 1, layouts[0].survives(), let low = times.min(), let high = times.max()
     else { return "" }
     return " (A's downtime is \(PlainNumber.range(low, high)))"
   }
 
+  /// A sentence that lists the round trips of each layout that are estimated from distance.
   private var estimatedRoundTrips: String {
     let pairs = layouts.map { layout -> [String] in
       var sites = layout.topology.sites + layout.topology.learners
@@ -129,9 +117,8 @@ extension TopologyReport {
         .map { "\(request.shortName(a)) to \(request.shortName($0))" }
       }
     }
-    let texts = pairs.indices.filter { !pairs[$0].isEmpty }.map { index in
-      let more = pairs[index].count > 3 ? " and \(pairs[index].count - 3) more" : ""
-      return "in \(letter(index)), \(pairs[index].prefix(3).joined(separator: ", "))\(more)"
+    let texts = pairs.indices.filter { !pairs[$0].isEmpty }.map {
+      "in \(letter($0)), \(pairs[$0].abbreviated(to: 3))"
     }
     return texts.isEmpty
       ? "No round trip is estimated; all are published measurements or your own."

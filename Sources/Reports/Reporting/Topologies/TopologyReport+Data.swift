@@ -6,9 +6,9 @@ import Text
 import Topologies
 
 extension TopologyReport {
-  public var json: String {
+  package func json(_ options: ReportOptions) -> String {
     let document: JSONNode = [
-      "answer": .strings(answer), "format": .string(Self.format), "tool": ResultFile.tool,
+      "answer": .strings(summary), "format": .string(Self.format), "tool": ResultFile.tool,
       "topologies": .array(layouts.map(encoded)),
       "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
       "etcdFlags": .strings(etcdFlags),
@@ -43,7 +43,7 @@ extension TopologyReport {
       "outages": .array(outages), "writesAtRisk": .number(layout.dataLoss),
       "lostUpdates": .number(layout.lostUpdates),
       "syncLag": .number(lag.value(of: .p50)), "longestSyncLag": .number(lag.value(of: .max)),
-      "staleReads": .number(staleShare(of: layout) ?? 0),
+      "staleReads": .number(staleShare(of: layout)),
       "wanBytesPerMonth": .number(layout.traffic),
       "usdPerMonth": .verbatim(layout.price.decimalMillionths),
       "members": .number(layout.memberCount),
@@ -61,51 +61,48 @@ extension TopologyReport {
     ]
   }
 
+  /// Returns the share of stale reads of other regions' objects in parts per million; 0 without a
+  /// federation.
+  private func staleShare(of layout: Assessment) -> Int64 {
+    layout.plan.federation == nil ? 0 : StaleReadSummary(layout.impacts[0].outcome)?.share ?? 0
+  }
+
   /// Returns the longest downtime inside or outside the lost regions; nil if no users are there.
   private func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
     zip(request.users, impact.downtimes).filter { impact.outage.destroys($0.0.site) == ofLostUsers }
       .map(\.1).max()
   }
 
-  /// A line for each layout and region of users, with times in nanoseconds. The last columns
+  /// Returns a row for each layout and region of users, with times in nanoseconds. The last columns
   /// repeat the figures in units that suit a spreadsheet.
-  public var csv: String {
+  package func csv(_ options: ReportOptions) -> String {
     let head =
       "topology,region,weight,write,read,unserved_there,unserved_elsewhere,writes_at_risk,"
       + "stale_reads_ppm,wan_bytes_per_month,usd_per_month,members,lost,downtime,"
-      + "write_p99,survives,"
-      + "failed_requirements,recommended,write_ms,read_ms,unserved_there_ms,"
+      + "write_p99,survives,failed_requirements,recommended,write_ms,read_ms,unserved_there_ms,"
       + "unserved_elsewhere_ms,writes_at_risk_ms,downtime_ms,write_p99_ms,stale_reads_percent,"
       + "wan_gb_per_month\n"
     func text(_ number: Int64?) -> String { number.map { "\($0)" } ?? "" }
     let rows = layouts.flatMap { layout -> [String] in
       let impact = layout.impacts[0]
+      let outage = [true, false].map { downtime(in: impact, ofLostUsers: $0) } + [layout.dataLoss]
       let shared: [String] = [
-        text(downtime(in: impact, ofLostUsers: true)),
-        text(downtime(in: impact, ofLostUsers: false)), text(layout.dataLoss),
-        text(staleShare(of: layout) ?? 0), text(layout.traffic), layout.price.decimalMillionths,
-        "\(layout.memberCount)",
-        csvField(impact.outage.title), text(layout.downtime), text(layout.writeP99),
-        "\(layout.survives())",
+        text(staleShare(of: layout)), text(layout.traffic), layout.price.decimalMillionths,
+        "\(layout.memberCount)", csvField(impact.outage.title), text(layout.downtime),
+        text(layout.writeP99), "\(layout.survives())",
         layout.failures.map(\.requirement.rawValue).joined(separator: " "),
         "\(isRecommended(layout))",
       ]
+      let volumes = [
+        Metric.Unit.ratio.displayed(staleShare(of: layout)),
+        decimal(layout.traffic, per: 1_000_000_000),
+      ]
       return request.users.enumerated().map { index, users in
-        let own = [
-          layout.name, csvField(users.site.name), "\(users.weight)",
-          text(layout.writes[index]), text(layout.reads[index]),
-        ]
-        let times = [
-          layout.writes[index], layout.reads[index], downtime(in: impact, ofLostUsers: true),
-          downtime(in: impact, ofLostUsers: false), layout.dataLoss, layout.downtime,
-          layout.writeP99,
-        ]
-        let displayed: [String] =
-          times.map(Metric.Unit.duration.displayed) + [
-            Metric.Unit.ratio.displayed(staleShare(of: layout) ?? 0),
-            decimal(layout.traffic, per: 1_000_000_000),
-          ]
-        return (own + shared + displayed).joined(separator: ",") + "\n"
+        let times = [layout.writes[index], layout.reads[index]] + outage
+        let own = [layout.name, csvField(users.site.name), "\(users.weight)"] + times.map(text)
+        let displayed = (times + [layout.downtime, layout.writeP99]).map(
+          Metric.Unit.duration.displayed)
+        return (own + shared + displayed + volumes).joined(separator: ",") + "\n"
       }
     }
     return head + rows.joined()

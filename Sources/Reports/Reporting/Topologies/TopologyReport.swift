@@ -6,103 +6,124 @@ import Text
 import Topologies
 
 /// The report of `fedsim plan`: a recommendation, the layouts side by side, and the assumptions.
-public struct TopologyReport: Sendable {
+package struct TopologyReport: Exportable, Sendable {
   /// The name and version of the JSON document.
-  public static let format: String = "fedsim.plan/1"
+  package static let format: String = "fedsim.plan/1"
 
   let result: PlanResult
 
-  public init(_ result: PlanResult) { self.result = result }
+  package init(_ result: PlanResult) { self.result = result }
 
   var request: PlanningRequest { result.request }
   var layouts: [Assessment] { result.layouts }
 
-  /// The names of the one or two layouts that are most worth a closer look.
-  public var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
+  /// The names of the first layout and of its main alternative, if it has one.
+  package var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
 
-  public func text(_ options: ReportOptions) -> String {
-    let frame = Frame(options)
-    func folded(_ text: String, head: String = "") -> [Line] {
-      text.folded(to: frame.width, head: head, indent: head.count).map { Line($0) }
+  package func report(in frame: Frame) -> Report {
+    let overview =
+      [.legend(layouts.map { legendEntry($0, frame) })] + tables(in: frame).map(ReportBlock.table)
+    var sections = [
+      ReportSection(in: [.terminal, .markdown], ReportBlock.paragraphs(summary)),
+      ReportSection("Trade-off between latency and recovery", in: [.html], tradeOffChart),
+      ReportSection("Map of layout A", in: [.html], [.memberMap(map(of: layouts[0]))]),
+      ReportSection("All layouts", overview),
+    ]
+    let lists = [
+      ("How to set up A", setupSteps),
+      ("How A was chosen", result.recommended == nil ? [] : [PlanResult.rule]),
+      ("Assumptions", assumptions),
+    ]
+    for (title, items) in lists where !items.isEmpty {
+      sections.append(ReportSection(title, [.list(items)]))
+      sections[sections.count - 1].titleFormats = ReportFormat.allCases
     }
-    let legend = layouts.enumerated().flatMap { folded(legendEntry($1), head: "\(letter($0)) ") }
-    // The layouts are spread over as many tables as the width needs, so that no column is dropped.
-    var perTable = layouts.count
-    while perTable > 1, !tables(of: perTable).allSatisfy({ $0.naturalWidth <= frame.width }) {
-      perTable -= 1
-    }
-    let blocks =
-      answer.map { folded($0) } + [legend] + tables(of: perTable).map { $0.lines(in: frame.width) }
-      + sections.map { title, items in
-        [Line(title, .title)] + items.flatMap { folded($0, head: "- ") }
-      }
-    return Renderer(options: options).text(joined(blocks))
+    let sources = outcomes.flatMap(\.sources).distinct
+    sections.append(
+      ReportSection(
+        "Sources of the round trips", in: [.html], sources.isEmpty ? [] : [.list(sources)]))
+    return Report(cover: { cover }, sections: sections, wrapsAtAnySpace: true)
   }
 
-  public func markdown(_ options: ReportOptions) -> String {
-    let table = tables(of: layouts.count)[0]
-    var text = answer.map { markdownEscaped($0, keepsCode: true) + "\n\n" }.joined()
-    text +=
-      layouts.enumerated().map { "- **\(letter($0))** \(markdownEscaped(legendEntry($1)))\n" }
-      .joined() + "\n"
-    text += Markdown.table(
-      table.columns.map(\.title), table.rows.map { $0.map(\.text) },
-      right: Set(1..<table.columns.count))
-    return text
-      + sections.map { title, items in
-        "\n### \(title)\n\n" + items.map { "- \(markdownEscaped($0, keepsCode: true))\n" }.joined()
-      }.joined()
+  /// The outcome of each layout under the outage that all of them share.
+  var outcomes: [Outcome] { layouts.map(\.impacts[0].outcome) }
+
+  private func legendEntry(_ layout: Assessment, _ frame: Frame) -> BadgedName {
+    let title = layout.topology.title(for: request)
+    guard frame.format == .html else {
+      let text = "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): \(title)"
+      return BadgedName(text, letter: layoutLetter(layout))
+    }
+    return badgedName(title.capitalizedFirst, layout, detail: "(\(layout.name))")
   }
 
-  func legendEntry(_ layout: Assessment) -> String {
-    "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): "
-      + "\(layout.topology.title(for: request))"
+  /// Returns `text` with the letter of `layout`, in the color of its verdict.
+  func badgedName(_ text: String, _ layout: Assessment, detail: String = "") -> BadgedName {
+    let style: Style = isRecommended(layout) ? .good : layout.failures.isEmpty ? .plain : .bad
+    return BadgedName(text, letter: layoutLetter(layout), style: style, detail: detail)
   }
 
   func isRecommended(_ layout: Assessment) -> Bool {
     layout.topology == result.recommended?.topology
   }
 
-  func label(_ layout: Assessment) -> String {
+  func layoutLetter(_ layout: Assessment) -> String {
     letter(layouts.firstIndex { $0.topology == layout.topology } ?? 0)
   }
 
-  /// Returns tables with a column for each layout, `count` of them in each.
-  func tables(of count: Int) -> [ReportTable] {
-    let rows = requirementRows + latencyRows + outageRows + costRows
-    return stride(from: 0, to: layouts.count, by: count).map { first in
-      let indexes = first..<min(first + count, layouts.count)
-      var table = ReportTable(columns: [.init(title: "", alignment: .left)], fills: false)
-      table.columns += indexes.map { .init(title: letter($0), gap: 2, style: .series($0)) }
-      table.rows = rows.map { title, cell in
-        [ReportTable.Cell(title)]
-          + indexes.map { cell(layouts[$0]) }.map {
-            ReportTable.Cell($0, $0 == "FAIL" ? .bad : .plain)
-          }
+  // MARK: Table
+
+  /// A row of the table, with one cell for each layout.
+  private typealias Row = (title: String, cells: [Span])
+
+  /// Returns tables with a column for each layout. A terminal spreads the layouts over as many
+  /// tables as its width requires.
+  private func tables(in frame: Frame) -> [ReportTable] {
+    let rows = requirementRows(frame) + latencyRows + outageRows + costRows
+    func tables(of count: Int) -> [ReportTable] {
+      stride(from: 0, to: layouts.count, by: count).map { first in
+        var table = ReportTable(labels: rows.map(\.title))
+        for (index, layout) in layouts.enumerated().dropFirst(first).prefix(count) {
+          let name = badgedName(isRecommended(layout) ? "Recommended" : "", layout)
+          let column = ReportTable.Column(
+            title: letter(index), gap: 2, style: .series(index), pageName: name)
+          table.add(column, cells: rows.map { $0.cells[index] })
+        }
+        return table
       }
-      return table
     }
+    let fitting = (1...layouts.count).last { count in
+      frame.format != .terminal || tables(of: count).allSatisfy { $0.naturalWidth <= frame.width }
+    }
+    return tables(of: fitting ?? 1)
   }
 
-  private typealias Row = (title: String, cell: (Assessment) -> String)
-
-  private func section(_ title: String, _ rows: [Row]) -> [Row] {
-    [(title, { _ in "" })] + rows.map { (" " + $0, $1) }
+  private func row(_ title: String, _ text: (Assessment) -> String) -> Row {
+    (title, layouts.map { Span(text($0)) })
   }
 
-  private var requirementRows: [Row] {
-    let verdicts = layouts.flatMap(\.verdicts)
+  /// Returns `rows` indented under a heading.
+  private func rowGroup(_ title: String, _ rows: [Row]) -> [Row] {
+    [row(title) { _ in "" }] + rows.map { (" " + $0, $1) }
+  }
+
+  private func requirementRows(_ frame: Frame) -> [Row] {
+    let (verdicts, isPage) = (layouts.flatMap(\.verdicts), frame.format == .html)
+    let pass = isPage ? Span("✓\u{A0}pass", .good) : Span("pass")
+    let fail = Span(isPage ? "✗\u{A0}fail" : "FAIL", .bad)
     let rows = Assessment.Requirement.allCases.compactMap { requirement -> Row? in
-      verdicts.first { $0.requirement == requirement }.map { verdict in
-        (
-          title(of: verdict),
-          { $0.failures.contains { $0.requirement == requirement } ? "FAIL" : "pass" }
-        )
+      guard let title = verdicts.first(where: { $0.requirement == requirement }).map(title) else {
+        return nil
       }
+      let cells = layouts.map {
+        $0.failures.contains { $0.requirement == requirement } ? fail : pass
+      }
+      return (isPage ? title.replacing("<=", with: "≤") : title, cells)
     }
-    return section("Requirements", rows)
+    return rowGroup("Requirements", rows)
   }
 
+  /// Returns the requirement that `verdict` is about, with its limit: "RTO <= 15s".
   func title(of verdict: Assessment.Verdict) -> String {
     let limit = verdict.limit ?? 0
     return switch verdict.requirement {
@@ -121,79 +142,50 @@ public struct TopologyReport: Sendable {
     let order = request.users.indices.sorted {
       (-request.users[$0].weight, $0) < (-request.users[$1].weight, $1)
     }
-    func medians(_ values: @escaping (Assessment) -> [Int64?]) -> [Row] {
+    func text(_ time: Int64?) -> String { time.map(PlainNumber.duration) ?? "-" }
+    func medians(_ values: (Assessment) -> [Int64?]) -> [Row] {
       order.map { user in
-        (
-          "from \(request.shortName(request.users[user].site))",
-          { values($0)[user].map(PlainNumber.duration) ?? "-" }
-        )
+        row("from \(request.shortName(request.users[user].site))") { text(values($0)[user]) }
       }
     }
-    return section(
-      "Median write",
-      medians(\.writes) + [
-        ("p99, slowest region", { $0.writeP99.map(PlainNumber.duration) ?? "-" })
-      ])
-      + section(
-        "Median read",
-        medians(\.reads))
+    let tail = row("p99, slowest region") { text($0.writeP99) }
+    return rowGroup("Median write", medians(\.writes) + [tail])
+      + rowGroup("Median read", medians(\.reads))
   }
 
-  /// Every outage that hits any layout, the one that all scenario files show first.
-  var outages: [Outage] {
-    layouts.flatMap(\.impacts).map(\.outage).reduce(into: []) {
-      if !$0.contains($1) { $0.append($1) }
-    }
-  }
-
+  /// The downtime in every outage that affects any layout, starting with the one that all share.
   private var outageRows: [Row] {
     func text(_ time: Int64?) -> String {
-      time.map { $0 == 0 ? "none" : PlainNumber.duration($0) }
+      time.map(PlainNumber.durationOrNone)
         ?? "all \(PlainNumber.duration(request.outage.nanoseconds))"
     }
-    let rows = outages.map { outage -> Row in
-      (
-        outage.title,
-        { layout in
-          text(layout.impacts.first { $0.outage == outage }.map { layout.downtime(in: $0) } ?? 0)
-        }
-      )
+    var rows = layouts.flatMap(\.impacts).map(\.outage).distinct.map { outage in
+      row(outage.title) { layout in
+        text(layout.impacts.first { $0.outage == outage }.map { layout.downtime(in: $0) } ?? 0)
+      }
     }
-    let others: Row = ("worst, other regions", { text($0.downtime) })
-    return section("Downtime after losing", rows + (request.allowsWaiting ? [others] : []))
+    if request.allowsWaiting { rows.append(row("worst, other regions") { text($0.downtime) }) }
+    return rowGroup("Downtime after losing", rows)
   }
 
   private var costRows: [Row] {
-    var rows: [Row] = [
-      (
-        "lost writes (RPO)",
-        { $0.dataLoss.map { $0 == 0 ? "none" : PlainNumber.duration($0) } ?? "unlimited" }
-      )
+    var rows = [
+      row("lost writes (RPO)") { $0.dataLoss.map(PlainNumber.durationOrNone) ?? "unlimited" }
     ]
+    let overwritten = row("updates overwritten") {
+      $0.plan.federation?.conflicts == nil ? "-" : "\($0.lostUpdates.grouped) seen"
+    }
     if layouts.contains(where: { $0.plan.federation?.conflicts != nil }) {
-      rows.append(
-        (
-          "updates overwritten",
-          { $0.plan.federation?.conflicts == nil ? "-" : "\($0.lostUpdates.grouped) seen" }
-        ))
+      rows.append(overwritten)
     }
-    if layouts.contains(where: { $0.plan.federation != nil }) {
-      rows.append(
-        (
-          "replication lag",
-          { $0.impacts[0].steadyLag.value(of: .p50).map(PlainNumber.duration) ?? "-" }
-        ))
+    let lag = row("replication lag") {
+      $0.impacts[0].steadyLag.value(of: .p50).map(PlainNumber.duration) ?? "-"
     }
+    if layouts.contains(where: { $0.plan.federation != nil }) { rows.append(lag) }
     rows += [
-      ("etcd members", { "\($0.memberCount)" }), ("cost per month", { Self.dollars($0.price) }),
+      row("etcd members") { "\($0.memberCount)" }, row("cost per month") { Self.dollars($0.price) },
     ]
-    return section("Price", rows)
-  }
-
-  /// Returns the share of the reads of other regions' objects that were stale in a federation, in
-  /// parts per million.
-  func staleShare(of layout: Assessment) -> Int64? {
-    layout.plan.federation == nil ? nil : StaleReadSummary(layout.impacts[0].outcome)?.share
+    return rowGroup("Price", rows)
   }
 
   /// Formats millionths of a dollar, rounded up: "$0.37", "$210".

@@ -22,6 +22,9 @@ enum WhyCause: CaseIterable {
     }
   }
 
+  /// Returns the sum of this cause's parts in `times`, which is indexed by `LatencyPart`.
+  func time(in times: [Int64]) -> Int64 { parts.reduce(0) { $0 + times[$1.rawValue] } }
+
   /// In a few words, for tables.
   var shortName: String {
     switch self {
@@ -74,9 +77,7 @@ enum WhyCause: CaseIterable {
   ) -> (cause: WhyCause, time: Int64)? {
     var found: (cause: WhyCause, time: Int64)?
     for cause in allCases {
-      let time = cause.parts.reduce(0) {
-        $0 + split.mean[$1.rawValue] - (usual?.mean[$1.rawValue] ?? 0)
-      }
+      let time = cause.time(in: split.mean) - (usual.map { cause.time(in: $0.mean) } ?? 0)
       if time > found?.time ?? 0 { found = (cause, time) }
     }
     return found

@@ -1,0 +1,103 @@
+import Results
+
+/// Describes the faults and operator steps of a scenario as parts of a sentence.
+struct EventDescription {
+  let outcome: Outcome
+
+  /// The opening clause, such as "When eu-central-1 is lost for 2 min"; nil if nothing occurred.
+  var condition: String? {
+    let events = occurredEvents
+    guard let first = events.first else { return nil }
+    let distinct = events.map(clause).distinct
+    if events.count == 1 {
+      return "When \(distinct[0])\(durationClause(first))\(stepTimeClause(first))"
+    }
+    switch distinct.count {
+    case 1: return "When \(distinct[0]) (\(events.count) times)"
+    case 2, 3: return "When \(distinct.listed)"
+    default: return "Over \(events.count) faults and steps, starting when \(distinct[0])"
+    }
+  }
+
+  /// The sentence for a run that ended before its first fault or step; nil for any other run.
+  var endedEarlySentence: String? {
+    guard occurredEvents.isEmpty, unfinishedStepsClause.isEmpty,
+      let first = (outcome.faults + outcome.steps).first
+    else { return nil }
+    return "The run ends before \(clause(first))."
+  }
+
+  /// Returns `event` as a clause, such as "eu-central-1 is lost".
+  private func clause(_ event: Outcome.FaultSummary) -> String {
+    event.clause.isEmpty ? "\"\(event.text)\" happens" : outcome.withoutProvider(event.clause)
+  }
+
+  /// Returns " for 2 min" or " for the rest of the run"; empty for an event without a duration.
+  private func durationClause(_ event: Outcome.FaultSummary) -> String {
+    guard let start = event.start, let end = event.end, end > start else { return "" }
+    return end >= outcome.duration
+      ? " for the rest of the run" : " for \(PlainNumber.duration(end - start))"
+  }
+
+  /// Returns " (which takes 96 s)" for a step that took a second or more, and else nothing.
+  private func stepTimeClause(_ event: Outcome.FaultSummary) -> String {
+    guard outcome.steps.contains(event), let run = outcome.runs.first,
+      let start = run.timeline.first(where: { $0.kind == .stepStarted && $0.text == event.text }),
+      let end = run.timeline.first(where: { $0.kind == .stepEnded && $0.text == event.text }),
+      end.time - start.time >= 1_000_000_000
+    else { return "" }
+    return " (which takes \(PlainNumber.duration(end.time - start.time)))"
+  }
+
+  /// The steps that failed or were still in progress at the end, such as "; these steps did not
+  /// finish: add b"; empty if there are none.
+  var unfinishedStepsClause: String {
+    var failures: [(text: String, reason: String)] = []
+    var pending: [String] = []
+    for step in outcome.steps
+    where !pending.contains(step.text) && !failures.contains(where: { $0.text == step.text }) {
+      if let reason = outcome.runs.lazy.compactMap({ failureReason(of: step, in: $0) }).first {
+        failures.append((step.text, reason))
+      } else if outcome.runs.contains(where: { run in
+        eventCount(.stepStarted, of: step, in: run) > eventCount(.stepEnded, of: step, in: run)
+      }) {
+        pending.append(step.text)
+      }
+    }
+    let failed = failures.map { "\($0.text) (\($0.reason))" }.joined(separator: ", ")
+    return (failed.isEmpty ? "" : "; these steps failed: " + failed)
+      + (pending.isEmpty ? "" : "; these steps did not finish: " + pending.joined(separator: ", "))
+  }
+
+  private func eventCount(
+    _ kind: TimelineEvent.Kind, of step: Outcome.FaultSummary, in run: SeedResult
+  ) -> Int {
+    run.timeline.count { $0.kind == kind && $0.text == step.text }
+  }
+
+  /// Returns why `step` failed in `run`; nil if it did not.
+  private func failureReason(of step: Outcome.FaultSummary, in run: SeedResult) -> String? {
+    let head = step.text + ": "
+    let end = run.timeline.first { $0.kind == .stepEnded && $0.text.hasPrefix(head) }
+    return end.map { String($0.text.dropFirst(head.count)) }
+  }
+
+  /// The faults and steps that started in any run, in order of time.
+  private var occurredEvents: [Outcome.FaultSummary] {
+    let faults = outcome.faults.enumerated().filter { number, _ in
+      outcome.runs.contains { run in
+        run.timeline.contains { $0.kind == .faultStarted && $0.fault == number }
+      }
+    }
+    // A timeline identifies steps by their text, which several steps can share.
+    let steps = outcome.steps.enumerated().filter { number, step in
+      let before = outcome.steps.prefix(number).count { $0.text == step.text }
+      return outcome.runs.contains { run in
+        eventCount(.stepStarted, of: step, in: run) > before
+          && (failureReason(of: step, in: run) == nil
+            || eventCount(.stepEnded, of: step, in: run) > 0)
+      }
+    }
+    return (faults + steps).map(\.element).sorted { ($0.start ?? .max) < ($1.start ?? .max) }
+  }
+}

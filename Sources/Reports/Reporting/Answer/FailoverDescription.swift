@@ -1,0 +1,78 @@
+import Results
+import Statistics
+import Text
+
+/// Describes how a hub handled clusters that it considered lost, and what happened when they
+/// returned.
+struct FailoverWords {
+  let outcome: Outcome
+
+  /// All sentences that apply; nil if there are none.
+  var text: String? {
+    let found = [progress, falseDetection, deletionsOnReconnect, rediscovery].compactMap(\.self)
+    return found.isEmpty ? nil : found.joined(separator: " ")
+  }
+
+  /// Returns the median time from the fault until `stage` as text; nil if it was never reached.
+  private func time(_ stage: FailoverStage) -> String? {
+    stage.time(in: outcome).map(PlainNumber.duration)
+  }
+
+  /// The times until detection, eviction, the last stage that was reached, and failback.
+  private var progress: String? {
+    guard let detected = time(.detected) else { return nil }
+    var text = "The failed cluster is detected \(detected) after the fault"
+    if let time = time(.evicted) {
+      text += " and its workloads are evicted " + (time == detected ? "at once" : "after \(time)")
+    }
+    let stages: [(FailoverStage, String)] = [
+      (.reached, "clients reach the replacement pods"),
+      (.started, "replacement pods are ready"), (.shown, "its objects reach another cluster"),
+    ]
+    for (stage, clause) in stages {
+      guard let median = stage.time(in: outcome) else { continue }
+      text += "; \(clause) after \(PlainNumber.duration(median))"
+      let last = outcome.histogram(.failover, filter: stage.filter).max
+      if last - median > median / 3 { text += " (the slowest after \(PlainNumber.duration(last)))" }
+      break
+    }
+    guard deletionsOnReconnect == nil, let returned = time(.returned) else { return text + "." }
+    return text + ". Failback completes after \(returned)."
+  }
+
+  /// A sentence about the only running copies of objects being deleted when a cluster reconnects.
+  private var deletionsOnReconnect: String? {
+    let count = RegionalImpact(outcome).count(Harm.lastCopyDeleted)
+    guard count > 0 else { return nil }
+    let (what, verb) =
+      count == 1 ? ("one object", "it is") : ("\(count.grouped) objects", "they are")
+    return
+      "When a member cluster reconnects to the hub, it deletes \(what) that no other cluster runs"
+      + (time(.returned).map { "; \(verb) recreated \($0) after the fault." } ?? ".")
+  }
+
+  /// A sentence about how long a restarted cluster needs to find remote services again.
+  private var rediscovery: String? {
+    let impact = RegionalImpact(outcome)
+    guard let first = impact.shortest(.forgotten), let last = impact.longest(.forgotten) else {
+      return nil
+    }
+    return "A restarted cluster loses its cache of remote services and rediscovers them after "
+      + PlainNumber.duration(first)
+      + (last - first < 1_000_000_000
+        ? "."
+        : "; the services of an unreachable cluster stay missing for "
+          + "\(PlainNumber.duration(last)).")
+  }
+
+  /// A sentence about healthy clusters that the hub marked NotReady; nil if there were none.
+  private var falseDetection: String? {
+    guard time(.mistaken) != nil else { return nil }
+    let impact = RegionalImpact(outcome) { $0 == outcome.system?.center }
+    let count = impact.count(FailoverStage.evicted)
+    let missing = impact.longest(.lostRun).map(PlainNumber.duration)
+    guard count > 0 else { return "The hub wrongly marks healthy clusters NotReady." }
+    return "The hub wrongly marks healthy clusters NotReady and evicts \(count.grouped) of them"
+      + (missing.map { ", so pods are missing for \($0)." } ?? ".")
+  }
+}

@@ -1,0 +1,59 @@
+import Results
+
+/// The sentences that open a report: the findings, their causes, and notes on the numbers.
+struct ReportSummary {
+  /// The notice that the command was interrupted; nil if it was not.
+  let interruption: String?
+  private(set) var findings: [String]
+  private(set) var causes: [String]
+  /// The numbers of requests and changes by how they ended; empty in a comparison.
+  private(set) var totals: [String] = []
+  /// Whether so much work was pending or lost at the end that `totals` must not be left out.
+  private(set) var hasUnfinishedWork: Bool = false
+  /// The federation preset of each scenario that has one.
+  let presets: [String]
+  /// The range of the main numbers over the seeds; nil for one seed.
+  private let seedRange: String?
+  let warnings: [String]
+
+  /// Summarizes one scenario. `isBrief` leaves out details that a table or `--chart why` shows.
+  init(_ outcome: Outcome, _ judgement: Judgement, isBrief: Bool = false) {
+    let facts = ServiceFacts(outcome: outcome.completeOrAll)
+    let findings = RunFindings(facts: facts, judgement: judgement).sentences()
+    self.init([outcome], [facts], findings, CauseSummary(facts: facts, isBrief: isBrief).sentences)
+    totals = facts.totalsByResult
+    hasUnfinishedWork =
+      facts.count(.operationsPending) > facts.count(.operationsOffered) / 20
+      || facts.count(.changesPending) > facts.count(.changesMade) / 20
+      || [.changesLost, .leasesPending].contains { facts.count($0) > 0 }
+  }
+
+  /// Summarizes the differences between scenarios.
+  init(comparing outcomes: [Outcome], isBrief: Bool = false) {
+    let answer = CompareAnswer(outcomes.map(\.completeOrAll), isBrief: isBrief)
+    self.init(outcomes, answer.facts, answer.sentences(), answer.causes)
+  }
+
+  private init(
+    _ outcomes: [Outcome], _ facts: [ServiceFacts], _ findings: [String], _ causes: [String]
+  ) {
+    let caveats = Caveats(facts: facts)
+    (self.findings, self.causes, presets) = (findings, causes, outcomes.federationPresets)
+    (seedRange, warnings) = (caveats.seedRange, caveats.warnings)
+    interruption = Caveats.interruption(of: outcomes)
+  }
+
+  /// Keeps the first `count` findings and one cause fewer.
+  mutating func shorten(to count: Int) {
+    (findings, causes) = (Array(findings.prefix(count)), Array(causes.prefix(count - 1)))
+  }
+
+  /// The notice of an interruption, the findings and the causes, as one paragraph each.
+  var paragraphs: [String] {
+    [interruption ?? "", findings.joined(separator: " "), causes.joined(separator: " ")]
+      .filter { !$0.isEmpty }
+  }
+
+  /// The sentences below the tables: the totals, the range over the seeds, and the warnings.
+  var notes: [String] { totals + [seedRange].compactMap(\.self) + warnings }
+}

@@ -1,0 +1,86 @@
+import Text
+
+/// The output format of a report and the space that is available for it.
+package struct Frame {
+  let format: ReportFormat
+  /// The width of running text, which is at most 120. Charts take the whole width of the options.
+  let width: Int
+  /// Whether there is room for confidence intervals and longer names.
+  let isWide: Bool
+  /// Whether the terminal is too narrow for charts, which then become tables.
+  let isNarrow: Bool
+  let glyphs: Glyphs
+  let options: ReportOptions
+
+  /// Creates a frame. Markdown and HTML ignore the terminal's width and have no character charts.
+  init(_ options: ReportOptions, _ format: ReportFormat = .terminal) {
+    var options = options
+    if format != .terminal {
+      (options.width, options.accessible) = (format == .html ? 120 : 80, true)
+    }
+    (isWide, isNarrow) = (options.width >= 100, options.width < 60)
+    width = min(options.width, isWide ? 120 : 80)
+    (self.format, self.options, glyphs) = (format, options, Glyphs(charset: options.charset))
+  }
+
+  /// Returns `text` broken into lines that fit the width of running text.
+  func wrapped(_ text: String, _ style: Style = .plain, indent: Int = 0) -> [Line] {
+    text.wrapped(to: width - indent).map { Line(String(repeating: " ", count: indent) + $0, style) }
+  }
+
+  /// Returns the lines of the title of a chart or table.
+  func title(_ text: String) -> [Line] {
+    text.capitalizedFirst.wrapped(to: options.width).map { Line($0, .title) }
+  }
+
+  /// Returns the unit in which to show all of `values`, respecting `--time-unit`.
+  func scale(_ quantity: Quantity, for values: [Int64]) -> Quantity.Scale {
+    quantity.scale(for: values, unit: options.timeUnit)
+  }
+
+  /// Returns `values` as text in one common unit, with "-" for nil.
+  func texts(_ quantity: Quantity, _ values: [Int64?]) -> [String] {
+    let scale = scale(quantity, for: values.compactMap(\.self))
+    return values.map { $0.map(scale.text) ?? "-" }
+  }
+
+  /// The rows of the terminal, within reason; 24 if there is none.
+  var height: Int { min(max(options.height ?? 24, 24), 80) }
+
+  /// Returns the height of each of several plots that share a screen with `lines` other lines.
+  func plotRows(panels: Int, beside lines: Int) -> Int {
+    min(max((height - 2 - lines) / max(1, panels), 6), height / 2)
+  }
+
+  /// Whether charts are drawn, and not shown as tables.
+  var draws: Bool { !isNarrow && !options.accessible }
+}
+
+/// The characters that charts are drawn with under each charset. Box and text glyphs are replaced
+/// later, when the line is rendered; these depend on what they mean.
+struct Glyphs {
+  let charset: ReportOptions.Charset
+
+  var hasBraille: Bool { charset == .braille }
+
+  /// A bar of `eighths` eighths, 0 to 8, in one cell.
+  func bar(_ eighths: Int) -> Character {
+    let levels = charset == .ascii ? Array(" .:-=+*#@") : Array(" ▁▂▃▄▅▆▇█")
+    return levels[min(max(eighths, 0), 8)]
+  }
+
+  /// Returns a bar that fills `share` of `width` cells.
+  func horizontalBar(_ share: Double, of width: Int) -> String {
+    let eighths = Int(share * Double(width * 8) + 0.5)
+    guard charset != .ascii else { return String(repeating: "#", count: (eighths + 4) / 8) }
+    let rest = eighths % 8 == 0 ? "" : String(Array("▏▎▍▌▋▊▉")[eighths % 8 - 1])
+    return String(repeating: "█", count: eighths / 8) + rest
+  }
+
+  /// Shades from light to dark.
+  func shade(_ level: Int) -> String {
+    let shades =
+      charset == .ascii ? ["..", "::", "++", "##"] : ["░░", "▒▒", "▓▓", "██"]
+    return shades[min(max(level, 0), 3)]
+  }
+}

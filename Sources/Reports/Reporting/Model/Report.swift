@@ -1,0 +1,136 @@
+/// An output format that has a renderer for `Report`.
+package enum ReportFormat: CaseIterable, Sendable {
+  case terminal, markdown, html
+}
+
+/// The content of a report, as sections of paragraphs, lists, tables and charts.
+/// `TerminalRenderer`, `MarkdownRenderer` and `HTMLRenderer` turn it into text.
+package struct Report {
+  /// Returns the title, key figures and footer. Only the HTML renderer calls it.
+  var cover: () -> PageCover
+  var sections: [ReportSection]
+  /// Whether a terminal may break a paragraph at any space, even between a number and its unit.
+  var wrapsAtAnySpace: Bool = false
+}
+
+/// The parts of an HTML report that come before and after its sections.
+struct PageCover {
+  var title: String
+  /// The line under the title; empty for none.
+  var subtitle: String = ""
+  /// The compared scenarios, whose letters and colors the rest of the page uses.
+  var legend: [BadgedName] = []
+  /// Problems that a reader must see first, such as an interruption.
+  var alerts: [String] = []
+  /// The opening sentence, followed by the paragraphs that come after the tiles.
+  var summary: [String]
+  var tiles: [Tile] = []
+  /// The result of the scenarios' expectations; nil if they have none. A failure is an alert. A
+  /// success is only small print, because a scenario may well expect downtime.
+  var verdict: (text: String, hasPassed: Bool)?
+  /// The paragraphs of small print at the end of the page.
+  var footer: [String] = []
+}
+
+/// A sequence of blocks under a title. A section without blocks is left out.
+struct ReportSection {
+  /// The heading; empty for none.
+  var title: String
+  /// The formats that show the heading. Other formats show the blocks without it.
+  var titleFormats: [ReportFormat] = [.html]
+  /// Whether an HTML page hides the blocks until the reader opens the section.
+  var isCollapsed: Bool
+  private let content: ReportBlock
+
+  /// Creates a section that appears in `formats`. The blocks are computed only for those formats.
+  init(
+    _ title: String = "", in formats: [ReportFormat] = ReportFormat.allCases,
+    isCollapsed: Bool = false, _ blocks: @autoclosure @escaping () -> [ReportBlock]
+  ) {
+    (self.title, self.isCollapsed, content) = (title, isCollapsed, .restricted(formats, blocks))
+  }
+
+  /// Returns the blocks that appear in `format`.
+  func blocks(in format: ReportFormat) -> [ReportBlock] { content.resolved(for: format) }
+}
+
+/// One element of a report. A renderer skips the kinds of block that its format cannot show.
+enum ReportBlock {
+  /// Running text in which backticks mark code. Markdown escapes the backticks if `isLiteral`.
+  case paragraph(String, isLiteral: Bool = false)
+  case list([String])
+  /// A list that says what each letter stands for.
+  case legend([BadgedName])
+  case table(ReportTable)
+  /// Blocks that a terminal prints without blank lines between them.
+  case group([ReportBlock])
+  /// Blocks that appear only in some formats; see `only(_:_:)`.
+  case restricted([ReportFormat], () -> [ReportBlock])
+  /// Terminal or Markdown output that is included as it is, such as another report.
+  case rendered(String)
+
+  /// Lines that are already laid out, such as a chart made of characters (terminal only).
+  case lines([Line])
+
+  /// Small print that explains the previous block (HTML only).
+  case smallPrint(String)
+  /// Preformatted text, such as a scenario file (HTML only).
+  case code(String)
+  case lineChart(LineChart)
+  /// Waterfall charts, side by side where there is room (HTML only).
+  case waterfalls([Waterfall])
+  case barTable(BarTable)
+  case memberMap(MemberMap)
+  /// Replays that share one time slider, side by side where there is room (HTML only).
+  case replays([Replay])
+
+  /// Returns a block whose content is computed and shown only in `format`.
+  static func only(
+    _ format: ReportFormat, _ blocks: @autoclosure @escaping () -> [ReportBlock]
+  ) -> ReportBlock { .restricted([format], blocks) }
+
+  /// Returns one paragraph for each of `texts` that is not empty.
+  static func paragraphs(_ texts: [String], isLiteral: Bool = false) -> [ReportBlock] {
+    texts.filter { !$0.isEmpty }.map { .paragraph($0, isLiteral: isLiteral) }
+  }
+
+  /// Returns the blocks that this one stands for in `format`. Restricted blocks are expanded or
+  /// dropped, and groups remain only on a terminal.
+  fileprivate func resolved(for format: ReportFormat) -> [ReportBlock] {
+    switch self {
+    case .restricted(let formats, let blocks):
+      return formats.contains(format) ? blocks().flatMap { $0.resolved(for: format) } : []
+    case .group(let blocks):
+      let members = blocks.flatMap { $0.resolved(for: format) }
+      return format == .terminal ? [.group(members)] : members
+    default: return [self]
+    }
+  }
+}
+
+/// The results of a command, which can be presented as a `Report`.
+package protocol Reportable {
+  /// Returns the report, with its tables and charts sized for `frame`.
+  func report(in frame: Frame) -> Report
+}
+
+extension Reportable {
+  /// Returns the report as terminal text, Markdown or a self-contained HTML page.
+  package func rendered(as format: ReportFormat, _ options: ReportOptions) -> String {
+    let frame = Frame(options, format)
+    let report = report(in: frame)
+    return switch format {
+    case .terminal: TerminalRenderer(report, in: frame).text
+    case .markdown: MarkdownRenderer.text(of: report)
+    case .html: HTMLRenderer(report).text
+    }
+  }
+}
+
+/// Results that can also be written as data for other programs.
+package protocol Exportable: Reportable {
+  /// Returns the results as a JSON document.
+  func json(_ options: ReportOptions) -> String
+  /// Returns the results as CSV with a header line.
+  func csv(_ options: ReportOptions) -> String
+}

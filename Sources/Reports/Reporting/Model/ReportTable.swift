@@ -1,0 +1,57 @@
+import Text
+
+/// A table of text cells. In HTML, a row with only a label is a heading, and a label with leading
+/// spaces is indented.
+package struct ReportTable {
+  struct Column {
+    enum Alignment { case left, right }
+
+    var title: String
+    var alignment: Alignment = .right
+    /// The width on a terminal that has room for it. Wider cells make the column wider.
+    var preferred: Int = 0
+    /// The number of spaces before the column on a terminal.
+    var gap: Int = 1
+    /// The order in which columns move to a second table on a narrow terminal: highest first.
+    var priority: Int = 0
+    /// The style of the title on a terminal.
+    var style: Style = .plain
+    /// Whether the column only repeats another one, so that a narrow terminal may leave it out.
+    var isOptional: Bool = false
+    /// The heading in HTML; nil to use `title`. The style `good` highlights the whole column.
+    var pageName: BadgedName?
+  }
+
+  /// The columns. The first holds the row labels, and is repeated if the table is split.
+  var columns: [Column]
+  var rows: [[Span]]
+  /// The text above the table on a terminal and in HTML; empty for none.
+  var caption: String = ""
+  /// Whether the first column takes all the remaining width of a terminal.
+  var fills: Bool = false
+  /// Whether the table may be as wide as the terminal, and not only as wide as running text.
+  var isFullWidth: Bool = false
+  /// The index of a row that has a rule above it on a terminal; nil for none.
+  var totalRow: Int?
+
+  /// Creates a table with one column, which holds a label for each row.
+  init(_ title: String = "", preferred: Int = 0, labels: [String] = []) {
+    columns = [Column(title: title, alignment: .left, preferred: preferred)]
+    rows = labels.map { [Span($0)] }
+  }
+
+  /// Appends a column with one cell for each existing row.
+  mutating func add(_ column: Column, cells: [Span]) {
+    precondition(cells.count == rows.count, "a column needs one cell for each row")
+    columns.append(column)
+    for index in rows.indices { rows[index].append(cells[index]) }
+  }
+
+  /// Appends a column with one unstyled cell for each existing row.
+  mutating func add(_ column: Column, _ texts: [String] = []) {
+    add(column, cells: texts.map { Span($0) })
+  }
+
+  /// Appends a row of unstyled cells, the first of which is its label.
+  mutating func addRow(_ texts: [String]) { rows.append(texts.map { Span($0) }) }
+}

@@ -1,0 +1,218 @@
+import Results
+import SimKernel
+
+/// The parts of a scenario report that only its HTML page shows.
+struct ScenarioPage {
+  private let report: ScenarioReport
+  private let summary: ReportSummary
+  private let frame: Frame
+
+  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: Frame) {
+    (self.report, self.summary, self.frame) = (report, summary, frame)
+  }
+
+  private var outcomes: [Outcome] { report.shown }
+  private var judgements: [Judgement] { report.judgements }
+
+  // MARK: Cover
+
+  var cover: PageCover {
+    let tiles = KeyFigures(facts: outcomes.map { ServiceFacts(outcome: $0) }).tiles
+    let lead = report.isComparison ? winnersSentence(tiles) : downtimeSentence
+    let paragraphs = summary.paragraphs.filter { $0 != summary.interruption }
+    var cover = PageCover(
+      title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
+      alerts: [summary.interruption].compactMap(\.self),
+      summary: (lead.map { [$0] + paragraphs } ?? paragraphs.withLeadSentence) + [
+        summary.presets.joined(separator: " ")
+      ],
+      tiles: tiles, footer: outcomes.pageFooter)
+    if judgements.violationCount > 0 {
+      let count = counted(judgements.violationCount, "invariant violation")
+      cover.alerts.append("The simulation found \(count), listed below.")
+    }
+    if judgements.judgedCount > 0 {
+      let text = "\(judgements.metCount) of \(counted(judgements.judgedCount, "expectation")) met"
+      cover.verdict = (text, !judgements.haveError)
+    }
+    guard report.isComparison else { return cover }
+    (cover.title, cover.subtitle) = (comparisonTitle, "")
+    cover.legend = outcomes.enumerated().map { index, outcome in
+      let detail = outcome.pageTitle == outcome.name ? "" : "(\(outcome.name))"
+      return BadgedName(
+        outcome.pageTitle, letter: letter(index), style: .series(index), detail: detail)
+    }
+    return cover
+  }
+
+  /// The title of a comparison: "Stretched cluster vs. federation" or "Comparison of 4 federations".
+  private var comparisonTitle: String {
+    outcomes.haveDistinctKinds
+      ? outcomes.map(\.deploymentKind).joined(separator: " vs. ").capitalizedFirst
+      : "Comparison of \(counted(outcomes.count, outcomes.common(\.deploymentKind) ?? "scenario"))"
+  }
+
+  /// The effect of a single scenario's faults; nil if there is none, or if a violation or an
+  /// overload matters more.
+  private var downtimeSentence: String? {
+    let facts = ServiceFacts(outcome: outcomes[0])
+    guard facts.hasFailures, !facts.failsOnlyAfterwards, judgements.violationCount == 0,
+      !facts.isOverloaded
+    else { return nil }
+    return EventDescription(outcome: facts.outcome).condition.map {
+      "\($0), \(DowntimeDescription(facts: facts).briefText)."
+    }
+  }
+
+  /// Returns the sentence that says which scenario wins on which tile; nil if none wins on any, or
+  /// if an overload matters more.
+  private func winnersSentence(_ tiles: [Tile]) -> String? {
+    guard outcomes.allSatisfy({ Overload(ofRequestsIn: $0) == nil }) else { return nil }
+    let winners = tiles.map(\.best).filter { !$0.isEmpty }.distinct
+    let clauses = winners.enumerated().map { index, best in
+      let names = best.map {
+        outcomes.haveDistinctKinds
+          ? "the \(outcomes[$0].deploymentKind) (\(letter($0)))" : letter($0)
+      }
+      let verb = (best.count > 1 ? "do " : "does ") + (outcomes.count > 2 ? "best" : "better")
+      let measures = tiles.filter { $0.best == best }.map(\.label.uncapitalizedFirst)
+      return "\(names.listed)\(index == 0 ? " \(verb)" : "") on \(measures.listed)"
+    }
+    return clauses.isEmpty ? nil : clauses.joined(separator: "; ").capitalizedFirst + "."
+  }
+
+  // MARK: Sections
+
+  /// The sections between the main table and the expectations.
+  var chartSections: [ReportSection] {
+    let charts = PageCharts(outcomes: outcomes)
+    let percentiles = ReportSection("Latency by percentile", in: [.html], charts.percentiles)
+    var sections = [
+      ReportSection("Timeline", in: [.html], replays),
+      ReportSection("Where the time goes", in: [.html], charts.breakdowns),
+      ReportSection(
+        "Failover stages", in: [.html], FailoverTable(outcomes: outcomes, frame: frame).table.blocks
+      ),
+      ReportSection("The published result", in: [.html], report.isComparison ? [] : publishedClaim),
+    ]
+    sections.insert(percentiles, at: report.isComparison ? 0 : 2)
+    return sections
+  }
+
+  /// The collapsed sections at the end of the page.
+  var appendix: [ReportSection] {
+    let sections: [(String, () -> [ReportBlock])] = [
+      ("Round trips between regions", roundTrips), ("Traffic between regions", traffic),
+      ("Setup and sources", setup),
+      (report.isComparison ? "Scenario files" : "Scenario file", files),
+    ]
+    return sections.map { title, blocks in
+      ReportSection(title, in: [.html], isCollapsed: true, blocks())
+    }
+  }
+
+  /// The short form of a single scenario's report, without charts, for a page of several.
+  var condensed: [ReportBlock] {
+    let opening = ReportBlock.paragraphs(
+      [outcomes[0].question] + summary.paragraphs + summary.presets)
+    let expectations = ExpectationTable(outcomes: outcomes, judgements: judgements, frame: frame)
+    return opening + report.overview(frame, maxLines: 60) + ReportBlock.paragraphs(summary.notes)
+      + violations + publishedClaim + expectations.blocks
+  }
+
+  /// A table of the invariant violations; empty if there are none.
+  var violations: [ReportBlock] {
+    var table = ReportTable("Invariant")
+    table.caption = "Invariant violations (at most 10 per scenario)"
+    for title in ["Run", "Time", "Details"] { table.add(.init(title: title, alignment: .left)) }
+    for (outcome, judgement) in zip(outcomes, judgements) {
+      for found in judgement.violations.prefix(10) {
+        let run = (report.isComparison ? "\(outcome.name), " : "") + "seed \(found.seed)"
+        let violation = found.violation
+        table.addRow([
+          violation.invariant, run, Quantity.duration.text(violation.time), violation.text,
+        ])
+      }
+    }
+    return table.rows.isEmpty ? [] : [.table(table)]
+  }
+
+  /// A replay of one run of each scenario, on shared axes.
+  private var replays: [ReportBlock] {
+    let runs = outcomes.enumerated().compactMap { index, outcome -> RunReplay? in
+      guard let run = outcome.chartedRun(judgements.dropFirst(index).first) else { return nil }
+      var name = outcomes.pageNames[index]
+      name.detail =
+        "seed \(run.seed)" + (outcome.runs.count > 1 ? ", one of \(outcome.runs.count) runs" : "")
+      let history = MemberHistory(outcome, run)
+      return RunReplay(name: name, history: history, duration: max(1, outcomes.longestDuration))
+    }.filter(\.hasLeaders)
+    guard !runs.isEmpty else { return [] }
+    let hint =
+      "Drag the slider or a chart to see the state at any time."
+      + (runs.count > 1 ? " The timelines move together and share their axes." : "")
+    return [.smallPrint(hint), .replays(runs.map { $0.replay(among: runs) })]
+  }
+
+  /// The published result that the first scenario reproduces; empty if it has none.
+  private var publishedClaim: [ReportBlock] {
+    guard let claim = outcomes[0].published else { return [] }
+    return [.list([claim.text, "Source: \(claim.source)", claim.note].filter { !$0.isEmpty })]
+  }
+
+  /// Returns a shaded table for each distinct matrix of round trips.
+  private func roundTrips() -> [ReportBlock] {
+    outcomes.filter { 2...24 ~= $0.regions.count }.withDistinctRoundTrips.map { outcome in
+      let names = outcome.regions.map(outcome.withoutProvider)
+      var table = ReportTable("From")
+      table.caption = "Stronger shading means a longer round trip."
+      for name in names { table.add(.init(title: "To \(name)")) }
+      table.rows = zip(names, outcome.roundTrips).map { name, times in
+        [Span(name)]
+          + times.prefix(names.count).map {
+            Span(PlainNumber.duration($0), .shade(HeatmapChart.shade(of: $0)))
+          }
+      }
+      return .table(table)
+    }
+  }
+
+  private func traffic() -> [ReportBlock] {
+    var table = TrafficTable(outcomes: outcomes, frame: frame).table
+    table?.caption = "Traffic by purpose, extrapolated to one day"
+    return table.blocks
+  }
+
+  /// Returns the clusters, runs, faults and sources of each scenario.
+  private func setup() -> [ReportBlock] {
+    zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [ReportBlock] in
+      (report.isComparison ? [.legend([name])] : []) + [
+        .list(RunSetup(outcome: outcome, frame: frame).listItems)
+      ]
+    }
+  }
+
+  /// Returns the scenario files as they were given.
+  private func files() -> [ReportBlock] {
+    outcomes.map(\.document).filter { !$0.isEmpty }.map { .code($0) }
+  }
+}
+
+extension ReportTable? {
+  /// The table as the only block of a section; no blocks if there is no table.
+  fileprivate var blocks: [ReportBlock] { map { [.table($0)] } ?? [] }
+}
+
+extension [Outcome] {
+  /// The small print of an HTML page about these outcomes: terms, version and seeds.
+  var pageFooter: [String] {
+    let seeds = common(\.seedsText) ?? "\(reduce(0) { $0 + $1.runs.count }) runs"
+    return [
+      "The median (p50) is the typical value, and p99 is the value that 99% of requests stay "
+        + "below.",
+      "Simulated with fedsim \(ResultFile.toolVersion) (trace format \(Release.traceFormat)), "
+        + "\(seeds). A seed determines the random events of a run, so the same input always gives "
+        + "the same page.",
+    ]
+  }
+}

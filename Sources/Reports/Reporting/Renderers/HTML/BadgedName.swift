@@ -1,0 +1,31 @@
+/// The name of a scenario, layout, curve or column, with its letter on a colored badge.
+struct BadgedName {
+  var text: String
+  /// The letter on the badge; empty for no badge.
+  var letter: String
+  var style: Style
+  /// Small print after the name; empty for none.
+  var detail: String
+
+  init(_ text: String, letter: String = "", style: Style = .plain, detail: String = "") {
+    (self.text, self.letter, self.style, self.detail) = (text, letter, style, detail)
+  }
+
+  /// The CSS class that sets the name's color, `--c`. There are four colors for series.
+  var colorClass: String {
+    switch style {
+    case .series(let index): "c\(index % 4)"
+    case .good: "good"
+    case .bad: "bad"
+    default: "neutral"
+    }
+  }
+
+  var badge: Markup { letter.isEmpty ? .none : Markup("b", class: "badge \(colorClass)", letter) }
+
+  var markup: Markup {
+    if letter.isEmpty, detail.isEmpty { return .prose(text) }
+    let small = detail.isEmpty ? [] : [Markup(" "), Markup("small", prose: detail)]
+    return Markup("span", class: "named", [badge, Markup("span", [.prose(text)] + small)])
+  }
+}

@@ -1,0 +1,77 @@
+/// A chart of totals that are split into consecutive parts. Each part has a labeled row, so that
+/// it needs no color to identify it.
+struct Waterfall {
+  struct Total {
+    var name: BadgedName
+    var value: String
+    /// The parts in order. `width` is a fraction of the chart's width.
+    var parts: [(label: String, value: String, width: Double)]
+    /// A sentence under the parts; empty for none.
+    var note: String
+  }
+
+  var title: String
+  var totals: [Total]
+
+  var markup: Markup { Markup("figure", [Markup("figcaption", prose: title)] + totals.map(markup)) }
+
+  private func markup(of total: Total) -> Markup {
+    var start = 0.0
+    let rows = total.parts.flatMap { label, value, width in
+      defer { start += width }
+      return [
+        Markup("span", prose: label), track([bar(start, start + width)]),
+        Markup("span", class: "n", prose: value),
+      ]
+    }
+    let parts = [
+      Markup(
+        "div", class: "pair", [Markup("b", [total.name.markup]), Markup("b", prose: total.value)]),
+      Markup("div", class: "parts \(total.name.colorClass)", rows),
+      total.note.isEmpty ? .none : Markup("p", class: "note", prose: total.note),
+    ]
+    return Markup("div", class: "total", parts)
+  }
+}
+
+/// Bar charts side by side that share their rows: one row for each option, one column for each
+/// measure.
+struct BarTable {
+  struct Bar {
+    var text: String
+    /// The lowest and the highest value as fractions of the column's width; nil if unbounded.
+    var range: ClosedRange<Double>?
+  }
+
+  var title: String
+  var columns: [String]
+  /// The rows. One whose name has the style `good` is highlighted.
+  var rows: [(name: BadgedName, bars: [Bar])]
+
+  var markup: Markup {
+    let head = [Markup("td", "")] + columns.map { Markup("th", ["scope": "col"], $0) }
+    let body = rows.map { name, bars in
+      let cells = [Markup("th", ["scope": "row"], [name.markup])] + bars.map(cell)
+      return Markup("tr", class: name.style == .good ? "chosen" : nil, cells)
+    }
+    let parts = [Markup("thead", [Markup("tr", head)]), Markup("tbody", body)]
+    return Markup("table", class: "bars", [Markup("caption", prose: title)] + parts)
+  }
+
+  private func cell(for value: Bar) -> Markup {
+    guard let range = value.range else {
+      return Markup("td", class: "bad", [track([bar(0, 1, "endless")]), .prose(value.text)])
+    }
+    let bars = [bar(0, range.upperBound, "light"), bar(0, range.lowerBound)]
+    return Markup("td", [track(range.upperBound > 0 ? bars : []), .prose(value.text)])
+  }
+}
+
+/// Returns the horizontal strip within which `bars` are positioned.
+private func track(_ bars: [Markup]) -> Markup { Markup("span", class: "rail", bars) }
+
+/// Returns a bar between two fractions of its track. The style sheet gives it a minimum width.
+private func bar(_ from: Double, _ to: Double, _ cssClass: String? = nil) -> Markup {
+  let position = "left:\(SVGLayout.percent(from));width:\(SVGLayout.percent(to - from))"
+  return Markup("i", ["class": cssClass, "style": position])
+}

@@ -1,0 +1,47 @@
+extension Replay.Lane {
+  /// The minimum width of an interval as a fraction of the lane, which keeps instants visible.
+  private static let minWidth: Double = 0.003
+
+  var markup: Markup {
+    let parts = intervals.enumerated().flatMap { index, interval in
+      let from = min(interval.from.clampedToUnit, 1 - Self.minWidth)
+      let width = SVGLayout.percent(max(interval.to.clampedToUnit - from, Self.minWidth))
+      let (x, kind) = (SVGLayout.percent(from), interval.kind.rawValue)
+      let rectangle = Markup(
+        "rect", ["class": kind, "x": x, "y": "1", "height": "20", "width": width],
+        [Markup("title", interval.label)])
+      return [rectangle, label(ofInterval: index)]
+    }
+    let summary =
+      title + ": " + intervals.map(\.label).filter { !$0.isEmpty }.joined(separator: ", ")
+    let drawing = Markup(
+      "svg",
+      ["class": "lane", "role": "img", "aria-label": summary, "width": "100%", "height": "22"],
+      parts)
+    let heading = title.isEmpty ? Markup.none : Markup("p", class: "name", prose: title)
+    return Markup("div", class: "track", [heading, drawing])
+  }
+
+  /// Returns the label of an interval: inside it if it fits, and else in the free space beside a
+  /// fault or step. A label that fits only on a wide screen is hidden on a narrow one.
+  private func label(ofInterval index: Int) -> Markup {
+    let span = intervals[index]
+    let next = index + 1 < intervals.count ? intervals[index + 1].from : 1
+    let before = index > 0 ? intervals[index - 1].to : 0
+    for (screen, suffix) in [(SVGLayout.phoneWidth, ""), (SVGLayout.desktopWidth, " wide")] {
+      let needed = SVGLayout.textWidth(span.label) / screen
+      func text(_ position: Double, _ anchor: String, _ kind: String) -> Markup {
+        let x = SVGLayout.percent(position)
+        return Markup(
+          "text", ["class": kind + suffix, "x": x, "y": "16", "text-anchor": anchor], span.label)
+      }
+      if span.to - span.from >= needed {
+        return text((span.from + span.to) / 2, "middle", "on-\(span.kind.rawValue)")
+      }
+      guard span.kind == .fault || span.kind == .step else { continue }
+      if next - span.to >= needed { return text(span.to + 4 / screen, "start", "beside") }
+      if span.from - before >= needed { return text(span.from - 4 / screen, "end", "beside") }
+    }
+    return .none
+  }
+}

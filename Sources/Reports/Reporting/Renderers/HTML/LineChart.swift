@@ -1,0 +1,174 @@
+/// A chart of curves over common axes. The caller chooses the scales and gives all positions as
+/// fractions from 0 to 1. Labels lie outside the plot area, so that no curve crosses one.
+struct LineChart {
+  struct Point {
+    enum Mark { case dot, ring }
+
+    var x: Double
+    /// The height, from 0 at the bottom to 1 at the top.
+    var y: Double
+    /// The marker; nil to draw one only if the point has no neighbors.
+    var mark: Mark?
+  }
+
+  struct Curve {
+    var name: BadgedName
+    /// The points from left to right. A nil interrupts the line.
+    var points: [Point?]
+    /// The label to the right of its last point, such as "B 17 ms"; empty for none.
+    var endLabel: String = ""
+    var isDashed: Bool = false
+    /// The x positions of crosses above the plot, for points that failed.
+    var crosses: [Double] = []
+    /// A vertical line, such as the limit that a search found; nil for none.
+    var boundary: Tick?
+  }
+
+  var title: String
+  var xTicks: [Tick] = []
+  var yTicks: [Tick]
+  var curves: [Curve]
+  /// A horizontal line that the legend names; nil for none.
+  var limit: Tick?
+  /// The height of the plot in pixels.
+  var height: Int
+  /// The title under the x axis; empty for none.
+  var xTitle: String = ""
+  /// The shaded ranges of the x axis, such as faults and the warm-up.
+  var bands: [Replay.Interval] = []
+
+  var markup: Markup {
+    let hasEnds = curves.contains { !$0.endLabel.isEmpty }
+    let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
+    let plot = [drawing, SVGLayout.xAxis(xTicks), title]
+    return Markup(
+      "figure", [caption, Markup("div", class: hasEnds ? "inset ends" : "inset", plot)])
+  }
+
+  /// The title and the legend. A single curve is named by the title.
+  var caption: Markup {
+    func item(_ kind: String, _ name: BadgedName) -> Markup {
+      let stroke = Markup(
+        "svg", ["aria-hidden": "true", "width": "22", "height": "10"],
+        [Markup("path", ["class": kind, "d": "M0 5H22"])])
+      return Markup("li", [stroke, name.markup])
+    }
+    var items = curves.count > 1 ? curves.map { item(cssClasses($0), $0.name) } : []
+    if let limit { items.append(item("limit", BadgedName(limit.label))) }
+    let legend = items.isEmpty ? Markup.none : Markup("ul", class: "legend", items)
+    return Markup("figcaption", [Markup("span", prose: title), legend])
+  }
+
+  /// The plot with its y axis.
+  var drawing: Markup {
+    var parts = bands.flatMap(band)
+    for tick in yTicks {
+      let y = SVGLayout.number(pixelRow(tick.position) + 4)
+      parts.append(horizontalLine(at: tick.position, "grid"))
+      parts.append(Markup("text", ["x": "-8", "y": y, "text-anchor": "end"], tick.label))
+    }
+    if let limit { parts.append(horizontalLine(at: limit.position, "limit")) }
+    let paths = curves.reversed().map {
+      Markup("path", ["class": cssClasses($0), "d": pathData($0)])
+    }
+    parts.append(SVGLayout.stretched(height: height, paths))
+    if curves.allSatisfy({ segments($0).isEmpty }) {
+      parts.append(Markup("text", ["x": "75%", "y": "60%", "text-anchor": "middle"], "no data"))
+    }
+    let label = ([title] + curves.map { "\($0.name.text) \($0.endLabel)" }).joined(separator: "; ")
+    return Markup(
+      "svg", ["role": "img", "aria-label": label, "width": "100%", "height": "\(height + 2)"],
+      parts + curves.enumerated().map(marks) + endLabels)
+  }
+
+  private func cssClasses(_ curve: Curve) -> String {
+    "curve \(curve.name.colorClass)" + (curve.isDashed ? " dashed" : "")
+  }
+
+  /// Returns the y coordinate, above the plot, of the crosses and the boundary label of a curve.
+  private func annotationRow(_ index: Int) -> Double { 12 + 16 * Double(index) }
+
+  /// Returns the y coordinate in pixels of a height from 0 (bottom) to 1 (top).
+  private func pixelRow(_ fraction: Double) -> Double {
+    let top = annotationRow(curves.lastIndex { !$0.crosses.isEmpty || $0.boundary != nil } ?? 0) + 6
+    return top + (1 - fraction.clampedToUnit) * (Double(height) - top - 1)
+  }
+
+  private func horizontalLine(at fraction: Double, _ name: String) -> Markup {
+    let y = SVGLayout.number(pixelRow(fraction))
+    return Markup("line", ["class": name, "x2": "100%", "y1": y, "y2": y])
+  }
+
+  /// Returns the shaded rectangle of a band, and its label.
+  private func band(_ span: Replay.Interval) -> [Markup] {
+    let (x, width) = (SVGLayout.percent(span.from), SVGLayout.percent(span.to - span.from))
+    let (y, height) = (SVGLayout.number(pixelRow(1)), SVGLayout.number(pixelRow(0) - pixelRow(1)))
+    let classes = "band \(span.kind.rawValue)"
+    return [
+      Markup("rect", ["class": classes, "x": x, "y": y, "width": width, "height": height]),
+      span.label.isEmpty ? .none : Markup("text", ["x": x, "y": "13"], span.label),
+    ]
+  }
+
+  /// Returns the runs of consecutive points between the gaps of `curve`.
+  private func segments(_ curve: Curve) -> [[Point]] {
+    curve.points.split { $0 == nil }.map { $0.compactMap(\.self) }
+  }
+
+  private func pathData(_ curve: Curve) -> String {
+    segments(curve).filter { $0.count > 1 }.flatMap { $0.enumerated() }.map { index, point in
+      "\(index == 0 ? "M" : "L")\(SVGLayout.number(point.x.clampedToUnit * 1_000)) "
+        + SVGLayout.number(pixelRow(point.y))
+    }.joined()
+  }
+
+  /// Returns the dots, the crosses and the boundary of a curve.
+  private func marks(_ index: Int, _ curve: Curve) -> Markup {
+    let points = segments(curve).flatMap { stroke in
+      stroke.filter { $0.mark != nil || stroke.count == 1 }
+    }
+    var parts = points.map { point in
+      let (x, y) = (SVGLayout.percent(point.x), SVGLayout.number(pixelRow(point.y)))
+      let (ring, radius) = (point.mark == .ring ? "ring" : nil, point.mark == nil ? "2" : "4")
+      return Markup("circle", ["class": ring, "cx": x, "cy": y, "r": radius])
+    }
+    let y = SVGLayout.number(annotationRow(index))
+    let cross = curves.count == 1 ? "cross bad" : "cross"
+    parts += curve.crosses.map {
+      Markup("text", ["class": cross, "x": SVGLayout.percent($0), "y": y], "✗")
+    }
+    if let boundary = curve.boundary {
+      let (x, top) = (
+        SVGLayout.percent(boundary.position), SVGLayout.number(annotationRow(index) - 10)
+      )
+      // The label goes to the side that has no crosses.
+      let isLeft = curve.crosses.first.map { $0 > boundary.position } ?? (boundary.position > 0.5)
+      parts += [
+        Markup("line", ["class": "boundary", "x1": x, "x2": x, "y1": top, "y2": "\(height)"]),
+        Markup(
+          "text", ["x": x, "dx": isLeft ? "-6" : "6", "y": y, "text-anchor": isLeft ? "end" : nil],
+          boundary.label),
+      ]
+    }
+    return Markup("g", class: "marks \(curve.name.colorClass)", parts)
+  }
+
+  /// The labels in the right margin, moved up where they would overlap.
+  private var endLabels: [Markup] {
+    let ends = curves.filter { !$0.endLabel.isEmpty }.compactMap { curve in
+      segments(curve).last?.last.map { (curve: curve, pixelRow: pixelRow($0.y) + 4) }
+    }
+    var free = Double(height)
+    return ends.sorted { $0.pixelRow > $1.pixelRow }.enumerated().map { index, end in
+      let y = max(min(end.pixelRow, free), 12 + 15 * Double(ends.count - 1 - index))
+      free = y - 15
+      return Markup(
+        "text",
+        [
+          "class": "end \(end.curve.name.colorClass)", "x": "100%", "dx": "8",
+          "y": SVGLayout.number(y),
+        ],
+        end.curve.endLabel)
+    }
+  }
+}

@@ -1,0 +1,134 @@
+/// A diagram of regions in a row with their etcd members, joined by arcs.
+struct MemberMap {
+  /// A region with the names of its members, if it has any.
+  struct Site {
+    var name: String
+    var members: [String]
+  }
+
+  /// An arc between two sites, given by their indexes.
+  struct Link {
+    var ends: (Int, Int)
+    /// The thickness of the arc, from 0 to 1.
+    var weight: Double
+    var label: String
+  }
+
+  enum MemberState: String, CaseIterable {
+    case leader, follower, learner
+    case cutOff = "cut off"
+    case down
+
+    /// The id of the SVG symbol for the state. It is also its CSS class and its name in the script.
+    var letter: String { self == .learner ? "N" : rawValue.prefix(1).uppercased() }
+  }
+
+  enum LinkState: String { case busy, idle, cut }
+
+  /// The state of every site, member and link at one time.
+  struct State {
+    /// A caption for each site.
+    var sites: [String]
+    var members: [[MemberState]]
+    var links: [LinkState]
+  }
+
+  var sites: [Site]
+  var links: [Link]
+  var state: State
+  /// The legend's entry for the arcs.
+  var linkLegend: String
+
+  /// The SVG symbols of the member states, which a page defines once.
+  static var symbols: Markup {
+    let circle = "M9 3.5A5.5 5.5 0 1 1 8.99 3.5Z"
+    let paths: [(MemberState, String)] = [
+      (.leader, "M9 1L17 9L9 17L1 9Z"), (.follower, circle), (.learner, "M4 4H14V14H4Z"),
+      (.cutOff, circle), (.down, "M4 4L14 14M14 4L4 14"),
+    ]
+    return Markup(
+      "svg", ["hidden": "", "aria-hidden": "true"],
+      paths.map {
+        Markup("symbol", ["id": $0.letter, "viewBox": "0 0 18 18"], [Markup("path", ["d": $1])])
+      })
+  }
+
+  /// Renders the map with a legend for the member states that occur in `states`.
+  func markup(legendFor states: [State]) -> Markup {
+    let height = Int(maxArcHeight) + 18
+    let drawing = Markup(
+      "svg", ["aria-hidden": "true", "width": "100%", "height": "\(height)"],
+      [SVGLayout.stretched(height: height, links.indices.map(arcPath))]
+        + links.indices.map(arcLabel))
+    let cells = sites.enumerated().map { index, site in
+      let members = zip(site.members, state.members[index]).map { name, state in
+        symbol(state, size: 18, [Markup("title", "\(name): \(state.rawValue)")])
+      }
+      let caption = Markup("span", class: "word", state.sites[index])
+      return Markup(
+        "li", [Markup("span", class: "members", members), Markup("b", site.name), caption])
+    }
+    var legend = MemberState.allCases.filter { kind in
+      states.contains { $0.members.joined().contains(kind) }
+    }.map { Markup("li", [symbol($0, size: 14), Markup($0.rawValue)]) }
+    if !links.isEmpty { legend.append(Markup("li", linkLegend)) }
+    // Names never wrap. If they would not fit on a phone, every other one moves down a row.
+    let width = sites.map { SVGLayout.textWidth($0.name) * 1.05 }.max() ?? 0
+    let isCrowded = width * Double(sites.count) > SVGLayout.phoneWidth + 20
+    let style = isCrowded ? "min-width:\(Int(width * Double(sites.count + 1) / 2))px" : nil
+    let row = Markup(
+      "div", ["class": isCrowded ? "crowded" : nil, "style": style],
+      [links.isEmpty ? .none : drawing, Markup("ul", class: "sites", cells)])
+    return Markup(
+      "div", class: sites.count > 7 ? "map many" : sites.count > 4 ? "map several" : "map",
+      [Markup("div", class: "scroll", [row]), Markup("ul", class: "legend", legend)])
+  }
+
+  private func symbol(_ state: MemberState, size: Int, _ title: [Markup] = []) -> Markup {
+    Markup(
+      "svg", ["class": "member \(state.letter)", "width": "\(size)", "height": "\(size)"],
+      title + [Markup("use", ["href": "#\(state.letter)"])])
+  }
+
+  /// The height of the highest arc in pixels.
+  private var maxArcHeight: Double { min(8 + 26 * Double(maxLinkLength), 150) }
+
+  /// The largest difference between the indexes of two linked sites; at least 1.
+  private var maxLinkLength: Int { max(1, links.map { abs($0.ends.0 - $0.ends.1) }.max() ?? 1) }
+
+  /// Returns the horizontal center of a site as a fraction of the map's width.
+  private func centerX(_ site: Int) -> Double {
+    (Double(site) + 0.5) / Double(max(1, sites.count))
+  }
+
+  /// Returns the height of an arc in pixels. Sites that are further apart get a higher arc.
+  private func arcHeight(_ link: Link) -> Double {
+    maxArcHeight * Double(abs(link.ends.0 - link.ends.1)) / Double(maxLinkLength)
+  }
+
+  private func arcPath(_ index: Int) -> Markup {
+    let (link, baseline) = (links[index], SVGLayout.number(maxArcHeight + 16))
+    let (from, to) = (centerX(link.ends.0) * 1_000, centerX(link.ends.1) * 1_000)
+    let ends = [from, (from + to) / 2, to].map(SVGLayout.number)
+    // A quadratic curve rises half as high as its control point.
+    let bend = SVGLayout.number(maxArcHeight + 16 - 2 * arcHeight(link))
+    return Markup(
+      "path",
+      [
+        "class": "link \(state.links[index].rawValue)",
+        "style": "stroke-width:\(SVGLayout.number(1 + 3 * link.weight.clampedToUnit))px",
+        "d": "M\(ends[0]) \(baseline)Q\(ends[1]) \(bend) \(ends[2]) \(baseline)",
+      ])
+  }
+
+  private func arcLabel(_ index: Int) -> Markup {
+    let link = links[index]
+    return Markup(
+      "text",
+      [
+        "class": "link \(state.links[index].rawValue)", "text-anchor": "middle",
+        "x": SVGLayout.percent((centerX(link.ends.0) + centerX(link.ends.1)) / 2),
+        "y": SVGLayout.number(maxArcHeight + 16 - arcHeight(link) + 4),
+      ], link.label)
+  }
+}

@@ -1,0 +1,25 @@
+/// A key figure at the top of an HTML page, with one value or with one for each scenario.
+struct Tile {
+  var label: String
+  var values: [BadgedName]
+  /// The indexes of the values that are marked as the best.
+  var best: [Int] = []
+  /// The explanation of the figure, in small print.
+  var note: String
+}
+
+extension Tile {
+  init(_ label: String, _ value: String, note: String) {
+    self.init(label: label, values: [BadgedName(value)], note: note)
+  }
+
+  var markup: Markup {
+    let lines = values.enumerated().map { index, value in
+      let text = Markup("span", class: best.contains(index) ? "best" : nil, prose: value.text)
+      return Markup("div", class: values.count == 1 ? "value alone" : "value", [value.badge, text])
+    }
+    return Markup(
+      "div", class: "tile",
+      [Markup("dt", prose: label), Markup("dd", lines), Markup("dd", class: "note", prose: note)])
+  }
+}

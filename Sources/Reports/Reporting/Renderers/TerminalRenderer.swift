@@ -1,0 +1,109 @@
+import Text
+
+/// Renders a report as text for a terminal, with its width, character set and colors.
+struct TerminalRenderer {
+  private let report: Report
+  private let frame: Frame
+  private var options: ReportOptions { frame.options }
+
+  init(_ report: Report, in frame: Frame) { (self.report, self.frame) = (report, frame) }
+
+  /// The text of the report, with a blank line between its blocks.
+  var text: String {
+    report.sections.flatMap { section -> [String] in
+      var blocks = section.blocks(in: .terminal).map(text).filter { !$0.isEmpty }
+      if section.titleFormats.contains(.terminal), !blocks.isEmpty {
+        blocks[0] = render(Line(section.title, .title)) + blocks[0]
+      }
+      return blocks
+    }.joined(separator: "\n")
+  }
+
+  private func text(of block: ReportBlock) -> String {
+    switch block {
+    case .group(let blocks): blocks.map(text).joined()
+    case .rendered(let text): text
+    default: lines(of: block).map(render).joined()
+    }
+  }
+
+  private func lines(of block: ReportBlock) -> [Line] {
+    switch block {
+    case .paragraph(let text, _): report.wrapsAtAnySpace ? item(text, "") : frame.wrapped(text)
+    case .list(let items): items.flatMap { item($0, "- ") }
+    case .legend(let names): names.flatMap { item($0.text, $0.letter + " ") }
+    case .table(let table):
+      frame.wrapped(table.caption)
+        + table.lines(in: table.isFullWidth ? options.width : frame.width)
+    case .lines(let lines): lines
+    default: []
+    }
+  }
+
+  /// Returns the lines of a list item that starts with `marker` and has a hanging indent.
+  private func item(_ text: String, _ marker: String) -> [Line] {
+    text.folded(to: frame.width, head: marker, indent: marker.count).map { Line($0) }
+  }
+
+  /// Returns `line` cut to the width, without trailing spaces and ended by a line feed.
+  private func render(_ line: Line) -> String {
+    var cells: [Span] = []
+    var used = 0
+    for span in line.spans {
+      let text = glyphs(span.text)
+      let room = options.width - used
+      guard text.columns <= room else {
+        cells.append(Span(text.cut(to: room), span.style))
+        break
+      }
+      cells.append(Span(text, span.style))
+      used += text.columns
+    }
+    while let last = cells.last {
+      let trimmed = last.text.trimmingTrailingSpaces
+      cells[cells.count - 1].text = trimmed
+      if !trimmed.isEmpty { break }
+      cells.removeLast()
+    }
+    return cells.map(colored).joined() + "\n"
+  }
+
+  private func colored(_ span: Span) -> String {
+    guard options.color, !span.text.isEmpty, let code = code(span.style) else { return span.text }
+    return "\u{1B}[\(code)m\(span.text)\u{1B}[0m"
+  }
+
+  /// The SGR parameters of a style; nil for the terminal's own colour.
+  private func code(_ style: Style) -> String? {
+    switch style {
+    case .plain, .good, .best, .shade: nil
+    case .title: "1"
+    case .faint: "2"
+    case .series(let number): seriesCode(number)
+    case .bad: seriesCode(3).map { "1;\($0)" } ?? "1"
+    }
+  }
+
+  /// Searched so that the smallest difference is largest under normal, protan, deutan and tritan
+  /// vision, with a contrast of at least 4.5 to the background.
+  private func seriesCode(_ number: Int) -> String? {
+    let index = number % 4
+    switch options.theme {
+    case .mono: return nil
+    case _ where !options.has256Colors: return ["94", "33", "37", "95"][index]
+    case .dark: return "38;5;" + ["75", "214", "195", "203"][index]
+    case .light: return "38;5;" + ["25", "130", "93", "161"][index]
+    }
+  }
+
+  /// Takes out what would control the terminal, and glyphs that the charset lacks.
+  private func glyphs(_ text: String) -> String {
+    let isPlain = text.utf8.allSatisfy { 0x20..<0x7F ~= $0 }
+    if isPlain { return text }
+    let safe = terminalSafe(text)
+    return options.charset == .ascii ? String(safe.map { Self.plain[$0] ?? $0 }) : safe
+  }
+
+  private static let plain: [Character: Character] = Dictionary(
+    uniqueKeysWithValues: zip("─━╌┄│├┤┼┴└░▒▓█◆▲●▶◀÷×→·", "-=~.|+++++.:+#O^*></x>."))
+}

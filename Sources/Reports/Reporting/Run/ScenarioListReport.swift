@@ -1,0 +1,108 @@
+import Results
+import Text
+
+/// The report of several scenarios that were run independently: the report of each, and a table
+/// with one row for each.
+package struct ScenarioListReport: Exportable {
+  private let outcomes: [Outcome]
+  private let judgements: [Judgement]
+  private let exitCode: ExitCode
+
+  package init(_ outcomes: [Outcome], _ judgements: [Judgement], exitCode: ExitCode = .done) {
+    (self.outcomes, self.judgements, self.exitCode) = (outcomes, judgements, exitCode)
+  }
+
+  /// Returns the result files of the scenarios as one JSON array.
+  package func json(_ options: ReportOptions) -> String {
+    "[\(outcomes.map { ScenarioReport.resultFile($0) }.joined(separator: ","))]\n"
+  }
+
+  package func csv(_ options: ReportOptions) -> String { TidyRows.csv(outcomes) }
+
+  package func report(in frame: Frame) -> Report {
+    let ending = ReportSection(in: [.terminal], [.lines(exitCode.lines)])
+    if frame.format == .terminal, frame.options.charts == nil, exitCode != .interrupted,
+      outcomes.allSatisfy({ $0.published != nil })
+    {
+      let claims = PublishedClaimTable(outcomes: outcomes, judgements: judgements, frame: frame)
+      return Report(
+        cover: { cover }, sections: [ReportSection("", [.lines(claims.lines())]), ending])
+    }
+    let reports = zip(outcomes, judgements).map { ScenarioReport([$0], [$1], exitCode: .done) }
+    let whole = reports.map { report in
+      let name = frame.format == .terminal ? terminalSafe(report.outcomes[0].name) + "\n" : ""
+      return ReportSection(
+        in: [.terminal, .markdown],
+        [.rendered(name + report.rendered(as: frame.format, frame.options))])
+    }
+    let brief = reports.map { report in
+      let outcome = report.outcomes[0]
+      return ReportSection(
+        outcome.title.isEmpty ? outcome.name : "\(outcome.title) (\(outcome.name))", in: [.html],
+        isCollapsed: true, ScenarioPage(report, report.summary(), frame).condensed)
+    }
+    let overview = ReportSection(
+      in: [.terminal, .html], [.table(table), .only(.terminal, [.paragraph(verdict)])])
+    return Report(cover: { cover }, sections: whole + [overview] + brief + [ending])
+  }
+
+  private var cover: PageCover {
+    let runs = outcomes.map(\.complete.runs.count).reduce(0, +)
+    let tiles = [
+      Tile("Scenarios", "\(outcomes.count)", note: "\(counted(runs, "finished run")) in total"),
+      Tile(
+        "Expectations met", "\(judgements.metCount) of \(judgements.judgedCount)",
+        note: "The scenario files' own checks, which may expect downtime"),
+      Tile(
+        "Invariant violations", "\(judgements.violationCount)",
+        note: "Cases in which a safety guarantee did not hold"),
+    ]
+    return PageCover(
+      title: "Results of \(outcomes.count) scenarios", summary: [verdict], tiles: tiles,
+      footer: outcomes.pageFooter)
+  }
+
+  private var table: ReportTable {
+    var table = ReportTable("scenario", preferred: 28)
+    table.add(.init(title: "expectations", alignment: .left, gap: 2))
+    for (index, title) in ["median write", "median read", "downtime"].enumerated() {
+      table.add(.init(title: title, gap: 2, priority: index + 1))
+    }
+    table.rows = zip(outcomes, judgements).map(row)
+    return table
+  }
+
+  private func row(_ outcome: Outcome, _ judgement: Judgement) -> [Span] {
+    if outcome.complete.runs.isEmpty {
+      return [outcome.name, "interrupted", "-", "-", "-"].map { Span($0) }
+    }
+    let facts = ServiceFacts(outcome: outcome.complete)
+    let medians = [ServiceKind.write, facts.kinds.contains(.read) ? .read : .staleRead].map {
+      kind in
+      facts.isOverloaded ? "overloaded" : facts.range(of: kind).map(PlainNumber.span) ?? "-"
+    }
+    let downtime = facts.gaps.first.map { PlainNumber.duration($0.time) }
+    let count = "\(judgement.metCount) of \(judgement.judgedCount) met"
+    return [
+      Span(outcome.name), judgement.exitCode == .done ? Span(count) : Span("FAIL " + count, .bad),
+    ]
+      + (medians + [downtime ?? (facts.users.isEmpty ? "-" : "none")]).map { Span($0) }
+  }
+
+  /// The sentence that says which scenarios do not meet their expectations.
+  private var verdict: String {
+    let finished = zip(outcomes, judgements).filter { !$0.0.complete.runs.isEmpty }
+    let failed = finished.filter { $1.exitCode != .done }.map(\.0.name)
+    let names = failed.joined(separator: ", ")
+    if let notice = Caveats.interruption(of: outcomes) {
+      return notice + (failed.isEmpty ? "" : " Expectations failed in: \(names).")
+    }
+    guard failed.isEmpty else {
+      return
+        "\(failed.count) of \(finished.count) scenarios do not meet their expectations: \(names)."
+    }
+    let warned = finished.filter { $1.metCount < $1.judgedCount }.map(\.0.name)
+    return "All \(finished.count) scenarios meet their expectations."
+      + (warned.isEmpty ? "" : " These have warnings: \(warned.joined(separator: ", ")).")
+  }
+}

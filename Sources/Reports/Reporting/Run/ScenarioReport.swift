@@ -1,0 +1,161 @@
+import Results
+import Text
+
+/// The report of one scenario, or of two to four side by side with the first as the baseline.
+package struct ScenarioReport: Exportable {
+  let outcomes: [Outcome]
+  /// The outcomes without their interrupted runs, unless an outcome has no others.
+  let shown: [Outcome]
+  let judgements: [Judgement]
+  private let exitCode: ExitCode?
+
+  /// Creates a report. `exitCode` defaults to that of `judgements`, or to `interrupted` if any run
+  /// is unfinished.
+  package init(_ outcomes: [Outcome], _ judgements: [Judgement], exitCode: ExitCode? = nil) {
+    (self.outcomes, self.judgements, self.exitCode) = (outcomes, judgements, exitCode)
+    shown = outcomes.map(\.completeOrAll)
+  }
+
+  var isComparison: Bool { outcomes.count > 1 }
+
+  var effectiveExitCode: ExitCode {
+    let isInterrupted = Caveats.interruption(of: outcomes) != nil
+    return exitCode ?? (isInterrupted ? .interrupted : .combined(judgements.map(\.exitCode)))
+  }
+
+  /// Returns the result file of `outcome`.
+  package static func resultFile(_ outcome: Outcome, exitCode: ExitCode? = nil) -> String {
+    String(decoding: ResultFile.encode(outcome, exitCode: exitCode), as: UTF8.self)
+  }
+
+  /// Returns the result file of a single scenario, or the document of a comparison.
+  package func json(_ options: ReportOptions) -> String {
+    guard isComparison else { return Self.resultFile(outcomes[0], exitCode: exitCode) }
+    let comparison = Comparison(shown, options)
+    return CompareDocument(
+      comparison: comparison, judgements: judgements, exitCode: effectiveExitCode
+    ).text
+  }
+
+  package func csv(_ options: ReportOptions) -> String { TidyRows.csv(outcomes) }
+
+  package func report(in frame: Frame) -> Report {
+    switch frame.format {
+    case .html: return report(summary(), overview(frame, maxLines: 60), in: frame)
+    case .markdown:
+      // Like the JSON of a comparison, its Markdown describes only the runs that it shows.
+      return report(isComparison ? ReportSummary(comparing: shown) : summary(), [], in: frame)
+    case .terminal:
+      // Asking for labels or metrics replaces the first screen with the table of all metrics.
+      let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
+      guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
+        return firstScreen(frame)
+      }
+      return report(summary(), kinds.map { block(for: $0, frame) }, in: frame)
+    }
+  }
+
+  /// Returns the report with `body` between the summary and its notes. `cut` and `footer` apply to
+  /// the first screen of a terminal.
+  func report(
+    _ summary: ReportSummary, _ body: [ReportBlock], cut: Cut = .nothing, footer: String = "",
+    in frame: Frame
+  ) -> Report {
+    let page = ScenarioPage(self, summary, frame)
+    let paragraphs = ReportBlock.paragraphs(summary.paragraphs)
+    let expectations = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
+    let ending: [ReportBlock] = [
+      .group(ReportBlock.paragraphs(notes(of: summary, cut, frame))),
+      .only(.terminal, [.lines(judgements.flatMap { $0.violationLines(frame) })]),
+      .only(
+        .terminal,
+        [
+          .lines(
+            expectations.lines(isBrief: cut > .nothing) + frame.wrapped(footer)
+              + effectiveExitCode.lines)
+        ]),
+    ]
+    var sections = [
+      ReportSection(in: [.markdown], isComparison ? [] : markdownHeading),
+      ReportSection(
+        in: [.terminal, .markdown], cut >= .tableRows ? [.group(paragraphs)] : paragraphs),
+      ReportSection(in: [.html], page.violations),
+      ReportSection(
+        isComparison ? "Side by side" : "Results by region",
+        body + (cut >= .routineNotes ? [.group(ending)] : ending)),
+      ReportSection(in: [.markdown], markdownSetup(frame)),
+    ]
+    sections += page.chartSections
+    let files = isComparison ? "files" : "file"
+    sections += [
+      ReportSection(in: [.markdown], metricTables(frame)),
+      ReportSection(
+        "Checks in the scenario \(files)", in: [.markdown, .html],
+        isCollapsed: !judgements.haveError,
+        expectations.blocks),
+      ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(frame)),
+    ]
+    return Report(cover: { page.cover }, sections: sections + page.appendix)
+  }
+
+  func summary(isBrief: Bool = false) -> ReportSummary {
+    isComparison
+      ? ReportSummary(comparing: outcomes, isBrief: isBrief)
+      : ReportSummary(outcomes[0], judgements[0], isBrief: isBrief)
+  }
+
+  /// Returns the main numbers: by region for one scenario, and by scenario for several.
+  /// `maxLines` limits the height of the table by region.
+  func overview(_ frame: Frame, isBrief: Bool = false, maxLines: Int) -> [ReportBlock] {
+    isComparison
+      ? CompareTable(shown, frame, isBrief: isBrief).blocks
+      : ServiceFacts(outcome: shown[0]).regionTable(maxLines: maxLines)
+  }
+
+  /// Returns the notes below the tables and charts, without those that `cut` leaves out.
+  private func notes(of summary: ReportSummary, _ cut: Cut, _ frame: Frame) -> [String] {
+    guard cut < .notes else { return Array(summary.warnings.prefix(cut < .everything ? 3 : 1)) }
+    let omitsTotals = cut >= .routineNotes && !summary.hasUnfinishedWork
+    return summary.notes.dropFirst(omitsTotals ? summary.totals.count : 0)
+      + (frame.format == .terminal ? summary.presets : [])
+  }
+
+  /// Returns the tables of all metrics for Markdown or HTML.
+  private func metricTables(_ frame: Frame) -> [ReportBlock] {
+    guard isComparison else {
+      let table = SummaryTable(outcome: shown[0], frame: frame)
+      return (frame.format == .markdown ? [table.mainMeasures] : table.tables).map { .table($0) }
+    }
+    let table = ComparisonTable(shown, judgements, frame)
+    if frame.format == .html, table.comparison.rows.isEmpty { return [] }
+    return [.table(table.table), .only(.html, [.list(table.legend)])]
+  }
+
+  private var markdownHeading: [ReportBlock] {
+    [.rendered("## \(markdownEscaped(shown[0].titleOrName))\n")]
+      + ReportBlock.paragraphs([shown[0].question], isLiteral: true)
+  }
+
+  /// Returns what was simulated and, for federations under faults, how they fail over.
+  private func markdownSetup(_ frame: Frame) -> [ReportBlock] {
+    guard isComparison else {
+      let (outcome, summary) = (shown[0], markdownEscaped(shown[0].summary))
+      return [.rendered("\(summary); \(outcome.seedsText), digest `\(outcome.digestText)`\n")]
+    }
+    let scenarios = shown.enumerated().map { index, outcome in
+      "- \(letter(index)) **\(markdownEscaped(outcome.name))** \(markdownEscaped(outcome.summary))"
+        + (index == 0 ? " (baseline)\n" : "\n")
+    }
+    let table = CompareTable(shown, frame)
+    let presets = ReportBlock.paragraphs(shown.federationPresets, isLiteral: true)
+    return [
+      .rendered(scenarios.joined()), .paragraph("seeds \(seedText(shown.pairedSeeds)) paired"),
+    ]
+      + (table.failover == nil ? [] : table.blocks + presets)
+  }
+}
+
+extension ExitCode {
+  /// The last line of a terminal report, which gives the exit code; none if the code is 0.
+  var lines: [Line] { self == .done ? [] : [Line("Exit code \(rawValue).", .bad)] }
+}

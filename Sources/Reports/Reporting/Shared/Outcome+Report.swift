@@ -1,0 +1,180 @@
+import Results
+import Statistics
+
+/// Returns seeds as text: "1..32", "1, 5, 9" or "7".
+func seedText(_ seeds: [UInt64]) -> String {
+  guard let first = seeds.first, let last = seeds.last else { return "none" }
+  if seeds.count > 1, last - first == UInt64(seeds.count - 1) { return "\(first)..\(last)" }
+  return seeds.map { "\($0)" }.abbreviated(to: 6)
+}
+
+/// Returns the title of a column of intervals over `seeds` seeds. Too few seeds give only a range.
+func intervalTitle(seeds: Int) -> String { seeds >= Interval.least ? "95% CI" : "seed range" }
+
+extension Outcome {
+  /// The digest of a single run, or the FNV-1a hash of the digests of several, in order of seed.
+  var digestText: String {
+    if runs.count == 1 { return runs[0].digest }
+    var hash: UInt64 = 0xCBF2_9CE4_8422_2325
+    for byte in runs.flatMap({ Array($0.digest.utf8) }) {
+      hash = (hash ^ UInt64(byte)) &* 0x100_0000_01B3
+    }
+    let digits = String(hash, radix: 16)
+    return String(repeating: "0", count: 16 - digits.count) + digits
+  }
+
+  /// The seeds of the runs: "seeds 1..32" or "seed 7".
+  var seedsText: String { (runs.count == 1 ? "seed " : "seeds ") + seedText(runs.map(\.seed)) }
+
+  var titleOrName: String { title.isEmpty ? name : title }
+
+  /// The scenario's title, or a description of its clusters if it has none.
+  var pageTitle: String {
+    title.isEmpty && !topology.isEmpty ? withoutProvider(topology).capitalizedFirst : titleOrName
+  }
+
+  /// The kind of deployment, as a noun with a regular plural, such as "stretched cluster".
+  var deploymentKind: String {
+    if hasFederation { return "federation" }
+    guard clusters.count == 1 else { return "multi-cluster setup" }
+    let homes = clusters[0].members.map(regionIndex).distinct
+    if homes.contains(nil) { return "cluster" }
+    return homes.count > 1 ? "stretched cluster" : "single-region cluster"
+  }
+
+  /// Whether a fault or an operator step disturbed any run.
+  var isDisturbed: Bool { runs.contains { !$0.disturbances.isEmpty } }
+
+  /// Returns the index of the region with the longest name that `member` starts with, if any.
+  func regionIndex(ofMember member: String) -> Int? {
+    let names = regions.map { $0.split(separator: ":").last.map(String.init) ?? $0 }
+    return regions.indices.filter { !names[$0].isEmpty && member.hasPrefix(names[$0]) }
+      .max { names[$0].count < names[$1].count }
+  }
+
+  /// Returns `text` without the provider prefix, such as "aws:", if all regions have the same one.
+  func withoutProvider(_ text: String) -> String {
+    let prefix = regions.commonProvider
+    guard !prefix.isEmpty else { return text }
+    return text.split(separator: prefix, omittingEmptySubsequences: false).joined()
+  }
+
+  /// Returns the sum of a scalar metric over all runs.
+  func total(_ metric: Metric, filter: Labels = .none, phase: RunPhase? = nil) -> Int64 {
+    value(metric, .value, filter: filter, phase: phase).present.reduce(0, +)
+  }
+
+  /// Returns the records of `metric` in all runs, except those that cover only a time window.
+  func wholeRunRecords(_ metric: Metric) -> [MetricRecord] {
+    runs.flatMap { $0.wholeRunRecords(metric) }
+  }
+
+  /// Returns the time in `run` at which the warm-up ended, in nanoseconds.
+  func measurementStart(of run: SeedResult) -> Int64 { run.measuredFrom ?? warmup }
+
+  /// Returns the run that charts over time show: the worst seed of the first failed expectation,
+  /// or else the first run.
+  func chartedRun(_ judgement: Judgement?) -> SeedResult? {
+    let worst = judgement?.items.first { $0.verdict == .failed && $0.worstSeed != nil }?.worstSeed
+    return runs.first { $0.seed == worst } ?? runs.first
+  }
+}
+
+extension [Outcome] {
+  /// The length of a time axis that covers every scenario, in nanoseconds.
+  var longestDuration: Int64 { map(\.duration).max() ?? 0 }
+
+  /// The seeds that every scenario ran, in the order of the first.
+  var pairedSeeds: [UInt64] {
+    dropFirst().reduce(first?.runs.map(\.seed) ?? []) { seeds, outcome in
+      seeds.filter(Set(outcome.runs.map(\.seed)).contains)
+    }
+  }
+
+  /// The federation preset of each scenario that has one, with the settings that it changes.
+  var federationPresets: [String] {
+    enumerated().compactMap { index, outcome in
+      guard let text = outcome.system?.preset, !text.isEmpty else { return nil }
+      return count > 1 ? "\(letter(index)): \(text)" : text
+    }
+  }
+
+  /// Whether each scenario has a different kind of deployment, so that the kinds can name them.
+  var haveDistinctKinds: Bool { map(\.deploymentKind).distinct.count == count }
+
+  /// The short name, letter and color of each scenario on an HTML page.
+  var pageNames: [BadgedName] {
+    let usesKinds = haveDistinctKinds
+    return enumerated().map { index, outcome in
+      BadgedName(
+        usesKinds ? outcome.deploymentKind.capitalizedFirst : outcome.name,
+        letter: count > 1 ? letter(index) : "", style: .series(index))
+    }
+  }
+
+  /// The scenarios that have round trips, without those that repeat an earlier scenario's.
+  var withDistinctRoundTrips: [Outcome] {
+    reduce(into: []) { kept, outcome in
+      let isNew = !kept.contains { $0.roundTrips == outcome.roundTrips }
+      if isNew, !outcome.roundTrips.isEmpty { kept.append(outcome) }
+    }
+  }
+
+  /// Returns the letter and the name of a scenario: "A stretched".
+  func letteredName(_ index: Int) -> String { "\(letter(index)) \(self[index].name)" }
+
+  /// Returns the line that introduces a scenario's part of a chart; none for a single scenario.
+  func heading(_ index: Int) -> [Line] {
+    count > 1 ? [Line(letteredName(index), .series(index))] : []
+  }
+
+  /// Returns " in A stretched" for the end of a title; empty for a single scenario.
+  func titleSuffix(_ index: Int) -> String { count > 1 ? " in \(letteredName(index))" : "" }
+}
+
+extension [Judgement] {
+  var metCount: Int { reduce(0) { $0 + $1.metCount } }
+  var judgedCount: Int { reduce(0) { $0 + $1.judgedCount } }
+  var violationCount: Int { reduce(0) { $0 + $1.violations.count } }
+
+  /// Whether any expectation that is not just a warning failed or is undecided.
+  var haveError: Bool { flatMap(\.items).contains { $0.style == .bad } }
+}
+
+extension [String] {
+  /// The provider prefix, such as "aws:", that all of these region names have; empty if none.
+  var commonProvider: String {
+    guard let first, let colon = first.firstIndex(of: ":") else { return "" }
+    let prefix = String(first[...colon])
+    return allSatisfy { $0.hasPrefix(prefix) } ? prefix : ""
+  }
+}
+
+extension SeedResult {
+  /// Returns the records of `metric`, except those that cover only a time window.
+  func wholeRunRecords(_ metric: Metric) -> [MetricRecord] {
+    records.filter { $0.metric == metric && $0.window == nil }
+  }
+}
+
+extension MetricRecord {
+  /// The value of a scalar record; 0 for a distribution.
+  var scalar: Int64 { if case .scalar(let value) = value { value } else { 0 } }
+
+  /// The samples of a distribution; nil for a scalar record.
+  var samples: Histogram? { if case .distribution(let samples) = value { samples } else { nil } }
+
+  /// The value of a scalar record, or every statistic of a distribution.
+  var statistics: [(statistic: Statistic, value: Int64?)] {
+    guard let samples else { return [(.value, scalar)] }
+    return Statistic.allCases.filter { $0 != .value }.map { ($0, samples.value(of: $0)) }
+  }
+}
+
+extension Labels {
+  /// Creates a filter for a single label.
+  init(_ name: LabelName, _ value: String) { self.init([Pair(name, value)]) }
+
+  /// Each label as "name=value".
+  var assignments: [String] { pairs.map { "\($0.name.rawValue)=\($0.value)" } }
+}

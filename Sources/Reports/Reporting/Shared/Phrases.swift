@@ -1,0 +1,77 @@
+import Text
+
+/// Returns the letter that identifies the scenario, layout or curve with this index.
+func letter(_ index: Int) -> String { String(Array("ABCDEFGH")[index % 8]) }
+
+/// Returns a count with its noun: "1 lease", "2,000 leases".
+func counted(_ count: some BinaryInteger, _ noun: String) -> String {
+  "\(Int64(count).grouped) \(noun)\(count == 1 ? "" : "s")"
+}
+
+extension String {
+  var capitalizedFirst: String { prefix(1).uppercased() + dropFirst() }
+  var uncapitalizedFirst: String { prefix(1).lowercased() + dropFirst() }
+}
+
+extension [String] {
+  /// The width of the widest text, in terminal columns.
+  var width: Int { map(\.columns).max() ?? 0 }
+
+  /// The texts as an English list: "a, b and c".
+  var listed: String {
+    guard let last, count > 1 else { return joined() }
+    return dropLast().joined(separator: ", ") + " and " + last
+  }
+
+  /// These paragraphs with the first sentence as a paragraph of its own.
+  var withLeadSentence: [String] {
+    guard let first, let stop = first.firstRange(of: ". ") else { return self }
+    return [String(first[...stop.lowerBound]), String(first[stop.upperBound...])] + dropFirst()
+  }
+
+  /// Returns the first `limit` texts and the number of the others: "a, b and 3 more".
+  func abbreviated(to limit: Int, suffix: String = "") -> String {
+    prefix(limit).joined(separator: ", ")
+      + (count > limit ? " and \(count - limit) more\(suffix)" : "")
+  }
+}
+
+extension [String?] {
+  /// The distinct texts of an array with one for each scenario, with the scenarios' letters.
+  var groupedByText: [(text: String, letters: [String])] {
+    compactMap(\.self).distinct.map { text in (text, letters { $0 == text }) }
+  }
+
+  /// An English list of each scenario's text: "3 s in A and B and 5 s in C".
+  var listedByScenario: String { groupedByText.map { "\($0) in \($1.listed)" }.listed }
+}
+
+extension Array {
+  /// Returns the letters of the scenarios whose element satisfies `condition`.
+  func letters(where condition: (Element) -> Bool) -> [String] {
+    indices.filter { condition(self[$0]) }.map(letter)
+  }
+
+  /// Returns the value that `property` has for all elements; nil if they differ or there are none.
+  func common<Value: Equatable>(_ property: (Element) -> Value) -> Value? {
+    first.map(property).flatMap { value in allSatisfy { property($0) == value } ? value : nil }
+  }
+}
+
+extension Array where Element: Equatable {
+  /// The elements in their order, without repetitions.
+  var distinct: [Element] { reduce(into: []) { if !$0.contains($1) { $0.append($1) } } }
+}
+
+extension [Int64] {
+  /// The range from the lowest to the highest value; nil if there are no values.
+  var range: ClosedRange<Int64>? { self.min().flatMap { low in self.max().map { low...$0 } } }
+
+  /// The middle value, or the higher of the two middle ones; nil if there are no values.
+  var upperMedian: Int64? { sorted().dropFirst(count / 2).first }
+}
+
+/// Returns `part` as parts per million of `whole`, which counts as 1 if it is less.
+func partsPerMillion(_ part: Int64, of whole: Int64) -> Int64 {
+  Int64(clamping: Int128(part) * 1_000_000 / Int128(max(1, whole)))
+}
