@@ -126,7 +126,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, operation).first)
-      let sentence = split.sentence(operation, from: "eu-west")
+      let sentence = split.sentence(operation)
       for phrase in says + [" eu-west is ", "To reduce it"] {
         XCTAssertTrue(sentence.contains(phrase), "\(part): \(sentence)")
       }
@@ -154,7 +154,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence, line: line)
     }
 
@@ -170,7 +170,7 @@ final class WhyTests: XCTestCase {
           value: .scalar(changes))
       ]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence)
     }
   }
@@ -187,7 +187,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains("busy CPUs or slow disks during \(way)"), sentence)
       XCTAssertFalse(sentence.contains("nearer"), sentence)
     }
@@ -199,7 +199,7 @@ final class WhyTests: XCTestCase {
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = [found]
     let split = try XCTUnwrap(WhySplit.all(of: outcome, .read).first)
-    XCTAssertTrue(split.sentence(.read, from: "eu-west").contains("etcd runs one at a time"))
+    XCTAssertTrue(split.sentence(.read).contains("etcd runs one at a time"))
   }
 
   /// An operation from a place that is 83 ms from its member, its leader and their quorum.

@@ -11,10 +11,8 @@ public struct ReportOptions: Hashable, Sendable {
     case seconds = "s"
   }
 
-  /// Columns of the widest line, 40 to 200.
-  public var width: Int {
-    didSet { width = Self.held(width) }
-  }
+  /// The number of columns of the widest line. Reports limit it to the range 40 to 200.
+  public var width: Int
   /// The rows of the terminal; nil for a pipe or a file.
   public var height: Int?
   public var charset: Charset
@@ -43,7 +41,7 @@ public struct ReportOptions: Hashable, Sendable {
     charts: [ChartKind]? = nil, by: LabelName? = nil, noisePercent: Int = 0,
     metrics: [Metric]? = nil
   ) {
-    self.width = Self.held(width)
+    self.width = width
     self.charset = charset
     self.color = color
     self.has256Colors = has256Colors
@@ -55,6 +53,4 @@ public struct ReportOptions: Hashable, Sendable {
     self.noisePercent = noisePercent
     self.metrics = metrics
   }
-
-  private static func held(_ width: Int) -> Int { Swift.min(Swift.max(width, 40), 200) }
 }

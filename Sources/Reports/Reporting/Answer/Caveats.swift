@@ -28,10 +28,10 @@ struct Caveats {
   }
 
   /// A warning that the first election distorts the measurement; nil if it does not.
-  var firstElectionWarning: String? { warning(facts.map(firstElectionText)) }
+  var firstElectionWarning: String? { combinedWarning(facts.map(firstElectionText)) }
 
   /// A warning that there are too few samples for a p99; nil if there are enough.
-  var sampleWarning: String? { warning(facts.map(fewSamplesText)) }
+  var sampleWarning: String? { combinedWarning(facts.map(fewSamplesText)) }
 
   /// Returns a warning if the capacity matters but depends on CPU times that were never measured.
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
@@ -44,8 +44,9 @@ struct Caveats {
       + "cloud and etcd-3.5-small have measured ones."
   }
 
-  /// Returns the first of the scenarios' `texts`, with the letters of all that have one.
-  private func warning(_ texts: [String?]) -> String? {
+  /// Returns the first warning in `texts`, which has an entry for each scenario. It names the
+  /// affected scenarios unless all are affected.
+  private func combinedWarning(_ texts: [String?]) -> String? {
     let letters = texts.letters { $0 != nil }
     let scope = letters.count < facts.count ? " for \(letters.listed)" : ""
     return texts.compactMap(\.self).first.map { "Warning\(scope): \($0)" }

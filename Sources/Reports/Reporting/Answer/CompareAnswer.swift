@@ -156,5 +156,4 @@ struct CompareAnswer {
     let index = bytes[0] == most ? 0 : 1
     return "\(letter(index)) sends \(times) as much traffic between regions."
   }
-
 }

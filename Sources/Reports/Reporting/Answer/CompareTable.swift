@@ -124,5 +124,4 @@ struct CompareTable {
     return facts.users.compactMap { facts.latency(kind, .fault, of: $0)?.median }.range.map(
       PlainNumber.span)
   }
-
 }

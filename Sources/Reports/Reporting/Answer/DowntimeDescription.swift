@@ -62,11 +62,8 @@ struct DowntimeDescription {
       return "the clients of each member in turn are down for \(time)"
     }
     if facts.allClientsWereDown {
-      switch worst.missing {
-      case .everything: return "all clients are down for \(time)"
-      case .writes: return "no client can write for \(time)"
-      case .reads: return "no client can read for \(time)"
-      }
+      return (worst.missing.operation.map { "no client can \($0)" } ?? "all clients are down")
+        + " for \(time)"
     }
     let similar = gaps.filter { $0.missing == worst.missing && $0.time * 10 >= worst.time * 8 }
     let subject = "clients in " + regionList(similar.map(\.users.name))
@@ -79,12 +76,9 @@ struct DowntimeDescription {
     return "\(subject) \(verbPhrase(worst)) for \(time)\(next ?? "")"
   }
 
+  /// Returns "are down", "cannot write" or "cannot read".
   private func verbPhrase(_ gap: ServiceFacts.Gap) -> String {
-    switch gap.missing {
-    case .everything: "are down"
-    case .writes: "cannot write"
-    case .reads: "cannot read"
-    }
+    gap.missing.operation.map { "cannot \($0)" } ?? "are down"
   }
 
   private var failedShare: String {
@@ -106,9 +100,13 @@ struct DowntimeDescription {
 
   /// A clause about the clients that were lost with their region; empty if there are none.
   var lostClientsClause: String {
-    guard let first = facts.absences.first else { return "" }
-    return "; the clients that run in \(facts.name(of: first.users)) are lost with it for "
-      + "\(PlainNumber.duration(first.time)) and are not counted"
+    for region in facts.outcome.labelValues(.region, of: .absent) {
+      let times = facts.outcome.value(.absent, .value, filter: Labels(.region, region)).present
+      guard let time = times.upperMedian, time > 0 else { continue }
+      return "; the clients that run in \(facts.outcome.withoutProvider(region)) are lost with it "
+        + "for \(PlainNumber.duration(time)) and are not counted"
+    }
+    return ""
   }
 }
 
@@ -158,5 +156,4 @@ extension ServiceFacts {
 
   /// Whether any client was down or any request failed.
   var hasFailures: Bool { !gaps.isEmpty || count(.operationsFailed) > 0 }
-
 }

@@ -14,15 +14,15 @@ struct FailoverWords {
   }
 
   /// Returns the median time from the fault until `stage` as text; nil if it was never reached.
-  private func time(_ stage: FailoverStage) -> String? {
+  private func timeText(until stage: FailoverStage) -> String? {
     stage.time(in: outcome).map(PlainNumber.duration)
   }
 
   /// The times until detection, eviction, the last stage that was reached, and failback.
   private var progress: String? {
-    guard let detected = time(.detected) else { return nil }
+    guard let detected = timeText(until: .detected) else { return nil }
     var text = "The failed cluster is detected \(detected) after the fault"
-    if let time = time(.evicted) {
+    if let time = timeText(until: .evicted) {
       text += " and its workloads are evicted " + (time == detected ? "at once" : "after \(time)")
     }
     let stages: [(FailoverStage, String)] = [
@@ -36,7 +36,9 @@ struct FailoverWords {
       if last - median > median / 3 { text += " (the slowest after \(PlainNumber.duration(last)))" }
       break
     }
-    guard deletionsOnReconnect == nil, let returned = time(.returned) else { return text + "." }
+    guard deletionsOnReconnect == nil, let returned = timeText(until: .returned) else {
+      return text + "."
+    }
     return text + ". Failback completes after \(returned)."
   }
 
@@ -48,13 +50,15 @@ struct FailoverWords {
       count == 1 ? ("one object", "it is") : ("\(count.grouped) objects", "they are")
     return
       "When a member cluster reconnects to the hub, it deletes \(what) that no other cluster runs"
-      + (time(.returned).map { "; \(verb) recreated \($0) after the fault." } ?? ".")
+      + (timeText(until: .returned).map { "; \(verb) recreated \($0) after the fault." } ?? ".")
   }
 
   /// A sentence about how long a restarted cluster needs to find remote services again.
   private var rediscovery: String? {
     let impact = RegionalImpact(outcome)
-    guard let first = impact.shortest(.forgotten), let last = impact.longest(.forgotten) else {
+    guard let first = impact.shortestDuration(of: .forgotten),
+      let last = impact.longestDuration(of: .forgotten)
+    else {
       return nil
     }
     return "A restarted cluster loses its cache of remote services and rediscovers them after "
@@ -67,10 +71,10 @@ struct FailoverWords {
 
   /// A sentence about healthy clusters that the hub marked NotReady; nil if there were none.
   private var falseDetection: String? {
-    guard time(.mistaken) != nil else { return nil }
+    guard timeText(until: .mistaken) != nil else { return nil }
     let impact = RegionalImpact(outcome) { $0 == outcome.system?.center }
     let count = impact.count(FailoverStage.evicted)
-    let missing = impact.longest(.lostRun).map(PlainNumber.duration)
+    let missing = impact.longestDuration(of: .lostRun).map(PlainNumber.duration)
     guard count > 0 else { return "The hub wrongly marks healthy clusters NotReady." }
     return "The hub wrongly marks healthy clusters NotReady and evicts \(count.grouped) of them"
       + (missing.map { ", so pods are missing for \($0)." } ?? ".")

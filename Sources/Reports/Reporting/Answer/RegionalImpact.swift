@@ -15,9 +15,11 @@ struct RegionalImpact {
   /// Returns the nanoseconds from the fault until `stage`; nil if it was never reached.
   func time(until stage: FailoverStage) -> Int64? { median(stage.rawValue, .p50) }
   /// Returns the shortest duration of `harm` in nanoseconds; nil if it never occurred.
-  func shortest(_ harm: Harm) -> Int64? { median(harm.rawValue, .min) }
+  func shortestDuration(of harm: Harm) -> Int64? { median(harm.rawValue, .min) }
   /// Returns the longest duration of `harm` in nanoseconds; nil if most runs do not have it.
-  func longest(_ harm: Harm) -> Int64? { count(harm) > 0 ? median(harm.rawValue, .max) : nil }
+  func longestDuration(of harm: Harm) -> Int64? {
+    count(harm) > 0 ? median(harm.rawValue, .max) : nil
+  }
   /// Returns how often a failover stage or a kind of harm occurred.
   func count(_ kind: some RawRepresentable<String>) -> Int64 { median(kind.rawValue, .count) ?? 0 }
 

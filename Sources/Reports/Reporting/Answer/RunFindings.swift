@@ -73,9 +73,8 @@ struct RunFindings {
   /// The effect of the faults, or the failures that occur without faults; nil if there are neither.
   private var downtimeSentence: String? {
     if facts.users.isEmpty { return nil }
-    let (downtime, events) = (
-      DowntimeDescription(facts: facts), EventDescription(outcome: facts.outcome)
-    )
+    let downtime = DowntimeDescription(facts: facts)
+    let events = EventDescription(outcome: facts.outcome)
     if let missed = events.endedEarlySentence { return missed }
     guard let condition = events.condition else {
       guard facts.hasFailures || !events.unfinishedStepsClause.isEmpty else { return nil }
@@ -84,7 +83,7 @@ struct RunFindings {
     if facts.failsOnlyAfterwards {
       return "\(condition), no request fails; after the fault has ended, \(downtime.text)."
     }
-    return permanentProblem
-      + "\(condition), \(downtime.text)\(downtime.slowdownClause)\(downtime.lostClientsClause)\(events.unfinishedStepsClause)."
+    return "\(permanentProblem)\(condition), \(downtime.text)\(downtime.slowdownClause)"
+      + "\(downtime.lostClientsClause)\(events.unfinishedStepsClause)."
   }
 }

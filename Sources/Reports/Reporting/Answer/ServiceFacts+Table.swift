@@ -14,17 +14,16 @@ extension ServiceFacts {
       let texts = shown.map {
         usual(kind, of: $0).map { PlainNumber.pair($0.median, $0.p99) } ?? "-"
       }
-      table.add(.init(title: kind.noun, gap: 2, priority: index), texts)
+      table.add(.number(kind.noun, gap: 2, priority: index), texts)
     }
     if !gaps.isEmpty {
       let texts = shown.map { users in gaps.first { $0.users == users }?.textWithOperation ?? "none"
       }
-      table.add(.init(title: "downtime", gap: 2), texts)
+      table.add(.number("downtime", gap: 2), texts)
     }
     // Failures are counted by region, not by cluster.
     if count(.operationsFailed) > 0, users.allSatisfy({ $0.cluster == nil }) {
-      table.add(
-        .init(title: "failed", preferred: 7, gap: 2), shown.map { failureRate(of: $0) ?? "-" })
+      table.add(.number("failed", preferred: 7, gap: 2), shown.map { failureRate(of: $0) ?? "-" })
     }
     let omitted = users.count - shown.count
     let hint = Line("For the other \(counted(omitted, "region")), add --chart answer.")

@@ -73,12 +73,11 @@ struct ServiceFacts {
   private static func users(of outcome: Outcome) -> [Users] {
     let present = Set(outcome.labelValues(.region, of: .operationsOffered))
     // One pass, as there may be a thousand clusters.
-    var served: [String: Set<String>] = [:]
+    var served: [String?: Set<String>] = [:]
     for record in outcome.wholeRunRecords(.unserved) {
-      guard let region = record.labels[.region], let cluster = record.labels[.cluster] else {
-        continue
+      if let cluster = record.labels[.cluster] {
+        served[record.labels[.region], default: []].insert(cluster)
       }
-      served[region, default: []].insert(cluster)
     }
     return outcome.regions.filter(present.contains).flatMap { region -> [Users] in
       let clusters = outcome.clusters.map(\.name).filter { served[region]?.contains($0) ?? false }
@@ -96,7 +95,7 @@ struct ServiceFacts {
   /// Whether requests were offered faster than the clusters answered them.
   var isOverloaded: Bool { Overload(ofRequestsIn: outcome) != nil }
 
-  /// The median over the seeds of the traffic between regions in bytes per second; nil without data.
+  /// The median traffic between regions in bytes per second; nil without data.
   var trafficPerSecond: Int64? { Measure.traffic.values(of: outcome).interval?.median }
 
   /// Whether `usual` latencies are those before the first fault.
@@ -122,15 +121,15 @@ struct ServiceFacts {
   func slowestMedians(_ kind: ServiceKind) -> [Int64] {
     let labels =
       usualByUsers(kind).max { $0.latency.median < $1.latency.median }?.users.labels ?? .none
-    let values = outcome.value(
-      kind.metric, .p50, filter: labels, phase: hasNormalDay ? .normal : .after
-    ).present
+    let values = outcome.value(kind.metric, .p50, filter: labels, phase: usualPhase).present
     return values.isEmpty ? outcome.value(kind.metric, .p50, filter: labels).present : values
   }
 
+  private var usualPhase: RunPhase { hasNormalDay ? .normal : .after }
+
   /// Of the time before faults; without any, of that after them, or of the whole run.
   func usual(_ kind: ServiceKind, of users: Users? = nil) -> Latency? {
-    latency(kind, hasNormalDay ? .normal : .after, of: users) ?? latency(kind, nil, of: users)
+    latency(kind, usualPhase, of: users) ?? latency(kind, nil, of: users)
   }
 
   /// Whether most of what is asked for during faults fails.
@@ -208,16 +207,6 @@ struct ServiceFacts {
     return longest.time > (whole?.time ?? 0) * 5 / 4 + 500_000_000 ? longest : whole
   }
 
-  /// Regions whose own programs were lost with them, and for how long.
-  var absences: [Gap] {
-    outcome.labelValues(.region, of: .absent).compactMap { region in
-      let users = Users(region: region)
-      let times = outcome.value(.absent, .value, filter: users.labels).present
-      guard let middle = times.upperMedian, middle > 0 else { return nil }
-      return Gap(users: users, time: middle, run: 0, bySeed: times)
-    }
-  }
-
   /// Of all runs.
   func count(_ metric: Metric, of users: Users? = nil) -> Int64 {
     outcome.total(metric, filter: users?.labels ?? .none)
@@ -225,9 +214,8 @@ struct ServiceFacts {
 
   /// Returns the share of requests that failed, such as "2.2%" or "none"; nil without requests.
   func failureRate(of users: Users? = nil) -> String? {
-    let (failed, offered) = (
-      count(.operationsFailed, of: users), count(.operationsOffered, of: users)
-    )
+    let failed = count(.operationsFailed, of: users)
+    let offered = count(.operationsOffered, of: users)
     guard offered > 0 else { return nil }
     return failed == 0 ? "none" : PlainNumber.share(partsPerMillion(failed, of: offered))
   }

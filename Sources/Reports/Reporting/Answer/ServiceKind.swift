@@ -1,42 +1,23 @@
 import Results
-import Statistics
 
-/// A kind of request that clients make, as people call it.
-enum ServiceKind: CaseIterable {
-  case write, read, staleRead, update, call, lookup, keepAlive
-
-  var metric: Metric {
-    switch self {
-    case .write: .writeLatency
-    case .read: .readLatency
-    case .staleRead: .staleReadLatency
-    case .update: .updateLatency
-    case .call: .callLatency
-    case .lookup: .resolveLatency
-    case .keepAlive: .keepAliveLatency
-    }
-  }
-
+/// A kind of request that clients make.
+struct ServiceKind: Equatable {
+  /// The name of the request in sentences and tables.
+  let noun: String
+  /// The metric that holds its latency.
+  let metric: Metric
   /// The operation whose latency split covers this kind; nil if its latency is not split.
-  var attributed: Attribution.Operation? {
-    switch self {
-    case .write: .write
-    case .read: .read
-    case .update: .update
-    case .keepAlive: .keepAlive
-    case .staleRead, .call, .lookup: nil
-    }
-  }
+  var attributed: Attribution.Operation?
 
-  var noun: String {
-    switch self {
-    case .write: "write"
-    case .read: "read"
-    case .staleRead: "serializable read"
-    case .update: "read-modify-write"
-    case .call: "service call"
-    case .lookup: "lookup"
-    case .keepAlive: "lease keepalive"
-    }
-  }
+  static let write = Self(noun: "write", metric: .writeLatency, attributed: .write)
+  static let read = Self(noun: "read", metric: .readLatency, attributed: .read)
+  static let staleRead = Self(noun: "serializable read", metric: .staleReadLatency)
+  static let update = Self(noun: "read-modify-write", metric: .updateLatency, attributed: .update)
+  static let call = Self(noun: "service call", metric: .callLatency)
+  static let lookup = Self(noun: "lookup", metric: .resolveLatency)
+  static let keepAlive = Self(
+    noun: "lease keepalive", metric: .keepAliveLatency, attributed: .keepAlive)
+
+  /// Every kind, in the order in which reports prefer them.
+  static let allCases: [ServiceKind] = [write, read, staleRead, update, call, lookup, keepAlive]
 }

@@ -18,17 +18,13 @@ struct LatencyCause {
   /// The kind of request and the region with the highest median, or else the highest p99, if that
   /// is high. An earlier kind is preferred unless a later one is twice as slow.
   private var slowest: (found: Slowest, isTail: Bool)? {
-    let all: [[Slowest]] = facts.kinds.map { kind in facts.usualByUsers(kind).map { (kind, $0, $1) }
-    }
-    for (value, least) in [(\ServiceFacts.Latency.median, Self.highMedian), (\.p99, Self.highTail)]
-    {
-      let worst = all.compactMap {
-        $0.max { $0.latency[keyPath: value] < $1.latency[keyPath: value] }
+    for (isTail, threshold) in [(false, Self.highMedian), (true, Self.highTail)] {
+      func time(_ found: Slowest) -> Int64 { isTail ? found.latency.p99 : found.latency.median }
+      let worst = facts.kinds.compactMap { kind -> Slowest? in
+        facts.usualByUsers(kind).map { (kind, $0, $1) }.max { time($0) < time($1) }
       }
-      let top = worst.map { $0.latency[keyPath: value] }.max() ?? 0
-      if let found = worst.first(where: { $0.latency[keyPath: value] >= max(least, top / 2) }) {
-        return (found, least == Self.highTail)
-      }
+      let least = max(threshold, (worst.map(time).max() ?? 0) / 2)
+      if let found = worst.first(where: { time($0) >= least }) { return (found, isTail) }
     }
     return nil
   }

@@ -75,9 +75,10 @@ extension Frame {
     return items.isEmpty ? [] : folded(items, to: options.width)
   }
 
-  /// Returns the label at the end of a curve. It starts with the curve's mark if marks are drawn.
+  /// Returns the label at the end of one of `count` curves, followed by the curve's mark if that is
+  /// what tells them apart.
   func endLabel(_ parts: String..., pen: Pen, of count: Int) -> String {
-    let mark = glyphs.hasBraille || count == 1 ? "" : "(\(pen.mark))"
+    let mark = charset == .braille || count == 1 ? "" : "(\(pen.mark))"
     return (parts + [mark]).filter { !$0.isEmpty }.joined(separator: " ")
   }
 }

@@ -96,7 +96,7 @@ struct DistributionChart {
     return zip(curves, shares).flatMap { curve, shares in
       (0..<rows).reversed().map { row in
         let cells = shares.map { share in
-          frame.glyphs.bar(Int((share / top * Double(rows * 8)).rounded(.up)) - row * 8)
+          frame.charset.bar(Int((share / top * Double(rows * 8)).rounded(.up)) - row * 8)
         }
         let label = row == rows - 1 ? PlainNumber.share(Int64(top * 1e6)) : row == 0 ? "0%" : ""
         let name = row == 0 ? curve.source.name : ""
@@ -109,7 +109,7 @@ struct DistributionChart {
   private func percentileTable(_ curves: [Curve]) -> [Line] {
     let shown = Statistic.allCases.filter { $0.partsPerMillion != nil }
     var table = ReportTable()
-    for statistic in shown { table.add(.init(title: statistic.rawValue, preferred: 9)) }
+    for statistic in shown { table.add(.number(statistic.rawValue, preferred: 9)) }
     table.rows = curves.map { source, histogram in
       [Span(source.name, source.pen.style)]
         + frame.texts(.duration, shown.map(histogram.value)).map { Span($0) }
@@ -127,7 +127,7 @@ struct DistributionChart {
         let count = histogram.nonZero.reduce(0) { $0 + (range ~= $1.value ? $1.count : 0) }
         return PlainNumber.share(partsPerMillion(count, of: histogram.count))
       }
-      table.add(.init(title: source.name, preferred: 9, gap: 2), shares)
+      table.add(.number(source.name, preferred: 9, gap: 2), shares)
     }
     return table.lines(in: frame.width)
   }

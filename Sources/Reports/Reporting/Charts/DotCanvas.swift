@@ -33,7 +33,7 @@ struct DotCanvas {
   private var cells: [(dots: UInt8, pen: Pen)?]
 
   init(columns: Int, rows: Int, frame: Frame) {
-    (self.columns, self.rows, isBraille) = (columns, rows, frame.glyphs.hasBraille)
+    (self.columns, self.rows, isBraille) = (columns, rows, frame.charset == .braille)
     hasColor = frame.options.color && frame.options.theme != .mono
     cells = Array(repeating: nil, count: columns * rows)
   }

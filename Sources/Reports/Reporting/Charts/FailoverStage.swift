@@ -13,35 +13,22 @@ enum FailoverStage: String, CaseIterable {
     outcome.value(.failover, .p50, filter: filter).interval?.median
   }
 
-  /// The event that marks the stage, as a clause that follows "time from the fault until".
-  var meaning: String {
-    switch self {
-    case .detected: "the hub marks the cluster NotReady"
-    case .evicted: "the hub evicts its workloads"
-    case .placed: "the hub reschedules them"
-    case .shown: "the new cluster has the Work object"
-    case .started: "a pod is ready in the new cluster"
-    case .published: "other clusters know the new endpoint"
-    case .found: "a lookup returns the new endpoint"
-    case .reached: "a call to the new endpoint succeeds"
-    case .returned: "the workload has failed back"
-    case .mistaken: "the hub marks a healthy cluster NotReady"
-    }
-  }
-
   /// The label of a table row with the time until this stage.
-  var title: String {
+  var title: String { "\(texts.label) after" }
+
+  /// A short label, and the stage's event as a clause that follows "time from the fault until".
+  var texts: (label: String, event: String) {
     switch self {
-    case .detected: "failure detected after"
-    case .evicted: "workloads evicted after"
-    case .placed: "rescheduled after"
-    case .shown: "Work delivered after"
-    case .started: "new pod ready after"
-    case .published: "endpoint published after"
-    case .found: "endpoint resolved after"
-    case .reached: "first call served after"
-    case .returned: "failback after"
-    case .mistaken: "false detection after"
+    case .detected: ("failure detected", "the hub marks the cluster NotReady")
+    case .evicted: ("workloads evicted", "the hub evicts its workloads")
+    case .placed: ("rescheduled", "the hub reschedules them")
+    case .shown: ("Work delivered", "the new cluster has the Work object")
+    case .started: ("new pod ready", "a pod is ready in the new cluster")
+    case .published: ("endpoint published", "other clusters know the new endpoint")
+    case .found: ("endpoint resolved", "a lookup returns the new endpoint")
+    case .reached: ("first call served", "a call to the new endpoint succeeds")
+    case .returned: ("failback", "the workload has failed back")
+    case .mistaken: ("false detection", "the hub marks a healthy cluster NotReady")
     }
   }
 }

@@ -11,7 +11,7 @@ struct FailoverTable {
     guard outcomes.contains(where: { $0.hasData(.failover) }) else { return nil }
     var table = ReportTable("time from the fault until")
     if outcomes.count == 1 {
-      for title in ["median", "slowest"] { table.add(.init(title: title, preferred: 10)) }
+      for title in ["median", "slowest"] { table.add(.number(title, preferred: 10)) }
     } else {
       for name in outcomes.pageNames {
         table.add(.init(title: name.letter, preferred: 10, style: name.style, pageName: name))
@@ -23,7 +23,7 @@ struct FailoverTable {
         times.append(outcomes[0].histogram(.failover, filter: stage.filter).value(of: .max))
       }
       guard times.contains(where: { $0 != nil }) else { continue }
-      table.addRow([stage.meaning] + frame.texts(.duration, times))
+      table.addRow([stage.texts.event] + frame.texts(.duration, times))
     }
     return table
   }

@@ -61,7 +61,6 @@ struct FaultLanes {
     }
     return forms.filter { $0 >= 0 && $0 + $1.count <= axis.columns }.map { ($0, Array($1)) }
   }
-
 }
 
 extension String {

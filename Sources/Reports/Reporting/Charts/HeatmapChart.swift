@@ -16,7 +16,7 @@ struct HeatmapChart {
     let distinct = outcomes.withDistinctRoundTrips
     let lines = joined(distinct.map { roundTrips($0, isNamed: distinct.count > 1) } + [latencies()])
     let legend = ["under 5 ms", "under 20 ms", "under 100 ms", "100 ms or more"].enumerated()
-      .map { "\(frame.glyphs.shade($0)) \($1)" }
+      .map { "\(frame.charset.shade($0)) \($1)" }
     return lines.isEmpty ? [] : lines + folded(legend, to: frame.width)
   }
 
@@ -24,14 +24,14 @@ struct HeatmapChart {
   private func cell(_ nanoseconds: Int64?) -> String {
     guard let nanoseconds else { return "-" }
     return NumberText.fixed(nanoseconds, per: 1_000_000, decimals: 1) + " "
-      + frame.glyphs.shade(Self.shade(of: nanoseconds))
+      + frame.charset.shade(Self.shade(of: nanoseconds))
   }
 
   private func roundTrips(_ outcome: Outcome, isNamed: Bool) -> [Line] {
     let prefix = outcome.regions.commonProvider
     let names = outcome.regions.map { String($0.dropFirst(prefix.count)) }
     var table = ReportTable("from \\ to")
-    for name in names { table.add(.init(title: name, gap: 2)) }
+    for name in names { table.add(.number(name, gap: 2)) }
     for (name, row) in zip(names, outcome.roundTrips) {
       table.addRow([name] + names.indices.map { cell(row.dropFirst($0).first) })
     }

@@ -68,9 +68,9 @@ struct LeaderChart {
   /// Returns the leaders of each cluster as a table.
   private func table(_ outcome: Outcome, _ run: SeedResult) -> ReportTable {
     var table = ReportTable("cluster", preferred: 12)
-    table.add(.init(title: "leader", alignment: .left, preferred: 16))
-    table.add(.init(title: "term", preferred: 6))
-    table.add(.init(title: "from", preferred: 10))
+    table.add(.text("leader", preferred: 16))
+    table.add(.number("term", preferred: 6))
+    table.add(.number("from", preferred: 10))
     for cluster in outcome.clusters.map(\.name) {
       for interval in run.leaders(of: cluster, until: outcome.duration) {
         let (term, start) = (interval.leader == nil ? "-" : "\(interval.term)", interval.start)

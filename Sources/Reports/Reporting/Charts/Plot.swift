@@ -27,10 +27,9 @@ struct Plot {
   }
 
   /// The number of dots across the drawing area. A braille character is two dots wide.
-  var dotColumns: Int { frame.glyphs.hasBraille ? 2 * columns : columns }
+  var dotColumns: Int { frame.charset == .braille ? 2 * columns : columns }
 
-  /// Returns `curves` drawn in `rows` lines. Where tick labels would collide, the earlier tick is
-  /// kept.
+  /// Returns `curves` drawn in `rows` lines. Earlier ticks win where labels would collide.
   func lines(_ curves: [Curve], ticks: [Tick], rows: Int) -> [Line] {
     var canvas = DotCanvas(columns: columns, rows: rows, frame: frame)
     for curve in curves.reversed() { canvas.draw(curve.heights, with: curve.pen) }
@@ -74,8 +73,7 @@ struct Plot {
     FaultLanes(axis: axis, run: run).lanes().map { lane("faults", $0) }
   }
 
-  /// Returns the horizontal axis and its labels. Where labels would collide, the earlier tick is
-  /// kept.
+  /// Returns the horizontal axis and its labels. Earlier ticks win where labels would collide.
   func axis(_ ticks: [Tick]) -> [Line] {
     var rule = [Character](repeating: "─", count: columns)
     var labels = [Character](repeating: " ", count: frame.options.width)

@@ -38,7 +38,7 @@ struct StalenessChart {
       }
       for series in all[index].prefix(Self.maxStrips) {
         let cells = time.maxima(of: series).map { value in
-          value.map { age in age == 0 ? "·" : shade(Self.shadeThresholds.count { age >= $0 }) }
+          value.map { age in age == 0 ? "·" : shadeGlyph(Self.shadeThresholds.count { age >= $0 }) }
             ?? " "
         }
         lines.append(
@@ -50,7 +50,7 @@ struct StalenessChart {
       lines += plot.faultLanes(runs[index], time)
     }
     let legend = ["under 100 ms", "under 1 s", "under 10 s", "10 s or more"].enumerated()
-      .map { "\(shade($0)) \($1)" }
+      .map { "\(shadeGlyph($0)) \($1)" }
     return lines + plot.axis(time.ticks) + folded(["· fresh"] + legend, to: frame.options.width)
   }
 
@@ -61,8 +61,8 @@ struct StalenessChart {
     }
   }
 
-  private func shade(_ level: Int) -> String {
-    String(Array(frame.glyphs.charset == .ascii ? "-+*#" : "░▒▓█")[level])
+  private func shadeGlyph(_ level: Int) -> String {
+    String(Array(frame.charset == .ascii ? "-+*#" : "░▒▓█")[level])
   }
 
   private func pairLabel(_ series: SeriesRecord, _ outcome: Outcome) -> String {
@@ -81,7 +81,7 @@ struct StalenessChart {
     let statistics: [Statistic] = [.p50, .p99, .max]
     var table = ReportTable("reading region")
     for title in ["reads"] + statistics.map(\.rawValue) {
-      table.add(.init(title: title, preferred: 10))
+      table.add(.number(title, preferred: 10))
     }
     for region in outcome.labelValues(.to, of: .staleness) {
       let histogram = outcome.histogram(.staleness, filter: Labels(.to, region))

@@ -62,5 +62,4 @@ struct TerminalCharts {
     let runs = outcomes.enumerated().compactMap { $1.chartedRun(judgements.dropFirst($0).first) }
     return runs.count == outcomes.count ? runs : nil
   }
-
 }

@@ -9,10 +9,11 @@ struct TimelineChart {
   let runs: [SeedResult]
   let frame: Frame
 
+  private typealias Source = ChartPanel.Source
   private typealias Curve = (series: SeriesRecord, pen: Pen, label: String)
   /// A row below the plot: its left label, its lines for a given time axis, and its right label.
   private typealias Lane = (
-    label: String, cells: (TimeAxis) -> [String], name: String, style: Style
+    left: String, cells: (TimeAxis) -> [String], right: String, style: Style
   )
 
   /// Returns the whole chart. With `rows`, returns only one plot of that height, the failures and
@@ -32,14 +33,14 @@ struct TimelineChart {
     }
     let lanes = self.lanes(sources, isBrief: rows != nil)
     let plot = Plot(
-      frame, left: lanes.map(\.label),
-      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.name))
+      frame, left: lanes.map(\.left),
+      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.right))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     let values = plots.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
     let axis = LogAxis(covering: values)
     let below =
       lanes.flatMap { lane in
-        lane.cells(time).map { plot.lane(lane.label, $0, lane.name, style: lane.style) }
+        lane.cells(time).map { plot.lane(lane.left, $0, lane.right, style: lane.style) }
       } + plot.axis(time.ticks) + (rows == nil ? legend : [])
     let height = rows ?? frame.plotRows(panels: plots.count, beside: below.count + plots.count)
     let above = plots.flatMap { title, curves in
@@ -75,20 +76,16 @@ struct TimelineChart {
     return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
   }
 
-  private func series(_ metric: Metric, _ statistic: Statistic, of source: ChartPanel.Source)
-    -> SeriesRecord?
+  private func series(_ metric: Metric, _ statistic: Statistic, of source: Source) -> SeriesRecord?
   {
     runs[source.scenario].series.first {
       $0.metric == metric && $0.statistic == statistic && $0.labels == source.filter
     }
   }
 
-  /// Returns the median and the p99 in one plot if `panel` has one source, and else a plot for
-  /// each.
+  /// Returns one plot with the median and the p99 of a single source, or else a plot for each.
   private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Curve])] {
-    func curve(_ statistic: Statistic, _ source: ChartPanel.Source, _ name: String, _ pen: Pen)
-      -> Curve?
-    {
+    func curve(_ statistic: Statistic, _ source: Source, _ name: String, _ pen: Pen) -> Curve? {
       series(metric, statistic, of: source).map { ($0, pen, frame.endLabel(name, pen: pen, of: 2)) }
     }
     let title = "\(metric.entry.title)\(panel.titleSuffix) over time"
@@ -127,7 +124,7 @@ struct TimelineChart {
 
   /// Returns the lanes for throughput, failures, faults and leaders. With `isBrief`, returns only
   /// failures and faults.
-  private func lanes(_ sources: [ChartPanel.Source], isBrief: Bool) -> [Lane] {
+  private func lanes(_ sources: [Source], isBrief: Bool) -> [Lane] {
     let scenarios = ChartPanel.allClients(outcomes, metric).sources
     let failures = sources.compactMap { source -> Lane? in
       guard var series = series(.okRatio, .value, of: source) else { return nil }
@@ -160,13 +157,13 @@ struct TimelineChart {
   /// Returns a line with a bar for each column of `axis`. The value `full` fills a cell.
   private func bars(_ series: SeriesRecord, full: Int64, _ axis: TimeAxis) -> [String] {
     let cells = axis.maxima(of: series).map { value in
-      frame.glyphs.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
+      frame.charset.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
     }
     return [String(cells)]
   }
 
   /// Returns a lane for a single cluster, or for each of up to four whose leader changed.
-  private func leaderLanes(of source: ChartPanel.Source) -> [Lane] {
+  private func leaderLanes(of source: Source) -> [Lane] {
     let all = source.outcome.clusters.map {
       runs[source.scenario].leaders(of: $0.name, until: .max)
     }

@@ -32,7 +32,7 @@ struct TrafficTable {
       guard outcomes.count < 3 else { continue }
       let messages = groups.map { perDay(.wanMessages, of: $0, in: outcome) }
       let texts = messages.map { $0 == 0 ? "-" : Quantity.count.text($0) } + cost.map { _ in "" }
-      table.add(.init(title: "messages", preferred: 9), texts)
+      table.add(.number("messages", preferred: 9), texts)
     }
     return table
   }

@@ -22,21 +22,16 @@ struct Change {
     isUnmeasured: Bool = false
   ) {
     ratio = PairedRatio(of: Self.pairs(base, other))
-    guard let ratio else {
+    interval = ratio.flatMap { $0.count > 1 ? RatioText.interval($0) : nil } ?? "-"
+    if let ratio, ratio.includesOne || Self.isNoise(ratio.median, noisePercent) {
+      (text, verdict) = ("~", .same)
+    } else if let ratio {
+      text = RatioText.text(ratio.median)
+      verdict = Self.verdict(measure.better, isMore: ratio.median > 1)
+    } else {
       (text, verdict) =
         isUnmeasured
         ? ("-", .none) : Self.oneSided(measure, base.interval?.median, other.interval?.median)
-      interval = "-"
-      return
-    }
-    interval = ratio.count > 1 ? RatioText.interval(ratio) : "-"
-    let isNoise = Self.isNoise(ratio.median, noisePercent)
-    if ratio.includesOne || isNoise {
-      text = "~"
-      verdict = .same
-    } else {
-      text = RatioText.text(ratio.median)
-      verdict = Self.verdict(measure.better, isMore: ratio.median > 1)
     }
   }
 

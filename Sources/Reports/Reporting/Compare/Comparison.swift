@@ -20,7 +20,6 @@ struct Comparison {
       values[outcome].interval.map { scale.text($0.median) }
         ?? (unmeasured[outcome] ? "not measured" : "-")
     }
-
   }
 
   let outcomes: [Outcome]
@@ -44,5 +43,4 @@ struct Comparison {
         }, unmeasured: unmeasured)
     }
   }
-
 }

@@ -9,9 +9,8 @@ struct ComparisonTable {
   private let frame: Frame
 
   init(_ outcomes: [Outcome], _ judgements: [Judgement], _ frame: Frame) {
-    (comparison, self.judgements, self.frame) = (
-      Comparison(outcomes, frame.options), judgements, frame
-    )
+    comparison = Comparison(outcomes, frame.options)
+    (self.judgements, self.frame) = (judgements, frame)
   }
 
   private var outcomes: [Outcome] { comparison.outcomes }
@@ -44,17 +43,17 @@ struct ComparisonTable {
         .init(title: "\(letter(index)) median", preferred: width, gap: gap, style: .series(index)),
         rows.map { $0.median(index) })
       if frame.isWide {
-        let title = "[\(isPair ? "" : letter(index) + " ")\(interval)]"
-        table.add(
-          .init(
-            title: title, alignment: .left, preferred: isPair ? 14 : 0, priority: isPair ? 5 : 8),
-          rows.map { $0.scale.bracketed($0.values[index].interval) })
+        let column: ReportTable.Column =
+          isPair
+          ? .text("[\(interval)]", preferred: 14, priority: 5)
+          : .text("[\(letter(index)) \(interval)]", priority: 8)
+        table.add(column, rows.map { $0.scale.bracketed($0.values[index].interval) })
       }
       if index > 0 { addChanges(ofScenario: index, to: &table) }
     }
     if frame.isWide, judgements.contains(where: { !$0.items.isEmpty }) {
       table.add(
-        .init(title: "expect", alignment: .left, preferred: isPair ? 6 : 0, priority: 4),
+        .text("expect", preferred: isPair ? 6 : 0, priority: 4),
         cells: rows.map { expectation(on: $0.measure) })
     }
     return table
@@ -65,8 +64,7 @@ struct ComparisonTable {
     let (changes, isMarkdown) = (rows.map { $0.changes[index - 1] }, frame.format == .markdown)
     let prefix = isPair || isMarkdown ? "" : "\(letter(index)) "
     table.add(
-      .init(title: "\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3),
-      changes.map(\.text))
+      .number("\(letter(index)) vs A", preferred: 7, priority: isPair ? 0 : 3), changes.map(\.text))
     let title =
       !prefix.isEmpty ? "\(prefix)vs A, \(interval)" : frame.isWide ? "[\(interval)]" : interval
     var column = ReportTable.Column(
@@ -74,7 +72,7 @@ struct ComparisonTable {
     if isPair { (column.preferred, column.gap, column.priority) = (12, 2, 6) }
     table.add(column, changes.map(\.interval))
     table.add(
-      .init(title: "\(prefix)verdict", alignment: .left, preferred: 7, priority: 3),
+      .text("\(prefix)verdict", preferred: 7, priority: 3),
       cells: changes.map { Span($0.verdict.rawValue, $0.verdict.style) })
   }
 
@@ -84,14 +82,13 @@ struct ComparisonTable {
       item.rule.subject == .metric(measure.metric, measure.statistic)
         && item.rule.filter == measure.filter && item.rule.window == nil
     }
-    return item.map { Span($0.word, $0.style) } ?? Span("")
+    return item.map { Span($0.verdictText.short, $0.style) } ?? Span("")
   }
 
   /// Returns the letter, the name and the description of a scenario.
   private func scenarioLines(_ index: Int) -> [Line] {
-    let (outcome, width) = (
-      outcomes[index], min(outcomes.map(\.name).width, frame.isNarrow ? 12 : 24)
-    )
+    let outcome = outcomes[index]
+    let width = min(outcomes.map(\.name).width, frame.isNarrow ? 12 : 24)
     let (baseline, indent) = (index == 0 ? "      (baseline)" : "", width + 6)
     let fits = indent + outcome.summary.columns + baseline.columns <= frame.width
     let parts =

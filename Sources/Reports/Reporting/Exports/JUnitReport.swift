@@ -11,7 +11,7 @@ enum JUnitReport {
     var text = ""
   }
 
-  static func text(_ outcomes: [Outcome], _ judgements: [Judgement], interruption: String? = nil)
+  static func text(_ outcomes: [Outcome], _ judgements: [Judgement], interruption: String?)
     -> String
   {
     var suites = zip(outcomes, judgements).map { ($0.name, testCases($1)) }
@@ -32,9 +32,8 @@ enum JUnitReport {
   }
 
   private static func countAttributes(_ cases: [TestCase]) -> String {
-    let (failures, errors) = (
-      cases.count { $0.element == "failure" }, cases.count { $0.element == "error" }
-    )
+    let failures = cases.count { $0.element == "failure" }
+    let errors = cases.count { $0.element == "error" }
     return " tests=\"\(cases.count)\" failures=\"\(failures)\" errors=\"\(errors)\""
   }
 

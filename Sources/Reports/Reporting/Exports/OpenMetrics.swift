@@ -22,7 +22,7 @@ enum OpenMetrics {
   /// Returns the TYPE, UNIT and HELP lines of `metric`.
   private static func metadataLines(of metric: Metric) -> String {
     let (name, kind) = (name(of: metric), metric.entry.kind)
-    let unit = unit(of: metric)
+    let unit = baseUnit(of: metric).name
     return "# TYPE \(name) \(kind == .distribution ? "summary" : "gauge")\n"
       + (unit.isEmpty ? "" : "# UNIT \(name) \(unit)\n")
       + "# HELP \(name) \(escaped(metric.entry.meaning))\n"
@@ -30,21 +30,19 @@ enum OpenMetrics {
 
   /// Returns the samples of `record`, with the labels of its `run` before the record's own.
   private static func sampleLines(_ record: MetricRecord, _ run: [(String, String)]) -> String {
-    let (metric, name) = (record.metric, name(of: record.metric))
+    let (name, unit) = (name(of: record.metric), baseUnit(of: record.metric).size)
     let labels = run + record.labels.pairs.map { ($0.name.rawValue, $0.value) }
-    switch record.value {
-    case .scalar(let value): return "\(name)\(labelSet(labels)) \(valueText(value, metric))\n"
-    case .distribution(let samples):
-      let quantiles = Statistic.allCases.compactMap { statistic -> String? in
-        guard let share = statistic.partsPerMillion, let value = samples.value(of: statistic)
-        else { return nil }
-        let quantile = decimal(share, per: 1_000_000)
-        return "\(name)\(labelSet(labels + [("quantile", quantile)])) \(valueText(value, metric))\n"
-      }
-      let sum = Int64(clamping: samples.sum)
-      return quantiles.joined() + "\(name)_sum\(labelSet(labels)) \(valueText(sum, metric))\n"
-        + "\(name)_count\(labelSet(labels)) \(samples.count)\n"
+    func line(_ suffix: String, _ value: String, _ extra: [(String, String)] = []) -> String {
+      let pairs = (labels + extra).map { "\($0)=\"\(escaped($1))\"" }
+      return "\(name)\(suffix){\(pairs.joined(separator: ","))} \(value)\n"
     }
+    guard let samples = record.samples else { return line("", decimal(record.scalar, per: unit)) }
+    let quantiles = record.statistics.compactMap { statistic, value -> String? in
+      guard let share = statistic.partsPerMillion, let value else { return nil }
+      return line("", decimal(value, per: unit), [("quantile", decimal(share, per: 1_000_000))])
+    }
+    return quantiles.joined() + line("_sum", decimal(Int64(clamping: samples.sum), per: unit))
+      + line("_count", "\(samples.count)")
   }
 
   /// Returns the exported name of `metric`, such as "fedsim_client_write_latency_seconds".
@@ -54,31 +52,19 @@ enum OpenMetrics {
       if character.isUppercase { name += "_" }
       name += character == "." ? "_" : character.lowercased()
     }
-    let unit = unit(of: metric)
+    let unit = baseUnit(of: metric).name
     return unit.isEmpty || name.hasSuffix("_" + unit) ? name : "\(name)_\(unit)"
   }
 
-  private static func unit(of metric: Metric) -> String {
+  /// Returns the format's unit for `metric`, and the number of stored units that make one of it.
+  private static func baseUnit(of metric: Metric) -> (name: String, size: Int64) {
     switch metric.entry.unit {
-    case .duration: "seconds"
-    case .bytes: "bytes"
-    case .ratio: "ratio"
-    case .count, .rate: ""
+    case .duration: ("seconds", 1_000_000_000)
+    case .bytes: ("bytes", 1)
+    case .ratio: ("ratio", 1_000_000)
+    case .rate: ("", 1_000)
+    case .count: ("", 1)
     }
-  }
-
-  /// Returns `value` in the format's base units: seconds, fractions or events per second.
-  private static func valueText(_ value: Int64, _ metric: Metric) -> String {
-    switch metric.entry.unit {
-    case .duration: decimal(value, per: 1_000_000_000)
-    case .ratio: decimal(value, per: 1_000_000)
-    case .rate: decimal(value, per: 1_000)
-    case .count, .bytes: "\(value)"
-    }
-  }
-
-  private static func labelSet(_ labels: [(String, String)]) -> String {
-    "{" + labels.map { "\($0.0)=\"\(escaped($0.1))\"" }.joined(separator: ",") + "}"
   }
 
   private static func escaped(_ text: String) -> String {

@@ -5,51 +5,73 @@ import Results
 /// with tracks for each cluster's leaders, for faults and for operator steps, and a counter for
 /// each series.
 enum TraceEvents {
-  private typealias Members = [(key: String, value: JSONNode)]
   private typealias Interval = (name: String, start: Int64, end: Int64)
 
-  static func text(_ outcomes: [Outcome], interruption: String? = nil) -> String {
-    var (events, number) = ([JSONNode](), 0)
-    for outcome in outcomes {
-      for run in outcome.runs {
-        number += 1
-        let name = "\(outcome.name), seed \(run.seed)" + (interruption.map { " (\($0))" } ?? "")
-        events.append(metadataEvent("process_name", name, number, 0))
-        events += self.events(of: run, outcome, process: number)
-      }
+  /// One row of the viewer: a thread of a process. Thread 0 stands for the process itself.
+  private struct Track {
+    let process: Int
+    var thread: Int = 0
+
+    /// Returns an event of the type `phase`, with the one extra member that this type needs.
+    func event(_ phase: String, _ name: String, at time: Int64, _ extra: (String, JSONNode))
+      -> JSONNode
+    {
+      .object([
+        ("ph", .string(phase)), ("name", .string(name)), ("ts", microseconds(time)),
+        ("pid", .number(process)), ("tid", .number(thread)), extra,
+      ])
+    }
+
+    /// Returns the event that names this track, followed by one for each of `intervals`.
+    func events(named name: String, _ intervals: [Interval] = []) -> [JSONNode] {
+      let key = thread == 0 ? "process_name" : "thread_name"
+      return [event("M", key, at: 0, ("args", ["name": .string(name)]))]
+        + intervals.map { event("X", $0, at: $1, ("dur", microseconds($2 - $1))) }
+    }
+
+    private func microseconds(_ time: Int64) -> JSONNode { .verbatim(decimal(time, per: 1_000)) }
+  }
+
+  static func text(_ outcomes: [Outcome], interruption: String?) -> String {
+    let runs = outcomes.flatMap { outcome in outcome.runs.map { (outcome: outcome, run: $0) } }
+    let events = zip(1..., runs).flatMap { process, pair in
+      let name =
+        "\(pair.outcome.name), seed \(pair.run.seed)" + (interruption.map { " (\($0))" } ?? "")
+      return Track(process: process).events(named: name)
+        + Self.events(of: pair.run, pair.outcome, process: process)
     }
     let lines = events.map { $0.text(.compact) }.joined(separator: ",\n")
     return "{\"displayTimeUnit\":\"ms\",\"traceEvents\":[\n\(lines)\n]}\n"
   }
 
-  private static func events(
-    of run: SeedResult, _ outcome: Outcome, process: Int
-  ) -> [JSONNode] {
+  private static func events(of run: SeedResult, _ outcome: Outcome, process: Int) -> [JSONNode] {
+    let verbs: [TimelineEvent.Kind: String] = [
+      .preVote: "starts a pre-vote", .crash: "crashes", .restart: "restarts",
+    ]
     var events: [JSONNode] = []
-    for (track, cluster) in outcome.clusters.enumerated() {
-      events.append(metadataEvent("thread_name", "leader of \(cluster.name)", process, track + 1))
-      for interval in run.leaders(of: cluster.name, until: run.endTime) {
-        guard let name = interval.leader.map({ "\($0), term \(interval.term)" }) else { continue }
-        events.append(durationEvent(name, interval.start, interval.end, process, track + 1))
+    for (index, cluster) in outcome.clusters.map(\.name).enumerated() {
+      let track = Track(process: process, thread: index + 1)
+      let terms: [Interval] = run.leaders(of: cluster, until: run.endTime).compactMap { interval in
+        interval.leader.map { ("\($0), term \(interval.term)", interval.start, interval.end) }
       }
-      for event in run.timeline where event.cluster == cluster.name {
-        guard let verb = verb(for: event.kind) else { continue }
-        events.append(
-          Self.event("i", "\(event.subject) \(verb)", event.time, process, track + 1, [("s", "t")]))
+      events += track.events(named: "leader of \(cluster)", terms)
+      events += run.timeline.filter { $0.cluster == cluster }.compactMap { event in
+        verbs[event.kind].map {
+          track.event("i", "\(event.subject) \($0)", at: event.time, ("s", "t"))
+        }
       }
     }
-    let tracks: [(String, TimelineEvent.Kind, TimelineEvent.Kind)] = [
+    let kinds: [(String, TimelineEvent.Kind, TimelineEvent.Kind)] = [
       ("faults", .faultStarted, .faultEnded), ("operators", .stepStarted, .stepEnded),
     ]
-    for (index, (name, start, end)) in tracks.enumerated() {
+    for (index, (name, start, end)) in kinds.enumerated() {
       for (number, lane) in lanes(of: intervals(from: start, to: end, in: run)).enumerated() {
-        let track = outcome.clusters.count + 1 + index + number * tracks.count
+        let thread = outcome.clusters.count + 1 + index + number * kinds.count
         let title = number == 0 ? name : "\(name) \(number + 1)"
-        events.append(metadataEvent("thread_name", title, process, track))
-        events += lane.map { durationEvent($0.name, $0.start, $0.end, process, track) }
+        events += Track(process: process, thread: thread).events(named: title, lane)
       }
     }
-    return events + run.series.flatMap { counterEvents($0, process) }
+    return events + run.series.flatMap { counterEvents($0, on: Track(process: process)) }
   }
 
   /// Pairs each start with its end. What has not ended lasts until the end of the run.
@@ -79,53 +101,15 @@ enum TraceEvents {
     return lanes
   }
 
-  /// Returns what a member does in an event that is shown as an instant; nil for other events.
-  private static func verb(for kind: TimelineEvent.Kind) -> String? {
-    switch kind {
-    case .preVote: "starts a pre-vote"
-    case .crash: "crashes"
-    case .restart: "restarts"
-    default: nil
-    }
-  }
-
   /// Returns a counter event for each step of `series` that has a value.
-  private static func counterEvents(_ series: SeriesRecord, _ process: Int) -> [JSONNode] {
-    let labels = series.labels.pairs.map { " \($0.name.rawValue)=\($0.value)" }.joined()
+  private static func counterEvents(_ series: SeriesRecord, on track: Track) -> [JSONNode] {
+    let labels = series.labels.assignments.map { " " + $0 }.joined()
     let name = "\(series.metric.rawValue) \(series.statistic.rawValue)\(labels)"
     let unit = series.statistic == .count ? Metric.Unit.count : series.metric.entry.unit
     return series.values.enumerated().compactMap { step, value in
       guard let value else { return nil }
       let number = JSONNode.object([(unit.display.name, .verbatim(unit.displayed(value)))])
-      return event("C", name, Int64(step) * series.step, process, 0, [("args", number)])
+      return track.event("C", name, at: Int64(step) * series.step, ("args", number))
     }
-  }
-
-  private static func durationEvent(
-    _ name: String, _ start: Int64, _ end: Int64, _ process: Int, _ track: Int
-  ) -> JSONNode {
-    event("X", name, start, process, track, [("dur", microseconds(end - start))])
-  }
-
-  /// Returns the event that names a process or a track, as `key` says.
-  private static func metadataEvent(
-    _ key: String, _ name: String, _ process: Int, _ track: Int
-  ) -> JSONNode {
-    event("M", key, 0, process, track, [("args", ["name": .string(name)])])
-  }
-
-  /// Returns a trace event of the type `phase`, with the `extra` members of that type.
-  private static func event(
-    _ phase: String, _ name: String, _ time: Int64, _ process: Int, _ track: Int, _ extra: Members
-  ) -> JSONNode {
-    .object(
-      [
-        ("ph", .string(phase)), ("name", .string(name)), ("ts", microseconds(time)),
-        ("pid", .number(process)), ("tid", .number(track)),
-      ] + extra)
-  }
-
-  private static func microseconds(_ time: Int64) -> JSONNode {
-    .verbatim(decimal(time, per: 1_000))
   }
 }

@@ -9,19 +9,21 @@ package struct Frame {
   let isWide: Bool
   /// Whether the terminal is too narrow for charts, which then become tables.
   let isNarrow: Bool
-  let glyphs: Glyphs
   let options: ReportOptions
 
   /// Creates a frame. Markdown and HTML ignore the terminal's width and have no character charts.
   init(_ options: ReportOptions, _ format: ReportFormat = .terminal) {
     var options = options
+    options.width = min(max(options.width, 40), 200)
     if format != .terminal {
       (options.width, options.accessible) = (format == .html ? 120 : 80, true)
     }
     (isWide, isNarrow) = (options.width >= 100, options.width < 60)
     width = min(options.width, isWide ? 120 : 80)
-    (self.format, self.options, glyphs) = (format, options, Glyphs(charset: options.charset))
+    (self.format, self.options) = (format, options)
   }
+
+  var charset: ReportOptions.Charset { options.charset }
 
   /// Returns `text` broken into lines that fit the width of running text.
   func wrapped(_ text: String, _ style: Style = .plain, indent: Int = 0) -> [Line] {
@@ -44,7 +46,7 @@ package struct Frame {
     return values.map { $0.map(scale.text) ?? "-" }
   }
 
-  /// The rows of the terminal, within reason; 24 if there is none.
+  /// The number of rows of the terminal, limited to 24 to 80; 24 for a pipe or a file.
   var height: Int { min(max(options.height ?? 24, 24), 80) }
 
   /// Returns the height of each of several plots that share a screen with `lines` other lines.
@@ -56,31 +58,26 @@ package struct Frame {
   var draws: Bool { !isNarrow && !options.accessible }
 }
 
-/// The characters that charts are drawn with under each charset. Box and text glyphs are replaced
-/// later, when the line is rendered; these depend on what they mean.
-struct Glyphs {
-  let charset: ReportOptions.Charset
+/// The characters of charts that differ between character sets. `TerminalRenderer` replaces box
+/// drawing characters by itself.
+extension ReportOptions.Charset {
 
-  var hasBraille: Bool { charset == .braille }
-
-  /// A bar of `eighths` eighths, 0 to 8, in one cell.
+  /// Returns a vertical bar that fills `eighths` eighths of one cell.
   func bar(_ eighths: Int) -> Character {
-    let levels = charset == .ascii ? Array(" .:-=+*#@") : Array(" ▁▂▃▄▅▆▇█")
+    let levels = self == .ascii ? Array(" .:-=+*#@") : Array(" ▁▂▃▄▅▆▇█")
     return levels[min(max(eighths, 0), 8)]
   }
 
   /// Returns a bar that fills `share` of `width` cells.
   func horizontalBar(_ share: Double, of width: Int) -> String {
     let eighths = Int(share * Double(width * 8) + 0.5)
-    guard charset != .ascii else { return String(repeating: "#", count: (eighths + 4) / 8) }
+    guard self != .ascii else { return String(repeating: "#", count: (eighths + 4) / 8) }
     let rest = eighths % 8 == 0 ? "" : String(Array("▏▎▍▌▋▊▉")[eighths % 8 - 1])
     return String(repeating: "█", count: eighths / 8) + rest
   }
 
-  /// Shades from light to dark.
+  /// Returns two characters of a shade, from 0 for the lightest to 3.
   func shade(_ level: Int) -> String {
-    let shades =
-      charset == .ascii ? ["..", "::", "++", "##"] : ["░░", "▒▒", "▓▓", "██"]
-    return shades[min(max(level, 0), 3)]
+    (self == .ascii ? ["..", "::", "++", "##"] : ["░░", "▒▒", "▓▓", "██"])[level]
   }
 }

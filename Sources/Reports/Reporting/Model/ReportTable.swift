@@ -20,6 +20,17 @@ package struct ReportTable {
     var isOptional: Bool = false
     /// The heading in HTML; nil to use `title`. The style `good` highlights the whole column.
     var pageName: BadgedName?
+
+    /// Returns a left-aligned column.
+    static func text(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0) -> Self {
+      Self(title: title, alignment: .left, preferred: preferred, gap: gap, priority: priority)
+    }
+
+    /// Returns a right-aligned column.
+    static func number(_ title: String, preferred: Int = 0, gap: Int = 1, priority: Int = 0) -> Self
+    {
+      Self(title: title, preferred: preferred, gap: gap, priority: priority)
+    }
   }
 
   /// The columns. The first holds the row labels, and is repeated if the table is split.
@@ -36,7 +47,7 @@ package struct ReportTable {
 
   /// Creates a table with one column, which holds a label for each row.
   init(_ title: String = "", preferred: Int = 0, labels: [String] = []) {
-    columns = [Column(title: title, alignment: .left, preferred: preferred)]
+    columns = [.text(title, preferred: preferred)]
     rows = labels.map { [Span($0)] }
   }
 

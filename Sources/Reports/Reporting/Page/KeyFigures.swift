@@ -8,12 +8,12 @@ struct KeyFigures {
   /// The first four figures that were measured, in a fixed order of preference.
   var tiles: [Tile] {
     let kinds = facts.kinds
-    let medians = kinds.prefix(2).map { latency($0, isTail: false) }
+    let medians = kinds.prefix(2).map { latencyTile($0, isTail: false) }
     let isDisrupted = facts.contains { $0.hasFaults || $0.hasFailures }
     var all: [Tile?] = failover + medians.prefix(1)
     all += isDisrupted ? [downtime, failedRequests] : []
     all += [staleReads ?? replicationLag] + medians.dropFirst()
-    all += kinds.prefix(1).map { latency($0, isTail: true) }
+    all += kinds.prefix(1).map { latencyTile($0, isTail: true) }
     all += isDisrupted ? [] : [failedRequests, downtime]
     return Array(all.compactMap(\.self).prefix(4))
   }
@@ -22,14 +22,12 @@ struct KeyFigures {
   private func tile(_ label: String, _ texts: [String?], note: String) -> Tile? {
     guard texts.contains(where: { $0 != nil }) else { return nil }
     let cells = texts.map { $0 ?? "n/a" }
-    let values = cells.enumerated().map {
-      BadgedName($1, letter: facts.count > 1 ? letter($0) : "", style: .series($0))
-    }
+    let values = zip(facts.map(\.outcome).pageNames, cells).map { $0.labeling($1) }
     let best = ParsedQuantity.bestIndexes(of: cells, worst: ["overloaded", "never"])
     return Tile(label: label, values: values, best: best, note: note)
   }
 
-  private func latency(_ kind: ServiceKind, isTail: Bool) -> Tile? {
+  private func latencyTile(_ kind: ServiceKind, isTail: Bool) -> Tile? {
     let ranges = facts.map { $0.range(of: kind, isTail ? \.p99 : \.median) }
     let texts = zip(facts, ranges).map { facts, range in
       !facts.hasFaults && facts.isOverloaded ? "overloaded" : range.map(PlainNumber.span)

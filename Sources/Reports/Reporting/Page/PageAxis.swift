@@ -4,8 +4,7 @@ struct PageAxis {
   private let quantity: Quantity
   private let isLogarithmic: Bool
 
-  /// Creates an axis that includes all `values` and ends at a round number. A linear one starts at
-  /// 0.
+  /// Creates an axis that covers `values` up to a round number. A linear axis starts at 0.
   init(covering values: [Int64], _ quantity: Quantity, isLogarithmic: Bool) {
     scale = LogAxis(covering: isLogarithmic ? values : [1] + values)
     (self.quantity, self.isLogarithmic) = (quantity, isLogarithmic)

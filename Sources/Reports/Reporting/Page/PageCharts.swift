@@ -35,8 +35,10 @@ struct PageCharts {
 
   /// The downtime by stage, and the mean latency of each kind of request by cause.
   var breakdowns: [ReportBlock] {
-    let latencies = Attribution.Operation.allCases.compactMap(latency)
-    return [[downtime].compactMap(\.self), latencies].filter { !$0.isEmpty }.map { .waterfalls($0) }
+    let latencies = Attribution.Operation.allCases.compactMap(latencyBreakdown)
+    return [[downtimeBreakdown].compactMap(\.self), latencies].filter { !$0.isEmpty }.map {
+      .waterfalls($0)
+    }
   }
 
   /// A duration and its consecutive parts, in nanoseconds.
@@ -46,7 +48,7 @@ struct PageCharts {
 
   /// The downtime by stage: of up to four regions of one scenario, or of the worst region of each
   /// of several.
-  private var downtime: Waterfall? {
+  private var downtimeBreakdown: Waterfall? {
     let breakdowns = zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [Breakdown] in
       let facts = ServiceFacts(outcome: outcome)
       return facts.gaps.prefix(outcomes.count == 1 ? 4 : 1).compactMap { gap in
@@ -67,9 +69,9 @@ struct PageCharts {
 
   /// Returns the mean latency of `operation` by component: for each region of one scenario, or for
   /// each of several scenarios.
-  private func latency(_ operation: Attribution.Operation) -> Waterfall? {
+  private func latencyBreakdown(_ operation: Attribution.Operation) -> Waterfall? {
     func split(_ name: BadgedName, _ source: WhySplit, note: String = "") -> Breakdown {
-      let causes = WhyCause.allCases.map { ($0.shortName, $0.time(in: source.mean)) }
+      let causes = WhyCause.allCases.map { ($0.entry.name, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), note)
     }
     let isBefore = outcomes.contains { ServiceFacts(outcome: $0).isBeforeFaults }
@@ -80,13 +82,8 @@ struct PageCharts {
       }
       return waterfall("\(title), all regions", breakdowns)
     }
-    let sources = WhySplit.all(of: outcomes[0], operation)
-    let names = PlaceNames(outcomes[0], sources)
-    let breakdowns = sources.map {
-      let clients = names.sentencePlace($0)
-      return split(
-        BadgedName(clients, style: .series(0)), $0,
-        note: $0.sentence(operation, from: clients, near: names.region($0)))
+    let breakdowns = WhySplit.all(of: outcomes[0], operation).map {
+      split(BadgedName($0.label, style: .series(0)), $0, note: $0.sentence(operation))
     }
     return waterfall(
       "\(title), by \(operation == .watch ? "watcher" : "client") region", breakdowns)

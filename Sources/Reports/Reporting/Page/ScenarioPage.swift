@@ -45,7 +45,7 @@ struct ScenarioPage {
     return cover
   }
 
-  /// The title of a comparison: "Stretched cluster vs. federation" or "Comparison of 4 federations".
+  /// The title of a comparison: "Stretched cluster vs. federation" or "Comparison of 4 scenarios".
   private var comparisonTitle: String {
     outcomes.haveDistinctKinds
       ? outcomes.map(\.deploymentKind).joined(separator: " vs. ").capitalizedFirst
@@ -124,14 +124,12 @@ struct ScenarioPage {
   var violations: [ReportBlock] {
     var table = ReportTable("Invariant")
     table.caption = "Invariant violations (at most 10 per scenario)"
-    for title in ["Run", "Time", "Details"] { table.add(.init(title: title, alignment: .left)) }
+    for title in ["Run", "Time", "Details"] { table.add(.text(title)) }
     for (outcome, judgement) in zip(outcomes, judgements) {
       for found in judgement.violations.prefix(10) {
         let run = (report.isComparison ? "\(outcome.name), " : "") + "seed \(found.seed)"
-        let violation = found.violation
-        table.addRow([
-          violation.invariant, run, Quantity.duration.text(violation.time), violation.text,
-        ])
+        let time = Quantity.duration.text(found.violation.time)
+        table.addRow([found.violation.invariant, run, time, found.violation.text])
       }
     }
     return table.rows.isEmpty ? [] : [.table(table)]
@@ -166,7 +164,7 @@ struct ScenarioPage {
       let names = outcome.regions.map(outcome.withoutProvider)
       var table = ReportTable("From")
       table.caption = "Stronger shading means a longer round trip."
-      for name in names { table.add(.init(title: "To \(name)")) }
+      for name in names { table.add(.number("To \(name)")) }
       table.rows = zip(names, outcome.roundTrips).map { name, times in
         [Span(name)]
           + times.prefix(names.count).map {

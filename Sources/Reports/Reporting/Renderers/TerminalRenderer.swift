@@ -48,22 +48,15 @@ struct TerminalRenderer {
   /// Returns `line` cut to the width, without trailing spaces and ended by a line feed.
   private func render(_ line: Line) -> String {
     var cells: [Span] = []
-    var used = 0
-    for span in line.spans {
+    var available = options.width
+    for span in line.spans where available >= 0 {
       let text = glyphs(span.text)
-      let room = options.width - used
-      guard text.columns <= room else {
-        cells.append(Span(text.cut(to: room), span.style))
-        break
-      }
-      cells.append(Span(text, span.style))
-      used += text.columns
+      cells.append(Span(text.cut(to: available), span.style))
+      available -= text.columns
     }
-    while let last = cells.last {
-      let trimmed = last.text.trimmingTrailingSpaces
-      cells[cells.count - 1].text = trimmed
-      if !trimmed.isEmpty { break }
-      cells.removeLast()
+    while cells.last?.text.trimmingTrailingSpaces.isEmpty == true { cells.removeLast() }
+    if let last = cells.popLast() {
+      cells.append(Span(last.text.trimmingTrailingSpaces, last.style))
     }
     return cells.map(colored).joined() + "\n"
   }

@@ -14,27 +14,21 @@ struct ExpectationTable {
   var blocks: [ReportBlock] {
     let items = judgements.flatMap(\.items)
     guard !items.isEmpty else { return [] }
-    let (isPage, subjects) = (frame.format == .html, items.map(\.rule.subjectText))
-    var table = ReportTable(
-      isPage ? "Expectation" : "verdict", labels: isPage ? subjects : items.map(\.word))
+    let (isPage, figures) = (
+      frame.format == .html, items.map { $0.figures(frame.options.timeUnit) }
+    )
+    let subjects = items.map(\.rule.subjectText)
+    let names = zip(outcomes, judgements).flatMap { repeatElement($0.name, count: $1.items.count) }
+    var table = ReportTable("verdict", labels: items.map(\.verdictText.short))
     if isPage {
-      table.add(
-        .init(title: "Result", alignment: .left), cells: items.map { Span($0.phrase, $0.style) })
+      table = ReportTable("Expectation", labels: subjects)
+      table.add(.text("Result"), cells: items.map { Span($0.verdictText.long, $0.style) })
     }
-    if outcomes.count > 1 {
-      let names = zip(outcomes, judgements).flatMap { outcome, own in
-        own.items.map { _ in outcome.name }
-      }
-      table.add(.init(title: isPage ? "Scenario" : "scenario", alignment: .left), names)
-    }
-    if !isPage { table.add(.init(title: "expectation", alignment: .left), subjects) }
-    let figures = items.map { $0.figures(frame.options.timeUnit) }
-    let titles = isPage ? ["Limit", "Actual", "Seeds passed"] : ["limit", "actual", "seeds"]
-    for (title, texts) in zip(
-      titles, [figures.map(\.limit), figures.map(\.actual), figures.map(\.seeds)])
-    {
-      table.add(.init(title: title, alignment: isPage ? .right : .left), texts)
-    }
+    if outcomes.count > 1 { table.add(.text(isPage ? "Scenario" : "scenario"), names) }
+    if !isPage { table.add(.text("expectation"), subjects) }
+    table.add(isPage ? .number("Limit") : .text("limit"), figures.map(\.limit))
+    table.add(isPage ? .number("Actual") : .text("actual"), figures.map(\.actual))
+    table.add(isPage ? .number("Seeds passed") : .text("seeds"), figures.map(\.seeds))
     let note =
       "These expectations come from the scenario file or from `--expect`. They check that the "
       + "simulation behaves as the scenario's author predicted, which may include downtime, so "
@@ -60,7 +54,7 @@ struct ExpectationTable {
       max(7, figures.map(\.limit).width), max(11, figures.map(\.actual).width),
       max(10, figures.map(\.seeds).width),
     ]
-    // The subject takes the width that the figures leave. On a narrow screen they get their own line.
+    // The subject takes the width that the figures leave. A narrow screen puts them below it.
     let subjectWidth = max(
       4, frame.width - Self.indent - (frame.isNarrow ? 0 : widths.reduce(3, +)))
     func aligned(_ text: String, to width: Int, _ figures: Judgement.Item.Figures) -> String {
@@ -77,7 +71,7 @@ struct ExpectationTable {
     var lines = (isBrief ? [title] : head).map { Line($0) }
     for (item, figures) in zip(items, figures) {
       let subject = item.rule.subjectText.wrapped(to: subjectWidth)
-      let verdict = Span(item.word.paddedRight(to: 7), item.style)
+      let verdict = Span(item.verdictText.short.paddedRight(to: 7), item.style)
       lines.append(
         Line([Span("  "), verdict, Span(aligned(subject.first ?? "", to: subjectWidth, figures))]))
       let below = frame.isNarrow ? ["\(figures.limit)   \(figures.actual)   \(figures.seeds)"] : []
@@ -109,23 +103,13 @@ extension Judgement.Item {
   var isUnmet: Bool { verdict == .failed || verdict == .undecided }
   var style: Style { isUnmet && isError ? .bad : .plain }
 
-  /// The verdict in one word, for terminals and Markdown.
-  var word: String {
+  /// The verdict in one word for terminals and Markdown, and spelled out for HTML.
+  var verdictText: (short: String, long: String) {
     switch verdict {
-    case .met: "ok"
-    case .failed: isError ? "FAIL" : "warn"
-    case .undecided: isError ? "OPEN" : "open"
-    case .notJudged: "-"
-    }
-  }
-
-  /// The verdict spelled out, for HTML.
-  fileprivate var phrase: String {
-    switch verdict {
-    case .met: "met"
-    case .failed: isError ? "not met" : "not met (warning)"
-    case .undecided: "undecided"
-    case .notJudged: "not evaluated"
+    case .met: ("ok", "met")
+    case .failed: isError ? ("FAIL", "not met") : ("warn", "not met (warning)")
+    case .undecided: (isError ? "OPEN" : "open", "undecided")
+    case .notJudged: ("-", "not evaluated")
     }
   }
 
@@ -139,9 +123,8 @@ extension Judgement.Item {
     let sign = rule.comparison.sign
     if rule.isRatio {
       func text(_ ratio: Int64) -> String { RatioText.text(Double(ratio) / 1_000_000) }
-      return (
-        "\(sign) \(text(rule.limit))", verdict == .notJudged ? "-" : actual.map(text) ?? "-", seeds
-      )
+      let measured = verdict == .notJudged ? nil : actual.map(text)
+      return ("\(sign) \(text(rule.limit))", measured ?? "-", seeds)
     }
     let quantity = statistic == .count ? Quantity.count : Quantity(metric.entry.unit)
     let scale = quantity.scale(for: [rule.limit], unit: unit)

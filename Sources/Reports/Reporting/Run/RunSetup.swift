@@ -1,7 +1,7 @@
 import Results
 import Text
 
-/// What was simulated in one scenario: its seeds, faults, operator steps, data sources and warnings.
+/// What one scenario simulated: its seeds, faults, operator steps, data sources and warnings.
 struct RunSetup {
   let outcome: Outcome
   let frame: Frame

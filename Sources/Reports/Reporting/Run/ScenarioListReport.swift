@@ -64,9 +64,9 @@ package struct ScenarioListReport: Exportable {
 
   private var table: ReportTable {
     var table = ReportTable("scenario", preferred: 28)
-    table.add(.init(title: "expectations", alignment: .left, gap: 2))
+    table.add(.text("expectations", gap: 2))
     for (index, title) in ["median write", "median read", "downtime"].enumerated() {
-      table.add(.init(title: title, gap: 2, priority: index + 1))
+      table.add(.number(title, gap: 2, priority: index + 1))
     }
     table.rows = zip(outcomes, judgements).map(row)
     return table

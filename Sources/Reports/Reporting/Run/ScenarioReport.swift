@@ -31,10 +31,7 @@ package struct ScenarioReport: Exportable {
   /// Returns the result file of a single scenario, or the document of a comparison.
   package func json(_ options: ReportOptions) -> String {
     guard isComparison else { return Self.resultFile(outcomes[0], exitCode: exitCode) }
-    let comparison = Comparison(shown, options)
-    return CompareDocument(
-      comparison: comparison, judgements: judgements, exitCode: effectiveExitCode
-    ).text
+    return Comparison(shown, options).json(judgements, exitCode: effectiveExitCode)
   }
 
   package func csv(_ options: ReportOptions) -> String { TidyRows.csv(outcomes) }
@@ -64,17 +61,13 @@ package struct ScenarioReport: Exportable {
     let page = ScenarioPage(self, summary, frame)
     let paragraphs = ReportBlock.paragraphs(summary.paragraphs)
     let expectations = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let ending: [ReportBlock] = [
-      .group(ReportBlock.paragraphs(notes(of: summary, cut, frame))),
-      .only(.terminal, [.lines(judgements.flatMap { $0.violationLines(frame) })]),
-      .only(
-        .terminal,
-        [
-          .lines(
-            expectations.lines(isBrief: cut > .nothing) + frame.wrapped(footer)
-              + effectiveExitCode.lines)
-        ]),
-    ]
+    let violations = ReportBlock.only(
+      .terminal, [.lines(judgements.flatMap { $0.violationLines(frame) })])
+    func lastLines() -> [Line] {
+      expectations.lines(isBrief: cut > .nothing) + frame.wrapped(footer) + effectiveExitCode.lines
+    }
+    let notes = ReportBlock.paragraphs(notes(of: summary, cut, frame))
+    let ending = [.group(notes), violations, .only(.terminal, [.lines(lastLines())])]
     var sections = [
       ReportSection(in: [.markdown], isComparison ? [] : markdownHeading),
       ReportSection(
@@ -83,19 +76,14 @@ package struct ScenarioReport: Exportable {
       ReportSection(
         isComparison ? "Side by side" : "Results by region",
         body + (cut >= .routineNotes ? [.group(ending)] : ending)),
-      ReportSection(in: [.markdown], markdownSetup(frame)),
+      ReportSection(in: [.markdown], markdownSetup(frame) + metricTables(frame)),
     ]
-    sections += page.chartSections
-    let files = isComparison ? "files" : "file"
-    sections += [
-      ReportSection(in: [.markdown], metricTables(frame)),
-      ReportSection(
-        "Checks in the scenario \(files)", in: [.markdown, .html],
-        isCollapsed: !judgements.haveError,
-        expectations.blocks),
-      ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(frame)),
-    ]
-    return Report(cover: { page.cover }, sections: sections + page.appendix)
+    let checks = ReportSection(
+      "Checks in the scenario \(isComparison ? "files" : "file")", in: [.markdown, .html],
+      isCollapsed: !judgements.haveError, expectations.blocks)
+    let metrics = ReportSection("All metrics", in: [.html], isCollapsed: true, metricTables(frame))
+    sections += page.chartSections + [checks, metrics] + page.appendix
+    return Report(cover: { page.cover }, sections: sections)
   }
 
   func summary(isBrief: Bool = false) -> ReportSummary {
@@ -148,9 +136,8 @@ package struct ScenarioReport: Exportable {
     }
     let table = CompareTable(shown, frame)
     let presets = ReportBlock.paragraphs(shown.federationPresets, isLiteral: true)
-    return [
-      .rendered(scenarios.joined()), .paragraph("seeds \(seedText(shown.pairedSeeds)) paired"),
-    ]
+    let seeds = ReportBlock.paragraph("seeds \(seedText(shown.pairedSeeds)) paired")
+    return [.rendered(scenarios.joined()), seeds]
       + (table.failover == nil ? [] : table.blocks + presets)
   }
 }

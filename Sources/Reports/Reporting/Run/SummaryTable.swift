@@ -16,8 +16,8 @@ struct SummaryTable {
   /// The measures that a comparison would show, with their intervals. Markdown shows only these.
   var mainMeasures: ReportTable {
     var table = ReportTable("metric")
-    table.add(.init(title: "value"))
-    table.add(.init(title: spreadTitle, alignment: .left))
+    table.add(.number("value"))
+    table.add(.text(spreadTitle))
     for measure in Measure.rows(for: [outcome], frame.options) where !measure.poolsStages {
       let values = measure.values(of: outcome)
       guard let merged = values.merged else { continue }
@@ -66,13 +66,13 @@ struct SummaryTable {
   private func distributions() -> ReportTable? {
     let (metrics, showsSeeds) = (metrics(.distribution), frame.isWide && hasSpread)
     var table = ReportTable("distribution", preferred: 24)
-    table.add(.init(title: "samples", preferred: 10, priority: 4))
+    table.add(.number("samples", preferred: 10, priority: 4))
     for (statistic, priority) in Self.statistics {
-      table.add(.init(title: statistic.rawValue, preferred: 10, priority: priority))
+      table.add(.number(statistic.rawValue, preferred: 10, priority: priority))
     }
     if showsSeeds {
       let title = "p99 per seed, \(spreadTitle)"
-      table.add(.init(title: title, alignment: .left, preferred: 22, gap: 2, priority: 5))
+      table.add(.text(title, preferred: 22, gap: 2, priority: 5))
     }
     for metric in metrics {
       for row in rows(of: metric) {
@@ -93,9 +93,9 @@ struct SummaryTable {
   private func scalars() -> ReportTable? {
     let metrics = metrics(.scalar)
     var table = ReportTable("metric", preferred: 24)
-    table.add(.init(title: hasSpread ? "median of seeds" : "value", preferred: 16))
+    table.add(.number(hasSpread ? "median of seeds" : "value", preferred: 16))
     if hasSpread {
-      table.add(.init(title: spreadTitle, alignment: .left, preferred: 24, gap: 2, priority: 1))
+      table.add(.text(spreadTitle, preferred: 24, gap: 2, priority: 1))
     }
     for metric in metrics {
       for row in rows(of: metric) {

@@ -48,6 +48,6 @@ extension Metric.Unit {
 
   /// Returns `value` as an exact decimal number in the display unit, or nothing if it is nil.
   func displayed(_ value: Int64?) -> String {
-    value.map { display.size == 1 ? "\($0)" : decimal($0, per: display.size) } ?? ""
+    value.map { decimal($0, per: display.size) } ?? ""
   }
 }

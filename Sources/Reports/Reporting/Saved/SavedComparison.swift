@@ -27,8 +27,8 @@ struct SavedComparison: Reportable {
     for (index, name) in names.enumerated() {
       table.add(.init(title: "\(name.letter) median", gap: 2, style: name.style))
       guard index > 0 else { continue }
-      table.add(.init(title: "\(name.letter) vs A", gap: 2, priority: 2))
-      table.add(.init(title: "\(name.letter) verdict", alignment: .left, gap: 2, priority: 1))
+      table.add(.number("\(name.letter) vs A", gap: 2, priority: 2))
+      table.add(.text("\(name.letter) verdict", gap: 2, priority: 1))
     }
     for row in rows {
       guard let title = row["title"]?.string, let values = row["values"]?.elements,
@@ -69,7 +69,7 @@ struct SavedComparison: Reportable {
       let texts = medians.map { row[$0].text }
       return Tile(
         label: row[0].text.capitalizedFirst,
-        values: zip(texts, names).map { BadgedName($0, letter: $1.letter, style: $1.style) },
+        values: zip(names, texts).map { $0.labeling($1) },
         best: ParsedQuantity.bestIndexes(of: texts), note: "Whole run, all regions")
     }
     let (met, judged) = expectations

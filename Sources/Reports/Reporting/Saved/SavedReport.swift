@@ -15,7 +15,7 @@ package struct SavedReport: Reportable {
     guard let document = try? JSONParser.parseStrictly(bytes) else { return nil }
     let content: (any Reportable)? =
       switch document["format"]?.string {
-      case CompareDocument.format: SavedComparison(document)
+      case Comparison.format: SavedComparison(document)
       case SweepReport.format: SweepData(document)
       default: nil
       }

@@ -123,23 +123,18 @@ extension SweepData {
     }
     var tiles: [Tile] = []
     if series.contains(where: { $0.boundary != nil }), series.count <= 4 {
-      let values = series.map {
-        BadgedName(
-          $0.boundary.map(spaced) ?? "none found", letter: $0.name.letter, style: $0.name.style)
-      }
+      let values = series.map { $0.name.labeling($0.boundary.map(spaced) ?? "none found") }
       let note = "\(SettingName(paths[xSetting]).title) at which the requirement is still just met"
       tiles.append(Tile(label: "Limit found", values: values, note: note))
     }
     let scope = rows.allSatisfy(\.note.isEmpty) ? "" : ", apart from the points marked in the table"
-    if let (low, high) = extremes {
-      let shown =
-        low.firstNumber == high.firstNumber
-        ? [(measure.title.capitalizedFirst, low, "The same at every point")]
-        : [
-          ("Lowest \(measure.title)", low, settings(low)),
-          ("Highest \(measure.title)", high, settings(high)),
-        ]
-      tiles += shown.map { Tile($0, measure.text($1.firstNumber), note: $2 + scope) }
+    if let (low, high) = extremes, low.firstNumber != high.firstNumber {
+      tiles += [("Lowest", low), ("Highest", high)].map { word, row in
+        Tile("\(word) \(measure.title)", measure.text(row.firstNumber), note: settings(row) + scope)
+      }
+    } else if let value = extremes?.low.firstNumber {
+      let note = "The same at every point" + scope
+      tiles.append(Tile(measure.title.capitalizedFirst, measure.text(value), note: note))
     }
     if let first = rows.first(where: allRequestsFail) {
       let share = "\(rows.count(where: allRequestsFail)) of \(counted(rows.count, "point"))"
@@ -189,10 +184,9 @@ extension SweepData {
     }
     let chart = LineChart(
       title: measure.title.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
-      yTicks: axis.ticks(height: 280),
-      curves: curves,
+      yTicks: axis.ticks(height: 280), curves: curves,
       limit: limit.map { Tick(axis.position($0), "Requirement: \(requirement?.bound ?? "limit")") },
-      height: 280, xTitle: "\(SettingName(paths[xSetting]).title) (simulated values, evenly spaced)"
+      height: 280, xTitle: SettingName(paths[xSetting]).title + " (simulated values, evenly spaced)"
     )
     let notes = [
       rows.contains(where: allRequestsFail) ? "✗ marks a point where no request succeeds." : nil,
@@ -213,7 +207,6 @@ extension SweepData {
     else { return nil }
     return (Double(next) - (sizes[next] - size) / (sizes[next] - sizes[next - 1])) / last
   }
-
 }
 
 /// The name of a varied setting in a sentence. One without a common name keeps its key.

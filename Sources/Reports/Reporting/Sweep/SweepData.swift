@@ -58,7 +58,7 @@ struct SweepData: Reportable {
     for row in rows { table.addRow(isPage ? row.values.map(spaced) : row.values) }
     for (index, measure) in measures.enumerated() {
       table.add(
-        .init(title: measure.title, gap: 2, priority: index),
+        .number(measure.title, gap: 2, priority: index),
         rows.map { measure.text($0.numbers[index]) })
     }
     let notes = rows.map {
@@ -66,12 +66,13 @@ struct SweepData: Reportable {
     }
     let positive = rows.compactMap(\.firstNumber).filter { $0 > 0 }.range
     if notes.contains(where: { !$0.isEmpty }) {
-      table.add(.init(title: "note", alignment: .left, gap: 2), cells: notes.map { Span($0, .bad) })
+      table.add(.text("note", gap: 2), cells: notes.map { Span($0, .bad) })
     } else if frame.draws, let (least, largest) = positive.map({ ($0.lowerBound, $0.upperBound) }) {
       // On a linear scale, a much larger value would make the other bars invisible.
       let axis = largest / 20 > least ? LogAxis(covering: [least, largest]) : nil
       let bars = rows.map { max(0, $0.firstNumber ?? 0) }.map { value in
-        frame.glyphs.horizontalBar(axis?.position(value) ?? Double(value) / Double(largest), of: 20)
+        frame.charset.horizontalBar(
+          axis?.position(value) ?? Double(value) / Double(largest), of: 20)
       }
       let title = axis == nil ? "" : "\(measures[0].title), log scale"
       table.add(
@@ -100,7 +101,8 @@ struct SweepData: Reportable {
       return "Every point has the same \(first.title), \(first.text(low.firstNumber))\(scope)."
     }
     let ends = [low, high].map { row in
-      "\(first.text(row.firstNumber)) with \(assignments(paths, row.values).joined(separator: ", "))"
+      first.text(row.firstNumber) + " with "
+        + assignments(paths, row.values).joined(separator: ", ")
     }
     return "The results for \(first.title) range from \(ends[0]) to \(ends[1])\(scope)."
   }

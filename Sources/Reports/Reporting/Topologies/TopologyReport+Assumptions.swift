@@ -63,7 +63,7 @@ extension TopologyReport {
       request.rates.contains(PlanningRequest.leastRate * 1_000)
       ? " The total includes a minimum of \(PlanningRequest.leastRate) per second for each region."
       : ""
-    let prices = request.prices
+    let (prices, seeds) = (request.prices, counted(outcomes[0].runs.count, "seed"))
     return [
       request.needsLinearizableReads
         ? "Reads are linearizable: every read is confirmed by a quorum."
@@ -85,8 +85,7 @@ extension TopologyReport {
         : "All layouts have today's disks, machines and etcd version. Today's layout gets the load "
           + "above instead of its own.",
       "Each outage lasts \(durationText(request.outage.nanoseconds)) (--outage). Users outlive "
-        + "their region. "
-        + "Downtime, p99 and RPO are the worst of \(counted(outcomes[0].runs.count, "seed"))\(downtimeRange). "
+        + "their region. Downtime, p99 and RPO are the worst of \(seeds)\(downtimeRange). "
         + "RPO is the p99 replication lag to the nearest surviving cluster.",
       "Prices: \(Self.dollars(prices.gigabyte)) per GB between regions, "
         + "\(Self.dollars(prices.member)) per member and "

@@ -9,14 +9,14 @@ extension TopologyReport {
   package func json(_ options: ReportOptions) -> String {
     let document: JSONNode = [
       "answer": .strings(summary), "format": .string(Self.format), "tool": ResultFile.tool,
-      "topologies": .array(layouts.map(encoded)),
+      "topologies": .array(layouts.map(encodeLayout)),
       "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
       "etcdFlags": .strings(etcdFlags),
     ]
     return document.text(.file) + "\n"
   }
 
-  private func encoded(_ layout: Assessment) -> JSONNode {
+  private func encodeLayout(_ layout: Assessment) -> JSONNode {
     let users = request.users.enumerated().map { index, users -> JSONNode in
       [
         "region": .string(users.site.name), "weight": .number(users.weight),
@@ -31,7 +31,7 @@ extension TopologyReport {
     }
     let outages = layout.impacts.map { impact -> JSONNode in
       ["lost": .string(impact.outage.title), "survives": .bool(layout.downtime(in: impact) != nil)]
-        + encoded(impact)
+        + encodeOutage(impact)
     }
     let lag = layout.impacts[0].steadyLag
     let figures: JSONNode = [
@@ -49,10 +49,10 @@ extension TopologyReport {
       "members": .number(layout.memberCount),
       "clusters": .number(layout.plan.groups.count),
     ]
-    return figures + encoded(layout.impacts[0])
+    return figures + encodeOutage(layout.impacts[0])
   }
 
-  private func encoded(_ impact: Assessment.Impact) -> JSONNode {
+  private func encodeOutage(_ impact: Assessment.Impact) -> JSONNode {
     [
       "lostRegions": .strings(
         impact.scenario.plan.sites.filter(impact.outage.destroys).map(\.name)),

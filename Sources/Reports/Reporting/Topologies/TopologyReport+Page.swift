@@ -96,7 +96,8 @@ extension TopologyReport {
       + "and the pale part reaches to the slowest. Downtime lasts until \(downtimeScope) are "
       + "served again in the worst outage. \"No recovery\" means that some are down until the "
       + "outage ends (\(PlainNumber.duration(outage)) here). Data loss is the window of "
-      + "acknowledged writes that can be lost; \"unlimited\" means everything since the last backup."
+      + "acknowledged writes that can be lost; \"unlimited\" means everything since the last "
+      + "backup."
     let downtime = request.allowsWaiting ? "Downtime in other regions" : "Downtime (RTO)"
     let columns = ["Write latency", "Read latency", downtime, "Data loss (RPO)"]
     let chart = BarTable(title: "Shorter bars are better.", columns: columns, rows: rows)

@@ -92,7 +92,7 @@ extension ReportTable {
     for (title, style, texts, values) in bars {
       let cells = labels.indices.map { row in
         let share = Double(values.dropFirst(row).first ?? 0) / Double(longest)
-        let bar = frame.glyphs.horizontalBar(share, of: width)
+        let bar = frame.charset.horizontalBar(share, of: width)
         return Span("\(texts.dropFirst(row).first ?? "") \(bar)", style)
       }
       add(Column(title: title, alignment: .left, gap: 2, style: style), cells: cells)

@@ -30,20 +30,15 @@ struct WhyBlock {
   private func byRegion(_ operation: Attribution.Operation) -> [Line] {
     let splits = WhySplit.all(of: outcomes[0], operation)
     guard !splits.isEmpty else { return [] }
-    let names = PlaceNames(outcomes[0], splits)
     let mean = LatencyComponentTable(
-      columns: splits.map {
-        .init(title: names.sentencePlace($0), parts: $0.mean, lowerBound: $0.floor)
-      },
+      columns: splits.map { .init(title: $0.label, parts: $0.mean, lowerBound: $0.floor) },
       frame: frame, isOneWay: operation == .watch)
     let tail = LatencyComponentTable(
-      columns: splits.map { .init(title: names.sentencePlace($0), parts: $0.p99) }, frame: frame)
+      columns: splits.map { .init(title: $0.label, parts: $0.p99) }, frame: frame)
     let duringFault = WhySplit.all(of: outcomes[0], operation, .fault)
     let sentences = splits.flatMap { split in
       let fault = duringFault.first { $0.cluster == split.cluster && $0.region == split.region }
-      let text = split.sentence(
-        operation, from: names.sentencePlace(split), near: names.region(split))
-      return frame.wrapped("\(text) \(fault.flatMap(split.change) ?? "")")
+      return frame.wrapped("\(split.sentence(operation)) \(fault.flatMap(split.change) ?? "")")
     }
     return mean.lines(caption: "Components of the mean \(subject(operation))") + sentences + [
       .blank
@@ -81,9 +76,9 @@ struct WhyBlock {
         rows.map { $0.map { scale.text($0.meanTotal) } ?? "-" })
       let largest = rows.map { split in
         guard let split, let (cause, time) = WhyCause.dominating(split) else { return "" }
-        return "\(split.percent(time))% \(cause.shortName)"
+        return "\(split.percent(time))% \(cause.entry.name)"
       }
-      table.add(.init(title: "largest part", alignment: .left, gap: 2, priority: index), largest)
+      table.add(.text("largest part", gap: 2, priority: index), largest)
     }
     return [.blank] + table.lines(in: frame.width)
   }

@@ -5,68 +5,34 @@ enum WhyCause: CaseIterable {
   case replication, leaderTrip, clientTrip, leaderDisk, followerDisk, noLeader, clientWait
   case serving, memberDisk, readBatch, apply, fanOut
 
-  var parts: [LatencyPart] {
+  /// The cause's name in tables, its latency parts, and the reason to give if a fault adds to it.
+  var entry: (name: String, parts: [LatencyPart], faultReason: String) {
     switch self {
-    case .replication: [.replication]
-    case .leaderTrip: [.forwarding, .commitNotice]
-    case .clientTrip: [.clientLink, .eventLink, .reply]
-    case .leaderDisk: [.leaderQueueAndDisk]
-    case .followerDisk: [.followerDisk]
-    case .noLeader: [.noLeader]
-    case .clientWait: [.clientWait]
-    case .serving: [.serving]
-    case .memberDisk: [.memberDisk]
-    case .readBatch: [.readBatch]
-    case .apply: [.apply]
-    case .fanOut: [.fanOut]
+    case .replication: ("quorum", [.replication], "a more distant quorum")
+    case .leaderTrip: ("trip to leader", [.forwarding, .commitNotice], "a more distant leader")
+    case .clientTrip:
+      ("trip to member", [.clientLink, .eventLink, .reply], "clients using a more distant member")
+    case .leaderDisk: ("leader fsync", [.leaderQueueAndDisk], "the leader's queue and disk")
+    case .followerDisk: ("follower fsync", [.followerDisk], "the disk of a different follower")
+    case .noLeader: ("no leader", [.noLeader], "the time without a leader")
+    case .clientWait: ("retries", [.clientWait], "failed attempts and retries")
+    case .serving: ("member CPU", [.serving], "the members' CPUs")
+    case .memberDisk: ("member disk", [.memberDisk], "the disk of the clients' member")
+    case .readBatch: ("ReadIndex wait", [.readBatch], "stalled ReadIndex rounds")
+    case .apply: ("apply", [.apply], "the apply backlog")
+    case .fanOut: ("watch fan-out", [.fanOut], "watchers that lag behind")
     }
   }
 
   /// Returns the sum of this cause's parts in `times`, which is indexed by `LatencyPart`.
-  func time(in times: [Int64]) -> Int64 { parts.reduce(0) { $0 + times[$1.rawValue] } }
+  func time(in times: [Int64]) -> Int64 { entry.parts.reduce(0) { $0 + times[$1.rawValue] } }
 
-  /// In a few words, for tables.
-  var shortName: String {
-    switch self {
-    case .replication: "quorum"
-    case .leaderTrip: "trip to leader"
-    case .clientTrip: "trip to member"
-    case .leaderDisk: "leader fsync"
-    case .followerDisk: "follower fsync"
-    case .noLeader: "no leader"
-    case .clientWait: "retries"
-    case .serving: "member CPU"
-    case .memberDisk: "member disk"
-    case .readBatch: "ReadIndex wait"
-    case .apply: "apply"
-    case .fanOut: "watch fan-out"
-    }
-  }
-
-  /// The path on which its time passes that is not distance.
-  fileprivate var way: String {
+  /// The round trip that this cause stands for, as a noun phrase.
+  fileprivate var roundTripName: String {
     switch self {
     case .replication: "the round trip to the quorum"
     case .clientTrip: "the round trip to the member"
     default: "the round trip to the leader"
-    }
-  }
-
-  /// The reason for the time that a fault adds.
-  var addition: String {
-    switch self {
-    case .replication: "a more distant quorum"
-    case .leaderTrip: "a more distant leader"
-    case .clientTrip: "clients using a more distant member"
-    case .leaderDisk: "the leader's queue and disk"
-    case .followerDisk: "the disk of a different follower"
-    case .noLeader: "the time without a leader"
-    case .clientWait: "failed attempts and retries"
-    case .serving: "the members' CPUs"
-    case .memberDisk: "the disk of the clients' member"
-    case .readBatch: "stalled ReadIndex rounds"
-    case .apply: "the apply backlog"
-    case .fanOut: "watchers that lag behind"
     }
   }
 
@@ -75,30 +41,29 @@ enum WhyCause: CaseIterable {
   static func dominating(
     _ split: WhySplit, beyond usual: WhySplit? = nil
   ) -> (cause: WhyCause, time: Int64)? {
-    var found: (cause: WhyCause, time: Int64)?
-    for cause in allCases {
-      let time = cause.time(in: split.mean) - (usual.map { cause.time(in: $0.mean) } ?? 0)
-      if time > found?.time ?? 0 { found = (cause, time) }
+    let times = allCases.map { cause in
+      (cause, time: cause.time(in: split.mean) - (usual.map { cause.time(in: $0.mean) } ?? 0))
     }
-    return found
+    return times.filter { $0.time > 0 }.max { $0.time < $1.time }
   }
 }
 
 extension WhySplit {
   /// Returns what dominates and what would change it, in one sentence.
-  func sentence(
-    _ operation: Attribution.Operation, from place: String, near region: String? = nil
-  ) -> String {
+  func sentence(_ operation: Attribution.Operation) -> String {
     guard let (cause, time) = WhyCause.dominating(self) else { return "" }
     let subject =
       operation == .watch
       ? "the watch delay in" : "\(operation == .update ? "an" : "a") \(operation.noun) from"
     let (reason, remedy) =
       isHeldUp(cause, time) && operation != .watch
-      ? ("waiting for busy CPUs or slow disks during \(cause.way)", "less load or faster machines")
-      : explanation(of: cause, operation, region ?? place)
+      ? (
+        "waiting for busy CPUs or slow disks during \(cause.roundTripName)",
+        "less load or faster machines"
+      )
+      : explanation(of: cause, operation)
     return
-      "\(percent(time))% of \(subject) \(place) is \(reason). To reduce it, you need \(remedy)."
+      "\(percent(time))% of \(subject) \(label) is \(reason). To reduce it, you need \(remedy)."
   }
 
   /// Returns what a fault adds to a mean, and where; nil where it adds little.
@@ -109,11 +74,9 @@ extension WhySplit {
     let times = [fault.meanTotal, meanTotal, time].map { Quantity.duration.text($0) }
     let reason =
       fault.isHeldUp(cause, time)
-      ? "busy CPUs or slow disks during \(cause.way)" : cause.addition
-    return
-      "During the fault, such a request takes \(times[0]) instead of \(times[1]), mostly because "
-      + "of \(reason) "
-      + "(\(times[2]) more)."
+      ? "busy CPUs or slow disks during \(cause.roundTripName)" : cause.entry.faultReason
+    return "During the fault, such a request takes \(times[0]) instead of \(times[1]), mostly "
+      + "because of \(reason) (\(times[2]) more)."
   }
 
   /// Whether most of `time` is more than distance takes.
@@ -146,7 +109,7 @@ extension WhySplit {
 
   /// Returns what the time of `cause` is spent on, and what would reduce it.
   private func explanation(
-    of cause: WhyCause, _ operation: Attribution.Operation, _ place: String
+    of cause: WhyCause, _ operation: Attribution.Operation
   ) -> (reason: String, remedy: String) {
     switch cause {
     case .replication where operation != .read:
@@ -164,7 +127,7 @@ extension WhySplit {
     case .leaderTrip:
       (
         "the round trip to the leader, \(leaderChanged ? "mostly " : "")\(floor.leader)",
-        "a leader closer to \(place)"
+        "a leader closer to \(shortRegion)"
       )
     case .clientTrip: ("the distance between clients and members", "a member closer to the clients")
     case .leaderDisk where mean[LatencyPart.leaderQueueAndDisk.rawValue] > 3 * floor.disk:

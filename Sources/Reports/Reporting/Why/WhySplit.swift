@@ -14,6 +14,10 @@ struct WhySplit {
   var floor: Attribution.Floor
   /// Whether the leader of the floor is only the one of most operations.
   var leaderChanged = false
+  /// The region without the provider that all regions have in common.
+  var shortRegion: String = ""
+  /// `shortRegion`, followed by the cluster if the regions alone do not identify the splits.
+  var label: String = ""
 
   var meanTotal: Int64 { mean.reduce(0, +) }
 
@@ -22,24 +26,26 @@ struct WhySplit {
   static func all(
     of outcome: Outcome, _ operation: Attribution.Operation, _ phase: RunPhase = .normal
   ) -> [WhySplit] {
-    var groups: [[String]: [Attribution]] = [:]
-    for run in outcome.runs {
-      for found in attributions(in: run, operation, phase) {
-        groups[[found.cluster, found.region], default: []].append(found)
-      }
+    let groups = Dictionary(
+      grouping: outcome.runs.flatMap { attributions(in: $0, operation, phase) }
+    ) {
+      [$0.cluster, $0.region]
     }
-    let clusters = outcome.clusters.map(\.name)
-    func rank(_ name: String, _ order: [String]) -> Int { order.firstIndex(of: name) ?? .max }
-    let keys = groups.keys.sorted { a, b in
-      let left = (rank(a[0], clusters), rank(a[1], outcome.regions))
-      let right = (rank(b[0], clusters), rank(b[1], outcome.regions))
-      return left != right ? left < right : a.lexicographicallyPrecedes(b)
+    func rank(_ key: [String]) -> (Int, Int, String, String) {
+      let cluster = outcome.clusters.firstIndex { $0.name == key[0] }
+      return (cluster ?? .max, outcome.regions.firstIndex(of: key[1]) ?? .max, key[0], key[1])
     }
+    let keys = groups.keys.sorted { rank($0) < rank($1) }
+    let namesClusters =
+      Set(keys.map { $0[0] }).count > 1
+      && (Set(keys.map { $0[1] }).count < keys.count || keys.contains { !$0[1].hasSuffix($0[0]) })
     return keys.compactMap { key in
-      var split = merged(groups[key] ?? [], cluster: key[0], region: key[1])
-      let cluster = Labels([.init(.cluster, key[0])])
-      let changes = outcome.value(.leaderChanges, .value, filter: cluster).perSeed
-      split?.leaderChanged = changes.contains { $0.value ?? 0 > 0 }
+      guard var split = merged(groups[key] ?? [], cluster: key[0], region: key[1]) else {
+        return nil
+      }
+      split.leaderChanged = outcome.total(.leaderChanges, filter: Labels(.cluster, key[0])) > 0
+      split.shortRegion = String(key[1].dropFirst(outcome.regions.commonProvider.count))
+      split.label = split.shortRegion + (namesClusters ? " (cluster \(key[0]))" : "")
       return split
     }
   }
@@ -64,9 +70,7 @@ struct WhySplit {
   }
 
   /// The mean of `found` weighted by operations; the floor of the one in the middle.
-  private static func merged(
-    _ found: [Attribution], cluster: String, region: String
-  ) -> WhySplit? {
+  private static func merged(_ found: [Attribution], cluster: String, region: String) -> WhySplit? {
     guard !found.isEmpty else { return nil }
     let total = found.reduce(Int128(0)) { $0 + Int128($1.count) }
     func weighted(_ value: (Attribution) -> Int64) -> Int64 {
@@ -75,10 +79,7 @@ struct WhySplit {
     }
     func parts(_ list: (Attribution) -> [Int64]) -> [Int64] {
       LatencyPart.allCases.indices.map { index in
-        weighted { found in
-          let list = list(found)
-          return index < list.count ? max(0, list[index]) : 0
-        }
+        weighted { max(0, list($0).dropFirst(index).first ?? 0) }
       }
     }
     let byFloor = found.sorted { $0.floor.total < $1.floor.total }
@@ -94,9 +95,7 @@ struct WhySplit {
       p99: parts(\.p99Parts), deciders: deciders(found, total), floor: floor)
   }
 
-  private static func deciders(
-    _ found: [Attribution], _ total: Int128
-  ) -> [Attribution.Decider] {
+  private static func deciders(_ found: [Attribution], _ total: Int128) -> [Attribution.Decider] {
     var shares: [String: Int128] = [:]
     for one in found {
       for decider in one.deciders {
@@ -104,14 +103,10 @@ struct WhySplit {
           Int128(decider.shareInPartsPerMillion) * Int128(one.count)
       }
     }
-    return shares.map { member, share in
-      Attribution.Decider(
-        member: member, shareInPartsPerMillion: Int64(clamping: share / total))
+    return shares.mapValues { Int64(clamping: $0 / total) }.sorted {
+      ($0.value, $1.key) > ($1.value, $0.key)
     }
-    .sorted {
-      $0.shareInPartsPerMillion != $1.shareInPartsPerMillion
-        ? $0.shareInPartsPerMillion > $1.shareInPartsPerMillion : $0.member < $1.member
-    }
+    .map { Attribution.Decider(member: $0, shareInPartsPerMillion: $1) }
   }
 }
 

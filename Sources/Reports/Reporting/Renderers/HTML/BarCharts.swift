@@ -72,6 +72,6 @@ private func track(_ bars: [Markup]) -> Markup { Markup("span", class: "rail", b
 
 /// Returns a bar between two fractions of its track. The style sheet gives it a minimum width.
 private func bar(_ from: Double, _ to: Double, _ cssClass: String? = nil) -> Markup {
-  let position = "left:\(SVGLayout.percent(from));width:\(SVGLayout.percent(to - from))"
+  let position = "left:\(from.svgPercent);width:\((to - from).svgPercent)"
   return Markup("i", ["class": cssClass, "style": position])
 }

@@ -5,8 +5,8 @@ extension Replay.Lane {
   var markup: Markup {
     let parts = intervals.enumerated().flatMap { index, interval in
       let from = min(interval.from.clampedToUnit, 1 - Self.minWidth)
-      let width = SVGLayout.percent(max(interval.to.clampedToUnit - from, Self.minWidth))
-      let (x, kind) = (SVGLayout.percent(from), interval.kind.rawValue)
+      let width = (max(interval.to.clampedToUnit - from, Self.minWidth)).svgPercent
+      let (x, kind) = (from.svgPercent, interval.kind.rawValue)
       let rectangle = Markup(
         "rect", ["class": kind, "x": x, "y": "1", "height": "20", "width": width],
         [Markup("title", interval.label)])
@@ -31,7 +31,7 @@ extension Replay.Lane {
     for (screen, suffix) in [(SVGLayout.phoneWidth, ""), (SVGLayout.desktopWidth, " wide")] {
       let needed = SVGLayout.textWidth(span.label) / screen
       func text(_ position: Double, _ anchor: String, _ kind: String) -> Markup {
-        let x = SVGLayout.percent(position)
+        let x = position.svgPercent
         return Markup(
           "text", ["class": kind + suffix, "x": x, "y": "16", "text-anchor": anchor], span.label)
       }

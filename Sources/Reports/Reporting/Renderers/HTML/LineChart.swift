@@ -63,7 +63,7 @@ struct LineChart {
   var drawing: Markup {
     var parts = bands.flatMap(band)
     for tick in yTicks {
-      let y = SVGLayout.number(pixelRow(tick.position) + 4)
+      let y = (pixelRow(tick.position) + 4).svgNumber
       parts.append(horizontalLine(at: tick.position, "grid"))
       parts.append(Markup("text", ["x": "-8", "y": y, "text-anchor": "end"], tick.label))
     }
@@ -95,14 +95,14 @@ struct LineChart {
   }
 
   private func horizontalLine(at fraction: Double, _ name: String) -> Markup {
-    let y = SVGLayout.number(pixelRow(fraction))
+    let y = pixelRow(fraction).svgNumber
     return Markup("line", ["class": name, "x2": "100%", "y1": y, "y2": y])
   }
 
   /// Returns the shaded rectangle of a band, and its label.
   private func band(_ span: Replay.Interval) -> [Markup] {
-    let (x, width) = (SVGLayout.percent(span.from), SVGLayout.percent(span.to - span.from))
-    let (y, height) = (SVGLayout.number(pixelRow(1)), SVGLayout.number(pixelRow(0) - pixelRow(1)))
+    let (x, width) = (span.from.svgPercent, (span.to - span.from).svgPercent)
+    let (y, height) = (pixelRow(1).svgNumber, (pixelRow(0) - pixelRow(1)).svgNumber)
     let classes = "band \(span.kind.rawValue)"
     return [
       Markup("rect", ["class": classes, "x": x, "y": y, "width": width, "height": height]),
@@ -117,8 +117,8 @@ struct LineChart {
 
   private func pathData(_ curve: Curve) -> String {
     segments(curve).filter { $0.count > 1 }.flatMap { $0.enumerated() }.map { index, point in
-      "\(index == 0 ? "M" : "L")\(SVGLayout.number(point.x.clampedToUnit * 1_000)) "
-        + SVGLayout.number(pixelRow(point.y))
+      "\(index == 0 ? "M" : "L")\((point.x.clampedToUnit * 1_000).svgNumber) "
+        + pixelRow(point.y).svgNumber
     }.joined()
   }
 
@@ -128,19 +128,17 @@ struct LineChart {
       stroke.filter { $0.mark != nil || stroke.count == 1 }
     }
     var parts = points.map { point in
-      let (x, y) = (SVGLayout.percent(point.x), SVGLayout.number(pixelRow(point.y)))
+      let (x, y) = (point.x.svgPercent, pixelRow(point.y).svgNumber)
       let (ring, radius) = (point.mark == .ring ? "ring" : nil, point.mark == nil ? "2" : "4")
       return Markup("circle", ["class": ring, "cx": x, "cy": y, "r": radius])
     }
-    let y = SVGLayout.number(annotationRow(index))
+    let y = annotationRow(index).svgNumber
     let cross = curves.count == 1 ? "cross bad" : "cross"
     parts += curve.crosses.map {
-      Markup("text", ["class": cross, "x": SVGLayout.percent($0), "y": y], "✗")
+      Markup("text", ["class": cross, "x": $0.svgPercent, "y": y], "✗")
     }
     if let boundary = curve.boundary {
-      let (x, top) = (
-        SVGLayout.percent(boundary.position), SVGLayout.number(annotationRow(index) - 10)
-      )
+      let (x, top) = (boundary.position.svgPercent, (annotationRow(index) - 10).svgNumber)
       // The label goes to the side that has no crosses.
       let isLeft = curve.crosses.first.map { $0 > boundary.position } ?? (boundary.position > 0.5)
       parts += [
@@ -156,19 +154,15 @@ struct LineChart {
   /// The labels in the right margin, moved up where they would overlap.
   private var endLabels: [Markup] {
     let ends = curves.filter { !$0.endLabel.isEmpty }.compactMap { curve in
-      segments(curve).last?.last.map { (curve: curve, pixelRow: pixelRow($0.y) + 4) }
+      segments(curve).last?.last.map { (curve: curve, y: pixelRow($0.y) + 4) }
     }
     var free = Double(height)
-    return ends.sorted { $0.pixelRow > $1.pixelRow }.enumerated().map { index, end in
-      let y = max(min(end.pixelRow, free), 12 + 15 * Double(ends.count - 1 - index))
+    return ends.sorted { $0.y > $1.y }.enumerated().map { index, end in
+      let y = max(min(end.y, free), 12 + 15 * Double(ends.count - 1 - index))
       free = y - 15
+      let classes = "end \(end.curve.name.colorClass)"
       return Markup(
-        "text",
-        [
-          "class": "end \(end.curve.name.colorClass)", "x": "100%", "dx": "8",
-          "y": SVGLayout.number(y),
-        ],
-        end.curve.endLabel)
+        "text", ["class": classes, "x": "100%", "dx": "8", "y": y.svgNumber], end.curve.endLabel)
     }
   }
 }

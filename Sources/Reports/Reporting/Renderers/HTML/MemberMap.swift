@@ -55,11 +55,11 @@ struct MemberMap {
 
   /// Renders the map with a legend for the member states that occur in `states`.
   func markup(legendFor states: [State]) -> Markup {
-    let height = Int(maxArcHeight) + 18
+    let (height, arcs) = (Int(maxArcHeight) + 18, zip(links, state.links).map(arc))
     let drawing = Markup(
       "svg", ["aria-hidden": "true", "width": "100%", "height": "\(height)"],
-      [SVGLayout.stretched(height: height, links.indices.map(arcPath))]
-        + links.indices.map(arcLabel))
+      [SVGLayout.stretched(height: height, arcs.map(\.path))]
+        + arcs.map(\.label))
     let cells = sites.enumerated().map { index, site in
       let members = zip(site.members, state.members[index]).map { name, state in
         symbol(state, size: 18, [Markup("title", "\(name): \(state.rawValue)")])
@@ -96,39 +96,23 @@ struct MemberMap {
   /// The largest difference between the indexes of two linked sites; at least 1.
   private var maxLinkLength: Int { max(1, links.map { abs($0.ends.0 - $0.ends.1) }.max() ?? 1) }
 
-  /// Returns the horizontal center of a site as a fraction of the map's width.
-  private func centerX(_ site: Int) -> Double {
-    (Double(site) + 0.5) / Double(max(1, sites.count))
-  }
-
-  /// Returns the height of an arc in pixels. Sites that are further apart get a higher arc.
-  private func arcHeight(_ link: Link) -> Double {
-    maxArcHeight * Double(abs(link.ends.0 - link.ends.1)) / Double(maxLinkLength)
-  }
-
-  private func arcPath(_ index: Int) -> Markup {
-    let (link, baseline) = (links[index], SVGLayout.number(maxArcHeight + 16))
-    let (from, to) = (centerX(link.ends.0) * 1_000, centerX(link.ends.1) * 1_000)
-    let ends = [from, (from + to) / 2, to].map(SVGLayout.number)
+  /// Returns the arc of a link and its label. Sites that are further apart get a higher arc.
+  private func arc(_ link: Link, _ state: LinkState) -> (path: Markup, label: Markup) {
+    let centers = [link.ends.0, link.ends.1].map {
+      (Double($0) + 0.5) / Double(max(1, sites.count))
+    }
+    let height = maxArcHeight * Double(abs(link.ends.0 - link.ends.1)) / Double(maxLinkLength)
+    let (from, to, baseline) = (centers[0] * 1_000, centers[1] * 1_000, maxArcHeight + 16)
     // A quadratic curve rises half as high as its control point.
-    let bend = SVGLayout.number(maxArcHeight + 16 - 2 * arcHeight(link))
-    return Markup(
-      "path",
-      [
-        "class": "link \(state.links[index].rawValue)",
-        "style": "stroke-width:\(SVGLayout.number(1 + 3 * link.weight.clampedToUnit))px",
-        "d": "M\(ends[0]) \(baseline)Q\(ends[1]) \(bend) \(ends[2]) \(baseline)",
-      ])
-  }
-
-  private func arcLabel(_ index: Int) -> Markup {
-    let link = links[index]
-    return Markup(
-      "text",
-      [
-        "class": "link \(state.links[index].rawValue)", "text-anchor": "middle",
-        "x": SVGLayout.percent((centerX(link.ends.0) + centerX(link.ends.1)) / 2),
-        "y": SVGLayout.number(maxArcHeight + 16 - arcHeight(link) + 4),
-      ], link.label)
+    let curve =
+      "M\(from.svgNumber) \(baseline.svgNumber)Q\(((from + to) / 2).svgNumber) "
+      + "\((baseline - 2 * height).svgNumber) \(to.svgNumber) \(baseline.svgNumber)"
+    let style = "stroke-width:\((1 + 3 * link.weight.clampedToUnit).svgNumber)px"
+    let (x, y) = (((centers[0] + centers[1]) / 2).svgPercent, (baseline - height + 4).svgNumber)
+    let classes = "link \(state.rawValue)"
+    return (
+      Markup("path", ["class": classes, "style": style, "d": curve]),
+      Markup("text", ["class": classes, "text-anchor": "middle", "x": x, "y": y], link.label)
+    )
   }
 }

@@ -9,7 +9,7 @@ extension Replay {
     let map = MemberMap(
       sites: sites, links: links, state: shown.state,
       linkLegend: "Arcs show round trips; thicker arcs carry more traffic.")
-    let cursor = Markup("div", ["class": "cursor", "style": "left:\(SVGLayout.percent(start))"])
+    let cursor = Markup("div", ["class": "cursor", "style": "left:\(start.svgPercent)"])
     let tracks =
       charts.map { Markup("div", class: "track", [$0.caption, $0.drawing]) }
       + lanes.map(\.markup) + [SVGLayout.xAxis(timeTicks), cursor]
@@ -55,8 +55,8 @@ extension Replay {
   private var eventTable: Markup {
     let rows = snapshots.filter { !$0.events.isEmpty }
     var table = ReportTable("Time", labels: rows.map { clockText($0.time) })
-    table.add(.init(title: "Event", alignment: .left), rows.map(\.events))
-    table.add(.init(title: "State afterward", alignment: .left), rows.map(\.status))
+    table.add(.text("Event"), rows.map(\.events))
+    table.add(.text("State afterward"), rows.map(\.status))
     return Markup("details", [Markup("summary", "Show the events as a table"), table.markup])
   }
 

@@ -1,5 +1,5 @@
 extension ReportTable {
-  /// The table as HTML. On a narrow screen it scrolls sideways while its first column stays in view.
+  /// The table as HTML. On a narrow screen it scrolls sideways, with its first column fixed.
   var markup: Markup {
     let head = columns.map { column in
       let name = column.pageName ?? BadgedName(column.title)

@@ -15,19 +15,13 @@ enum SVGLayout {
   /// The width of a chart on a phone and on a wide screen, in pixels.
   static let (phoneWidth, desktopWidth) = (310.0, 800.0)
 
-  /// Returns a fraction as a percentage, such as "12.34%".
-  static func percent(_ fraction: Double) -> String { number(fraction.clampedToUnit * 100) + "%" }
-
-  /// Returns a coordinate with at most two decimals.
-  static func number(_ value: Double) -> String { NumberText.trimmed(value.fixed(2)) }
-
   /// Returns the estimated width of a label in pixels.
   static func textWidth(_ text: String) -> Double { Double(text.count) * 6.8 + 8 }
 
   /// Returns an x axis. A label near the right edge is aligned so that it ends there.
   static func xAxis(_ ticks: [Tick]) -> Markup {
     let parts = ticks.flatMap { tick in
-      let (x, anchor) = (percent(tick.position), tick.position > 0.96 ? "end" : "middle")
+      let (x, anchor) = (tick.position.svgPercent, tick.position > 0.96 ? "end" : "middle")
       return [
         Markup("line", ["x1": x, "x2": x, "y2": "4"]),
         Markup("text", ["x": x, "y": "17", "text-anchor": anchor], tick.label),
@@ -49,4 +43,10 @@ enum SVGLayout {
 extension Double {
   /// This number limited to the range from 0 to 1; 0 for NaN.
   var clampedToUnit: Double { isNaN ? 0 : Swift.min(Swift.max(self, 0), 1) }
+
+  /// This coordinate as text with at most two decimals.
+  var svgNumber: String { NumberText.trimmed(fixed(2)) }
+
+  /// This fraction as a percentage from 0 to 100, such as "12.34%".
+  var svgPercent: String { (clampedToUnit * 100).svgNumber + "%" }
 }

@@ -2,16 +2,13 @@ import JSON
 import Results
 import Statistics
 
-/// The JSON document of `fedsim compare`.
-struct CompareDocument {
-  static let format = "fedsim.compare/1"
+extension Comparison {
+  /// The name and version of the JSON document.
+  static let format: String = "fedsim.compare/1"
 
-  let comparison: Comparison
-  let judgements: [Judgement]
-  let exitCode: ExitCode
-
-  var text: String {
-    let summary = ReportSummary(comparing: comparison.outcomes)
+  /// Returns the JSON document of `fedsim compare`.
+  func json(_ judgements: [Judgement], exitCode: ExitCode) -> String {
+    let summary = ReportSummary(comparing: outcomes)
     let document: JSONNode = [
       "format": .string(Self.format),
       "answer": .strings(
@@ -19,11 +16,11 @@ struct CompareDocument {
       "notes": .strings(summary.notes),
       "interrupted": .bool(summary.interruption != nil),
       "tool": ResultFile.tool,
-      "pairedSeeds": .numbers(comparison.outcomes.pairedSeeds),
-      "outcomes": .array(comparison.outcomes.enumerated().map(encodeOutcome)),
-      "rows": .array(comparison.rows.map(encodeRow)),
+      "pairedSeeds": .numbers(outcomes.pairedSeeds),
+      "outcomes": .array(outcomes.enumerated().map(encodeOutcome)),
+      "rows": .array(rows.map(encodeRow)),
       "expect": .array(
-        zip(comparison.outcomes, judgements).flatMap { outcome, judgement in
+        zip(outcomes, judgements).flatMap { outcome, judgement in
           judgement.items.map { ["scenario": .string(outcome.name), "rule": $0.encoded] }
         }),
       "exitCode": .number(exitCode.rawValue),
@@ -41,7 +38,7 @@ struct CompareDocument {
     ]
   }
 
-  private func encodeRow(_ row: Comparison.Row) -> JSONNode {
+  private func encodeRow(_ row: Row) -> JSONNode {
     let unit = row.measure.isPerSecond ? "bytes/s" : row.measure.metric.entry.unit.rawValue
     return [
       "id": .string(row.measure.metric.rawValue),
