@@ -14,7 +14,8 @@ final class PageTests: XCTestCase {
     let axis = [Tick(0, text), Tick(1, text)]
     let name = BadgedName(text, letter: text, detail: text)
     let curve = LineChart.Curve(
-      name: name, points: [.init(x: 0, y: 0), nil, .init(x: 1, y: 1)], endLabel: text, boundary: Tick(0.5, text))
+      name: name, points: [.init(x: 0, y: 0), nil, .init(x: 1, y: 1)], endLabel: text,
+      boundary: Tick(0.5, text))
     let chart = LineChart(
       title: text, xTicks: axis, yTicks: axis, curves: [curve, curve], limit: Tick(0.5, text),
       height: 200, xTitle: text, bands: [.init(from: 0, to: 1, label: text, kind: .warmup)])
@@ -28,7 +29,8 @@ final class PageTests: XCTestCase {
       lanes: [.init(title: text, intervals: [.init(from: 0, to: 1, label: text, kind: .fault)])],
       charts: [chart], timeTicks: axis, readouts: [(text, [text])], step: 1, length: 60, unit: "s")
     var table = ReportTable(text, labels: Array(repeating: text, count: rows))
-    table.add(.init(title: text, pageName: name), cells: Array(repeating: Span(text, .best), count: rows))
+    table.add(
+      .init(title: text, pageName: name), cells: Array(repeating: Span(text, .best), count: rows))
     table.caption = text
     let total = Waterfall.Total(name: name, value: text, parts: [(text, text, 1)], note: text)
     let cover = PageCover(
@@ -40,7 +42,8 @@ final class PageTests: XCTestCase {
       .waterfalls([Waterfall(title: text, totals: [total])]),
       .barTable(BarTable(title: text, columns: [text], rows: [(name, [.init(text: text)])])),
     ]
-    return html(cover, [ReportSection(text, texts), ReportSection(text, isCollapsed: true, charts)])
+    return html(
+      cover, [ReportSection(text, texts), ReportSection(text, isCollapsed: true, charts)])
   }
 
   func testUnitsAndHyphenatedNamesAreNotBroken() {
@@ -76,9 +79,12 @@ final class PageTests: XCTestCase {
   }
 
   func testPlacesOutsideTheirAxisAreHeld() {
-    let points: [LineChart.Point?] = [.init(x: -.infinity, y: .nan), .init(x: 7, y: -3), nil, .init(x: 0.5, y: 2)]
+    let points: [LineChart.Point?] = [
+      .init(x: -.infinity, y: .nan), .init(x: 7, y: -3), nil, .init(x: 0.5, y: 2),
+    ]
     let chart = LineChart(
-      title: "x", yTicks: [Tick(.nan, "?")], curves: [.init(name: BadgedName("x"), points: points)], height: 200)
+      title: "x", yTicks: [Tick(.nan, "?")], curves: [.init(name: BadgedName("x"), points: points)],
+      height: 200)
     let html = html(PageCover(title: "", summary: []), [ReportSection("", [.lineChart(chart)])])
     XCTAssertTrue(html.contains("M0 199L1000 199\""), html)
     XCTAssertTrue(html.contains("cx=\"50%\" cy=\"18\""), html)

@@ -40,11 +40,12 @@ final class ReportModelTests: XCTestCase {
           return [.paragraph(text)]
         }
         let sample = Sample(extra: [
-          ReportSection(in: [owner], blocks("apple")),
-          ReportSection("", [.only(owner, blocks("pear"))]),
+          ReportSection(in: [owner], blocks("first marker")),
+          ReportSection("", [.only(owner, blocks("second marker"))]),
         ])
         let text = sample.rendered(as: format, ReportOptions())
-        XCTAssertEqual(["apple", "pear"].count(where: text.contains), format == owner ? 2 : 0)
+        XCTAssertEqual(
+          ["first marker", "second marker"].count(where: text.contains), format == owner ? 2 : 0)
       }
     }
   }

@@ -89,8 +89,9 @@ final class WhyTests: XCTestCase {
 
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = []
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines(outcome), [])
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines([outcome, outcome]), [])
+    XCTAssertEqual(WhyBlock(outcomes: [outcome], frame: Frame(ReportOptions())).lines(), [])
+    XCTAssertEqual(
+      WhyBlock(outcomes: [outcome, outcome], frame: Frame(ReportOptions())).lines(), [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {

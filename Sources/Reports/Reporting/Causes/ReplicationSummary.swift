@@ -23,8 +23,9 @@ struct ReplicationFacts {
       pairs[record.labels, default: Histogram()].merge(samples)
       lag.merge(samples)
     }
-    guard let medians = pairs.values.compactMap({ $0.value(of: .p50) }).range else { return nil }
-    (self.outcome, self.medians, self.lag) = (outcome, medians, lag)
+    let medians = pairs.values.compactMap { $0.value(of: .p50) }.sorted()
+    guard let range = medians.range else { return nil }
+    (self.outcome, self.medians, self.lag) = (outcome, range, lag)
   }
 
   /// The p99 of the lag in nanoseconds, or its maximum if there are fewer than 100 samples.
