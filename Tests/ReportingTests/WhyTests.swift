@@ -29,7 +29,7 @@ final class WhyTests: XCTestCase {
       var random = SplitMix(state: seed)
       let columns = (0..<(1 + random.below(4))).map { number in
         let limit = [2_000_000, 90_000_000, 3_000_000_000][random.below(3)]
-        return WhyTable.Column(
+        return LatencyComponentTable.Column(
           title: "c\(number)",
           parts: LatencyPart.allCases.map { _ in
             random.below(3) == 0 ? 0 : Int64(random.below(limit))
@@ -37,7 +37,7 @@ final class WhyTests: XCTestCase {
       }
       for unit in [ReportOptions.TimeUnit.auto, .microseconds, .seconds] {
         let frame = Frame(ReportOptions(width: 120, timeUnit: unit))
-        let lines = WhyTable(columns: columns, frame: frame).lines(caption: "WHY")
+        let lines = LatencyComponentTable(columns: columns, frame: frame).lines(caption: "WHY")
         for index in columns.indices where columns[index].parts.contains(where: { $0 > 0 }) {
           let (parts, total) = shown(lines, column: index)
           XCTAssertEqual(parts.reduce(0, +), total, "seed \(seed), column \(index)")
@@ -67,13 +67,13 @@ final class WhyTests: XCTestCase {
   func testRowsCountWhatTookTime() throws {
     // Parts that are zero everywhere have no row.
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
-    let text = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let text = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertFalse(text.contains("no leader known"))
     XCTAssertTrue(text.contains("forward to leader"))
     outcome.runs[0].attributions[0].meanParts[LatencyPart.noLeader.rawValue] = 5_000_000
-    let other = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let other = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertTrue(other.contains("no leader known"))
 
     // Seeds count by their operations.
@@ -89,8 +89,9 @@ final class WhyTests: XCTestCase {
 
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = []
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines(outcome), [])
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines([outcome, outcome]), [])
+    XCTAssertEqual(WhyBlock(outcomes: [outcome], frame: Frame(ReportOptions())).lines(), [])
+    XCTAssertEqual(
+      WhyBlock(outcomes: [outcome, outcome], frame: Frame(ReportOptions())).lines(), [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {
@@ -126,7 +127,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, operation).first)
-      let sentence = split.sentence(operation, from: "eu-west")
+      let sentence = split.sentence(operation)
       for phrase in says + [" eu-west is ", "To reduce it"] {
         XCTAssertTrue(sentence.contains(phrase), "\(part): \(sentence)")
       }
@@ -154,7 +155,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence, line: line)
     }
 
@@ -170,7 +171,7 @@ final class WhyTests: XCTestCase {
           value: .scalar(changes))
       ]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence)
     }
   }
@@ -187,7 +188,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.sentence(.write)
       XCTAssertTrue(sentence.contains("busy CPUs or slow disks during \(way)"), sentence)
       XCTAssertFalse(sentence.contains("nearer"), sentence)
     }
@@ -199,7 +200,7 @@ final class WhyTests: XCTestCase {
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = [found]
     let split = try XCTUnwrap(WhySplit.all(of: outcome, .read).first)
-    XCTAssertTrue(split.sentence(.read, from: "eu-west").contains("etcd runs one at a time"))
+    XCTAssertTrue(split.sentence(.read).contains("etcd runs one at a time"))
   }
 
   /// An operation from a place that is 83 ms from its member, its leader and their quorum.

@@ -1,5 +1,6 @@
 import Experiments
 import Results
+import ScenarioFormat
 import SimKernel
 
 extension FederationOracle {
@@ -41,7 +42,7 @@ private struct ScenarioCheck {
       guard let run = try? experiment.run(seed: draws.next()), run.violations.isEmpty else {
         return .infinity
       }
-      return measure(experiment.outcome(of: [run]))
+      return measure(experiment.plan.outcome(of: [run]))
     }
     // About 3.5 standard errors of a uniform distribution over the range.
     let tolerance = (range.upperBound - range.lowerBound) / Double(min(runs, 16)).squareRoot()

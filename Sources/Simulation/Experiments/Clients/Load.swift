@@ -85,7 +85,7 @@ struct Load: Sendable {
     }
     (self.plan, self.station, cluster, salt) = (plan, station, home, mixed(seed ^ key))
     isHeld = plan.mix.contains { $0.operation.isHeld }
-    timeout = plan.timeout ?? groups[home].plan.requestTimeout + .seconds(2)
+    timeout = plan.timeout ?? groups[home].plan.defaultClientTimeout
     members = usable.sorted().flatMap { groups[$0].members }
     paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }
     endpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)

@@ -91,7 +91,7 @@ struct ServiceResolver: Sendable {
     services = load.plan.service.map { $0..<$0 + 1 } ?? 0..<max(1, all.count)
     names = NameCache(count: all.count, timeToLive: plan.federation?.nameTTL ?? .zero)
     backends = IndexedTable(
-      all.map { $0.route(of: load.plan.request ?? "/").map { ServiceID($0) } })
+      all.map { $0.route(of: load.plan.request ?? LoadPlan.defaultRequest).map { ServiceID($0) } })
     paths = sites.map { engine.openPaths(between: station, and: $0) }
     let ingresses = sites.prefix(backends.contains { $0 != nil } ? plan.groups.count : 0)
     ingressPaths = ingresses.map { from in sites.map { engine.openPaths(between: from, and: $0) } }
