@@ -50,7 +50,7 @@ let package = Package(
   targets: [
     // What everything stands on.
     library("SimKernel", on: "Kernel"),
-    library("Promises", on: "Kernel", isHot: false),
+    library("InvariantCatalogue", on: "Kernel", isHot: false),
     library("Statistics", on: "Kernel"),
 
     // etcd: the Raft core, the store, and the member around both.
@@ -60,10 +60,11 @@ let package = Package(
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
     // The building blocks of Kubernetes controllers.
+    library("Objects", on: "Kubernetes", needs: ["KeyValue"]),
     library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
 
     // Clusters that exchange their objects.
-    library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),
+    library("Federation", on: "", needs: ["Objects", "SimKernel", "KeyValue", "Controllers"]),
 
     // Scenarios and reports.
     library("Text", on: "Formats", isHot: false),
@@ -76,7 +77,8 @@ let package = Package(
     library(
       "ScenarioFormat", on: "Scenarios", isHot: false, embeds: ["Gallery"],
       needs: [
-        "Text", "JSON", "SimKernel", "Promises", "Federation", "Controllers", "Regions", "Results",
+        "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
+        "Results",
         "Plans",
       ]),
     library(
@@ -95,7 +97,7 @@ let package = Package(
     library(
       "SimEngine", on: "Simulation",
       needs: [
-        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Federation", "Results", "Plans",
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Objects", "Results", "Plans",
         "SimNetwork",
       ]),
     library(
@@ -110,7 +112,8 @@ let package = Package(
     library("Linearizability", on: "Testing"),
     library("HostileWorld", on: "Testing", needs: ["SimKernel"]),
     library(
-      "Invariants", on: "Testing", needs: ["SimKernel", "Promises", "KeyValue", "HostileWorld"]),
+      "Invariants", on: "Testing",
+      needs: ["SimKernel", "InvariantCatalogue", "KeyValue", "HostileWorld"]),
     library("Swarm", on: "Testing", needs: ["SimKernel", "HostileWorld"]),
     library(
       "ConsensusTesting", on: "Testing",
@@ -154,14 +157,16 @@ let package = Package(
       "Commands", on: "Programs", isHot: false,
       needs: [
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
-        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies", "Promises",
+        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
+        "InvariantCatalogue",
         "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
       "fedsim-evidence",
       needs: [
-        "Commands", "Runner", "SimKernel", "Promises", "Regions", "Statistics", "Results", "Plans",
+        "Commands", "Runner", "SimKernel", "InvariantCatalogue", "Regions", "Statistics", "Results",
+        "Plans",
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",

@@ -36,16 +36,6 @@ final class ObjectTests: XCTestCase {
       }
       XCTAssertNil(catalogue.owner(of: KeyID(3)), "never given out")
     }
-
-    catalogue = ObjectCatalogue(clusterCount: 2)
-    let number = catalogue.intern(key("a", 1))
-    XCTAssertNil(catalogue.refusal(ofWriteTo: number, by: ClusterID(1)))
-    XCTAssertEqual(
-      catalogue.refusal(ofWriteTo: number, by: ClusterID(0)), .notOwner(origin: ClusterID(1)))
-    for bookkeeping in [catalogue.cursorKey(of: ClusterID(0)), KeyID(99)] {
-      XCTAssertEqual(
-        catalogue.refusal(ofWriteTo: bookkeeping, by: ClusterID(0)), .notAnObject)
-    }
   }
 
   /// All rules that are about an object must allow it; its owner needs no leave.

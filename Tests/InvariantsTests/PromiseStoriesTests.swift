@@ -1,6 +1,6 @@
 import HostileWorld
+import InvariantCatalogue
 import Invariants
-import Promises
 import SimKernel
 import XCTest
 
@@ -247,6 +247,6 @@ final class PromiseStoriesTests: XCTestCase {
     XCTAssertNil(InvariantTable.row("Z9"))
     XCTAssertEqual(Set(InvariantTable.rows.map(\.text)).count, Invariant.allCases.count)
     XCTAssertFalse(InvariantTable.rows.contains { $0.text.isEmpty })
-    XCTAssertEqual(Set(Promise.all.map(\.name)).count, Promise.all.count)
+    XCTAssertEqual(Set(InvariantDescription.all.map(\.name)).count, InvariantDescription.all.count)
   }
 }

@@ -12,12 +12,12 @@ struct NaiveLessor {
 
   init(options: KeyLessor.Options) { self.options = options }
 
-  mutating func start(_ lease: KeyLeaseTable.Lease, extend: Int64, now: Int64) {
+  mutating func start(_ lease: KeyLeaseTable.Grant, extend: Int64, now: Int64) {
     expiry[lease.id.rawValue] = now + extend + lease.remainingTTL * Self.second
     silentUntil[lease.id.rawValue] = nil
   }
 
-  mutating func promote(_ leases: [KeyLeaseTable.Lease], extend: Int64, now: Int64) {
+  mutating func promote(_ leases: [KeyLeaseTable.Grant], extend: Int64, now: Int64) {
     demote()
     isPrimary = true
     for lease in leases { start(lease, extend: extend, now: now) }
@@ -30,7 +30,7 @@ struct NaiveLessor {
     silentUntil[id.rawValue] = nil
   }
 
-  mutating func keepAlive(_ lease: KeyLeaseTable.Lease?, now: Int64) -> KeyLessor.KeepAlive {
+  mutating func keepAlive(_ lease: KeyLeaseTable.Grant?, now: Int64) -> KeyLessor.KeepAlive {
     if !isPrimary { return .refused(.notPrimary) }
     guard let lease, let end = expiry[lease.id.rawValue] else { return .refused(.leaseNotFound) }
     if end <= now { return .revoking }

@@ -31,7 +31,7 @@ final class ServerRulesTests: XCTestCase {
   /// etcd 3.6 retains only the catch-up entries; 3.5 retains up to one snapshot interval more.
   func testTheLogIsCompactedBetweenSnapshots() throws {
     for (every, kept) in [(100, 200...300), (nil, 800...900)] as [(Int?, ClosedRange<Int>)] {
-      var group = try group { $0.logCutEvery = every }
+      var group = try group { $0.logTruncationInterval = every }
       put(&group, 850)
       let node = group.members[0].node
       let length = Int(node.lastIndex.rawValue - node.firstIndex.rawValue) + 1
@@ -166,7 +166,7 @@ final class ServerRulesTests: XCTestCase {
   /// In some releases, a cluster with one voter can never promote a second.
   func testALearnerCountsAsStartedWhenItIsPromoted() throws {
     for counts in [true, false] {
-      var group = try group(count: 1, later: 1) { $0.countsPromoted = counts }
+      var group = try group(count: 1, later: 1) { $0.countsPromotedLearnerAsStarted = counts }
       group.change(0, .addLearner(2), 100)
       group.settle()
       try group.restart(1)

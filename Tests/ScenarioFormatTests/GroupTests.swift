@@ -160,7 +160,8 @@ final class GroupTests: XCTestCase {
       XCTAssertEqual(group.readRetryReusesContext, row.reuses, row.version)
       XCTAssertEqual(group.version.addsMembersByQuorum, row.byQuorum, row.version)
       XCTAssertEqual(group.version.confirmsBeforeRevoking, row.confirms, row.version)
-      XCTAssertEqual(group.version.logCutEvery != nil, row.version.hasPrefix("3.6"), row.version)
+      XCTAssertEqual(
+        group.version.logTruncationInterval != nil, row.version.hasPrefix("3.6"), row.version)
       XCTAssertEqual(group.preVote, !row.version.hasPrefix("3.4"), row.version)
     }
     let flaws: [(version: String, promotes: Bool, pauses: Bool)] = [
@@ -170,7 +171,7 @@ final class GroupTests: XCTestCase {
     ]
     for row in flaws {
       let version = try XCTUnwrap(EtcdVersion(row.version))
-      XCTAssertEqual(version.countsPromoted, row.promotes, row.version)
+      XCTAssertEqual(version.countsPromotedLearnerAsStarted, row.promotes, row.version)
       XCTAssertEqual(version.pausesAfterSlowBatches, row.pauses, row.version)
     }
     for text in ["3.7", "3", "2.3.8", "3.5.x", "3.5.1.2", ""] {

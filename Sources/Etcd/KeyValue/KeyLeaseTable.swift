@@ -4,7 +4,7 @@ public struct KeyLeaseTable: Sendable {
   /// No lease may live longer, in seconds (etcd lessor.go, MaxLeaseTTL).
   public static let maximumTTL: Int64 = 9_000_000_000
 
-  public struct Lease: Hashable, Sendable {
+  public struct Grant: Hashable, Sendable {
     public var id: KeyLeaseID
     /// Seconds, as granted.
     public var ttl: Int64
@@ -25,7 +25,7 @@ public struct KeyLeaseTable: Sendable {
   }
 
   private struct Entry: Sendable {
-    var lease = Lease(id: .none, ttl: 0)
+    var lease = Grant(id: .none, ttl: 0)
     /// All attached keys, and some that were, in the order they came; the slots decide.
     var keys: ContiguousArray<KeyID> = []
   }
@@ -37,10 +37,10 @@ public struct KeyLeaseTable: Sendable {
   private var order: ContiguousArray<(id: KeyLeaseID, row: Row)> = []
 
   /// Ascending by ID. O(leases).
-  public var all: [Lease] { order.map { entries[Int($0.row.index)].lease } }
+  public var all: [Grant] { order.map { entries[Int($0.row.index)].lease } }
 
   /// O(log leases).
-  public subscript(id: KeyLeaseID) -> Lease? { row(of: id).map { entries[Int($0.index)].lease } }
+  public subscript(id: KeyLeaseID) -> Grant? { row(of: id).map { entries[Int($0.index)].lease } }
 
   /// O(log leases).
   func row(of id: KeyLeaseID) -> Row? {
@@ -54,7 +54,7 @@ public struct KeyLeaseTable: Sendable {
   mutating func grant(_ id: KeyLeaseID, ttl: Int64) {
     let place = lowerBound(id)
     precondition(place == order.count || order[place].id != id, "lease \(id) granted twice")
-    let entry = Entry(lease: Lease(id: id, ttl: ttl))
+    let entry = Entry(lease: Grant(id: id, ttl: ttl))
     if let row = free.popLast() {
       entries[Int(row.index)] = entry
       order.insert((id, row), at: place)

@@ -119,7 +119,7 @@ public struct KeyLessor: Sendable {
     return expired
   }
 
-  private mutating func start(_ lease: KeyLeaseTable.Lease, extend: Int64, now: Int64) {
+  private mutating func start(_ lease: KeyLeaseTable.Grant, extend: Int64, now: Int64) {
     let expiry = now + extend + Self.nanoseconds(lease.remainingTTL)
     setExpiry(of: lease.id, to: expiry)
   }
@@ -132,7 +132,7 @@ public struct KeyLessor: Sendable {
   /// Delays those that would expire in the same second beyond what can be revoked in it (etcd
   /// Promote, second half).
   private mutating func spread(
-    _ leases: [KeyLeaseTable.Lease], extend: Int64, now: Int64
+    _ leases: [KeyLeaseTable.Grant], extend: Int64, now: Int64
   ) {
     let second: Int64 = 1_000_000_000
     let order = leases.map { (lease: $0, left: remaining($0.id, now: now) ?? 0) }

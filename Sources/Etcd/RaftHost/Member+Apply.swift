@@ -159,7 +159,7 @@ extension Member {
       noteLeases(result.effect, keys: keys - store.keyCount, at: now, output: &output)
       switch result.effect {
       case .compacted: deleteVersions(of: versions, at: now)
-      case .revoked: if options.server.commitsEndedLeases { forceCommit(at: now) }
+      case .revoked: if options.server.commitsOnLeaseRevocation { forceCommit(at: now) }
       default: break
       }
     }

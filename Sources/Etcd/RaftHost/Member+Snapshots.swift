@@ -15,7 +15,7 @@ extension Member {
       snapshotSaved = applied
       commitsUntil = max(commitsUntil, now) + options.server.snapshotSaving
     }
-    let every = min(options.snapshotEvery, options.server.logCutEvery ?? .max)
+    let every = min(options.snapshotEvery, options.server.logTruncationInterval ?? .max)
     guard applied.rawValue >= snapshotBase.rawValue + UInt64(every) else { return }
     // Never beyond what the disk knows to be committed and holds: the log must restart from there.
     guard applied <= node.storage.hardState.commit, applied <= node.storage.lastIndex else {

@@ -12,12 +12,12 @@ public struct ServerRules: Hashable, Sendable {
   public var isWhole = false
   /// The number of entries after which the log is compacted to `snapshotKeep` between snapshots;
   /// 100 in etcd 3.6 (server.go, memorySnapshotCount). Nil to compact only at snapshots.
-  public var logCutEvery: Int?
+  public var logTruncationInterval: Int?
   /// Whether adding a member requires only a connected quorum, counting the new member, rather than
   /// all voters (util.go, isConnectedToQuorumAfterAddingNewMemberSince).
   public var addsMembersByQuorum = false
   /// Whether a learner counts as started when it is promoted (cluster.go, IsReadyToPromoteMember).
-  public var countsPromoted = true
+  public var countsPromotedLearnerAsStarted = true
   /// Whether a compaction pauses after batches that take longer than its pause
   /// (kvstore_compaction.go, scheduleCompaction).
   public var pausesAfterSlowBatches = true
@@ -25,7 +25,7 @@ public struct ServerRules: Hashable, Sendable {
   /// (server.go, ensureLeadership).
   public var confirmsBeforeRevoking = false
   /// Whether revoking a lease forces a backend commit (lessor.go, Revoke).
-  public var commitsEndedLeases = false
+  public var commitsOnLeaseRevocation = false
   /// The duration of a forced backend commit, as after a lease revocation or a compaction batch
   /// (backend/batch_tx.go, Unlock).
   public var forcedCommit = SimDuration.zero

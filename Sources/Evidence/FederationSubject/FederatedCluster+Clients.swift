@@ -19,7 +19,7 @@ extension FederatedCluster {
       return io.reply(
         .value(isThere ? found.map { Int64(bitPattern: $0.identity) } : nil), to: request.id)
     }
-    if case .notOwner(let owner)? = catalogue.refusal(ofWriteTo: key, by: agent.cluster) {
+    if let owner = catalogue.owner(of: key), owner != agent.cluster {
       return io.reply(.notLeader(hint: NodeID(Int(owner.index))), to: request.id)
     }
     if options.variation[.cools] != nil, number > 0,

@@ -19,7 +19,7 @@ extension FederationAgent {
 
   /// Returns the clusters that this one considers unreachable: according to its failure detector,
   /// or without one, those whose watch streams have timed out.
-  public func unheardSources(at now: SimTime) -> ClusterSet {
+  public func unreachableSources(at now: SimTime) -> ClusterSet {
     peers?.gone ?? ClusterSet(mirrors.filter { !$0.hears(at: now) }.map(\.origin))
   }
 
@@ -65,7 +65,7 @@ extension FederationAgent {
 
   /// Returns the member clusters that this hub has chosen for `object`, or would choose now.
   public func intendedClusters(of object: KeyID, _ catalogue: ObjectCatalogue) -> [ClusterID] {
-    guard let chosen = hub?.targets(of: object) else { return [] }
+    guard let chosen = hub?.targets[object] else { return [] }
     return chosen.isEmpty ? hub?.choice(for: object, current: [], catalogue) ?? [] : chosen
   }
 }

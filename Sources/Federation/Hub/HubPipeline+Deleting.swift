@@ -39,7 +39,7 @@ extension HubPipeline {
     guard members.isEmpty else {
       return members.compactMap { removal(ofWorkAt: $0, of: object, context) }
     }
-    targets[Int(object.index)] = []
+    targets[object] = []
     leaving[object] = nil
     endReturn(of: object)
     let rest = [ObjectRole.binding, .status, .deletion].filter {
@@ -50,7 +50,7 @@ extension HubPipeline {
 
   /// Members with a work on `object`.
   private func holders(of object: KeyID, _ context: AgentContext) -> [ClusterID] {
-    (targets(of: object) + (leaving[object] ?? [])).filter { member in
+    (targets[object] + (leaving[object] ?? [])).filter { member in
       context.record(.work(member), of: object) != nil
     }
   }

@@ -44,7 +44,7 @@ extension FederationAgent {
     guard let hub else { return false }
     return !hub.leaving.isEmpty || !hub.returning.isEmpty
       || catalogue.keys(ownedBy: cluster).contains { object in
-        store.record(of: object) != nil && hub.placedAt[Int(object.index)] < hub.plannedTurn
+        store.record(of: object) != nil && hub.placedAt[object] < hub.plannedTurn
       }
   }
 }

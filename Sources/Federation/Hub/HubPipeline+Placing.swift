@@ -3,11 +3,6 @@ import SimKernel
 
 // Where a hub's objects are to be.
 extension HubPipeline {
-  /// Returns the members that are to have `object`.
-  func targets(of object: KeyID) -> [ClusterID] {
-    Int(object.index) < targets.count ? targets[Int(object.index)] : []
-  }
-
   /// The members that `object` would go to now, which is in the `current` ones.
   func choice(
     for object: KeyID, current: [ClusterID], _ catalogue: ObjectCatalogue
@@ -37,7 +32,7 @@ extension HubPipeline {
   /// The instant at which the eviction of `object` is to begin, if that is still to come.
   private func evictionTurn(of object: KeyID, after now: SimTime) -> SimTime? {
     guard let end = evictionEnds[object], let span = settings.rules.evictionLasts, now < end - span,
-      targets(of: object).contains(where: avoided.contains)
+      targets[object].contains(where: avoided.contains)
     else { return nil }
     return end - span
   }
@@ -46,13 +41,13 @@ extension HubPipeline {
   mutating func place(_ object: KeyID, _ catalogue: ObjectCatalogue, at now: SimTime) {
     // A change does not jump the queue: Karmada's scheduler minds no taint where an object is.
     if let turn = evictionTurn(of: object, after: now) {
-      placedAt[Int(object.index)] = min(placedAt[Int(object.index)], turns - 1)
+      placedAt[object] = min(placedAt[object], turns - 1)
       return notice(object, catalogue, at: turn)
     }
     if returning[object] == nil { evictionEnds[object] = nil }
-    let isFresh = placedAt[Int(object.index)] < freshTurn
-    placedAt[Int(object.index)] = turns
-    let before = targets(of: object)
+    let isFresh = placedAt[object] < freshTurn
+    placedAt[object] = turns
+    let before = targets[object]
     // Its data would stay behind.
     if settings.workloads[object]?.hasVolumes == true, !before.isEmpty { return }
     let chosen = choice(for: object, current: isFresh ? [] : before, catalogue)
@@ -73,7 +68,7 @@ extension HubPipeline {
         evictionEnds[object] = evictionEnds[object] ?? now + span
       }
     }
-    targets[Int(object.index)] = chosen
+    targets[object] = chosen
     let rest = (before + (leaving[object] ?? [])).filter { !chosen.contains($0) }
     leaving[object] = rest.isEmpty ? nil : rest
   }
@@ -85,7 +80,7 @@ extension HubPipeline {
     let objects = catalogue.keys(ownedBy: hub)
     var queued = objects.count { evictionTurn(of: $0, after: now) != nil }
     for object in objects
-    where targets(of: object).contains(member) && evictionTurn(of: object, after: now) == nil {
+    where targets[object].contains(member) && evictionTurn(of: object, after: now) == nil {
       let turn = now + (settings.rules.evictions?.wait(of: queued) ?? .zero)
       queued += 1
       if now < turn { evictionEnds[object] = settings.rules.evictionLasts.map { turn + $0 } }
@@ -99,7 +94,7 @@ extension HubPipeline {
     turns += 1
     let most = policy.placement.clusters.upperBound
     for object in catalogue.keys(ownedBy: hub)
-    where most >= settings.members.count || targets(of: object).count < most {
+    where most >= settings.members.count || targets[object].count < most {
       notice(object, catalogue, at: now)
     }
   }

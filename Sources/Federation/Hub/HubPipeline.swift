@@ -17,7 +17,7 @@ struct HubPipeline: Sendable {
   private var policyNumber = 0
   private var worklist: ControllerQueue
   /// By object, the members chosen; what the store has as works once they are committed.
-  var targets: ContiguousArray<[ClusterID]> = []
+  var targets: ObjectTable<[ClusterID]> = ObjectTable(default: [])
   /// Members that still have a work but are not chosen any more, by object; looked up only.
   var leaving: [KeyID: [ClusterID]] = [:]
   /// Whether what it reads is at least as new as its start.
@@ -37,7 +37,7 @@ struct HubPipeline: Sendable {
   /// Members that operators want emptied.
   var drained = ClusterSet()
   /// By object, after which turn it was placed.
-  var placedAt: ContiguousArray<UInt32> = []
+  var placedAt: ObjectTable<UInt32> = ObjectTable(default: 0)
   /// The turn after which nothing counts that came of losses before it.
   var freshTurn: UInt32 = 0
   /// The turn that operators wanted last.
@@ -91,14 +91,14 @@ struct HubPipeline: Sendable {
   /// be now, unless all is known to be settled. O(keys of the store).
   private mutating func learn(isSettled: Bool, _ context: AgentContext) {
     leaving.removeAll()
-    targets = ContiguousArray(repeating: [], count: context.catalogue.keyCount)
-    placedAt = ContiguousArray(repeating: turns, count: context.catalogue.keyCount)
+    targets = ObjectTable(default: [])
+    placedAt = ObjectTable(default: turns)
     for (key, _) in context.store.all() {
       let (role, object) = context.catalogue.meaning(of: key)
-      if case .work(let member) = role { targets[Int(object.index)].append(member) }
+      if case .work(let member) = role { targets[object].append(member) }
     }
     _ = learnOrders(context)
-    if !policy.placement.weights.isEmpty { targets = .init(targets.map(inOrder)) }
+    if !policy.placement.weights.isEmpty { targets.values = .init(targets.values.map(inOrder)) }
     guard !isSettled else { return }
     for object in context.catalogue.keys(ownedBy: hub) {
       notice(object, context.catalogue, at: context.now)
@@ -106,7 +106,7 @@ struct HubPipeline: Sendable {
         place(object, context.catalogue, at: context.now)
       } else {
         // Some of its works may be gone: it is placed anew if it comes back.
-        placedAt[Int(object.index)] = turns &- 1
+        placedAt[object] = turns &- 1
       }
     }
   }
@@ -194,8 +194,8 @@ struct HubPipeline: Sendable {
     }
     let current = BindingRecord(template: template.modRevision, isScheduled: true)
     // An object that came back at once may find the binding from before its deletion.
-    if binding?.isScheduled != true || placedAt[Int(object.index)] != turns
-      || targets(of: object).isEmpty
+    if binding?.isScheduled != true || placedAt[object] != turns
+      || targets[object].isEmpty
     {
       place(object, context.catalogue, at: context.now)
     }
@@ -217,7 +217,7 @@ struct HubPipeline: Sendable {
   /// Works that are not what the template wants.
   private func works(for object: KeyID, _ template: Value, _ context: AgentContext) -> [[Mutation]]
   {
-    let targets = targets(of: object)
+    let targets = self.targets[object]
     let keys = targets.map { context.catalogue.key(.work($0), of: object) }
     let isRun = settings.workloads[object] != nil
     let running =
@@ -248,12 +248,12 @@ struct HubPipeline: Sendable {
       endReturn(of: object)
       return true
     }
-    let areThere = targets(of: object).allSatisfy { member in
+    let areThere = targets[object].allSatisfy { member in
       hasCaughtUp(member, with: object, context)
     }
     guard wanted.isEmpty, areThere else { return false }
     if time == .distantFuture {
-      let isHomeless = targets(of: object).isEmpty
+      let isHomeless = targets[object].isEmpty
       returning[object] =
         context.now + (isHomeless ? settings.rules.emptiesAfter ?? .zero : settings.startTime)
     }
@@ -278,13 +278,13 @@ struct HubPipeline: Sendable {
       soaked[object] = nil
       return wanted
     }
-    let isUnderWay = targets(of: object).contains { member in
+    let isUnderWay = targets[object].contains { member in
       context.record(.work(member), of: object) != nil
         && !hasCaughtUp(member, with: object, context)
     }
     // The reports will bring it back here.
     if isUnderWay { return [] }
-    let isFirst = wanted.count == targets(of: object).count
+    let isFirst = wanted.count == targets[object].count
     let time = soaked[object] ?? (isFirst ? context.now : context.now + rollout.soak)
     soaked[object] = time <= context.now ? nil : time
     return time <= context.now ? Array(wanted.prefix(rollout.wave)) : []
@@ -309,11 +309,11 @@ struct HubPipeline: Sendable {
   {
     let key = context.catalogue.key(.status, of: object)
     let wanted = UInt64(bitPattern: template.modRevision.rawValue)
-    guard !targets(of: object).isEmpty, context.store.record(of: key)?.value.identity != wanted
+    guard !targets[object].isEmpty, context.store.record(of: key)?.value.identity != wanted
     else {
       return []
     }
-    let areAllThere = targets(of: object).allSatisfy { member in
+    let areAllThere = targets[object].allSatisfy { member in
       hasCaughtUp(member, with: object, context)
     }
     return areAllThere

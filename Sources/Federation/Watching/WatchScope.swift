@@ -36,7 +36,7 @@ struct WatchView: Hashable, Sendable {
 
   private func copy(of key: KeyID, _ catalogue: ObjectCatalogue) -> KeyID? {
     switch scope {
-    case .own: return catalogue.isExported(key, by: source) ? key : nil
+    case .own: return catalogue.owner(of: key) == source ? key : nil
     case .relayed: return relayed(key, catalogue)
     case .services: return catalogue.owner(of: key) == source ? nil : relayed(key, catalogue)
     case .works, .worksAndServices:
@@ -49,7 +49,7 @@ struct WatchView: Hashable, Sendable {
 
   private func relayed(_ key: KeyID, _ catalogue: ObjectCatalogue) -> KeyID? {
     guard let owner = catalogue.owner(of: key), owner != importer else { return nil }
-    return catalogue.isExported(key, by: owner) ? key : nil
+    return catalogue.owner(of: key) == owner ? key : nil
   }
 
   /// Under which key the source has what the importer holds under `key`.

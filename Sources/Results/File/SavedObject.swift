@@ -16,7 +16,6 @@ extension ToolVersion: SavedObject {
   static var initial: Self { Self() }
   static var fields: [JSONField<Self>] {
     let traceFormat = JSONCodec<Int?>.nullable(.unsigned)
-      .withDecoder { try JSONCodec<Int>.integer.decode($0) }
       .described(
         "Equal scenarios and seeds give equal runs in all versions with the same trace format.")
     return [

@@ -112,7 +112,7 @@ public enum LeaseDelay: String, CaseIterable, Sendable {
 
 /// An effect of a fault on a federation. These are the `kind` labels of `Metric.aftermath` other
 /// than the stages of a failover; the metric's description explains each.
-package enum Harm: String, Sendable {
+package enum FaultImpact: String, Sendable {
   case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun, lastCopyDeleted
   case forgotten
 }

@@ -3,8 +3,8 @@ import SimKernel
 /// etcd's rules for its heartbeat interval and election timeout.
 public enum EtcdTiming {
   /// The limits outside of which etcd refuses to start (server/embed/config.go, Validate).
-  public static let leastElectionTicks: Int64 = 5
-  public static let longestElectionTimeout: SimDuration = .seconds(50)
+  public static let minimumElectionTicks: Int64 = 5
+  public static let maximumElectionTimeout: SimDuration = .seconds(50)
   /// The minimum election timeout that etcd's tuning guide recommends, in round trips.
   public static let advisedRoundTrips: Int64 = 10
   /// A request times out after this plus two election timeouts (server/config, ReqTimeout).
@@ -20,8 +20,8 @@ extension GroupPlan {
 
   /// Whether etcd would refuse to start with this heartbeat interval and election timeout.
   public var isRefusedByEtcd: Bool {
-    electionTicks < EtcdTiming.leastElectionTicks
-      || electionTimeout > EtcdTiming.longestElectionTimeout
+    electionTicks < EtcdTiming.minimumElectionTicks
+      || electionTimeout > EtcdTiming.maximumElectionTimeout
       || heartbeat.nanoseconds % 1_000_000 != 0
   }
 }

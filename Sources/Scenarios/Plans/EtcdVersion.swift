@@ -42,7 +42,7 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
 
   /// The number of entries after which the in-memory log is truncated between snapshots; nil if it
   /// is not (server.go, memorySnapshotCount).
-  public var logCutEvery: Int? { minor >= 6 ? 100 : nil }
+  public var logTruncationInterval: Int? { minor >= 6 ? 100 : nil }
 
   /// Whether Raft pre-vote is enabled by default (--pre-vote).
   public var preVote: Bool { minor >= 5 }
@@ -57,14 +57,14 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
 
   /// Whether the quorum check for a promotion counts the learner as started. Without that, a single
   /// voter can never be joined by a second (membership/cluster.go, IsReadyToPromoteMember).
-  public var countsPromoted: Bool { hasFix(since: [4: 4]) }
+  public var countsPromotedLearnerAsStarted: Bool { hasFix(since: [4: 4]) }
 
   /// Whether a compaction pauses after every batch. Otherwise the batch after a slow one starts
   /// immediately (kvstore_compaction.go, scheduleCompaction; etcd issue 19406).
   public var pausesAfterSlowBatches: Bool { !(minor == 5 && 16...18 ~= patch) }
 
   /// Whether revoking a lease forces a commit of the backend database (lessor.go, Revoke).
-  public var commitsEndedLeases: Bool { hasFix(since: [4: 30, 5: 12, 6: 0]) }
+  public var commitsOnLeaseRevocation: Bool { hasFix(since: [4: 30, 5: 12, 6: 0]) }
 
   /// Whether a leader that was stalled confirms its leadership before it revokes expired leases
   /// (server.go, ensureLeadership).

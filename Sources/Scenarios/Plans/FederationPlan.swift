@@ -142,7 +142,7 @@ public struct ServicePlan: Hashable, Sendable {
   public var affinity: SimDuration?
   /// By group, the number of its port where it is not the usual one.
   public var ports: [Int: Int] = [:]
-  public static let usualPort = 80
+  public static let defaultPort = 80
   /// By group, when it is exported if not at the start.
   public var exportedAt: [Int: SimDuration] = [:]
 

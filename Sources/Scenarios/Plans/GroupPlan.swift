@@ -73,10 +73,10 @@ public struct MemberPlan: Hashable, Sendable {
   /// Whether its log has a disk of its own (etcd --wal-dir).
   public var hasLogDisk = false
   /// Bytes a second that its disk writes; nil for no limit.
-  public var diskThroughput: Int64? = usualThroughput
+  public var diskThroughput: Int64? = defaultDiskThroughput
   /// What SSD volumes of the size that control planes get write: Azure's P30 200 MB/s, AWS' gp3
   /// from 125, GCE's pd-ssd from 240.
-  public static let usualThroughput: Int64 = 200_000_000
+  public static let defaultDiskThroughput: Int64 = 200_000_000
 
   public init(
     name: String, region: Int, zone: Int, isLearner: Bool, disk: DistributionPlan,

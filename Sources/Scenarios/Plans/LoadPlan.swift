@@ -97,8 +97,8 @@ public struct LoadPlan: Hashable, Sendable {
   public var ownership: Ownership
   public var resource: ResourceKind
   /// The namespace of the objects.
-  public var namespace = Self.usualNamespace
-  public static let usualNamespace = "default"
+  public var namespace = Self.defaultNamespace
+  public static let defaultNamespace = "default"
   /// Bytes of a written value.
   public var valueSize: Int
   /// Longest a client waits for one answer; nil for the member's own request timeout plus 2 s.
@@ -114,10 +114,10 @@ public struct LoadPlan: Hashable, Sendable {
   /// The group whose endpoints alone are meant, by the names of a headless service's pods.
   public var endpointsIn: Int?
   /// Client addresses that its calls come from; nil for one of each client, or, where operations
-  /// start whoever waits, for `usualAddresses`.
+  /// start whoever waits, for `defaultAddressCount`.
   public var addresses: Int?
   /// Assumed.
-  public static let usualAddresses = 100
+  public static let defaultAddressCount = 100
   /// Whether its clients change copies where they are, past the hub that ordered them.
   public var isByHand = false
   /// Whether its clients run in their region's data centres, and are lost with them.
@@ -149,7 +149,7 @@ public struct LoadPlan: Hashable, Sendable {
   public var addressCount: Int {
     if let addresses { return addresses }
     if case .closed(let clients, _) = arrivals { return clients }
-    return Self.usualAddresses
+    return Self.defaultAddressCount
   }
 
   public struct Stretch: Hashable, Sendable {

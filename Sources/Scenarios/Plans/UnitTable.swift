@@ -95,9 +95,9 @@ extension UnitTable {
     units.first { $0.name == name }?.factor ?? otherNames.first { $0.name == name }?.factor
   }
 
-  /// `grains` in the largest unit that keeps it short: "190.4ms".
-  package func text(_ grains: Int64) -> String {
-    let value = Int128(grains) * Int128(divisor)
+  /// `baseUnits` in the largest unit that keeps it short: "190.4ms".
+  package func text(_ baseUnits: Int64) -> String {
+    let value = Int128(baseUnits) * Int128(divisor)
     let largestFirst = units.sorted { $0.factor > $1.factor }
     for unit in largestFirst where value >= Int128(unit.factor) {
       let factor = Int128(unit.factor)

@@ -1,5 +1,5 @@
-import Federation
 import KeyValue
+import Objects
 import Plans
 import RaftCore
 import RaftHost

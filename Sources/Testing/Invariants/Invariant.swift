@@ -1,5 +1,5 @@
 import HostileWorld
-import Promises
+import InvariantCatalogue
 
 /// The promises that are checked, by the names that reports use.
 public enum Invariant: String, CaseIterable, Hashable, Sendable {
@@ -81,7 +81,7 @@ public enum InvariantTable {
   public static func row(_ name: String) -> Row? { rows.first { $0.invariant.rawValue == name } }
 
   /// Returns the title of the invariant with this code; nil if the catalog has none.
-  package static func title(of code: String) -> String? { Promise.named(code)?.title }
+  package static func title(of code: String) -> String? { InvariantDescription.named(code)?.title }
 }
 
 extension Invariant {
@@ -89,12 +89,12 @@ extension Invariant {
   public var kind: FindingClass { FindingClass(of: rawValue) }
 
   /// The promise in one line.
-  public var text: String { Promise.named(rawValue)?.meaning ?? "" }
+  public var text: String { InvariantDescription.named(rawValue)?.meaning ?? "" }
 }
 
 extension FindingClass {
   /// The kind of the promise that findings call `code`.
   package init(of code: String) {
-    self = Promise.named(code).flatMap { Self(rawValue: $0.kind.rawValue) } ?? .safety
+    self = InvariantDescription.named(code).flatMap { Self(rawValue: $0.kind.rawValue) } ?? .safety
   }
 }

@@ -156,7 +156,6 @@ final class HubTests: XCTestCase {
         XCTAssertEqual(catalogue.meaning(of: derived).object, key)
       }
     }
-    XCTAssertTrue(catalogue.isWithinBounds)
   }
 }
 

@@ -74,7 +74,8 @@ extension Member {
     guard let progress = node.progress(of: learner) else { return .memberNotFound }
     let own = node.progress(of: id)?.match ?? node.lastIndex
     if progress.match.rawValue * 10 < own.rawValue * 9 { return .learnerNotReady }
-    let isReady = roster.isReadyToPromote(countsLearner: options.server.countsPromoted)
+    let isReady = roster.isReadyToPromote(
+      countsLearner: options.server.countsPromotedLearnerAsStarted)
     return isReady ? nil : .notEnoughStartedMembers
   }
 

@@ -1,4 +1,4 @@
-import Promises
+import InvariantCatalogue
 import Results
 import ScenarioFormat
 
@@ -30,7 +30,7 @@ enum Reference {
       facts: [("Severity", code.severity.rawValue)])
   }
 
-  static let invariants: [ReferenceEntry] = Promise.all.map { invariant in
+  static let invariants: [ReferenceEntry] = InvariantDescription.all.map { invariant in
     ReferenceEntry(
       kind: .invariant, name: invariant.name, summary: invariant.meaning,
       facts: [

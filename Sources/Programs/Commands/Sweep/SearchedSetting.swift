@@ -25,13 +25,13 @@ struct SearchedSetting {
     case "electionTimeout":
       let heartbeat = plan.groups.map(\.heartbeat.nanoseconds).max() ?? 1
       let (least, most) = (
-        heartbeat * EtcdTiming.leastElectionTicks, EtcdTiming.longestElectionTimeout.nanoseconds
+        heartbeat * EtcdTiming.minimumElectionTicks, EtcdTiming.maximumElectionTimeout.nanoseconds
       )
       return requestedRange.restricted(to: least...max(least, most), step: heartbeat)
     case "heartbeat":
       let timeout = plan.groups.map(\.electionTimeout.nanoseconds).min() ?? 0
       return requestedRange.restricted(
-        to: 0...timeout / EtcdTiming.leastElectionTicks, step: 1_000_000)
+        to: 0...timeout / EtcdTiming.minimumElectionTicks, step: 1_000_000)
     default: return requestedRange
     }
   }

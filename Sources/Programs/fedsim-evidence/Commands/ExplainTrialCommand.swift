@@ -1,7 +1,7 @@
 import Commands
 import ConsensusTesting
 import HostileWorld
-import Promises
+import InvariantCatalogue
 import Results
 import SimKernel
 import Text
@@ -46,7 +46,7 @@ struct ExplainTrialCommand: Subcommand {
     var time = around ?? result.endedAt
     if case .violation(let finding) = result.verdict {
       time = around ?? finding.time
-      let invariant = Promise.named(finding.invariant)
+      let invariant = InvariantDescription.named(finding.invariant)
       lines.append(finding.invariant + (invariant.map { "  \($0.title)" } ?? ""))
       if let invariant { lines += invariant.meaning.folded(to: width, head: "    ", indent: 4) }
       lines += ["", "violation"] + finding.message.split(separator: "\n").map { "    \($0)" }

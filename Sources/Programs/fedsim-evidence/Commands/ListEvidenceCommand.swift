@@ -1,6 +1,6 @@
 import Commands
 import FederationSubject
-import Promises
+import InvariantCatalogue
 import RaftSubject
 import Results
 
@@ -34,7 +34,7 @@ struct ListEvidenceCommand: Subcommand {
       Listing(
         ["name", "promise", "kept by"],
         "RSCQXPDWMLFK".flatMap { letter in
-          Promise.all.filter { $0.name.first == letter }
+          InvariantDescription.all.filter { $0.name.first == letter }
             .sorted { ($0.name.count, $0.name) < ($1.name.count, $1.name) }
             .map { [$0.name, "\($0.title). \($0.meaning)", $0.watcher.rawValue] }
         }, textColumns: [0, 1])

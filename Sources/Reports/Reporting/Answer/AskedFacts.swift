@@ -29,7 +29,7 @@ struct AskedFacts {
 
   /// The sentences that the summary keeps even if it is already at its usual length.
   var events: [String] {
-    let isLagging = ReplicationFacts(outcome)?.isPoor == true
+    let isLagging = ReplicationSummary(outcome)?.isDegraded == true
     return
       ([.failover, .drift] + (isLagging ? [.syncLag] : [])
       + (slowest(.watchDelay) == nil ? [] : [.watchDelay]))
@@ -64,8 +64,8 @@ struct AskedFacts {
   private func composedSentence(_ metric: Metric) -> String? {
     switch metric {
     case .staleness: StaleReadSummary(outcome).map { "\($0.text)." }
-    case .syncLag: ReplicationFacts(outcome)?.sentence
-    case .failover: FailoverWords(outcome: outcome).text
+    case .syncLag: ReplicationSummary(outcome)?.sentence
+    case .failover: FailoverDescription(outcome: outcome).text
     case .doubleRun:
       spread(.doubleRun).map { time in
         outcome.histogram(.doubleRun).max == 0

@@ -75,7 +75,8 @@ struct Caveats {
       return facts.outcome.value(change.kind.metric, .p50, filter: filter, phase: .after).present
     }
     let lag = part("p99 replication lag") {
-      ReplicationFacts($0.outcome)?.isPoor == true ? $0.outcome.value(.syncLag, .p99).present : []
+      ReplicationSummary($0.outcome)?.isDegraded == true
+        ? $0.outcome.value(.syncLag, .p99).present : []
     }
     let known = [median, slowdown, part("downtime") { $0.gaps.first?.bySeed ?? [] }, lag]
       .compactMap(\.self)

@@ -117,7 +117,7 @@ struct CompareAnswer {
     if facts.count > 2 { return staleReads ?? detection }
     let texts = facts.enumerated().compactMap { index, facts -> String? in
       guard facts.outcome.hasFederation else { return nil }
-      let replication = ReplicationFacts(facts.outcome)
+      let replication = ReplicationSummary(facts.outcome)
       let stale = replication?.isLowerBound == true ? nil : StaleReadSummary(facts.outcome)
       return (stale.map { $0.text + "." } ?? replication?.sentence).map {
         "In \(letter(index)), \($0.uncapitalizedFirst)"

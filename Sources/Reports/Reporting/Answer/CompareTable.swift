@@ -85,7 +85,7 @@ struct CompareTable {
     }
     let isOfOthers = facts.contains { StaleReadSummary($0.outcome)?.isOfOthers == true }
     add(isOfOthers ? "stale remote reads" : "stale reads", staleness)
-    add("replication lag, median") { ReplicationFacts($0.outcome)?.medianText }
+    add("replication lag, median") { ReplicationSummary($0.outcome)?.medianText }
     add("cross-region traffic", isEssential: false) {
       $0.trafficPerSecond.map { Quantity.byteRate.text($0) }
     }

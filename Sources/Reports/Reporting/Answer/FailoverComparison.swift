@@ -37,10 +37,10 @@ struct FailoverComparison {
   /// Returns a heading, the rows `first`, and the harm to clients; nothing without such a fault.
   private func rowGroup(_ title: String, _ impacts: [RegionalImpact], _ first: [Row]) -> [Row] {
     guard impacts.contains(where: { !$0.regions.isEmpty }) else { return [] }
-    func counts(_ title: String, _ harm: Harm) -> Row {
+    func counts(_ title: String, _ harm: FaultImpact) -> Row {
       row(title, impacts) { PlainNumber.countOrNone($0.count(harm)) }
     }
-    func times(_ title: String, _ harm: Harm) -> Row {
+    func times(_ title: String, _ harm: FaultImpact) -> Row {
       row(title, impacts) { $0.longestDuration(of: harm).map(PlainNumber.duration) ?? "none" }
     }
     var rows = [Row(title: title, isEssential: true, cells: impacts.map { _ in "" })] + first

@@ -4,7 +4,7 @@ import Text
 
 /// Describes how a hub handled clusters that it considered lost, and what happened when they
 /// returned.
-struct FailoverWords {
+struct FailoverDescription {
   let outcome: Outcome
 
   /// All sentences that apply; nil if there are none.
@@ -44,7 +44,7 @@ struct FailoverWords {
 
   /// A sentence about the only running copies of objects being deleted when a cluster reconnects.
   private var deletionsOnReconnect: String? {
-    let count = RegionalImpact(outcome).count(Harm.lastCopyDeleted)
+    let count = RegionalImpact(outcome).count(FaultImpact.lastCopyDeleted)
     guard count > 0 else { return nil }
     let (what, verb) =
       count == 1 ? ("one object", "it is") : ("\(count.grouped) objects", "they are")

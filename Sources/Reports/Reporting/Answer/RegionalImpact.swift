@@ -15,9 +15,9 @@ struct RegionalImpact {
   /// Returns the nanoseconds from the fault until `stage`; nil if it was never reached.
   func time(until stage: FailoverStage) -> Int64? { median(stage.rawValue, .p50) }
   /// Returns the shortest duration of `harm` in nanoseconds; nil if it never occurred.
-  func shortestDuration(of harm: Harm) -> Int64? { median(harm.rawValue, .min) }
+  func shortestDuration(of harm: FaultImpact) -> Int64? { median(harm.rawValue, .min) }
   /// Returns the longest duration of `harm` in nanoseconds; nil if most runs do not have it.
-  func longestDuration(of harm: Harm) -> Int64? {
+  func longestDuration(of harm: FaultImpact) -> Int64? {
     count(harm) > 0 ? median(harm.rawValue, .max) : nil
   }
   /// Returns how often a failover stage or a kind of harm occurred.
@@ -28,7 +28,7 @@ struct RegionalImpact {
 
   /// The number of failed service calls as text; nil if no fault occurred in these regions.
   var failedCallsText: String? {
-    regions.isEmpty ? nil : PlainNumber.countOrNone(count(Harm.failedCall))
+    regions.isEmpty ? nil : PlainNumber.countOrNone(count(FaultImpact.failedCall))
   }
 
   private func median(_ kind: String, _ statistic: Statistic) -> Int64? {

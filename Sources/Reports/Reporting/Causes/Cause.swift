@@ -33,7 +33,7 @@ struct CauseSummary {
       let downtime = DowntimeSplit(worstOf: facts)?.sentence(isBrief: isBrief)
       sentences = [downtime ?? failureSentence, latency.baselineSentence, latency.changeSentence]
     }
-    let replication = ReplicationFacts(facts.outcome)?.causeSentence
+    let replication = ReplicationSummary(facts.outcome)?.causeSentence
     sentences += [replication, leaseSentence, latency.watchSentence, slowRestartSentence]
     return sentences.compactMap(\.self)
   }

@@ -3,7 +3,7 @@ import Statistics
 import Text
 
 /// The replication lag of a federation, its causes, and the changes that have not arrived.
-struct ReplicationFacts {
+struct ReplicationSummary {
   /// The p99 in nanoseconds from which replication lag counts as high.
   static let highLag: Int64 = 1_000_000_000
 
@@ -32,7 +32,7 @@ struct ReplicationFacts {
   private var tail: Int64 { lag.count < 100 ? lag.max : lag.quantile(partsPerMillion: 990_000) }
 
   /// Whether the lag is high, or any change is lost.
-  var isPoor: Bool { tail >= Self.highLag || outcome.total(.changesLost) > 0 }
+  var isDegraded: Bool { tail >= Self.highLag || outcome.total(.changesLost) > 0 }
 
   /// Whether so many changes were still waiting at the end that the lag is only a lower bound.
   var isLowerBound: Bool {
@@ -61,7 +61,7 @@ struct ReplicationFacts {
   /// A sentence with the main cause of high lag, and with the next one if the first is the fault
   /// itself; nil if the lag is low or replication is overloaded.
   var causeSentence: String? {
-    guard isPoor, Overload(ofChangesIn: outcome) == nil else { return nil }
+    guard isDegraded, Overload(ofChangesIn: outcome) == nil else { return nil }
     let shares = LagCause.allCases.compactMap { cause -> (cause: LagCause, share: Int64)? in
       let shares = outcome.value(.lagShare, .value, filter: Labels(.kind, cause.rawValue)).present
       return shares.isEmpty ? nil : (cause, shares.reduce(0, +) / Int64(outcome.runs.count))

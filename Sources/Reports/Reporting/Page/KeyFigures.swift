@@ -61,7 +61,7 @@ struct KeyFigures {
   }
 
   private var replicationLag: Tile? {
-    let texts = facts.map { ReplicationFacts($0.outcome)?.medianText }
+    let texts = facts.map { ReplicationSummary($0.outcome)?.medianText }
     return tile(
       "Replication lag", texts, note: "Median time until a change reaches another cluster")
   }

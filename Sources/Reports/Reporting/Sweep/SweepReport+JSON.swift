@@ -2,16 +2,16 @@ import JSON
 import Results
 
 extension SweepReport {
-  private typealias Document = (report: SweepReport, table: SweepNumbers)
+  private typealias Document = (report: SweepReport, table: SweepData)
   private typealias Point = (point: SweepPoint, measures: [Measure])
 
   /// Returns the sweep as a JSON document.
-  public func json(_ options: ReportOptions) -> String {
-    Self.codec.encode((self, numbers(options))).text(.file) + "\n"
+  package func json(_ options: ReportOptions) -> String {
+    Self.codec.encode((self, data(options))).text(.file) + "\n"
   }
 
   /// The text of the document's JSON Schema.
-  public static var jsonSchema: String {
+  package static var jsonSchema: String {
     codec.schemaFile(
       name: "sweep", description: "The results of a scenario at each value of the varied settings.")
   }
@@ -24,7 +24,7 @@ extension SweepReport {
     let fields: [JSONField<Document>] = [
       .constant("format", format),
       .computed("title", .string) { $0.table.title },
-      .computed("answer", .list(.string)) { $0.table.answer },
+      .computed("answer", .list(.string)) { $0.table.summary },
       .computed("limit", limit) { $0.table.limit },
       .computed("paths", .list(.string)) { $0.report.paths },
       .computed("points", .list(.object(pointFields))) { document in

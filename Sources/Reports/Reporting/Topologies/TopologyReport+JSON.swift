@@ -10,11 +10,13 @@ extension TopologyReport {
     report: TopologyReport, layout: Assessment, impact: Assessment.Impact
   )
 
-  /// The plan as a JSON document.
-  public var json: String { Self.codec.encode(self).text(.file) + "\n" }
+  /// Returns the plan as a JSON document.
+  package func json(_ options: ReportOptions) -> String {
+    Self.codec.encode(self).text(.file) + "\n"
+  }
 
   /// The text of the document's JSON Schema.
-  public static var jsonSchema: String {
+  package static var jsonSchema: String {
     codec.schemaFile(
       name: "plan", description: "Layouts, their figures, and whether they meet the requirements.")
   }
@@ -24,7 +26,7 @@ extension TopologyReport {
   private static var codec: JSONCodec<Self> {
     let fields: [JSONField<Self>] = [
       .constant("format", format),
-      .computed("answer", .list(.string)) { $0.answer },
+      .computed("answer", .list(.string)) { $0.summary },
       .computed("topologies", .list(.object(layoutFields + requirementFields))) { report in
         report.layouts.map { (report, $0) }
       },
@@ -62,7 +64,7 @@ extension TopologyReport {
       .computed("syncLag", time) { $0.layout.impacts[0].steadyLag.value(of: .p50) },
       .computed("longestSyncLag", time) { $0.layout.impacts[0].steadyLag.value(of: .max) },
       .computed("staleReads", .unsigned.described(stale)) {
-        $0.report.staleShare(of: $0.layout) ?? 0
+        $0.report.staleShare(of: $0.layout)
       },
       .computed("wanBytesPerMonth", .unsigned) { $0.layout.traffic },
       .computed("usdPerMonth", .decimal) { $0.layout.price.decimalMillionths },

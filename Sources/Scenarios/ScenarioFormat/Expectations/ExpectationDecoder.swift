@@ -71,7 +71,7 @@ struct ExpectationDecoder {
     var rule = ExpectRule(
       subject: .metric(found.metric, statistic), filter: filter, comparison: comparison,
       limit: limit, window: window,
-      minSamples: view.grains("minSamples") ?? (statistic == .count ? 0 : 1),
+      minSamples: view.baseUnits("minSamples") ?? (statistic == .count ? 0 : 1),
       versus: view.text("versus"))
     if let other = view.view("against") {
       rule.against = operand(other, besides: found.metric, statistic, rule)
@@ -242,7 +242,7 @@ struct ExpectationDecoder {
       return nil
     }
     guard let node = view.node(written[0].0) else { return nil }
-    if versus != nil || isRatio { return view.grains(written[0].0).map { (written[0].1, $0) } }
+    if versus != nil || isRatio { return view.baseUnits(written[0].0).map { (written[0].1, $0) } }
     guard node.string != nil || node.number != nil else { return nil }
     // A text is a duration then, each nanosecond of which counts as one.
     let unit = statistic == .count && node.string == nil ? .count : metric.entry.unit
@@ -250,8 +250,10 @@ struct ExpectationDecoder {
     var checker = SchemaChecker(findings: findings, demandsKeys: false)
     checker.check(node, type, subject: "the limit of \(quoted(metric.rawValue))")
     findings = checker.findings
-    guard case .success(let grains)? = type.alternative(for: node)?.grains(node) else { return nil }
-    return (written[0].1, unit.limit(fromGrains: grains))
+    guard case .success(let baseUnits)? = type.alternative(for: node)?.baseUnits(node) else {
+      return nil
+    }
+    return (written[0].1, unit.limit(fromGrains: baseUnits))
   }
 
   private mutating func window(_ view: ObjectView, of metric: Metric) -> ExpectRule.Window? {
@@ -266,7 +268,8 @@ struct ExpectationDecoder {
       return nil
     }
     let type = SchemaType.duration(DurationRange.instant)
-    guard let from = type.grainsAssumingUnit(values[0]), let to = type.grainsAssumingUnit(values[1])
+    guard let from = type.baseUnitsAssumingUnit(values[0]),
+      let to = type.baseUnitsAssumingUnit(values[1])
     else { return nil }
     guard from < to else {
       findings.add(

@@ -15,8 +15,8 @@ extension Metric.Unit {
   }
 
   /// The grains of `limitType` in the metric's own unit.
-  func limit(fromGrains grains: Int64) -> Int64 {
+  func limit(fromGrains baseUnits: Int64) -> Int64 {
     // A rate is read in thousandths an hour and judged in thousandths a second.
-    self == .rate ? (grains + 1_800) / 3_600 : grains
+    self == .rate ? (baseUnits + 1_800) / 3_600 : baseUnits
   }
 }

@@ -24,7 +24,7 @@ extension ScenarioSchema {
   /// The default of `diskThroughput`, which depends on the disk profile.
   private static var defaultThroughput: String {
     let literal = ValueFormat<Int64>.bandwidth.literal
-    return DiskProfile.all.reduce(literal(MemberPlan.usualThroughput)) { text, disk in
+    return DiskProfile.all.reduce(literal(MemberPlan.defaultDiskThroughput)) { text, disk in
       text + (disk.throughput.map { ", or \(literal($0)) for the \(quoted(disk.name)) disk" } ?? "")
     }
   }

@@ -154,7 +154,7 @@ extension ScenarioSchema {
           + "per-cluster DNS names of a headless service."),
       Key.stored(
         "addresses", \.addresses, .optional(.integer(1...1_000_000)),
-        fallback: "the value of `clients`, or \(LoadPlan.usualAddresses) with `arrivals`",
+        fallback: "the value of `clients`, or \(LoadPlan.defaultAddressCount) with `arrivals`",
         "The number of client IP addresses that `call` operations come from, for a service with "
           + "`affinity`. Use 1 for clients behind a NAT gateway."),
       Key.stored(

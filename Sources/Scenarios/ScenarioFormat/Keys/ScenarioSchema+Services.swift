@@ -2,7 +2,7 @@ import JSON
 import Plans
 
 extension ServicePlan: ScenarioSection {
-  static let defaults = ServicePlan(name: "", namespace: LoadPlan.usualNamespace, backends: [])
+  static let defaults = ServicePlan(name: "", namespace: LoadPlan.defaultNamespace, backends: [])
 }
 
 extension IngressRoute: ScenarioSection {
@@ -33,7 +33,7 @@ extension ScenarioSchema {
           + "100% of this time. Requires `replicas`."),
       Key.stored(
         "ports", \.ports, .perCluster(1...65_535),
-        fallback: "\(ServicePlan.usualPort) in every cluster",
+        fallback: "\(ServicePlan.defaultPort) in every cluster",
         "The port on which each cluster exports the service. If the ports conflict, the oldest "
           + "export wins (KEP-1645), and clusters with a different port receive no traffic. "
           + "Requires `endpoints`."),

@@ -1,6 +1,6 @@
+import InvariantCatalogue
 import JSON
 import Plans
-import Promises
 import Results
 import SimKernel
 
@@ -116,7 +116,7 @@ public enum ScenarioSchema {
   }
 
   /// The safety properties that every run watches, by the names that violations carry.
-  public static let invariants = Promise.all.filter { $0.name.contains(".") }
+  public static let invariants = InvariantDescription.all.filter { $0.name.contains(".") }
     .map { (name: $0.name, meaning: $0.meaning) }
 
   /// The default of a key that the object's preset always sets.

@@ -69,7 +69,7 @@ extension ValueFormat where Value: BinaryInteger {
     -> Self
   {
     Self(
-      type: type, read: { view, key, _ in view.grains(key).flatMap { Value(exactly: $0) } },
+      type: type, read: { view, key, _ in view.baseUnits(key).flatMap { Value(exactly: $0) } },
       write: { number, _ in .number(number) }, literal: { text(Int64($0)) })
   }
 }

@@ -46,7 +46,7 @@ extension Plan {
       }
     text += ", " + load.mix.map { "\($0.operation.rawValue) \($0.weight)" }.joined(separator: " ")
     text += ", \(load.keyCount) \(load.keyChoice.rawValue) keys of \(load.ownership.rawValue) "
-    if load.namespace != LoadPlan.usualNamespace { text += "\(load.namespace)/" }
+    if load.namespace != LoadPlan.defaultNamespace { text += "\(load.namespace)/" }
     text += "\(load.resource.rawValue), \(load.valueSize) bytes\(load.keysExist ? " there" : "")"
     if let time = load.timeout { text += ", timeout \(durationText(time.nanoseconds))" }
     if let time = load.keepAlive { text += ", keepalive \(durationText(time.nanoseconds))" }

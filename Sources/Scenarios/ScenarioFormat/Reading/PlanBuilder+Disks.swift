@@ -26,6 +26,6 @@ extension PlanBuilder {
     if let name = node.string, let profile = DiskProfile.named(name) { return .profile(profile) }
     let duration = SchemaType.duration(.disk)
     if node.elements != nil { return distribution(node, of: duration) }
-    return duration.grainsAssumingUnit(node).map { .constant($0, name: durationText($0)) }
+    return duration.baseUnitsAssumingUnit(node).map { .constant($0, name: durationText($0)) }
   }
 }

@@ -24,7 +24,7 @@ extension PlanBuilder {
         bothWays: ends.bothWays)
     case "linkLoss" where namesMember(view): return memberLoss(view)
     case "linkLoss":
-      guard let ends = linkEnds(view), let loss = view.grains("loss") else { return nil }
+      guard let ends = linkEnds(view), let loss = view.baseUnits("loss") else { return nil }
       return .linkLoss(
         from: ends.from, to: ends.to, partsPerMillion: loss, bothWays: ends.bothWays)
     case "transferLeader": return transfer(view)
@@ -167,7 +167,7 @@ extension PlanBuilder {
 
   private mutating func memberLoss(_ view: ObjectView) -> ScenarioFault.Kind? {
     let ends = ends(view)
-    guard ends.count == 2, let loss = view.grains("loss") else {
+    guard ends.count == 2, let loss = view.baseUnits("loss") else {
       if ends.count != 2 {
         findings.add(
           .missingKey, "a linkLoss fault needs \"between\", or \"from\" and \"to\"",

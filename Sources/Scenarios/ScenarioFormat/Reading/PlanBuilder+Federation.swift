@@ -111,7 +111,7 @@ extension PlanBuilder {
 
   /// Returns the rate limit under `key`, or nil if it is unusable.
   mutating func rateLimit(_ view: ObjectView, _ key: String) -> RateLimit? {
-    guard let rate = view.grains(key) else { return nil }
+    guard let rate = view.baseUnits(key) else { return nil }
     // Rates are in thousandths per hour.
     if rate >= 1_000 { return RateLimit(rate: rate) }
     findings.add(

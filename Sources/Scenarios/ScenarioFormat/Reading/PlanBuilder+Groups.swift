@@ -77,7 +77,7 @@ extension PlanBuilder {
   private mutating func drafts(_ node: JSONNode, areLearners: Bool = false) -> [MemberDraft] {
     var drafts: [MemberDraft] = []
     for (region, member) in byRegion(node.members ?? []) {
-      let count = SchemaType.memberCount.grainsAssumingUnit(member.value) ?? 1
+      let count = SchemaType.memberCount.baseUnitsAssumingUnit(member.value) ?? 1
       drafts += Array(
         repeating: MemberDraft(region: region, isLearner: areLearners), count: Int(count))
     }
@@ -155,10 +155,10 @@ extension PlanBuilder {
       member.isLearner = draft.isLearner
       member.zone = min(draft.view?.integer("zone") ?? member.zone, regions[draft.region].zones - 1)
       member.diskThroughput =
-        view.grains("diskThroughput") ?? DiskProfile.named(member.disk.name)?.throughput
+        view.baseUnits("diskThroughput") ?? DiskProfile.named(member.disk.name)?.throughput
         ?? member.diskThroughput
       member.hasLogDisk = view.flag("dedicatedWalDisk") ?? member.hasLogDisk
-      member.electionTicks = draft.view?.grains("electionTimeout").map {
+      member.electionTicks = draft.view?.baseUnits("electionTimeout").map {
         max(2, Int($0 / max(1, heartbeat.nanoseconds)))
       }
       return read(ScenarioSchema.memberKeys, from: draft.view, onto: member)
@@ -197,7 +197,7 @@ extension PlanBuilder {
     _ view: ObjectView, heartbeat: SimDuration, default timeout: SimDuration
   ) -> Int? {
     let heartbeat = heartbeat.nanoseconds
-    let election = view.grains("electionTimeout") ?? timeout.nanoseconds
+    let election = view.baseUnits("electionTimeout") ?? timeout.nanoseconds
     let ticks = election / heartbeat
     let span = (view.node("electionTimeout") ?? view.node("heartbeat"))?.caret ?? view.nameSpan
     if ticks < 2 {

@@ -26,7 +26,7 @@ extension PlanBuilder {
       for (from, to) in ends.directions {
         let index = from * count + to
         links[index] = read(ScenarioSchema.linkKeys, from: view, onto: links[index])
-        if view.grains("bandwidth") != nil { bandwidthSpans[index] = view.caret("bandwidth") }
+        if view.baseUnits("bandwidth") != nil { bandwidthSpans[index] = view.caret("bandwidth") }
         guard let oneWay else { continue }
         let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
         if let first = given[from, to]?.span { reportTwice(from, to, at: span, first: first) }
@@ -98,7 +98,7 @@ extension PlanBuilder {
   /// Nanoseconds one way, from `rtt` or `oneWay`.
   mutating func oneWay(of view: ObjectView) -> Int64? {
     rejectBoth("rtt", "oneWay", in: view)
-    return view.grains("oneWay") ?? view.grains("rtt").map { $0 / 2 }
+    return view.baseUnits("oneWay") ?? view.baseUnits("rtt").map { $0 / 2 }
   }
 
   /// Returns the distribution that a list of [probability, value] points describes, if it is valid.
@@ -107,8 +107,8 @@ extension PlanBuilder {
     var points: [DistributionPlan.Point] = []
     for pair in pairs {
       guard let values = pair.elements, values.count == 2,
-        let probability = SchemaType.probability.grainsAssumingUnit(values[0]),
-        let value = type.grainsAssumingUnit(values[1])
+        let probability = SchemaType.probability.baseUnitsAssumingUnit(values[0]),
+        let value = type.baseUnitsAssumingUnit(values[1])
       else { return nil }
       points.append(DistributionPlan.Point(probability, value))
     }

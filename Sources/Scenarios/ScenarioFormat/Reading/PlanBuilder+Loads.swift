@@ -35,7 +35,7 @@ extension PlanBuilder {
   mutating func interval(_ view: ObjectView, _ key: String) -> LoadPlan.Stretch? {
     let type = SchemaType.duration(.instant)
     guard let ends = view.node(key)?.elements, ends.count == 2,
-      let start = type.grainsAssumingUnit(ends[0]), let end = type.grainsAssumingUnit(ends[1])
+      let start = type.baseUnitsAssumingUnit(ends[0]), let end = type.baseUnitsAssumingUnit(ends[1])
     else { return nil }
     if start >= end {
       findings.add(.outOfRange, "the end of the interval must be after its start", at: ends[1].span)
@@ -119,7 +119,7 @@ extension PlanBuilder {
     let names = LoadPlan.Operation.allCases.map(\.rawValue)
     var shares: [LoadPlan.Share] = []
     for entry in view.entries("mix") {
-      let weight = SchemaType.integer(1...1_000_000).grainsAssumingUnit(entry.value) ?? 1
+      let weight = SchemaType.integer(1...1_000_000).baseUnitsAssumingUnit(entry.value) ?? 1
       if let operation = LoadPlan.Operation(rawValue: entry.key) {
         shares.append(LoadPlan.Share(operation: operation, weight: Int(weight)))
         continue
@@ -175,9 +175,9 @@ extension PlanBuilder {
   private mutating func openLoop(_ view: ObjectView, parts: Int) -> LoadPlan.Arrivals? {
     guard
       let key = requireOne(of: ["poisson", "fixed", "every"], in: view, subject: "\"arrivals\""),
-      let grains = view.grains(key)
+      let baseUnits = view.baseUnits(key)
     else { return nil }
-    let gap = key == "every" ? Int128(grains) : Self.gap(ofRate: grains)
+    let gap = key == "every" ? Int128(baseUnits) : Self.gap(ofRate: baseUnits)
     let share = gap * Int128(max(1, parts))
     guard share >= 1, let nanoseconds = Int64(exactly: share), nanoseconds < Self.longestGap else {
       findings.add(

@@ -139,7 +139,7 @@ extension PlanBuilder {
     }
     var numbers: [Int: Int] = [:]
     for entry in view.entries(key) {
-      guard let number = type.grainsAssumingUnit(entry.value),
+      guard let number = type.baseUnitsAssumingUnit(entry.value),
         let group = groupOrRegion(named: entry.key, at: entry.keySpan)
       else { continue }
       if numbers[group] != nil {

@@ -103,7 +103,7 @@ extension PlanBuilder {
     regions[index].plan = read(ScenarioSchema.regionKeys, from: view, onto: regions[index].plan)
     rejectSecondPlaces(index, view)
     for (other, entry) in byRegion(view.entries("rtt")) {
-      guard let roundTrip = SchemaType.roundTrip.grainsAssumingUnit(entry.value) else {
+      guard let roundTrip = SchemaType.roundTrip.baseUnitsAssumingUnit(entry.value) else {
         continue
       }
       guard other != index else {
@@ -115,7 +115,7 @@ extension PlanBuilder {
       regions[index].roundTrips.append((other, roundTrip, entry.value.span))
     }
     readNeighbour(index, view)
-    if let latitude = view.grains("latitude"), let longitude = view.grains("longitude") {
+    if let latitude = view.baseUnits("latitude"), let longitude = view.baseUnits("longitude") {
       regions[index].point = GeoPoint(
         latitudeMicrodegrees: latitude, longitudeMicrodegrees: longitude)
     } else if let only = view.node("latitude") ?? view.node("longitude") {
@@ -143,7 +143,7 @@ extension PlanBuilder {
 
   private mutating func readNeighbour(_ index: Int, _ view: ObjectView) {
     let roundTrip = view.node("rtt").flatMap { node in
-      node.members == nil ? view.grains("rtt") : nil
+      node.members == nil ? view.baseUnits("rtt") : nil
     }
     guard let node = view.node("near") else {
       if roundTrip != nil {

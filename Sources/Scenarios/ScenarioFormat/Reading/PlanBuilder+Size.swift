@@ -46,14 +46,14 @@ extension PlanBuilder {
     ["members", "learners"].reduce(0) { sum, key in
       sum + view.elements(key).count
         + view.entries(key).reduce(0) {
-          $0 + Int(SchemaType.memberCount.grainsAssumingUnit($1.value) ?? 1)
+          $0 + Int(SchemaType.memberCount.baseUnitsAssumingUnit($1.value) ?? 1)
         }
     }
   }
 
   /// Returns how often a fault begins before the end of the run, and at least 1.
   func occurrences(of view: ObjectView) -> Int {
-    guard let first = view.grains("at"), let every = view.grains("every"), every > 0,
+    guard let first = view.baseUnits("at"), let every = view.baseUnits("every"), every > 0,
       first < duration
     else { return 1 }
     let possible = Int((duration - first - 1) / every) + 1

@@ -21,7 +21,7 @@ extension PlanBuilder {
       guard let group = stepGroup(view) else { return nil }
       var members: [Int] = []
       for (region, entry) in byRegion(view.entries("members")) {
-        let count = SchemaType.memberCount.grainsAssumingUnit(entry.value) ?? 1
+        let count = SchemaType.memberCount.baseUnitsAssumingUnit(entry.value) ?? 1
         for _ in 0..<count { members.append(join(group, region)) }
       }
       return (group, members)

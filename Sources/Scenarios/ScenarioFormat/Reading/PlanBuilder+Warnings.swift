@@ -109,8 +109,8 @@ extension PlanBuilder {
 
   /// etcd's own limits (server/embed/config.go, Validate).
   private mutating func warnOfRefusal(_ group: GroupDraft) {
-    let isShort = group.plan.electionTicks < EtcdTiming.leastElectionTicks
-    guard isShort || group.plan.electionTimeout > EtcdTiming.longestElectionTimeout else { return }
+    let isShort = group.plan.electionTicks < EtcdTiming.minimumElectionTicks
+    guard isShort || group.plan.electionTimeout > EtcdTiming.maximumElectionTimeout else { return }
     findings.addOnce(
       .refusedByEtcd, "etcd would not start with this election timeout", at: group.electionSpan,
       label: isShort ? "under 5 heartbeats" : "over 50s")

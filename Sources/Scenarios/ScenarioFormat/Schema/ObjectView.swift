@@ -36,23 +36,24 @@ struct ObjectView {
   }
 
   /// Returns the value of `key` in base units: nanoseconds, bytes, parts per million or a count.
-  func grains(_ key: String) -> Int64? {
-    node[key].flatMap { field(key).type.grainsAssumingUnit($0) }
+  func baseUnits(_ key: String) -> Int64? {
+    node[key].flatMap { field(key).type.baseUnitsAssumingUnit($0) }
   }
 
   func duration(_ key: String) -> SimDuration? {
-    grains(key).map { SimDuration(nanoseconds: $0) }
+    baseUnits(key).map { SimDuration(nanoseconds: $0) }
   }
 
   /// Returns the duration of `key`, or else the default that the key must have declared.
   func durationOrDefault(_ key: String) -> SimDuration {
     guard
-      let value = grains(key) ?? field(key).defaultValue.flatMap(field(key).type.grainsAssumingUnit)
+      let value = baseUnits(key)
+        ?? field(key).defaultValue.flatMap(field(key).type.baseUnitsAssumingUnit)
     else { preconditionFailure("\(key) has no default") }
     return SimDuration(nanoseconds: value)
   }
 
-  func integer(_ key: String) -> Int? { grains(key).map { Int($0) } }
+  func integer(_ key: String) -> Int? { baseUnits(key).map { Int($0) } }
 
   func text(_ key: String) -> String? { node(key)?.string }
 

@@ -80,7 +80,7 @@ struct SchemaChecker {
       if case .bool = node.value { return }
       refuse(node, type, subject: subject)
     case .integer, .decimal, .duration, .rate, .percentage, .size, .bandwidth:
-      if case .failure(let misfit) = type.grains(node) {
+      if case .failure(let misfit) = type.baseUnits(node) {
         report(misfit, node, type, subject)
       }
     case .list(let element, let counts):

@@ -12,7 +12,7 @@ extension SchemaType {
   }
 
   /// The number behind `node`: nanoseconds, bytes, parts per million or a count, by the type.
-  func grains(_ node: JSONNode) -> Result<Int64, Misfit> {
+  func baseUnits(_ node: JSONNode) -> Result<Int64, Misfit> {
     switch self {
     case .integer(let range):
       guard let number = node.number else { return .failure(.wrongType) }
@@ -26,13 +26,13 @@ extension SchemaType {
     case .rate: return quantity(node, .rate, 0...3_600_000_000_000_000)
     case .percentage: return quantity(node, .percentage, 0...1_000_000)
     case .bandwidth: return quantity(node, .bandwidth, 1...1_000_000_000_000_000)
-    case .either: return alternative(for: node)?.grains(node) ?? .failure(.wrongType)
+    case .either: return alternative(for: node)?.baseUnits(node) ?? .failure(.wrongType)
     default: return .failure(.wrongType)
     }
   }
 
   private func decimal(_ number: JSONNumber, _ range: ClosedRange<Int64>) -> Result<Int64, Misfit> {
-    let words = { (grains: Int64) in decimalText(grains) }
+    let words = { (baseUnits: Int64) in decimalText(baseUnits) }
     if let value = number.scaled(by: 6) { return within(range, value, words) }
     // Finer than a millionth, or beyond every range: cut, or refused.
     guard number.exponent < 0 else { return within(range, .max, words) }
@@ -74,8 +74,8 @@ extension SchemaType {
 
   /// Returns the value that an author meant who left the unit out: the misfit is reported, and the
   /// rest of the file judged by this.
-  func grainsAssumingUnit(_ node: JSONNode) -> Int64? {
-    switch grains(node) {
+  func baseUnitsAssumingUnit(_ node: JSONNode) -> Int64? {
+    switch baseUnits(node) {
     case .success(let value): return value
     case .failure(.quantity(.missingUnit, let units, _)):
       let number = node.number ?? node.string.flatMap { try? JSONNumber.reading($0).get() }
@@ -93,7 +93,7 @@ extension SchemaType {
       guard node.string != nil || node.number != nil else { return nil }
       let field = object.fields.first { field in
         if case .choice(let names) = field.type { return names.contains(node.string ?? "") }
-        return (try? field.type.grains(node).get()) != nil
+        return (try? field.type.baseUnits(node).get()) != nil
       }
       return field.map { "{ \(quoted($0.key)): \(node.text(.document)) }" }
     case .list(let element, _):
@@ -106,7 +106,7 @@ extension SchemaType {
   /// The number that `node` has in quotes, where one of this type is meant.
   func number(in node: JSONNode) -> String? {
     guard let text = node.string, case .success = JSONNumber.reading(text),
-      (try? grains(JSONNode(value: .number(text), span: node.span)).get()) != nil
+      (try? baseUnits(JSONNode(value: .number(text), span: node.span)).get()) != nil
     else { return nil }
     return "\(text), without quotes"
   }

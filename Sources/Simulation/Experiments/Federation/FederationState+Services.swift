@@ -35,7 +35,7 @@ extension FederationState {
       return discovery.resolve(service, in: cluster, from: local, engine.members[m].store)
     }
     let withdraws = plan.staleEndpoints != .keep
-    let lost = withdraws ? transport.agents[local].unheardSources(at: engine.now) : ClusterSet()
+    let lost = withdraws ? transport.agents[local].unreachableSources(at: engine.now) : ClusterSet()
     let answer = discovery.resolve(service, from: local, omitting: lost, engine.members[m].store)
     if withdraws { checker.checkLookup(answer, omitted: lost, in: local, transport, engine) }
     if let key = tracedObject, let owner = engine.keys.catalogue.owner(of: key),

@@ -49,7 +49,7 @@ struct FederationMetrics: Sendable {
   }
 
   /// Records `harm` with the time since the latest fault, if there has been one.
-  mutating func record(_ harm: Harm, at now: SimTime) {
+  mutating func record(_ harm: FaultImpact, at now: SimTime) {
     if let latestFault { record(harm.rawValue, now - latestFault.at, of: latestFault) }
   }
 

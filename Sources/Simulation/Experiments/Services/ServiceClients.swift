@@ -159,7 +159,7 @@ struct ServiceClients: ClientKind {
       ?? context.federation?.directory.clusters(of: service, beside: own) ?? []
     let down =
       context.engine.plan.federation?.staleEndpoints == .keep
-      ? nil : context.federation?.transport.agents[own].unheardSources(at: context.now)
+      ? nil : context.federation?.transport.agents[own].unreachableSources(at: context.now)
     let remaining = candidates.indices.dropFirst(call.clustersAsked)
     guard let next = remaining.first(where: { down?.contains(candidates[$0]) != true }) else {
       return false

@@ -1,4 +1,4 @@
-import Federation
+import Objects
 import Plans
 import RaftCore
 import RaftHost

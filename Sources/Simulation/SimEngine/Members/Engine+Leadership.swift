@@ -1,4 +1,4 @@
-import Federation
+import Objects
 import RaftCore
 import RaftHost
 import Results

@@ -19,14 +19,14 @@ extension ServerRules {
 
   /// Switches to the behavior of another etcd release, on the same disk.
   public mutating func adopt(_ version: EtcdVersion) {
-    logCutEvery = version.logCutEvery
+    logTruncationInterval = version.logTruncationInterval
     addsMembersByQuorum = version.addsMembersByQuorum
-    countsPromoted = version.countsPromoted
+    countsPromotedLearnerAsStarted = version.countsPromotedLearnerAsStarted
     pausesAfterSlowBatches = version.pausesAfterSlowBatches
-    commitsEndedLeases = version.commitsEndedLeases
+    commitsOnLeaseRevocation = version.commitsOnLeaseRevocation
     confirmsBeforeRevoking = version.confirmsBeforeRevoking
     // Both releases commit the backend first. etcd 3.6 then writes the snapshot and its WAL record
     // synchronously, and 3.5 in the background (server.go, snapshot).
-    snapshotSaving = version.logCutEvery == nil ? forcedCommit : forcedCommit * 2
+    snapshotSaving = version.logTruncationInterval == nil ? forcedCommit : forcedCommit * 2
   }
 }

@@ -1,5 +1,5 @@
-import Federation
 import KeyValue
+import Objects
 import Plans
 
 /// The numbering of the loads' keys. Each pair of resource kind and namespace has one block of

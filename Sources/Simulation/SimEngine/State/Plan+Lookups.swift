@@ -1,4 +1,4 @@
-import Federation
+import Objects
 import Plans
 import Results
 import SimKernel

@@ -8,7 +8,7 @@ import SimKernel
 /// state for the comparison of states. The trial must give phase 2 at least `deadline`'s limit for
 /// L3, and time to settle for L4 and L5.
 public struct LivenessInvariants: WorldObserver {
-  struct Node: Sendable {
+  struct NodeState: Sendable {
     var isUp = false
     var probe: ConsensusProbe?
     var state: UInt64 = 0
@@ -19,7 +19,7 @@ public struct LivenessInvariants: WorldObserver {
   }
 
   private var found: FirstFinding
-  private var nodes: ContiguousArray<Node>
+  private var nodes: ContiguousArray<NodeState>
   /// The newest configuration that any node acts by.
   private var configuration: NodeConfiguration
   private var configurationIndex: UInt64 = 0
@@ -44,7 +44,7 @@ public struct LivenessInvariants: WorldObserver {
     nodes count: Int, members: Int, deadline: ElectionDeadline, only invariants: [Invariant]? = nil
   ) {
     found = FirstFinding(only: invariants)
-    nodes = ContiguousArray(repeating: Node(), count: count)
+    nodes = ContiguousArray(repeating: NodeState(), count: count)
     configuration = NodeConfiguration(voters: .first(members))
     self.deadline = deadline
   }

@@ -178,7 +178,9 @@ struct FailoverMonitor: Sendable {
         $0 != hub && $0 != cluster
           && transport.store(of: $0, engine).liveIdentity(of: object) != nil
       }
-      if !existsElsewhere { engine.record(.impactSince(Harm.lastCopyDeleted.rawValue, cause)) }
+      if !existsElsewhere {
+        engine.record(.impactSince(FaultImpact.lastCopyDeleted.rawValue, cause))
+      }
     }
     return recordDoubleRun(of: object, in: cluster, until: engine.now, transport, engine)
   }
@@ -213,7 +215,7 @@ struct FailoverMonitor: Sendable {
     }
     let time = max(.zero, end - since - fenced)
     engine.emit(.sample(.doubleRun, .none, time.nanoseconds))
-    if time > .zero { engine.record(.impact(Harm.doubleRun.rawValue, time, of: cause)) }
+    if time > .zero { engine.record(.impact(FaultImpact.doubleRun.rawValue, time, of: cause)) }
     return (object, cluster, time)
   }
 

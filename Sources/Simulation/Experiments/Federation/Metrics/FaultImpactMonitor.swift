@@ -50,7 +50,7 @@ struct FaultImpactMonitor: Sendable {
   /// Records the capacity loss of `service`, if it has one, as lasting until `end`.
   mutating func endCapacityLoss(of service: ServiceID, at end: SimTime, _ engine: Engine) {
     guard let loss = capacityLosses.removeValue(forKey: service) else { return }
-    engine.record(.impact(Harm.lostRun.rawValue, end - loss.at, of: loss))
+    engine.record(.impact(FaultImpact.lostRun.rawValue, end - loss.at, of: loss))
   }
 
   /// Records the first time that a healthy `cluster` detects a fault of `peer` without a hub.

@@ -1,6 +1,6 @@
-extension Promise {
+extension InvariantDescription {
   /// The invariants of a consensus protocol.
-  static let raft: [[Promise]] = [
+  static let raft: [[InvariantDescription]] = [
     entry(
       "raft.election-safety", title: "Election safety",
       "At most one member becomes leader in any term (Raft §5.2).",

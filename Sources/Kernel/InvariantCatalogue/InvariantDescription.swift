@@ -1,6 +1,6 @@
 /// The description of an invariant under one of its names. Scenario runs use names such as
 /// "federation.isolation", and randomized trials use codes such as "F9".
-public struct Promise: Sendable {
+public struct InvariantDescription: Sendable {
   /// The class of an invariant, which is also the class of its violations.
   public enum Kind: String, Sendable { case safety, client, liveness }
 
@@ -21,7 +21,9 @@ public struct Promise: Sendable {
   public let watcher: Watcher
 
   /// Returns the invariant called `name`; nil if there is none.
-  public static func named(_ name: String) -> Promise? { all.first { $0.name == name } }
+  public static func named(_ name: String) -> InvariantDescription? {
+    all.first { $0.name == name }
+  }
 
   /// Returns one invariant under all its names. `alias` has the same statement as `name`; each of
   /// `variants` has its own.
@@ -29,9 +31,11 @@ public struct Promise: Sendable {
     _ name: String, title: String, _ meaning: String, alias: String? = nil,
     variants: (name: String, meaning: String)..., kind: Kind = .safety,
     by watcher: Watcher = .check
-  ) -> [Promise] {
+  ) -> [InvariantDescription] {
     var names: [(name: String, meaning: String)] = [(name, meaning)] + variants
     if let alias { names.insert((alias, meaning), at: 1) }
-    return names.map { Promise(name: $0, title: title, meaning: $1, kind: kind, watcher: watcher) }
+    return names.map {
+      InvariantDescription(name: $0, title: title, meaning: $1, kind: kind, watcher: watcher)
+    }
   }
 }

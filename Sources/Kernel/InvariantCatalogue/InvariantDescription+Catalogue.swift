@@ -1,8 +1,8 @@
-extension Promise {
+extension InvariantDescription {
   /// All invariants. Those of scenario runs are in the order of `fedsim list invariants`.
-  public static let all: [Promise] = (raft + storeAndFederation).flatMap(\.self)
+  public static let all: [InvariantDescription] = (raft + storeAndFederation).flatMap(\.self)
 
-  private static let storeAndFederation: [[Promise]] = [
+  private static let storeAndFederation: [[InvariantDescription]] = [
     entry(
       "M1", title: "Responses match the reference store",
       "Every key-value request returns the same response as a single-node reference store, "

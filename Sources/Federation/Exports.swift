@@ -1,0 +1,2 @@
+// Nearly every declaration of this module names clusters or objects.
+@_exported import Objects
