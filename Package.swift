@@ -81,10 +81,12 @@ let package = Package(
         "Results",
         "Plans",
       ]),
+    library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
     library(
-      "Topologies", on: "Scenarios",
+      "Topologies", on: "Scenarios", isHot: false,
       needs: [
-        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results", "Plans",
+        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results",
+        "Plans",
         "ScenarioFormat",
       ]),
     library(
@@ -158,8 +160,7 @@ let package = Package(
       needs: [
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
-        "InvariantCatalogue",
-        "Runner",
+        "InvariantCatalogue", "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(

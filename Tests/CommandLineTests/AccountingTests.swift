@@ -55,19 +55,20 @@ final class AccountingTests: XCTestCase {
       let (text, isOverloaded) = scenario(&draws)
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-      var world = try Simulation(plan: plan, seed: draws.next())
+      let world = try Simulation(plan: plan, seed: draws.next())
       world.observers.probe = Probe(loadCount: plan.loads.count)
       world.start()
       var arrivals: Int64 = 0
       while let delivery = world.system.engine.advance(until: .zero + plan.duration) {
-        if case .owner(let event) = delivery, case .arrival? = event.payload(as: ClientEvent.self) {
+        if case .owner(let event) = delivery, case .arrival? = event.payload(as: RequestEvent.self)
+        {
           arrivals += 1
         }
         world.handle(delivery)
       }
       let finished = try XCTUnwrap(world.observers.probe).finished
       let answered = Int64(finished.count(where: \.succeeded))
-      let outdated = outdatedObjects(in: &world)
+      let outdated = outdatedObjects(in: world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
       let report = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions(width: 120, charts: [.answer]))
@@ -108,7 +109,7 @@ final class AccountingTests: XCTestCase {
 
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
-  private func outdatedObjects(in world: inout Simulation) -> Int64? {
+  private func outdatedObjects(in world: Simulation) -> Int64? {
     let engine = world.system.engine
     let members = engine.groups.indices.map { engine.groups[$0].members[0] }
     guard world.system.context.federation != nil, members.allSatisfy({ engine.members[$0].isUp })

@@ -47,14 +47,16 @@ final class CreatedObjectTests: XCTestCase {
   func testEveryStrategyReplicatesAnObjectThatIsCreatedDuringTheRun() throws {
     for strategy in FederationStrategy.allCases {
       let text = """
-        { "duration": "80s", "regions": ["r0", "r1", "r2"], "network": { "rtt": "40ms" },
+        { "duration": "80s",
+          "regions": [{ "name": "r0", "rtt": { "r1": "40ms", "r2": "40ms" } },
+            { "name": "r1", "rtt": { "r2": "40ms" } }, { "name": "r2" }],
           "groups": [{ "name": "c0", "members": { "r0": 1 } },
             { "name": "c1", "members": { "r1": 1 } }, { "name": "c2", "members": { "r2": 1 } }],
           "federation": { "strategy": "\(strategy)" },
           "load": [{ "from": "r0", "operation": "put", "arrivals": { "poisson": "1/s" } }] }
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "created")
-      var simulation = try Simulation(plan: XCTUnwrap(read.plan, "\(read.diagnostics)"), seed: 1)
+      let simulation = try Simulation(plan: XCTUnwrap(read.plan, "\(read.diagnostics)"), seed: 1)
       simulation.start()
       simulation.run(until: .zero + .seconds(10))
       let created = name("late", in: 0)

@@ -21,7 +21,7 @@ final class EngineTests: XCTestCase {
       let event = OwnerEvent(ping)
       XCTAssertEqual(event.payload(as: Ping.self), ping)
       XCTAssertEqual(event.owner, OwnerID(Ping.self))
-      XCTAssertNil(event.payload(as: ClientEvent.self))
+      XCTAssertNil(event.payload(as: RequestEvent.self))
     }
   }
 

@@ -35,9 +35,9 @@ final class GroupHistoryTests: XCTestCase {
   }
 
   func testWatchingChangesNothing() throws {
-    var plain = try Simulation(plan: plan, seed: 3)
+    let plain = try Simulation(plan: plan, seed: 3)
     plain.start()
-    var watched = try Simulation(plan: plan, seed: 3)
+    let watched = try Simulation(plan: plan, seed: 3)
     watched.follow(ClusterID(0))
     watched.start()
     var steps = 0

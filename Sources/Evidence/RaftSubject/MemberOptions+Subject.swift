@@ -36,6 +36,6 @@ extension MemberOptions {
     store.quotaInBytes = options.quotaInBytes
     store.historyPiecePower = options.historyPiecePower
     store.sessionTimeout = options.sessionTimeout.nanoseconds
-    watches = WatchClients.options
+    watches = StoreWatchers.options
   }
 }

@@ -78,7 +78,8 @@ public struct Planner: Sendable {
 
     // Clients have no need to fail over when only a zone is lost.
     let kinds = Kind.allCases.filter { $0 != .failover || request.survives != .zone }
-    let recovering = Estimate(timeouts: timeouts(within: request.longestRecovery))
+    var recovering = Estimate.unlimited
+    recovering.timeouts = timeouts(within: request.longestRecovery)
     var open = kinds.compactMap { kind in
       search.best(kind, within: recovering).map { (kind: kind, best: $0, limits: initialLimits) }
     }
@@ -159,11 +160,12 @@ public struct Planner: Sendable {
 
   /// The estimates above which a layout is certain to fail a requirement.
   private var initialLimits: Estimate {
-    Estimate(
-      slowestWrite: request.maxWriteP99?.nanoseconds ?? .max,
-      lag: request.survives == .zone ? .max : request.rpo?.nanoseconds ?? .max,
-      timeouts: timeouts(within: min(request.rto ?? request.outage, request.longestRecovery)),
-      price: request.budget ?? .max)
+    var limits = Estimate.unlimited
+    limits.slowestWrite = request.maxWriteP99?.nanoseconds ?? .max
+    limits.lag = request.survives == .zone ? .max : request.rpo?.nanoseconds ?? .max
+    limits.timeouts = timeouts(within: min(request.rto ?? request.outage, request.longestRecovery))
+    limits.price = request.budget ?? .max
+    return limits
   }
 
   /// Returns how many client timeouts fit into `time`, and at least one.

@@ -1,8 +1,9 @@
 import Plans
 import Results
-@_exported import enum SimEngine.ExperimentError
 import SimEngine
 import SimKernel
+
+public typealias ExperimentError = SetupError
 
 /// A plan that can be run under any seed. A run is a pure function of plan and seed.
 public struct Experiment: Sendable {
@@ -18,7 +19,7 @@ public struct Experiment: Sendable {
   public func run(
     seed: UInt64, control: RunControl = RunControl()
   ) throws(ExperimentError) -> SeedResult {
-    var simulation = try Simulation(plan: plan, seed: seed)
+    let simulation = try Simulation(plan: plan, seed: seed)
     simulation.start()
     let isComplete = simulation.run(control: control)
     return simulation.result(isComplete: isComplete)

@@ -7,7 +7,7 @@ import SimKernel
 import SimNetwork
 
 /// The reason why a validated plan cannot be run. It indicates a gap in the validation.
-public enum ExperimentError: Error, Sendable {
+public enum SetupError: Error, Sendable {
   case options(group: String, OptionsError)
   case distribution(name: String)
 }
@@ -18,7 +18,7 @@ extension Engine {
   /// to `objectOwner`, or to the nearest cluster if that is nil.
   public init(
     plan: Plan, seed: UInt64, ownerActors: Int, objectOwner: ClusterID?
-  ) throws(ExperimentError) {
+  ) throws(SetupError) {
     var network = try Network(of: plan, seed: seed)
     var groups = IndexedTable<ClusterID, Group>()
     var members = IndexedTable<MemberIndex, Member>()
@@ -69,7 +69,7 @@ public func streamKey(_ names: String...) -> UInt64 {
 }
 
 extension QuantileTable {
-  public init(_ distribution: DistributionPlan) throws(ExperimentError) {
+  public init(_ distribution: DistributionPlan) throws(SetupError) {
     let points = distribution.points.map { ($0.partsPerMillion, $0.value) }
     let table = points.count == 1 ? Self(constant: points[0].1) : Self(points: points)
     guard let table else { throw .distribution(name: distribution.name) }
@@ -78,7 +78,7 @@ extension QuantileTable {
 }
 
 extension Network {
-  fileprivate init(of plan: Plan, seed: UInt64) throws(ExperimentError) {
+  fileprivate init(of plan: Plan, seed: UInt64) throws(SetupError) {
     var links: [RegionLink] = []
     for (index, link) in plan.links.enumerated() {
       let (from, to) = index.quotientAndRemainder(dividingBy: plan.regions.count)
@@ -97,7 +97,7 @@ extension Member {
   /// before the run begins.
   fileprivate init(
     _ position: Int, of group: GroupPlan, key: UInt64, hasObjects: Bool, seed: UInt64
-  ) throws(ExperimentError) {
+  ) throws(SetupError) {
     let plan = group.members[position]
     func initialMembers(areLearners: Bool) -> [MemberID] {
       group.members.indices

@@ -6,7 +6,7 @@ import SimKernel
 
 /// The state of the reports to the checks about a member's store.
 struct StoreBooks: Sendable {
-  var watchers = WatchClients()
+  var watchers = StoreWatchers()
   /// Whether its lessor decides.
   var isLessor = false
   /// Ticks until all is told that the store holds.

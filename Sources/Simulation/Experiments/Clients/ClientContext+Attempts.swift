@@ -21,7 +21,8 @@ extension ClientContext {
     let member = member ?? nextEndpoint(of: load)
     operations[id].beginAttempt(at: member, now)
     if loads[load].plan.failsOver, operations[id].kind.isWrite {
-      operations[id].key = engine.keys.key(operations[id].key, writtenIn: engine.cluster(of: member))
+      operations[id].key = engine.keys.key(
+        operations[id].key, writtenIn: engine.cluster(of: member))
     }
     if loads[load].plan.session != nil {
       operations[id].sessionVersion = loads[load].session[operations[id].key] ?? 0
@@ -29,13 +30,13 @@ extension ClientContext {
     let payload = payloadBytes(of: id)
     guard payload < RequestFailure.largestRequest else {
       operations[id].failure = .tooLargeToSend
-      return schedule(ClientEvent.failureArrived(id), for: load, at: now)
+      return schedule(RequestEvent.failureArrived(id), for: load, at: now)
     }
     let path = loads[load].path(to: member).out
     guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .client)
     else { return }
     let delivery = loads[load].requestHop.delivery(of: arrival)
-    schedule(ClientEvent.requestArrived(id), for: member, at: delivery)
+    schedule(RequestEvent.requestArrived(id), for: member, at: delivery)
   }
 
   mutating func retry(_ id: OperationID, at member: MemberIndex? = nil) {
@@ -101,7 +102,7 @@ extension ClientContext {
     let hasAttemptsLeft = operations[id].attempts < Self.maxAttempts
     let canMoveOn = failure == .refused || failure == .learner || isConnectionLost && isReading(id)
     if failure.isRepeatable, isReading(id), hasAttemptsLeft {
-      schedule(ClientEvent.retry(id), for: load, at: now + Self.retryPause)
+      schedule(RequestEvent.retry(id), for: load, at: now + Self.retryPause)
     } else if failure == .leaderChanged, hasAttemptsLeft {
       let other = loads[load].endpoints.next(after: member, at: now)
       retry(id, at: other ?? loads[load].endpoints.next(at: now))
@@ -109,7 +110,7 @@ extension ClientContext {
       retry(id, at: other)
     } else if failure == .refused, !operations[id].kind.namesService {
       // Clients of etcd wait for a connection indefinitely (client/v3/options.go, WaitForReady).
-      schedule(ClientEvent.retry(id), for: load, at: now + Self.redialPause)
+      schedule(RequestEvent.retry(id), for: load, at: now + Self.redialPause)
     } else {
       return false
     }

@@ -67,7 +67,7 @@ extension ClientContext {
           loads[load].unresponsiveSince[member] = nil
         } else if loads[load].unresponsiveSince[member] == nil {
           loads[load].unresponsiveSince[member] = now
-          schedule(ClientEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
+          schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
         }
       }
     }

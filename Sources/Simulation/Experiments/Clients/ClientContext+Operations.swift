@@ -21,20 +21,20 @@ extension ClientContext {
     var draws = Draws(seed: engine.seed, .think, loads[load].salt)
     for _ in 0..<count {
       let offset = draws.duration(below: max(thinkTime, .milliseconds(10)))
-      schedule(ClientEvent.thinkTimeEnded(load), for: load, at: start + offset)
+      schedule(RequestEvent.thinkTimeEnded(load), for: load, at: start + offset)
     }
   }
 
   /// Schedules the arrival that follows `time`, if `load` is an open loop.
   mutating func scheduleArrival(of load: LoadIndex, after time: SimTime) {
     guard let gap = loads[load].arrivals.nextGap() else { return }
-    schedule(ClientEvent.arrival(load), for: load, at: time + gap)
+    schedule(RequestEvent.arrival(load), for: load, at: time + gap)
   }
 
   /// Schedules the next operation of one client, if `load` is a closed loop.
   private mutating func think(_ load: LoadIndex, atLeast minimum: SimDuration) {
     guard case .closed(_, let thinkTime) = loads[load].plan.arrivals else { return }
-    schedule(ClientEvent.thinkTimeEnded(load), for: load, at: now + max(thinkTime, minimum))
+    schedule(RequestEvent.thinkTimeEnded(load), for: load, at: now + max(thinkTime, minimum))
   }
 
   /// Begins the next operation of the mix of `load`. Returns nil if the load has ended or its
@@ -89,7 +89,7 @@ extension ClientContext {
       return
     }
     loads[load].hasDeadlineEvent = true
-    schedule(ClientEvent.clientDeadline(load), for: load, at: max(deadline, now))
+    schedule(RequestEvent.clientDeadline(load), for: load, at: max(deadline, now))
   }
 
   /// Returns the oldest operation of `load` that is in flight past its deadline.

@@ -76,7 +76,7 @@ struct ClientContext {
 }
 
 /// An event on the path of a client's request.
-enum ClientEvent: EventPayload {
+enum RequestEvent: EventPayload {
   /// An open-loop load, or one client of a closed-loop load, is due to start an operation.
   case arrival(LoadIndex)
   case thinkTimeEnded(LoadIndex)

@@ -5,7 +5,7 @@ import Workloads
 
 // The life of a client operation, and the points at which its owner can take over.
 extension SimulatedSystem {
-  mutating func handle(_ event: ClientEvent) {
+  mutating func handle(_ event: RequestEvent) {
     if let id = event.operation, !context.operations.contains(id) { return }
     switch event {
     case .arrival(let load):

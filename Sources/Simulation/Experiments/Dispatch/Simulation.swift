@@ -5,21 +5,20 @@ import SimEngine
 import SimKernel
 
 /// One run of a plan: the simulated system, the operators that act on it, and its observers.
-struct Simulation {
+final class Simulation {
   var system: SimulatedSystem
   var operators: Operators
   var observers: Observers
 
   /// Builds the run. Nothing is scheduled until `start` is called.
   init(plan: Plan, seed: UInt64) throws(ExperimentError) {
-    let system = try SimulatedSystem(plan: plan, seed: seed)
+    system = try SimulatedSystem(plan: plan, seed: seed)
     operators = Operators(plan: plan)
     observers = Observers(system.context)
-    self.system = system
   }
 
   /// Schedules the first events, and starts the elections of the preferred leaders.
-  mutating func start() {
+  func start() {
     system.startMembersAndClients()
     operators.start(&system.engine)
     system.startLeadersAndFederation()
@@ -27,14 +26,14 @@ struct Simulation {
   }
 
   /// Handles the next event. Returns false if none is due by `limit`.
-  mutating func handleNextEvent(until limit: SimTime) -> Bool {
+  func handleNextEvent(until limit: SimTime) -> Bool {
     guard let delivery = system.engine.advance(until: limit) else { return false }
     handle(delivery)
     return true
   }
 
   /// Passes an event that the engine has just taken from its queue to its owner.
-  mutating func handle(_ delivery: Delivery) {
+  func handle(_ delivery: Delivery) {
     switch delivery {
     case .memberEvent: break
     case .memberStarted(let member): system.handleStart(of: member)
@@ -52,7 +51,7 @@ struct Simulation {
 
   /// Handles all events up to `limit`, or up to the end of the plan, and reports the progress to
   /// `control`. Returns false if `control` stopped the run.
-  @discardableResult mutating func run(
+  @discardableResult func run(
     until limit: SimTime? = nil, control: RunControl = RunControl()
   ) -> Bool {
     let limit = limit ?? system.engine.end
@@ -67,7 +66,7 @@ struct Simulation {
   }
 
   /// Ends the run and returns its result. An incomplete run ends at its last event.
-  mutating func result(isComplete: Bool) -> SeedResult {
+  func result(isComplete: Bool) -> SeedResult {
     let end = isComplete ? system.engine.end : system.engine.now
     operators.finish(&system.engine)
     system.finish(at: end)
@@ -76,7 +75,7 @@ struct Simulation {
   }
 
   /// Dispatches what the current event has left pending, and passes its observations on.
-  private mutating func finishEvent() {
+  private func finishEvent() {
     system.dispatchPending()
     if !system.notices.isEmpty {
       for notice in system.notices { operators.handle(notice, &system) }

@@ -24,7 +24,8 @@ extension FederationState {
     let sites = zip(groups, stations).map {
       ServiceDirectory.Site(name: $0.plan.name, region: $1.region)
     }
-    (self.plan, self.setup) = (federation, setup)
+    self.plan = federation
+    self.setup = setup
     transport = FederationTransport(
       setup, stations: stations, watchers: federation.watchers, &engine)
     pods = PodState(

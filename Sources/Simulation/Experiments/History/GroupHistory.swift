@@ -10,7 +10,7 @@ import SimKernel
 /// The steps contain every input of its Raft nodes and the fate of every message. Recording them
 /// does not change the run.
 public struct GroupHistory {
-  private var simulation: Simulation
+  private let simulation: Simulation
   private let members: [MemberIndex]
   private let until: SimTime
   /// The steps that have been simulated but not yet returned.
@@ -20,12 +20,11 @@ public struct GroupHistory {
   public init(
     of plan: Plan, group: Int, seed: UInt64, until: SimDuration? = nil
   ) throws(ExperimentError) {
-    var simulation = try Simulation(plan: plan, seed: seed)
+    simulation = try Simulation(plan: plan, seed: seed)
     simulation.follow(ClusterID(group))
     simulation.start()
     members = simulation.system.engine.groups[ClusterID(group)].members
     self.until = .zero + min(plan.duration, until ?? plan.duration)
-    self.simulation = simulation
   }
 
   /// The configuration with which all members start.
@@ -52,7 +51,7 @@ public struct GroupHistory {
 
 extension Simulation {
   /// Records the history of `cluster` from now on. Call it before `start`.
-  mutating func follow(_ cluster: ClusterID) {
+  func follow(_ cluster: ClusterID) {
     system.engine.emitRaftActivity(of: cluster)
     observers.follower = GroupFollower(cluster: cluster)
   }

@@ -45,7 +45,11 @@ struct LeaseClients: ClientKind {
 
   /// A request of one holder.
   private struct Request: Sendable {
-    enum Kind: Sendable { case grant, attach(keyNumber: Int), keepAlive }
+    enum Kind: Sendable {
+      case grant
+      case attach(keyNumber: Int)
+      case keepAlive
+    }
 
     var kind: Kind
     var holder: Int

@@ -38,13 +38,15 @@ extension ClientMetrics {
             .conflicts: hasUpdates ? sum.conflicts : nil,
           ], window: window)
         for (error, count) in sum.errors.sorted(by: { $0.key.text < $1.key.text }) {
-          records.add(plan.labels(region: region, kind: error.text), [.errors: count], window: window)
+          records.add(
+            plan.labels(region: region, kind: error.text), [.errors: count], window: window)
         }
       }
     }
     // Without any disturbance, the longest gap between successes is ordinary latency.
     let isUndisturbed =
-      !hadLeaderTrouble && phases.disturbances.isEmpty && loads.allSatisfy { $0.counts[0].failed == 0 }
+      !hadLeaderTrouble && phases.disturbances.isEmpty
+      && loads.allSatisfy { $0.counts[0].failed == 0 }
     for region in clientRegions {
       records.add(plan.labels(region: region), [.absent: absences[region].total?.nanoseconds])
       for cluster in Set(loads.filter { $0.region == region }.map(\.cluster)).sorted() {
@@ -99,7 +101,9 @@ extension ClientMetrics {
       let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
       records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
       for (wait, time) in meter.stages.total {
-        let stage = [Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number])]
+        let stage = [
+          Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),
+        ]
         records.add(Labels(pairs + stage), [.downtimeStage: time.nanoseconds])
       }
     }

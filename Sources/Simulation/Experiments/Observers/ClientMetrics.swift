@@ -55,7 +55,7 @@ struct ClientMetrics: Sendable {
     .keepAliveLatency, .callLatency,
   ]
 
-  let plan: Plan
+  @Indirect var plan: Plan
   let windows: Windows
   var phases: PhaseTracker
   var series: StepSeries
@@ -73,7 +73,8 @@ struct ClientMetrics: Sendable {
   /// Creates empty metrics. `clusters` is the cluster that each load uses.
   init(_ engine: Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
     let (plan, windows) = (engine.plan, Windows(engine.plan))
-    (self.plan, self.windows, measuredFrom) = (plan, windows, engine.measuredFrom)
+    self.plan = plan
+    (self.windows, measuredFrom) = (windows, engine.measuredFrom)
     phases = PhaseTracker(loads: plan.loads.count)
     series = StepSeries(
       from: .zero, to: engine.end, regions: plan.regions.map(\.name),

@@ -126,7 +126,8 @@ struct PhaseTracker: Sendable {
   /// rows up to `second`.
   private mutating func advance(to second: Int64, from firstCandidate: Int64) {
     let oldest = second - Self.historyLength + 1
-    let starts = stride(from: max(firstCandidate, oldest), through: second - Self.healthySeconds, by: 1)
+    let starts = stride(
+      from: max(firstCandidate, oldest), through: second - Self.healthySeconds, by: 1)
     if let start = starts.first(where: { areHealthy($0..<$0 + Self.healthySeconds) }) {
       (current, history) = (.after, [])
       disturbances[disturbances.count - 1].to = start * 1_000_000_000

@@ -65,7 +65,8 @@ struct ReadMetrics: Sendable {
       }
       let (labels, calls, lookups) = (plan.labels(region: to), reader.calls, reader.lookups)
       if calls.count > 0 {
-        records.add(labels, [.callsToDead: calls.dead, .callsToDeadFor: calls.longestDead.nanoseconds])
+        records.add(
+          labels, [.callsToDead: calls.dead, .callsToDeadFor: calls.longestDead.nanoseconds])
       }
       guard lookups.count > 0 else { continue }
       records.add(

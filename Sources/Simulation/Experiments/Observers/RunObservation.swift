@@ -14,7 +14,8 @@ enum RunObservation: Sendable {
   /// A transaction of a guarded update found that its key had changed.
   case updateConflicted(Operation)
   /// The clients of a load were lost with their region, or came back.
-  case clientsLost(LoadIndex), clientsReturned(LoadIndex)
+  case clientsLost(LoadIndex)
+  case clientsReturned(LoadIndex)
   /// A client in region `to` read an object of region `from` at `member`.
   case read(KeyID, Staleness, member: MemberIndex, from: Int, to: Int)
   /// A lookup returned its endpoints. `deadFor` is the longest time for which one of them had been

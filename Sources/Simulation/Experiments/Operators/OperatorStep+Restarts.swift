@@ -34,7 +34,9 @@ extension OperatorStep {
     }
     let isUp = system.engine.members[old].isUp
     if isUp, system.engine.members[old].knownLeader == id { return succeed(&system.engine) }
-    if isUp, system.engine.now - stageBegan < Self.commandTimeout { return wait(poll, &system.engine) }
+    if isUp, system.engine.now - stageBegan < Self.commandTimeout {
+      return wait(poll, &system.engine)
+    }
     lastError = .transferTimedOut
     fail(&system.engine)
   }
@@ -106,7 +108,9 @@ extension OperatorStep {
     _ cluster: ClusterID, founders positions: [Int], from backup: StateSnapshot?,
     preparation: SimDuration, _ system: inout SimulatedSystem
   ) {
-    let (all, heartbeat) = (system.engine.groups[cluster].members, system.engine.plan.groups[cluster].heartbeat)
+    let (all, heartbeat) = (
+      system.engine.groups[cluster].members, system.engine.plan.groups[cluster].heartbeat
+    )
     if stage == 0 { return enter(1, wait: preparation, &system.engine) }
     guard stage == 1 else {
       let hasLeader = system.engine.groups[cluster].leader != nil

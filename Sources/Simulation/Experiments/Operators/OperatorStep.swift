@@ -78,7 +78,8 @@ struct OperatorStep: Sendable {
       rebuild(cluster, founders: [position], from: nil, preparation: duration, &system)
     case .drainCluster(let group), .uncordonCluster(let group):
       let isDrained = if case .drainCluster = plan.kind { true } else { false }
-      writeToHub(ClusterRecord(isDrained: isDrained).value, as: .cluster, of: ClusterID(group), &system)
+      writeToHub(
+        ClusterRecord(isDrained: isDrained).value, as: .cluster, of: ClusterID(group), &system)
     case .changePlacement:
       let number = system.engine.plan.steps[...index].count { $0.newPlacement != nil }
       writeToHub(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
@@ -121,7 +122,8 @@ struct OperatorStep: Sendable {
 
   private func emit(_ kind: TimelineEvent.Kind, _ text: String, _ engine: inout Engine) {
     let cluster = plan.group.map { engine.plan.groups[$0].name } ?? ""
-    let event = TimelineEvent(time: engine.now.nanoseconds, kind: kind, cluster: cluster, text: text)
+    let event = TimelineEvent(
+      time: engine.now.nanoseconds, kind: kind, cluster: cluster, text: text)
     engine.emit(.timeline(event))
   }
 

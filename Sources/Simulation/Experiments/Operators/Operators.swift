@@ -144,7 +144,8 @@ extension ScenarioFault.Start {
 
 extension Engine {
   fileprivate mutating func scheduleFault(_ index: Int, begins: Bool, after delay: SimDuration) {
-    schedule(OperatorEvent.fault(index, begins: begins), at: now + delay, .fault, actor: operatorActor)
+    schedule(
+      OperatorEvent.fault(index, begins: begins), at: now + delay, .fault, actor: operatorActor)
   }
 
   /// Returns the members that `target` refers to at this moment.
@@ -160,7 +161,8 @@ extension Engine {
 extension Plan {
   /// The start conditions of all faults, and of the steps that do not follow another step.
   var startConditions: [ScenarioFault.Start] {
-    faults.map(\.start) + steps.compactMap { if case .event(let start) = $0.start { start } else { nil } }
+    faults.map(\.start)
+      + steps.compactMap { if case .event(let start) = $0.start { start } else { nil } }
   }
 
   /// Returns the labels of the metrics of `step`: its kind, and its cluster, region or hub.

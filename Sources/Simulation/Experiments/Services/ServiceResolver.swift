@@ -18,7 +18,8 @@ enum ServiceCaller: Hashable, Sendable {
   case ingress(site: Int)
 }
 
-/// Chooses the site for each call: by session affinity, by a proxy's outlier detection, or at random.
+/// Chooses the site for each call: by session affinity, by a proxy's outlier detection, or at
+/// random.
 struct SiteChooser: Sendable {
   private struct Session: Hashable {
     var service: ServiceID
@@ -47,7 +48,8 @@ struct SiteChooser: Sendable {
     let sites = sites.filter { $0.count > 0 }
     guard var chosen = sites.first?.site else { return nil }
     let session = Session(service: service, caller: caller)
-    if let (site, until) = sessions[session], now < until, sites.contains(where: { $0.site == site })
+    if let (site, until) = sessions[session], now < until,
+      sites.contains(where: { $0.site == site })
     {
       chosen = site
     } else if let outliers {

@@ -35,7 +35,7 @@ extension ClientContext {
   /// it has been refused, or `requestProcessed` will follow.
   mutating func receiveRequest(_ id: OperationID) -> Bool {
     let (member, now) = (operations[id].member, now)
-    if engine.deferIfPaused(member, ClientEvent.requestArrived(id)) { return false }
+    if engine.deferIfPaused(member, RequestEvent.requestArrived(id)) { return false }
     engine.addToDigest(id.request.rawValue)
     guard engine.isServing(member) else {
       fail(id, from: member, .refused)
@@ -48,7 +48,7 @@ extension ClientContext {
     let (machine, bytes) = (engine.groups[cluster].plan.machine, payloadBytes(of: id))
     guard machine.request > .zero || machine.wakeUp > .zero || bytes > 0 else { return true }
     let ready = copy(bytes, at: member, from: engine.process(machine.request, at: member))
-    schedule(ClientEvent.requestProcessed(id), for: member, at: ready)
+    schedule(RequestEvent.requestProcessed(id), for: member, at: ready)
     return false
   }
 
@@ -62,11 +62,11 @@ extension ClientContext {
   /// to wait, or has been forwarded, refused or handled as a manual edit.
   mutating func admit(_ id: OperationID) -> MemberIndex? {
     let (member, kind) = (operations[id].member, operations[id].kind)
-    if engine.deferIfPaused(member, ClientEvent.requestProcessed(id)) { return nil }
+    if engine.deferIfPaused(member, RequestEvent.requestProcessed(id)) { return nil }
     guard engine.members[member].isUp else { return nil }
     let unblocked = engine.members[member].backendHeldUntil
     if unblocked > now, isReading(id), !kind.namesService {
-      schedule(ClientEvent.requestProcessed(id), for: member, at: unblocked)
+      schedule(RequestEvent.requestProcessed(id), for: member, at: unblocked)
       return nil
     }
     operations[id].times.processed = now
@@ -183,7 +183,7 @@ extension ClientContext {
     (operations[id].forwarder, operations[id].member) = (member, target)
     guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .forward)
     else { return }
-    schedule(ClientEvent.requestArrived(id), for: target, at: arrival)
+    schedule(RequestEvent.requestArrived(id), for: target, at: arrival)
   }
 
   /// Records the time for the client writes that `member` is about to forward to its leader.

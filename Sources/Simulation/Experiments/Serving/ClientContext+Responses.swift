@@ -62,8 +62,9 @@ extension ClientContext {
 
   /// Builds the response to `id` from the store of `member`, and sends it when its values have been
   /// copied. `time` is later than now if a backend commit blocks a write.
-  mutating func respond(to id: OperationID, from member: MemberIndex, notBefore time: SimTime? = nil)
-  {
+  mutating func respond(
+    to id: OperationID, from member: MemberIndex, notBefore time: SimTime? = nil
+  ) {
     guard !operations[id].isAnswered, sessionAllowsResponse(to: id, at: member) else { return }
     operations[id].isAnswered = true
     let bytes = readValues(for: id, at: member)
@@ -71,7 +72,7 @@ extension ClientContext {
     let ready = copy(bytes, at: member, from: time ?? now)
     operations[id].times.responded = time ?? now
     guard ready > now else { return sendResponse(id) }
-    schedule(ClientEvent.responseReady(id), for: member, at: ready)
+    schedule(RequestEvent.responseReady(id), for: member, at: ready)
   }
 
   /// Reads what the operation `id` asks for, and returns the size of the keys and values in bytes.
@@ -101,7 +102,7 @@ extension ClientContext {
   /// Sends the prepared response to `id`, unless a crash or a new attempt has discarded it.
   mutating func sendResponse(_ id: OperationID) {
     let (member, bytes) = (operations[id].member, operations[id].unsentBytes)
-    guard bytes > 0, !engine.deferIfPaused(member, ClientEvent.responseReady(id)) else { return }
+    guard bytes > 0, !engine.deferIfPaused(member, RequestEvent.responseReady(id)) else { return }
     (operations[id].unsentBytes, operations[id].times.responded) = (0, now)
     sendBack(id, from: member, bytes: bytes, isFailure: false)
   }
@@ -122,7 +123,7 @@ extension ClientContext {
     }
     let path = federation?.path(from: engine.cluster(of: member), to: engine.cluster(of: forwarder))
     guard let path, let arrival = engine.send(bytes: bytes, on: path, as: .forward) else { return }
-    let event = ClientEvent.forwardedResponseArrived(id, isFailure: isFailure)
+    let event = RequestEvent.forwardedResponseArrived(id, isFailure: isFailure)
     schedule(event, for: forwarder, at: arrival)
   }
 
@@ -142,7 +143,7 @@ extension ClientContext {
     guard let arrival = engine.send(bytes: bytes, on: path, as: .client, isBulk: isBulk) else {
       return
     }
-    let event: ClientEvent = isFailure ? .failureArrived(id) : .responseArrived(id)
+    let event: RequestEvent = isFailure ? .failureArrived(id) : .responseArrived(id)
     schedule(event, for: load, at: loads[load].responseHop.delivery(of: arrival))
   }
 
@@ -154,7 +155,7 @@ extension ClientContext {
     else { return }
     servers[member].hasDeadlineEvent = true
     engine.schedule(
-      ClientEvent.serverDeadline(member), at: max(deadline, now), .timer, actor: ActorID(member))
+      RequestEvent.serverDeadline(member), at: max(deadline, now), .timer, actor: ActorID(member))
   }
 
   /// Fails the requests at `member` whose request timeout has expired.

@@ -87,7 +87,8 @@ struct WatchChecker: Sendable {
     let expected = next.map { " when revision \(history[$0].revision.rawValue) was expected" }
     let text = event.name + (expected ?? "")
     return switch breach {
-    case .unwanted: ("watch.filtered", "received key \(event.key.index), which is outside its range")
+    case .unwanted:
+      ("watch.filtered", "received key \(event.key.index), which is outside its range")
     case .future, .unknown:
       ("watch.not-from-the-future", "received \(event.name), which no member has applied")
     case .early, .again: ("watch.unique", "received a duplicate of \(text)")

@@ -12,7 +12,8 @@ struct WatchClients: ClientKind {
     /// What happens. The raw values are added to the run's digest.
     enum Kind: UInt8, BitwiseCopyable, Sendable {
       /// A client connects, its request reaches the member, or a response reaches the client.
-      case connect = 1, requestArrived, responseArrived
+      case connect = 1
+      case requestArrived, responseArrived
       /// A client finds its connection dead.
       case connectionLost
       /// The flow-control window of a client has room again.
@@ -176,7 +177,9 @@ struct WatchClients: ClientKind {
     guard let member = clients[client].member, connection.stream != nil else { return }
     let path = clients[client].paths[context.engine.position(of: member)]
     if !context.engine.runtimes[member].isPaused, !context.engine.isCut(path) {
-      if connection.closesAt == connection.pingTimeoutAt { clients[client].connection.closesAt = nil }
+      if connection.closesAt == connection.pingTimeoutAt {
+        clients[client].connection.closesAt = nil
+      }
       clients[client].connection.pingTimeoutAt = nil
     } else if connection.pingTimeoutAt == nil {
       let timeout = clients[client].pingTimeout(ofSilenceSince: context.now)
@@ -227,8 +230,9 @@ struct WatchClients: ClientKind {
   }
 
   /// Makes `client` start afresh with the changes after `revision`.
-  private mutating func begin(_ client: Int, after revision: Revision, _ context: inout ClientContext)
-  {
+  private mutating func begin(
+    _ client: Int, after revision: Revision, _ context: inout ClientContext
+  ) {
     clients[client].nextRevision = revision.next
     context.emit(.watch(client, .started(from: revision.next)))
   }

@@ -5,10 +5,12 @@ public protocol EventPayload: BitwiseCopyable, Sendable {
 }
 
 /// Identifies an owner by the type of its events.
-public struct OwnerID: Hashable, Sendable {
-  @usableFromInline let type: ObjectIdentifier
+public struct OwnerID: Equatable, Sendable {
+  @usableFromInline let type: Any.Type
 
-  @inlinable public init(_ type: (some EventPayload).Type) { self.type = ObjectIdentifier(type) }
+  @inlinable public init(_ type: (some EventPayload).Type) { self.type = type }
+
+  @inlinable public static func == (a: OwnerID, b: OwnerID) -> Bool { a.type == b.type }
 }
 
 /// An event of any owner. The engine queues it without knowing its type, and without allocating.

@@ -70,7 +70,7 @@ public struct MemberRuntime: Sendable {
   init(
     _ position: Int, of group: GroupPlan, _ cluster: ClusterID, _ stations: [Station],
     network: inout Network, seed: UInt64
-  ) throws(ExperimentError) {
+  ) throws(SetupError) {
     let (own, machine) = (stations[position], group.machine)
     let spread = try QuantileTable(machine.hopSpread)
     (self.cluster, self.position, station) = (cluster, position, own)

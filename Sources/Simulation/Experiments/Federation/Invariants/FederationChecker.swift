@@ -11,8 +11,8 @@ struct FederationChecker: Sendable {
   /// The approximate limit on the number of objects that one check examines.
   static let sampleLimit = 1_000
 
-  let plan: FederationPlan
-  let setup: FederationSetup
+  @Indirect var plan: FederationPlan
+  @Indirect var setup: FederationSetup
   /// The service whose pods each of the hub's workload objects runs.
   let workloads: [KeyID: ServiceID]
   /// Whether copies must match their source, which manual edits and lossy mirrors rule out.
@@ -36,7 +36,9 @@ struct FederationChecker: Sendable {
     _ plan: FederationPlan, _ setup: FederationSetup, workloads: [KeyID: ServiceID],
     hasManualEdits: Bool
   ) {
-    (self.plan, self.setup, self.workloads, placement) = (plan, setup, workloads, plan.placement)
+    self.plan = plan
+    self.setup = setup
+    (self.workloads, placement) = (workloads, plan.placement)
     expectsExactCopies = setup.keepsOrder && !hasManualEdits
     clock = UnsaturatedClock(clusterCount: setup.clusterCount)
     memberLags = IndexedTable(repeating: LocalMemberLag(), count: setup.clusterCount)

@@ -7,14 +7,15 @@ import SimKernel
 
 /// Counts how many changes were delivered or lost, and times foreground deletions.
 struct ChangeCounter: Sendable {
-  private let setup: FederationSetup
+  @Indirect private var setup: FederationSetup
   /// The number of changes that each cluster acknowledged in the measured period.
   private var made: IndexedTable<ClusterID, Int64>
   /// The start of each foreground deletion that has not completed.
   private var terminatingSince: [KeyID: SimTime] = [:]
 
   init(_ setup: FederationSetup) {
-    (self.setup, made) = (setup, IndexedTable(repeating: 0, count: setup.clusterCount))
+    self.setup = setup
+    made = IndexedTable(repeating: 0, count: setup.clusterCount)
   }
 
   /// Counts a change to an object of `owner`.

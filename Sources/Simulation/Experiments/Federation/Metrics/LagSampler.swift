@@ -8,7 +8,7 @@ import SimNetwork
 
 /// Samples the causes of replication lag, and detects a federation that cannot keep up.
 struct LagSampler: Sendable {
-  private let setup: FederationSetup
+  @Indirect private var setup: FederationSetup
   /// Every pair of clusters between which copies are replicated.
   private let links: [FederationLink]
   /// The number of samples to skip before the next one. Large federations are sampled less often.

@@ -17,7 +17,7 @@ struct ReplicationMonitor: Sendable {
   var tracedKeys: [KeyID] = []
   /// The ledger's convergence mark for the last fault that ended, and the time of that end.
   private var lastRecovery: (mark: Int, at: SimTime)?
-  private let setup: FederationSetup
+  @Indirect private var setup: FederationSetup
   /// The last time at which a change arrived with more than `convergedLag`.
   private var lastLateArrival = SimTime.zero
   /// The number of lists after the first one on each link. Retries of one list count once.

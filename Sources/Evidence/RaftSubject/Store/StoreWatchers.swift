@@ -4,7 +4,7 @@ import RaftHost
 
 /// Clients that watch the store of one member, as long as its process lives: they begin anywhere,
 /// stop reading for a while, go away and come back where they were.
-struct WatchClients: Sendable {
+struct StoreWatchers: Sendable {
   typealias IO = NodeIO<RaftPayload>
 
   private struct Watcher: Sendable {

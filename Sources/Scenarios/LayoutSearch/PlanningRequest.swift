@@ -79,18 +79,18 @@ public struct PlanningRequest: Sendable {
   }
 
   /// Returns the mean of one value for each entry of `users`, weighted by their shares.
-  func weightedMean(_ values: [Int64]) -> Int64 {
+  package func weightedMean(_ values: [Int64]) -> Int64 {
     let sum = zip(values, users).reduce(Int128(0)) { $0 + Int128($1.0) * Int128($1.1.weight) }
     return Int64(sum / Int128(users.reduce(0) { $0 + $1.weight }))
   }
 
   /// Returns the mean latency of a request, given that of a write and that of a read.
-  static func meanLatency(write: Int64, read: Int64) -> Int64 {
+  package static func meanLatency(write: Int64, read: Int64) -> Int64 {
     (write * Int64(writePercent) + read * Int64(100 - writePercent)) / 100
   }
 
   /// Returns the difference from `latency` that counts as a tie: 1 ms or 2%, whichever is more.
-  static func tieMargin(at latency: Int64) -> Int64 { max(1_000_000, latency / 50) }
+  package static func tieMargin(at latency: Int64) -> Int64 { max(1_000_000, latency / 50) }
 
   /// Returns the name of `site` without its provider, if the users and candidates have only one.
   public func shortName(_ site: Site) -> String {

@@ -60,7 +60,7 @@ public struct Topology: Hashable, Sendable {
   /// Returns the heartbeat interval that etcd's tuning guide gives for the longest round trip
   /// between voters, rounded up to 10 ms and never below the default. Ten heartbeats are the
   /// election timeout.
-  static func heartbeat(forRoundTrip nanoseconds: Int64) -> SimDuration {
+  package static func heartbeat(forRoundTrip nanoseconds: Int64) -> SimDuration {
     .milliseconds(max(100, (nanoseconds + 9_999_999) / 10_000_000 * 10))
   }
 }

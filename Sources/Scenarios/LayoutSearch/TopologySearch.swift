@@ -5,8 +5,8 @@ import SimKernel
 ///
 /// The search is exhaustive within each kind, with branch and bound. Fewer candidates therefore
 /// never give a better layout.
-struct TopologySearch: Sendable {
-  enum Kind: CaseIterable, Sendable {
+package struct TopologySearch: Sendable {
+  package enum Kind: CaseIterable, Sendable {
     case zones
     /// Three voters anywhere.
     case stretched
@@ -17,30 +17,33 @@ struct TopologySearch: Sendable {
   }
 
   /// The figures calculated for a layout without simulating it. Lower is better for every value.
-  struct Estimate: Sendable {
+  package struct Estimate: Sendable {
     /// The mean latency of all users, and the write latency of the slowest, in nanoseconds.
-    var latency: Int64 = .max
-    var slowestWrite: Int64 = .max
+    package var latency: Int64 = .max
+    package var slowestWrite: Int64 = .max
     /// The longest one-way delay from a cluster to its nearest surviving peer.
-    var lag: Int64 = .max
+    package var lag: Int64 = .max
     /// The longest round trip between voters, which decides the election timeout.
-    var span: Int64 = .max
-    var members: Int64 = .max
+    package var span: Int64 = .max
+    package var members: Int64 = .max
     /// The most client timeouts in a row that any user waits for during one outage.
-    var timeouts: Int64 = .max
+    package var timeouts: Int64 = .max
     /// The monthly price without traffic.
-    var price: Int64 = .max
+    package var price: Int64 = .max
+
+    /// The limits that every layout meets.
+    package static let unlimited: Estimate = Estimate()
 
     /// Returns whether no value exceeds that of `limits`.
-    func isWithin(_ limits: Estimate) -> Bool {
+    package func isWithin(_ limits: Estimate) -> Bool {
       latency <= limits.latency && slowestWrite <= limits.slowestWrite && lag <= limits.lag
         && span <= limits.span
         && members <= limits.members && timeouts <= limits.timeouts && price <= limits.price
     }
   }
 
-  typealias Candidate = (topology: Topology, estimate: Estimate)
-  typealias Objective = @Sendable (Estimate) -> Int64
+  package typealias Candidate = (topology: Topology, estimate: Estimate)
+  package typealias Objective = @Sendable (Estimate) -> Int64
 
   private let request: PlanningRequest
   /// The users' sites first, in their order, then the other candidates.
@@ -63,7 +66,7 @@ struct TopologySearch: Sendable {
   /// The distance in nanoseconds that stands for an unknown round trip.
   private static let unknown: Int64 = 1_000_000_000_000
 
-  init(_ request: PlanningRequest) {
+  package init(_ request: PlanningRequest) {
     var sites = request.users.map(\.site)
     sites += request.candidates.filter { !sites.contains($0) }
     let distances = sites.flatMap { a in
@@ -86,7 +89,7 @@ struct TopologySearch: Sendable {
   }
 
   /// The candidate that is nearest to the users with the largest share.
-  var mainSite: Site? {
+  package var mainSite: Site? {
     let user = weights.firstIndex(of: weights.max() ?? 0) ?? 0
     return candidates.isEmpty ? nil : sites[nearest(to: user, of: candidates)]
   }
@@ -94,8 +97,8 @@ struct TopologySearch: Sendable {
   /// Returns the layout of `kind` within `limits` that has the lowest `objective`, with ties going
   /// to the shorter election timeout. A larger layout is preferred only if it is better by more
   /// than a tie.
-  func best(
-    _ kind: Kind, within limits: Estimate = Estimate(),
+  package func best(
+    _ kind: Kind, within limits: Estimate = .unlimited,
     by objective: @escaping Objective = { $0.latency }
   ) -> Candidate? {
     var best = BestSoFar(limits: limits, objective: objective)

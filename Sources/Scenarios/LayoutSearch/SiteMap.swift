@@ -28,7 +28,7 @@ public struct Site: Hashable, Sendable {
   public var provider: String { cloud?.provider.title ?? name }
 
   /// Returns whether one disaster can hit both sites, because they are within about 100 km.
-  func isNear(_ other: Site) -> Bool {
+  package func isNear(_ other: Site) -> Bool {
     guard let a = cloud?.coordinates, let b = other.cloud?.coordinates else { return self == other }
     return abs(a.latitudeMicrodegrees - b.latitudeMicrodegrees) < 900_000
       && abs(a.longitudeMicrodegrees - b.longitudeMicrodegrees) < 1_200_000
@@ -77,7 +77,7 @@ public struct SiteMap: Sendable {
   }
 
   /// Returns the round trip as the user gave it for this direction; nil if the catalogue applies.
-  func givenRoundTrip(from: Site, to: Site) -> SimDuration? {
+  package func givenRoundTrip(from: Site, to: Site) -> SimDuration? {
     given[Direction(from: from, to: to)]?.time
   }
 
