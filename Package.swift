@@ -1,7 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// One list of settings for every target.
+/// The settings of every target. Packages with tools version 6.2 may use unsafe flags and still be
+/// dependencies.
 let settings: [SwiftSetting] = [
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"),
@@ -9,20 +10,19 @@ let settings: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
 ]
 
-/// For what reads files and writes text, once a run: to optimise it takes most of the time of a
-/// first build, and gains none. Packages with tools version 6.2 may use such a flag and be depended
-/// upon.
+/// The settings of code that runs once per command, such as reading files and writing reports.
+/// Optimizing it would take most of the first build and gain nothing.
 let unoptimized = settings + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
-/// `floor` is the folder below `Sources` that it shares with others; `isHot` is what simulates;
-/// files in the folders `embeds` become part of the code.
+/// Declares a library in the folder `layer` of `Sources`. Only a library that `isHot` is optimized.
+/// The files in the folders `embeds` become part of its code.
 func library(
-  _ name: String, on floor: String, isHot: Bool = true, embeds folders: [String] = [],
+  _ name: String, on layer: String, isHot: Bool = true, embeds folders: [String] = [],
   needs dependencies: [String] = []
 ) -> Target {
   .target(
     name: name, dependencies: dependencies.map { .byName(name: $0) },
-    path: floor.isEmpty ? "Sources/\(name)" : "Sources/\(floor)/\(name)",
+    path: layer.isEmpty ? "Sources/\(name)" : "Sources/\(layer)/\(name)",
     resources: folders.map { .embedInCode($0) },
     swiftSettings: isHot ? settings : unoptimized)
 }

@@ -32,8 +32,8 @@ enum FederationEvent: EventPayload {
 /// Only `transport`, `pods` and `discovery` act on the run. The monitors and the checker get no
 /// write access to the engine, so they can only read and emit.
 struct FederationState: Sendable {
-  @Indirect var plan: FederationPlan
-  @Indirect var setup: FederationSetup
+  let plan: FederationPlan
+  let setup: FederationSetup
   var transport: FederationTransport
   var pods: PodState
   var discovery: ServiceDiscovery
