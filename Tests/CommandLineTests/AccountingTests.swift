@@ -55,7 +55,7 @@ final class AccountingTests: XCTestCase {
       let (text, isOverloaded) = scenario(&draws)
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-      let world = try Simulation(plan: plan, seed: draws.next())
+      var world = try Simulation(plan: plan, seed: draws.next())
       world.observers.probe = Probe(loadCount: plan.loads.count)
       world.start()
       var arrivals: Int64 = 0

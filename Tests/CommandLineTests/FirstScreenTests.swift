@@ -65,7 +65,7 @@ final class FirstScreenTests: XCTestCase {
 
   /// The result of a run, and the list of all its requests.
   private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe) {
-    let world = try Simulation(plan: plan, seed: seed)
+    var world = try Simulation(plan: plan, seed: seed)
     world.observers.probe = Probe(loadCount: plan.loads.count)
     world.start()
     world.run()

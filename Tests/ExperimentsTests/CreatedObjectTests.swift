@@ -56,7 +56,7 @@ final class CreatedObjectTests: XCTestCase {
           "load": [{ "from": "r0", "operation": "put", "arrivals": { "poisson": "1/s" } }] }
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "created")
-      let simulation = try Simulation(plan: XCTUnwrap(read.plan, "\(read.diagnostics)"), seed: 1)
+      var simulation = try Simulation(plan: XCTUnwrap(read.plan, "\(read.diagnostics)"), seed: 1)
       simulation.start()
       simulation.run(until: .zero + .seconds(10))
       let created = name("late", in: 0)

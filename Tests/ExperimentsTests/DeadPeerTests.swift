@@ -21,7 +21,7 @@ final class DeadPeerTests: XCTestCase {
     builder.faults = [
       ScenarioFault(kind: fault, start: .at(.seconds(5)), duration: .seconds(10), text: "fault")
     ]
-    let world = try Simulation(plan: builder.plan, seed: 3)
+    var world = try Simulation(plan: builder.plan, seed: 3)
     world.start()
     let struck = SimTime.zero + .seconds(5)
     return instants.map { instant in

@@ -35,9 +35,9 @@ final class GroupHistoryTests: XCTestCase {
   }
 
   func testWatchingChangesNothing() throws {
-    let plain = try Simulation(plan: plan, seed: 3)
+    var plain = try Simulation(plan: plan, seed: 3)
     plain.start()
-    let watched = try Simulation(plan: plan, seed: 3)
+    var watched = try Simulation(plan: plan, seed: 3)
     watched.follow(ClusterID(0))
     watched.start()
     var steps = 0
@@ -53,7 +53,7 @@ final class GroupHistoryTests: XCTestCase {
 
   /// Told the steps of a history, cores of one's own stand as those of the run do.
   func testTheStepsAreAllThatCoresAreTold() throws {
-    var history = try GroupHistory(of: plan, group: 0, seed: 3)
+    let history = try GroupHistory(of: plan, group: 0, seed: 3)
     var replicas = try (0..<3).map { try Replica($0, of: history) }
     var seen: Set<String> = []
     var messages: [Message] = []

@@ -27,7 +27,7 @@ final class OverlappingFaultTests: XCTestCase {
   }
 
   private func world(_ builder: PlanBuilder, at second: Int64) throws -> Simulation {
-    let world = try Simulation(plan: builder.plan, seed: 1)
+    var world = try Simulation(plan: builder.plan, seed: 1)
     world.start()
     world.run(until: .zero + .seconds(second))
     return world

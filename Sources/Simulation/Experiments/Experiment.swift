@@ -19,7 +19,7 @@ public struct Experiment: Sendable {
   public func run(
     seed: UInt64, control: RunControl = RunControl()
   ) throws(ExperimentError) -> SeedResult {
-    let simulation = try Simulation(plan: plan, seed: seed)
+    var simulation = try Simulation(plan: plan, seed: seed)
     simulation.start()
     let isComplete = simulation.run(control: control)
     return simulation.result(isComplete: isComplete)

@@ -44,7 +44,7 @@ final class ForwardedLookupTests: XCTestCase {
   }
 
   func testFinishedLookupsLeaveNoStateBehind() throws {
-    let world = try Simulation(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
+    var world = try Simulation(plan: plan("\"r1\": 1", "consul-wan", "", ""), seed: 1)
     world.start()
     world.run()
     let services = try XCTUnwrap(world.system.kinds.first as? ServiceClients)

@@ -134,7 +134,7 @@ final class LargeOperationTests: XCTestCase {
             kind: .disarmAlarm(group: 0), start: .event(.at(.seconds(20))), text: "disarm")
         ]
       }
-      let world = try Simulation(plan: builder.plan, seed: 1)
+      var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
       world.run()
       let alarms = world.system.engine.members.map(\.store.alarms.isEmpty)

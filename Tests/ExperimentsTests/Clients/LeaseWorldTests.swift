@@ -89,7 +89,7 @@ final class LeaseWorldTests: XCTestCase {
         ScenarioFault(
           kind: .regionLoss(region: 3), start: .at(lost), duration: nil, text: "loss")
       ]
-      let world = try Simulation(plan: builder.plan, seed: 5)
+      var world = try Simulation(plan: builder.plan, seed: 5)
       world.start()
       world.run()
       let result = world.result(isComplete: true)
@@ -127,7 +127,7 @@ final class LeaseWorldTests: XCTestCase {
 
   func testTheObserverReportsALeaseThatIsRevokedEarly() throws {
     for (elapsed, expected) in [(4, ["lease.never-early"]), (6, [])] as [(Int64, [String])] {
-      let world = try Simulation(plan: builder(holders: 1, ttl: 60).plan, seed: 1)
+      var world = try Simulation(plan: builder(holders: 1, ttl: 60).plan, seed: 1)
       var (observer, records) = (LeaseObserver(world.system.context), RunRecords())
       let lease = KeyLeaseID(7)
       observer.consume(.renewed(lease, ttl: .seconds(5)), world.system.engine, into: &records)

@@ -85,7 +85,7 @@ final class WatchWorldTests: XCTestCase {
             bothWays: true),
           start: .at(.seconds(10)), duration: row.cut, text: "cut")
       ]
-      let world = try Simulation(plan: builder.plan, seed: 1)
+      var world = try Simulation(plan: builder.plan, seed: 1)
       world.start()
       world.run()
       let watches = try XCTUnwrap(world.system.kinds.first as? WatchClients)

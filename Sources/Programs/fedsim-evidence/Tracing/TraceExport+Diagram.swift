@@ -15,7 +15,7 @@ extension TraceExport {
   /// Returns the history as a Mermaid sequence diagram, with messages in order of arrival and
   /// without heartbeats; nil if `isStopped` ended the work.
   func diagram(isStopped: () -> Bool) throws(CommandFailure) -> String? {
-    var history = try history()
+    let history = try history()
     var lines = [
       "sequenceDiagram", "  %% fedsim \(Tool.version), trace format \(Release.traceFormat)",
     ]

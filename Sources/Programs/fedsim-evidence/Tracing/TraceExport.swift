@@ -23,7 +23,7 @@ struct TraceExport: Sendable {
   func script(
     isStopped: () -> Bool
   ) throws(CommandFailure) -> (text: String, caseCount: Int)? {
-    var history = try history()
+    let history = try history()
     // The current time and member, for error messages.
     var (time, member) = (Int64(0), Int?.none)
     do throws(ExportProblem) {

@@ -25,10 +25,9 @@ struct ClientContext {
   /// The operations that their owners have ended during this event, to be completed after it.
   var finishedOperations: [(id: OperationID, outcome: OperationOutcome)] = []
   /// The observations of this event, in order. Those still in the engine come after them.
-  private(set) var observations: ContiguousArray<RunObservation> = []
+  private var observations: ContiguousArray<RunObservation> = []
 
   var now: SimTime { engine.now }
-  var hasObservations: Bool { !observations.isEmpty || engine.hasObservations }
 
   /// Creates the engine, the loads and the federation of `plan`, and fills the members' stores.
   init(plan: Plan, seed: UInt64) throws(ExperimentError) {
@@ -59,9 +58,21 @@ struct ClientContext {
     engine.emit(.count(metric, engine.plan.labels(region: loads[load].plan.region), amount))
   }
 
-  mutating func clearObservations() {
-    if !observations.isEmpty { observations.removeAll(keepingCapacity: true) }
-    if engine.hasObservations { engine.clearObservations() }
+  /// Passes the observations of this event to `observers`, and discards them.
+  mutating func deliverObservations(to observers: inout Observers) {
+    if !observations.isEmpty {
+      for i in observations.indices { observers.consume(observations[i], self) }
+      observations.removeAll(keepingCapacity: true)
+    }
+    guard engine.hasObservations else { return }
+    for observation in engine.observations { observers.consume(observation, engine) }
+    engine.clearObservations()
+  }
+
+  /// Lets `observers` sample the current state. Being mutating spares the caller a copy of `self`.
+  @inline(never) mutating func offerSample(to observers: inout Observers, isUnderMaintenance: Bool)
+  {
+    observers.sample(self, isUnderMaintenance: isUnderMaintenance)
   }
 
   /// Schedules an event that happens at the clients of `load`.

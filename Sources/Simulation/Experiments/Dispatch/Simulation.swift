@@ -5,7 +5,7 @@ import SimEngine
 import SimKernel
 
 /// One run of a plan: the simulated system, the operators that act on it, and its observers.
-final class Simulation {
+struct Simulation {
   var system: SimulatedSystem
   var operators: Operators
   var observers: Observers
@@ -18,7 +18,7 @@ final class Simulation {
   }
 
   /// Schedules the first events, and starts the elections of the preferred leaders.
-  func start() {
+  mutating func start() {
     system.startMembersAndClients()
     operators.start(&system.engine)
     system.startLeadersAndFederation()
@@ -26,14 +26,14 @@ final class Simulation {
   }
 
   /// Handles the next event. Returns false if none is due by `limit`.
-  func handleNextEvent(until limit: SimTime) -> Bool {
+  mutating func handleNextEvent(until limit: SimTime) -> Bool {
     guard let delivery = system.engine.advance(until: limit) else { return false }
     handle(delivery)
     return true
   }
 
   /// Passes an event that the engine has just taken from its queue to its owner.
-  func handle(_ delivery: Delivery) {
+  mutating func handle(_ delivery: Delivery) {
     switch delivery {
     case .memberEvent: break
     case .memberStarted(let member): system.handleStart(of: member)
@@ -46,12 +46,13 @@ final class Simulation {
       }
     }
     finishEvent()
-    observers.sampleIfDue(system.context, isUnderMaintenance: operators.isAnyStepRunning)
+    guard observers.isSampleDue(at: system.engine.now) else { return }
+    system.context.offerSample(to: &observers, isUnderMaintenance: operators.isAnyStepRunning)
   }
 
   /// Handles all events up to `limit`, or up to the end of the plan, and reports the progress to
   /// `control`. Returns false if `control` stopped the run.
-  @discardableResult func run(
+  @discardableResult mutating func run(
     until limit: SimTime? = nil, control: RunControl = RunControl()
   ) -> Bool {
     let limit = limit ?? system.engine.end
@@ -66,7 +67,7 @@ final class Simulation {
   }
 
   /// Ends the run and returns its result. An incomplete run ends at its last event.
-  func result(isComplete: Bool) -> SeedResult {
+  mutating func result(isComplete: Bool) -> SeedResult {
     let end = isComplete ? system.engine.end : system.engine.now
     operators.finish(&system.engine)
     system.finish(at: end)
@@ -75,15 +76,13 @@ final class Simulation {
   }
 
   /// Dispatches what the current event has left pending, and passes its observations on.
-  private func finishEvent() {
+  private mutating func finishEvent() {
     system.dispatchPending()
     if !system.notices.isEmpty {
       for notice in system.notices { operators.handle(notice, &system) }
       system.notices.removeAll(keepingCapacity: true)
     }
-    guard system.context.hasObservations else { return }
-    observers.consumeObservations(of: system.context)
-    system.context.clearObservations()
+    system.context.deliverObservations(to: &observers)
   }
 }
 

@@ -90,7 +90,7 @@ extension FederationState {
       let endpoints = directory.readyEndpoints(
         of: target.service, in: owner, seenBy: engine.members[change.member].store)
       guard endpoints ?? 0 > 0 else { continue }
-      recordFailoverStage(.published, of: target.service, in: owner, by: cluster.number, engine)
+      recordFailoverStage(.published, of: target.service, in: owner, by: cluster.number, &engine)
     }
     guard version == nil, let hub = setup.authority,
       !transport.store(of: hub, engine).hasWork(on: object, for: cluster, engine.keys.catalogue)

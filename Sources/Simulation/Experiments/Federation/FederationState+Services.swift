@@ -55,7 +55,7 @@ extension FederationState {
   mutating func podStarted(_ service: ServiceID, in cluster: ClusterID, _ engine: inout Engine) {
     guard pods.finishStart(of: service, in: cluster, engine) else { return }
     setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
-    recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, engine)
+    recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, &engine)
     guard let object = workload(of: service, engine) else {
       preconditionFailure("a pod started without a workload")
     }
@@ -110,7 +110,7 @@ extension FederationState {
   /// `observer`: the index of a cluster, or of a client's region for `found` and `reached`.
   mutating func recordFailoverStage(
     _ stage: FailoverMonitor.Stage, of service: ServiceID, in cluster: ClusterID, by observer: Int,
-    _ engine: Engine
+    _ engine: inout Engine
   ) {
     let target = FailoverMonitor.Target(service: service, cluster: cluster)
     guard failover.recordFirst(stage, of: target, seenBy: observer, engine),

@@ -49,8 +49,6 @@ struct FederationState: Sendable {
   var checker: FederationChecker
   /// A buffer for the effects of an agent's step; empty between events.
   var effects: [AgentEffect] = []
-  /// Makes the compiler pass this large value by address; see `Engine`.
-  let addressOnlyMarker: any Sendable = ()
 
   var directory: ServiceDirectory { discovery.directory }
   /// The true number of ready endpoints of each service in each cluster.

@@ -9,8 +9,8 @@ import SimKernel
 ///
 /// The steps contain every input of its Raft nodes and the fate of every message. Recording them
 /// does not change the run.
-public struct GroupHistory {
-  private let simulation: Simulation
+public final class GroupHistory {
+  private var simulation: Simulation
   private let members: [MemberIndex]
   private let until: SimTime
   /// The steps that have been simulated but not yet returned.
@@ -20,11 +20,12 @@ public struct GroupHistory {
   public init(
     of plan: Plan, group: Int, seed: UInt64, until: SimDuration? = nil
   ) throws(ExperimentError) {
-    simulation = try Simulation(plan: plan, seed: seed)
+    var simulation = try Simulation(plan: plan, seed: seed)
     simulation.follow(ClusterID(group))
     simulation.start()
     members = simulation.system.engine.groups[ClusterID(group)].members
     self.until = .zero + min(plan.duration, until ?? plan.duration)
+    self.simulation = simulation
   }
 
   /// The configuration with which all members start.
@@ -40,7 +41,7 @@ public struct GroupHistory {
   }
 
   /// Simulates up to the next step and returns it; nil when there is none before the end.
-  public mutating func next() -> GroupStep? {
+  public func next() -> GroupStep? {
     while pending.isEmpty {
       pending = ArraySlice(simulation.observers.follower?.takeSteps() ?? [])
       if pending.isEmpty, !simulation.handleNextEvent(until: until) { return nil }
@@ -51,7 +52,7 @@ public struct GroupHistory {
 
 extension Simulation {
   /// Records the history of `cluster` from now on. Call it before `start`.
-  func follow(_ cluster: ClusterID) {
+  mutating func follow(_ cluster: ClusterID) {
     system.engine.emitRaftActivity(of: cluster)
     observers.follower = GroupFollower(cluster: cluster)
   }

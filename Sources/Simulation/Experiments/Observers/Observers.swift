@@ -37,12 +37,7 @@ struct Observers: Sendable {
     queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
   }
 
-  mutating func consumeObservations(of context: ClientContext) {
-    for i in context.observations.indices { consume(context.observations[i], context) }
-    for observation in context.engine.observations { consume(observation, context.engine) }
-  }
-
-  private mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
+  mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
     let now = context.now
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
@@ -74,7 +69,7 @@ struct Observers: Sendable {
     }
   }
 
-  private mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
+  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
     follower?.consume(observation, engine)
@@ -113,18 +108,17 @@ struct Observers: Sendable {
     federation.record(operation.kind == .call ? .failedCall : .failedRequest, at: engine.now)
   }
 
+  func isSampleDue(at now: SimTime) -> Bool { hasStateChanged || now >= nextSample }
+
   /// Samples what waiting clients are waiting for, and at each interval also the queues and the
   /// causes of replication lag.
-  @inline(__always) mutating func sampleIfDue(
-    _ context: ClientContext, isUnderMaintenance: @autoclosure () -> Bool
-  ) {
-    guard hasStateChanged || context.now >= nextSample else { return }
+  mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
     hasStateChanged = false
     guard context.engine.isMeasuring else { return }
     clients.sampleDowntime(context, clusters)
     guard context.now >= nextSample else { return }
     nextSample = context.now + Self.sampleInterval
-    queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance())
+    queues.sample(context, clients, isUnderMaintenance: isUnderMaintenance)
     federation.sampleLag(context)
   }
 

@@ -24,8 +24,9 @@ extension ServiceClients {
       if !isSiteUp { context.operations[id].failure = .refused }
       send(id, to: .backAtClient, &context)
     case .atBackend:
-      let count = backend.map { context.readyEndpoints(of: $0, at: call.backendSite ?? site) }
-      if count ?? 0 == 0 { context.operations[id].failure = .unavailable }
+      if context.readyEndpoints(of: backend ?? service, at: call.backendSite ?? site) == 0 {
+        context.operations[id].failure = .unavailable
+      }
       send(id, to: .backAtIngress, &context)
     case .backAtIngress: if isSiteUp { send(id, to: .backAtClient, &context) }
     case .backAtClient where context.operations[id].failure == nil:
@@ -34,7 +35,7 @@ extension ServiceClients {
         context.engine.resolveAlias(backend ?? service), context.loads[load].plan.region
       )
       context.federation?.recordFailoverStage(
-        .reached, of: target, in: ClusterID(call.backendSite ?? site), by: region, context.engine)
+        .reached, of: target, in: ClusterID(call.backendSite ?? site), by: region, &context.engine)
       context.finishedOperations.append((id, .succeeded))
     case .backAtClient, .proxyTimeout:
       resolvers[load].chooser.outliers?.failed(site, at: now)

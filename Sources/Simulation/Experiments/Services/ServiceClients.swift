@@ -179,7 +179,7 @@ struct ServiceClients: ClientKind {
     for site in endpoints.map(\.site) {
       let service = context.engine.resolveAlias(service)
       context.federation?.recordFailoverStage(
-        .found, of: service, in: ClusterID(site), by: region, context.engine)
+        .found, of: service, in: ClusterID(site), by: region, &context.engine)
     }
     guard context.operations[id].kind == .resolve else {
       return connect(id, to: endpoints, &context)

@@ -109,7 +109,7 @@ extension ClientContext {
       propose(mutation: .put(key, value.asTombstone), for: id, at: member)
     case .delete:
       let deletion = federation?.setup.deletion(
-        of: key, in: engine.members[member].store, engine.keys.catalogue, at: now)
+        of: key, in: engine.members[member].store, engine.keys.catalogue, at: engine.now)
       propose(.mutations([deletion ?? .delete(key)]), for: id, at: member)
     case .deleteRange:
       let range = loads[load].range(from: key, in: engine.keys)

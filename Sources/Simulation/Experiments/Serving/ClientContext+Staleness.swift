@@ -10,7 +10,9 @@ import SimKernel
 // is a cluster if there is a federation, and otherwise a member of the only cluster.
 extension ClientContext {
   /// The acknowledged versions that each replica lacks; nil if no read can be stale.
-  private var ledger: StalenessLedger? { federation?.replication.ledger ?? memberLedger }
+  private var ledger: StalenessLedger? {
+    engine.plan.federation == nil ? memberLedger : federation?.replication.ledger
+  }
 
   /// Creates an empty `memberLedger`, if the run needs one.
   mutating func resetMemberLedger() {
@@ -60,8 +62,8 @@ extension ClientContext {
 
   /// Returns whether the replica of `member` owns `key` or is supposed to have a copy of it.
   private func isExpected(_ key: KeyID, at member: MemberIndex, _ ledger: StalenessLedger) -> Bool {
-    ledger.isPlaced(key, at: replica(of: member))
-      || engine.keys.catalogue.owner(of: key) == engine.cluster(of: member)
+    if ledger.isPlaced(key, at: replica(of: member)) { return true }
+    return engine.keys.catalogue.owner(of: key) == engine.cluster(of: member)
   }
 
   /// Returns the version of `key` that a reader sees at `member`.
@@ -78,7 +80,7 @@ extension ClientContext {
     guard let ledger, let writer = engine.keys.writerRegion(of: key),
       isExpected(key, at: member, ledger)
     else { return }
-    let replica = replica(of: member)
+    let (replica, now) = (replica(of: member), now)
     var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
     if federation?.shared != nil {
       // The read also lacks what other clusters wrote to the same object.
@@ -92,7 +94,8 @@ extension ClientContext {
     }
     staleness.age = max(.zero, staleness.age - (now - operations[id].times.sent))
     if staleness.age == .zero { staleness.versionsBehind = 0 }
-    let source = engine.plan.federation?.owner.map { engine.region(of: $0) } ?? writer
+    let source =
+      if let owner = engine.plan.federation?.owner { engine.region(of: owner) } else { writer }
     let reader = loads[operations[id].load].plan.region
     emit(.read(key, staleness, member: member, from: source, to: reader))
     if operations[id].kind == .linearizableGet, federation == nil, staleness.age > .zero {

@@ -21,7 +21,7 @@ extension Experiment {
     of name: String?, seed: UInt64, control: RunControl = RunControl()
   ) throws(StoryProblem) -> ObjectStory {
     guard let services = plan.federation?.services else { throw .noFederation }
-    let search = try simulation(tracing: nil, seed: seed)
+    var search = try simulation(tracing: nil, seed: seed)
     let keys = search.system.engine.keys
     var found = name.flatMap { keys.key(named: $0, in: plan) }
     if name == nil {
@@ -37,7 +37,7 @@ extension Experiment {
         search.system.context.federation?.failover.firstMoved ?? keys.loadKeys.first { _ in true }
     }
     guard let key = found else { throw .unknownObject(count: keys.objectsPerRegion) }
-    let traced = try simulation(tracing: key, seed: seed)
+    var traced = try simulation(tracing: key, seed: seed)
     traced.start()
     traced.run(control: control)
     let object = keys.catalogue.object(key)
@@ -54,7 +54,7 @@ extension Experiment {
 
   private func simulation(tracing key: KeyID?, seed: UInt64) throws(StoryProblem) -> Simulation {
     do throws(ExperimentError) {
-      let simulation = try Simulation(plan: plan, seed: seed)
+      var simulation = try Simulation(plan: plan, seed: seed)
       var keys = key.map { [$0] } ?? []
       if let key, plan.federation?.conflicts != nil {
         keys += simulation.system.engine.keys.sharing(key)

@@ -56,16 +56,19 @@ public enum RaftActivity: Sendable {
 
 /// The observations that have not been collected yet. It is a class so that code can emit without
 /// having write access to the engine.
-final class ObservationBuffer {
-  var items: ContiguousArray<EngineObservation> = []
+@safe final class ObservationBuffer {
+  // The buffer is accessed for every event, and its accesses never overlap.
+  @exclusivity(unchecked) var items: ContiguousArray<EngineObservation> = []
 }
 
 extension Engine {
   /// The observations that have been emitted since `clearObservations`, oldest first.
-  public var observations: ContiguousArray<EngineObservation> { emitted.items }
-  public var hasObservations: Bool { !emitted.items.isEmpty }
+  public var observations: ContiguousArray<EngineObservation> { unsafe emitted.items }
+  public var hasObservations: Bool { unsafe !emitted.items.isEmpty }
 
-  public func emit(_ observation: consuming EngineObservation) { emitted.items.append(observation) }
+  public func emit(_ observation: consuming EngineObservation) {
+    unsafe emitted.items.append(observation)
+  }
 
   /// Emits a violation of `invariant`, which is a name in the catalog of invariants.
   public func emitViolation(of invariant: String, at time: SimTime? = nil, _ text: String) {
@@ -74,7 +77,7 @@ extension Engine {
   }
 
   /// Discards `observations` after they have been passed on.
-  public mutating func clearObservations() { emitted.items.removeAll(keepingCapacity: true) }
+  public mutating func clearObservations() { unsafe emitted.items.removeAll(keepingCapacity: true) }
 
   /// Turns on the observations of applied entries and of the leader that each member knows.
   public mutating func emitDetails() { isVerbose = true }

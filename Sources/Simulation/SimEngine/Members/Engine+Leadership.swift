@@ -41,7 +41,8 @@ extension Engine {
   /// Recomputes `Group.reachableLeader`. Call it after a change of connectivity or membership.
   public mutating func updateReachableLeader(of cluster: ClusterID, addsToTimeline: Bool = true) {
     let (previous, term) = (groups[cluster].reachableLeader, groups[cluster].term)
-    let leader = groups[cluster].leader.flatMap { reachesQuorum($0) ? $0 : nil }
+    var leader = groups[cluster].leader
+    if let elected = leader, !reachesQuorum(elected) { leader = nil }
     guard leader != previous else { return }
     groups[cluster].reachableLeader = leader
     emit(.reachableLeaderChanged(cluster, leader))
