@@ -8,9 +8,9 @@
 
   @inlinable mutating func insert(_ key: EventKey) {
     keys.append(key)
-    var hole = keys.count - 1
+    var hole = keys.count &- 1
     while hole > 0 {
-      let parent = (hole - 1) >> 2
+      let parent = (hole &- 1) >> 2
       guard key.precedes(keys[parent]) else { break }
       keys[hole] = keys[parent]
       hole = parent
@@ -20,26 +20,25 @@
 
   /// Removes the first key; the heap must not be empty.
   @inlinable mutating func removeFirst() -> EventKey {
-    let first = keys[0]
-    let last = keys.removeLast()
-    let count = keys.count
-    guard count > 0 else { return first }
-    var hole = 0
-    while true {
-      let child = 4 &* hole &+ 1
-      guard child < count else { break }
-      var best = child
-      let end = Swift.min(child &+ 4, count)
-      var next = child &+ 1
-      while next < end {
-        if keys[next].precedes(keys[best]) { best = next }
-        next &+= 1
+    let (first, last) = (keys[0], keys.removeLast())
+    // Every index below is less than `count`, so the bounds checks can be skipped.
+    unsafe keys.withUnsafeMutableBufferPointer { heap in
+      let count = heap.count
+      guard count > 0 else { return }
+      var (hole, child) = (0, 1)
+      while child < count {
+        var best = child
+        var next = child &+ 1
+        while next < Swift.min(child &+ 4, count) {
+          if unsafe heap[next].precedes(heap[best]) { best = next }
+          next &+= 1
+        }
+        guard unsafe heap[best].precedes(last) else { break }
+        unsafe heap[hole] = heap[best]
+        (hole, child) = (best, 4 &* best &+ 1)
       }
-      guard keys[best].precedes(last) else { break }
-      keys[hole] = keys[best]
-      hole = best
+      unsafe heap[hole] = last
     }
-    keys[hole] = last
     return first
   }
 }

@@ -68,19 +68,19 @@ public struct MachinePlan: Hashable, Sendable {
   public static let backendLimit = 10_000
 
   /// The bytes of values whose handling the other times include.
-  private static let bytesIncluded = 4_096
+  @usableFromInline static let bytesIncluded = 4_096
 
   /// Time that values of `bytes` take in a request or an answer, beyond what every one takes.
-  public func request(carrying bytes: Int) -> SimDuration {
+  @inlinable public func request(carrying bytes: Int) -> SimDuration {
     Self.time(of: bytes, megabyte: requestMegabyte)
   }
 
   /// The same in a message of a peer.
-  public func message(carrying bytes: Int) -> SimDuration {
+  @inlinable public func message(carrying bytes: Int) -> SimDuration {
     Self.time(of: bytes, megabyte: messageMegabyte)
   }
 
-  private static func time(of bytes: Int, megabyte: SimDuration) -> SimDuration {
+  @inlinable static func time(of bytes: Int, megabyte: SimDuration) -> SimDuration {
     guard bytes > bytesIncluded else { return .zero }
     return megabyte * Int64(bytes - bytesIncluded) / 1_000_000
   }

@@ -182,7 +182,7 @@ public struct Network: Sendable {
   }
 
   /// Packets lost, in parts per million.
-  private func loss(of i: Int) -> Int64 {
+  @inline(__always) private func loss(of i: Int) -> Int64 {
     min(1_000_000, links[streams[i].link].lossPartsPerMillion + streams[i].extraLoss)
   }
 

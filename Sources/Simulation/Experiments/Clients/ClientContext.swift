@@ -10,6 +10,10 @@ import SimNetwork
 struct ClientContext {
   var engine: Engine
   var federation: FederationState?
+  /// Whether the plan has a federation.
+  let isFederated: Bool
+  /// The cluster that executes the writes of all clients; nil if each has its own objects.
+  let objectOwner: ClusterID?
   var loads: IndexedTable<LoadIndex, Load> = IndexedTable()
   var servers: IndexedTable<MemberIndex, RequestServer>
   var operations: OperationTable = OperationTable()
@@ -31,9 +35,10 @@ struct ClientContext {
 
   /// Creates the engine, the loads and the federation of `plan`, and fills the members' stores.
   init(plan: Plan, seed: UInt64) throws(ExperimentError) {
+    (isFederated, objectOwner) = (plan.federation != nil, plan.federation?.owner)
     let engine = try Engine(
       plan: plan, seed: seed, ownerActors: plan.loads.count + plan.groups.count + 1,
-      objectOwner: plan.federation?.owner)
+      objectOwner: objectOwner)
     servers = IndexedTable(engine.runtimes.map { RequestServer($0, in: plan, seed: seed) })
     self.engine = engine
     for load in plan.loads { loads.append(try Load(load, &self.engine)) }

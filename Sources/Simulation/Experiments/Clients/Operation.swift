@@ -48,7 +48,8 @@ struct Operation: Sendable {
   var times: RequestTimes = RequestTimes()
   /// The store's revision in the response to a range request.
   var revision: Revision = Revision(0)
-  /// The service whose endpoint was called, and for how long that endpoint had been dead, if it was.
+  /// The service whose endpoint was called, and for how long that endpoint had been dead, if it
+  /// was.
   var call: (service: ServiceID, deadFor: SimDuration?)?
 
   /// The number of the newest version of the object that the session had seen at this attempt.
@@ -89,34 +90,39 @@ struct RequestTimes: Sendable {
 
 /// The operations in flight.
 struct OperationTable: Sendable {
-  private var slab: Slab<Operation> = Slab()
+  /// The operations by slot. A free slot keeps its last operation, so that none is optional.
+  private var operations: ContiguousArray<Operation> = []
+  private var slots: Slab<Void> = Slab()
 
-  func contains(_ id: OperationID) -> Bool { slab.generation(of: id.slot) == id.generation }
+  @inline(__always) func contains(_ id: OperationID) -> Bool {
+    slots.generation(of: id.slot) == id.generation
+  }
 
   /// Accesses the operation `id`, which must be in flight.
   subscript(id: OperationID) -> Operation {
-    @inline(__always) _read {
+    @_transparent _read {
       precondition(contains(id), "the operation has ended")
-      // swift-format-ignore: NeverForceUnwrap
-      yield slab[id.slot]!
+      yield operations.span[Int(id.slot)]
     }
-    @inline(__always) _modify {
+    @_transparent _modify {
       precondition(contains(id), "the operation has ended")
-      // swift-format-ignore: NeverForceUnwrap
-      yield &slab[id.slot]!
+      yield &operations[Int(id.slot)]
     }
   }
 
   mutating func insert(_ operation: Operation) -> OperationID {
-    let slot = slab.insert(operation)
-    return OperationID(slot: slot, generation: slab.generation(of: slot))
+    let slot = slots.insert(())
+    if slot < operations.count {
+      operations[Int(slot)] = operation
+    } else {
+      operations.append(operation)
+    }
+    return OperationID(slot: slot, generation: slots.generation(of: slot))
   }
 
   mutating func remove(_ id: OperationID) -> Operation {
-    guard contains(id), let operation = slab.remove(id.slot) else {
-      preconditionFailure("an operation ended twice")
-    }
-    return operation
+    defer { _ = slots.remove(id.slot) }
+    return self[id]
   }
 
   /// Returns the member that serves the current attempt of `id`; nil if the operation has ended.

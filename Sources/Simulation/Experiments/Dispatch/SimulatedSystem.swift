@@ -80,7 +80,7 @@ struct SimulatedSystem {
     return index
   }
 
-  mutating func notifyClients(of change: SystemChange) {
+  @inline(__always) mutating func notifyClients(of change: SystemChange) {
     for index in kinds.indices { kinds[index].handle(change, &context) }
   }
 

@@ -50,7 +50,7 @@ struct Observers: Sendable {
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
     case .read(let key, let staleness, let member, let from, let to):
       reads.recordRead(staleness, from: from, to: to)
-      if from != to, context.engine.plan.federation != nil {
+      if from != to, context.isFederated {
         clients.series.record(staleness: staleness.age, from: from, to: to, at: now)
       }
       story?.recordRead(of: key, staleness, at: member, in: to, context.engine)

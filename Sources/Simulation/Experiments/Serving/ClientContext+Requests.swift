@@ -45,9 +45,10 @@ extension ClientContext {
     let cluster = engine.cluster(of: member)
     servers[member].deadlines.append(id, deadline: now + engine.groups[cluster].plan.requestTimeout)
     scheduleDeadline(at: member)
-    let (machine, bytes) = (engine.groups[cluster].plan.machine, payloadBytes(of: id))
-    guard machine.request > .zero || machine.wakeUp > .zero || bytes > 0 else { return true }
-    let ready = copy(bytes, at: member, from: engine.process(machine.request, at: member))
+    let (work, bytes) = (engine.groups[cluster].plan.machine.request, payloadBytes(of: id))
+    let wakeUp = engine.groups[cluster].plan.machine.wakeUp
+    guard work > .zero || wakeUp > .zero || bytes > 0 else { return true }
+    let ready = copy(bytes, at: member, from: engine.process(work, at: member))
     schedule(RequestEvent.requestProcessed(id), for: member, at: ready)
     return false
   }
@@ -71,7 +72,7 @@ extension ClientContext {
     }
     operations[id].times.processed = now
     let isManualEdit = loads[operations[id].load].plan.isByHand
-    if kind.changesObjects, !isManualEdit, let owner = engine.plan.federation?.owner,
+    if kind.changesObjects, !isManualEdit, let owner = objectOwner,
       owner != engine.cluster(of: member)
     {
       forward(id, from: member, to: owner)
@@ -145,7 +146,7 @@ extension ClientContext {
 
   /// Returns whether the cluster of `member` may write the key of the operation `id`.
   private func ownsKey(of id: OperationID, _ member: MemberIndex) -> Bool {
-    engine.plan.federation == nil
+    !isFederated
       || engine.keys.catalogue.owner(of: operations[id].key) == engine.cluster(of: member)
   }
 

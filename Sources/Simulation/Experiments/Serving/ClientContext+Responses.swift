@@ -207,7 +207,7 @@ extension ClientContext {
 
   /// Returns whether `member` has requests or watches in progress. API servers always watch.
   func isBusy(_ member: MemberIndex) -> Bool {
-    engine.plan.federation != nil || engine.members[member].watches.watcherCount > 0
+    isFederated || engine.members[member].watches.watcherCount > 0
       || servers[member].deadlines.contains { operations.isWaiting($0, at: member) }
   }
 }

@@ -11,7 +11,7 @@ import SimKernel
 extension ClientContext {
   /// The acknowledged versions that each replica lacks; nil if no read can be stale.
   private var ledger: StalenessLedger? {
-    engine.plan.federation == nil ? memberLedger : federation?.replication.ledger
+    isFederated ? federation?.replication.ledger : memberLedger
   }
 
   /// Creates an empty `memberLedger`, if the run needs one.
@@ -21,14 +21,14 @@ extension ClientContext {
         $0.operation == .serializableGet || load.ownership != .own && $0.operation.isRead
       }
     }
-    guard engine.groups.count == 1, federation == nil, canReadStale else { return }
+    guard engine.groups.count == 1, !isFederated, canReadStale else { return }
     memberLedger = StalenessLedger(replicaCount: engine.members.count)
   }
 
   /// Updates the ledger and the federation with the entries in the output of `member`, and retries
   /// the reads that were waiting for them.
   mutating func handleAppliedEntries(at member: MemberIndex) {
-    if federation != nil {
+    if isFederated {
       federation?.handleAppliedEntries(at: member, &engine)
     } else if memberLedger != nil {
       for entry in engine.output.applied { record(entry, at: member) }
@@ -56,7 +56,7 @@ extension ClientContext {
   }
 
   private func replica(of member: MemberIndex) -> ReplicaID {
-    engine.plan.federation != nil
+    isFederated
       ? ReplicaID(engine.cluster(of: member)) : ReplicaID(engine.position(of: member))
   }
 
@@ -73,32 +73,38 @@ extension ClientContext {
       ?? .source(store.revision)
   }
 
+  /// Returns what a read of `key` at `member` lacks now; nil if the ledger does not track it there.
+  @inline(never) private func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
+    guard let ledger, isExpected(key, at: member, ledger) else { return nil }
+    let (replica, now) = (replica(of: member), now)
+    var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
+    guard federation?.shared != nil else {
+      federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
+      return staleness
+    }
+    // The read also lacks what other clusters wrote to the same object.
+    for other in engine.keys.sharing(key) where other != key {
+      let part = ledger.read(other, visibleVersion(of: other, at: member), at: replica, now: now)
+      staleness.age = max(staleness.age, part.age)
+      staleness.versionsBehind += part.versionsBehind
+    }
+    return staleness
+  }
+
   /// Emits the staleness of the read `id`: the age, when the read was sent, of the oldest
   /// acknowledged version that `member` lacks.
   mutating func measureStaleness(of id: OperationID, at member: MemberIndex) {
     let key = operations[id].key
-    guard let ledger, let writer = engine.keys.writerRegion(of: key),
-      isExpected(key, at: member, ledger)
+    guard let writer = engine.keys.writerRegion(of: key),
+      var staleness = staleness(of: key, at: member)
     else { return }
-    let (replica, now) = (replica(of: member), now)
-    var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
-    if federation?.shared != nil {
-      // The read also lacks what other clusters wrote to the same object.
-      for other in engine.keys.sharing(key) where other != key {
-        let part = ledger.read(other, visibleVersion(of: other, at: member), at: replica, now: now)
-        staleness.age = max(staleness.age, part.age)
-        staleness.versionsBehind += part.versionsBehind
-      }
-    } else {
-      federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
-    }
     staleness.age = max(.zero, staleness.age - (now - operations[id].times.sent))
     if staleness.age == .zero { staleness.versionsBehind = 0 }
     let source =
-      if let owner = engine.plan.federation?.owner { engine.region(of: owner) } else { writer }
+      if let owner = objectOwner { engine.region(of: owner) } else { writer }
     let reader = loads[operations[id].load].plan.region
     emit(.read(key, staleness, member: member, from: source, to: reader))
-    if operations[id].kind == .linearizableGet, federation == nil, staleness.age > .zero {
+    if operations[id].kind == .linearizableGet, !isFederated, staleness.age > .zero {
       engine.emitViolation(
         of: "client.linearizable-read",
         "\(engine.runtimes[member].name) served a linearizable read that was stale by "
@@ -135,7 +141,7 @@ extension ClientContext {
   private mutating func readFromOwner(_ id: OperationID, at member: MemberIndex) {
     let cluster = engine.cluster(of: member)
     let owner = federation?.setup.authority ?? engine.keys.catalogue.owner(of: operations[id].key)
-    guard federation != nil, let owner, owner != cluster else {
+    guard isFederated, let owner, owner != cluster else {
       return pendingReads.append((id, member))
     }
     // Clusters that share a broker have no path to each other, so the read waits for the copy.

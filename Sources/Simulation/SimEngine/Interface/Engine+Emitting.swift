@@ -77,7 +77,9 @@ extension Engine {
   }
 
   /// Discards `observations` after they have been passed on.
-  public mutating func clearObservations() { unsafe emitted.items.removeAll(keepingCapacity: true) }
+  public mutating func clearObservations() {
+    while hasObservations { unsafe emitted.items.removeLast() }
+  }
 
   /// Turns on the observations of applied entries and of the leader that each member knows.
   public mutating func emitDetails() { isVerbose = true }

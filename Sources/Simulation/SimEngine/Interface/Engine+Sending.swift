@@ -54,7 +54,9 @@ extension Engine {
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }
 
-  private mutating func count(bytes: Int, messages: Int, on link: Int, as kind: TrafficKind) {
+  @inline(__always) private mutating func count(
+    bytes: Int, messages: Int, on link: Int, as kind: TrafficKind
+  ) {
     guard isMeasuring else {
       traffic.earlierBytes[link] += Int64(bytes)
       return

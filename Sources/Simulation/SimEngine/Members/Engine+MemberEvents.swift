@@ -25,7 +25,9 @@ extension Engine {
   }
 
   /// Holds `event` back until `member` resumes, if it is paused. Returns whether it is.
-  mutating func deferIfPaused(_ member: MemberIndex, memberEvent event: MemberEvent) -> Bool {
+  @inline(__always) mutating func deferIfPaused(
+    _ member: MemberIndex, memberEvent event: MemberEvent
+  ) -> Bool {
     guard runtimes[member].isPaused else { return false }
     runtimes[member].deferred.append(.member(member, event))
     return true

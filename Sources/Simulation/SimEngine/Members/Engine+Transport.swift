@@ -7,18 +7,31 @@ import SimNetwork
 
 /// A Raft message in flight between two members.
 struct Packet: Sendable {
-  var outgoing: MemberOutput.Outgoing
-  var sent: SimTime
+  /// The facts that are needed on arrival, which can be read without copying the message.
+  struct Header: Sendable {
+    /// The fields of the message that are added to the run's digest.
+    let digestWord: UInt64
+    /// The number of client requests that a follower forwards with the message.
+    let forwardedRequests: Int64
+    let isSnapshot: Bool
+  }
+
+  let header: Header
+  let outgoing: MemberOutput.Outgoing
+  let sent: SimTime
   /// For a snapshot, the incarnations that its sender and its target had when it was sent.
   var incarnations: (sender: UInt32, target: UInt32) = (0, 0)
-}
 
-extension Message {
-  /// The fields that are added to the run's digest.
-  fileprivate var digestWord: UInt64 {
-    let head = UInt64(type.rawValue) | from.rawValue << 8 | term.rawValue << 24
-    let body = index.rawValue << 40 ^ commit.rawValue << 16
-    return head ^ body ^ UInt64(entries.count) << 4 ^ (reject ? 1 << 63 : 0)
+  @inline(__always) init(_ outgoing: consuming MemberOutput.Outgoing, sent: SimTime) {
+    let (type, count) = (outgoing.message.type, outgoing.message.entries.count)
+    let head =
+      UInt64(type.rawValue) | outgoing.message.from.rawValue << 8
+      | outgoing.message.term.rawValue << 24
+    let body = outgoing.message.index.rawValue << 40 ^ outgoing.message.commit.rawValue << 16
+    header = Header(
+      digestWord: head ^ body ^ UInt64(count) << 4 ^ (outgoing.message.reject ? 1 << 63 : 0),
+      forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: outgoing.state != nil)
+    (self.outgoing, self.sent) = (outgoing, sent)
   }
 }
 
@@ -51,7 +64,7 @@ extension Engine {
       let message = output.messages[i].message
       return trace(target, .lost(message))
     }
-    let slot = packets.insert(Packet(outgoing: output.messages[i], sent: now))
+    let slot = packets.insert(Packet(output.messages[i], sent: now))
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
   }
 
@@ -76,27 +89,24 @@ extension Engine {
   }
 
   mutating func receivePacket(_ slot: UInt32, at member: MemberIndex) {
-    guard let word = packets[slot]?.outgoing.message.digestWord else {
-      preconditionFailure("a packet arrived twice")
-    }
-    digest.combine(word)
-    if packets[slot]?.outgoing.state != nil, !acceptSnapshot(slot, at: member) {
+    guard let header = packets[slot]?.header else { preconditionFailure("a packet arrived twice") }
+    digest.combine(header.digestWord)
+    if header.isSnapshot, !acceptSnapshot(slot, at: member) {
       let message = takePacket(slot).outgoing.message
       return trace(member, .lost(message))
     }
     guard members[member].isUp else { return refuse(dropPacket(slot, at: member), at: member) }
     if deferIfPaused(member, memberEvent: .packetArrived(slot: slot)) { return }
-    let machine = groups[cluster(of: member)].plan.machine
-    guard machine.message > .zero || machine.wakeUp > .zero else {
+    let cluster = cluster(of: member)
+    let work = groups[cluster].plan.machine.message
+    guard work > .zero || groups[cluster].plan.machine.wakeUp > .zero else {
       return deliverPacket(slot, to: member)
     }
-    let decoded = process(machine.message, at: member)
-    schedule(.packetProcessed(slot: slot), for: member, at: decoded, .message)
+    schedule(.packetProcessed(slot: slot), for: member, at: process(work, at: member), .message)
+    guard header.forwardedRequests > 0 else { return }
     // The leader also bears the cost of the client requests that a follower forwards.
-    if packets[slot]?.outgoing.message.type == .propose {
-      let count = packets[slot]?.outgoing.message.entries.count ?? 0
-      runtimes[member].processor.occupy(machine.request * Int64(count))
-    }
+    let requests = groups[cluster].plan.machine.request * header.forwardedRequests
+    runtimes[member].processor.occupy(requests)
   }
 
   /// Passes the packet in `slot` to the Raft node of `member`.
@@ -122,7 +132,7 @@ extension Engine {
     return message
   }
 
-  private mutating func takePacket(_ slot: UInt32) -> Packet {
+  @inline(__always) private mutating func takePacket(_ slot: UInt32) -> Packet {
     guard let packet = packets.remove(slot) else { preconditionFailure("a packet arrived twice") }
     return packet
   }
@@ -152,8 +162,9 @@ extension Engine {
       return schedule(timer: report, for: member, at: now + timeout, .message)
     }
     let written = members[target].disk.write(bytes, at: now)
-    let incarnations = (members[member].incarnation, members[target].incarnation)
-    let slot = packets.insert(Packet(outgoing: snapshot, sent: now, incarnations: incarnations))
+    var packet = Packet(snapshot, sent: now)
+    packet.incarnations = (members[member].incarnation, members[target].incarnation)
+    let slot = packets.insert(packet)
     schedule(.packetArrived(slot: slot), for: target, at: max(arrival, written), .message)
   }
 
