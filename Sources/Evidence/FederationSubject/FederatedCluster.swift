@@ -43,7 +43,7 @@ public struct FederatedCluster: SimulatedNode {
   private var effects: [AgentEffect] = []
   private var compactsNext = Revision(0)
   /// Nil unless the mutant alters the agent's steps.
-  private var saboteur: AgentSaboteur?
+  private var mutator: AgentMutator?
   /// The writes that the mutant `droppedTurns` lets through.
   private var writeBudget = TokenBucket(FederationOptions.writeLimit)
   /// The evicted clusters whose heartbeats the mutant `givenUpForGood` ignores.
@@ -73,7 +73,7 @@ public struct FederatedCluster: SimulatedNode {
     options.mutant?.inject(into: &setup, isHub: cluster == setup.center)
     self.setup = setup
     agent = FederationAgent(cluster, setup, seed: io.uniform(below: 1 << 53))
-    saboteur = options.mutant?.agentBug.map { AgentSaboteur($0) }
+    mutator = options.mutant?.agentBug.map { AgentMutator($0) }
     nextLoss = Array(repeating: .zero, count: count)
     if options.design.isKarmada {
       health = HealthChecker(clusterCount: count, probes: setup.strategy == .hubPush, at: io.now)
@@ -195,10 +195,10 @@ public struct FederatedCluster: SimulatedNode {
     _ input: FederationAgent.Input, _ io: inout NodeIO<AgentPayload>, _ cache: Store? = nil
   ) {
     let view = cache ?? lagging ?? store
-    if saboteur == nil {
+    if mutator == nil {
       agent.step(input, store: view, catalogue: agentCatalogue, now: io.now, into: &effects)
     } else {
-      saboteur?.step(
+      mutator?.step(
         &agent, input, store: view, catalogue: agentCatalogue, now: io.now, into: &effects)
     }
     for effect in effects {

@@ -86,8 +86,8 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     }
   }
 
-  /// The bug that an `AgentSaboteur` injects for this mutant; nil if it needs none.
-  var agentBug: AgentSaboteur.Bug? {
+  /// The bug that an `AgentMutator` injects for this mutant; nil if it needs none.
+  var agentBug: AgentMutator.Bug? {
     switch self {
     case .gullibleGossip, .gulliblePush: .acceptsStaleWrites
     case .forgetfulGossip: .expiresTombstones(after: .milliseconds(400))

@@ -50,7 +50,7 @@ extension ClientContext {
     let size = loads[load].plan.valueSize
     switch operations[id].kind {
     case .put, .compareAndSwap: return size
-    case .txn: return loads[load].isHeld ? size : size * loads[load].plan.shape.puts
+    case .txn: return loads[load].isDrivenByKind ? size : size * loads[load].plan.shape.puts
     case .update: return isReading(id) ? 0 : size
     default: return 0
     }

@@ -76,7 +76,7 @@ extension ClientContext {
     if outcome == .succeeded { updateSession(with: operation) }
     let update = operation.kind == .update ? updates.take(id) : nil
     emit(.operationEnded(id, operation, outcome, update))
-    guard !loads[operation.load].isHeld else { return operation }
+    guard !loads[operation.load].isDrivenByKind else { return operation }
     // A closed loop of operations that take no time would never let the run end.
     let minimum: SimDuration = operation.intended == now ? .microseconds(1) : .zero
     think(operation.load, atLeast: outcome == .abandoned ? .milliseconds(100) : minimum)

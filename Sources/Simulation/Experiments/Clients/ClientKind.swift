@@ -9,14 +9,18 @@ import SimEngine
 protocol ClientKind: Sendable {
   associatedtype Event: EventPayload
 
-  /// The operations in a load's mix that this kind is responsible for.
+  /// The operations of a load's mix that this kind owns. There are none by default.
   static var operations: [LoadPlan.Operation] { get }
+
+  /// Returns whether `load` needs this kind: by default, if its mix has one of `operations`.
+  static func isUsed(by load: LoadPlan) -> Bool
 
   /// Creates the kind's state. It is called only if a load of the plan uses the kind.
   init(_ context: inout ClientContext)
 
-  /// Starts the `count` clients of a load whose operation is held for the whole run.
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext)
+  /// Starts the `count` clients of a closed-loop load that uses this kind. Returns true if the kind
+  /// begins their operations itself, and false to leave that to the load's arrivals and mix.
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
 
   mutating func handle(_ event: Event, _ context: inout ClientContext)
 
@@ -62,7 +66,9 @@ enum SystemChange: Sendable {
 extension ClientKind {
   var id: OwnerID { OwnerID(Event.self) }
 
-  static func generatesOperations(of load: LoadPlan) -> Bool {
+  static var operations: [LoadPlan.Operation] { [] }
+
+  static func isUsed(by load: LoadPlan) -> Bool {
     load.mix.contains { operations.contains($0.operation) }
   }
 
@@ -74,7 +80,8 @@ extension ClientKind {
     handle(event, &context)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) {}
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  { false }
 
   mutating func intercept(
     _ id: OperationID, at stage: OperationStage, _ context: inout ClientContext

@@ -21,8 +21,8 @@ extension [LoadPlan] {
 struct Load: Sendable {
   let plan: LoadPlan
   let station: Station
-  /// Whether the clients hold a lease or a watch for the whole run.
-  let isHeld: Bool
+  /// Whether a `ClientKind` begins the load's operations, in place of its arrivals and mix.
+  var isDrivenByKind: Bool = false
   let timeout: SimDuration
   /// The key of the random streams that must differ between seeds and loads.
   let salt: UInt64
@@ -86,7 +86,6 @@ struct Load: Sendable {
       candidates = [own]
     }
     (self.plan, self.station, cluster, salt) = (plan, station, home, mixed(seed ^ key))
-    isHeld = plan.mix.contains { $0.operation.isHeld }
     timeout = plan.timeout ?? groups[home].plan.defaultClientTimeout
     members = usable.sorted().flatMap { groups[$0].members }
     paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }

@@ -30,7 +30,7 @@ struct SimulatedSystem {
     reportsCommits = plan.startConditions.contains {
       if case .commitReached = $0 { true } else { false }
     }
-    for kind in Self.clientKinds where plan.loads.contains(where: kind.generatesOperations) {
+    for kind in Self.clientKinds where plan.loads.contains(where: kind.isUsed) {
       kinds.append(kind.init(&context))
     }
   }
@@ -39,13 +39,13 @@ struct SimulatedSystem {
     engine.start()
     for load in context.loads.indices {
       let plan = context.loads[load].plan
-      guard context.loads[load].isHeld, case .closed(let count, _) = plan.arrivals,
-        let kind = kinds.firstIndex(where: { type(of: $0).generatesOperations(of: plan) })
-      else {
-        context.scheduleFirstOperations(of: load)
-        continue
+      if case .closed(let count, _) = plan.arrivals,
+        let kind = kinds.firstIndex(where: { type(of: $0).isUsed(by: plan) })
+      {
+        context.loads[load].isDrivenByKind = kinds[kind].startClients(
+          of: load, count: count, &context)
       }
-      kinds[kind].startClients(of: load, count: count, &context)
+      if !context.loads[load].isDrivenByKind { context.scheduleFirstOperations(of: load) }
     }
   }
 

@@ -77,7 +77,8 @@ struct LeaseClients: ClientKind {
     lessors = Lessors(memberCount: context.engine.members.count)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) {
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  {
     var draws = Draws(seed: context.engine.seed, .think, context.loads[load].salt, 1)
     for number in 0..<count {
       let offset = draws.duration(below: context.loads[load].plan.shape.ttl / 3)
@@ -85,6 +86,7 @@ struct LeaseClients: ClientKind {
       holders.append(Holder(load: load, number: number))
     }
     for metric in [Metric.leasesGranted, .leasesLost] { context.count(metric, of: load, by: 0) }
+    return true
   }
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {

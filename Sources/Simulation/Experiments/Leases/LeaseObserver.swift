@@ -21,7 +21,7 @@ struct LeaseObserver: Sendable {
   private let clusters: [ClusterID]
 
   init(_ context: ClientContext) {
-    let loads = context.loads.filter { LeaseClients.generatesOperations(of: $0.plan) }
+    let loads = context.loads.filter { LeaseClients.isUsed(by: $0.plan) }
     clusters = Set(loads.map(\.cluster)).sorted()
   }
 

@@ -53,7 +53,8 @@ struct WatchClients: ClientKind {
     servers = IndexedTable(repeating: WatchServerState(), count: context.engine.members.count)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) {
+  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  {
     var draws = Draws(seed: context.engine.seed, .think, context.loads[load].salt, 2)
     for number in 0..<count {
       let client = clients.count
@@ -61,6 +62,7 @@ struct WatchClients: ClientKind {
       context.emit(.watch(client, .created(load, clients[client].range)))
       schedule(.connect, for: client, after: draws.duration(below: .milliseconds(100)), &context)
     }
+    return true
   }
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {

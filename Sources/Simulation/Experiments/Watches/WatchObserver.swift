@@ -67,7 +67,7 @@ struct WatchObserver: Sendable {
   init(_ context: ClientContext) {
     windows = Windows(context.engine.plan)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
-    for load in context.loads where WatchClients.generatesOperations(of: load.plan) {
+    for load in context.loads where WatchClients.isUsed(by: load.plan) {
       let group = context.engine.groups[load.cluster]
       let first = group.members.first { !group.joinsLater($0) } ?? group.firstMember
       logs[load.cluster] = ChangeLog(

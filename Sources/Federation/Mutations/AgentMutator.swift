@@ -4,7 +4,7 @@ import SimKernel
 
 /// Injects a bug into a `FederationAgent`, to test that the invariant checks find it. It steps the
 /// agent in the host's place and alters the step from outside; the agent has no code for any bug.
-public struct AgentSaboteur: Sendable {
+public struct AgentMutator: Sendable {
   public enum Bug: Hashable, Sendable {
     /// A remote write is applied even if the store has a newer version.
     case acceptsStaleWrites
