@@ -124,9 +124,9 @@ final class AccountingTests: XCTestCase {
   }
 
   private func checkStages(of outcome: Outcome, _ context: String) throws {
-    let facts = ServiceFacts(outcome: outcome)
+    let facts = ClientExperience(outcome: outcome)
     for gap in facts.gaps {
-      let split = try XCTUnwrap(DowntimeSplit(gap, of: facts), context)
+      let split = try XCTUnwrap(DowntimeBreakdown(gap, of: facts), context)
       XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, context)
     }
   }

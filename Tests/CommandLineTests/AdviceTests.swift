@@ -10,7 +10,7 @@ import XCTest
 /// latency with it.
 final class AdviceTests: XCTestCase {
   private struct Case {
-    var cause: WhyCause
+    var cause: LatencyFactor
     var operation = Attribution.Operation.write
     var region: String
     /// Of the group `etcd`.
@@ -59,7 +59,7 @@ final class AdviceTests: XCTestCase {
   func testItsRemedyShortensTheLatency() throws {
     for one in cases {
       let before = try split(one, [])
-      let found = try XCTUnwrap(WhyCause.dominating(before), line: one.line)
+      let found = try XCTUnwrap(LatencyFactor.largestFactor(before), line: one.line)
       XCTAssertEqual(found.cause, one.cause, "\(before.mean)", line: one.line)
       let gain = before.meanTotal - (try split(one, one.remedy)).meanTotal
       XCTAssertGreaterThan(gain, found.time / 2, line: one.line)

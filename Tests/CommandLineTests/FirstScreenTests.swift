@@ -86,9 +86,11 @@ final class FirstScreenTests: XCTestCase {
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
       return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     }
-    let answer = CompareAnswer(outcomes).sentences()
+    let answer = ComparisonSummary(outcomes).sentences()
     let story = answer.joined(separator: "\n")
-    let medians = outcomes.map { ServiceFacts(outcome: $0).usual(.write)?.median ?? 0 }
+    let medians = outcomes.map {
+      ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
+    }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
     XCTAssertTrue(answer[0].contains("ms in B (one cluster over three regions)"), story)
     XCTAssertTrue(answer[1].contains("In A, all clients are down for 31 s"), story)

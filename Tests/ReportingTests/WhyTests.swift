@@ -52,16 +52,16 @@ final class WhyTests: XCTestCase {
       var random = SplitMix(state: seed)
       let parts = (0..<(1 + random.below(12))).map { _ in Int64(random.below(1_000_000)) }
       guard parts.contains(where: { $0 > 0 }) else { continue }
-      XCTAssertEqual(Apportion.percent(parts).reduce(0, +), 100, "seed \(seed)")
+      XCTAssertEqual(SumPreservingRounding.percentages(parts).reduce(0, +), 100, "seed \(seed)")
       let unit = Int64(1 + random.below(5_000))
-      let rounded = Apportion.rounded(parts, unit: unit)
+      let rounded = SumPreservingRounding.rounded(parts, unit: unit)
       let sum = parts.reduce(0, +)
       XCTAssertEqual(rounded.reduce(0, +), (sum + unit / 2) / unit, "seed \(seed)")
       for (part, shown) in zip(parts, rounded) {
         XCTAssertLessThan(abs(part - shown * unit), unit, "seed \(seed)")
       }
     }
-    XCTAssertEqual(Apportion.percent([0, 0]), [0, 0])
+    XCTAssertEqual(SumPreservingRounding.percentages([0, 0]), [0, 0])
   }
 
   func testRowsCountWhatTookTime() throws {
@@ -89,9 +89,10 @@ final class WhyTests: XCTestCase {
 
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = []
-    XCTAssertEqual(WhyBlock(outcomes: [outcome], frame: Frame(ReportOptions())).lines(), [])
     XCTAssertEqual(
-      WhyBlock(outcomes: [outcome, outcome], frame: Frame(ReportOptions())).lines(), [])
+      TimeBreakdownChart(outcomes: [outcome], frame: Frame(ReportOptions())).lines(), [])
+    XCTAssertEqual(
+      TimeBreakdownChart(outcomes: [outcome, outcome], frame: Frame(ReportOptions())).lines(), [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {
@@ -127,7 +128,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, operation).first)
-      let sentence = split.sentence(operation)
+      let sentence = split.mainCauseSentence(operation)
       for phrase in says + [" eu-west is ", "To reduce it"] {
         XCTAssertTrue(sentence.contains(phrase), "\(part): \(sentence)")
       }
@@ -155,7 +156,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write)
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence, line: line)
     }
 
@@ -171,7 +172,7 @@ final class WhyTests: XCTestCase {
           value: .scalar(changes))
       ]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write)
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence)
     }
   }
@@ -188,7 +189,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write)
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains("busy CPUs or slow disks during \(way)"), sentence)
       XCTAssertFalse(sentence.contains("nearer"), sentence)
     }
@@ -200,7 +201,7 @@ final class WhyTests: XCTestCase {
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = [found]
     let split = try XCTUnwrap(WhySplit.all(of: outcome, .read).first)
-    XCTAssertTrue(split.sentence(.read).contains("etcd runs one at a time"))
+    XCTAssertTrue(split.mainCauseSentence(.read).contains("etcd runs one at a time"))
   }
 
   /// An operation from a place that is 83 ms from its member, its leader and their quorum.

@@ -2,7 +2,7 @@ import Results
 
 /// Describes which clients were down or slowed down, as parts of a sentence.
 struct DowntimeDescription {
-  let facts: ServiceFacts
+  let facts: ClientExperience
 
   /// The downtime and the share of failed requests: "clients in eu-central-1 are down for 121 s
   /// (24% of all requests fail)".
@@ -14,7 +14,7 @@ struct DowntimeDescription {
       + (failed > 0 && !facts.gaps.contains(where: \.isScattered) ? " (\(failedShare) fail)" : "")
   }
 
-  /// The downtime without the shares of runs and of failed requests.
+  /// A clause on which clients were down and for how long, without the failure rate or run count.
   var briefText: String {
     let gaps = facts.gaps
     guard !gaps.isEmpty else {
@@ -23,25 +23,27 @@ struct DowntimeDescription {
         : "\(failedShare) fail, but no client is down for a whole second"
     }
     return [
-      outageClause(gaps.filter { !$0.isScattered }), intermittentClause(gaps.filter(\.isScattered)),
+      outageClause(gaps.filter { !$0.isScattered }),
+      intermittentDowntimeClause(gaps.filter(\.isScattered)),
     ]
     .compactMap(\.self).joined(separator: ", and ")
   }
 
   /// Describes downtime that comes and goes: "48% of the requests from us-west-2 fail, with gaps of
   /// up to 4.9 s". Returns nil if `gaps` is empty.
-  private func intermittentClause(_ gaps: [ServiceFacts.Gap]) -> String? {
+  private func intermittentDowntimeClause(_ gaps: [ClientExperience.Downtime]) -> String? {
     guard let longest = gaps.map(\.longest).max().map(PlainNumber.duration) else { return nil }
     let regions = facts.outcome.regions.filter { region in
       gaps.contains { $0.users.region == region }
     }
-    func count(_ metric: Metric) -> Int64 {
+    func totalInRegions(_ metric: Metric) -> Int64 {
       let phase: RunPhase? = facts.hasFaults ? .fault : nil
       return regions.reduce(0) {
         $0 + facts.outcome.total(metric, filter: Labels(.region, $1), phase: phase)
       }
     }
-    let share = partsPerMillion(count(.operationsFailed), of: count(.operationsOffered))
+    let share = partsPerMillion(
+      totalInRegions(.operationsFailed), of: totalInRegions(.operationsOffered))
     guard share > 0 else {
       return "clients in \(regionList(regions)) stall repeatedly, for up to \(longest)"
     }
@@ -55,7 +57,7 @@ struct DowntimeDescription {
   }
 
   /// Describes continuous downtime, given with the longest first. Returns nil if `gaps` is empty.
-  private func outageClause(_ gaps: [ServiceFacts.Gap]) -> String? {
+  private func outageClause(_ gaps: [ClientExperience.Downtime]) -> String? {
     guard let worst = gaps.first else { return nil }
     let time = worst.text
     if facts.allClientsWereDown, facts.isRollingOperation {
@@ -71,13 +73,13 @@ struct DowntimeDescription {
     let next = others.first.map { other in
       other.missing == worst.missing
         ? " and others for up to \(other.text)"
-        : ", and the other clients \(verbPhrase(other)) for up to \(other.text)"
+        : ", and the other clients \(downtimeVerbPhrase(other)) for up to \(other.text)"
     }
-    return "\(subject) \(verbPhrase(worst)) for \(time)\(next ?? "")"
+    return "\(subject) \(downtimeVerbPhrase(worst)) for \(time)\(next ?? "")"
   }
 
   /// Returns "are down", "cannot write" or "cannot read".
-  private func verbPhrase(_ gap: ServiceFacts.Gap) -> String {
+  private func downtimeVerbPhrase(_ gap: ClientExperience.Downtime) -> String {
     gap.missing.operation.map { "cannot \($0)" } ?? "are down"
   }
 
@@ -94,7 +96,7 @@ struct DowntimeDescription {
     return
       "; \(change.phase == .after ? "afterwards" : "during the fault"), a "
       + "\(change.phase == .fault && facts.hasFailures ? "successful " : "")\(change.kind.noun)"
-      + "\(facts.origin(change.users)) takes \(PlainNumber.duration(change.now)) instead of "
+      + "\(facts.regionSuffix(change.users)) takes \(PlainNumber.duration(change.now)) instead of "
       + PlainNumber.duration(change.before)
   }
 
@@ -110,9 +112,9 @@ struct DowntimeDescription {
   }
 }
 
-extension ServiceFacts {
+extension ClientExperience {
   typealias LatencyChange = (
-    kind: ServiceKind, users: Users, phase: RunPhase, before: Int64, now: Int64
+    kind: RequestKind, users: ClientGroup, phase: RunPhase, before: Int64, now: Int64
   )
 
   /// The largest change in any region's median that the faults caused. A lasting change is
@@ -146,8 +148,8 @@ extension ServiceFacts {
       && Set(gaps.map(\.missing)).count == 1 && !gaps.contains(where: \.isScattered)
   }
 
-  /// Whether the only events were steps that handled one member at a time, with a leader
-  /// throughout.
+  /// Whether there were only rolling operator steps, such as a rolling restart, and the cluster
+  /// always had a leader.
   var isRollingOperation: Bool {
     outcome.faults.isEmpty && users.count > 1
       && outcome.steps.allSatisfy { $0.clause.contains("member by member") }

@@ -2,7 +2,7 @@ import Results
 
 /// A comparison of how federations handle a fault at a member cluster and a fault at the hub.
 struct FailoverComparison {
-  typealias Row = CompareTable.Row
+  typealias Row = ComparisonSummaryTable.Row
 
   private static let falseEvictions: String = "healthy clusters evicted"
 
@@ -30,28 +30,30 @@ struct FailoverComparison {
       $0.outcome.system?.failover == .noHub
         ? "no hub" : PlainNumber.countOrNone($0.count(FailoverStage.evicted))
     }
-    return rowGroup("Member cluster fault", memberFaults, progress)
-      + rowGroup("Hub fault", hubFaults, [evictions])
+    return rowGroup("Member cluster fault", memberFaults, leadingRows: progress)
+      + rowGroup("Hub fault", hubFaults, leadingRows: [evictions])
   }
 
-  /// Returns a heading, the rows `first`, and the harm to clients; nothing without such a fault.
-  private func rowGroup(_ title: String, _ impacts: [RegionalImpact], _ first: [Row]) -> [Row] {
+  /// Returns a heading, `leadingRows`, and rows for the impact on clients; empty without a fault.
+  private func rowGroup(_ title: String, _ impacts: [RegionalImpact], leadingRows: [Row]) -> [Row] {
     guard impacts.contains(where: { !$0.regions.isEmpty }) else { return [] }
-    func counts(_ title: String, _ harm: FaultImpact) -> Row {
+    func countRow(_ title: String, _ harm: FaultImpact) -> Row {
       row(title, impacts) { PlainNumber.countOrNone($0.count(harm)) }
     }
-    func times(_ title: String, _ harm: FaultImpact) -> Row {
+    func durationRow(_ title: String, _ harm: FaultImpact) -> Row {
       row(title, impacts) { $0.longestDuration(of: harm).map(PlainNumber.duration) ?? "none" }
     }
-    var rows = [Row(title: title, isEssential: true, cells: impacts.map { _ in "" })] + first
+    var rows = [Row(title: title, isEssential: true, cells: impacts.map { _ in "" })] + leadingRows
     if hasData(.callLatency) || hasData(.resolveLatency) {
-      rows += [counts("stale lookups", .wrongAnswer), times("pods missing for", .lostRun)]
+      rows += [countRow("stale lookups", .wrongAnswer), durationRow("pods missing for", .lostRun)]
     }
-    rows.append(times("duplicate pods for", .doubleRun))
+    rows.append(durationRow("duplicate pods for", .doubleRun))
     if hasData(.callLatency) {
-      rows += [counts("failed calls", .failedCall), times("last failed call after", .failedCall)]
+      rows += [
+        countRow("failed calls", .failedCall), durationRow("last failed call after", .failedCall),
+      ]
     }
-    return rows + [counts("failed etcd requests", .failedRequest)]
+    return rows + [countRow("failed etcd requests", .failedRequest)]
   }
 
   private func hasData(_ metric: Metric) -> Bool {

@@ -18,7 +18,7 @@ struct ReportSummary {
 
   /// Summarizes one scenario. `isBrief` leaves out details that a table or `--chart why` shows.
   init(_ outcome: Outcome, _ judgement: Judgement, isBrief: Bool = false) {
-    let facts = ServiceFacts(outcome: outcome.completeOrAll)
+    let facts = ClientExperience(outcome: outcome.completeOrAll)
     let findings = RunFindings(facts: facts, judgement: judgement).sentences()
     self.init([outcome], [facts], findings, CauseSummary(facts: facts, isBrief: isBrief).sentences)
     totals = facts.totalsByResult
@@ -30,20 +30,20 @@ struct ReportSummary {
 
   /// Summarizes the differences between scenarios.
   init(comparing outcomes: [Outcome], isBrief: Bool = false) {
-    let answer = CompareAnswer(outcomes.map(\.completeOrAll), isBrief: isBrief)
+    let answer = ComparisonSummary(outcomes.map(\.completeOrAll), isBrief: isBrief)
     self.init(outcomes, answer.facts, answer.sentences(), answer.causes)
   }
 
   private init(
-    _ outcomes: [Outcome], _ facts: [ServiceFacts], _ findings: [String], _ causes: [String]
+    _ outcomes: [Outcome], _ facts: [ClientExperience], _ findings: [String], _ causes: [String]
   ) {
-    let caveats = Caveats(facts: facts)
+    let caveats = ReportCaveats(facts: facts)
     (self.findings, self.causes, presets) = (findings, causes, outcomes.federationPresets)
     (seedRange, warnings) = (caveats.seedRange, caveats.warnings)
-    interruption = Caveats.interruption(of: outcomes)
+    interruption = ReportCaveats.interruptionNotice(of: outcomes)
   }
 
-  /// Keeps the first `count` findings and one cause fewer.
+  /// Keeps only the first `count` findings and the first `count - 1` causes.
   mutating func shorten(to count: Int) {
     (findings, causes) = (Array(findings.prefix(count)), Array(causes.prefix(count - 1)))
   }

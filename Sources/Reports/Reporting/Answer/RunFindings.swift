@@ -5,12 +5,12 @@ import Text
 /// that its expectations name. Problems such as overload or high replication lag are always
 /// included.
 struct RunFindings {
-  let facts: ServiceFacts
+  let facts: ClientExperience
   let judgement: Judgement
 
   func sentences() -> [String] {
     let outcome = facts.outcome
-    let asked = AskedFacts(outcome: outcome)
+    let asked = MetricSentences(outcome: outcome)
     let overload = Overload(ofRequestsIn: outcome)
     // The few requests that an overloaded cluster answers say nothing about its usual latency.
     let isLatencyUsual = overload == nil || facts.hasFaults
@@ -43,7 +43,8 @@ struct RunFindings {
   /// The latency without faults, such as "One cluster over three regions answers a write in 74 to
   /// 231 ms, depending on the client's region."; nil if no request was answered.
   private var latencySentence: String? {
-    let ranges = facts.kinds.prefix(2).compactMap { kind in facts.range(of: kind).map { (kind, $0) }
+    let ranges = facts.kinds.prefix(2).compactMap { kind in
+      facts.baselineLatencyRange(of: kind).map { (kind, $0) }
     }
     guard !ranges.isEmpty else { return nil }
     let outcome = facts.outcome
@@ -74,7 +75,7 @@ struct RunFindings {
   private var downtimeSentence: String? {
     if facts.users.isEmpty { return nil }
     let downtime = DowntimeDescription(facts: facts)
-    let events = EventDescription(outcome: facts.outcome)
+    let events = DisruptionDescription(outcome: facts.outcome)
     if let missed = events.endedEarlySentence { return missed }
     guard let condition = events.condition else {
       guard facts.hasFailures || !events.unfinishedStepsClause.isEmpty else { return nil }

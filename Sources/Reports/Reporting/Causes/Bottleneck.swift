@@ -2,12 +2,12 @@ import Results
 import Statistics
 import Text
 
-/// The queue in which work waited longest.
+/// The resource, such as a CPU, disk or link, in whose queue work waited longest.
 struct Bottleneck {
-  let cause: Cause
+  let cause: RootCause
 
-  /// Finds the queue with the largest total wait, among those of a wanted kind that had a mean wait
-  /// of at least `minWait` for `lasting` per run. Both are in nanoseconds.
+  /// Finds the queue with the largest total wait, among those that pass `isWanted`, have a mean
+  /// wait of at least `minWait` ns, and were backed up for at least `lasting` ns per run.
   init?(
     in outcome: Outcome, waitingAtLeast minWait: Int64, lasting: Int64 = 500_000_000,
     where isWanted: (QueueKind) -> Bool = { _ in true }
@@ -28,22 +28,24 @@ struct Bottleneck {
     let cause = kind.cause(
       at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])")
     let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
-    self.cause = isFault ? Cause(cause.text, "faults.loss") : cause
+    self.cause = isFault ? RootCause(cause.text, "faults.loss") : cause
   }
 }
 
 extension QueueKind {
   /// Returns the cause that the queue stands for. `location` is " in x", " from x to y" or empty.
-  func cause(at location: String) -> Cause {
+  func cause(at location: String) -> RootCause {
     switch self {
-    case .processor: Cause("the CPU of the etcd members\(location)", "groups.processing.request")
-    case .largeValues: Cause("the CPU time for large values\(location)", "load.valueSize")
-    case .apply: Cause("the apply loop of the etcd members\(location)", "groups.processing.apply")
-    case .diskThroughput: Cause("disk throughput\(location)", "groups.diskThroughput")
-    case .slowDisk: Cause("the slowed-down disk\(location)", "faults.extra")
-    case .bandwidth: Cause("the bandwidth of the link\(location)", "bandwidth")
-    case .window: Cause("the TCP window of the link\(location)", "window")
-    case .packetLoss: Cause("packet loss on the link\(location)", "loss")
+    case .processor:
+      RootCause("the CPU of the etcd members\(location)", "groups.processing.request")
+    case .largeValues: RootCause("the CPU time for large values\(location)", "load.valueSize")
+    case .apply:
+      RootCause("the apply loop of the etcd members\(location)", "groups.processing.apply")
+    case .diskThroughput: RootCause("disk throughput\(location)", "groups.diskThroughput")
+    case .slowDisk: RootCause("the slowed-down disk\(location)", "faults.extra")
+    case .bandwidth: RootCause("the bandwidth of the link\(location)", "bandwidth")
+    case .window: RootCause("the TCP window of the link\(location)", "window")
+    case .packetLoss: RootCause("packet loss on the link\(location)", "loss")
     }
   }
 }
@@ -54,7 +56,7 @@ struct Overload {
   /// from the run with the median offered rate.
   let offered: Int64
   let achieved: Int64
-  let cause: Cause
+  let cause: RootCause
   /// The summary: what is overloaded, both rates, and the bottleneck.
   let sentence: String
 
@@ -87,21 +89,21 @@ struct Overload {
     let expected = Int128(achieved) * Int128(outcome.duration - outcome.warmup) / 1_000_000_000_000
     let includesWarmUpBacklog = outcome.warmup > 0 && expected * 10 > Int128(counted) * 11
     sentence =
-      "\(subject) is overloaded\(runs): \(Self.rate(offered)) "
+      "\(subject) is overloaded\(runs): \(Self.rateText(offered)) "
       + (ofRequests ? "requests per second are offered" : "changes per second are made")
-      + " and \(Self.rate(achieved)) are \(ofRequests ? "answered" : "delivered")"
+      + " and \(Self.rateText(achieved)) are \(ofRequests ? "answered" : "delivered")"
       + (includesWarmUpBacklog ? ", including the backlog from the warm-up. " : ". ")
-      + "The bottleneck is \(cause.described(in: outcome))."
+      + "The bottleneck is \(cause.textWithSetting(in: outcome))."
   }
 
-  private typealias Rates = (labels: Labels, offered: Int64, achieved: Int64)
+  private typealias OverloadRates = (labels: Labels, offered: Int64, achieved: Int64)
 
   /// Returns the overload of `run` with the largest difference between its rates; nil for none.
-  private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> Rates? {
+  private static func largestBacklog(in run: SeedResult, ofRequests: Bool) -> OverloadRates? {
     let offered = run.records.filter {
       $0.metric == .overloadOffered && $0.isRequestOverload == ofRequests
     }
-    let rates: [Rates] = offered.map { record in
+    let rates: [OverloadRates] = offered.map { record in
       let achieved = run.records.first {
         $0.metric == .overloadAchieved && $0.labels == record.labels
       }
@@ -110,8 +112,8 @@ struct Overload {
     return rates.max { $0.offered - $0.achieved < $1.offered - $1.achieved }
   }
 
-  /// Formats thousandths per second: "1.6", "17,100".
-  static func rate(_ thousandths: Int64) -> String {
+  /// Formats a rate given in thousandths per second as a number per second: "1.6", "17,100".
+  static func rateText(_ thousandths: Int64) -> String {
     thousandths < 100_000
       ? PlainNumber.number(thousandths, per: 1_000) : ((thousandths + 500) / 1_000).grouped
   }

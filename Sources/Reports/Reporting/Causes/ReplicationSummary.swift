@@ -10,8 +10,8 @@ struct ReplicationSummary {
   let outcome: Outcome
   /// The lowest and the highest median lag of any pair of regions.
   let medians: ClosedRange<Int64>
-  /// The lag of all copies. A copy that had not arrived at the end of the run counts with its age
-  /// at that time.
+  /// The replication lag of every change to every cluster. A change that had not arrived at the end
+  /// of the run counts with its age at that time.
   let lag: Histogram
 
   /// Fails if no change was replicated or waiting.
@@ -58,8 +58,8 @@ struct ReplicationSummary {
     return text + "."
   }
 
-  /// A sentence with the main cause of high lag, and with the next one if the first is the fault
-  /// itself; nil if the lag is low or replication is overloaded.
+  /// A sentence with the main cause of high lag, and also the second cause if the first is an
+  /// outage; nil if the lag is low or replication is overloaded.
   var causeSentence: String? {
     guard isDegraded, Overload(ofChangesIn: outcome) == nil else { return nil }
     let shares = LagCause.allCases.compactMap { cause -> (cause: LagCause, share: Int64)? in
@@ -67,49 +67,55 @@ struct ReplicationSummary {
       return shares.isEmpty ? nil : (cause, shares.reduce(0, +) / Int64(outcome.runs.count))
     }.sorted { $0.share > $1.share }
     guard let first = shares.first else { return nil }
-    func text(_ part: (cause: LagCause, share: Int64)) -> String {
+    func causeClause(_ part: (cause: LagCause, share: Int64)) -> String {
       "\(PlainNumber.share(part.share)) "
         + "\(part.cause == first.cause ? "of the replication lag is caused " : "")"
-        + "by \(part.cause.cause(in: outcome).described(in: outcome))"
+        + "by \(part.cause.cause(in: outcome).textWithSetting(in: outcome))"
     }
     let next = shares.dropFirst().first { first.cause == .outage && $0.share >= 100_000 }
-    return text(first).capitalizedFirst + (next.map { ", and \(text($0))" } ?? "") + "."
+    return causeClause(first).capitalizedFirst + (next.map { ", and \(causeClause($0))" } ?? "")
+      + "."
   }
 }
 
 extension LagCause {
   /// Returns the description of this cause, with the setting that controls it.
-  func cause(in outcome: Outcome) -> Cause {
+  func cause(in outcome: Outcome) -> RootCause {
     switch self {
     case .hubWriteLimit:
-      Cause("the rate limit on the hub's own writes", "federation.controllers.writes")
+      RootCause("the rate limit on the hub's own writes", "federation.controllers.writes")
     case .callLimit:
-      Cause("the rate limit on the hub's calls to a member cluster", "federation.controllers.calls")
+      RootCause(
+        "the rate limit on the hub's calls to a member cluster", "federation.controllers.calls")
     case .copyWriteLimit:
-      Cause("the rate limit on the copies that an agent writes", "federation.controllers.writes")
-    case .workers: Cause("the hub's worker pool", "federation.controllers.workers")
+      RootCause(
+        "the rate limit on the copies that an agent writes", "federation.controllers.writes")
+    case .workers: RootCause("the hub's worker pool", "federation.controllers.workers")
     case .batchLimit:
-      Cause("agents committing one batch of copies at a time", "federation.batchLimit")
+      RootCause("agents committing one batch of copies at a time", "federation.batchLimit")
     case .link:
       Bottleneck(in: outcome, waitingAtLeast: 0) {
         [.bandwidth, .window, .packetLoss].contains($0)
       }?.cause
         ?? QueueKind.bandwidth.cause(at: "")
-    case .gossip: Cause("gossip, which carries only a few updates per round", "federation.strategy")
+    case .gossip:
+      RootCause("gossip, which carries only a few updates per round", "federation.strategy")
     case .outage:
-      Cause("a cluster being down or cut off", outcome.faults.isEmpty ? nil : "faults.for")
+      RootCause("a cluster being down or cut off", outcome.faults.isEmpty ? nil : "faults.for")
     case .lostCommit:
-      Cause("an agent waiting for a commit that was lost in an election", "groups.requestTimeout")
+      RootCause(
+        "an agent waiting for a commit that was lost in an election", "groups.requestTimeout")
     case .retryBackoff:
-      Cause("the hub's backoff after failed calls", "federation.controllers.retry.max")
-    case .reconnectBackoff: Cause("the backoff before a watch reconnects", "federation.backoff.max")
+      RootCause("the hub's backoff after failed calls", "federation.controllers.retry.max")
+    case .reconnectBackoff:
+      RootCause("the backoff before a watch reconnects", "federation.backoff.max")
     case .deadStream:
-      Cause("a dead watch stream that is not yet detected", "federation.streamDeadAfter")
-    case .relist: Cause("agents fetching full lists", "load.keys.count")
-    case .listInterval: Cause("the interval between full lists", "federation.listEvery")
-    case .rollout: Cause("the staged rollout", "federation.placement.soak")
-    case .mirrorStopped: Cause("a mirror that has stopped", "federation.strategy")
-    case .transit: Cause("round trips and commits on the way", "rtt")
+      RootCause("a dead watch stream that is not yet detected", "federation.streamDeadAfter")
+    case .relist: RootCause("agents fetching full lists", "load.keys.count")
+    case .listInterval: RootCause("the interval between full lists", "federation.listEvery")
+    case .rollout: RootCause("the staged rollout", "federation.placement.soak")
+    case .mirrorStopped: RootCause("a mirror that has stopped", "federation.strategy")
+    case .transit: RootCause("round trips and commits on the way", "rtt")
     }
   }
 }

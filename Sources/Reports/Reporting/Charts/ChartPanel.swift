@@ -71,7 +71,7 @@ extension Frame {
 
   /// Returns the lines that say which scenario each letter stands for; none for a single scenario.
   func legend(_ outcomes: [Outcome]) -> [Line] {
-    let items = outcomes.indices.flatMap(outcomes.heading).flatMap(\.spans)
+    let items = outcomes.indices.flatMap(outcomes.scenarioHeading).flatMap(\.spans)
     return items.isEmpty ? [] : folded(items, to: options.width)
   }
 

@@ -44,7 +44,7 @@ struct HeatmapChart {
     guard !names.isEmpty else { return [] }
     var table = ReportTable("clients in", labels: names)
     for (index, outcome) in outcomes.enumerated() {
-      let title = outcomes.heading(index).first?.spans[0] ?? Span("p99")
+      let title = outcomes.scenarioHeading(index).first?.spans[0] ?? Span("p99")
       let tails = names.map {
         outcome.histogram(.writeLatency, filter: Labels(.region, $0)).value(of: .p99)
       }

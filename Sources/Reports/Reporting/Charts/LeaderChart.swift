@@ -17,7 +17,7 @@ struct LeaderChart {
     var lines = frame.title(
       "Raft leaders over time (seed \(seedText(Set(runs.map(\.seed)).sorted())))")
     for (index, (outcome, run)) in zip(outcomes, runs).enumerated() {
-      lines += outcomes.heading(index)
+      lines += outcomes.scenarioHeading(index)
       guard frame.draws else {
         lines += table(outcome, run).lines(in: frame.width)
         continue

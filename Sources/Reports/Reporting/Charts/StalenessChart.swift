@@ -31,7 +31,7 @@ struct StalenessChart {
     var lines = frame.title("Staleness of reads over time (writing region → reading region)")
     for index in shown {
       let style = outcomes.count > 1 ? Style.series(index) : .plain
-      lines += outcomes.heading(index)
+      lines += outcomes.scenarioHeading(index)
       guard !all[index].isEmpty else {
         lines.append(plot.lane("", "No read was stale."))
         continue

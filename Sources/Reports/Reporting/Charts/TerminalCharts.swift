@@ -45,7 +45,7 @@ struct TerminalCharts {
           && outcomes.contains { $0.hasData(metric) }
       }
     }
-    let choices = [frame.options.metrics ?? [], ServiceKind.allCases.map(\.metric) + [.watchDelay]]
+    let choices = [frame.options.metrics ?? [], RequestKind.allCases.map(\.metric) + [.watchDelay]]
     return choices.map(withData).first { !$0.isEmpty } ?? withData([.syncLag])
   }
 

@@ -56,12 +56,12 @@ struct TimelineChart {
   /// Restricts a panel of all clients to the slowest region, if regions differ. A median over all
   /// of them would jump between their latencies.
   private func restrictedToSlowestRegion(_ panel: ChartPanel) -> ChartPanel {
-    let facts = outcomes.map { ServiceFacts(outcome: $0) }
+    let facts = outcomes.map { ClientExperience(outcome: $0) }
     guard panel.sources.allSatisfy({ $0.filter == .none }),
-      let kind = ServiceKind.allCases.first(where: { $0.metric == metric }),
-      facts.contains(where: { $0.range(of: kind).map(PlainNumber.differs) == true })
+      let kind = RequestKind.allCases.first(where: { $0.metric == metric }),
+      facts.contains(where: { $0.baselineLatencyRange(of: kind).map(PlainNumber.differs) == true })
     else { return panel }
-    let slowest = facts.flatMap { $0.usualByUsers(kind) }.max {
+    let slowest = facts.flatMap { $0.baselineLatencies(kind) }.max {
       $0.latency.median < $1.latency.median
     }
     guard let region = slowest?.users.region else { return panel }

@@ -49,18 +49,18 @@ struct ComparisonTable {
           : .text("[\(letter(index)) \(interval)]", priority: 8)
         table.add(column, rows.map { $0.scale.bracketed($0.values[index].interval) })
       }
-      if index > 0 { addChanges(ofScenario: index, to: &table) }
+      if index > 0 { addChangeColumns(ofScenario: index, to: &table) }
     }
     if frame.isWide, judgements.contains(where: { !$0.items.isEmpty }) {
       table.add(
         .text("expect", preferred: isPair ? 6 : 0, priority: 4),
-        cells: rows.map { expectation(on: $0.measure) })
+        cells: rows.map { expectationVerdict(on: $0.measure) })
     }
     return table
   }
 
   /// Appends the columns that compare a scenario with the baseline: ratio, interval and verdict.
-  private func addChanges(ofScenario index: Int, to table: inout ReportTable) {
+  private func addChangeColumns(ofScenario index: Int, to table: inout ReportTable) {
     let (changes, isMarkdown) = (rows.map { $0.changes[index - 1] }, frame.format == .markdown)
     let prefix = isPair || isMarkdown ? "" : "\(letter(index)) "
     table.add(
@@ -77,7 +77,7 @@ struct ComparisonTable {
   }
 
   /// Returns the verdict of the first expectation on `measure`, searching from the last scenario.
-  private func expectation(on measure: Measure) -> Span {
+  private func expectationVerdict(on measure: Measure) -> Span {
     let item = judgements.reversed().flatMap(\.items).first { item in
       item.rule.subject == .metric(measure.metric, measure.statistic)
         && item.rule.filter == measure.filter && item.rule.window == nil

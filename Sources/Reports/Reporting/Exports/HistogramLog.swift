@@ -51,7 +51,7 @@ enum HistogramLog {
     plain += bigEndian(Int32(0)) + bigEndian(Int32(3))
     plain += bigEndian(Int64(1)) + bigEndian(Swift.max(samples.max, 2))
     plain += bigEndian(1.0.bitPattern) + payload
-    let stream = Zlib.stored(plain)
+    let stream = Zlib.uncompressedStream(plain)
     return bigEndian(Int32(0x1C84_9314)) + bigEndian(Int32(stream.count)) + stream
   }
 
@@ -100,7 +100,7 @@ enum HistogramLog {
 /// The zlib stream format (RFC 1950).
 private enum Zlib {
   /// Returns `bytes` as a stream of uncompressed blocks, followed by their Adler-32 checksum.
-  static func stored(_ bytes: [UInt8]) -> [UInt8] {
+  static func uncompressedStream(_ bytes: [UInt8]) -> [UInt8] {
     var (stream, start) = ([UInt8](arrayLiteral: 0x78, 0x01), 0)
     repeat {
       let end = min(start + 0xFFFF, bytes.count)

@@ -26,7 +26,7 @@ enum JUnitReport {
       let skipped = cases.count { $0.element == "skipped" }
       text +=
         "  <testsuite name=\"\(escaped(name))\"\(countAttributes(cases)) skipped=\"\(skipped)\">\n"
-      text += cases.map { self.text($0, in: name) }.joined() + "  </testsuite>\n"
+      text += cases.map { testCaseXML($0, suite: name) }.joined() + "  </testsuite>\n"
     }
     return text + "</testsuites>\n"
   }
@@ -37,7 +37,7 @@ enum JUnitReport {
     return " tests=\"\(cases.count)\" failures=\"\(failures)\" errors=\"\(errors)\""
   }
 
-  private static func text(_ testCase: TestCase, in suite: String) -> String {
+  private static func testCaseXML(_ testCase: TestCase, suite: String) -> String {
     let head = "    <testcase classname=\"\(escaped(suite))\" name=\"\(escaped(testCase.name))\""
     guard let element = testCase.element else { return head + "/>\n" }
     let body =

@@ -6,11 +6,15 @@ import Results
 enum NDJSON {
   static func text(_ outcomes: [Outcome]) -> String {
     outcomes.flatMap { outcome in
-      outcome.runs.flatMap { run in run.records.map { line($0, outcome.name, run.seed) + "\n" } }
+      outcome.runs.flatMap { run in
+        run.records.map { jsonLine($0, scenario: outcome.name, seed: run.seed) + "\n" }
+      }
     }.joined()
   }
 
-  private static func line(_ record: MetricRecord, _ name: String, _ seed: UInt64) -> String {
+  private static func jsonLine(_ record: MetricRecord, scenario name: String, seed: UInt64)
+    -> String
+  {
     var members: [(key: String, value: JSONNode)] = [
       ("scenario", .string(name)), ("seed", .number(seed)),
       ("metric", .string(record.metric.rawValue)),

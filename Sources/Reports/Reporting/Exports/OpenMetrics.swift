@@ -11,7 +11,7 @@ enum OpenMetrics {
       let samples = outcomes.flatMap { outcome in
         outcome.runs.flatMap { run in
           let labels = [("scenario", outcome.name), ("seed", "\(run.seed)")]
-          return run.wholeRunRecords(metric).map { sampleLines($0, labels) }
+          return run.wholeRunRecords(metric).map { sampleLines($0, runLabels: labels) }
         }
       }
       if !samples.isEmpty { text += metadataLines(of: metric) + samples.joined() }
@@ -28,21 +28,25 @@ enum OpenMetrics {
       + "# HELP \(name) \(escaped(metric.entry.meaning))\n"
   }
 
-  /// Returns the samples of `record`, with the labels of its `run` before the record's own.
-  private static func sampleLines(_ record: MetricRecord, _ run: [(String, String)]) -> String {
+  /// Returns the samples of `record`, with `runLabels` before the record's own.
+  private static func sampleLines(_ record: MetricRecord, runLabels: [(String, String)]) -> String {
     let (name, unit) = (name(of: record.metric), baseUnit(of: record.metric).size)
-    let labels = run + record.labels.pairs.map { ($0.name.rawValue, $0.value) }
-    func line(_ suffix: String, _ value: String, _ extra: [(String, String)] = []) -> String {
+    let labels = runLabels + record.labels.pairs.map { ($0.name.rawValue, $0.value) }
+    func sampleLine(suffix: String, _ value: String, _ extra: [(String, String)] = []) -> String {
       let pairs = (labels + extra).map { "\($0)=\"\(escaped($1))\"" }
       return "\(name)\(suffix){\(pairs.joined(separator: ","))} \(value)\n"
     }
-    guard let samples = record.samples else { return line("", decimal(record.scalar, per: unit)) }
+    guard let samples = record.samples else {
+      return sampleLine(suffix: "", decimal(record.scalar, per: unit))
+    }
     let quantiles = record.statistics.compactMap { statistic, value -> String? in
       guard let share = statistic.partsPerMillion, let value else { return nil }
-      return line("", decimal(value, per: unit), [("quantile", decimal(share, per: 1_000_000))])
+      return sampleLine(
+        suffix: "", decimal(value, per: unit), [("quantile", decimal(share, per: 1_000_000))])
     }
-    return quantiles.joined() + line("_sum", decimal(Int64(clamping: samples.sum), per: unit))
-      + line("_count", "\(samples.count)")
+    return quantiles.joined()
+      + sampleLine(suffix: "_sum", decimal(Int64(clamping: samples.sum), per: unit))
+      + sampleLine(suffix: "_count", "\(samples.count)")
   }
 
   /// Returns the exported name of `metric`, such as "fedsim_client_write_latency_seconds".

@@ -22,13 +22,13 @@ public enum ToolFormat: String, CaseIterable, Sendable {
   public func text(_ outcomes: [Outcome], _ judgements: [Judgement]) -> String {
     let complete = outcomes.map(\.completeOrAll)
     // NDJSON and OpenMetrics report an interruption as the metric `run.unfinished`.
-    let notice = Caveats.interruption(of: outcomes)
+    let notice = ReportCaveats.interruptionNotice(of: outcomes)
     let comment = notice.map { "#[\($0)]\n" } ?? ""
     return switch self {
     case .ndjson: NDJSON.text(complete)
     case .openmetrics: OpenMetrics.text(complete)
     case .junit: JUnitReport.text(complete, judgements, interruption: notice)
-    case .hgrm: PercentileText.text(complete[0]) + comment
+    case .hgrm: HdrPercentileTable.text(complete[0]) + comment
     case .hlog: HistogramLog.text(complete) + comment
     case .perfetto: TraceEvents.text(complete, interruption: notice)
     }

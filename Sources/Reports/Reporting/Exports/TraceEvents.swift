@@ -12,7 +12,7 @@ enum TraceEvents {
     let process: Int
     var thread: Int = 0
 
-    /// Returns an event of the type `phase`, with the one extra member that this type needs.
+    /// Returns a trace event whose "ph" field is `phase`, with `extra` as an additional JSON field.
     func event(_ phase: String, _ name: String, at time: Int64, _ extra: (String, JSONNode))
       -> JSONNode
     {
@@ -65,7 +65,9 @@ enum TraceEvents {
       ("faults", .faultStarted, .faultEnded), ("operators", .stepStarted, .stepEnded),
     ]
     for (index, (name, start, end)) in kinds.enumerated() {
-      for (number, lane) in lanes(of: intervals(from: start, to: end, in: run)).enumerated() {
+      for (number, lane) in nonOverlappingLanes(of: intervals(from: start, to: end, in: run))
+        .enumerated()
+      {
         let thread = outcome.clusters.count + 1 + index + number * kinds.count
         let title = number == 0 ? name : "\(name) \(number + 1)"
         events += Track(process: process, thread: thread).events(named: title, lane)
@@ -74,7 +76,7 @@ enum TraceEvents {
     return events + run.series.flatMap { counterEvents($0, on: Track(process: process)) }
   }
 
-  /// Pairs each start with its end. What has not ended lasts until the end of the run.
+  /// Returns the interval from each `start` event to its `end` event, or to the end of the run.
   private static func intervals(
     from start: TimelineEvent.Kind, to end: TimelineEvent.Kind, in run: SeedResult
   ) -> [Interval] {
@@ -89,7 +91,7 @@ enum TraceEvents {
 
   /// Distributes `intervals`, which are in order of their start, so that none in a lane overlap.
   /// Viewers drop an event that overlaps another on its track without lying inside it.
-  private static func lanes(of intervals: [Interval]) -> [[Interval]] {
+  private static func nonOverlappingLanes(of intervals: [Interval]) -> [[Interval]] {
     var lanes: [[Interval]] = []
     for interval in intervals {
       if let free = lanes.firstIndex(where: { $0[$0.count - 1].end <= interval.start }) {

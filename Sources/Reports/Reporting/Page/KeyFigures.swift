@@ -3,7 +3,7 @@ import Text
 
 /// The three or four figures that open the page of a run or a comparison.
 struct KeyFigures {
-  let facts: [ServiceFacts]
+  let facts: [ClientExperience]
 
   /// The first four figures that were measured, in a fixed order of preference.
   var tiles: [Tile] {
@@ -27,8 +27,8 @@ struct KeyFigures {
     return Tile(label: label, values: values, best: best, note: note)
   }
 
-  private func latencyTile(_ kind: ServiceKind, isTail: Bool) -> Tile? {
-    let ranges = facts.map { $0.range(of: kind, isTail ? \.p99 : \.median) }
+  private func latencyTile(_ kind: RequestKind, isTail: Bool) -> Tile? {
+    let ranges = facts.map { $0.baselineLatencyRange(of: kind, isTail ? \.p99 : \.median) }
     let texts = zip(facts, ranges).map { facts, range in
       !facts.hasFaults && facts.isOverloaded ? "overloaded" : range.map(PlainNumber.span)
     }
@@ -48,7 +48,8 @@ struct KeyFigures {
 
   private var failedRequests: Tile? {
     tile(
-      "Failed requests", facts.map { $0.failureRate() }, note: "Share of all requests in the run")
+      "Failed requests", facts.map { $0.failureRateText() },
+      note: "Share of all requests in the run")
   }
 
   private var staleReads: Tile? {

@@ -8,7 +8,7 @@ struct PageCharts {
 
   /// The latency by percentile of the first kind of request that has samples.
   var percentiles: [ReportBlock] {
-    let metric = ServiceKind.allCases.map(\.metric).first { metric in
+    let metric = RequestKind.allCases.map(\.metric).first { metric in
       outcomes.contains { $0.histogram(metric).count > 0 }
     }
     guard let metric else { return [] }
@@ -50,7 +50,7 @@ struct PageCharts {
   /// of several.
   private var downtimeBreakdown: Waterfall? {
     let breakdowns = zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [Breakdown] in
-      let facts = ServiceFacts(outcome: outcome)
+      let facts = ClientExperience(outcome: outcome)
       return facts.gaps.prefix(outcomes.count == 1 ? 4 : 1).compactMap { gap in
         var name = name
         let clients = "Clients in \(facts.name(of: gap.users))"
@@ -59,7 +59,7 @@ struct PageCharts {
         } else {
           name.detail = clients.uncapitalizedFirst
         }
-        return DowntimeSplit(gap, of: facts).map { split in
+        return DowntimeBreakdown(gap, of: facts).map { split in
           (name, gap.time, split.stages.map { ($0.stage.title, $0.time) }, "")
         }
       }
@@ -71,10 +71,10 @@ struct PageCharts {
   /// each of several scenarios.
   private func latencyBreakdown(_ operation: Attribution.Operation) -> Waterfall? {
     func split(_ name: BadgedName, _ source: WhySplit, note: String = "") -> Breakdown {
-      let causes = WhyCause.allCases.map { ($0.entry.name, $0.time(in: source.mean)) }
+      let causes = LatencyFactor.allCases.map { ($0.entry.name, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), note)
     }
-    let isBefore = outcomes.contains { ServiceFacts(outcome: $0).isBeforeFaults }
+    let isBefore = outcomes.contains { ClientExperience(outcome: $0).isBeforeFaults }
     let title = "Mean \(operation.quantity)" + (isBefore ? " before the fault" : "")
     guard outcomes.count == 1 else {
       let breakdowns = zip(outcomes, outcomes.pageNames).compactMap { outcome, name in
@@ -83,7 +83,7 @@ struct PageCharts {
       return waterfall("\(title), all regions", breakdowns)
     }
     let breakdowns = WhySplit.all(of: outcomes[0], operation).map {
-      split(BadgedName($0.label, style: .series(0)), $0, note: $0.sentence(operation))
+      split(BadgedName($0.label, style: .series(0)), $0, note: $0.mainCauseSentence(operation))
     }
     return waterfall(
       "\(title), by \(operation == .watch ? "watcher" : "client") region", breakdowns)

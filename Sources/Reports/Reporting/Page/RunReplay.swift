@@ -127,7 +127,7 @@ struct RunReplay {
 
   /// The latency series, over all clients, of the first kind of request that has any.
   private var latencies: [SeriesRecord] {
-    ServiceKind.allCases.map { kind in
+    RequestKind.allCases.map { kind in
       run.series.filter { $0.metric == kind.metric && $0.labels == .none }
     }.first { !$0.isEmpty } ?? []
   }

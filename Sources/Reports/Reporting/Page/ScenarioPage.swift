@@ -17,7 +17,7 @@ struct ScenarioPage {
   // MARK: Cover
 
   var cover: PageCover {
-    let tiles = KeyFigures(facts: outcomes.map { ServiceFacts(outcome: $0) }).tiles
+    let tiles = KeyFigures(facts: outcomes.map { ClientExperience(outcome: $0) }).tiles
     let lead = report.isComparison ? winnersSentence(tiles) : downtimeSentence
     let paragraphs = summary.paragraphs.filter { $0 != summary.interruption }
     var cover = PageCover(
@@ -55,11 +55,11 @@ struct ScenarioPage {
   /// The effect of a single scenario's faults; nil if there is none, or if a violation or an
   /// overload matters more.
   private var downtimeSentence: String? {
-    let facts = ServiceFacts(outcome: outcomes[0])
+    let facts = ClientExperience(outcome: outcomes[0])
     guard facts.hasFailures, !facts.failsOnlyAfterwards, judgements.violationCount == 0,
       !facts.isOverloaded
     else { return nil }
-    return EventDescription(outcome: facts.outcome).condition.map {
+    return DisruptionDescription(outcome: facts.outcome).condition.map {
       "\($0), \(DowntimeDescription(facts: facts).briefText)."
     }
   }

@@ -76,10 +76,11 @@ package struct ScenarioListReport: Exportable {
     if outcome.complete.runs.isEmpty {
       return [outcome.name, "interrupted", "-", "-", "-"].map { Span($0) }
     }
-    let facts = ServiceFacts(outcome: outcome.complete)
-    let medians = [ServiceKind.write, facts.kinds.contains(.read) ? .read : .staleRead].map {
+    let facts = ClientExperience(outcome: outcome.complete)
+    let medians = [RequestKind.write, facts.kinds.contains(.read) ? .read : .staleRead].map {
       kind in
-      facts.isOverloaded ? "overloaded" : facts.range(of: kind).map(PlainNumber.span) ?? "-"
+      facts.isOverloaded
+        ? "overloaded" : facts.baselineLatencyRange(of: kind).map(PlainNumber.span) ?? "-"
     }
     let downtime = facts.gaps.first.map { PlainNumber.duration($0.time) }
     let count = "\(judgement.metCount) of \(judgement.judgedCount) met"
@@ -94,7 +95,7 @@ package struct ScenarioListReport: Exportable {
     let finished = zip(outcomes, judgements).filter { !$0.0.complete.runs.isEmpty }
     let failed = finished.filter { $1.exitCode != .done }.map(\.0.name)
     let names = failed.joined(separator: ", ")
-    if let notice = Caveats.interruption(of: outcomes) {
+    if let notice = ReportCaveats.interruptionNotice(of: outcomes) {
       return notice + (failed.isEmpty ? "" : " Expectations failed in: \(names).")
     }
     guard failed.isEmpty else {

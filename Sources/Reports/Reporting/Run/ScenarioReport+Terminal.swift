@@ -50,14 +50,14 @@ extension ScenarioReport {
   /// Returns the table or chart that `--chart` selects with `kind`.
   func block(for kind: ChartKind, _ frame: Frame) -> ReportBlock {
     func perScenario(_ lines: (Outcome) -> [Line]) -> ReportBlock {
-      .lines(joined(shown.indices.map { shown.heading($0) + lines(shown[$0]) }))
+      .lines(joined(shown.indices.map { shown.scenarioHeading($0) + lines(shown[$0]) }))
     }
     return switch kind {
     case .answer: .group(overview(frame, maxLines: .max))
     case .table where isComparison: .lines(ComparisonTable(shown, judgements, frame).lines())
     case .table, .summary: perScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: perScenario { RunSetup(outcome: $0, frame: frame).lines() }
-    case .why: .lines(WhyBlock(outcomes: shown, frame: frame).lines())
+    case .why: .lines(TimeBreakdownChart(outcomes: shown, frame: frame).lines())
     default:
       .lines(TerminalCharts(outcomes: shown, judgements: judgements, frame: frame).lines(kind))
     }

@@ -19,7 +19,7 @@ package struct ScenarioReport: Exportable {
   var isComparison: Bool { outcomes.count > 1 }
 
   var effectiveExitCode: ExitCode {
-    let isInterrupted = Caveats.interruption(of: outcomes) != nil
+    let isInterrupted = ReportCaveats.interruptionNotice(of: outcomes) != nil
     return exitCode ?? (isInterrupted ? .interrupted : .combined(judgements.map(\.exitCode)))
   }
 
@@ -96,8 +96,8 @@ package struct ScenarioReport: Exportable {
   /// `maxLines` limits the height of the table by region.
   func overview(_ frame: Frame, isBrief: Bool = false, maxLines: Int) -> [ReportBlock] {
     isComparison
-      ? CompareTable(shown, frame, isBrief: isBrief).blocks
-      : ServiceFacts(outcome: shown[0]).regionTable(maxLines: maxLines)
+      ? ComparisonSummaryTable(shown, frame, isBrief: isBrief).blocks
+      : ClientExperience(outcome: shown[0]).regionTable(maxLines: maxLines)
   }
 
   /// Returns the notes below the tables and charts, without those that `cut` leaves out.
@@ -134,7 +134,7 @@ package struct ScenarioReport: Exportable {
       "- \(letter(index)) **\(markdownEscaped(outcome.name))** \(markdownEscaped(outcome.summary))"
         + (index == 0 ? " (baseline)\n" : "\n")
     }
-    let table = CompareTable(shown, frame)
+    let table = ComparisonSummaryTable(shown, frame)
     let presets = ReportBlock.paragraphs(shown.federationPresets, isLiteral: true)
     let seeds = ReportBlock.paragraph("seeds \(seedText(shown.pairedSeeds)) paired")
     return [.rendered(scenarios.joined()), seeds]

@@ -8,7 +8,7 @@ func seedText(_ seeds: [UInt64]) -> String {
   return seeds.map { "\($0)" }.abbreviated(to: 6)
 }
 
-/// Returns the title of a column of intervals over `seeds` seeds. Too few seeds give only a range.
+/// Returns the column title "95% CI", or "seed range" if there are too few `seeds`.
 func intervalTitle(seeds: Int) -> String { seeds >= Interval.least ? "95% CI" : "seed range" }
 
 extension Outcome {
@@ -112,7 +112,7 @@ extension [Outcome] {
     }
   }
 
-  /// The scenarios that have round trips, without those that repeat an earlier scenario's.
+  /// The scenarios that have a matrix of round-trip times, keeping only the first of equal ones.
   var withDistinctRoundTrips: [Outcome] {
     reduce(into: []) { kept, outcome in
       let isNew = !kept.contains { $0.roundTrips == outcome.roundTrips }
@@ -124,7 +124,7 @@ extension [Outcome] {
   func letteredName(_ index: Int) -> String { "\(letter(index)) \(self[index].name)" }
 
   /// Returns the line that introduces a scenario's part of a chart; none for a single scenario.
-  func heading(_ index: Int) -> [Line] {
+  func scenarioHeading(_ index: Int) -> [Line] {
     count > 1 ? [Line(letteredName(index), .series(index))] : []
   }
 

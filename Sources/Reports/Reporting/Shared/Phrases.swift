@@ -37,7 +37,7 @@ extension [String] {
 }
 
 extension [String?] {
-  /// The distinct texts of an array with one for each scenario, with the scenarios' letters.
+  /// Each distinct text, with the letters of the scenarios that have it. Element i is scenario i.
   var groupedByText: [(text: String, letters: [String])] {
     compactMap(\.self).distinct.map { text in (text, letters { $0 == text }) }
   }

@@ -33,8 +33,8 @@ extension SeedResult {
     timeline.first { $0.time >= start.time && $0.ends(start) }?.time
   }
 
-  /// Returns the periods of the faults called "cut <location>" whose location `member` is named
-  /// after. One that does not end lasts until `end`.
+  /// Returns the periods in which a "cut <location>" fault partitioned the location that `member`'s
+  /// name starts with. A partition that never heals lasts until `end`.
   func partitions(of member: String, until end: Int64) -> [(start: Int64, end: Int64)] {
     timeline.filter { $0.kind == .faultStarted && $0.text.hasPrefix("cut ") }.compactMap { start in
       let location = start.text.dropFirst(4).split(separator: ":").last ?? ""

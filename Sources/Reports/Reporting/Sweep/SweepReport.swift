@@ -133,7 +133,7 @@ package struct SweepReport: Exportable, Sendable {
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
     if measures.contains(where: { $0.statistic != .value }),
-      points.contains(where: { ServiceFacts(outcome: $0.outcome).users.count > 1 })
+      points.contains(where: { ClientExperience(outcome: $0.outcome).users.count > 1 })
     {
       notes.append("Latencies are over all client regions and the whole run.")
     }
@@ -141,14 +141,14 @@ package struct SweepReport: Exportable, Sendable {
       ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
     }
     let capacity = points.compactMap {
-      Caveats.capacityWarning(of: $0.outcome, variesLoad: variesLoad)
+      ReportCaveats.capacityWarning(of: $0.outcome, variesLoad: variesLoad)
     }
     if points.contains(where: \.isRefusedByEtcd) {
       notes.append(
         "etcd would not start with the values marked \"etcd refuses\": it needs an election "
           + "timeout of 5 heartbeats to 50 s.")
     }
-    let caveats = points.map { Caveats(facts: [ServiceFacts(outcome: $0.outcome)]) }
+    let caveats = points.map { ReportCaveats(facts: [ClientExperience(outcome: $0.outcome)]) }
     let election = caveats.lazy.compactMap(\.firstElectionWarning).first
     let samples = zip(points, caveats).lazy.filter(\.0.note.isEmpty).compactMap(\.1.sampleWarning)
       .first

@@ -55,7 +55,7 @@ extension TopologyReport {
         request.shortName(layout.plan.sites[$0])
       } ?? "whichever member wins"
     }
-    let rate = Overload.rate(Int64(request.rates.reduce(0, +)))
+    let rate = Overload.rateText(Int64(request.rates.reduce(0, +)))
     let remote =
       request.users.count > 1
       ? ". On top of that rate come 20% more requests that read another region's objects" : ""

@@ -82,13 +82,14 @@ extension TopologyReport {
 
   /// Returns the largest cause of the downtime, with the option of `plan` that controls it.
   private func downtimeCause(in impact: Assessment.Impact) -> String? {
-    guard let cause = DowntimeSplit(worstOf: ServiceFacts(outcome: impact.outcome))?.cause else {
+    guard let cause = DowntimeBreakdown(worstOf: ClientExperience(outcome: impact.outcome))?.cause
+    else {
       return nil
     }
     return cause.setting == "load.timeout"
       ? "spent waiting for the clients' \(durationText(request.clientTimeout.nanoseconds)) timeout "
         + "(--client-timeout)"
-      : "caused by \(cause.described(in: impact.outcome))"
+      : "caused by \(cause.textWithSetting(in: impact.outcome))"
   }
 
   /// A sentence about the runner-up; nil without a recommendation or a runner-up.

@@ -9,7 +9,7 @@ struct LatencyComponentTable {
     var style: Style = .plain
     /// The time of each component in nanoseconds, indexed by `LatencyPart`.
     var parts: [Int64]
-    /// The lower bound, which is shown below the total; nil for none.
+    /// The lowest latency that round trips and fsync allow, shown below the total; nil for none.
     var lowerBound: Attribution.Floor?
   }
 
@@ -33,8 +33,8 @@ struct LatencyComponentTable {
     return rows.filter { row in columns.contains { $0.lowerBound.map(row.value) ?? 0 > 0 } }
   }
 
-  /// The unit of the table, and the one to three decimals that give the smallest total three
-  /// digits.
+  /// The time unit of the table, and the number of decimals (1 to 3) that shows the smallest total
+  /// with three significant digits.
   private var scale: (unit: Quantity.Scale, decimals: Int) {
     let totals = columns.map { $0.parts.reduce(0, +) }.filter { $0 > 0 }
     let unit = Quantity.duration.scale(
@@ -52,8 +52,8 @@ struct LatencyComponentTable {
     let (unit, decimals) = scale
     let power = (0..<decimals).reduce(Int64(1)) { power, _ in power * 10 }
     /// Returns the rounded parts, followed by their sum.
-    func numbers(_ parts: [Int64]) -> [String] {
-      let units = Apportion.rounded(parts, unit: max(1, unit.size / power))
+    func roundedPartsAndTotal(_ parts: [Int64]) -> [String] {
+      let units = SumPreservingRounding.rounded(parts, unit: max(1, unit.size / power))
       return (units + [units.reduce(0, +)]).map {
         NumberText.fixed($0, per: power, decimals: decimals)
       }
@@ -61,9 +61,10 @@ struct LatencyComponentTable {
     let bars = columns.map { column -> ReportTable.BarColumn in
       let parts = components.map { column.parts[$0.rawValue] }
       let bound =
-        column.lowerBound.map { bound in numbers(boundRows.map { $0.value(bound) }) } ?? []
-      let shares = Apportion.percent(parts).map { "\($0)%" }
-      let values = numbers(parts) + bound.suffix(1) + bound.dropLast()
+        column.lowerBound.map { bound in roundedPartsAndTotal(boundRows.map { $0.value(bound) }) }
+        ?? []
+      let shares = SumPreservingRounding.percentages(parts).map { "\($0)%" }
+      let values = roundedPartsAndTotal(parts) + bound.suffix(1) + bound.dropLast()
       let texts = values.indices.map { row in
         values[row].paddedLeft(to: values.width)
           + (shares.dropFirst(row).first ?? "").paddedLeft(to: 5)

@@ -3,15 +3,15 @@ import Statistics
 import Text
 
 /// Warnings and ranges that a reader needs in order to trust the numbers of the scenarios.
-struct Caveats {
+struct ReportCaveats {
   /// The number of samples below which a p99 is just their maximum.
   private static let minSamples: Int64 = 100
 
-  let facts: [ServiceFacts]
+  let facts: [ClientExperience]
 
   /// Returns the sentence that opens the report of an interrupted command; nil if all runs
   /// finished.
-  static func interruption(of outcomes: [Outcome]) -> String? {
+  static func interruptionNotice(of outcomes: [Outcome]) -> String? {
     let isCutShort = outcomes.contains { $0.complete.runs.isEmpty }
     let incomplete = outcomes.reduce(0) { $0 + $1.runs.count { !$0.isComplete } }
     let count = max(outcomes.map(\.unfinishedRuns).max() ?? 0, incomplete)
@@ -28,10 +28,10 @@ struct Caveats {
   }
 
   /// A warning that the first election distorts the measurement; nil if it does not.
-  var firstElectionWarning: String? { combinedWarning(facts.map(firstElectionText)) }
+  var firstElectionWarning: String? { combinedWarning(facts.map(firstElectionWarningText)) }
 
   /// A warning that there are too few samples for a p99; nil if there are enough.
-  var sampleWarning: String? { combinedWarning(facts.map(fewSamplesText)) }
+  var sampleWarning: String? { combinedWarning(facts.map(fewSamplesWarningText)) }
 
   /// Returns a warning if the capacity matters but depends on CPU times that were never measured.
   /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
@@ -56,7 +56,7 @@ struct Caveats {
   /// seed.
   var seedRange: String? {
     guard let seeds = facts.map(\.outcome.runs.count).max(), seeds > 1 else { return nil }
-    func part(_ title: String, _ values: (ServiceFacts) -> [Int64]) -> String? {
+    func rangeClause(_ title: String, _ values: (ClientExperience) -> [Int64]) -> String? {
       let texts = facts.map { facts -> String? in
         let values = values(facts)
         guard values.count > 1, let range = values.range, range.upperBound > 0 else { return nil }
@@ -67,23 +67,23 @@ struct Caveats {
     }
     let region = facts.contains { $0.users.count > 1 } ? " in the slowest region" : ""
     let median = facts.kinds.first.flatMap { kind in
-      part("median \(kind.noun)\(region)") { $0.slowestMedians(kind) }
+      rangeClause("median \(kind.noun)\(region)") { $0.slowestRegionMedians(kind) }
     }
-    let slowdown = part("slowed-down median after the fault") { facts in
+    let slowdown = rangeClause("slowed-down median after the fault") { facts in
       guard let change = facts.latencyChange, change.phase == .after else { return [] }
       let filter = change.users.labels
       return facts.outcome.value(change.kind.metric, .p50, filter: filter, phase: .after).present
     }
-    let lag = part("p99 replication lag") {
+    let lag = rangeClause("p99 replication lag") {
       ReplicationSummary($0.outcome)?.isDegraded == true
         ? $0.outcome.value(.syncLag, .p99).present : []
     }
-    let known = [median, slowdown, part("downtime") { $0.gaps.first?.bySeed ?? [] }, lag]
+    let known = [median, slowdown, rangeClause("downtime") { $0.gaps.first?.bySeed ?? [] }, lag]
       .compactMap(\.self)
     return known.isEmpty ? nil : "Range over \(seeds) seeds: \(known.joined(separator: "; "))."
   }
 
-  private func firstElectionText(_ facts: ServiceFacts) -> String? {
+  private func firstElectionWarningText(_ facts: ClientExperience) -> String? {
     let outcome = facts.outcome
     let elections = outcome.runs.compactMap { run -> (elected: Int64, start: Int64)? in
       var clusters: Set<String> = []
@@ -103,24 +103,24 @@ struct Caveats {
       + "time, and distorts the results. Set `warmup` to \(needed)s or more."
   }
 
-  private func fewSamplesText(_ facts: ServiceFacts) -> String? {
+  private func fewSamplesWarningText(_ facts: ClientExperience) -> String? {
     let counts = facts.kinds.prefix(2).flatMap { kind in
-      facts.usualByUsers(kind).map { (kind, $0.users, count: $0.latency.count) }
+      facts.baselineLatencies(kind).map { (kind, $0.users, count: $0.latency.count) }
     }
     guard let (kind, users, count) = counts.min(by: { $0.count < $1.count }),
       count < Self.minSamples
     else { return nil }
     return "a p99 needs \(Self.minSamples) samples, but there \(count == 1 ? "is" : "are") only "
-      + "\(counted(count, kind.noun))\(facts.origin(users))"
+      + "\(counted(count, kind.noun))\(facts.regionSuffix(users))"
       + "\(facts.isBeforeFaults ? " before the fault" : ""). "
       + "Use more seeds or a longer run."
   }
 }
 
-extension ServiceFacts {
+extension ClientExperience {
   /// Sentences that count all requests and changes by how they ended, over all runs.
   var totalsByResult: [String] {
-    func line(_ noun: String, _ parts: [(Metric, String)]) -> String? {
+    func totalsSentence(_ noun: String, _ parts: [(Metric, String)]) -> String? {
       guard outcome.hasData(parts[3].0), count(parts[0].0) > 0 else { return nil }
       let terms = parts.map { "\(count($0).grouped) \($1)" }
       return "\(noun): \(terms[0]) = \(terms.dropFirst().joined(separator: " + ")) at the end."
@@ -138,6 +138,7 @@ extension ServiceFacts {
       (.changesPending, "pending"),
     ]
     let pending = others.isEmpty ? nil : "Also pending at the end: \(others.listed)."
-    return [line("Requests", requests), line("Changes", changes), pending].compactMap(\.self)
+    return [totalsSentence("Requests", requests), totalsSentence("Changes", changes), pending]
+      .compactMap(\.self)
   }
 }

@@ -2,32 +2,34 @@ import Results
 
 /// The reasons why operations take as long as they do: tables for writes and linearizable reads,
 /// and a sentence for each client region that says what dominates and what would change it.
-struct WhyBlock {
+struct TimeBreakdownChart {
   let outcomes: [Outcome]
   let frame: Frame
 
   /// Returns the downtime by stage, followed by the latency of each kind of operation by component.
   func lines() -> [Line] {
     let downtimes = outcomes.enumerated().compactMap { index, outcome in
-      DowntimeSplit.table(of: ServiceFacts(outcome: outcome), in: frame).map { table in
+      DowntimeBreakdown.table(of: ClientExperience(outcome: outcome), in: frame).map { table in
         frame.title("Downtime by stage\(outcomes.titleSuffix(index)) (s)")
           + table.lines(in: frame.options.width)
       }
     }
     return joined(
-      downtimes + Attribution.Operation.allCases.map(outcomes.count > 1 ? byScenario : byRegion))
+      downtimes
+        + Attribution.Operation.allCases.map(
+          outcomes.count > 1 ? latencyTableByScenario : latencyTablesByRegion))
   }
 
-  /// Returns the measured quantity, with the phase that it covers if there is more than one.
-  private func subject(_ operation: Attribution.Operation) -> String {
+  /// Returns what a caption says is measured, such as "write latency before the fault".
+  private func metricTitle(_ operation: Attribution.Operation) -> String {
     let hasPhases = outcomes.flatMap(\.runs).contains {
       $0.phasedAttributions.contains { $0.phase == .normal }
     }
     return operation.quantity + (hasPhases ? " before the fault" : "")
   }
 
-  /// Returns the mean and the p99 of a single scenario, with a column for each client region.
-  private func byRegion(_ operation: Attribution.Operation) -> [Line] {
+  /// Returns tables of one scenario's mean and p99 latency by component, with a column per region.
+  private func latencyTablesByRegion(_ operation: Attribution.Operation) -> [Line] {
     let splits = WhySplit.all(of: outcomes[0], operation)
     guard !splits.isEmpty else { return [] }
     let mean = LatencyComponentTable(
@@ -38,16 +40,17 @@ struct WhyBlock {
     let duringFault = WhySplit.all(of: outcomes[0], operation, .fault)
     let sentences = splits.flatMap { split in
       let fault = duringFault.first { $0.cluster == split.cluster && $0.region == split.region }
-      return frame.wrapped("\(split.sentence(operation)) \(fault.flatMap(split.change) ?? "")")
+      return frame.wrapped(
+        "\(split.mainCauseSentence(operation)) \(fault.flatMap(split.slowdownSentence) ?? "")")
     }
-    return mean.lines(caption: "Components of the mean \(subject(operation))") + sentences + [
+    return mean.lines(caption: "Components of the mean \(metricTitle(operation))") + sentences + [
       .blank
     ]
-      + tail.lines(caption: "Components of the p99 \(subject(operation))")
+      + tail.lines(caption: "Components of the p99 \(metricTitle(operation))")
   }
 
-  /// Returns the mean over all client regions, with a column for each scenario.
-  private func byScenario(_ operation: Attribution.Operation) -> [Line] {
+  /// Returns a table of the mean latency by component, with a column for each scenario.
+  private func latencyTableByScenario(_ operation: Attribution.Operation) -> [Line] {
     let columns = outcomes.indices.compactMap { index in
       WhySplit.whole(of: outcomes[index], operation).map {
         LatencyComponentTable.Column(
@@ -57,12 +60,12 @@ struct WhyBlock {
     }
     guard !columns.isEmpty else { return [] }
     let table = LatencyComponentTable(columns: columns, frame: frame, isOneWay: operation == .watch)
-    return table.lines(caption: "Components of the mean \(subject(operation)), all regions")
-      + regionMeans(operation)
+    return table.lines(caption: "Components of the mean \(metricTitle(operation)), all regions")
+      + meanLatencyByRegionTable(operation)
   }
 
-  /// Returns the mean of each client region in each scenario, with its largest component.
-  private func regionMeans(_ operation: Attribution.Operation) -> [Line] {
+  /// Returns a table of the mean latency and its largest component, by client region and scenario.
+  private func meanLatencyByRegionTable(_ operation: Attribution.Operation) -> [Line] {
     let splits = outcomes.map { WhySplit.all(of: $0, operation) }
     let names = splits.joined().map(\.region).distinct
     guard names.count > 1 else { return [] }
@@ -75,8 +78,8 @@ struct WhyBlock {
           title: "\(letter(index)) mean", preferred: 10, priority: index, style: .series(index)),
         rows.map { $0.map { scale.text($0.meanTotal) } ?? "-" })
       let largest = rows.map { split in
-        guard let split, let (cause, time) = WhyCause.dominating(split) else { return "" }
-        return "\(split.percent(time))% \(cause.entry.name)"
+        guard let split, let (cause, time) = LatencyFactor.largestFactor(split) else { return "" }
+        return "\(split.meanPercent(time))% \(cause.entry.name)"
       }
       table.add(.text("largest part", gap: 2, priority: index), largest)
     }

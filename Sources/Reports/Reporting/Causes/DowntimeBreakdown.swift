@@ -2,15 +2,15 @@ import Results
 import Text
 
 /// The downtime of one region's clients, divided into stages that add up to it.
-struct DowntimeSplit {
-  let facts: ServiceFacts
-  let gap: ServiceFacts.Gap
+struct DowntimeBreakdown {
+  let facts: ClientExperience
+  let gap: ClientExperience.Downtime
   /// The stages that took any time, in the order of `DowntimeStage`, with the members at which the
   /// clients waited.
   let stages: [(stage: DowntimeStage, time: Int64, members: [String])]
 
-  /// Splits `gap` in the run that it was taken from. Fails for results of older versions.
-  init?(_ gap: ServiceFacts.Gap, of facts: ServiceFacts) {
+  /// Divides the downtime `gap` into stages. Fails for older results, which record no stages.
+  init?(_ gap: ClientExperience.Downtime, of facts: ClientExperience) {
     let records = facts.outcome.runs[gap.run].records.filter {
       $0.metric == .downtimeStage && $0.labels.matches(gap.users.labels)
         && $0.labels[.operation] == gap.missing.operation
@@ -25,7 +25,7 @@ struct DowntimeSplit {
   }
 
   /// Splits the longest downtime of any region.
-  init?(worstOf facts: ServiceFacts) {
+  init?(worstOf facts: ClientExperience) {
     guard let gap = facts.gaps.first else { return nil }
     self.init(gap, of: facts)
   }
@@ -34,7 +34,7 @@ struct DowntimeSplit {
   func time(of stage: DowntimeStage) -> Int64 { stages.first { $0.stage == stage }?.time ?? 0 }
 
   /// The cause of the longest stage.
-  var cause: Cause {
+  var cause: RootCause {
     let longest = stages.max { $0.time < $1.time } ?? stages[0]
     return longest.stage.cause(in: facts, members: longest.members)
   }
@@ -43,7 +43,7 @@ struct DowntimeSplit {
   /// unless `isBrief`.
   func sentence(isBrief: Bool) -> String {
     let ranked = stages.sorted { $0.time > $1.time }
-    let cause = cause.described(in: facts.outcome)
+    let cause = cause.textWithSetting(in: facts.outcome)
     guard ranked[0].time * 100 < gap.time * 98 else { return "The downtime is caused by \(cause)." }
     guard !isBrief else {
       return
@@ -64,14 +64,14 @@ struct DowntimeSplit {
 
   /// Returns a table with a row for each stage and a column for each of up to four regions, the
   /// longest downtime first. The rounded rows add up to the total. Returns nil without downtime.
-  static func table(of facts: ServiceFacts, in frame: Frame) -> ReportTable? {
-    let splits = facts.gaps.prefix(4).compactMap { DowntimeSplit($0, of: facts) }
+  static func table(of facts: ClientExperience, in frame: Frame) -> ReportTable? {
+    let splits = facts.gaps.prefix(4).compactMap { DowntimeBreakdown($0, of: facts) }
     guard !splits.isEmpty else { return nil }
     let stages = DowntimeStage.allCases.filter { stage in splits.contains { $0.time(of: stage) > 0 }
     }
     let columns = splits.map { split -> ReportTable.BarColumn in
       let times = stages.map(split.time)
-      let hundredths = Apportion.rounded(times, unit: 10_000_000)
+      let hundredths = SumPreservingRounding.rounded(times, unit: 10_000_000)
       let texts = (hundredths + [hundredths.reduce(0, +)]).map {
         NumberText.fixed($0, per: 100, decimals: 2)
       }
@@ -109,70 +109,75 @@ extension DowntimeStage {
   }
 
   /// Returns the cause behind the stage. `members` are those at which the clients waited.
-  func cause(in facts: ServiceFacts, members: [String]) -> Cause {
+  func cause(in facts: ClientExperience, members: [String]) -> RootCause {
     let settings = facts.outcome.settings
     switch self {
     case .noQuorum where settings["load.failover"] != nil:
-      return Cause("the loss of quorum in the only cluster that these clients use", "load.failover")
-    case .noQuorum: return Cause("the loss of quorum: too few voters are left", "groups.members")
-    case .startUp: return Cause("a member opening its database", "load.keys.count")
+      return RootCause(
+        "the loss of quorum in the only cluster that these clients use", "load.failover")
+    case .noQuorum:
+      return RootCause("the loss of quorum: too few voters are left", "groups.members")
+    case .startUp: return RootCause("a member opening its database", "load.keys.count")
     case .firstElection:
       return facts.hasClusterWithoutLeader
-        ? Cause("elections that never succeed", "groups.electionTimeout")
-        : Cause("the first election, which falls inside the measured time", "warmup")
+        ? RootCause("elections that never succeed", "groups.electionTimeout")
+        : RootCause("the first election, which falls inside the measured time", "warmup")
     case .detection:
-      return Cause(
+      return RootCause(
         "failure detection: followers wait for the election timeout", "groups.electionTimeout")
-    case .election: return Cause("repeated rounds of the leader election", "groups.electionTimeout")
+    case .election:
+      return RootCause("repeated rounds of the leader election", "groups.electionTimeout")
     case .forcedElection:
-      return Cause("an election forced by a returning member without pre-vote", "groups.preVote")
+      return RootCause(
+        "an election forced by a returning member without pre-vote", "groups.preVote")
     case .spuriousElection:
       guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
-        return Cause("followers timing out on a working leader", "groups.electionTimeout")
+        return RootCause("followers timing out on a working leader", "groups.electionTimeout")
       }
-      return Cause(
+      return RootCause(
         "elections after heartbeats were delayed by \(queue.cause.text)", queue.cause.setting)
     case .clientTimeout:
       let target =
         members.count == 1 ? "a dead or cut-off member" : "\(members.count) dead or cut-off members"
       return settings["load.keepAlive"] == nil
-        ? Cause("clients waiting out their timeout on \(target)", "load.timeout")
-        : Cause("clients keeping their connection to \(target)", "load.keepAlive")
+        ? RootCause("clients waiting out their timeout on \(target)", "load.timeout")
+        : RootCause("clients keeping their connection to \(target)", "load.keepAlive")
     case .pinnedMember:
-      return Cause("clients that use only one member, which cannot serve them", "load.members")
+      return RootCause("clients that use only one member, which cannot serve them", "load.members")
     case .unreachable:
-      return Cause("the fault itself: clients cannot reach a working cluster", "faults.for")
+      return RootCause("the fault itself: clients cannot reach a working cluster", "faults.for")
     case .catchUp:
       guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
-        return Cause("a member catching up on what it missed during the fault", "faults.for")
+        return RootCause("a member catching up on what it missed during the fault", "faults.for")
       }
-      return Cause("a member catching up, limited by \(queue.cause.text)", queue.cause.setting)
+      return RootCause("a member catching up, limited by \(queue.cause.text)", queue.cause.setting)
     case .backendBlocked:
       return settings["steps.takes"] == nil
-        ? Cause("a member loading its database", "groups.diskThroughput")
-        : Cause("defragmentation, which blocks the member's backend", "steps.takes")
+        ? RootCause("a member loading its database", "groups.diskThroughput")
+        : RootCause("defragmentation, which blocks the member's backend", "steps.takes")
     case .lostRequest:
-      return Cause("clients waiting for requests that were lost in the fault", "load.timeout")
+      return RootCause("clients waiting for requests that were lost in the fault", "load.timeout")
     case .noEndpoints:
       return settings["federation.evictAfter"] == nil
-        ? Cause("a service that has no endpoint left", "federation.services.endpoints")
-        : Cause("a service without pods, which the hub has yet to move", "federation.evictAfter")
+        ? RootCause("a service that has no endpoint left", "federation.services.endpoints")
+        : RootCause(
+          "a service without pods, which the hub has yet to move", "federation.evictAfter")
     case .deadEndpoints:
       let keys = ["endpointChoice", "staleEndpoints", "nameTTL", "streamDeadAfter"]
-      return Cause(
+      return RootCause(
         "calls to dead endpoints that clients still know",
         keys.map { "federation.\($0)" }.first { settings[$0] != nil })
-    case .rejected: return Cause(error: facts.mainError ?? "various")
+    case .rejected: return RootCause(error: facts.mainError ?? "various")
     case .clientPause:
-      return Cause(
+      return RootCause(
         "the pause until the clients' next request",
         settings["load.lease.ttl"] == nil ? nil : "load.lease.ttl")
     case .slowRequests:
       let lasting = (facts.gaps.first?.time ?? 0) / 4
       let isTimeout = facts.mainError == "context deadline exceeded"
       return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: lasting)?.cause
-        ?? (isTimeout ? nil : LatencyCause(facts: facts).baselineCause)
-        ?? Cause("requests that take longer than the clients wait", "load.timeout")
+        ?? (isTimeout ? nil : LatencyDiagnosis(facts: facts).baselineCause)
+        ?? RootCause("requests that take longer than the clients wait", "load.timeout")
     }
   }
 }

@@ -1,15 +1,15 @@
-/// Rounding that keeps a sum: what is shown of the parts adds up to what is shown of the whole.
-enum Apportion {
-  /// `parts` in whole `unit`s that add up to their sum rounded to `unit`: each is rounded down, and
-  /// the largest remainders, the first ones among equals, are rounded up.
+/// Rounds numbers so that the rounded parts add up to the rounded total.
+enum SumPreservingRounding {
+  /// Returns `parts` in whole `unit`s that add up to their rounded sum, by the largest remainder
+  /// method. On a tie, the earlier part is rounded up.
   static func rounded(_ parts: [Int64], unit: Int64) -> [Int64] {
     let sum = parts.reduce(Int128(0)) { $0 + Int128($1) }
     return apportion(
       parts.map { Int128($0) }, unit: Int128(unit), total: (sum + Int128(unit) / 2) / Int128(unit))
   }
 
-  /// `parts` as whole per cent that add up to 100; all 0 when there is nothing to share.
-  static func percent(_ parts: [Int64]) -> [Int64] {
+  /// Returns `parts` as whole percentages that add up to 100; all 0 if no part is positive.
+  static func percentages(_ parts: [Int64]) -> [Int64] {
     let sum = parts.reduce(Int128(0)) { $0 + Int128(max(0, $1)) }
     return sum > 0
       ? apportion(parts.map { Int128($0) * 100 }, unit: sum, total: 100) : parts.map { _ in 0 }

@@ -1,12 +1,12 @@
 import Results
 
 /// A kind of request that clients make.
-struct ServiceKind: Equatable {
+struct RequestKind: Equatable {
   /// The name of the request in sentences and tables.
   let noun: String
   /// The metric that holds its latency.
   let metric: Metric
-  /// The operation whose latency split covers this kind; nil if its latency is not split.
+  /// The operation under which this kind's latency is broken down by component; nil if it is not.
   var attributed: Attribution.Operation?
 
   static let write = Self(noun: "write", metric: .writeLatency, attributed: .write)
@@ -19,5 +19,5 @@ struct ServiceKind: Equatable {
     noun: "lease keepalive", metric: .keepAliveLatency, attributed: .keepAlive)
 
   /// Every kind, in the order in which reports prefer them.
-  static let allCases: [ServiceKind] = [write, read, staleRead, update, call, lookup, keepAlive]
+  static let allCases: [RequestKind] = [write, read, staleRead, update, call, lookup, keepAlive]
 }

@@ -2,14 +2,14 @@ import Results
 import Statistics
 import Text
 
-/// The differences between outcomes: usual latency, the effect of faults, and the trade-off.
-struct CompareAnswer {
-  let facts: [ServiceFacts]
+/// The sentences that compare scenarios: latency without faults, downtime, staleness and traffic.
+struct ComparisonSummary {
+  let facts: [ClientExperience]
   /// Whether to leave out the details that the table or `--chart why` also shows.
   let isBrief: Bool
 
   init(_ outcomes: [Outcome], isBrief: Bool = false) {
-    (facts, self.isBrief) = (outcomes.map { ServiceFacts(outcome: $0) }, isBrief)
+    (facts, self.isBrief) = (outcomes.map { ClientExperience(outcome: $0) }, isBrief)
   }
 
   func sentences() -> [String] {
@@ -18,42 +18,47 @@ struct CompareAnswer {
         .compactMap { $0.map { "In \(letter(index)), \($0.sentence.uncapitalizedFirst)" } }
     }
     let losses = FailoverComparison(facts.map(\.outcome))?.sentences ?? []
-    let rest = losses.isEmpty ? [normalDay, outage, price] : [normalDay]
+    let rest =
+      losses.isEmpty
+      ? [baselineLatencySentence, outageSentence, tradeOffSentence] : [baselineLatencySentence]
     let found = overloads + losses + rest.compactMap(\.self)
     return found.isEmpty ? ["No difference was found."] : found
   }
 
-  /// The cause of the worst number of each outcome. Outcomes with the same cause share a sentence.
+  /// The cause of each scenario's worst result. Scenarios with the same cause share a sentence.
   var causes: [String] {
     let firsts = facts.map { CauseSummary(facts: $0, isBrief: isBrief).sentences.first }
     return firsts.groupedByText.map { "\($1.listed): \($0)" }
   }
 
-  /// "B (a cluster in each of three regions)" where that tells them apart, else "B (federated)".
-  private func subject(_ index: Int) -> String {
+  /// Returns a scenario's letter with its topology if two topologies differ, or else with its name.
+  private func scenarioDescription(_ index: Int) -> String {
     let texts = facts.map(\.outcome.topology)
     guard !texts.contains(""), Set(texts).count == texts.count, texts.count == 2 else {
-      return name(index)
+      return scenarioLabel(index)
     }
     return "\(letter(index)) (\(facts[index].outcome.withoutProvider(texts[index])))"
   }
 
-  private func name(_ index: Int) -> String {
+  private func scenarioLabel(_ index: Int) -> String {
     "\(letter(index)) (\(facts[index].outcome.name.cut(to: 40)))"
   }
 
   // MARK: Usual latency
 
-  private var normalDay: String? {
+  private var baselineLatencySentence: String? {
     if let older = facts.firstIndex(where: \.isOlder), !facts.allSatisfy(\.isOlder) {
-      return "\(name(older)) was saved by an older fedsim, which did not separate outages from "
+      return
+        "\(scenarioLabel(older)) was saved by an older fedsim, which did not separate outages from "
         + "normal operation. Simulate it again to compare latencies."
     }
     // An overloaded cluster has no usual latency, and its own sentence says so.
     if facts.contains(where: { !$0.hasFaults && $0.isOverloaded }) { return nil }
-    let kinds = ServiceKind.allCases.filter { kind in facts.allSatisfy { $0.usual(kind) != nil } }
+    let kinds = RequestKind.allCases.filter { kind in
+      facts.allSatisfy { $0.baselineLatency(kind) != nil }
+    }
     guard let first = kinds.first else { return nil }
-    let ranges = facts.compactMap { $0.range(of: first) }
+    let ranges = facts.compactMap { $0.baselineLatencyRange(of: first) }
     let texts = ranges.map(PlainNumber.span)
     var text =
       "\(facts.contains(where: \.isBeforeFaults) ? "Before the fault, a" : "A") \(first.noun) "
@@ -61,59 +66,66 @@ struct CompareAnswer {
     text +=
       Set(texts).count == 1
       ? "\(texts[0]) in \(facts.count == 2 ? "both" : "all of them")"
-      : facts.indices.map { "\(texts[$0]) in \(subject($0))" }.listed
+      : facts.indices.map { "\(texts[$0]) in \(scenarioDescription($0))" }.listed
     if ranges.contains(where: PlainNumber.differs) { text += ", depending on the client's region" }
-    return text + (kinds.dropFirst().first.map { remark(on: $0, beside: ranges) } ?? "") + "."
+    return text
+      + (kinds.dropFirst().first.map { contrastingLatencyClause(on: $0, beside: ranges) } ?? "")
+      + "."
   }
 
-  /// Mentions a second kind of request if it favors another outcome than the `first` kind does.
-  private func remark(on kind: ServiceKind, beside first: [ClosedRange<Int64>]) -> String {
-    let ranges = facts.compactMap { $0.range(of: kind) }
-    func faster(_ ranges: [ClosedRange<Int64>]) -> Int? {
+  /// Returns a clause on the latency of `kind` if it favors another scenario than `first` does.
+  private func contrastingLatencyClause(on kind: RequestKind, beside first: [ClosedRange<Int64>])
+    -> String
+  {
+    let ranges = facts.compactMap { $0.baselineLatencyRange(of: kind) }
+    func fasterScenarioIndex(_ ranges: [ClosedRange<Int64>]) -> Int? {
       let (a, b) = (ranges[0].upperBound, ranges[1].upperBound)
       return PlainNumber.differs(min(a, b)...max(a, b)) ? (a < b ? 0 : 1) : nil
     }
-    guard facts.count == 2, let winner = faster(ranges), winner != faster(first) else { return "" }
+    guard facts.count == 2, let winner = fasterScenarioIndex(ranges),
+      winner != fasterScenarioIndex(first)
+    else { return "" }
     return
       "; a \(kind.noun) takes \(ranges.map { PlainNumber.span($0) as String? }.listedByScenario)"
   }
 
   // MARK: An outage
 
-  private var outage: String? {
+  private var outageSentence: String? {
     guard facts.contains(where: { $0.hasFailures || $0.hasFaults }) else { return nil }
-    let conditions = facts.map { EventDescription(outcome: $0.outcome).condition }
+    let conditions = facts.map { DisruptionDescription(outcome: $0.outcome).condition }
     let isShared = Set(conditions).count == 1
-    if facts.count > 2 { return longestGaps(isShared ? conditions[0] : nil) }
+    if facts.count > 2 { return longestDowntimeSentence(condition: isShared ? conditions[0] : nil) }
     let texts = facts.map { facts in
       let words = DowntimeDescription(facts: facts)
       return words.briefText + (isBrief ? "" : words.slowdownClause)
     }
     if let shared = conditions.first, isShared {
-      return (shared.map { "Then \($0.dropFirst("When ".count)). " } ?? "") + Self.sentences(texts)
+      return (shared.map { "Then \($0.dropFirst("When ".count)). " } ?? "")
+        + Self.perScenarioSentences(texts)
     }
     let each = zip(conditions, texts).map { condition, text in
       condition.map { "\(text) \($0.uncapitalizedFirst)" } ?? text
     }
-    return Self.sentences(each)
+    return Self.perScenarioSentences(each)
   }
 
-  /// Of several outcomes the longest time alone; the table has the places.
-  private func longestGaps(_ condition: String?) -> String {
+  /// Returns a sentence with each scenario's longest downtime, without naming the regions.
+  private func longestDowntimeSentence(condition: String?) -> String {
     let texts: [String?] = facts.map { $0.gaps.first?.text ?? "none" }
     let text = "the longest downtime is \(texts.listedByScenario)."
     return condition.map { "\($0), \(text)" } ?? text.capitalizedFirst
   }
 
   /// Returns one sentence for each distinct text, with the letters of the scenarios that have it.
-  private static func sentences(_ texts: [String?]) -> String {
+  private static func perScenarioSentences(_ texts: [String?]) -> String {
     texts.groupedByText.map { "In \($1.count < texts.count ? $1.listed : "both"), \($0)." }
       .joined(separator: " ")
   }
 
   // MARK: The price
 
-  private var price: String? {
+  private var tradeOffSentence: String? {
     if facts.count > 2 { return staleReads ?? detection }
     let texts = facts.enumerated().compactMap { index, facts -> String? in
       guard facts.outcome.hasFederation else { return nil }
@@ -126,7 +138,7 @@ struct CompareAnswer {
     return texts.isEmpty ? traffic : texts.joined(separator: " ")
   }
 
-  /// "A hub notices a lost cluster after 42 s in A and 79 s in B; in C there is none that looks."
+  /// A sentence on how long each scenario's hub takes to detect a lost cluster; nil if none does.
   private var detection: String? {
     let times = facts.map { FailoverStage.detected.time(in: $0.outcome) }
     let found = times.indices.compactMap { index in

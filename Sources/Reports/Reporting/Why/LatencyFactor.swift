@@ -1,7 +1,7 @@
 import Results
 
-/// A cause that can dominate a latency: the parts that one change would remove together.
-enum WhyCause: CaseIterable {
+/// A group of latency components that have the same remedy, such as a closer leader.
+enum LatencyFactor: CaseIterable {
   case replication, leaderTrip, clientTrip, leaderDisk, followerDisk, noLeader, clientWait
   case serving, memberDisk, readBatch, apply, fanOut
 
@@ -36,11 +36,11 @@ enum WhyCause: CaseIterable {
     }
   }
 
-  /// The cause of most of `split`'s mean, or of what it has more than `usual`, with its
-  /// nanoseconds; nil for no time at all.
-  static func dominating(
+  /// Returns the factor that adds most to `split`'s mean latency, or to its increase over `usual`,
+  /// with its time in nanoseconds; nil if no factor adds any.
+  static func largestFactor(
     _ split: WhySplit, beyond usual: WhySplit? = nil
-  ) -> (cause: WhyCause, time: Int64)? {
+  ) -> (cause: LatencyFactor, time: Int64)? {
     let times = allCases.map { cause in
       (cause, time: cause.time(in: split.mean) - (usual.map { cause.time(in: $0.mean) } ?? 0))
     }
@@ -49,38 +49,38 @@ enum WhyCause: CaseIterable {
 }
 
 extension WhySplit {
-  /// Returns what dominates and what would change it, in one sentence.
-  func sentence(_ operation: Attribution.Operation) -> String {
-    guard let (cause, time) = WhyCause.dominating(self) else { return "" }
+  /// Returns a sentence that names the largest cause of the latency and how to reduce it.
+  func mainCauseSentence(_ operation: Attribution.Operation) -> String {
+    guard let (cause, time) = LatencyFactor.largestFactor(self) else { return "" }
     let subject =
       operation == .watch
       ? "the watch delay in" : "\(operation == .update ? "an" : "a") \(operation.noun) from"
     let (reason, remedy) =
-      isHeldUp(cause, time) && operation != .watch
+      isMostlyQueueing(cause, time) && operation != .watch
       ? (
         "waiting for busy CPUs or slow disks during \(cause.roundTripName)",
         "less load or faster machines"
       )
       : explanation(of: cause, operation)
     return
-      "\(percent(time))% of \(subject) \(label) is \(reason). To reduce it, you need \(remedy)."
+      "\(meanPercent(time))% of \(subject) \(label) is \(reason). To reduce it, you need \(remedy)."
   }
 
-  /// Returns what a fault adds to a mean, and where; nil where it adds little.
-  func change(during fault: WhySplit) -> String? {
+  /// Returns a sentence on how much a fault raises the mean latency, and why; nil up to 30%.
+  func slowdownSentence(during fault: WhySplit) -> String? {
     guard fault.meanTotal * 10 > meanTotal * 13,
-      let (cause, time) = WhyCause.dominating(fault, beyond: self)
+      let (cause, time) = LatencyFactor.largestFactor(fault, beyond: self)
     else { return nil }
     let times = [fault.meanTotal, meanTotal, time].map { Quantity.duration.text($0) }
     let reason =
-      fault.isHeldUp(cause, time)
+      fault.isMostlyQueueing(cause, time)
       ? "busy CPUs or slow disks during \(cause.roundTripName)" : cause.entry.faultReason
     return "During the fault, such a request takes \(times[0]) instead of \(times[1]), mostly "
       + "because of \(reason) (\(times[2]) more)."
   }
 
-  /// Whether most of `time` is more than distance takes.
-  func isHeldUp(_ cause: WhyCause, _ time: Int64) -> Bool {
+  /// Returns whether `time` is over twice the round trip of `cause`, which implies queueing.
+  func isMostlyQueueing(_ cause: LatencyFactor, _ time: Int64) -> Bool {
     switch cause {
     case .replication: time > 2 * floor.quorumRoundTrip + 1_000_000
     case .leaderTrip: time > 2 * floor.leaderRoundTrip + 1_000_000
@@ -89,13 +89,13 @@ extension WhySplit {
     }
   }
 
-  /// The share of the mean that `time` is, rounded.
-  func percent(_ time: Int64) -> Int {
+  /// Returns `time` as a rounded percentage of the mean latency.
+  func meanPercent(_ time: Int64) -> Int {
     let total = Int128(max(1, meanTotal))
     return Int((Int128(time) * 100 + total / 2) / total)
   }
 
-  /// The time that a read round itself takes.
+  /// The mean duration of one ReadIndex round in nanoseconds, without waiting for the previous one.
   private var readRound: Int64 {
     [LatencyPart.forwarding, .replication, .commitNotice].reduce(0) { $0 + mean[$1.rawValue] }
   }
@@ -109,7 +109,7 @@ extension WhySplit {
 
   /// Returns what the time of `cause` is spent on, and what would reduce it.
   private func explanation(
-    of cause: WhyCause, _ operation: Attribution.Operation
+    of cause: LatencyFactor, _ operation: Attribution.Operation
   ) -> (reason: String, remedy: String) {
     switch cause {
     case .replication where operation != .read:

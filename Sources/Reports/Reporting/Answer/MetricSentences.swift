@@ -3,7 +3,7 @@ import Statistics
 import Text
 
 /// The sentences of a run's summary that describe single metrics.
-struct AskedFacts {
+struct MetricSentences {
   let outcome: Outcome
 
   /// Returns the sentences for the metrics that expectations name, in their order, followed by
@@ -19,7 +19,7 @@ struct AskedFacts {
     var found: [String] = []
     // Metrics whose value is 0 come last.
     for happened in [true, false] {
-      for metric in asked where didHappen(metric) == happened {
+      for metric in asked where isNonZero(metric) == happened {
         guard let sentence = sentence(metric), !found.contains(sentence) else { continue }
         found.append(sentence)
       }
@@ -27,23 +27,23 @@ struct AskedFacts {
     return found
   }
 
-  /// The sentences that the summary keeps even if it is already at its usual length.
+  /// The sentences on failover, drift, high lag and slow watches, which a summary never omits.
   var events: [String] {
     let isLagging = ReplicationSummary(outcome)?.isDegraded == true
     return
       ([.failover, .drift] + (isLagging ? [.syncLag] : [])
-      + (slowest(.watchDelay) == nil ? [] : [.watchDelay]))
+      + (outlierDurationText(.watchDelay) == nil ? [] : [.watchDelay]))
       .compactMap(sentence)
   }
 
-  private func didHappen(_ metric: Metric) -> Bool {
+  private func isNonZero(_ metric: Metric) -> Bool {
     outcome.value(metric, .value).merged != 0
   }
 
   private func isMentionedByDefault(_ metric: Metric) -> Bool {
     switch metric.entry.mention?.if {
     case .positive: outcome.value(metric, .value).merged ?? 0 > 0
-    case .slow: slowest(metric) != nil
+    case .slow: outlierDurationText(metric) != nil
     case .federated: outcome.hasFederation
     case nil: false
     }
@@ -52,9 +52,9 @@ struct AskedFacts {
   /// Returns the sentence about `metric`; nil if it has none or there is no data.
   private func sentence(_ metric: Metric) -> String? {
     switch metric.entry.sentence {
-    case .count(let one, let many, let rest): count(metric, one, many).map { "\($0) \(rest)" }
-    case .value(let template): value(metric).map { template($0).capitalizedFirst }
-    case .spread(let template): spread(metric).map(template)
+    case .count(let one, let many, let rest): countPhrase(metric, one, many).map { "\($0) \(rest)" }
+    case .value(let template): valueText(metric).map { template($0).capitalizedFirst }
+    case .spread(let template): medianAndTailText(metric).map(template)
     case .same(let other): sentence(other)
     case nil: composedSentence(metric)
     }
@@ -67,24 +67,24 @@ struct AskedFacts {
     case .syncLag: ReplicationSummary(outcome)?.sentence
     case .failover: FailoverDescription(outcome: outcome).text
     case .doubleRun:
-      spread(.doubleRun).map { time in
+      medianAndTailText(.doubleRun).map { time in
         outcome.histogram(.doubleRun).max == 0
           ? "No object runs in two clusters at once."
           : "Objects run in two clusters at once for \(time)."
       }
     case .deletion:
-      spread(.deletion).map { time in
+      medianAndTailText(.deletion).map { time in
         let isCutShort = outcome.value(.deletionsPending, .value).merged ?? 0 > 0
         return
           "A deletion takes "
           + "\(time)\(isCutShort ? "; some were unfinished when the run ended" : "")."
       }
     case .watchDelay:
-      slowest(.watchDelay).map { "The slowest watch event takes \($0)." }
-        ?? spread(.watchDelay).map { "A watch event arrives after \($0)." }
+      outlierDurationText(.watchDelay).map { "The slowest watch event takes \($0)." }
+        ?? medianAndTailText(.watchDelay).map { "A watch event arrives after \($0)." }
     case .lostWrites:
-      count(.lostWrites, "acknowledged write is", "acknowledged writes are").map { writes in
-        let span = didHappen(.lostWrites) ? value(.lostSpan) : nil
+      countPhrase(.lostWrites, "acknowledged write is", "acknowledged writes are").map { writes in
+        let span = isNonZero(.lostWrites) ? valueText(.lostSpan) : nil
         return "\(writes) lost" + (span.map { ", spanning \($0) (RPO)." } ?? ".")
       }
     case .stepTime: steps
@@ -92,8 +92,8 @@ struct AskedFacts {
     }
   }
 
-  /// Returns the longest duration of `metric` if it meets `MentionCondition.slow`; otherwise nil.
-  private func slowest(_ metric: Metric) -> String? {
+  /// Returns the maximum of `metric` as text if it is slow (`MentionCondition.slow`); else nil.
+  private func outlierDurationText(_ metric: Metric) -> String? {
     let histogram = outcome.histogram(metric)
     guard let usual = histogram.value(of: .p50), histogram.max >= 1_000_000_000,
       histogram.max / 20 > usual || usual >= 1_000_000_000
@@ -102,7 +102,7 @@ struct AskedFacts {
   }
 
   /// Returns the median duration, with the tail if that is much longer: "46 ms (p99 125 ms)".
-  private func spread(_ metric: Metric) -> String? {
+  private func medianAndTailText(_ metric: Metric) -> String? {
     let histogram = outcome.histogram(metric)
     guard histogram.count > 0 else { return nil }
     let found = histogram.quantiles(partsPerMillion: [500_000, 990_000])
@@ -115,7 +115,7 @@ struct AskedFacts {
   }
 
   /// Returns the value of a scalar over all seeds, with its unit; nil without data.
-  private func value(_ metric: Metric) -> String? {
+  private func valueText(_ metric: Metric) -> String? {
     guard let number = outcome.value(metric, .value).merged else { return nil }
     return switch metric.entry.unit {
     case .duration: PlainNumber.duration(number)
@@ -125,18 +125,18 @@ struct AskedFacts {
   }
 
   /// Returns the start of a sentence about a count: "3 watches are", "No watch is".
-  private func count(_ metric: Metric, _ one: String, _ many: String) -> String? {
+  private func countPhrase(_ metric: Metric, _ singular: String, _ plural: String) -> String? {
     guard let number = outcome.value(metric, .value).merged else { return nil }
     switch number {
-    case 0: return "No \(one)"
-    case 1: return "One \(one)"
-    default: return "\(number.grouped) \(many)"
+    case 0: return "No \(singular)"
+    case 1: return "One \(singular)"
+    default: return "\(number.grouped) \(plural)"
     }
   }
 
   private var steps: String? {
     if outcome.value(.stepsFailed, .value).merged ?? 0 > 0 {
-      return count(.stepsFailed, "operator step fails", "operator steps fail")
+      return countPhrase(.stepsFailed, "operator step fails", "operator steps fail")
         .map { "\($0)." }
     }
     let histogram = outcome.histogram(.stepTime)

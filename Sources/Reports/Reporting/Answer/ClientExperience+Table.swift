@@ -1,6 +1,6 @@
 import Results
 
-extension ServiceFacts {
+extension ClientExperience {
   /// Returns a table of the latency, downtime and failures of each client region; nothing if there
   /// are no clients. If it would exceed `maxLines` on a terminal, it keeps the worst regions.
   func regionTable(maxLines: Int) -> [ReportBlock] {
@@ -12,7 +12,7 @@ extension ServiceFacts {
     table.isFullWidth = true
     for (index, kind) in kinds.prefix(2).enumerated() {
       let texts = shown.map {
-        usual(kind, of: $0).map { PlainNumber.pair($0.median, $0.p99) } ?? "-"
+        baselineLatency(kind, of: $0).map { PlainNumber.pair($0.median, $0.p99) } ?? "-"
       }
       table.add(.number(kind.noun, gap: 2, priority: index), texts)
     }
@@ -23,7 +23,8 @@ extension ServiceFacts {
     }
     // Failures are counted by region, not by cluster.
     if count(.operationsFailed) > 0, users.allSatisfy({ $0.cluster == nil }) {
-      table.add(.number("failed", preferred: 7, gap: 2), shown.map { failureRate(of: $0) ?? "-" })
+      table.add(
+        .number("failed", preferred: 7, gap: 2), shown.map { failureRateText(of: $0) ?? "-" })
     }
     let omitted = users.count - shown.count
     let hint = Line("For the other \(counted(omitted, "region")), add --chart answer.")
@@ -31,10 +32,13 @@ extension ServiceFacts {
   }
 
   /// The client regions, sorted by their downtime and then by their median latency, highest first.
-  private var usersWorstFirst: [Users] {
+  private var usersWorstFirst: [ClientGroup] {
     let gaps = gaps
     let ranks = users.enumerated().map { index, users in
-      (gaps.first { $0.users == users }?.time ?? 0, usual(kinds[0], of: users)?.median ?? 0, -index)
+      (
+        gaps.first { $0.users == users }?.time ?? 0,
+        baselineLatency(kinds[0], of: users)?.median ?? 0, -index
+      )
     }
     return ranks.sorted(by: >).map { users[-$0.2] }
   }

@@ -3,8 +3,8 @@ import Statistics
 import Text
 
 /// The main numbers of several scenarios side by side: latency, the effect of faults, and costs.
-struct CompareTable {
-  private let facts: [ServiceFacts]
+struct ComparisonSummaryTable {
+  private let facts: [ClientExperience]
   private let frame: Frame
   /// Whether to leave out the rows that matter least.
   private let isBrief: Bool
@@ -12,7 +12,7 @@ struct CompareTable {
   let failover: FailoverComparison?
 
   init(_ outcomes: [Outcome], _ frame: Frame, isBrief: Bool = false) {
-    facts = outcomes.map { ServiceFacts(outcome: $0) }
+    facts = outcomes.map { ClientExperience(outcome: $0) }
     (self.frame, self.isBrief, failover) = (frame, isBrief, FailoverComparison(outcomes))
   }
 
@@ -43,14 +43,14 @@ struct CompareTable {
 
   struct Row {
     var title: String
-    /// Whether the short form of the table has it too.
+    /// Whether the row is also shown in the brief table.
     var isEssential: Bool = false
     var cells: [String?]
   }
 
   private func rows() -> [Row] {
-    guard let failover else { return usualRows() }
-    let rest = usualRows().filter { row in row.cells.contains { $0 != "not measured" } }
+    guard let failover else { return generalRows() }
+    let rest = generalRows().filter { row in row.cells.contains { $0 != "not measured" } }
     // The short form has room for the effects of the faults, or for the rest, but not for both.
     let effects = isBrief && failover.sentences.isEmpty ? [] : failover.rows
     guard !effects.isEmpty else { return rest }
@@ -58,46 +58,46 @@ struct CompareTable {
       + rest.map { Row(title: " " + $0.title, cells: $0.cells) }
   }
 
-  private func usualRows() -> [Row] {
+  private func generalRows() -> [Row] {
     var rows: [Row] = []
-    func add(_ title: String, isEssential: Bool = true, _ cell: (ServiceFacts) -> String?) {
+    func addRow(_ title: String, isEssential: Bool = true, _ cell: (ClientExperience) -> String?) {
       rows.append(Row(title: title, isEssential: isEssential, cells: facts.map(cell)))
     }
     let phase = isBeforeFaults ? " (no fault)" : ""
     for (index, kind) in facts.kinds.prefix(3).enumerated() {
-      add("\(kind.noun), median\(phase)", isEssential: index < 2) {
-        $0.range(of: kind).map(PlainNumber.span)
+      addRow("\(kind.noun), median\(phase)", isEssential: index < 2) {
+        $0.baselineLatencyRange(of: kind).map(PlainNumber.span)
       }
       guard index == 0 else { continue }
-      add("\(kind.noun), p99\(phase)", isEssential: false) {
-        $0.range(of: kind, \.p99).map(PlainNumber.span)
+      addRow("\(kind.noun), p99\(phase)", isEssential: false) {
+        $0.baselineLatencyRange(of: kind, \.p99).map(PlainNumber.span)
       }
     }
     if failover == nil, facts.contains(where: \.hasFaults), let kind = facts.kinds.first {
-      add("\(kind.noun), median (in fault)") { duringFault(kind, $0) }
+      addRow("\(kind.noun), median (in fault)") { faultMedianLatencyText(kind, $0) }
     }
-    add("downtime", downtime)
-    add("failed requests") { $0.failureRate() }
-    add("answered of offered, per s") {
+    addRow("downtime", downtimeText)
+    addRow("failed requests") { $0.failureRateText() }
+    addRow("answered of offered, per s") {
       Overload(ofRequestsIn: $0.outcome).map {
-        "\(Overload.rate($0.achieved)) of \(Overload.rate($0.offered))"
+        "\(Overload.rateText($0.achieved)) of \(Overload.rateText($0.offered))"
       }
     }
     let isOfOthers = facts.contains { StaleReadSummary($0.outcome)?.isOfOthers == true }
-    add(isOfOthers ? "stale remote reads" : "stale reads", staleness)
-    add("replication lag, median") { ReplicationSummary($0.outcome)?.medianText }
-    add("cross-region traffic", isEssential: false) {
+    addRow(isOfOthers ? "stale remote reads" : "stale reads", staleReadsText)
+    addRow("replication lag, median") { ReplicationSummary($0.outcome)?.medianText }
+    addRow("cross-region traffic", isEssential: false) {
       $0.trafficPerSecond.map { Quantity.byteRate.text($0) }
     }
     if let price = frame.options.pricePerGigabyte {
-      add("traffic cost per month") {
+      addRow("traffic cost per month") {
         $0.trafficPerSecond.map { TrafficTable.cost(ofBytes: Int128($0) * 2_592_000, price: price) }
       }
     }
     return rows
   }
 
-  private func downtime(_ service: ServiceFacts) -> String? {
+  private func downtimeText(_ service: ClientExperience) -> String? {
     if service.users.isEmpty { return nil }
     let gaps = service.gaps
     guard let worst = gaps.first else { return "none" }
@@ -108,7 +108,7 @@ struct CompareTable {
       ? "\(time) in \(service.name(of: worst.users))" : "up to \(time) in \(gaps.count) regions"
   }
 
-  private func staleness(_ facts: ServiceFacts) -> String? {
+  private func staleReadsText(_ facts: ClientExperience) -> String? {
     guard let found = StaleReadSummary(facts.outcome) else {
       return facts.outcome.hasFederation ? "not measured" : nil
     }
@@ -119,7 +119,7 @@ struct CompareTable {
       + (self.facts.count > 2 ? "" : ", by \(PlainNumber.duration(found.age))")
   }
 
-  private func duringFault(_ kind: ServiceKind, _ facts: ServiceFacts) -> String? {
+  private func faultMedianLatencyText(_ kind: RequestKind, _ facts: ClientExperience) -> String? {
     if facts.mostFailDuringFaults { return "most fail" }
     return facts.users.compactMap { facts.latency(kind, .fault, of: $0)?.median }.range.map(
       PlainNumber.span)

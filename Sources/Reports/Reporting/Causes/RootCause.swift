@@ -3,7 +3,7 @@ import Statistics
 import Text
 
 /// The main cause of a poor result, such as high latency, and the setting that controls it.
-struct Cause: Equatable {
+struct RootCause: Equatable {
   /// A noun phrase, such as "the round trip to the leader".
   var text: String
   /// The path of the setting as `--set` accepts it; nil if no setting controls the cause.
@@ -12,7 +12,7 @@ struct Cause: Equatable {
   init(_ text: String, _ setting: String?) { (self.text, self.setting) = (text, setting) }
 
   /// Returns the text followed by the setting, with its value if the outcome has one.
-  func described(in outcome: Outcome) -> String {
+  func textWithSetting(in outcome: Outcome) -> String {
     guard let setting else { return text }
     let value = outcome.settings[setting].flatMap { $0.isEmpty ? nil : " is \($0)" }
     return "\(text) (`\(setting)`\(value ?? ""))"
@@ -21,16 +21,16 @@ struct Cause: Equatable {
 
 /// The sentences that explain one scenario's downtime, failures, latency and replication lag.
 struct CauseSummary {
-  let facts: ServiceFacts
+  let facts: ClientExperience
   /// Whether to name only the longest stage of the downtime.
   var isBrief: Bool = false
 
   /// One sentence for each poor result, the most serious first.
   var sentences: [String] {
-    let latency = LatencyCause(facts: facts)
+    let latency = LatencyDiagnosis(facts: facts)
     var sentences: [String?] = []
     if facts.hasFaults || !facts.isOverloaded {
-      let downtime = DowntimeSplit(worstOf: facts)?.sentence(isBrief: isBrief)
+      let downtime = DowntimeBreakdown(worstOf: facts)?.sentence(isBrief: isBrief)
       sentences = [downtime ?? failureSentence, latency.baselineSentence, latency.changeSentence]
     }
     let replication = ReplicationSummary(facts.outcome)?.causeSentence
@@ -41,10 +41,12 @@ struct CauseSummary {
   /// The main cause of failed requests; nil if none failed or no error dominates.
   private var failureSentence: String? {
     guard facts.count(.operationsFailed) > 0 else { return nil }
-    return failureCause.map { "Most failures are caused by \($0.described(in: facts.outcome))." }
+    return failureCause.map {
+      "Most failures are caused by \($0.textWithSetting(in: facts.outcome))."
+    }
   }
 
-  private var failureCause: Cause? {
+  private var failureCause: RootCause? {
     if facts.count(.callsToDead) > facts.count(.operationsFailed) / 2 {
       return DowntimeStage.deadEndpoints.cause(in: facts, members: [])
     }
@@ -57,20 +59,20 @@ struct CauseSummary {
         return DowntimeStage.backendBlocked.cause(in: facts, members: [])
       }
       if facts.count(.leaderless) > 0 {
-        return Cause("the time without a leader", "groups.electionTimeout")
+        return RootCause("the time without a leader", "groups.electionTimeout")
       }
     }
     return error == "context deadline exceeded"
-      ? Cause("requests that get no answer within the clients' timeout", "load.timeout")
-      : Cause(error: error)
+      ? RootCause("requests that get no answer within the clients' timeout", "load.timeout")
+      : RootCause(error: error)
   }
 
   /// The cause of leases that were lost or outlived their TTL by over two seconds; nil if none did.
   private var leaseSentence: String? {
     let outcome = facts.outcome
     if facts.count(.leasesLost) > 0 {
-      let cause = Cause("keepalives that did not get through within the TTL", "load.lease.ttl")
-      return "Leases were lost because of \(cause.described(in: outcome))."
+      let cause = RootCause("keepalives that did not get through within the TTL", "load.lease.ttl")
+      return "Leases were lost because of \(cause.textWithSetting(in: outcome))."
     }
     let delays = LeaseDelay.allCases.map { delay in
       (delay: delay, times: outcome.histogram(.leaseOverdue, filter: Labels(.kind, delay.rawValue)))
@@ -81,28 +83,28 @@ struct CauseSummary {
     let count = Int(times.count) / outcome.runs.count
     let cause =
       delay == .leaderChange
-      ? Cause("a leader change, because a new leader restarts every TTL", "load.lease.ttl")
-      : Cause(
+      ? RootCause("a leader change, because a new leader restarts every TTL", "load.lease.ttl")
+      : RootCause(
         "the revocation queue: etcd revokes 16 leases per commit and at most 1,000 per second, so "
           + "it depends on the disk (`groups.disk`) and on the number of leases",
         "load.clients")
     let pending = outcome.value(.leasesPending, .value).merged ?? 0
     return "\(counted(count, "lease")) outlived the TTL by up to \(PlainNumber.duration(times.max))"
       + (pending > 0 ? ", and \(pending.grouped) still existed at the end" : "")
-      + ". The cause is \(cause.described(in: outcome))."
+      + ". The cause is \(cause.textWithSetting(in: outcome))."
   }
 
   /// A sentence about a slow restart that the downtime does not already explain; nil for none.
   private var slowRestartSentence: String? {
     let longest = facts.outcome.histogram(.startUp).max
-    guard longest >= 1_000_000_000, DowntimeSplit(worstOf: facts)?.time(of: .startUp) ?? 0 == 0
+    guard longest >= 1_000_000_000, DowntimeBreakdown(worstOf: facts)?.time(of: .startUp) ?? 0 == 0
     else { return nil }
     return "A restarted member needs \(PlainNumber.duration(longest)) to open its database, which "
       + "grows with the number of keys and revisions (`load.keys.count`)."
   }
 }
 
-extension Cause {
+extension RootCause {
   /// Creates the cause behind an error that etcd or its client returned.
   init(error: String) {
     if error.contains("database space exceeded") {

@@ -1,14 +1,14 @@
 import Results
 
 /// Describes the faults and operator steps of a scenario as parts of a sentence.
-struct EventDescription {
+struct DisruptionDescription {
   let outcome: Outcome
 
   /// The opening clause, such as "When eu-central-1 is lost for 2 min"; nil if nothing occurred.
   var condition: String? {
     let events = occurredEvents
     guard let first = events.first else { return nil }
-    let distinct = events.map(clause).distinct
+    let distinct = events.map(eventClause).distinct
     if events.count == 1 {
       return "When \(distinct[0])\(durationClause(first))\(stepTimeClause(first))"
     }
@@ -24,11 +24,11 @@ struct EventDescription {
     guard occurredEvents.isEmpty, unfinishedStepsClause.isEmpty,
       let first = (outcome.faults + outcome.steps).first
     else { return nil }
-    return "The run ends before \(clause(first))."
+    return "The run ends before \(eventClause(first))."
   }
 
   /// Returns `event` as a clause, such as "eu-central-1 is lost".
-  private func clause(_ event: Outcome.FaultSummary) -> String {
+  private func eventClause(_ event: Outcome.FaultSummary) -> String {
     event.clause.isEmpty ? "\"\(event.text)\" happens" : outcome.withoutProvider(event.clause)
   }
 
