@@ -11,19 +11,19 @@ final class PageTests: XCTestCase {
 
   /// Returns a page that has `text` in every place that takes text.
   private func page(saying text: String, rows: Int = 1) -> String {
-    let axis = [Tick(0, text), Tick(1, text)]
+    let axis = [AxisTick(0, text), AxisTick(1, text)]
     let name = BadgedName(text, letter: text, detail: text)
     let curve = LineChart.Curve(
       name: name, points: [.init(x: 0, y: 0), nil, .init(x: 1, y: 1)], endLabel: text,
-      boundary: Tick(0.5, text))
+      boundary: AxisTick(0.5, text))
     let chart = LineChart(
-      title: text, xTicks: axis, yTicks: axis, curves: [curve, curve], limit: Tick(0.5, text),
+      title: text, xTicks: axis, yTicks: axis, curves: [curve, curve], limit: AxisTick(0.5, text),
       height: 200, xTitle: text, bands: [.init(from: 0, to: 1, label: text, kind: .warmup)])
     let map = MemberMap(
       sites: [.init(name: text, members: [text]), .init(name: text, members: [])],
       links: [.init(ends: (0, 1), weight: 1, label: text)],
       state: .init(sites: [text, text], members: [[.leader], []], links: [.busy]), linkLegend: text)
-    let replay = Replay(
+    let replay = ReplayView(
       name: name, sites: map.sites, links: map.links,
       snapshots: [.init(time: 0, events: text, status: text, state: map.state)], start: 0,
       lanes: [.init(title: text, intervals: [.init(from: 0, to: 1, label: text, kind: .fault)])],
@@ -32,14 +32,15 @@ final class PageTests: XCTestCase {
     table.add(
       .init(title: text, pageName: name), cells: Array(repeating: Span(text, .best), count: rows))
     table.caption = text
-    let total = Waterfall.Total(name: name, value: text, parts: [(text, text, 1)], note: text)
+    let total = WaterfallChart.Total(name: name, value: text, parts: [(text, text, 1)], note: text)
     let cover = PageCover(
       title: text, subtitle: text, legend: [name], alerts: [text], summary: [text, text],
-      tiles: [Tile(label: text, values: [name], note: text)], verdict: (text, true), footer: [text])
+      tiles: [KeyFigureTile(label: text, values: [name], note: text)], verdict: (text, true),
+      footer: [text])
     let texts: [ReportBlock] = [.paragraph(text), .list([text]), .code(text), .table(table)]
     let charts: [ReportBlock] = [
       .lineChart(chart), .replays([replay]), .memberMap(map),
-      .waterfalls([Waterfall(title: text, totals: [total])]),
+      .waterfalls([WaterfallChart(title: text, totals: [total])]),
       .barTable(BarTable(title: text, columns: [text], rows: [(name, [.init(text: text)])])),
     ]
     return html(
@@ -83,7 +84,8 @@ final class PageTests: XCTestCase {
       .init(x: -.infinity, y: .nan), .init(x: 7, y: -3), nil, .init(x: 0.5, y: 2),
     ]
     let chart = LineChart(
-      title: "x", yTicks: [Tick(.nan, "?")], curves: [.init(name: BadgedName("x"), points: points)],
+      title: "x", yTicks: [AxisTick(.nan, "?")],
+      curves: [.init(name: BadgedName("x"), points: points)],
       height: 200)
     let html = html(PageCover(title: "", summary: []), [ReportSection("", [.lineChart(chart)])])
     XCTAssertTrue(html.contains("M0 199L1000 199\""), html)

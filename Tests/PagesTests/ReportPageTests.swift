@@ -10,7 +10,8 @@ final class ReportPageTests: XCTestCase {
 
   private func comparison() throws -> Report {
     let outcomes = try Samples.outcomes.get()
-    return ScenarioReport(outcomes, Judgement.comparing(outcomes)).report(in: Frame(options, .html))
+    return ScenarioReport(outcomes, Judgement.comparing(outcomes)).report(
+      in: ReportFrame(options, .html))
   }
 
   /// Returns the text of a page without its tags.
@@ -20,8 +21,10 @@ final class ReportPageTests: XCTestCase {
 
   func testKeyFiguresAreThoseOfTheTerminalReport() throws {
     for outcome in try Samples.outcomes.get() {
-      let tiles = ScenarioReport([outcome], [Judgement(outcome)]).report(in: Frame(options, .html))
-        .cover().tiles
+      let tiles = ScenarioReport([outcome], [Judgement(outcome)]).report(
+        in: ReportFrame(options, .html)
+      )
+      .cover().tiles
       let last = outcome.hasFederation ? "Replication lag" : "Read latency"
       XCTAssertEqual(tiles.map(\.label), ["Write latency", "Downtime", "Failed requests", last])
       let summary = ReportSummary(outcome, Judgement(outcome)).paragraphs.joined()
@@ -61,7 +64,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testComparedTimelinesShareTheirAxesAndLeaveOutTheWarmUp() throws {
-    let replays = try comparison().blocks(in: .html).flatMap { part -> [Replay] in
+    let replays = try comparison().blocks(in: .html).flatMap { part -> [ReplayView] in
       if case .replays(let replays) = part { replays } else { [] }
     }
     XCTAssertEqual(replays.count, 2)
@@ -76,7 +79,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testEveryScenarioHasBarsHoweverFastItIs() throws {
-    let charts = try comparison().blocks(in: .html).flatMap { part -> [Waterfall] in
+    let charts = try comparison().blocks(in: .html).flatMap { part -> [WaterfallChart] in
       if case .waterfalls(let charts) = part { charts } else { [] }
     }
     XCTAssertEqual(charts.map(\.totals.count), [2, 2, 2])

@@ -36,8 +36,9 @@ final class ChartTests: XCTestCase {
       let sizes = [(80, 24), (160, 50)].map { width, height in
         var options = ReportOptions(width: width, charset: .braille, charts: [kind])
         options.height = height
-        let chart = TerminalCharts(outcomes: outcomes, judgements: [], frame: Frame(options)).lines(
-          kind)
+        let chart = TerminalCharts(outcomes: outcomes, judgements: [], frame: ReportFrame(options))
+          .lines(
+            kind)
         return (width: chart.map(\.columns).max() ?? 0, height: chart.count)
       }
       XCTAssertTrue((70...80).contains(sizes[0].width), "\(kind) \(sizes)")

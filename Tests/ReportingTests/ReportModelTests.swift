@@ -7,7 +7,7 @@ final class ReportModelTests: XCTestCase {
   private struct Sample: Reportable {
     var extra: [ReportSection] = []
 
-    func report(in frame: Frame) -> Report {
+    func report(in frame: ReportFrame) -> Report {
       var table = ReportTable("name", labels: ["a"])
       table.add(.init(title: "value"), ["1"])
       var steps = ReportSection("Steps", [.list(["first"])])

@@ -36,7 +36,7 @@ final class WhyTests: XCTestCase {
           })
       }
       for unit in [ReportOptions.TimeUnit.auto, .microseconds, .seconds] {
-        let frame = Frame(ReportOptions(width: 120, timeUnit: unit))
+        let frame = ReportFrame(ReportOptions(width: 120, timeUnit: unit))
         let lines = LatencyComponentTable(columns: columns, frame: frame).lines(caption: "WHY")
         for index in columns.indices where columns[index].parts.contains(where: { $0 > 0 }) {
           let (parts, total) = shown(lines, column: index)
@@ -89,9 +89,9 @@ final class WhyTests: XCTestCase {
 
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = []
-    XCTAssertEqual(WhyBlock(outcomes: [outcome], frame: Frame(ReportOptions())).lines(), [])
+    XCTAssertEqual(WhyBlock(outcomes: [outcome], frame: ReportFrame(ReportOptions())).lines(), [])
     XCTAssertEqual(
-      WhyBlock(outcomes: [outcome, outcome], frame: Frame(ReportOptions())).lines(), [])
+      WhyBlock(outcomes: [outcome, outcome], frame: ReportFrame(ReportOptions())).lines(), [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {

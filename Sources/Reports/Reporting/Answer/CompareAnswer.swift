@@ -128,7 +128,7 @@ struct CompareAnswer {
 
   /// "A hub notices a lost cluster after 42 s in A and 79 s in B; in C there is none that looks."
   private var detection: String? {
-    let times = facts.map { FailoverStage.detected.time(in: $0.outcome) }
+    let times = facts.map { FailoverStage.detected.medianTimeSinceFault(in: $0.outcome) }
     let found = times.indices.compactMap { index in
       times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
     }

@@ -5,13 +5,13 @@ import Text
 /// The main numbers of several scenarios side by side: latency, the effect of faults, and costs.
 struct CompareTable {
   private let facts: [ServiceFacts]
-  private let frame: Frame
+  private let frame: ReportFrame
   /// Whether to leave out the rows that matter least.
   private let isBrief: Bool
   /// The failover of each scenario; nil unless all are federations with faults.
   let failover: FailoverComparison?
 
-  init(_ outcomes: [Outcome], _ frame: Frame, isBrief: Bool = false) {
+  init(_ outcomes: [Outcome], _ frame: ReportFrame, isBrief: Bool = false) {
     facts = outcomes.map { ServiceFacts(outcome: $0) }
     (self.frame, self.isBrief, failover) = (frame, isBrief, FailoverComparison(outcomes))
   }

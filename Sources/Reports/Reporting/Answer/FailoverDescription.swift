@@ -15,7 +15,7 @@ struct FailoverDescription {
 
   /// Returns the median time from the fault until `stage` as text; nil if it was never reached.
   private func timeText(until stage: FailoverStage) -> String? {
-    stage.time(in: outcome).map(PlainNumber.duration)
+    stage.medianTimeSinceFault(in: outcome).map(PlainNumber.duration)
   }
 
   /// The times until detection, eviction, the last stage that was reached, and failback.
@@ -30,7 +30,7 @@ struct FailoverDescription {
       (.started, "replacement pods are ready"), (.shown, "its objects reach another cluster"),
     ]
     for (stage, clause) in stages {
-      guard let median = stage.time(in: outcome) else { continue }
+      guard let median = stage.medianTimeSinceFault(in: outcome) else { continue }
       text += "; \(clause) after \(PlainNumber.duration(median))"
       let last = outcome.histogram(.failover, filter: stage.filter).max
       if last - median > median / 3 { text += " (the slowest after \(PlainNumber.duration(last)))" }

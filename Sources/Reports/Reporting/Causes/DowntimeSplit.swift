@@ -64,7 +64,7 @@ struct DowntimeSplit {
 
   /// Returns a table with a row for each stage and a column for each of up to four regions, the
   /// longest downtime first. The rounded rows add up to the total. Returns nil without downtime.
-  static func table(of facts: ServiceFacts, in frame: Frame) -> ReportTable? {
+  static func table(of facts: ServiceFacts, in frame: ReportFrame) -> ReportTable? {
     let splits = facts.gaps.prefix(4).compactMap { DowntimeSplit($0, of: facts) }
     guard !splits.isEmpty else { return nil }
     let stages = DowntimeStage.allCases.filter { stage in splits.contains { $0.time(of: stage) > 0 }

@@ -1,23 +1,23 @@
 import Results
 import Text
 
-/// The curves that one plot compares: scenarios, or the client regions of a single scenario.
-/// Letters and colors stand for scenarios wherever a report has several.
+/// The curves that one plot compares: one for each scenario, or one for each client region if the
+/// report has a single scenario.
 struct ChartPanel {
   /// The data behind one curve: a scenario, optionally restricted to some of its clients.
-  struct Source {
+  struct CurveSource {
     var outcome: Outcome
     /// The index of `outcome` in the report.
     var scenario: Int
     var filter: Labels = .none
     /// A scenario's letter or a region's name; empty for the only curve.
     var name: String
-    var pen: Pen
+    var pen: CurvePen
   }
 
   /// The restriction that all curves share, such as " from us-east-1"; usually empty.
   var titleSuffix: String = ""
-  var sources: [Source]
+  var sources: [CurveSource]
 
   /// The maximum number of curves in a panel, and of panels in a chart.
   private static let maxCurves: Int = 4
@@ -35,49 +35,51 @@ struct ChartPanel {
       let all = outcomes[0].labelValues(split, of: .operationsOffered).sorted()
       let order = all.count <= maxCurves && values.allSatisfy(all.contains) ? all : values
       let sources = values.map { value in
-        Source(
+        CurveSource(
           outcome: outcomes[0], scenario: 0, filter: Labels(split, value),
-          name: String(value.dropFirst(prefix.count)), pen: Pen(order.firstIndex(of: value) ?? 0))
+          name: String(value.dropFirst(prefix.count)),
+          pen: CurvePen(order.firstIndex(of: value) ?? 0))
       }
       return [ChartPanel(sources: sources)]
     }
-    guard label != nil, values.count > 1 else { return [allClients(outcomes, metric)] }
+    guard label != nil, values.count > 1 else { return [curvePerScenario(outcomes, metric)] }
     return values.prefix(maxPanels).map { value in
       let preposition = split == .region ? " from " : " for \(split.rawValue) "
-      return allClients(outcomes, metric).restricted(
-        to: Labels(split, value), preposition + value.dropFirst(prefix.count))
+      return curvePerScenario(outcomes, metric).restricted(
+        to: Labels(split, value), titleSuffix: preposition + value.dropFirst(prefix.count))
     }
   }
 
   /// Returns this panel with every curve restricted to `filter`, which `titleSuffix` describes.
-  func restricted(to filter: Labels, _ titleSuffix: String) -> ChartPanel {
+  func restricted(to filter: Labels, titleSuffix: String) -> ChartPanel {
     var panel = ChartPanel(titleSuffix: titleSuffix, sources: sources)
     for index in sources.indices { panel.sources[index].filter = filter }
     return panel
   }
 
   /// Returns a panel with one curve for each scenario, over all of its clients.
-  static func allClients(_ outcomes: [Outcome], _ metric: Metric) -> ChartPanel {
+  static func curvePerScenario(_ outcomes: [Outcome], _ metric: Metric) -> ChartPanel {
     let isPooled = outcomes.contains { $0.labelValues(.region, of: metric).count > 1 }
     return ChartPanel(
       titleSuffix: isPooled ? " of all regions" : "",
       sources: outcomes.enumerated().map {
-        Source(outcome: $1, scenario: $0, name: outcomes.count > 1 ? letter($0) : "", pen: Pen($0))
+        CurveSource(
+          outcome: $1, scenario: $0, name: outcomes.count > 1 ? letter($0) : "", pen: CurvePen($0))
       })
   }
 }
 
-extension Frame {
+extension ReportFrame {
 
   /// Returns the lines that say which scenario each letter stands for; none for a single scenario.
-  func legend(_ outcomes: [Outcome]) -> [Line] {
+  func scenarioLegend(_ outcomes: [Outcome]) -> [Line] {
     let items = outcomes.indices.flatMap(outcomes.heading).flatMap(\.spans)
     return items.isEmpty ? [] : folded(items, to: options.width)
   }
 
-  /// Returns the label at the end of one of `count` curves, followed by the curve's mark if that is
-  /// what tells them apart.
-  func endLabel(_ parts: String..., pen: Pen, of count: Int) -> String {
+  /// Returns the label at the end of one of `count` curves, followed by the curve's plot character
+  /// (such as `*`) if there are several curves and no braille.
+  func curveEndLabel(_ parts: String..., pen: CurvePen, curveCount count: Int) -> String {
     let mark = charset == .braille || count == 1 ? "" : "(\(pen.mark))"
     return (parts + [mark]).filter { !$0.isEmpty }.joined(separator: " ")
   }

@@ -1,5 +1,5 @@
 /// How a curve is drawn: its color, and the mark or dash pattern that identifies it without color.
-struct Pen {
+struct CurvePen {
   /// The index of the mark and dash pattern, from 0 to 3.
   var index: Int
   var style: Style
@@ -9,14 +9,14 @@ struct Pen {
     (self.index, self.style) = (index % 4, style ?? .series(index))
   }
 
-  /// The pen of a p99 beside its median. It has no color of its own.
-  static let tail: Pen = Pen(1, style: .faint)
+  /// The faint, dashed pen for a p99 curve that is drawn in the same plot as the median.
+  static let tail: CurvePen = CurvePen(1, style: .faint)
 
   /// The character with which a curve is drawn without braille.
   var mark: Character { Array("*+ox")[index] }
 
   /// Returns whether the dash pattern has a dot at this step along the curve.
-  func drawsDot(_ step: Int) -> Bool {
+  func drawsDot(atStep step: Int) -> Bool {
     let pattern = Array(["#", "#####   ", "#  ", "#####  #  "][index])
     return pattern[step % pattern.count] == "#"
   }
@@ -30,9 +30,9 @@ struct DotCanvas {
   /// Whether color tells the curves apart, so that they need no dashes.
   private let hasColor: Bool
   /// The dots of each cell, and the pen that drew in it last.
-  private var cells: [(dots: UInt8, pen: Pen)?]
+  private var cells: [(dots: UInt8, pen: CurvePen)?]
 
-  init(columns: Int, rows: Int, frame: Frame) {
+  init(columns: Int, rows: Int, frame: ReportFrame) {
     (self.columns, self.rows, isBraille) = (columns, rows, frame.charset == .braille)
     hasColor = frame.options.color && frame.options.theme != .mono
     cells = Array(repeating: nil, count: columns * rows)
@@ -42,9 +42,9 @@ struct DotCanvas {
   private var dotsPerRow: Int { isBraille ? 4 : 1 }
 
   /// Returns the row of cells for a height between 0 (bottom) and 1 (top).
-  func row(_ height: Double) -> Int { dotRow(height) / dotsPerRow }
+  func row(atHeight height: Double) -> Int { dotRow(atHeight: height) / dotsPerRow }
 
-  private func dotRow(_ height: Double) -> Int {
+  private func dotRow(atHeight height: Double) -> Int {
     Int((1 - height) * Double(rows * dotsPerRow - 1) + 0.5)
   }
 
@@ -52,7 +52,7 @@ struct DotCanvas {
   private static let braille: [[UInt8]] = [[0x01, 0x02, 0x04, 0x40], [0x08, 0x10, 0x20, 0x80]]
 
   /// Draws a curve with one height for each dot column; nil leaves a gap. Jumps are connected.
-  mutating func draw(_ heights: [Double?], with pen: Pen) {
+  mutating func drawCurve(heights: [Double?], with pen: CurvePen) {
     var (step, previous) = (0, Int?.none)
     for (x, height) in heights.enumerated() {
       let (start, end) = (previous, height.map(dotRow))
@@ -61,20 +61,22 @@ struct DotCanvas {
       let direction = (end - (start ?? end)).signum()
       for y in stride(from: (start ?? end) + direction, through: end, by: direction | 1) {
         // The first dot after a gap is always set, because it may be the only one.
-        if !isBraille || hasColor || start == nil || pen.drawsDot(step) { setDot(x, y, pen) }
+        if !isBraille || hasColor || start == nil || pen.drawsDot(atStep: step) {
+          setDot(x: x, y: y, pen)
+        }
         step += 1
       }
     }
   }
 
-  private mutating func setDot(_ x: Int, _ y: Int, _ pen: Pen) {
+  private mutating func setDot(x: Int, y: Int, _ pen: CurvePen) {
     guard 0..<dotColumns ~= x, 0..<rows * dotsPerRow ~= y else { return }
     let cell = isBraille ? y / 4 * columns + x / 2 : y * columns + x
     cells[cell] = ((cells[cell]?.dots ?? 0) | Self.braille[x % 2][y % 4], pen)
   }
 
   /// Returns one row of the canvas as colored text.
-  func line(_ row: Int) -> [Span] {
+  func spans(inRow row: Int) -> [Span] {
     var spans: [Span] = []
     for cell in cells[row * columns..<(row + 1) * columns] {
       let dots = Character(Unicode.Scalar(0x2800 + UInt32(cell?.dots ?? 0)) ?? " ")

@@ -9,7 +9,7 @@ enum FailoverStage: String, CaseIterable {
 
   /// Returns the nanoseconds from the fault until this stage, as the median over the runs; nil if
   /// it was never reached.
-  func time(in outcome: Outcome) -> Int64? {
+  func medianTimeSinceFault(in outcome: Outcome) -> Int64? {
     outcome.value(.failover, .p50, filter: filter).interval?.median
   }
 

@@ -4,9 +4,10 @@ import Statistics
 /// The time from a fault until each stage of the failover.
 struct FailoverTable {
   let outcomes: [Outcome]
-  let frame: Frame
+  let frame: ReportFrame
 
-  /// The median of each scenario, and the maximum if there is only one; nil without a failover.
+  /// A row for each failover stage with its median time in each scenario, plus the slowest time if
+  /// there is only one scenario; nil without a failover.
   var table: ReportTable? {
     guard outcomes.contains(where: { $0.hasData(.failover) }) else { return nil }
     var table = ReportTable("time from the fault until")
@@ -18,12 +19,12 @@ struct FailoverTable {
       }
     }
     for stage in FailoverStage.allCases {
-      var times = outcomes.map(stage.time)
+      var times = outcomes.map(stage.medianTimeSinceFault)
       if outcomes.count == 1 {
         times.append(outcomes[0].histogram(.failover, filter: stage.filter).value(of: .max))
       }
       guard times.contains(where: { $0 != nil }) else { continue }
-      table.addRow([stage.texts.event] + frame.texts(.duration, times))
+      table.addRow([stage.texts.event] + frame.textsInCommonUnit(.duration, times))
     }
     return table
   }

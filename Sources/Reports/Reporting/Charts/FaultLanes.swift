@@ -12,24 +12,24 @@ struct FaultLanes {
     var lanes: [[Character?]] = []
     var named: [String] = []
     for start in run.timeline where start.startsDisruption {
-      let span = bar(for: start)
+      let span = barText(for: start)
       let name = named.contains(start.text) ? "" : start.text.singleWidth
       named.append(start.text)
       let bare = (first: span.first, text: Array(span.text))
-      let forms = labeledForms(of: span, name)
-      func insert(_ form: (first: Int, text: [Character]), in lane: Int) -> Bool {
+      let forms = labelPlacements(of: span, name)
+      func insertIfFree(_ form: (first: Int, text: [Character]), in lane: Int) -> Bool {
         let cells = form.first..<form.first + form.text.count
         guard lanes[lane][cells].allSatisfy({ $0 == nil }) else { return false }
         lanes[lane].replaceSubrange(cells, with: form.text)
         return true
       }
-      if lanes.indices.contains(where: { lane in forms.contains { insert($0, in: lane) } }) {
+      if lanes.indices.contains(where: { lane in forms.contains { insertIfFree($0, in: lane) } }) {
         continue
       }
       if lanes.count < count {
         lanes.append(Array(repeating: nil, count: axis.columns))
-        _ = insert(forms.first ?? bare, in: lanes.count - 1)
-      } else if !lanes.indices.contains(where: { insert(bare, in: $0) }) {
+        _ = insertIfFree(forms.first ?? bare, in: lanes.count - 1)
+      } else if !lanes.indices.contains(where: { insertIfFree(bare, in: $0) }) {
         for (offset, mark) in bare.text.enumerated()
         where lanes[count - 1][bare.first + offset] == nil {
           lanes[count - 1][bare.first + offset] = mark
@@ -41,7 +41,7 @@ struct FaultLanes {
 
   /// Returns the first column and the text of a bar: "[====]", "[===>" if it does not end, or "!"
   /// if it fits into one column.
-  private func bar(for start: TimelineEvent) -> (first: Int, text: String) {
+  private func barText(for start: TimelineEvent) -> (first: Int, text: String) {
     let end = run.endTime(of: start)
     let (first, last) = (axis.column(start.time), axis.column(end ?? axis.duration))
     guard last > first else { return (first, "!") }
@@ -49,7 +49,7 @@ struct FaultLanes {
   }
 
   /// Returns the ways to draw a bar with its name inside, after or before it that fit on the axis.
-  private func labeledForms(of span: (first: Int, text: String), _ name: String)
+  private func labelPlacements(of span: (first: Int, text: String), _ name: String)
     -> [(first: Int, text: [Character])]
   {
     guard !name.isEmpty else { return [(span.first, Array(span.text))] }
@@ -64,6 +64,7 @@ struct FaultLanes {
 }
 
 extension String {
-  /// This text with "?" for each wide character, for lanes that have one character per column.
+  /// This text with "?" for each wide character, so that each character takes exactly one terminal
+  /// column.
   var singleWidth: String { String(map { $0.columns == 1 ? $0 : "?" }) }
 }

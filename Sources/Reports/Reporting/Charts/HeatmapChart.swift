@@ -5,41 +5,44 @@ import Text
 /// Shaded tables of the round trips between regions, and of write latency by client region.
 struct HeatmapChart {
   let outcomes: [Outcome]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// Returns the shade of a duration, from 0 for the shortest to 3.
-  static func shade(of nanoseconds: Int64) -> Int {
+  static func shadeLevel(of nanoseconds: Int64) -> Int {
     [5_000_000, 20_000_000, 100_000_000].count { nanoseconds >= $0 }
   }
 
   func lines() -> [Line] {
     let distinct = outcomes.withDistinctRoundTrips
-    let lines = joined(distinct.map { roundTrips($0, isNamed: distinct.count > 1) } + [latencies()])
+    let lines = joined(
+      distinct.map { roundTripTable($0, namesScenario: distinct.count > 1) } + [writeLatencyTable()]
+    )
     let legend = ["under 5 ms", "under 20 ms", "under 100 ms", "100 ms or more"].enumerated()
-      .map { "\(frame.charset.shade($0)) \($1)" }
+      .map { "\(frame.charset.shadeGlyphs(level: $0)) \($1)" }
     return lines.isEmpty ? [] : lines + folded(legend, to: frame.width)
   }
 
   /// Returns a duration in milliseconds followed by its shade, or "-" for nil.
-  private func cell(_ nanoseconds: Int64?) -> String {
+  private func shadedCellText(_ nanoseconds: Int64?) -> String {
     guard let nanoseconds else { return "-" }
     return NumberText.fixed(nanoseconds, per: 1_000_000, decimals: 1) + " "
-      + frame.charset.shade(Self.shade(of: nanoseconds))
+      + frame.charset.shadeGlyphs(level: Self.shadeLevel(of: nanoseconds))
   }
 
-  private func roundTrips(_ outcome: Outcome, isNamed: Bool) -> [Line] {
+  private func roundTripTable(_ outcome: Outcome, namesScenario: Bool) -> [Line] {
     let prefix = outcome.regions.commonProvider
     let names = outcome.regions.map { String($0.dropFirst(prefix.count)) }
     var table = ReportTable("from \\ to")
     for name in names { table.add(.number(name, gap: 2)) }
     for (name, row) in zip(names, outcome.roundTrips) {
-      table.addRow([name] + names.indices.map { cell(row.dropFirst($0).first) })
+      table.addRow([name] + names.indices.map { shadedCellText(row.dropFirst($0).first) })
     }
-    return frame.title("Round trips between regions\(isNamed ? " in \(outcome.name)" : "") (ms)")
+    return frame.titleLines(
+      "Round trips between regions\(namesScenario ? " in \(outcome.name)" : "") (ms)")
       + table.lines(in: frame.options.width)
   }
 
-  private func latencies() -> [Line] {
+  private func writeLatencyTable() -> [Line] {
     let names = Set(outcomes.flatMap { $0.labelValues(.region, of: .writeLatency) }).sorted()
     guard !names.isEmpty else { return [] }
     var table = ReportTable("clients in", labels: names)
@@ -48,9 +51,9 @@ struct HeatmapChart {
       let tails = names.map {
         outcome.histogram(.writeLatency, filter: Labels(.region, $0)).value(of: .p99)
       }
-      table.add(.init(title: title.text, gap: 2, style: title.style), tails.map(cell))
+      table.add(.init(title: title.text, gap: 2, style: title.style), tails.map(shadedCellText))
     }
-    return frame.title("Write latency by client region, whole run (p99, ms)")
+    return frame.titleLines("Write latency by client region, whole run (p99, ms)")
       + table.lines(in: frame.options.width)
   }
 }

@@ -6,50 +6,51 @@ struct LeaderChart {
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
-  let frame: Frame
+  let frame: ReportFrame
 
   private static let mostMembers: Int = 24
 
   func lines() -> [Line] {
     guard runs.contains(where: { !$0.timeline.isEmpty }) else { return [] }
-    let plot = Plot(frame, left: outcomes.flatMap(\.clusters).flatMap(\.members), right: [""])
+    let plot = TerminalPlot(
+      frame, left: outcomes.flatMap(\.clusters).flatMap(\.members), right: [""])
     let axis = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
-    var lines = frame.title(
+    var lines = frame.titleLines(
       "Raft leaders over time (seed \(seedText(Set(runs.map(\.seed)).sorted())))")
     for (index, (outcome, run)) in zip(outcomes, runs).enumerated() {
       lines += outcomes.heading(index)
       guard frame.draws else {
-        lines += table(outcome, run).lines(in: frame.width)
+        lines += leaderTable(outcome, run).lines(in: frame.width)
         continue
       }
       let members = outcome.clusters.flatMap { cluster in cluster.members.map { (cluster.name, $0) }
       }
       lines += members.prefix(Self.mostMembers).map {
-        plot.lane($1, roles(of: $1, in: $0, run, axis, until: outcome.duration))
+        plot.labeledRow($1, roleTimelineText(of: $1, in: $0, run, axis, until: outcome.duration))
       }
       let rest = members.count - Self.mostMembers
-      if rest > 0 { lines.append(plot.lane("", "\(counted(rest, "more member")) not shown")) }
+      if rest > 0 { lines.append(plot.labeledRow("", "\(counted(rest, "more member")) not shown")) }
       lines += plot.faultLanes(run, axis)
     }
     let legend = [
       "█ leader (t = term)", "─ follower", "p pre-vote", "╌ cut off", "X crash", "R restart",
     ]
     return lines
-      + (frame.draws ? plot.axis(axis.ticks) + folded(legend, to: frame.options.width) : [])
+      + (frame.draws ? plot.xAxisLines(axis.ticks) + folded(legend, to: frame.options.width) : [])
   }
 
   /// Returns the role of `member` in each column of `axis`. Later marks cover earlier ones.
-  private func roles(
+  private func roleTimelineText(
     of member: String, in cluster: String, _ run: SeedResult, _ axis: TimeAxis, until end: Int64
   ) -> String {
     var cells = [Character](repeating: "─", count: axis.columns)
-    func fill(_ from: Int64, _ to: Int64, _ glyph: Character) {
+    func fillColumns(_ from: Int64, _ to: Int64, _ glyph: Character) {
       let (first, last) = (axis.column(from), to >= axis.duration ? axis.columns : axis.column(to))
       for column in first..<max(first, last) { cells[column] = glyph }
     }
-    for (from, to) in run.partitions(of: member, until: end) { fill(from, to, "╌") }
+    for (from, to) in run.partitions(of: member, until: end) { fillColumns(from, to, "╌") }
     for interval in run.leaders(of: cluster, until: end) where interval.leader == member {
-      fill(interval.start, interval.end, "█")
+      fillColumns(interval.start, interval.end, "█")
       let (first, text) = (axis.column(interval.start) + 2, " t\(interval.term) ")
       if first + text.count < axis.column(interval.end) {
         cells.replaceSubrange(first..<first + text.count, with: text)
@@ -57,7 +58,8 @@ struct LeaderChart {
     }
     let own = run.timeline.filter { $0.cluster == cluster && $0.subject == member }
     for event in own where event.kind == .crash {
-      fill(event.time, own.first { $0.kind == .restart && $0.time >= event.time }?.time ?? end, " ")
+      fillColumns(
+        event.time, own.first { $0.kind == .restart && $0.time >= event.time }?.time ?? end, " ")
       cells[axis.column(event.time)] = "X"
     }
     for event in own where event.kind == .restart { cells[axis.column(event.time)] = "R" }
@@ -66,7 +68,7 @@ struct LeaderChart {
   }
 
   /// Returns the leaders of each cluster as a table.
-  private func table(_ outcome: Outcome, _ run: SeedResult) -> ReportTable {
+  private func leaderTable(_ outcome: Outcome, _ run: SeedResult) -> ReportTable {
     var table = ReportTable("cluster", preferred: 12)
     table.add(.text("leader", preferred: 16))
     table.add(.number("term", preferred: 6))

@@ -26,27 +26,30 @@ struct LogAxis {
   }
 
   /// Returns the row of `value` among `count`, with 0 at the top.
-  func row(_ value: Int64, of count: Int) -> Int {
+  func row(of value: Int64, rowCount count: Int) -> Int {
     Int((1 - position(value)) * Double(count - 1) + 0.5)
   }
 
-  /// The steps that lie strictly between the ends, from the lowest.
+  /// The round values (1, 2, 5, 10, …) that lie strictly between the ends, from the lowest.
   private var innerSteps: [Int64] { Self.roundNumbers.filter { low < $0 && $0 < high } }
 
   /// The powers of ten that lie strictly between the ends, from the highest.
   var powersOfTen: [Int64] { innerSteps.filter { String($0).hasPrefix("1") }.reversed() }
 
-  /// All steps on the axis by importance: the ends, then the powers of ten, then the others.
+  /// The round values (1, 2, 5, 10, …) on the axis, most important to label first: the ends, then
+  /// the powers of ten, then the others.
   var steps: [Int64] { ([high, low] + powersOfTen + innerSteps).distinct }
 
-  /// The ticks of an axis of durations: all steps if it is short, and else the powers of ten.
-  var ticks: [Tick] {
+  /// The ticks of an axis of durations: every round value if it spans at most a factor of 100, and
+  /// else only the ends and the powers of ten.
+  var ticks: [AxisTick] {
     steps.prefix(high / low <= 100 ? .max : powersOfTen.count + 2).map {
-      Tick(position($0), Quantity.duration.shortText($0))
+      AxisTick(position($0), Quantity.duration.shortText($0))
     }
   }
 
-  /// The binary logarithm by squaring: exact arithmetic everywhere, so equal on every machine.
+  /// Returns the base-2 logarithm. It uses repeated squaring instead of libm, so that the result is
+  /// the same on every machine.
   static func log2(_ value: Int64) -> Double {
     precondition(value > 0, "logarithm of \(value)")
     let whole = 63 - value.leadingZeroBitCount

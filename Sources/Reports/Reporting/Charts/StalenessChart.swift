@@ -7,7 +7,7 @@ struct StalenessChart {
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// The staleness at which each darker shade begins, in nanoseconds.
   private static let shadeThresholds: [Int64] = [100_000_000, 1_000_000_000, 10_000_000_000]
@@ -20,38 +20,43 @@ struct StalenessChart {
     guard frame.draws, !all.joined().isEmpty else {
       return joined(
         shown.map {
-          frame.title("Staleness of reads\(outcomes.titleSuffix($0))") + table(outcomes[$0])
+          frame.titleLines("Staleness of reads\(outcomes.titleSuffix($0))")
+            + stalenessByRegionTable(outcomes[$0])
         })
     }
-    let plot = Plot(
+    let plot = TerminalPlot(
       frame,
-      left: zip(outcomes, all).flatMap { outcome, all in all.map { pairLabel($0, outcome) } },
+      left: zip(outcomes, all).flatMap { outcome, all in all.map { regionPairLabel($0, outcome) } },
       right: all.joined().map(maximumLabel))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
-    var lines = frame.title("Staleness of reads over time (writing region → reading region)")
+    var lines = frame.titleLines("Staleness of reads over time (writing region → reading region)")
     for index in shown {
       let style = outcomes.count > 1 ? Style.series(index) : .plain
       lines += outcomes.heading(index)
       guard !all[index].isEmpty else {
-        lines.append(plot.lane("", "No read was stale."))
+        lines.append(plot.labeledRow("", "No read was stale."))
         continue
       }
       for series in all[index].prefix(Self.maxStrips) {
-        let cells = time.maxima(of: series).map { value in
+        let cells = time.columnMaxima(of: series).map { value in
           value.map { age in age == 0 ? "·" : shadeGlyph(Self.shadeThresholds.count { age >= $0 }) }
             ?? " "
         }
         lines.append(
-          plot.lane(
-            pairLabel(series, outcomes[index]), cells.joined(), maximumLabel(series), style: style))
+          plot.labeledRow(
+            regionPairLabel(series, outcomes[index]), cells.joined(), maximumLabel(series),
+            style: style))
       }
       let rest = all[index].count - Self.maxStrips
-      if rest > 0 { lines.append(plot.lane("", "\(counted(rest, "fresher pair")) not shown")) }
+      if rest > 0 {
+        lines.append(plot.labeledRow("", "\(counted(rest, "fresher pair")) not shown"))
+      }
       lines += plot.faultLanes(runs[index], time)
     }
     let legend = ["under 100 ms", "under 1 s", "under 10 s", "10 s or more"].enumerated()
       .map { "\(shadeGlyph($0)) \($1)" }
-    return lines + plot.axis(time.ticks) + folded(["· fresh"] + legend, to: frame.options.width)
+    return lines + plot.xAxisLines(time.ticks)
+      + folded(["· fresh"] + legend, to: frame.options.width)
   }
 
   /// Returns the series in which any read was stale, the stalest first.
@@ -65,7 +70,7 @@ struct StalenessChart {
     String(Array(frame.charset == .ascii ? "-+*#" : "░▒▓█")[level])
   }
 
-  private func pairLabel(_ series: SeriesRecord, _ outcome: Outcome) -> String {
+  private func regionPairLabel(_ series: SeriesRecord, _ outcome: Outcome) -> String {
     let prefix = outcome.regions.commonProvider
     return [series.labels[.from], series.labels[.to]].compactMap { $0?.dropFirst(prefix.count) }
       .joined(separator: " → ")
@@ -77,7 +82,7 @@ struct StalenessChart {
 
   /// Returns the staleness by reading region as a table, which replaces the strips where they
   /// cannot be drawn.
-  private func table(_ outcome: Outcome) -> [Line] {
+  private func stalenessByRegionTable(_ outcome: Outcome) -> [Line] {
     let statistics: [Statistic] = [.p50, .p99, .max]
     var table = ReportTable("reading region")
     for title in ["reads"] + statistics.map(\.rawValue) {
@@ -86,7 +91,7 @@ struct StalenessChart {
     for region in outcome.labelValues(.to, of: .staleness) {
       let histogram = outcome.histogram(.staleness, filter: Labels(.to, region))
       let values = statistics.map { histogram.value(of: $0) ?? 0 }
-      table.addRow([region, histogram.count.grouped] + frame.texts(.duration, values))
+      table.addRow([region, histogram.count.grouped] + frame.textsInCommonUnit(.duration, values))
     }
     return table.lines(in: frame.width)
   }

@@ -6,14 +6,14 @@ import Statistics
 struct TerminalCharts {
   let outcomes: [Outcome]
   let judgements: [Judgement]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// Returns the chart of `kind`; empty if there is no data or if `kind` is not a chart.
   func lines(_ kind: ChartKind) -> [Line] {
     switch kind {
     case .percentiles, .cdf, .histogram:
-      joined(metrics.map { distribution(kind, of: $0).lines() })
-    case .timeline: joined(metrics.map { timeline(of: $0)?.lines() ?? [] })
+      joined(metrics.map { distributionChart(kind, of: $0).lines() })
+    case .timeline: joined(metrics.map { timelineChart(of: $0)?.lines() ?? [] })
     case .leaders: LeaderChart(outcomes: outcomes, runs: runs ?? [], frame: frame).lines()
     case .staleness:
       runs.map { StalenessChart(outcomes: outcomes, runs: $0, frame: frame).lines() } ?? []
@@ -25,35 +25,36 @@ struct TerminalCharts {
     }
   }
 
-  /// Returns the chart of the first screen with a plot of `rows` rows: the timeline if a fault or
-  /// an operator step happened, and otherwise the percentiles.
+  /// Returns the chart of the default terminal report, with a plot of `rows` rows: the timeline if
+  /// a fault or an operator step happened, and otherwise the percentiles.
   func defaultChart(rows: Int) -> [Line] {
     // Where clients call services, the calls are what a fault affects.
     guard let metric = metrics.first(where: { $0 == .callLatency }) ?? metrics.first else {
       return []
     }
     let hasEvents = (runs ?? []).contains { $0.timeline.contains(where: \.startsDisruption) }
-    let lines = hasEvents ? timeline(of: metric)?.lines(rows: rows) ?? [] : []
-    return lines.isEmpty ? distribution(.percentiles, of: metric).lines(rows: rows) : lines
+    let lines = hasEvents ? timelineChart(of: metric)?.lines(rows: rows) ?? [] : []
+    return lines.isEmpty ? distributionChart(.percentiles, of: metric).lines(rows: rows) : lines
   }
 
   /// The durations to draw: those that the user named, or else the latency of each kind of request.
   private var metrics: [Metric] {
-    func withData(_ metrics: [Metric]) -> [Metric] {
+    func durationMetricsWithData(_ metrics: [Metric]) -> [Metric] {
       metrics.filter { metric in
         metric.entry.kind == .distribution && metric.entry.unit == .duration
           && outcomes.contains { $0.hasData(metric) }
       }
     }
     let choices = [frame.options.metrics ?? [], ServiceKind.allCases.map(\.metric) + [.watchDelay]]
-    return choices.map(withData).first { !$0.isEmpty } ?? withData([.syncLag])
+    return choices.map(durationMetricsWithData).first { !$0.isEmpty }
+      ?? durationMetricsWithData([.syncLag])
   }
 
-  private func distribution(_ kind: ChartKind, of metric: Metric) -> DistributionChart {
+  private func distributionChart(_ kind: ChartKind, of metric: Metric) -> DistributionChart {
     DistributionChart(kind: kind, metric: metric, outcomes: outcomes, frame: frame)
   }
 
-  private func timeline(of metric: Metric) -> TimelineChart? {
+  private func timelineChart(of metric: Metric) -> TimelineChart? {
     runs.map { TimelineChart(metric: metric, outcomes: outcomes, runs: $0, frame: frame) }
   }
 

@@ -10,18 +10,18 @@ struct TimeAxis {
     (self.duration, self.columns) = (Swift.max(1, duration), columns)
   }
 
-  /// The cell column of an instant; outside instants go to the ends.
-  func column(_ time: Int64) -> Int { place(time, of: columns) }
+  /// Returns the terminal column of `time`, clamped to the ends of the axis.
+  func column(_ time: Int64) -> Int { position(of: time, dotCount: columns) }
 
-  /// The place of an instant among `count` dots.
-  func place(_ time: Int64, of count: Int) -> Int {
+  /// Returns the index of the dot nearest to `time` on an axis that is `count` dots wide.
+  func position(of time: Int64, dotCount count: Int) -> Int {
     let held = Int128(Swift.min(Swift.max(time, 0), duration))
     let twice = held * Int128(2 * (count - 1)) + Int128(duration)
     return Int(twice / (2 * Int128(duration)))
   }
 
   /// Returns the highest value of `series` in each column; nil where it has none.
-  func maxima(of series: SeriesRecord) -> [Int64?] {
+  func columnMaxima(of series: SeriesRecord) -> [Int64?] {
     let values = series.values
     let (step, count) = (Int128(max(1, series.step)) * Int128(columns), values.count)
     return (0..<Int128(columns)).map { column in
@@ -42,13 +42,13 @@ struct TimeAxis {
   }
 
   /// Ticks at the smallest round step that is at least eight columns wide.
-  var ticks: [Tick] {
+  var ticks: [AxisTick] {
     let unit = unit
     let step = LogAxis.roundNumbers.first { step in
       Int128(step) * Int128(unit.size) * Int128(columns - 1) >= 8 * Int128(duration)
     }
     return stride(from: 0, through: duration / unit.size, by: Int(step ?? .max)).map {
-      Tick(Double($0 * unit.size) / Double(duration), "\($0) \(unit.name)")
+      AxisTick(Double($0 * unit.size) / Double(duration), "\($0) \(unit.name)")
     }
   }
 }

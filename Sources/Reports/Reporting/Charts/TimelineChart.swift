@@ -1,18 +1,19 @@
 import Results
 import Text
 
-/// Latency over time on shared axes, above lanes for throughput, failures, faults and leaders.
+/// Latency over time on shared axes, above one-line strips for throughput, failures, faults and
+/// leaders.
 struct TimelineChart {
   let metric: Metric
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
-  let frame: Frame
+  let frame: ReportFrame
 
-  private typealias Source = ChartPanel.Source
-  private typealias Curve = (series: SeriesRecord, pen: Pen, label: String)
+  private typealias CurveSource = ChartPanel.CurveSource
+  private typealias Curve = (series: SeriesRecord, pen: CurvePen, label: String)
   /// A row below the plot: its left label, its lines for a given time axis, and its right label.
-  private typealias Lane = (
+  private typealias RowBelowPlot = (
     left: String, cells: (TimeAxis) -> [String], right: String, style: Style
   )
 
@@ -21,18 +22,18 @@ struct TimelineChart {
   func lines(rows: Int? = nil) -> [Line] {
     var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
     if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
-      panels = [ChartPanel.allClients(outcomes, metric)]
+      panels = [ChartPanel.curvePerScenario(outcomes, metric)]
     }
     let sources =
-      panels.count == 1 ? panels[0].sources : ChartPanel.allClients(outcomes, metric).sources
+      panels.count == 1 ? panels[0].sources : ChartPanel.curvePerScenario(outcomes, metric).sources
     let plots = panels.map(restrictedToSlowestRegion).flatMap {
       self.plots(of: $0, isBrief: rows != nil || panels.count > 1)
     }
     guard frame.draws else {
-      return joined(plots.map { frame.title($0.title + seedSuffix) + table($0.curves) })
+      return joined(plots.map { frame.titleLines($0.title + seedSuffix) + maximaTable($0.curves) })
     }
-    let lanes = self.lanes(sources, isBrief: rows != nil)
-    let plot = Plot(
+    let lanes = rowsBelowPlot(sources, isBrief: rows != nil)
+    let plot = TerminalPlot(
       frame, left: lanes.map(\.left),
       right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.right))
     let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
@@ -40,14 +41,17 @@ struct TimelineChart {
     let axis = LogAxis(covering: values)
     let below =
       lanes.flatMap { lane in
-        lane.cells(time).map { plot.lane(lane.left, $0, lane.right, style: lane.style) }
-      } + plot.axis(time.ticks) + (rows == nil ? legend : [])
-    let height = rows ?? frame.plotRows(panels: plots.count, beside: below.count + plots.count)
+        lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
+      } + plot.xAxisLines(time.ticks) + (rows == nil ? legend : [])
+    let height =
+      rows ?? frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
-        Plot.Curve(heights: heights(series, time, axis, plot.dotColumns), pen: pen, label: label)
+        TerminalPlot.Curve(
+          heights: curveHeights(series, time, axis, dotColumns: plot.dotColumns), pen: pen,
+          label: label)
       }
-      return frame.title("\(title) (log scale\(seedSuffix))")
+      return frame.titleLines("\(title) (log scale\(seedSuffix))")
         + plot.lines(drawn, ticks: axis.ticks, rows: height)
     }
     return above.isEmpty ? [] : above + below
@@ -66,7 +70,7 @@ struct TimelineChart {
     }
     guard let region = slowest?.users.region else { return panel }
     let narrowed = panel.restricted(
-      to: Labels(.region, region), " from \(outcomes[0].withoutProvider(region))")
+      to: Labels(.region, region), titleSuffix: " from \(outcomes[0].withoutProvider(region))")
     return narrowed.sources.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
   }
 
@@ -76,17 +80,23 @@ struct TimelineChart {
     return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
   }
 
-  private func series(_ metric: Metric, _ statistic: Statistic, of source: Source) -> SeriesRecord?
+  private func series(_ metric: Metric, _ statistic: Statistic, of source: CurveSource)
+    -> SeriesRecord?
   {
     runs[source.scenario].series.first {
       $0.metric == metric && $0.statistic == statistic && $0.labels == source.filter
     }
   }
 
-  /// Returns one plot with the median and the p99 of a single source, or else a plot for each.
+  /// Returns one plot with both median and p99 if the panel has a single curve source. Otherwise
+  /// returns a plot of the medians and, unless `isBrief`, one of the p99s.
   private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Curve])] {
-    func curve(_ statistic: Statistic, _ source: Source, _ name: String, _ pen: Pen) -> Curve? {
-      series(metric, statistic, of: source).map { ($0, pen, frame.endLabel(name, pen: pen, of: 2)) }
+    func curve(_ statistic: Statistic, _ source: CurveSource, _ name: String, _ pen: CurvePen)
+      -> Curve?
+    {
+      series(metric, statistic, of: source).map {
+        ($0, pen, frame.curveEndLabel(name, pen: pen, curveCount: 2))
+      }
     }
     let title = "\(metric.entry.title)\(panel.titleSuffix) over time"
     let statistics: [(String, Statistic)] = [("median", .p50), ("tail (p99)", .p99)]
@@ -99,15 +109,17 @@ struct TimelineChart {
     return plots.map { ($0, $1.compactMap(\.self)) }.filter { !$0.curves.isEmpty }
   }
 
-  /// Returns the height at each dot column, with straight lines between the middles of the steps.
-  private func heights(_ series: SeriesRecord, _ time: TimeAxis, _ axis: LogAxis, _ count: Int)
+  /// Returns the height at each dot column, interpolating linearly between the samples of `series`.
+  private func curveHeights(
+    _ series: SeriesRecord, _ time: TimeAxis, _ axis: LogAxis, dotColumns count: Int
+  )
     -> [Double?]
   {
     var heights = [Double?](repeating: nil, count: count)
     var previous: (x: Int, y: Double)?
     for (index, value) in series.values.enumerated() {
-      let x = time.place(
-        Int64(clamping: Int128(series.step) * Int128(2 * index + 1) / 2), of: count)
+      let x = time.position(
+        of: Int64(clamping: Int128(series.step) * Int128(2 * index + 1) / 2), dotCount: count)
       defer { previous = value.map { (x, axis.position($0)) } }
       guard let y = value.map(axis.position) else { continue }
       heights[x] = max(y, heights[x] ?? y)
@@ -122,48 +134,53 @@ struct TimelineChart {
 
   // MARK: Lanes
 
-  /// Returns the lanes for throughput, failures, faults and leaders. With `isBrief`, returns only
-  /// failures and faults.
-  private func lanes(_ sources: [Source], isBrief: Bool) -> [Lane] {
-    let scenarios = ChartPanel.allClients(outcomes, metric).sources
-    let failures = sources.compactMap { source -> Lane? in
+  /// Returns the rows below the plot for throughput, failures, faults and leaders. With `isBrief`,
+  /// returns only failures and faults.
+  private func rowsBelowPlot(_ sources: [CurveSource], isBrief: Bool) -> [RowBelowPlot] {
+    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
+    let failures = sources.compactMap { source -> RowBelowPlot? in
       guard var series = series(.okRatio, .value, of: source) else { return nil }
       series.values = series.values.map { $0.map { 1_000_000 - $0 } }
       guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
-      return ("% failed", { bars(series, full: 1_000_000, $0) }, source.name, source.pen.style)
+      return (
+        "% failed", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, source.pen.style
+      )
     }
     let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
-    let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> Lane in
+    let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> RowBelowPlot in
       let (run, most) = (runs[source.scenario], !isBrief ? 4 : isShared ? 2 : 1)
       let name = isShared ? "" : source.name
       return ("faults", { FaultLanes(axis: $0, run: run).lanes(atMost: most) }, name, .plain)
     }
     guard !isBrief else { return failures + faults }
-    let rates = scenarios.compactMap { source -> Lane? in
+    let rates = scenarios.compactMap { source -> RowBelowPlot? in
       series(.okRate, .value, of: source).map { series in
         let style = outcomes.count > 1 ? source.pen.style : .plain
-        return ("ok/s", { bars(series, full: fullScaleRate, $0) }, source.name, style)
+        return ("ok/s", { sparkline(series, fullScale: fullScaleRate, $0) }, source.name, style)
       }
     }
     return rates + failures + faults + scenarios.flatMap(leaderLanes)
   }
 
-  /// The throughput that fills a lane, in thousandths per second.
+  /// The throughput at which a sparkline bar has full height, in thousandths per second.
   private var fullScaleRate: Int64 {
     let rates = runs.flatMap(\.series).filter { $0.metric == .okRate }.flatMap(\.values)
     return LogAxis(covering: [1_000] + rates.compactMap(\.self)).high
   }
 
-  /// Returns a line with a bar for each column of `axis`. The value `full` fills a cell.
-  private func bars(_ series: SeriesRecord, full: Int64, _ axis: TimeAxis) -> [String] {
-    let cells = axis.maxima(of: series).map { value in
-      frame.charset.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
+  /// Returns a line with a bar for each column of `axis`. The value `fullScale` fills a cell.
+  private func sparkline(_ series: SeriesRecord, fullScale: Int64, _ axis: TimeAxis) -> [String] {
+    let cells = axis.columnMaxima(of: series).map { value in
+      frame.charset.verticalBar(
+        eighths: Int(clamping: (Int128(value ?? 0) * 8 + Int128(fullScale) - 1) / Int128(fullScale))
+      )
     }
     return [String(cells)]
   }
 
-  /// Returns a lane for a single cluster, or for each of up to four whose leader changed.
-  private func leaderLanes(of source: Source) -> [Lane] {
+  /// Returns rows that show the leader over time: for the only cluster, or for up to four clusters
+  /// whose leader changed.
+  private func leaderLanes(of source: CurveSource) -> [RowBelowPlot] {
     let all = source.outcome.clusters.map {
       runs[source.scenario].leaders(of: $0.name, until: .max)
     }
@@ -187,14 +204,16 @@ struct TimelineChart {
   private var legend: [Line] {
     let rate = Quantity.rate.shortText(fullScaleRate)
     let items = ["A full bar is \(rate) answered (ok/s) or 100% failed.", "? marks no leader."]
-    return frame.legend(outcomes) + folded(items, to: frame.options.width, gap: 1)
+    return frame.scenarioLegend(outcomes) + folded(items, to: frame.options.width, gap: 1)
   }
 
   /// Returns the highest value of each curve in each tenth of the run.
-  private func table(_ curves: [Curve]) -> [Line] {
+  private func maximaTable(_ curves: [Curve]) -> [Line] {
     let duration = outcomes.longestDuration
-    let maxima = curves.map { TimeAxis(duration: duration, columns: 10).maxima(of: $0.series) }
-    let scale = frame.scale(.duration, for: maxima.joined().compactMap(\.self))
+    let maxima = curves.map {
+      TimeAxis(duration: duration, columns: 10).columnMaxima(of: $0.series)
+    }
+    let scale = frame.displayUnit(.duration, for: maxima.joined().compactMap(\.self))
     var table = ReportTable(
       "maximum from", labels: (0..<10).map { PlainNumber.duration(duration / 10 * $0) })
     for (curve, values) in zip(curves, maxima) {

@@ -3,11 +3,11 @@ import Results
 /// The bytes and messages between regions by purpose, extrapolated to one day, and their cost.
 struct TrafficTable {
   let outcomes: [Outcome]
-  let frame: Frame
+  let frame: ReportFrame
 
   func lines() -> [Line] {
     table.map {
-      frame.title("Cross-region traffic per day at this load") + $0.lines(in: frame.width)
+      frame.titleLines("Cross-region traffic per day at this load") + $0.lines(in: frame.width)
     } ?? []
   }
 
@@ -20,7 +20,7 @@ struct TrafficTable {
     var table = ReportTable(
       "purpose", labels: kinds + ["total"] + (price == nil ? [] : ["cost per month"]))
     for (index, outcome) in outcomes.enumerated() {
-      let bytes = groups.map { perDay(.wanBytes, of: $0, in: outcome) }
+      let bytes = groups.map { dailyTotal(.wanBytes, of: $0, in: outcome) }
       let cost =
         price.map { [Self.cost(ofBytes: Int128(bytes[kinds.count]) * 30, price: $0)] } ?? []
       var column = ReportTable.Column(title: "bytes", preferred: 12)
@@ -30,7 +30,7 @@ struct TrafficTable {
       table.add(column, bytes.map { $0 == 0 ? "-" : Quantity.bytes.text($0) } + cost)
       // There is no room for the messages of more than two scenarios.
       guard outcomes.count < 3 else { continue }
-      let messages = groups.map { perDay(.wanMessages, of: $0, in: outcome) }
+      let messages = groups.map { dailyTotal(.wanMessages, of: $0, in: outcome) }
       let texts = messages.map { $0 == 0 ? "-" : Quantity.count.text($0) } + cost.map { _ in "" }
       table.add(.number("messages", preferred: 9), texts)
     }
@@ -38,7 +38,7 @@ struct TrafficTable {
   }
 
   /// Returns the sum of `metric` for the purposes `kinds`, per day of measured time.
-  private func perDay(_ metric: Metric, of kinds: [String], in outcome: Outcome) -> Int64 {
+  private func dailyTotal(_ metric: Metric, of kinds: [String], in outcome: Outcome) -> Int64 {
     let time = outcome.runs.reduce(Int128(0)) {
       $0 + Int128(max(1, $1.endTime - outcome.measurementStart(of: $1)))
     }

@@ -6,9 +6,9 @@ import Text
 struct ComparisonTable {
   let comparison: Comparison
   private let judgements: [Judgement]
-  private let frame: Frame
+  private let frame: ReportFrame
 
-  init(_ outcomes: [Outcome], _ judgements: [Judgement], _ frame: Frame) {
+  init(_ outcomes: [Outcome], _ judgements: [Judgement], _ frame: ReportFrame) {
     comparison = Comparison(outcomes, frame.options)
     (self.judgements, self.frame) = (judgements, frame)
   }

@@ -58,7 +58,7 @@ enum JUnitReport {
       text: violations.joined(separator: "; "))
     return [safety]
       + judgement.items.map { item in
-        let (limit, actual, seeds) = item.figures(.auto)
+        let (limit, actual, seeds) = item.figureTexts(.auto)
         var testCase = TestCase(name: "\(item.rule.subjectText) \(limit)")
         switch item.verdict {
         case .met: break

@@ -108,7 +108,7 @@ enum TraceEvents {
     let unit = series.statistic == .count ? Metric.Unit.count : series.metric.entry.unit
     return series.values.enumerated().compactMap { step, value in
       guard let value else { return nil }
-      let number = JSONNode.object([(unit.display.name, .verbatim(unit.displayed(value)))])
+      let number = JSONNode.object([(unit.display.name, .verbatim(unit.textInDisplayUnit(value)))])
       return track.event("C", name, at: Int64(step) * series.step, ("args", number))
     }
   }

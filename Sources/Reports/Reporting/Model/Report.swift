@@ -24,9 +24,10 @@ struct PageCover {
   var alerts: [String] = []
   /// The opening sentence, followed by the paragraphs that come after the tiles.
   var summary: [String]
-  var tiles: [Tile] = []
-  /// The result of the scenarios' expectations; nil if they have none. A failure is an alert. A
-  /// success is only small print, because a scenario may well expect downtime.
+  var tiles: [KeyFigureTile] = []
+  /// The result of the scenarios' expectations; nil if they have none. A failure is shown as an
+  /// alert. A success is shown only in the footer, because a scenario that passes may still have
+  /// downtime.
   var verdict: (text: String, hasPassed: Bool)?
   /// The paragraphs of small print at the end of the page.
   var footer: [String] = []
@@ -78,11 +79,11 @@ enum ReportBlock {
   case code(String)
   case lineChart(LineChart)
   /// Waterfall charts, side by side where there is room (HTML only).
-  case waterfalls([Waterfall])
+  case waterfalls([WaterfallChart])
   case barTable(BarTable)
   case memberMap(MemberMap)
   /// Replays that share one time slider, side by side where there is room (HTML only).
-  case replays([Replay])
+  case replays([ReplayView])
 
   /// Returns a block whose content is computed and shown only in `format`.
   static func only(
@@ -94,8 +95,8 @@ enum ReportBlock {
     texts.filter { !$0.isEmpty }.map { .paragraph($0, isLiteral: isLiteral) }
   }
 
-  /// Returns the blocks that this one stands for in `format`. Restricted blocks are expanded or
-  /// dropped, and groups remain only on a terminal.
+  /// Returns this block flattened for `format`: a `restricted` block becomes its content or
+  /// nothing, and a `group` becomes its members except on a terminal.
   fileprivate func resolved(for format: ReportFormat) -> [ReportBlock] {
     switch self {
     case .restricted(let formats, let blocks):
@@ -111,13 +112,13 @@ enum ReportBlock {
 /// The results of a command, which can be presented as a `Report`.
 package protocol Reportable {
   /// Returns the report, with its tables and charts sized for `frame`.
-  func report(in frame: Frame) -> Report
+  func report(in frame: ReportFrame) -> Report
 }
 
 extension Reportable {
   /// Returns the report as terminal text, Markdown or a self-contained HTML page.
   package func rendered(as format: ReportFormat, _ options: ReportOptions) -> String {
-    let frame = Frame(options, format)
+    let frame = ReportFrame(options, format)
     let report = report(in: frame)
     return switch format {
     case .terminal: TerminalRenderer(report, in: frame).text

@@ -6,11 +6,11 @@ struct KeyFigures {
   let facts: [ServiceFacts]
 
   /// The first four figures that were measured, in a fixed order of preference.
-  var tiles: [Tile] {
+  var tiles: [KeyFigureTile] {
     let kinds = facts.kinds
     let medians = kinds.prefix(2).map { latencyTile($0, isTail: false) }
     let isDisrupted = facts.contains { $0.hasFaults || $0.hasFailures }
-    var all: [Tile?] = failover + medians.prefix(1)
+    var all: [KeyFigureTile?] = failover + medians.prefix(1)
     all += isDisrupted ? [downtime, failedRequests] : []
     all += [staleReads ?? replicationLag] + medians.dropFirst()
     all += kinds.prefix(1).map { latencyTile($0, isTail: true) }
@@ -19,15 +19,15 @@ struct KeyFigures {
   }
 
   /// Returns a tile with a value for each scenario; nil if none has one.
-  private func tile(_ label: String, _ texts: [String?], note: String) -> Tile? {
+  private func tile(_ label: String, _ texts: [String?], note: String) -> KeyFigureTile? {
     guard texts.contains(where: { $0 != nil }) else { return nil }
     let cells = texts.map { $0 ?? "n/a" }
-    let values = zip(facts.map(\.outcome).pageNames, cells).map { $0.labeling($1) }
+    let values = zip(facts.map(\.outcome).pageNames, cells).map { $0.withText($1) }
     let best = ParsedQuantity.bestIndexes(of: cells, worst: ["overloaded", "never"])
-    return Tile(label: label, values: values, best: best, note: note)
+    return KeyFigureTile(label: label, values: values, best: best, note: note)
   }
 
-  private func latencyTile(_ kind: ServiceKind, isTail: Bool) -> Tile? {
+  private func latencyTile(_ kind: ServiceKind, isTail: Bool) -> KeyFigureTile? {
     let ranges = facts.map { $0.range(of: kind, isTail ? \.p99 : \.median) }
     let texts = zip(facts, ranges).map { facts, range in
       !facts.hasFaults && facts.isOverloaded ? "overloaded" : range.map(PlainNumber.span)
@@ -40,18 +40,18 @@ struct KeyFigures {
     return tile("\(isTail ? "Tail " : "")\(kind.noun) latency".capitalizedFirst, texts, note: note)
   }
 
-  private var downtime: Tile? {
+  private var downtime: KeyFigureTile? {
     let texts = facts.map { $0.gaps.first?.textWithOperation ?? ($0.users.isEmpty ? nil : "none") }
     let scope = facts.contains { $0.users.count > 1 } ? ", in the worst-hit region" : ""
     return tile("Downtime", texts, note: "Time without a successful response\(scope)")
   }
 
-  private var failedRequests: Tile? {
+  private var failedRequests: KeyFigureTile? {
     tile(
       "Failed requests", facts.map { $0.failureRate() }, note: "Share of all requests in the run")
   }
 
-  private var staleReads: Tile? {
+  private var staleReads: KeyFigureTile? {
     let found = facts.map { StaleReadSummary($0.outcome) }
     guard found.contains(where: { $0?.share ?? 0 > 0 }) else { return nil }
     let objects = found.contains { $0?.isOfOthers == true } ? " of other regions' objects" : ""
@@ -60,7 +60,7 @@ struct KeyFigures {
       note: "Share of reads\(objects) that return outdated data")
   }
 
-  private var replicationLag: Tile? {
+  private var replicationLag: KeyFigureTile? {
     let texts = facts.map { ReplicationSummary($0.outcome)?.medianText }
     return tile(
       "Replication lag", texts, note: "Median time until a change reaches another cluster")
@@ -68,19 +68,19 @@ struct KeyFigures {
 
   /// The failover figures of compared federations; empty unless clients call services during
   /// faults.
-  private var failover: [Tile?] {
+  private var failover: [KeyFigureTile?] {
     guard facts.count > 1, let failover = FailoverComparison(facts.map(\.outcome)),
       !failover.sentences.isEmpty
     else { return [] }
-    func times(_ time: (RegionalImpact) -> Int64?) -> [String?] {
+    func durationTexts(_ time: (RegionalImpact) -> Int64?) -> [String?] {
       failover.memberFaults.map {
         $0.regions.isEmpty ? nil : time($0).map(PlainNumber.duration) ?? "never"
       }
     }
-    let detection = times { $0.time(until: .detected) }
+    let detection = durationTexts { $0.time(until: .detected) }
     return [
       tile("Detection time", detection, note: "Until a lost member cluster is detected"),
-      tile("Failover time", times(\.failoverTime), note: "Until other clusters take over"),
+      tile("Failover time", durationTexts(\.failoverTime), note: "Until other clusters take over"),
       tile(
         "Failed calls in a cluster outage", failover.memberFaults.map(\.failedCallsText),
         note: "Service calls that fail after a fault at a member cluster"),

@@ -13,11 +13,11 @@ struct PageCharts {
     }
     guard let metric else { return [] }
     let histograms = outcomes.map { $0.histogram(metric) }
-    let ranks = NinesAxis(for: histograms)
+    let ranks = PercentileAxis(for: histograms)
     let values = histograms.map {
-      $0.count > 0 ? $0.quantiles(partsPerMillion: ranks.ranks(201)) : []
+      $0.count > 0 ? $0.quantiles(partsPerMillion: ranks.percentileRanks(count: 201)) : []
     }
-    let axis = PageAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
+    let axis = HTMLYAxis(covering: Array(values.joined()), .duration, isLogarithmic: true)
     let curves = zip(outcomes.pageNames, values).map { name, values in
       LineChart.Curve(
         name: name,
@@ -42,14 +42,15 @@ struct PageCharts {
   }
 
   /// A duration and its consecutive parts, in nanoseconds.
-  private typealias Breakdown = (
+  private typealias DurationBreakdown = (
     name: BadgedName, total: Int64, parts: [(String, Int64)], note: String
   )
 
   /// The downtime by stage: of up to four regions of one scenario, or of the worst region of each
   /// of several.
-  private var downtimeBreakdown: Waterfall? {
-    let breakdowns = zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [Breakdown] in
+  private var downtimeBreakdown: WaterfallChart? {
+    let breakdowns = zip(outcomes, outcomes.pageNames).flatMap {
+      outcome, name -> [DurationBreakdown] in
       let facts = ServiceFacts(outcome: outcome)
       return facts.gaps.prefix(outcomes.count == 1 ? 4 : 1).compactMap { gap in
         var name = name
@@ -69,8 +70,8 @@ struct PageCharts {
 
   /// Returns the mean latency of `operation` by component: for each region of one scenario, or for
   /// each of several scenarios.
-  private func latencyBreakdown(_ operation: Attribution.Operation) -> Waterfall? {
-    func split(_ name: BadgedName, _ source: WhySplit, note: String = "") -> Breakdown {
+  private func latencyBreakdown(_ operation: Attribution.Operation) -> WaterfallChart? {
+    func breakdown(_ name: BadgedName, _ source: WhySplit, note: String = "") -> DurationBreakdown {
       let causes = WhyCause.allCases.map { ($0.entry.name, $0.time(in: source.mean)) }
       return (name, source.meanTotal, Array(causes.sorted { $0.1 > $1.1 }.prefix(4)), note)
     }
@@ -78,12 +79,12 @@ struct PageCharts {
     let title = "Mean \(operation.quantity)" + (isBefore ? " before the fault" : "")
     guard outcomes.count == 1 else {
       let breakdowns = zip(outcomes, outcomes.pageNames).compactMap { outcome, name in
-        WhySplit.whole(of: outcome, operation).map { split(name, $0) }
+        WhySplit.whole(of: outcome, operation).map { breakdown(name, $0) }
       }
       return waterfall("\(title), all regions", breakdowns)
     }
     let breakdowns = WhySplit.all(of: outcomes[0], operation).map {
-      split(BadgedName($0.label, style: .series(0)), $0, note: $0.sentence(operation))
+      breakdown(BadgedName($0.label, style: .series(0)), $0, note: $0.sentence(operation))
     }
     return waterfall(
       "\(title), by \(operation == .watch ? "watcher" : "client") region", breakdowns)
@@ -91,7 +92,7 @@ struct PageCharts {
 
   /// Returns a chart of `breakdowns` on one scale; nil if all are zero. Parts under 3% of their
   /// total are combined as "other".
-  private func waterfall(_ title: String, _ breakdowns: [Breakdown]) -> Waterfall? {
+  private func waterfall(_ title: String, _ breakdowns: [DurationBreakdown]) -> WaterfallChart? {
     guard let longest = breakdowns.map(\.total).max(), longest > 0 else { return nil }
     let totals = breakdowns.map { split in
       var shown = split.parts.filter { $0.1 > split.total / 33 }
@@ -100,8 +101,8 @@ struct PageCharts {
       if shown.count == 1 { shown[0].1 = split.total }
       let parts = shown.map { ($0, PlainNumber.duration($1), Double($1) / Double(longest)) }
       let total = PlainNumber.duration(split.total)
-      return Waterfall.Total(name: split.name, value: total, parts: parts, note: split.note)
+      return WaterfallChart.Total(name: split.name, value: total, parts: parts, note: split.note)
     }
-    return Waterfall(title: title, totals: totals)
+    return WaterfallChart(title: title, totals: totals)
   }
 }

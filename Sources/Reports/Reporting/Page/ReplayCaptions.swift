@@ -10,19 +10,19 @@ struct ReplayCaptions {
   /// Describes up to six events: "us-east-1 is lost; us-east-1a and us-east-1b go down".
   func describe(_ events: [TimelineEvent]) -> String {
     let started = events.filter { $0.kind == .faultStarted }.map(\.fault)
-    var parts = events.filter(\.startsDisruption).map(startClause)
+    var parts = events.filter(\.startsDisruption).map(disruptionStartClause)
     parts += events.filter { $0.kind == .faultEnded && !started.contains($0.fault) }
       .map { "the fault \"\($0.text)\" ends" }
     parts += events.filter { $0.kind == .stepEnded }.map { "the step \"\($0.text)\" ends" }
-    parts.append(memberClause(events, .crash, ("goes down", "go down")))
-    parts.append(memberClause(events, .restart, ("restarts", "restart")))
-    parts = (parts + events.map(leaderClause)).filter { !$0.isEmpty }.distinct
+    parts.append(memberEventClause(events, .crash, ("goes down", "go down")))
+    parts.append(memberEventClause(events, .restart, ("restarts", "restart")))
+    parts = (parts + events.map(leaderChangeClause)).filter { !$0.isEmpty }.distinct
     return parts.prefix(6).joined(separator: "; ")
       + (parts.count > 6 ? "; and \(counted(parts.count - 6, "more event"))" : "")
   }
 
   /// Returns the start of a fault or step as a clause.
-  private func startClause(_ event: TimelineEvent) -> String {
+  private func disruptionStartClause(_ event: TimelineEvent) -> String {
     let clause =
       event.kind == .faultStarted && outcome.faults.indices.contains(event.fault)
       ? outcome.faults[event.fault].clause
@@ -31,7 +31,7 @@ struct ReplayCaptions {
   }
 
   /// Returns a clause about the members that have an event of `kind`; empty if none has.
-  private func memberClause(
+  private func memberEventClause(
     _ events: [TimelineEvent], _ kind: TimelineEvent.Kind,
     _ verb: (singular: String, plural: String)
   ) -> String {
@@ -41,7 +41,7 @@ struct ReplayCaptions {
   }
 
   /// Returns a change of leadership as a clause; empty for any other event.
-  private func leaderClause(_ event: TimelineEvent) -> String {
+  private func leaderChangeClause(_ event: TimelineEvent) -> String {
     let cluster = hasOneCluster ? "" : " in \(outcome.withoutProvider(event.cluster))"
     return switch event.kind {
     case .leaderElected: "\(event.subject) is elected leader\(cluster)"
@@ -52,7 +52,7 @@ struct ReplayCaptions {
   }
 
   /// Describes the state at `time`: "The cluster has no leader. Active fault: us-east-1 is lost."
-  func status(at time: Int64) -> String {
+  func statusText(at time: Int64) -> String {
     let clusters = outcome.clusters.map(\.name)
     let leaderless = clusters.filter { history.leader(of: $0, at: time) == nil }
     var text =

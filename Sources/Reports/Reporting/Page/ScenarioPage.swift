@@ -5,9 +5,9 @@ import SimKernel
 struct ScenarioPage {
   private let report: ScenarioReport
   private let summary: ReportSummary
-  private let frame: Frame
+  private let frame: ReportFrame
 
-  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: Frame) {
+  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
     (self.report, self.summary, self.frame) = (report, summary, frame)
   }
 
@@ -52,8 +52,8 @@ struct ScenarioPage {
       : "Comparison of \(counted(outcomes.count, outcomes.common(\.deploymentKind) ?? "scenario"))"
   }
 
-  /// The effect of a single scenario's faults; nil if there is none, or if a violation or an
-  /// overload matters more.
+  /// The opening sentence about the downtime that a single scenario's faults cause; nil if they
+  /// cause none, or if the run has an invariant violation or is overloaded.
   private var downtimeSentence: String? {
     let facts = ServiceFacts(outcome: outcomes[0])
     guard facts.hasFailures, !facts.failsOnlyAfterwards, judgements.violationCount == 0,
@@ -64,9 +64,9 @@ struct ScenarioPage {
     }
   }
 
-  /// Returns the sentence that says which scenario wins on which tile; nil if none wins on any, or
-  /// if an overload matters more.
-  private func winnersSentence(_ tiles: [Tile]) -> String? {
+  /// Returns the sentence that says which scenario is best on which key figure; nil if none is best
+  /// on any, or if a scenario is overloaded.
+  private func winnersSentence(_ tiles: [KeyFigureTile]) -> String? {
     guard outcomes.allSatisfy({ Overload(ofRequestsIn: $0) == nil }) else { return nil }
     let winners = tiles.map(\.best).filter { !$0.isEmpty }.distinct
     let clauses = winners.enumerated().map { index, best in
@@ -102,9 +102,9 @@ struct ScenarioPage {
   /// The collapsed sections at the end of the page.
   var appendix: [ReportSection] {
     let sections: [(String, () -> [ReportBlock])] = [
-      ("Round trips between regions", roundTrips), ("Traffic between regions", traffic),
-      ("Setup and sources", setup),
-      (report.isComparison ? "Scenario files" : "Scenario file", files),
+      ("Round trips between regions", roundTripTables), ("Traffic between regions", trafficBlocks),
+      ("Setup and sources", setupBlocks),
+      (report.isComparison ? "Scenario files" : "Scenario file", scenarioSourceBlocks),
     ]
     return sections.map { title, blocks in
       ReportSection(title, in: [.html], isCollapsed: true, blocks())
@@ -116,7 +116,8 @@ struct ScenarioPage {
     let opening = ReportBlock.paragraphs(
       [outcomes[0].question] + summary.paragraphs + summary.presets)
     let expectations = ExpectationTable(outcomes: outcomes, judgements: judgements, frame: frame)
-    return opening + report.overview(frame, maxLines: 60) + ReportBlock.paragraphs(summary.notes)
+    return opening + report.overviewTables(frame, maxLines: 60)
+      + ReportBlock.paragraphs(summary.notes)
       + violations + publishedClaim + expectations.blocks
   }
 
@@ -137,19 +138,20 @@ struct ScenarioPage {
 
   /// A replay of one run of each scenario, on shared axes.
   private var replays: [ReportBlock] {
-    let runs = outcomes.enumerated().compactMap { index, outcome -> RunReplay? in
+    let runs = outcomes.enumerated().compactMap { index, outcome -> ReplayViewBuilder? in
       guard let run = outcome.chartedRun(judgements.dropFirst(index).first) else { return nil }
       var name = outcomes.pageNames[index]
       name.detail =
         "seed \(run.seed)" + (outcome.runs.count > 1 ? ", one of \(outcome.runs.count) runs" : "")
       let history = MemberHistory(outcome, run)
-      return RunReplay(name: name, history: history, duration: max(1, outcomes.longestDuration))
+      return ReplayViewBuilder(
+        name: name, history: history, duration: max(1, outcomes.longestDuration))
     }.filter(\.hasLeaders)
     guard !runs.isEmpty else { return [] }
     let hint =
       "Drag the slider or a chart to see the state at any time."
       + (runs.count > 1 ? " The timelines move together and share their axes." : "")
-    return [.smallPrint(hint), .replays(runs.map { $0.replay(among: runs) })]
+    return [.smallPrint(hint), .replays(runs.map { $0.replay(sharingAxesWith: runs) })]
   }
 
   /// The published result that the first scenario reproduces; empty if it has none.
@@ -159,7 +161,7 @@ struct ScenarioPage {
   }
 
   /// Returns a shaded table for each distinct matrix of round trips.
-  private func roundTrips() -> [ReportBlock] {
+  private func roundTripTables() -> [ReportBlock] {
     outcomes.filter { 2...24 ~= $0.regions.count }.withDistinctRoundTrips.map { outcome in
       let names = outcome.regions.map(outcome.withoutProvider)
       var table = ReportTable("From")
@@ -168,21 +170,21 @@ struct ScenarioPage {
       table.rows = zip(names, outcome.roundTrips).map { name, times in
         [Span(name)]
           + times.prefix(names.count).map {
-            Span(PlainNumber.duration($0), .shade(HeatmapChart.shade(of: $0)))
+            Span(PlainNumber.duration($0), .shade(HeatmapChart.shadeLevel(of: $0)))
           }
       }
       return .table(table)
     }
   }
 
-  private func traffic() -> [ReportBlock] {
+  private func trafficBlocks() -> [ReportBlock] {
     var table = TrafficTable(outcomes: outcomes, frame: frame).table
     table?.caption = "Traffic by purpose, extrapolated to one day"
     return table.blocks
   }
 
   /// Returns the clusters, runs, faults and sources of each scenario.
-  private func setup() -> [ReportBlock] {
+  private func setupBlocks() -> [ReportBlock] {
     zip(outcomes, outcomes.pageNames).flatMap { outcome, name -> [ReportBlock] in
       (report.isComparison ? [.legend([name])] : []) + [
         .list(RunSetup(outcome: outcome, frame: frame).listItems)
@@ -191,7 +193,7 @@ struct ScenarioPage {
   }
 
   /// Returns the scenario files as they were given.
-  private func files() -> [ReportBlock] {
+  private func scenarioSourceBlocks() -> [ReportBlock] {
     outcomes.map(\.document).filter { !$0.isEmpty }.map { .code($0) }
   }
 }

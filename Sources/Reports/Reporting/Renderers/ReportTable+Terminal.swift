@@ -1,59 +1,64 @@
 import Text
 
 extension ReportTable {
-  /// The width to which row labels wrap before columns move.
+  /// The narrowest width to which row labels wrap before columns move to a second table.
   private static let minLabelWidth: Int = 18
-  /// The most lines of a title or label. Only a user's name can be longer, and it is cut.
+  /// The maximum number of lines of a wrapped title or label. Longer text is truncated.
   private static let maxLinesPerCell: Int = 3
 
   /// Returns the table laid out in `width` columns. Nothing is cut to make it fit: titles and row
   /// labels wrap, and columns that still have no room continue in a second table.
   func lines(in width: Int) -> [Line] {
     var shown = Array(columns.indices)
-    if widths(of: shown, in: width, mayWrap: false) == nil {
+    if columnWidths(of: shown, in: width, mayWrap: false) == nil {
       shown.removeAll { columns[$0].isOptional }
     }
     var blocks: [[Line]] = []
     while !shown.isEmpty {
       var kept = shown
-      while kept.count > 2, widths(of: kept, in: width) == nil {
+      while kept.count > 2, columnWidths(of: kept, in: width) == nil {
         let highest = kept.dropFirst().map { columns[$0].priority }.max()
         let others = kept.dropFirst().filter { columns[$0].priority != highest }
         kept = others.isEmpty ? kept.dropLast() : [0] + others
       }
       let forced = kept.map { $0 == 0 ? width / 2 : width - width / 2 - columns[$0].gap }
-      blocks.append(block(kept, widths(of: kept, in: width) ?? forced))
+      blocks.append(
+        tableLines(ofColumns: kept, widths: columnWidths(of: kept, in: width) ?? forced))
       shown = kept.count == shown.count ? [] : [0] + shown.filter { !kept.contains($0) }
     }
     return joined(blocks)
   }
 
   /// Returns the width of each of the `kept` columns; nil if they do not fit.
-  private func widths(of kept: [Int], in width: Int, mayWrap: Bool = true) -> [Int]? {
+  private func columnWidths(of kept: [Int], in width: Int, mayWrap: Bool = true) -> [Int]? {
     guard !kept.isEmpty else { return [] }
     let cells = kept.map { index in rows.map { $0[index].text.columns }.max() ?? 0 }
     let whole = zip(kept, cells).map { max(columns[$0].title.columns, $1) }
     let roomy = zip(kept, whole).map { max(columns[$0].preferred, $1) }
     let gaps = kept.dropFirst().reduce(0) { $0 + columns[$1].gap }
-    func fitted(_ widths: [Int], first: Int) -> [Int]? {
+    func widthsIfFitting(_ widths: [Int], minLabelWidth first: Int) -> [Int]? {
       let room = width - gaps - widths.dropFirst().reduce(0, +)
       return room < first ? nil : [fills ? room : min(room, roomy[0])] + widths.dropFirst()
     }
-    if let found = fitted(roomy, first: whole[0]) ?? fitted(whole, first: whole[0]) { return found }
+    if let found = widthsIfFitting(roomy, minLabelWidth: whole[0])
+      ?? widthsIfFitting(whole, minLabelWidth: whole[0])
+    {
+      return found
+    }
     for first in mayWrap ? [whole[0], min(whole[0], Self.minLabelWidth)] : [] {
       for limit in (8...max(8, min(40, whole.dropFirst().max() ?? 0))).reversed() {
         let wrapped = zip(kept, cells).map { index, cell in
           let title = Self.wrapped(columns[index].title, to: max(cell, limit))
           return title.contains { $0.hasSuffix("~") } ? width : max(cell, title.width)
         }
-        if let found = fitted(wrapped, first: first) { return found }
+        if let found = widthsIfFitting(wrapped, minLabelWidth: first) { return found }
       }
     }
     return nil
   }
 
   /// Returns the head, a rule and the rows of the `kept` columns.
-  private func block(_ kept: [Int], _ widths: [Int]) -> [Line] {
+  private func tableLines(ofColumns kept: [Int], widths: [Int]) -> [Line] {
     let rule = Line.rule(kept.dropFirst().reduce(widths.reduce(0, +)) { $0 + columns[$1].gap })
     func lines(_ cells: [Span], isHead: Bool = false) -> [Line] {
       let texts = zip(kept, widths).map { Self.wrapped(cells[$0].text, to: $1) }

@@ -3,10 +3,10 @@ import Text
 /// Renders a report as text for a terminal, with its width, character set and colors.
 struct TerminalRenderer {
   private let report: Report
-  private let frame: Frame
+  private let frame: ReportFrame
   private var options: ReportOptions { frame.options }
 
-  init(_ report: Report, in frame: Frame) { (self.report, self.frame) = (report, frame) }
+  init(_ report: Report, in frame: ReportFrame) { (self.report, self.frame) = (report, frame) }
 
   /// The text of the report, with a blank line between its blocks.
   var text: String {
@@ -29,9 +29,10 @@ struct TerminalRenderer {
 
   private func lines(of block: ReportBlock) -> [Line] {
     switch block {
-    case .paragraph(let text, _): report.wrapsAtAnySpace ? item(text, "") : frame.wrapped(text)
-    case .list(let items): items.flatMap { item($0, "- ") }
-    case .legend(let names): names.flatMap { item($0.text, $0.letter + " ") }
+    case .paragraph(let text, _):
+      report.wrapsAtAnySpace ? listItemLines(text, marker: "") : frame.wrapped(text)
+    case .list(let items): items.flatMap { listItemLines($0, marker: "- ") }
+    case .legend(let names): names.flatMap { listItemLines($0.text, marker: $0.letter + " ") }
     case .table(let table):
       frame.wrapped(table.caption)
         + table.lines(in: table.isFullWidth ? options.width : frame.width)
@@ -41,7 +42,7 @@ struct TerminalRenderer {
   }
 
   /// Returns the lines of a list item that starts with `marker` and has a hanging indent.
-  private func item(_ text: String, _ marker: String) -> [Line] {
+  private func listItemLines(_ text: String, marker: String) -> [Line] {
     text.folded(to: frame.width, head: marker, indent: marker.count).map { Line($0) }
   }
 
@@ -50,7 +51,7 @@ struct TerminalRenderer {
     var cells: [Span] = []
     var available = options.width
     for span in line.spans where available >= 0 {
-      let text = glyphs(span.text)
+      let text = printableText(span.text)
       cells.append(Span(text.cut(to: available), span.style))
       available -= text.columns
     }
@@ -62,24 +63,26 @@ struct TerminalRenderer {
   }
 
   private func colored(_ span: Span) -> String {
-    guard options.color, !span.text.isEmpty, let code = code(span.style) else { return span.text }
+    guard options.color, !span.text.isEmpty, let code = sgrCode(span.style) else {
+      return span.text
+    }
     return "\u{1B}[\(code)m\(span.text)\u{1B}[0m"
   }
 
-  /// The SGR parameters of a style; nil for the terminal's own colour.
-  private func code(_ style: Style) -> String? {
+  /// The ANSI escape (SGR) parameters of a style; nil for the terminal's own colour.
+  private func sgrCode(_ style: Style) -> String? {
     switch style {
     case .plain, .good, .best, .shade: nil
     case .title: "1"
     case .faint: "2"
-    case .series(let number): seriesCode(number)
-    case .bad: seriesCode(3).map { "1;\($0)" } ?? "1"
+    case .series(let number): sgrColorCode(ofSeries: number)
+    case .bad: sgrColorCode(ofSeries: 3).map { "1;\($0)" } ?? "1"
     }
   }
 
-  /// Searched so that the smallest difference is largest under normal, protan, deutan and tritan
-  /// vision, with a contrast of at least 4.5 to the background.
-  private func seriesCode(_ number: Int) -> String? {
+  /// Returns the ANSI color code of a scenario or curve; nil in the mono theme. The colors stay
+  /// distinct for color-blind readers and have a contrast ratio of at least 4.5 to the background.
+  private func sgrColorCode(ofSeries number: Int) -> String? {
     let index = number % 4
     switch options.theme {
     case .mono: return nil
@@ -89,8 +92,9 @@ struct TerminalRenderer {
     }
   }
 
-  /// Takes out what would control the terminal, and glyphs that the charset lacks.
-  private func glyphs(_ text: String) -> String {
+  /// Returns `text` without terminal control characters, and with ASCII replacements for chart
+  /// glyphs if the charset is ASCII.
+  private func printableText(_ text: String) -> String {
     let isPlain = text.utf8.allSatisfy { 0x20..<0x7F ~= $0 }
     if isPlain { return text }
     let safe = terminalSafe(text)

@@ -5,7 +5,7 @@ import Text
 struct ExpectationTable {
   let outcomes: [Outcome]
   let judgements: [Judgement]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// The width of the verdict at the start of a terminal line, including its margins.
   private static let indent: Int = 9
@@ -15,7 +15,7 @@ struct ExpectationTable {
     let items = judgements.flatMap(\.items)
     guard !items.isEmpty else { return [] }
     let (isPage, figures) = (
-      frame.format == .html, items.map { $0.figures(frame.options.timeUnit) }
+      frame.format == .html, items.map { $0.figureTexts(frame.options.timeUnit) }
     )
     let subjects = items.map(\.rule.subjectText)
     let names = zip(outcomes, judgements).flatMap { repeatElement($0.name, count: $1.items.count) }
@@ -49,7 +49,7 @@ struct ExpectationTable {
     let judgement = judgements[index]
     guard !judgement.items.isEmpty else { return [] }
     let items = judgement.items.filter { !isBrief || $0.isUnmet }
-    let figures = items.map { $0.figures(frame.options.timeUnit) }
+    let figures = items.map { $0.figureTexts(frame.options.timeUnit) }
     let widths = [
       max(7, figures.map(\.limit).width), max(11, figures.map(\.actual).width),
       max(10, figures.map(\.seeds).width),
@@ -57,7 +57,8 @@ struct ExpectationTable {
     // The subject takes the width that the figures leave. A narrow screen puts them below it.
     let subjectWidth = max(
       4, frame.width - Self.indent - (frame.isNarrow ? 0 : widths.reduce(3, +)))
-    func aligned(_ text: String, to width: Int, _ figures: Judgement.Item.Figures) -> String {
+    func alignedRow(_ text: String, to width: Int, _ figures: Judgement.Item.FigureTexts) -> String
+    {
       guard !frame.isNarrow else { return text }
       return "\(text.paddedRight(to: width)) \(figures.limit.paddedRight(to: widths[0])) "
         + "\(figures.actual.paddedLeft(to: widths[1])) \(figures.seeds.paddedLeft(to: widths[2]))"
@@ -67,24 +68,27 @@ struct ExpectationTable {
       + (outcomes.count > 1 ? " in \(letter(index))" : "")
     var head = title.wrapped(to: Self.indent + subjectWidth)
     head.append(
-      aligned(head.removeLast(), to: Self.indent + subjectWidth, ("limit", "actual", "seeds met")))
+      alignedRow(
+        head.removeLast(), to: Self.indent + subjectWidth, ("limit", "actual", "seeds met")))
     var lines = (isBrief ? [title] : head).map { Line($0) }
     for (item, figures) in zip(items, figures) {
       let subject = item.rule.subjectText.wrapped(to: subjectWidth)
       let verdict = Span(item.verdictText.short.paddedRight(to: 7), item.style)
       lines.append(
-        Line([Span("  "), verdict, Span(aligned(subject.first ?? "", to: subjectWidth, figures))]))
+        Line([
+          Span("  "), verdict, Span(alignedRow(subject.first ?? "", to: subjectWidth, figures)),
+        ]))
       let below = frame.isNarrow ? ["\(figures.limit)   \(figures.actual)   \(figures.seeds)"] : []
       lines += (subject.dropFirst() + below).map {
         Line(String(repeating: " ", count: Self.indent) + $0)
       }
-      lines += frame.wrapped(explanation(of: item, in: outcomes[index]), indent: Self.indent)
+      lines += frame.wrapped(failureExplanation(of: item, in: outcomes[index]), indent: Self.indent)
     }
     return lines
   }
 
   /// Returns where an expectation is declared and why it is not met: "line 31: worst seed 7".
-  private func explanation(of item: Judgement.Item, in outcome: Outcome) -> String {
+  private func failureExplanation(of item: Judgement.Item, in outcome: Outcome) -> String {
     let source = item.rule.line > 0 ? "line \(item.rule.line)" : "--expect"
     switch item.verdict {
     case .met: return ""
@@ -98,7 +102,7 @@ struct ExpectationTable {
 
 extension Judgement.Item {
   /// The limit, the measured value, and the number of seeds that meet the limit, as text.
-  typealias Figures = (limit: String, actual: String, seeds: String)
+  typealias FigureTexts = (limit: String, actual: String, seeds: String)
 
   var isUnmet: Bool { verdict == .failed || verdict == .undecided }
   var style: Style { isUnmet && isError ? .bad : .plain }
@@ -114,7 +118,7 @@ extension Judgement.Item {
   }
 
   /// Returns the figures of the expectation, with durations in `unit`.
-  func figures(_ unit: ReportOptions.TimeUnit) -> Figures {
+  func figureTexts(_ unit: ReportOptions.TimeUnit) -> FigureTexts {
     let decided = metSeeds.count + failedSeeds.count + undecidedSeeds.count
     let seeds = verdict == .notJudged ? "-" : "\(metSeeds.count)/\(decided)"
     guard case .metric(let metric, let statistic) = rule.subject else {
@@ -149,13 +153,13 @@ extension ExpectRule {
     parts += filter.assignments
     if let window { parts.append(Self.windowText(window.from, window.to)) }
     if let versus { parts.append("versus \(versus)") }
-    if let against { parts.append(differences(of: against)) }
+    if let against { parts.append(secondOperandText(of: against)) }
     if hold != .everySeed { parts.append(hold.text) }
     return parts.joined(separator: ", ")
   }
 
   /// Returns how the second operand differs from the first: "divided by region=eu-west".
-  private func differences(of other: Operand) -> String {
+  private func secondOperandText(of other: Operand) -> String {
     var parts: [String] = []
     if subject != .metric(other.metric, other.statistic) {
       parts.append("\(other.metric.rawValue) \(other.statistic.rawValue)")
@@ -187,7 +191,7 @@ extension ExpectRule.Comparison {
 
 extension Judgement {
   /// Returns the first ten invariant violations for a terminal, and the number of the others.
-  func violationLines(_ frame: Frame) -> [Line] {
+  func violationLines(_ frame: ReportFrame) -> [Line] {
     let lines = violations.prefix(10).flatMap { found in
       let time = NumberText.fixed(found.violation.time, per: 1_000_000_000, decimals: 3)
       let head = "  \(found.violation.invariant)   seed \(found.seed)   at \(time) s"

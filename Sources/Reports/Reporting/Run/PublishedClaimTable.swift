@@ -5,26 +5,26 @@ import Text
 struct PublishedClaimTable {
   let outcomes: [Outcome]
   let judgements: [Judgement]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// Returns the overall verdict and a block for each scenario.
   func lines() -> [Line] {
-    let count = judgements.count(where: Self.agrees)
+    let count = judgements.count(where: Self.reproducesClaim)
     let share = count == judgements.count ? "All \(count)" : "\(count) of \(judgements.count)"
     let verdict = Line("\(share) published figures are reproduced within their tolerance.")
-    return joined([[verdict]] + zip(outcomes, judgements).map(block))
+    return joined([[verdict]] + zip(outcomes, judgements).map(claimLines))
   }
 
   /// Returns whether no invariant is violated and every expectation is met, including warnings.
-  private static func agrees(_ judgement: Judgement) -> Bool {
+  private static func reproducesClaim(_ judgement: Judgement) -> Bool {
     judgement.violations.isEmpty && !judgement.items.contains(where: \.isUnmet)
   }
 
-  private func block(_ outcome: Outcome, _ judgement: Judgement) -> [Line] {
-    let (agrees, claim) = (Self.agrees(judgement), outcome.published)
+  private func claimLines(_ outcome: Outcome, _ judgement: Judgement) -> [Line] {
+    let (agrees, claim) = (Self.reproducesClaim(judgement), outcome.published)
     let head = Line([agrees ? Span("agrees   ") : Span("DIFFERS  ", .bad), Span(outcome.title)])
     let fields = [
-      ("published", claim?.text), ("simulated", simulatedValues(judgement)),
+      ("published", claim?.text), ("simulated", simulatedValuesText(judgement)),
       ("source", claim?.source), ("note", agrees ? nil : claim?.note),
     ]
     return fields.reduce([head]) { lines, field in
@@ -34,23 +34,25 @@ struct PublishedClaimTable {
   }
 
   /// Returns each value that an expectation is about, once, with the limits that it does not meet.
-  private func simulatedValues(_ judgement: Judgement) -> String {
+  private func simulatedValuesText(_ judgement: Judgement) -> String {
     let unit = frame.options.timeUnit
-    return judgement.items.map { subject(of: $0.rule) }.distinct.map { name in
-      let items = judgement.items.filter { subject(of: $0.rule) == name }
-      return "\(name) \(items[0].figures(unit).actual)"
-        + items.filter(\.isUnmet).map { " (expected \($0.figures(unit).limit))" }.joined()
+    return judgement.items.map { subjectText(of: $0.rule) }.distinct.map { name in
+      let items = judgement.items.filter { subjectText(of: $0.rule) == name }
+      return "\(name) \(items[0].figureTexts(unit).actual)"
+        + items.filter(\.isUnmet).map { " (expected \($0.figureTexts(unit).limit))" }.joined()
     }.joined(separator: "; ")
   }
 
   /// Returns what `rule` is about in words: "mean write latency of lead".
-  private func subject(of rule: ExpectRule) -> String {
+  private func subjectText(of rule: ExpectRule) -> String {
     guard case .metric(let metric, let statistic) = rule.subject else { return "" }
-    func values(_ filter: Labels) -> String { filter.pairs.map(\.value).joined(separator: ", ") }
+    func labelValuesText(_ filter: Labels) -> String {
+      filter.pairs.map(\.value).joined(separator: ", ")
+    }
     var text = (statistic == .value ? "" : "\(statistic.rawValue) ") + metric.entry.title
-    if !rule.filter.pairs.isEmpty { text += " of " + values(rule.filter) }
+    if !rule.filter.pairs.isEmpty { text += " of " + labelValuesText(rule.filter) }
     guard let against = rule.against else { return text }
-    let other = against.filter == rule.filter ? "before" : values(against.filter)
+    let other = against.filter == rule.filter ? "before" : labelValuesText(against.filter)
     return text + (against.relation == .ratio ? " relative to " : " minus ") + other
   }
 }

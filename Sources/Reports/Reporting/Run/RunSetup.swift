@@ -4,7 +4,7 @@ import Text
 /// What one scenario simulated: its seeds, faults, operator steps, data sources and warnings.
 struct RunSetup {
   let outcome: Outcome
-  let frame: Frame
+  let frame: ReportFrame
 
   /// Returns the text of `--chart setup`.
   func lines() -> [Line] {
@@ -25,7 +25,7 @@ struct RunSetup {
     ])
   }
 
-  /// The same facts as the items of a list on an HTML page.
+  /// The scenario's description, runs, faults, data sources and warnings, as HTML list items.
   var listItems: [String] {
     var items =
       [description, "Runs: \(runs)"] + outcome.faults.map { "Fault: \($0.textWithTimes)" }

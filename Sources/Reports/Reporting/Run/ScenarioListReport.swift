@@ -17,9 +17,9 @@ package struct ScenarioListReport: Exportable {
     "[\(outcomes.map { ScenarioReport.resultFile($0) }.joined(separator: ","))]\n"
   }
 
-  package func csv(_ options: ReportOptions) -> String { TidyRows.csv(outcomes) }
+  package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
-  package func report(in frame: Frame) -> Report {
+  package func report(in frame: ReportFrame) -> Report {
     let ending = ReportSection(in: [.terminal], [.lines(exitCode.lines)])
     if frame.format == .terminal, frame.options.charts == nil, exitCode != .interrupted,
       outcomes.allSatisfy({ $0.published != nil })
@@ -49,11 +49,12 @@ package struct ScenarioListReport: Exportable {
   private var cover: PageCover {
     let runs = outcomes.map(\.complete.runs.count).reduce(0, +)
     let tiles = [
-      Tile("Scenarios", "\(outcomes.count)", note: "\(counted(runs, "finished run")) in total"),
-      Tile(
+      KeyFigureTile(
+        "Scenarios", "\(outcomes.count)", note: "\(counted(runs, "finished run")) in total"),
+      KeyFigureTile(
         "Expectations met", "\(judgements.metCount) of \(judgements.judgedCount)",
         note: "The scenario files' own checks, which may expect downtime"),
-      Tile(
+      KeyFigureTile(
         "Invariant violations", "\(judgements.violationCount)",
         note: "Cases in which a safety guarantee did not hold"),
     ]

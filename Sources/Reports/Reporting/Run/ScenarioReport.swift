@@ -34,11 +34,11 @@ package struct ScenarioReport: Exportable {
     return Comparison(shown, options).json(judgements, exitCode: effectiveExitCode)
   }
 
-  package func csv(_ options: ReportOptions) -> String { TidyRows.csv(outcomes) }
+  package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
-  package func report(in frame: Frame) -> Report {
+  package func report(in frame: ReportFrame) -> Report {
     switch frame.format {
-    case .html: return report(summary(), overview(frame, maxLines: 60), in: frame)
+    case .html: return report(summary(), overviewTables(frame, maxLines: 60), in: frame)
     case .markdown:
       // Like the JSON of a comparison, its Markdown describes only the runs that it shows.
       return report(isComparison ? ReportSummary(comparing: shown) : summary(), [], in: frame)
@@ -46,17 +46,18 @@ package struct ScenarioReport: Exportable {
       // Asking for labels or metrics replaces the first screen with the table of all metrics.
       let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
       guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-        return firstScreen(frame)
+        return defaultTerminalReport(frame)
       }
       return report(summary(), kinds.map { block(for: $0, frame) }, in: frame)
     }
   }
 
-  /// Returns the report with `body` between the summary and its notes. `cut` and `footer` apply to
-  /// the first screen of a terminal.
+  /// Returns the report with `body` between the summary and its notes. `cut` (how much text to
+  /// omit) and `footer` apply only to the default terminal report.
   func report(
-    _ summary: ReportSummary, _ body: [ReportBlock], cut: Cut = .nothing, footer: String = "",
-    in frame: Frame
+    _ summary: ReportSummary, _ body: [ReportBlock], cut: ShorteningLevel = .nothing,
+    footer: String = "",
+    in frame: ReportFrame
   ) -> Report {
     let page = ScenarioPage(self, summary, frame)
     let paragraphs = ReportBlock.paragraphs(summary.paragraphs)
@@ -94,14 +95,16 @@ package struct ScenarioReport: Exportable {
 
   /// Returns the main numbers: by region for one scenario, and by scenario for several.
   /// `maxLines` limits the height of the table by region.
-  func overview(_ frame: Frame, isBrief: Bool = false, maxLines: Int) -> [ReportBlock] {
+  func overviewTables(_ frame: ReportFrame, isBrief: Bool = false, maxLines: Int) -> [ReportBlock] {
     isComparison
       ? CompareTable(shown, frame, isBrief: isBrief).blocks
       : ServiceFacts(outcome: shown[0]).regionTable(maxLines: maxLines)
   }
 
   /// Returns the notes below the tables and charts, without those that `cut` leaves out.
-  private func notes(of summary: ReportSummary, _ cut: Cut, _ frame: Frame) -> [String] {
+  private func notes(of summary: ReportSummary, _ cut: ShorteningLevel, _ frame: ReportFrame)
+    -> [String]
+  {
     guard cut < .notes else { return Array(summary.warnings.prefix(cut < .everything ? 3 : 1)) }
     let omitsTotals = cut >= .routineNotes && !summary.hasUnfinishedWork
     return summary.notes.dropFirst(omitsTotals ? summary.totals.count : 0)
@@ -109,7 +112,7 @@ package struct ScenarioReport: Exportable {
   }
 
   /// Returns the tables of all metrics for Markdown or HTML.
-  private func metricTables(_ frame: Frame) -> [ReportBlock] {
+  private func metricTables(_ frame: ReportFrame) -> [ReportBlock] {
     guard isComparison else {
       let table = SummaryTable(outcome: shown[0], frame: frame)
       return (frame.format == .markdown ? [table.mainMeasures] : table.tables).map { .table($0) }
@@ -125,7 +128,7 @@ package struct ScenarioReport: Exportable {
   }
 
   /// Returns what was simulated and, for federations under faults, how they fail over.
-  private func markdownSetup(_ frame: Frame) -> [ReportBlock] {
+  private func markdownSetup(_ frame: ReportFrame) -> [ReportBlock] {
     guard isComparison else {
       let (outcome, summary) = (shown[0], markdownEscaped(shown[0].summary))
       return [.rendered("\(summary); \(outcome.seedsText), digest `\(outcome.digestText)`\n")]

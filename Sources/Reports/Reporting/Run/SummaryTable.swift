@@ -6,12 +6,12 @@ import Text
 /// single numbers with their spread over the seeds.
 struct SummaryTable {
   let outcome: Outcome
-  let frame: Frame
+  let frame: ReportFrame
 
   func lines() -> [Line] { joined(tables.map { $0.lines(in: frame.width) }) }
 
-  /// Distributions, then single numbers, as far as there are any.
-  var tables: [ReportTable] { [distributions(), scalars()].compactMap(\.self) }
+  /// The table of distributions and the table of scalar metrics; an empty one is left out.
+  var tables: [ReportTable] { [distributionTable(), scalarTable()].compactMap(\.self) }
 
   /// The measures that a comparison would show, with their intervals. Markdown shows only these.
   var mainMeasures: ReportTable {
@@ -21,7 +21,7 @@ struct SummaryTable {
     for measure in Measure.rows(for: [outcome], frame.options) where !measure.poolsStages {
       let values = measure.values(of: outcome)
       guard let merged = values.merged else { continue }
-      let scale = frame.scale(measure.quantity, for: [merged])
+      let scale = frame.displayUnit(measure.quantity, for: [merged])
       let spread = values.interval.map { "[\(scale.number($0.low)), \(scale.number($0.high))]" }
       table.addRow([measure.title, scale.text(merged), hasSpread ? spread ?? "-" : "-"])
     }
@@ -32,7 +32,7 @@ struct SummaryTable {
   private var spreadTitle: String { intervalTitle(seeds: outcome.runs.count) }
 
   /// Returns the metrics of `kind` that have data.
-  private func metrics(_ kind: Metric.Kind) -> [Metric] {
+  private func metricsWithData(_ kind: Metric.Kind) -> [Metric] {
     // The stages of a failover have a table of their own.
     let chosen = frame.options.metrics ?? Metric.allCases.filter { $0 != .failover }
     return chosen.filter { $0.entry.kind == kind && outcome.hasData($0) }
@@ -63,8 +63,8 @@ struct SummaryTable {
     (.p50, 0), (.p90, 2), (.p99, 0), (.p999, 3), (.max, 1),
   ]
 
-  private func distributions() -> ReportTable? {
-    let (metrics, showsSeeds) = (metrics(.distribution), frame.isWide && hasSpread)
+  private func distributionTable() -> ReportTable? {
+    let (metrics, showsSeeds) = (metricsWithData(.distribution), frame.isWide && hasSpread)
     var table = ReportTable("distribution", preferred: 24)
     table.add(.number("samples", preferred: 10, priority: 4))
     for (statistic, priority) in Self.statistics {
@@ -79,7 +79,7 @@ struct SummaryTable {
         let samples = outcome.histogram(metric, filter: row.filter, phase: row.phase)
         guard samples.count > 0 else { continue }
         let values = Self.statistics.map { samples.value(of: $0.statistic) ?? 0 }
-        let scale = frame.scale(Quantity(metric.entry.unit), for: values)
+        let scale = frame.displayUnit(Quantity(metric.entry.unit), for: values)
         let p99 =
           showsSeeds ? [outcome.value(metric, .p99, filter: row.filter, phase: row.phase)] : []
         table.addRow(
@@ -90,8 +90,8 @@ struct SummaryTable {
     return metrics.isEmpty ? nil : table
   }
 
-  private func scalars() -> ReportTable? {
-    let metrics = metrics(.scalar)
+  private func scalarTable() -> ReportTable? {
+    let metrics = metricsWithData(.scalar)
     var table = ReportTable("metric", preferred: 24)
     table.add(.number(hasSpread ? "median of seeds" : "value", preferred: 16))
     if hasSpread {
@@ -101,7 +101,7 @@ struct SummaryTable {
       for row in rows(of: metric) {
         let values = outcome.value(metric, .value, filter: row.filter, phase: row.phase)
         guard let interval = values.interval else { continue }
-        let scale = frame.scale(Quantity(metric.entry.unit), for: [interval.median])
+        let scale = frame.displayUnit(Quantity(metric.entry.unit), for: [interval.median])
         table.addRow(
           [row.title, scale.text(interval.median)] + (hasSpread ? [scale.bracketed(interval)] : []))
       }

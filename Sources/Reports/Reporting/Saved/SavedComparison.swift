@@ -49,7 +49,7 @@ struct SavedComparison: Reportable {
     }
   }
 
-  func report(in frame: Frame) -> Report {
+  func report(in frame: ReportFrame) -> Report {
     let scenarios = ReportBlock.paragraphs(names.map { "\($0.letter) \($0.text)" })
     let verdict =
       expectations.judged == 0
@@ -67,9 +67,9 @@ struct SavedComparison: Reportable {
     let wanted = ["write p50", "read p50", "longest gap", "failed requests"]
     let tiles = table.rows.filter { wanted.contains($0[0].text) }.map { row in
       let texts = medians.map { row[$0].text }
-      return Tile(
+      return KeyFigureTile(
         label: row[0].text.capitalizedFirst,
-        values: zip(names, texts).map { $0.labeling($1) },
+        values: zip(names, texts).map { $0.withText($1) },
         best: ParsedQuantity.bestIndexes(of: texts), note: "Whole run, all regions")
     }
     let (met, judged) = expectations

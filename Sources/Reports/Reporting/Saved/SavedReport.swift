@@ -26,7 +26,7 @@ package struct SavedReport: Reportable {
     exitCode = code.flatMap(ExitCode.init(rawValue:)) ?? (isInterrupted ? .interrupted : .done)
   }
 
-  package func report(in frame: Frame) -> Report { content.report(in: frame) }
+  package func report(in frame: ReportFrame) -> Report { content.report(in: frame) }
 }
 
 extension JSONNode {

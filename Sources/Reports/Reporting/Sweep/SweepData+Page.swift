@@ -4,7 +4,7 @@ import Text
 extension SweepData {
   var cover: PageCover {
     let settings = paths.map { SettingName($0).withArticle }.listed
-    let (sentences, notes) = (summary.map(inWords), notes.map(withSettingsInWords))
+    let (sentences, notes) = (summary.map(withRuleInWords), notes.map(withSettingsInWords))
     // The first note describes the overload, which only a search is expected to reach.
     let hasAlert = !isSearch && rows.contains { $0.note == "overloaded" }
     return PageCover(
@@ -18,11 +18,11 @@ extension SweepData {
 
   // MARK: - Text
 
-  /// Whether the summary is the result of a search, which quotes its rule with a comparison sign.
+  /// Whether the sweep was a `--find` search, detected by a comparison sign in its result sentence.
   private var isSearch: Bool { searchResults.first?.contains(where: "<>≤≥".contains) == true }
 
   /// Returns a sentence of the summary with its rule and its settings spelled out.
-  private func inWords(_ sentence: String) -> String {
+  private func withRuleInWords(_ sentence: String) -> String {
     var words = sentence.split(separator: " ")
     if let sign = words.firstIndex(where: { $0.contains(where: "<>≤≥".contains) }),
       let requirement
@@ -49,15 +49,15 @@ extension SweepData {
     return words.map { word in
       let core = word.withoutPunctuation
       guard let path = paths.first(where: { core.hasPrefix($0 + "=") }) else {
-        return spaced(core) + word.dropFirst(core.count)
+        return withSpacedUnit(core) + word.dropFirst(core.count)
       }
-      return SettingName(path).phrase(spaced(core.dropFirst(path.count + 1)))
+      return SettingName(path).phrase(withValue: withSpacedUnit(core.dropFirst(path.count + 1)))
         + word.dropFirst(core.count)
     }.joined(separator: " ")
   }
 
   /// Returns a value with a space before its unit: "5 s" for "5s".
-  func spaced(_ value: some StringProtocol) -> String {
+  func withSpacedUnit(_ value: some StringProtocol) -> String {
     ParsedQuantity(value)?.text ?? String(value)
   }
 
@@ -88,18 +88,18 @@ extension SweepData {
       ?? (counts[1] > max(4, counts[0]) ? 1 : 0)
   }
 
-  /// The rows for each value of the other setting, with the limit that the search found for it.
-  /// A saved sweep keeps that limit only in its sentence, as the first `path=value`.
+  /// The rows grouped by the value of the setting that is not on the x axis, each with the boundary
+  /// that `--find` found. The boundary is parsed from the first `path=value` in `searchResults`.
   private var series: [(name: BadgedName, rows: [Row], boundary: String?)] {
     guard let path = paths.dropFirst(xSetting).first else { return [] }
-    func other(_ row: Row) -> String? {
+    func otherSettingAssignment(_ row: Row) -> String? {
       paths.count == 2 ? "\(paths[1 - xSetting])=\(row.values[1 - xSetting])" : nil
     }
     let sentences = (isSearch ? searchResults : []).map {
       $0.split(separator: " ").map(\.withoutPunctuation)
     }
-    return rows.map(other).distinct.enumerated().map { index, setting in
-      let own = rows.filter { other($0) == setting }
+    return rows.map(otherSettingAssignment).distinct.enumerated().map { index, setting in
+      let own = rows.filter { otherSettingAssignment($0) == setting }
       let value = sentences.filter { words in setting.map { words.contains($0[...]) } ?? true }
         .joined().first { $0.hasPrefix(path + "=") }.map { String($0.dropFirst(path.count + 1)) }
       let name = BadgedName(
@@ -116,33 +116,36 @@ extension SweepData {
 
   // MARK: - Parts
 
-  private var tiles: [Tile] {
+  private var tiles: [KeyFigureTile] {
     guard let measure = measures.first, !paths.isEmpty else { return [] }
-    func settings(_ row: Row) -> String {
-      withSettingsInWords("With " + assignments(paths, row.values).listed)
+    func settingsPhrase(_ row: Row) -> String {
+      withSettingsInWords("With " + settingAssignments(paths, row.values).listed)
     }
-    var tiles: [Tile] = []
+    var tiles: [KeyFigureTile] = []
     if series.contains(where: { $0.boundary != nil }), series.count <= 4 {
-      let values = series.map { $0.name.labeling($0.boundary.map(spaced) ?? "none found") }
+      let values = series.map { $0.name.withText($0.boundary.map(withSpacedUnit) ?? "none found") }
       let note = "\(SettingName(paths[xSetting]).title) at which the requirement is still just met"
-      tiles.append(Tile(label: "Limit found", values: values, note: note))
+      tiles.append(KeyFigureTile(label: "Limit found", values: values, note: note))
     }
     let scope = rows.allSatisfy(\.note.isEmpty) ? "" : ", apart from the points marked in the table"
     if let (low, high) = extremes, low.firstNumber != high.firstNumber {
       tiles += [("Lowest", low), ("Highest", high)].map { word, row in
-        Tile("\(word) \(measure.title)", measure.text(row.firstNumber), note: settings(row) + scope)
+        KeyFigureTile(
+          "\(word) \(measure.title)", measure.text(row.firstNumber),
+          note: settingsPhrase(row) + scope)
       }
     } else if let value = extremes?.low.firstNumber {
       let note = "The same at every point" + scope
-      tiles.append(Tile(measure.title.capitalizedFirst, measure.text(value), note: note))
+      tiles.append(KeyFigureTile(measure.title.capitalizedFirst, measure.text(value), note: note))
     }
     if let first = rows.first(where: allRequestsFail) {
       let share = "\(rows.count(where: allRequestsFail)) of \(counted(rows.count, "point"))"
       tiles.append(
-        Tile("No request succeeds", share, note: "First " + settings(first).uncapitalizedFirst))
+        KeyFigureTile(
+          "No request succeeds", share, note: "First " + settingsPhrase(first).uncapitalizedFirst))
     }
     tiles.append(
-      Tile("Points simulated", "\(rows.count)", note: "Each is a row of the table below"))
+      KeyFigureTile("Points simulated", "\(rows.count)", note: "Each is a row of the table below"))
     return Array(tiles.prefix(4))
   }
 
@@ -160,11 +163,11 @@ extension SweepData {
       values.sort { ParsedQuantity($0)?.value ?? 0 < ParsedQuantity($1)?.value ?? 0 }
     }
     guard values.count > 1 else { return [] }
-    let axis = PageAxis(
+    let axis = HTMLYAxis(
       covering: present + [limit].compactMap(\.self), measure.quantity,
       isLogarithmic: least > 0 && most / 20 > least)
     let curves = series.map { one in
-      let placed = one.rows.map { (x: position($0.values[xSetting], among: values) ?? 0, row: $0) }
+      let placed = one.rows.map { (x: xPosition($0.values[xSetting], among: values) ?? 0, row: $0) }
         .sorted { $0.x < $1.x }
       let points = placed.map { x, row in
         row.firstNumber.map {
@@ -172,7 +175,7 @@ extension SweepData {
         }
       }
       let boundary = one.boundary.flatMap { value in
-        position(value, among: values).map { Tick($0, "Limit: \(spaced(value))") }
+        xPosition(value, among: values).map { AxisTick($0, "Limit: \(withSpacedUnit(value))") }
       }
       let crosses = placed.filter { allRequestsFail($0.row) }.map(\.x)
       return LineChart.Curve(name: one.name, points: points, crosses: crosses, boundary: boundary)
@@ -180,12 +183,14 @@ extension SweepData {
     // As many labels as fit on a phone.
     let every = (values.count * ((values.map(\.columns).max() ?? 1) + 3) * 7 + 299) / 300
     let ticks = stride(from: 0, to: values.count, by: every).map {
-      Tick(Double($0) / Double(values.count - 1), spaced(values[$0]))
+      AxisTick(Double($0) / Double(values.count - 1), withSpacedUnit(values[$0]))
     }
     let chart = LineChart(
       title: measure.title.capitalizedFirst + axis.titleSuffix, xTicks: ticks,
       yTicks: axis.ticks(height: 280), curves: curves,
-      limit: limit.map { Tick(axis.position($0), "Requirement: \(requirement?.bound ?? "limit")") },
+      limit: limit.map {
+        AxisTick(axis.position($0), "Requirement: \(requirement?.bound ?? "limit")")
+      },
       height: 280, xTitle: SettingName(paths[xSetting]).title + " (simulated values, evenly spaced)"
     )
     let notes = [
@@ -198,7 +203,7 @@ extension SweepData {
   }
 
   /// Returns the position of `value` on an axis of evenly spaced `values`; nil if it is outside.
-  private func position(_ value: String, among values: [String]) -> Double? {
+  private func xPosition(_ value: String, among values: [String]) -> Double? {
     let last = Double(values.count - 1)
     if let index = values.firstIndex(of: value) { return Double(index) / last }
     let sizes = values.compactMap { ParsedQuantity($0)?.value }
@@ -209,7 +214,8 @@ extension SweepData {
   }
 }
 
-/// The name of a varied setting in a sentence. One without a common name keeps its key.
+/// The English name of a setting that a sweep varies, such as "round trip" for `rtt`. An unknown
+/// setting is named by its key.
 struct SettingName {
   private static let nouns: [String: String] = [
     "rtt": "round trip", "heartbeat": "heartbeat interval", "electionTimeout": "election timeout",
@@ -231,7 +237,7 @@ struct SettingName {
   var withArticle: String { noun.map { "the \($0)" } ?? "the value of \(path)" }
 
   /// Returns the setting with a value: "a round trip of 20 ms".
-  func phrase(_ value: String) -> String {
+  func phrase(withValue value: String) -> String {
     noun.map { "\($0.hasPrefix("e") ? "an" : "a") \($0) of \(value)" } ?? "`\(path)` = \(value)"
   }
 }

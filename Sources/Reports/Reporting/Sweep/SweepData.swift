@@ -33,7 +33,7 @@ struct SweepData: Reportable {
   /// The result of the search, or else the range of the first measure.
   var summary: [String] { searchResults.isEmpty ? [rangeSentence] : searchResults }
 
-  func report(in frame: Frame) -> Report {
+  func report(in frame: ReportFrame) -> Report {
     let sections = [
       ReportSection(
         in: [.terminal, .markdown], [.paragraph(summary.joined(separator: " "), isLiteral: true)]),
@@ -45,7 +45,7 @@ struct SweepData: Reportable {
   }
 
   /// Returns a table with a row for each point, followed by its note or a bar for its first number.
-  private func table(_ frame: Frame) -> ReportTable {
+  private func table(_ frame: ReportFrame) -> ReportTable {
     var table = ReportTable()
     table.columns = paths.map { path in
       // A terminal shows only the last key of a long path.
@@ -55,7 +55,7 @@ struct SweepData: Reportable {
         title: title, alignment: .left, gap: 2, pageName: BadgedName(SettingName(path).title))
     }
     let isPage = frame.format == .html
-    for row in rows { table.addRow(isPage ? row.values.map(spaced) : row.values) }
+    for row in rows { table.addRow(isPage ? row.values.map(withSpacedUnit) : row.values) }
     for (index, measure) in measures.enumerated() {
       table.add(
         .number(measure.title, gap: 2, priority: index),
@@ -102,14 +102,14 @@ struct SweepData: Reportable {
     }
     let ends = [low, high].map { row in
       first.text(row.firstNumber) + " with "
-        + assignments(paths, row.values).joined(separator: ", ")
+        + settingAssignments(paths, row.values).joined(separator: ", ")
     }
     return "The results for \(first.title) range from \(ends[0]) to \(ends[1])\(scope)."
   }
 }
 
 /// Returns "path=value" for each varied setting of a sweep.
-func assignments(_ paths: [String], _ values: [String]) -> [String] {
+func settingAssignments(_ paths: [String], _ values: [String]) -> [String] {
   zip(paths, values).map { "\($0)=\($1)" }
 }
 

@@ -7,7 +7,7 @@ extension SweepReport {
 
   /// Returns the sweep as a JSON document.
   package func json(_ options: ReportOptions) -> String {
-    Self.codec.encode((self, data(options))).text(.file) + "\n"
+    Self.codec.encode((self, sweepData(options))).text(.file) + "\n"
   }
 
   /// The text of the document's JSON Schema.

@@ -52,7 +52,9 @@ package struct SweepReport: Exportable, Sendable {
     ]
   }
 
-  package func report(in frame: Frame) -> Report { data(frame.options).report(in: frame) }
+  package func report(in frame: ReportFrame) -> Report {
+    sweepData(frame.options).report(in: frame)
+  }
 
   /// Returns one row for each point and measure. The value is empty where there is no data.
   package func csv(_ options: ReportOptions) -> String {
@@ -64,7 +66,7 @@ package struct SweepReport: Exportable, Sendable {
       return zip(measures, Measure.values(of: point.outcome, measures)).map { measure, values in
         point.values.map(csvField) + [
           measure.metric.rawValue, measure.statistic.rawValue,
-          TidyRows.cells(values.merged, measure.metric.entry.unit),
+          MetricCSV.valueAndUnitCells(values.merged, measure.metric.entry.unit),
           csvField(note.joined(separator: "; ")),
         ]
       }
@@ -72,10 +74,11 @@ package struct SweepReport: Exportable, Sendable {
     return ([head] + rows).map { $0.joined(separator: ",") + "\n" }.joined()
   }
 
-  /// Returns the first number of the first point: "heartbeat=50ms: write p50 2.40 ms".
+  /// Returns a progress line with the first point's settings and its main result: "heartbeat=50ms:
+  /// write p50 2.40 ms".
   package func progressLine(_ options: ReportOptions) -> String {
     guard let point = points.first, let measure = measures(options).first else { return "" }
-    let settings = terminalSafe(assignments(paths, point.values).joined(separator: ", "))
+    let settings = terminalSafe(settingAssignments(paths, point.values).joined(separator: ", "))
     return "\(settings): \(measure.title) \(measure.text(measure.values(of: point.outcome).merged))"
   }
 
@@ -110,7 +113,7 @@ package struct SweepReport: Exportable, Sendable {
   }
 
   /// Returns the numbers and sentences that the report shows.
-  func data(_ options: ReportOptions) -> SweepData {
+  func sweepData(_ options: ReportOptions) -> SweepData {
     let measures = measures(options)
     let rows = points.map { point in
       SweepData.Row(
@@ -129,7 +132,7 @@ package struct SweepReport: Exportable, Sendable {
   private func notes(on measures: [Measure]) -> [String] {
     var notes: [String] = []
     if let point = points.first(where: { $0.overload != nil }), let overload = point.overload {
-      let settings = assignments(paths, point.values).joined(separator: ", ")
+      let settings = settingAssignments(paths, point.values).joined(separator: ", ")
       notes.append("With \(settings), \(overload.sentence.uncapitalizedFirst)")
     }
     if measures.contains(where: { $0.statistic != .value }),

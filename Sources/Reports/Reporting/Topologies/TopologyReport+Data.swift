@@ -7,7 +7,7 @@ import Topologies
 extension TopologyReport {
   /// Returns the share of stale reads of other regions' objects in parts per million; 0 without a
   /// federation.
-  func staleShare(of layout: Assessment) -> Int64 {
+  func staleReadPartsPerMillion(of layout: Assessment) -> Int64 {
     layout.plan.federation == nil ? 0 : StaleReadSummary(layout.impacts[0].outcome)?.share ?? 0
   }
 
@@ -31,21 +31,22 @@ extension TopologyReport {
       let impact = layout.impacts[0]
       let outage = [true, false].map { downtime(in: impact, ofLostUsers: $0) } + [layout.dataLoss]
       let shared: [String] = [
-        text(staleShare(of: layout)), text(layout.traffic), layout.price.decimalMillionths,
+        text(staleReadPartsPerMillion(of: layout)), text(layout.traffic),
+        layout.price.decimalMillionths,
         "\(layout.memberCount)", csvField(impact.outage.title), text(layout.downtime),
         text(layout.writeP99), "\(layout.survives())",
         layout.failures.map(\.requirement.rawValue).joined(separator: " "),
         "\(isRecommended(layout))",
       ]
       let volumes = [
-        Metric.Unit.ratio.displayed(staleShare(of: layout)),
+        Metric.Unit.ratio.textInDisplayUnit(staleReadPartsPerMillion(of: layout)),
         decimal(layout.traffic, per: 1_000_000_000),
       ]
       return request.users.enumerated().map { index, users in
         let times = [layout.writes[index], layout.reads[index]] + outage
         let own = [layout.name, csvField(users.site.name), "\(users.weight)"] + times.map(text)
         let displayed = (times + [layout.downtime, layout.writeP99]).map(
-          Metric.Unit.duration.displayed)
+          Metric.Unit.duration.textInDisplayUnit)
         return (own + shared + displayed + volumes).joined(separator: ",") + "\n"
       }
     }

@@ -64,7 +64,7 @@ extension TopologyReport {
       .computed("syncLag", time) { $0.layout.impacts[0].steadyLag.value(of: .p50) },
       .computed("longestSyncLag", time) { $0.layout.impacts[0].steadyLag.value(of: .max) },
       .computed("staleReads", .unsigned.described(stale)) {
-        $0.report.staleShare(of: $0.layout)
+        $0.report.staleReadPartsPerMillion(of: $0.layout)
       },
       .computed("wanBytesPerMonth", .unsigned) { $0.layout.traffic },
       .computed("usdPerMonth", .decimal) { $0.layout.price.decimalMillionths },

@@ -37,7 +37,7 @@ extension TopologyReport {
   // MARK: - Figures
 
   /// Returns the range of `times`; nil if any is nil, which stands for an unbounded time.
-  private func range(_ times: [Int64?]) -> ClosedRange<Int64>? {
+  private func rangeIfAllBounded(_ times: [Int64?]) -> ClosedRange<Int64>? {
     times.contains(nil) ? nil : times.compactMap(\.self).range
   }
 
@@ -47,21 +47,21 @@ extension TopologyReport {
   }
 
   /// The key figures of layout A.
-  private var tiles: [Tile] {
+  private var tiles: [KeyFigureTile] {
     let (layout, prices) = (layouts[0], request.prices)
-    let (writes, suffix) = (range(layout.writes), isRecommended(layout) ? "" : " of A")
+    let (writes, suffix) = (rangeIfAllBounded(layout.writes), isRecommended(layout) ? "" : " of A")
     return [
-      Tile(
+      KeyFigureTile(
         "Write latency\(suffix)", writes.map(PlainNumber.span) ?? "times out",
         note: writes.map(PlainNumber.differs) == true
           ? "Median, from the fastest to the slowest region" : "Median in normal operation"),
-      Tile(
+      KeyFigureTile(
         "Downtime (RTO)\(suffix)", layout.downtime.map(PlainNumber.durationOrNone) ?? "no recovery",
         note: "Until \(downtimeScope) are served again in the worst outage"),
-      Tile(
+      KeyFigureTile(
         "Data loss (RPO)\(suffix)", layout.dataLoss.map(PlainNumber.durationOrNone) ?? "unlimited",
         note: "Window of acknowledged writes that an outage can lose"),
-      Tile(
+      KeyFigureTile(
         "Monthly cost\(suffix)", Self.dollars(layout.price),
         note: prices.member == 0 && prices.cluster == 0
           ? "Traffic between regions only; machines are not priced"
@@ -84,10 +84,10 @@ extension TopologyReport {
     let outage = request.outage.nanoseconds
     let rows = layouts.map { layout in
       let bars = [
-        bar(range(layout.writes), of: slowest, unbounded: "times out"),
-        bar(range(layout.reads), of: slowest, unbounded: "times out"),
-        bar(range([layout.downtime]), of: outage, unbounded: "no recovery"),
-        bar(range([layout.dataLoss]), of: loss, unbounded: "unlimited"),
+        bar(rangeIfAllBounded(layout.writes), of: slowest, unbounded: "times out"),
+        bar(rangeIfAllBounded(layout.reads), of: slowest, unbounded: "times out"),
+        bar(rangeIfAllBounded([layout.downtime]), of: outage, unbounded: "no recovery"),
+        bar(rangeIfAllBounded([layout.dataLoss]), of: loss, unbounded: "unlimited"),
       ]
       return (name: nameWithVerdict(layout), bars: bars)
     }
@@ -108,7 +108,7 @@ extension TopologyReport {
 
   /// Returns the members of `layout` and the users by region. Arcs join all regions with members,
   /// or each one with the leader's region if that is fixed.
-  func map(of layout: Assessment) -> MemberMap {
+  func memberMap(of layout: Assessment) -> MemberMap {
     let (plan, users) = (layout.plan, request.users.map(\.site))
     let regions = plan.sites
     let members = plan.groups.flatMap { group -> [(MemberPlan, MemberMap.MemberState)] in

@@ -21,9 +21,9 @@ extension TopologyReport {
     return [first, second].filter { !$0.isEmpty }
   }
 
-  /// The layout that shows the main trade-off: the best one that loses no writes if the
-  /// recommendation does, and otherwise the fastest one that recovers, of the other kind if
-  /// possible.
+  /// The main alternative to the recommended layout. If the recommendation can lose writes, it is
+  /// the best passing layout that cannot. Otherwise it is the best one that recovers, preferably a
+  /// federation if a single cluster is recommended and vice versa.
   var runnerUp: Assessment? {
     let others = layouts.dropFirst()
     guard let best = result.recommended else { return others.first }
@@ -69,7 +69,8 @@ extension TopologyReport {
       + (request.users.count > 1 ? ", and reads of other regions' objects can be stale." : ".")
   }
 
-  /// Warns if an election that needs a second round, which few seeds show, would break the RTO.
+  /// Returns a warning if a split vote, which the simulated seeds may have missed, could make an
+  /// election exceed the RTO; otherwise an empty string.
   private func rtoWarning(of layout: Assessment) -> String {
     // A round takes up to two election timeouts.
     guard let rto = request.rto, layout.topology.shape != .failover, layout.downtime != 0,
@@ -127,7 +128,7 @@ extension TopologyReport {
     var found: [(requirements: [Assessment.Requirement], text: String)] = []
     for layout in (layouts + result.others).sorted(by: { $0.shortfall < $1.shortfall }) {
       let requirements = layout.failures.map(\.requirement)
-      let changes = layout.failures.map { relaxation(for: $0, of: layout) }
+      let changes = layout.failures.map { adviceToRelax($0, of: layout) }
       // A layout is left out if an earlier one needs only some of the same changes.
       guard !changes.contains(nil),
         !found.contains(where: { $0.requirements.allSatisfy(requirements.contains) })
@@ -160,7 +161,7 @@ extension TopologyReport {
   }
 
   /// Returns how to relax a requirement so that `layout` meets it; nil if no value would do.
-  private func relaxation(for failure: Assessment.Verdict, of layout: Assessment) -> String? {
+  private func adviceToRelax(_ failure: Assessment.Verdict, of layout: Assessment) -> String? {
     switch failure.requirement {
     case .survive:
       let helps = !request.allowsWaiting && layout.survives(ignoringLostUsers: true)
@@ -176,13 +177,13 @@ extension TopologyReport {
         failure.requirement == .maxWriteP99 ? "max-write-p99" : failure.requirement.rawValue
       return failure.value.map {
         "raise --\(option) from \(failure.limit == 0 ? "0" : durationText(failure.limit ?? 0)) to "
-          + "\(durationText(Self.roundedUp($0)))"
+          + "\(durationText(Self.roundedUpToTwoDigits($0)))"
       }
     }
   }
 
   /// Rounds up to two significant digits.
-  private static func roundedUp(_ value: Int64) -> Int64 {
+  private static func roundedUpToTwoDigits(_ value: Int64) -> Int64 {
     var unit: Int64 = 1
     while value / unit >= 100 { unit *= 10 }
     return (value + unit - 1) / unit * unit

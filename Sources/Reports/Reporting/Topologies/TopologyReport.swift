@@ -20,13 +20,13 @@ package struct TopologyReport: Exportable, Sendable {
   /// The names of the first layout and of its main alternative, if it has one.
   package var rivals: [String] { [layouts.first, runnerUp].compactMap { $0?.name } }
 
-  package func report(in frame: Frame) -> Report {
+  package func report(in frame: ReportFrame) -> Report {
     let overview =
       [.legend(layouts.map { legendEntry($0, frame) })] + tables(in: frame).map(ReportBlock.table)
     var sections = [
       ReportSection(in: [.terminal, .markdown], ReportBlock.paragraphs(summary)),
       ReportSection("Trade-off between latency and recovery", in: [.html], tradeOffChart),
-      ReportSection("Map of layout A", in: [.html], [.memberMap(map(of: layouts[0]))]),
+      ReportSection("Map of layout A", in: [.html], [.memberMap(memberMap(of: layouts[0]))]),
       ReportSection("All layouts", overview),
     ]
     let lists = [
@@ -48,7 +48,7 @@ package struct TopologyReport: Exportable, Sendable {
   /// The outcome of each layout under the outage that all of them share.
   var outcomes: [Outcome] { layouts.map(\.impacts[0].outcome) }
 
-  private func legendEntry(_ layout: Assessment, _ frame: Frame) -> BadgedName {
+  private func legendEntry(_ layout: Assessment, _ frame: ReportFrame) -> BadgedName {
     let title = layout.topology.title(for: request)
     guard frame.format == .html else {
       let text = "\(layout.name)\(isRecommended(layout) ? " (recommended)" : ""): \(title)"
@@ -78,9 +78,9 @@ package struct TopologyReport: Exportable, Sendable {
 
   /// Returns tables with a column for each layout. A terminal spreads the layouts over as many
   /// tables as its width requires.
-  private func tables(in frame: Frame) -> [ReportTable] {
+  private func tables(in frame: ReportFrame) -> [ReportTable] {
     let rows = requirementRows(frame) + latencyRows + outageRows + costRows
-    func tables(of count: Int) -> [ReportTable] {
+    func tables(layoutsPerTable count: Int) -> [ReportTable] {
       stride(from: 0, to: layouts.count, by: count).map { first in
         var table = ReportTable(labels: rows.map(\.title))
         for (index, layout) in layouts.enumerated().dropFirst(first).prefix(count) {
@@ -93,9 +93,10 @@ package struct TopologyReport: Exportable, Sendable {
       }
     }
     let fitting = (1...layouts.count).last { count in
-      frame.format != .terminal || tables(of: count).allSatisfy { $0.naturalWidth <= frame.width }
+      frame.format != .terminal
+        || tables(layoutsPerTable: count).allSatisfy { $0.naturalWidth <= frame.width }
     }
-    return tables(of: fitting ?? 1)
+    return tables(layoutsPerTable: fitting ?? 1)
   }
 
   private func row(_ title: String, _ text: (Assessment) -> String) -> Row {
@@ -107,7 +108,7 @@ package struct TopologyReport: Exportable, Sendable {
     [row(title) { _ in "" }] + rows.map { (" " + $0, $1) }
   }
 
-  private func requirementRows(_ frame: Frame) -> [Row] {
+  private func requirementRows(_ frame: ReportFrame) -> [Row] {
     let (verdicts, isPage) = (layouts.flatMap(\.verdicts), frame.format == .html)
     let pass = isPage ? Span("✓\u{A0}pass", .good) : Span("pass")
     let fail = Span(isPage ? "✗\u{A0}fail" : "FAIL", .bad)
@@ -143,14 +144,14 @@ package struct TopologyReport: Exportable, Sendable {
       (-request.users[$0].weight, $0) < (-request.users[$1].weight, $1)
     }
     func text(_ time: Int64?) -> String { time.map(PlainNumber.duration) ?? "-" }
-    func medians(_ values: (Assessment) -> [Int64?]) -> [Row] {
+    func medianRowsByRegion(_ values: (Assessment) -> [Int64?]) -> [Row] {
       order.map { user in
         row("from \(request.shortName(request.users[user].site))") { text(values($0)[user]) }
       }
     }
     let tail = row("p99, slowest region") { text($0.writeP99) }
-    return rowGroup("Median write", medians(\.writes) + [tail])
-      + rowGroup("Median read", medians(\.reads))
+    return rowGroup("Median write", medianRowsByRegion(\.writes) + [tail])
+      + rowGroup("Median read", medianRowsByRegion(\.reads))
   }
 
   /// The downtime in every outage that affects any layout, starting with the one that all share.
@@ -189,8 +190,8 @@ package struct TopologyReport: Exportable, Sendable {
   }
 
   /// Formats millionths of a dollar, rounded up: "$0.37", "$210".
-  static func dollars(_ price: Int64) -> String {
-    let cents = price / 10_000 + (price % 10_000 > 0 ? 1 : 0)
+  static func dollars(_ millionths: Int64) -> String {
+    let cents = millionths / 10_000 + (millionths % 10_000 > 0 ? 1 : 0)
     return cents >= 10_000
       ? "$\((cents + 99) / 100)" : "$\(cents / 100).\(String(cents % 100 + 100).dropFirst())"
   }

@@ -14,7 +14,7 @@ struct LatencyComponentTable {
   }
 
   let columns: [Column]
-  let frame: Frame
+  let frame: ReportFrame
   /// Whether the path is one-way, as a watch event's is, and not a round trip.
   var isOneWay: Bool = false
 
@@ -72,7 +72,7 @@ struct LatencyComponentTable {
     }
     let below = boundRows.isEmpty ? [] : ["lower bound"] + boundRows.map(\.title)
     let table = ReportTable(parts: components.map(\.title), belowTotal: below, bars, frame)
-    return frame.title("\(caption) (\(unit.name))") + table.lines(in: frame.options.width)
+    return frame.titleLines("\(caption) (\(unit.name))") + table.lines(in: frame.options.width)
   }
 }
 
@@ -82,7 +82,7 @@ extension ReportTable {
 
   /// Creates a table with a row and a bar for each of `parts`, followed by their total and the rows
   /// `belowTotal`. All bars have the same scale.
-  init(parts: [String], belowTotal: [String] = [], _ bars: [BarColumn], _ frame: Frame) {
+  init(parts: [String], belowTotal: [String] = [], _ bars: [BarColumn], _ frame: ReportFrame) {
     let labels = parts + ["total"] + belowTotal
     self.init(labels: labels)
     totalRow = parts.count

@@ -4,13 +4,13 @@ import Results
 /// and a sentence for each client region that says what dominates and what would change it.
 struct WhyBlock {
   let outcomes: [Outcome]
-  let frame: Frame
+  let frame: ReportFrame
 
   /// Returns the downtime by stage, followed by the latency of each kind of operation by component.
   func lines() -> [Line] {
     let downtimes = outcomes.enumerated().compactMap { index, outcome in
       DowntimeSplit.table(of: ServiceFacts(outcome: outcome), in: frame).map { table in
-        frame.title("Downtime by stage\(outcomes.titleSuffix(index)) (s)")
+        frame.titleLines("Downtime by stage\(outcomes.titleSuffix(index)) (s)")
           + table.lines(in: frame.options.width)
       }
     }
@@ -66,7 +66,7 @@ struct WhyBlock {
     let splits = outcomes.map { WhySplit.all(of: $0, operation) }
     let names = splits.joined().map(\.region).distinct
     guard names.count > 1 else { return [] }
-    let scale = frame.scale(.duration, for: splits.joined().map(\.meanTotal))
+    let scale = frame.displayUnit(.duration, for: splits.joined().map(\.meanTotal))
     var table = ReportTable("client region", preferred: 20, labels: names)
     for (index, own) in splits.enumerated() {
       let rows = names.map { name in own.first { $0.region == name } }

@@ -22,7 +22,7 @@ struct BadgedName {
   }
 
   /// Returns `text` with the badge of this name.
-  func labeling(_ text: String) -> BadgedName { BadgedName(text, letter: letter, style: style) }
+  func withText(_ text: String) -> BadgedName { BadgedName(text, letter: letter, style: style) }
 
   var badge: Markup { letter.isEmpty ? .none : Markup("b", class: "badge \(colorClass)", letter) }
 

@@ -1,6 +1,6 @@
 /// A chart of totals that are split into consecutive parts. Each part has a labeled row, so that
 /// it needs no color to identify it.
-struct Waterfall {
+struct WaterfallChart {
   struct Total {
     var name: BadgedName
     var value: String
@@ -20,7 +20,7 @@ struct Waterfall {
     let rows = total.parts.flatMap { label, value, width in
       defer { start += width }
       return [
-        Markup("span", prose: label), track([bar(start, start + width)]),
+        Markup("span", prose: label), barTrack([barMarkup(from: start, to: start + width)]),
         Markup("span", class: "n", prose: value),
       ]
     }
@@ -60,18 +60,23 @@ struct BarTable {
 
   private func cell(for value: Bar) -> Markup {
     guard let range = value.range else {
-      return Markup("td", class: "bad", [track([bar(0, 1, "endless")]), .prose(value.text)])
+      return Markup(
+        "td", class: "bad",
+        [barTrack([barMarkup(from: 0, to: 1, cssClass: "endless")]), .prose(value.text)])
     }
-    let bars = [bar(0, range.upperBound, "light"), bar(0, range.lowerBound)]
-    return Markup("td", [track(range.upperBound > 0 ? bars : []), .prose(value.text)])
+    let bars = [
+      barMarkup(from: 0, to: range.upperBound, cssClass: "light"),
+      barMarkup(from: 0, to: range.lowerBound),
+    ]
+    return Markup("td", [barTrack(range.upperBound > 0 ? bars : []), .prose(value.text)])
   }
 }
 
 /// Returns the horizontal strip within which `bars` are positioned.
-private func track(_ bars: [Markup]) -> Markup { Markup("span", class: "rail", bars) }
+private func barTrack(_ bars: [Markup]) -> Markup { Markup("span", class: "rail", bars) }
 
 /// Returns a bar between two fractions of its track. The style sheet gives it a minimum width.
-private func bar(_ from: Double, _ to: Double, _ cssClass: String? = nil) -> Markup {
+private func barMarkup(from: Double, to: Double, cssClass: String? = nil) -> Markup {
   let position = "left:\(from.svgPercent);width:\((to - from).svgPercent)"
   return Markup("i", ["class": cssClass, "style": position])
 }

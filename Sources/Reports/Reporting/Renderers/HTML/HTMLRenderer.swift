@@ -20,7 +20,7 @@ struct HTMLRenderer {
       Markup("meta", ["name": "color-scheme", "content": "light dark"]),
       Markup("title", truncated(cover.title)), Markup("style", [.verbatim(PageStyle.text)]),
     ]
-    let smallPrint = verdict(ifPassed: true) + cover.footer
+    let smallPrint = expectationSentences(ifPassed: true) + cover.footer
     let footer = Markup("footer", smallPrint.map { Markup("p", prose: truncated($0)) })
     var body = [MemberMap.symbols, Markup("main", [header] + sectionsWithinLimit + [footer])]
     if sections.flatMap(\.blocks).contains(where: { if case .replays = $0 { true } else { false } })
@@ -38,7 +38,7 @@ struct HTMLRenderer {
       Markup("h1", prose: truncated(cover.title)), paragraph(cover.subtitle, "question"),
     ]
     if !cover.legend.isEmpty { parts.append(markup(.legend(cover.legend))) }
-    parts += (cover.alerts + verdict(ifPassed: false)).map { paragraph($0, "alert") }
+    parts += (cover.alerts + expectationSentences(ifPassed: false)).map { paragraph($0, "alert") }
     parts += cover.summary.prefix(1).map { paragraph($0, "lead") }
     if !cover.tiles.isEmpty {
       parts.append(Markup("dl", class: "tiles", cover.tiles.map(\.markup)))
@@ -47,7 +47,7 @@ struct HTMLRenderer {
   }
 
   /// Returns the sentence about the expectations if their result is `hasPassed`, and else nothing.
-  private func verdict(ifPassed hasPassed: Bool) -> [String] {
+  private func expectationSentences(ifPassed hasPassed: Bool) -> [String] {
     guard let verdict = cover.verdict, verdict.hasPassed == hasPassed else { return [] }
     let owner = cover.legend.count > 1 ? "files'" : "file's"
     return ["The scenario \(owner) own checks: \(verdict.text)."]

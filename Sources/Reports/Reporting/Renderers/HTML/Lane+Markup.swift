@@ -1,4 +1,4 @@
-extension Replay.Lane {
+extension ReplayView.Lane {
   /// The minimum width of an interval as a fraction of the lane, which keeps instants visible.
   private static let minWidth: Double = 0.003
 
@@ -30,17 +30,22 @@ extension Replay.Lane {
     let before = index > 0 ? intervals[index - 1].to : 0
     for (screen, suffix) in [(SVGLayout.phoneWidth, ""), (SVGLayout.desktopWidth, " wide")] {
       let needed = SVGLayout.textWidth(span.label) / screen
-      func text(_ position: Double, _ anchor: String, _ kind: String) -> Markup {
+      func svgText(at position: Double, anchor: String, cssClass kind: String) -> Markup {
         let x = position.svgPercent
         return Markup(
           "text", ["class": kind + suffix, "x": x, "y": "16", "text-anchor": anchor], span.label)
       }
       if span.to - span.from >= needed {
-        return text((span.from + span.to) / 2, "middle", "on-\(span.kind.rawValue)")
+        return svgText(
+          at: (span.from + span.to) / 2, anchor: "middle", cssClass: "on-\(span.kind.rawValue)")
       }
       guard span.kind == .fault || span.kind == .step else { continue }
-      if next - span.to >= needed { return text(span.to + 4 / screen, "start", "beside") }
-      if span.from - before >= needed { return text(span.from - 4 / screen, "end", "beside") }
+      if next - span.to >= needed {
+        return svgText(at: span.to + 4 / screen, anchor: "start", cssClass: "beside")
+      }
+      if span.from - before >= needed {
+        return svgText(at: span.from - 4 / screen, anchor: "end", cssClass: "beside")
+      }
     }
     return .none
   }

@@ -21,21 +21,21 @@ struct LineChart {
     /// The x positions of crosses above the plot, for points that failed.
     var crosses: [Double] = []
     /// A vertical line, such as the limit that a search found; nil for none.
-    var boundary: Tick?
+    var boundary: AxisTick?
   }
 
   var title: String
-  var xTicks: [Tick] = []
-  var yTicks: [Tick]
+  var xTicks: [AxisTick] = []
+  var yTicks: [AxisTick]
   var curves: [Curve]
   /// A horizontal line that the legend names; nil for none.
-  var limit: Tick?
+  var limit: AxisTick?
   /// The height of the plot in pixels.
   var height: Int
   /// The title under the x axis; empty for none.
   var xTitle: String = ""
   /// The shaded ranges of the x axis, such as faults and the warm-up.
-  var bands: [Replay.Interval] = []
+  var bands: [ReplayView.Interval] = []
 
   var markup: Markup {
     let hasEnds = curves.contains { !$0.endLabel.isEmpty }
@@ -47,38 +47,38 @@ struct LineChart {
 
   /// The title and the legend. A single curve is named by the title.
   var caption: Markup {
-    func item(_ kind: String, _ name: BadgedName) -> Markup {
+    func legendItem(cssClass kind: String, _ name: BadgedName) -> Markup {
       let stroke = Markup(
         "svg", ["aria-hidden": "true", "width": "22", "height": "10"],
         [Markup("path", ["class": kind, "d": "M0 5H22"])])
       return Markup("li", [stroke, name.markup])
     }
-    var items = curves.count > 1 ? curves.map { item(cssClasses($0), $0.name) } : []
-    if let limit { items.append(item("limit", BadgedName(limit.label))) }
+    var items = curves.count > 1 ? curves.map { legendItem(cssClass: cssClasses($0), $0.name) } : []
+    if let limit { items.append(legendItem(cssClass: "limit", BadgedName(limit.label))) }
     let legend = items.isEmpty ? Markup.none : Markup("ul", class: "legend", items)
     return Markup("figcaption", [Markup("span", prose: title), legend])
   }
 
   /// The plot with its y axis.
   var drawing: Markup {
-    var parts = bands.flatMap(band)
+    var parts = bands.flatMap(shadedBandMarkup)
     for tick in yTicks {
-      let y = (pixelRow(tick.position) + 4).svgNumber
-      parts.append(horizontalLine(at: tick.position, "grid"))
+      let y = (pixelY(tick.position) + 4).svgNumber
+      parts.append(horizontalLine(at: tick.position, cssClass: "grid"))
       parts.append(Markup("text", ["x": "-8", "y": y, "text-anchor": "end"], tick.label))
     }
-    if let limit { parts.append(horizontalLine(at: limit.position, "limit")) }
+    if let limit { parts.append(horizontalLine(at: limit.position, cssClass: "limit")) }
     let paths = curves.reversed().map {
-      Markup("path", ["class": cssClasses($0), "d": pathData($0)])
+      Markup("path", ["class": cssClasses($0), "d": svgPathData($0)])
     }
-    parts.append(SVGLayout.stretched(height: height, paths))
-    if curves.allSatisfy({ segments($0).isEmpty }) {
+    parts.append(SVGLayout.fullWidthSVG(height: height, paths))
+    if curves.allSatisfy({ unbrokenSegments($0).isEmpty }) {
       parts.append(Markup("text", ["x": "75%", "y": "60%", "text-anchor": "middle"], "no data"))
     }
     let label = ([title] + curves.map { "\($0.name.text) \($0.endLabel)" }).joined(separator: "; ")
     return Markup(
       "svg", ["role": "img", "aria-label": label, "width": "100%", "height": "\(height + 2)"],
-      parts + curves.enumerated().map(marks) + endLabels)
+      parts + curves.enumerated().map(markerMarkup) + endLabels)
   }
 
   private func cssClasses(_ curve: Curve) -> String {
@@ -86,23 +86,24 @@ struct LineChart {
   }
 
   /// Returns the y coordinate, above the plot, of the crosses and the boundary label of a curve.
-  private func annotationRow(_ index: Int) -> Double { 12 + 16 * Double(index) }
+  private func annotationY(ofCurve index: Int) -> Double { 12 + 16 * Double(index) }
 
   /// Returns the y coordinate in pixels of a height from 0 (bottom) to 1 (top).
-  private func pixelRow(_ fraction: Double) -> Double {
-    let top = annotationRow(curves.lastIndex { !$0.crosses.isEmpty || $0.boundary != nil } ?? 0) + 6
+  private func pixelY(_ fraction: Double) -> Double {
+    let top =
+      annotationY(ofCurve: curves.lastIndex { !$0.crosses.isEmpty || $0.boundary != nil } ?? 0) + 6
     return top + (1 - fraction.clampedToUnit) * (Double(height) - top - 1)
   }
 
-  private func horizontalLine(at fraction: Double, _ name: String) -> Markup {
-    let y = pixelRow(fraction).svgNumber
+  private func horizontalLine(at fraction: Double, cssClass name: String) -> Markup {
+    let y = pixelY(fraction).svgNumber
     return Markup("line", ["class": name, "x2": "100%", "y1": y, "y2": y])
   }
 
   /// Returns the shaded rectangle of a band, and its label.
-  private func band(_ span: Replay.Interval) -> [Markup] {
+  private func shadedBandMarkup(_ span: ReplayView.Interval) -> [Markup] {
     let (x, width) = (span.from.svgPercent, (span.to - span.from).svgPercent)
-    let (y, height) = (pixelRow(1).svgNumber, (pixelRow(0) - pixelRow(1)).svgNumber)
+    let (y, height) = (pixelY(1).svgNumber, (pixelY(0) - pixelY(1)).svgNumber)
     let classes = "band \(span.kind.rawValue)"
     return [
       Markup("rect", ["class": classes, "x": x, "y": y, "width": width, "height": height]),
@@ -111,34 +112,35 @@ struct LineChart {
   }
 
   /// Returns the runs of consecutive points between the gaps of `curve`.
-  private func segments(_ curve: Curve) -> [[Point]] {
+  private func unbrokenSegments(_ curve: Curve) -> [[Point]] {
     curve.points.split { $0 == nil }.map { $0.compactMap(\.self) }
   }
 
-  private func pathData(_ curve: Curve) -> String {
-    segments(curve).filter { $0.count > 1 }.flatMap { $0.enumerated() }.map { index, point in
+  private func svgPathData(_ curve: Curve) -> String {
+    unbrokenSegments(curve).filter { $0.count > 1 }.flatMap { $0.enumerated() }.map {
+      index, point in
       "\(index == 0 ? "M" : "L")\((point.x.clampedToUnit * 1_000).svgNumber) "
-        + pixelRow(point.y).svgNumber
+        + pixelY(point.y).svgNumber
     }.joined()
   }
 
   /// Returns the dots, the crosses and the boundary of a curve.
-  private func marks(_ index: Int, _ curve: Curve) -> Markup {
-    let points = segments(curve).flatMap { stroke in
+  private func markerMarkup(_ index: Int, _ curve: Curve) -> Markup {
+    let points = unbrokenSegments(curve).flatMap { stroke in
       stroke.filter { $0.mark != nil || stroke.count == 1 }
     }
     var parts = points.map { point in
-      let (x, y) = (point.x.svgPercent, pixelRow(point.y).svgNumber)
+      let (x, y) = (point.x.svgPercent, pixelY(point.y).svgNumber)
       let (ring, radius) = (point.mark == .ring ? "ring" : nil, point.mark == nil ? "2" : "4")
       return Markup("circle", ["class": ring, "cx": x, "cy": y, "r": radius])
     }
-    let y = annotationRow(index).svgNumber
+    let y = annotationY(ofCurve: index).svgNumber
     let cross = curves.count == 1 ? "cross bad" : "cross"
     parts += curve.crosses.map {
       Markup("text", ["class": cross, "x": $0.svgPercent, "y": y], "✗")
     }
     if let boundary = curve.boundary {
-      let (x, top) = (boundary.position.svgPercent, (annotationRow(index) - 10).svgNumber)
+      let (x, top) = (boundary.position.svgPercent, (annotationY(ofCurve: index) - 10).svgNumber)
       // The label goes to the side that has no crosses.
       let isLeft = curve.crosses.first.map { $0 > boundary.position } ?? (boundary.position > 0.5)
       parts += [
@@ -154,7 +156,7 @@ struct LineChart {
   /// The labels in the right margin, moved up where they would overlap.
   private var endLabels: [Markup] {
     let ends = curves.filter { !$0.endLabel.isEmpty }.compactMap { curve in
-      segments(curve).last?.last.map { (curve: curve, y: pixelRow($0.y) + 4) }
+      unbrokenSegments(curve).last?.last.map { (curve: curve, y: pixelY($0.y) + 4) }
     }
     var free = Double(height)
     return ends.sorted { $0.y > $1.y }.enumerated().map { index, end in

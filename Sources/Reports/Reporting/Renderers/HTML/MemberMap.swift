@@ -58,7 +58,7 @@ struct MemberMap {
     let (height, arcs) = (Int(maxArcHeight) + 18, zip(links, state.links).map(arc))
     let drawing = Markup(
       "svg", ["aria-hidden": "true", "width": "100%", "height": "\(height)"],
-      [SVGLayout.stretched(height: height, arcs.map(\.path))]
+      [SVGLayout.fullWidthSVG(height: height, arcs.map(\.path))]
         + arcs.map(\.label))
     let cells = sites.enumerated().map { index, site in
       let members = zip(site.members, state.members[index]).map { name, state in

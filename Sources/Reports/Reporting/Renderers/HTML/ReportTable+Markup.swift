@@ -3,7 +3,7 @@ extension ReportTable {
   var markup: Markup {
     let head = columns.map { column in
       let name = column.pageName ?? BadgedName(column.title)
-      return Markup("th", ["scope": "col", "class": classes(column)], [name.markup])
+      return Markup("th", ["scope": "col", "class": cssClasses(column)], [name.markup])
     }
     let body = rows.map { row in
       let isHeading = row.dropFirst().allSatisfy(\.text.isEmpty)
@@ -20,7 +20,7 @@ extension ReportTable {
   }
 
   /// Returns the CSS classes of a cell in `column`, followed by `extra`; nil if there are none.
-  private func classes(_ column: Column, _ extra: String? = nil) -> String? {
+  private func cssClasses(_ column: Column, _ extra: String? = nil) -> String? {
     let names = [
       column.alignment == .right ? "n" : nil, column.pageName?.style == .good ? "chosen" : nil,
       extra,
@@ -43,6 +43,6 @@ extension ReportTable {
       case .plain, .title, .series, .best: nil
       }
     let content = cell.style == .best ? Markup("span", class: "best", [text]) : text
-    return Markup("td", class: classes(columns[index], styleClass), [content])
+    return Markup("td", class: cssClasses(columns[index], styleClass), [content])
   }
 }

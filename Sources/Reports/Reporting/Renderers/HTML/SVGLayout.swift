@@ -1,7 +1,7 @@
 import Text
 
 /// A labeled position on the axis of a chart.
-struct Tick: Hashable {
+struct AxisTick: Hashable {
   /// The position along the axis, from 0 to 1.
   var position: Double
   var label: String
@@ -19,7 +19,7 @@ enum SVGLayout {
   static func textWidth(_ text: String) -> Double { Double(text.count) * 6.8 + 8 }
 
   /// Returns an x axis. A label near the right edge is aligned so that it ends there.
-  static func xAxis(_ ticks: [Tick]) -> Markup {
+  static func xAxis(_ ticks: [AxisTick]) -> Markup {
     let parts = ticks.flatMap { tick in
       let (x, anchor) = (tick.position.svgPercent, tick.position > 0.96 ? "end" : "middle")
       return [
@@ -32,7 +32,7 @@ enum SVGLayout {
   }
 
   /// Returns an SVG element of `height` pixels that stretches x from 0 to 1,000 over its width.
-  static func stretched(height: Int, _ content: [Markup]) -> Markup {
+  static func fullWidthSVG(height: Int, _ content: [Markup]) -> Markup {
     let (box, height) = ("0 0 1000 \(height)", "\(height)")
     return Markup(
       "svg", ["viewBox": box, "preserveAspectRatio": "none", "width": "100%", "height": height],

@@ -1,7 +1,7 @@
 import JSON
 import Text
 
-extension Replay {
+extension ReplayView {
   var markup: Markup {
     guard let shown = snapshots.last(where: { $0.time <= start }) ?? snapshots.first else {
       return .none
@@ -16,7 +16,8 @@ extension Replay {
     // The six visible parts line up with those of a replay beside this one.
     let parts = [
       Markup("figcaption", [name.markup]), map.markup(legendFor: snapshots.map(\.state)),
-      statusPanel(shown), controls(shown), Markup("div", class: "tracks", tracks), eventTable,
+      statusPanel(shown), playbackControls(shown), Markup("div", class: "tracks", tracks),
+      eventTable,
       Markup("script", ["type": "application/json"], [.json(scriptData)]),
     ]
     return Markup("figure", class: "replay", parts)
@@ -40,7 +41,7 @@ extension Replay {
   }
 
   /// Returns the buttons and the slider. They need JavaScript, so they are hidden until it runs.
-  private func controls(_ snapshot: Snapshot) -> Markup {
+  private func playbackControls(_ snapshot: Snapshot) -> Markup {
     let buttons = [
       ("back", "← Event", "Previous event"), ("play", "Play", nil), ("on", "Event →", "Next event"),
     ].map { Markup("button", ["type": "button", "class": $0, "aria-label": $2], $1) }
@@ -64,7 +65,7 @@ extension Replay {
   /// by its index.
   private var scriptData: String {
     var (texts, indexes) = ([String](), [String: Int]())
-    func index(of text: String) -> Int {
+    func intern(_ text: String) -> Int {
       if let known = indexes[text] { return known }
       indexes[text] = texts.count
       texts.append(text)
@@ -75,11 +76,11 @@ extension Replay {
         "links": .string(snapshot.state.links.map { String($0.rawValue.prefix(1)) }.joined()),
         "members": .strings(snapshot.state.members.map { $0.map(\.letter).joined() }),
         "place": .verbatim(snapshot.time.clampedToUnit.fixed(6)),
-        "sites": .numbers(snapshot.state.sites.map(index)),
-        "words": .number(index(of: snapshot.status)),
+        "sites": .numbers(snapshot.state.sites.map(intern)),
+        "words": .number(intern(snapshot.status)),
       ]
     }
-    let readings = readouts.map { JSONNode.numbers($0.values.map(index)) }
+    let readings = readouts.map { JSONNode.numbers($0.values.map(intern)) }
     let document: JSONNode = [
       "digits": .number(clockDecimals), "length": .verbatim(max(0, length).fixed(6)),
       "moments": .array(moments), "readings": .array(readings),

@@ -1,6 +1,6 @@
 /// An interactive view of a run: a map of its members at a chosen time, above charts and lanes that
 /// share the time axis. All times are fractions of `length`.
-struct Replay {
+struct ReplayView {
   /// The state of the run from a group of events until the next one.
   struct Snapshot {
     var time: Double
@@ -41,7 +41,7 @@ struct Replay {
   var start: Double
   var lanes: [Lane]
   var charts: [LineChart]
-  var timeTicks: [Tick]
+  var timeTicks: [AxisTick]
   /// The numbers that are shown for the chosen time, each with a value for every step of the run.
   var readouts: [(name: String, values: [String])]
   /// The time between two values of a readout.

@@ -1,5 +1,5 @@
 /// The linear or logarithmic y axis of an HTML chart.
-struct PageAxis {
+struct HTMLYAxis {
   private let scale: LogAxis
   private let quantity: Quantity
   private let isLogarithmic: Bool
@@ -16,25 +16,26 @@ struct PageAxis {
   /// Returns the position of `value`, from 0 at the bottom to 1 at the top.
   func position(_ value: Int64) -> Double {
     isLogarithmic
-      ? 1 - Double(scale.row(value, of: 10_001)) / 10_000 : Double(value) / Double(scale.high)
+      ? 1 - Double(scale.row(of: value, rowCount: 10_001)) / 10_000
+      : Double(value) / Double(scale.high)
   }
 
   /// Returns the ticks whose labels fit into `height` pixels; the ends take precedence.
-  func ticks(height: Int) -> [Tick] {
+  func ticks(height: Int) -> [AxisTick] {
     let steps: Int64 = String(scale.high).hasPrefix("5") ? 5 : 2
     let values =
       isLogarithmic
       ? [scale.low, scale.high] + scale.powersOfTen
       : [0, scale.high] + (1..<(height < 120 ? 1 : steps)).map { scale.high / steps * $0 }
-    var ticks: [Tick] = []
+    var ticks: [AxisTick] = []
     for value in values
     where !ticks.contains(where: { abs($0.position - position(value)) * Double(height) < 20 }) {
-      ticks.append(Tick(position(value), label(value)))
+      ticks.append(AxisTick(position(value), tickLabel(value)))
     }
     return ticks
   }
 
-  private func label(_ value: Int64) -> String {
+  private func tickLabel(_ value: Int64) -> String {
     if value == 0 { return "0" }
     return quantity == .rate
       ? PlainNumber.number(value, per: 1_000) : quantity.shortText(value)

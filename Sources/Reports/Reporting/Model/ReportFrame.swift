@@ -1,7 +1,7 @@
 import Text
 
 /// The output format of a report and the space that is available for it.
-package struct Frame {
+package struct ReportFrame {
   let format: ReportFormat
   /// The width of running text, which is at most 120. Charts take the whole width of the options.
   let width: Int
@@ -31,18 +31,18 @@ package struct Frame {
   }
 
   /// Returns the lines of the title of a chart or table.
-  func title(_ text: String) -> [Line] {
+  func titleLines(_ text: String) -> [Line] {
     text.capitalizedFirst.wrapped(to: options.width).map { Line($0, .title) }
   }
 
   /// Returns the unit in which to show all of `values`, respecting `--time-unit`.
-  func scale(_ quantity: Quantity, for values: [Int64]) -> Quantity.Scale {
+  func displayUnit(_ quantity: Quantity, for values: [Int64]) -> Quantity.Scale {
     quantity.scale(for: values, unit: options.timeUnit)
   }
 
   /// Returns `values` as text in one common unit, with "-" for nil.
-  func texts(_ quantity: Quantity, _ values: [Int64?]) -> [String] {
-    let scale = scale(quantity, for: values.compactMap(\.self))
+  func textsInCommonUnit(_ quantity: Quantity, _ values: [Int64?]) -> [String] {
+    let scale = displayUnit(quantity, for: values.compactMap(\.self))
     return values.map { $0.map(scale.text) ?? "-" }
   }
 
@@ -50,7 +50,7 @@ package struct Frame {
   var height: Int { min(max(options.height ?? 24, 24), 80) }
 
   /// Returns the height of each of several plots that share a screen with `lines` other lines.
-  func plotRows(panels: Int, beside lines: Int) -> Int {
+  func rowsPerPlot(plotCount panels: Int, otherLines lines: Int) -> Int {
     min(max((height - 2 - lines) / max(1, panels), 6), height / 2)
   }
 
@@ -63,7 +63,7 @@ package struct Frame {
 extension ReportOptions.Charset {
 
   /// Returns a vertical bar that fills `eighths` eighths of one cell.
-  func bar(_ eighths: Int) -> Character {
+  func verticalBar(eighths: Int) -> Character {
     let levels = self == .ascii ? Array(" .:-=+*#@") : Array(" ▁▂▃▄▅▆▇█")
     return levels[min(max(eighths, 0), 8)]
   }
@@ -77,7 +77,7 @@ extension ReportOptions.Charset {
   }
 
   /// Returns two characters of a shade, from 0 for the lightest to 3.
-  func shade(_ level: Int) -> String {
+  func shadeGlyphs(level: Int) -> String {
     (self == .ascii ? ["..", "::", "++", "##"] : ["░░", "▒▒", "▓▓", "██"])[level]
   }
 }

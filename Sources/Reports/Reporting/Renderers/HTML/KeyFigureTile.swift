@@ -1,5 +1,5 @@
 /// A key figure at the top of an HTML page, with one value or with one for each scenario.
-struct Tile {
+struct KeyFigureTile {
   var label: String
   var values: [BadgedName]
   /// The indexes of the values that are marked as the best.
@@ -8,7 +8,7 @@ struct Tile {
   var note: String
 }
 
-extension Tile {
+extension KeyFigureTile {
   init(_ label: String, _ value: String, note: String) {
     self.init(label: label, values: [BadgedName(value)], note: note)
   }

@@ -1,36 +1,37 @@
 import Results
 import Text
 
-/// Numbers as tidy rows: one a row, with its unit, and a header.
-enum TidyRows {
+/// Exports metrics as CSV in long format: a header, then one value with its unit in each row.
+enum MetricCSV {
   static let header =
     "scenario,seed,metric,cluster,region,load,operation,from,to,kind,window_from_ns,window_to_ns,"
     + "statistic,value,unit,display_value,display_unit"
 
-  /// RFC 4180 with line feeds.
+  /// Returns the metrics of every run as CSV (RFC 4180, but with LF line endings).
   static func csv(_ outcomes: [Outcome]) -> String {
     let rows = outcomes.flatMap { outcome in
       outcome.completeOrAll.runs.flatMap { run in
-        run.records.flatMap { Self.rows($0, outcome.name, run.seed) }
+        run.records.flatMap { Self.rows($0, scenario: outcome.name, seed: run.seed) }
       }
     }
     return header + "\n" + rows.joined()
   }
 
-  private static func rows(_ record: MetricRecord, _ name: String, _ seed: UInt64) -> [String] {
+  private static func rows(_ record: MetricRecord, scenario name: String, seed: UInt64) -> [String]
+  {
     let labels = LabelName.allCases.map { csvField(record.labels[$0] ?? "") }
     let window = record.window.map { ["\($0.from)", "\($0.to)"] } ?? ["", ""]
     let start = ([csvField(name), "\(seed)", record.metric.rawValue] + labels + window)
       .joined(separator: ",")
     return record.statistics.map { statistic, value in
       let unit = statistic == .count ? Metric.Unit.count : record.metric.entry.unit
-      return "\(start),\(statistic.rawValue),\(cells(value, unit))\n"
+      return "\(start),\(statistic.rawValue),\(valueAndUnitCells(value, unit))\n"
     }
   }
 
   /// Returns four cells: the exact value with its unit, and the same in a unit for spreadsheets.
-  static func cells(_ value: Int64?, _ unit: Metric.Unit) -> String {
-    [value.map { "\($0)" } ?? "", unit.rawValue, unit.displayed(value), unit.display.name]
+  static func valueAndUnitCells(_ value: Int64?, _ unit: Metric.Unit) -> String {
+    [value.map { "\($0)" } ?? "", unit.rawValue, unit.textInDisplayUnit(value), unit.display.name]
       .joined(separator: ",")
   }
 }
@@ -47,7 +48,7 @@ extension Metric.Unit {
   }
 
   /// Returns `value` as an exact decimal number in the display unit, or nothing if it is nil.
-  func displayed(_ value: Int64?) -> String {
+  func textInDisplayUnit(_ value: Int64?) -> String {
     value.map { decimal($0, per: display.size) } ?? ""
   }
 }

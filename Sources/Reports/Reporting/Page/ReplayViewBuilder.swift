@@ -1,7 +1,7 @@
 import Results
 
-/// Builds the `Replay` of one run from its timeline and its time series.
-struct RunReplay {
+/// Builds the `ReplayView` of one run from its timeline and its time series.
+struct ReplayViewBuilder {
   let name: BadgedName
   let history: MemberHistory
   /// The length of the time axis in nanoseconds, which compared runs share.
@@ -16,41 +16,42 @@ struct RunReplay {
   }
 
   /// Returns the replay with the start time and the y axes that all `runs` share.
-  func replay(among runs: [RunReplay]) -> Replay {
+  func replay(sharingAxesWith runs: [ReplayViewBuilder]) -> ReplayView {
     let axis = TimeAxis(duration: duration, columns: 40)
-    return Replay(
+    return ReplayView(
       name: name,
       sites: history.sites.map { .init(name: $0.name, members: $0.members.map(\.name)) },
       links: history.links, snapshots: snapshots,
       start: runs.lazy.compactMap(\.timeInFirstFault).first ?? runs[0].timeUnderLoad, lanes: lanes,
-      charts: charts(among: runs), timeTicks: axis.ticks, readouts: readouts,
-      step: position(latencies.first?.step ?? throughput?.step ?? duration),
+      charts: charts(sharingAxesWith: runs), timeTicks: axis.ticks, readouts: readouts,
+      step: axisFraction(latencies.first?.step ?? throughput?.step ?? duration),
       length: Double(duration) / Double(axis.unit.size), unit: axis.unit.name)
   }
 
   /// A position early in the first fault that has a duration; nil if there is none.
   private var timeInFirstFault: Double? {
     history.disruptions.first { $0.isFault && $0.to > $0.from }.map {
-      0.8 * position($0.from) + 0.2 * position($0.to)
+      0.8 * axisFraction($0.from) + 0.2 * axisFraction($0.to)
     }
   }
 
-  /// The middle of the time axis if requests succeed there, and else the peak of the throughput.
+  /// A moment with successful requests, as a fraction of the time axis: the middle if possible, and
+  /// else the peak of the throughput.
   private var timeUnderLoad: Double {
     guard let rates = throughput,
       rates.values.prefix(Int(clamping: duration / 2 / max(1, rates.step)) + 1).last?.flatMap(
         \.self) ?? 0 == 0,
       let peak = rates.values.enumerated().max(by: { $0.element ?? 0 < $1.element ?? 0 })?.offset
     else { return 0.5 }
-    return min((Double(peak) + 0.5) * position(rates.step), 1)
+    return min((Double(peak) + 0.5) * axisFraction(rates.step), 1)
   }
 
   /// Returns a time in nanoseconds as a fraction of the time axis.
-  private func position(_ time: Int64) -> Double { Double(time) / Double(duration) }
+  private func axisFraction(_ time: Int64) -> Double { Double(time) / Double(duration) }
 
-  /// The state after each group of events that are close in time. The groups grow until there are
-  /// at most 240.
-  private var snapshots: [Replay.Snapshot] {
+  /// The cluster state after each group of events that are close in time. The grouping window
+  /// doubles until there are at most 240 snapshots.
+  private var snapshots: [ReplayView.Snapshot] {
     let events = run.timeline.filter { $0.kind != .preVote && $0.time <= duration }
     var (groups, window) = ([[TimelineEvent]](), duration / 1_000)
     repeat {
@@ -69,20 +70,21 @@ struct RunReplay {
         members: history.sites.map { site in site.members.map { history.state(of: $0, at: last) } },
         links: history.links.map { history.state(of: $0, at: last) })
       // The first events move to time 0, so that the replay starts with a state.
-      return Replay.Snapshot(
-        time: first <= duration / 1_000 ? 0 : position(first), events: captions.describe(events),
-        status: captions.status(at: last), state: state)
+      return ReplayView.Snapshot(
+        time: first <= duration / 1_000 ? 0 : axisFraction(first),
+        events: captions.describe(events),
+        status: captions.statusText(at: last), state: state)
     }
   }
 
   // MARK: Lanes
 
-  /// The lanes of faults and steps, followed by those of the leaders of up to six clusters.
-  private var lanes: [Replay.Lane] {
+  /// The timeline rows: first faults and operator steps, then the leaders of up to six clusters.
+  private var lanes: [ReplayView.Lane] {
     let title = history.disruptions.map { $0.isFault ? "faults" : "operator steps" }.distinct.listed
       .capitalizedFirst
     let faults = faultLanes.enumerated().map {
-      Replay.Lane(title: $0 == 0 ? title : "", intervals: $1)
+      ReplayView.Lane(title: $0 == 0 ? title : "", intervals: $1)
     }
     let all = outcome.clusters.map { ($0.name, run.leaders(of: $0.name, until: outcome.duration)) }
     if all.count == 1 { return faults + [leaderLane("Leader", all[0].1)] }
@@ -92,23 +94,23 @@ struct RunReplay {
     return faults + shown.map { leaderLane("Leader of \(outcome.withoutProvider($0))", $1) }
   }
 
-  private func leaderLane(_ title: String, _ leaders: [LeaderInterval]) -> Replay.Lane {
+  private func leaderLane(_ title: String, _ leaders: [LeaderInterval]) -> ReplayView.Lane {
     // A short wait for the first election is left out.
     let intervals = leaders.dropFirst(leaders[0].end < duration / 100 ? 1 : 0).map {
-      Replay.Interval(
-        from: position($0.start), to: position($0.end), label: $0.leader ?? "no leader",
+      ReplayView.Interval(
+        from: axisFraction($0.start), to: axisFraction($0.end), label: $0.leader ?? "no leader",
         kind: $0.leader == nil ? .noLeader : .leader)
     }
-    return Replay.Lane(title: title, intervals: intervals)
+    return ReplayView.Lane(title: title, intervals: intervals)
   }
 
-  /// The faults and steps in up to four lanes, with room for their labels where possible. One that
-  /// overlaps every lane appears only in the table of events.
-  private var faultLanes: [[Replay.Interval]] {
-    var lanes: [[Replay.Interval]] = []
+  /// The faults and operator steps packed into up to four timeline rows, with room for their labels
+  /// where possible. An interval that fits in no row is left out.
+  private var faultLanes: [[ReplayView.Interval]] {
+    var lanes: [[ReplayView.Interval]] = []
     for (from, to, name, isFault) in history.disruptions {
-      let interval = Replay.Interval(
-        from: position(from), to: position(to), label: name, kind: isFault ? .fault : .step)
+      let interval = ReplayView.Interval(
+        from: axisFraction(from), to: axisFraction(to), label: name, kind: isFault ? .fault : .step)
       func freeLane(margin: Double) -> Int? {
         lanes.firstIndex { $0[$0.count - 1].to + margin <= interval.from }
       }
@@ -132,7 +134,8 @@ struct RunReplay {
     }.first { !$0.isEmpty } ?? []
   }
 
-  /// The successful requests per second. Steps outside the measured time have no value.
+  /// The successful requests per second. Sampling intervals outside the measured time have no
+  /// value.
   private var throughput: SeriesRecord? {
     guard var rates = run.series.first(where: { $0.metric == .okRate && $0.labels == .none })
     else { return nil }
@@ -143,7 +146,7 @@ struct RunReplay {
     return rates
   }
 
-  /// The highest staleness of each step, over all pairs of regions.
+  /// The highest read staleness in each sampling interval, over all pairs of regions.
   private var staleness: SeriesRecord? {
     let pairs = run.series.filter { $0.metric == .staleness }
     guard var highest = pairs.first, outcome.measuresStaleness else { return nil }
@@ -155,30 +158,32 @@ struct RunReplay {
   }
 
   /// Returns the charts of latency, throughput and staleness, with y axes that cover all `runs`.
-  private func charts(among runs: [RunReplay]) -> [LineChart] {
+  private func charts(sharingAxesWith runs: [ReplayViewBuilder]) -> [LineChart] {
     let faults = history.disruptions.filter(\.isFault).prefix(20).map {
-      Replay.Interval(from: position($0.from), to: position($0.to), label: "", kind: .fault)
+      ReplayView.Interval(
+        from: axisFraction($0.from), to: axisFraction($0.to), label: "", kind: .fault)
     }
     var charts: [LineChart] = []
     /// Appends a chart unless no run has a value above 0.
-    func add(
+    func appendChart(
       _ title: String, _ quantity: Quantity, isLogarithmic: Bool = false, height: Int = 90,
-      series: (RunReplay) -> [SeriesRecord]
+      series: (ReplayViewBuilder) -> [SeriesRecord]
     ) {
       let values = runs.flatMap(series).flatMap(\.values).compactMap(\.self)
       guard values.contains(where: { $0 > 0 }) else { return }
-      let axis = PageAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
+      let axis = HTMLYAxis(covering: values, quantity, isLogarithmic: isLogarithmic)
       let curves = series(self).map { series in
         let points = series.values.enumerated().map { index, value in
           value.map {
-            LineChart.Point(x: (Double(index) + 0.5) * position(series.step), y: axis.position($0))
+            LineChart.Point(
+              x: (Double(index) + 0.5) * axisFraction(series.step), y: axis.position($0))
           }
         }
         let label = BadgedName(Self.statisticName(series), style: name.style)
         return LineChart.Curve(name: label, points: points, isDashed: series.statistic == .p99)
       }
-      let end = position(outcome.measurementStart(of: run))
-      let warmUp = Replay.Interval(
+      let end = axisFraction(outcome.measurementStart(of: run))
+      let warmUp = ReplayView.Interval(
         from: 0, to: end, label: charts.isEmpty ? "warm-up" : "", kind: .warmup)
       charts.append(
         LineChart(
@@ -186,9 +191,11 @@ struct RunReplay {
           height: height, bands: faults + (end > 0 ? [warmUp] : [])))
     }
     let latency = latencies.first?.metric.entry.title.capitalizedFirst ?? "Latency"
-    add(latency, .duration, isLogarithmic: true, height: 160, series: \.latencies)
-    add("Successful requests per second", .rate) { [$0.throughput].compactMap(\.self) }
-    add("Staleness of the most outdated read", .duration) { [$0.staleness].compactMap(\.self) }
+    appendChart(latency, .duration, isLogarithmic: true, height: 160, series: \.latencies)
+    appendChart("Successful requests per second", .rate) { [$0.throughput].compactMap(\.self) }
+    appendChart("Staleness of the most outdated read", .duration) {
+      [$0.staleness].compactMap(\.self)
+    }
     return charts
   }
 
@@ -196,7 +203,7 @@ struct RunReplay {
     series.statistic == .p50 && series.labels == .none ? "median" : series.statistic.rawValue
   }
 
-  /// The latencies and the throughput of each step, as text.
+  /// The latencies and the throughput in each sampling interval, as text.
   private var readouts: [(name: String, values: [String])] {
     var readouts = latencies.map { series in
       let name = Self.statisticName(series).replacing("median", with: "Median")
