@@ -140,7 +140,7 @@ struct ComparisonSummary {
 
   /// A sentence on how long each scenario's hub takes to detect a lost cluster; nil if none does.
   private var detection: String? {
-    let times = facts.map { FailoverStage.detected.time(in: $0.outcome) }
+    let times = facts.map { FailoverStage.detected.medianTimeSinceFault(in: $0.outcome) }
     let found = times.indices.compactMap { index in
       times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
     }
