@@ -87,7 +87,7 @@ final class SystemHabitTests: XCTestCase {
     for (work, span) in [(Int64(50), Int64(15)), (100, 75)] {
       var clock = UnsaturatedClock(clusterCount: 1)
       for tenth in Int64(0)..<600 {
-        clock.use(
+        clock.recordUse(
           .writes, of: ClusterID(0), for: .milliseconds(work),
           at: .zero + .milliseconds(100 * tenth))
       }

@@ -41,20 +41,20 @@ public struct ControllerQueue: Sendable {
   /// Releases `key` after a success. With `again`, it is queued again at once.
   public mutating func finish(_ key: Int, again: Bool = false, at now: SimTime) {
     backoff.succeed(key)
-    release(key, again ? now : nil, now)
+    release(key, requeueAt: again ? now : nil, at: now)
   }
 
   /// Releases `key` after a failure, and queues it for a retry unless the policy drops it.
   public mutating func fail(_ key: Int, at now: SimTime) {
-    release(key, backoff.fail(key, at: now).map { now + $0 }, now)
+    release(key, requeueAt: backoff.fail(key, at: now).map { now + $0 }, at: now)
   }
 
   /// Releases `key` without an attempt, and queues it for `time`.
   public mutating func postpone(_ key: Int, until time: SimTime, at now: SimTime) {
-    release(key, time, now)
+    release(key, requeueAt: time, at: now)
   }
 
-  private mutating func release(_ key: Int, _ next: SimTime?, _ now: SimTime) {
+  private mutating func release(_ key: Int, requeueAt next: SimTime?, at now: SimTime) {
     if let next { queue.add(key, at: next) }
     queue.finish(key, at: now)
     idle += 1

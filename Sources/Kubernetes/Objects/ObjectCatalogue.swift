@@ -61,17 +61,17 @@ public struct ObjectCatalogue: Sendable {
     if let key = keysByName[name] { return key }
     precondition(owners.count == keyCount, "an initial object was added during the run")
     keyCount += 1
-    return add(name)
+    return assignNextKey(name)
   }
 
   /// Returns the key of an object during the run, and assigns one if the name is new. Returns nil
   /// if the stores have no keys left.
   public mutating func create(_ name: ObjectKey) -> KeyID? {
     if let key = keysByName[name] { return key }
-    return (owners.count + 1) * roleCount <= Int(KeyID.bound.index) ? add(name) : nil
+    return (owners.count + 1) * roleCount <= Int(KeyID.bound.index) ? assignNextKey(name) : nil
   }
 
-  private mutating func add(_ name: ObjectKey) -> KeyID {
+  private mutating func assignNextKey(_ name: ObjectKey) -> KeyID {
     precondition(name.origin.index < clusterCount, "\(name.name) belongs to an unknown cluster")
     let key = key(atPosition: owners.count)
     owners.append(name.origin.index)

@@ -1,5 +1,5 @@
-/// Stores a large value that rarely changes on the heap. The structs that hold one stay small,
-/// which keeps short the code that the compiler generates to copy them.
+/// Boxes a large, rarely changed value on the heap, so that the struct that holds it is cheap to
+/// copy.
 @propertyWrapper struct Indirect<Value: Sendable>: Sendable {
   private final class Box: Sendable {
     let value: Value

@@ -26,7 +26,8 @@ extension Engine {
     let hasObjects = plan.federation != nil || plan.loads.contains(where: \.keysExist)
     for group in plan.groups {
       let stations = group.members.map {
-        Station(region: $0.region, zone: $0.zone, key: streamKey("member", group.name, $0.name))
+        Station(
+          region: $0.region, zone: $0.zone, key: randomStreamKey("member", group.name, $0.name))
       }
       for (position, station) in stations.enumerated() {
         members.append(
@@ -62,7 +63,7 @@ extension IndexedTable<MemberIndex, MemberRuntime> {
 }
 
 /// Returns a key for random streams that depends only on the given names.
-public func streamKey(_ names: String...) -> UInt64 {
+public func randomStreamKey(_ names: String...) -> UInt64 {
   var digest = RunDigest()
   for name in names { digest.combine(bytes: name.utf8) }
   return digest.low

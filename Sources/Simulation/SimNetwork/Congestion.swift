@@ -2,7 +2,7 @@ import SimKernel
 
 /// The delays that packets suffer on each link in addition to distance. Only observers read it.
 public struct Congestion: Sendable {
-  public enum Cause: Int, CaseIterable, Sendable { case bandwidth, window, loss }
+  public enum DelayCause: Int, CaseIterable, Sendable { case bandwidth, window, loss }
 
   /// By link and cause, the time until which the most delayed packet is held up.
   private var heldUntil: [SimTime]
@@ -10,19 +10,19 @@ public struct Congestion: Sendable {
   public private(set) var end: SimTime = .zero
 
   init(linkCount: Int) {
-    heldUntil = Array(repeating: .zero, count: linkCount * Cause.allCases.count)
+    heldUntil = Array(repeating: .zero, count: linkCount * DelayCause.allCases.count)
   }
 
   /// Records that `cause` holds up a packet on `link` for `delay`.
-  mutating func record(_ delay: SimDuration, by cause: Cause, on link: Int, at now: SimTime) {
+  mutating func record(_ delay: SimDuration, by cause: DelayCause, on link: Int, at now: SimTime) {
     guard delay > .zero else { return }
-    let index = link * Cause.allCases.count + cause.rawValue
+    let index = link * DelayCause.allCases.count + cause.rawValue
     heldUntil[index] = max(heldUntil[index], now + delay)
     end = max(end, now + delay)
   }
 
   /// Returns how much longer `cause` holds up the most delayed packet on `link`.
-  public func backlog(by cause: Cause, on link: Int, at now: SimTime) -> SimDuration {
-    max(.zero, heldUntil[link * Cause.allCases.count + cause.rawValue] - now)
+  public func backlog(by cause: DelayCause, on link: Int, at now: SimTime) -> SimDuration {
+    max(.zero, heldUntil[link * DelayCause.allCases.count + cause.rawValue] - now)
   }
 }

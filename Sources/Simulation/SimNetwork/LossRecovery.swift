@@ -1,28 +1,28 @@
 import SimKernel
 
-/// The way in which a TCP connection gets lost segments across (RFC 8985, RFC 6298, as in Linux).
+/// Models how TCP retransmits lost segments (RFC 8985, RFC 6298, as in Linux).
 ///
-/// A sender learns of a loss from the acknowledgements of what it sent afterwards: a busy
-/// connection repairs it within about a round trip, a quiet one when its timer ends.
+/// A sender detects a loss from the acknowledgements of later segments, so a busy connection
+/// retransmits within about a round trip, and a quiet one after its retransmission timeout.
 ///
-/// Approximations: the time until the next message is drawn around the usual one; one repair in
-/// ten that is lost again, and each later one, waits for the timer; beyond 16% of loss so little
-/// may be under way that nothing follows, and every repair does. `Tests/SimNetworkTests` holds it
-/// against measured delays.
+/// Approximations: the time to the next message is random around its average. A second loss waits
+/// for the timeout one time in ten, and later losses always do. Above 16% loss, the window is too
+/// small for fast retransmit. `Tests/SimNetworkTests` compares this with measured delays.
 struct LossRecovery: Sendable {
   /// Payload of one segment on Ethernet.
   static let segment = 1_448
-  /// Loss from which the congestion window, 1.22 / sqrt(loss) segments, is below three.
+  /// The highest loss rate, in parts per million, at which fast retransmit works. Above it, the
+  /// congestion window of 1.22 / sqrt(loss) segments is below three.
   static let mostWithFollowers: Int64 = 165_000
 
-  /// The usual time from one message to the next.
+  /// The moving average of the time between messages.
   private var gap = SimDuration.seconds(1)
   private var lastSent: SimTime?
-  /// Until when the connection waits for a timer; what is sent meanwhile leaves with the repair.
+  /// The end of the current retransmission timeout. Messages sent before it leave at that time.
   private var stalledUntil = SimTime.zero
 
-  /// Notes a message of `bytes` that is sent `now`, and returns what losses add to its delay; nil
-  /// when the sender gives up.
+  /// Records a message of `bytes` that is sent `now`, and returns the delay that retransmissions
+  /// add to it; nil if it exceeds the retransmission limit.
   mutating func delay(
     bytes: Int, over link: RegionLink, roundTrip: SimDuration, at now: SimTime, _ draws: inout Draws
   ) -> SimDuration? {
@@ -30,7 +30,7 @@ struct LossRecovery: Sendable {
     lastSent = now
     if now < stalledUntil { return .zero }
     let segments = 1 + bytes / Self.segment
-    var chance = Self.chance(ofAnyOf: segments, link.lossPartsPerMillion)
+    var chance = Self.lossChance(ofAnyOf: segments, link.lossPartsPerMillion)
     var (delay, timeout) = (SimDuration.zero, link.retransmissionTimeout)
     var losses = 0
     while draws.chance(partsPerMillion: chance) {
@@ -56,7 +56,7 @@ struct LossRecovery: Sendable {
   }
 
   /// The chance, in parts per million, that one of `count` segments is lost.
-  static func chance(ofAnyOf count: Int, _ loss: Int64) -> Int64 {
+  static func lossChance(ofAnyOf count: Int, _ loss: Int64) -> Int64 {
     var (kept, base, rest) = (Int64(1_000_000), 1_000_000 - loss, count)
     while rest > 0 {
       if rest & 1 == 1 { kept = kept * base / 1_000_000 }

@@ -1,11 +1,11 @@
 import SimKernel
 
-/// Where a process stands: its region, and its zone inside it.
+/// The network location of a process: its region and availability zone.
 public struct Station: Hashable, Sendable {
-  /// Dense number of the region.
+  /// The index of the region, from 0.
   public var region: Int
   public var zone: Int
-  /// Keys its random draws; independent of what else the run contains.
+  /// A stable ID that seeds the random delays and losses of this location's paths.
   public var key: UInt64
 
   public init(region: Int, zone: Int, key: UInt64) {
@@ -21,18 +21,18 @@ public struct Station: Hashable, Sendable {
   @inlinable public init(_ index: Int) { self.index = Int32(index) }
 }
 
-/// What becomes of a packet.
+/// The result of sending a packet.
 @frozen public enum SendOutcome: Hashable, Sendable {
   case arrives(at: SimTime)
-  /// It never arrives: the path is cut, or it was lost on a path without retransmission, or so
-  /// often that the sender gave up.
+  /// The packet never arrives: the path is cut, the send buffer is full, or the packet was lost and
+  /// not retransmitted successfully.
   case lost
 }
 
-/// Every path of a run: regions, the links between them, and the streams of packets over those.
+/// The simulated network: regions, the links between them, and the connections over those links.
 ///
-/// Delays, losses and cuts are asked per packet, with draws keyed by the two stations, so that
-/// removing a third changes no packet between these.
+/// Delay and loss are sampled per packet, from random streams keyed by the path's two ends, so
+/// removing another host does not change them.
 public struct Network: Sendable {
   public let regionCount: Int
   /// Row-major by (from, to); the diagonal describes the paths between a region's zones.
@@ -57,24 +57,25 @@ public struct Network: Sendable {
     var target: Station
     var link: Int
     var isWithinZone: Bool
-    /// The path whose delays it draws: itself, or the one that it was opened beside.
+    /// The index of the path whose random stream supplies this one's delays: its own, or that of
+    /// the path passed to `open(beside:)`.
     var drawing: Int
     var latency: Draws
     var loss: Draws
-    /// No packet may arrive before this one did, on a reliable path.
+    /// The arrival time of the last packet. On a reliable path, later packets cannot overtake it.
     var lastArrival = SimTime.zero
-    /// Faults that cut it now.
+    /// The number of faults that currently cut the path.
     var cuts = 0
-    /// When the first of them began, and from when on packets pass again.
+    /// The start of the current cut, and the time from which packets pass again after it.
     var cutSince = SimTime.zero
     var passesFrom = SimTime.zero
-    /// How it comes back; nil where each packet stands for a connection of its own.
+    /// The model of reconnecting after a cut; nil if packets pass as soon as the cut ends.
     var redial: Redial?
     /// Packets lost beyond those of its link, in parts per million.
     var extraLoss: Int64 = 0
     var recovery = LossRecovery()
     var window = TCPWindow()
-    /// Used where it is kept open for good.
+    /// The queue of unsent messages. Only long-lived connections, which have a `redial`, use it.
     var buffer = SendBuffer()
   }
 
@@ -89,9 +90,9 @@ public struct Network: Sendable {
     congestion = Congestion(linkCount: links.count)
   }
 
-  /// Opens the path from `source` to `target`. Both directions are opened apart. A connection that
-  /// is kept open for good has to be dialled again after a long cut, `attempt` at a time. Where
-  /// those who send repeat what is late, it `isAlwaysOpen`: its window need not grow first.
+  /// Opens a one-way path from `source` to `target`. With `attempt`, the dial timeout, it is a
+  /// long-lived connection that must reconnect after a long partition. `isAlwaysOpen` disables TCP
+  /// slow start.
   public mutating func open(
     from source: Station, to target: Station, redialling attempt: SimDuration? = nil,
     isAlwaysOpen: Bool = false
@@ -108,8 +109,8 @@ public struct Network: Sendable {
     return PathID(streams.count - 1)
   }
 
-  /// Opens another connection between the two ends of a path. What it carries is kept in order,
-  /// repaired and held back by itself; delays come from the same draws.
+  /// Opens a second connection between the ends of path `id`. It has its own ordering,
+  /// retransmissions and TCP window, but shares the random stream of delays.
   public mutating func open(beside id: PathID) -> PathID {
     var stream = streams[Int(id.index)]
     stream.loss = Draws(seed: seed, .networkLoss, stream.source.key, ~stream.target.key)
@@ -123,8 +124,8 @@ public struct Network: Sendable {
     return streams[i].source.region == streams[i].target.region ? nil : streams[i].link
   }
 
-  /// Hands a packet of `bytes` to the stream at `now`; it may stand for the same on so many
-  /// connections at once.
+  /// Sends `bytes` on path `id` and returns whether and when they arrive. `bytes` may be the total
+  /// of one message that is sent on several `connections`.
   public mutating func send(
     on id: PathID, bytes: Int, connections: Int = 1, at now: SimTime
   ) -> SendOutcome {
@@ -139,9 +140,11 @@ public struct Network: Sendable {
       departure =
         now
         + streams[i].window.wait(
-          bytes: bytes / connections, window: window, loss: loss(of: i),
-          roundTrip: roundTrip(of: i), at: now)
-      congestion.record(departure - now, by: loss(of: i) > 0 ? .loss : .window, on: link, at: now)
+          bytes: bytes / connections, window: window, loss: lossPartsPerMillion(ofStream: i),
+          roundTrip: roundTrip(ofStream: i), at: now)
+      congestion.record(
+        departure - now, by: lossPartsPerMillion(ofStream: i) > 0 ? .loss : .window, on: link,
+        at: now)
     }
     if let rate = links[link].bytesPerSecond {
       let length = SimDuration(bytes: bytes, perSecond: rate)
@@ -151,9 +154,9 @@ public struct Network: Sendable {
       links[link].busyUntil = departure
     }
     if departure > now, streams[i].redial != nil { streams[i].buffer.append(leavingAt: departure) }
-    var arrival = departure + delay(of: i)
+    var arrival = departure + sampleDelay(ofStream: i)
     if links[link].lossPartsPerMillion + streams[i].extraLoss > 0 {
-      guard let wait = delayByLosses(of: i, bytes: bytes, at: now) else { return .lost }
+      guard let wait = retransmissionDelay(ofStream: i, bytes: bytes, at: now) else { return .lost }
       congestion.record(wait, by: .loss, on: link, at: now)
       arrival = arrival + wait
     }
@@ -164,38 +167,38 @@ public struct Network: Sendable {
     return .arrives(at: arrival)
   }
 
-  /// What losses add to the delay of a packet; nil if it never arrives.
-  private mutating func delayByLosses(
-    of i: Int, bytes: Int, at now: SimTime
+  /// Returns the delay that retransmissions add to a packet on stream `i`; nil if it never arrives.
+  private mutating func retransmissionDelay(
+    ofStream i: Int, bytes: Int, at now: SimTime
   ) -> SimDuration? {
     var link = links[streams[i].link]
-    link.lossPartsPerMillion = loss(of: i)
+    link.lossPartsPerMillion = lossPartsPerMillion(ofStream: i)
     guard link.isReliable else {
       let isLost = streams[i].loss.chance(partsPerMillion: link.lossPartsPerMillion)
       return isLost ? nil : .zero
     }
     var draws = streams[i].loss
     let delay = streams[i].recovery.delay(
-      bytes: bytes, over: link, roundTrip: roundTrip(of: i), at: now, &draws)
+      bytes: bytes, over: link, roundTrip: roundTrip(ofStream: i), at: now, &draws)
     streams[i].loss = draws
     return delay
   }
 
-  /// Packets lost, in parts per million.
-  @inline(__always) private func loss(of i: Int) -> Int64 {
+  /// Returns the packet loss rate of stream `i`, including the loss that faults add.
+  @inline(__always) private func lossPartsPerMillion(ofStream i: Int) -> Int64 {
     min(1_000_000, links[streams[i].link].lossPartsPerMillion + streams[i].extraLoss)
   }
 
-  /// The usual time from one end of stream `i` to the other and back.
-  private func roundTrip(of i: Int) -> SimDuration {
+  /// Returns the median round-trip time of stream `i`.
+  private func roundTrip(ofStream i: Int) -> SimDuration {
     let link = streams[i].link
     if streams[i].isWithinZone { return withinZone[streams[i].source.region] * 2 }
     return links[link].oneWay + links[link % regionCount * regionCount + link / regionCount].oneWay
   }
 
-  /// Hands a large transfer to the path at `now`: it takes the time of its bytes at the link's
-  /// bandwidth, behind earlier transfers, or at a window in each round trip if that is longer, and
-  /// the delay of one packet. It has a connection of its own: packets of the stream pass beside it.
+  /// Sends a large transfer, such as a snapshot, on a separate connection that does not delay the
+  /// path's packets. It queues behind earlier transfers, and is limited by the link's bandwidth and
+  /// by one TCP window per round trip.
   ///
   /// Deviation: real connections share a link, so that packets beside a transfer wait a little.
   public mutating func sendBulk(on id: PathID, bytes: Int, at now: SimTime) -> SendOutcome {
@@ -203,7 +206,7 @@ public struct Network: Sendable {
     let link = streams[i].link
     traffic[link].packets += 1
     traffic[link].bytes += Int64(bytes)
-    if streams[i].cuts > 0 || loss(of: i) == 1_000_000 { return .lost }
+    if streams[i].cuts > 0 || lossPartsPerMillion(ofStream: i) == 1_000_000 { return .lost }
     var departure = now
     if let rate = links[link].bytesPerSecond {
       let length = SimDuration(bytes: bytes, perSecond: rate)
@@ -212,17 +215,19 @@ public struct Network: Sendable {
       congestion.record(departure - now, by: .bandwidth, on: link, at: now)
     }
     if let window = links[link].window {
-      let trip = roundTrip(of: i)
-      let kept = TCPWindow.kept(of: window, loss: loss(of: i), roundTrip: trip)
-      let length = TCPWindow.time(of: bytes, window: kept, roundTrip: trip) - trip
-      congestion.record(length, by: loss(of: i) > 0 ? .loss : .window, on: link, at: now)
+      let trip = roundTrip(ofStream: i)
+      let kept = TCPWindow.windowUnderLoss(
+        of: window, loss: lossPartsPerMillion(ofStream: i), roundTrip: trip)
+      let length = TCPWindow.transferTime(of: bytes, window: kept, roundTrip: trip) - trip
+      congestion.record(
+        length, by: lossPartsPerMillion(ofStream: i) > 0 ? .loss : .window, on: link, at: now)
       departure = max(departure, now + max(.zero, length))
     }
-    return .arrives(at: departure + delay(of: i))
+    return .arrives(at: departure + sampleDelay(ofStream: i))
   }
 
-  /// The delay of the next packet of stream `i`, queueing and loss apart.
-  private mutating func delay(of i: Int) -> SimDuration {
+  /// Samples the one-way delay of the next packet of stream `i`, without queueing or loss.
+  private mutating func sampleDelay(ofStream i: Int) -> SimDuration {
     let link = streams[i].link
     let median =
       streams[i].isWithinZone ? withinZone[streams[i].source.region] : links[link].oneWay
@@ -245,14 +250,14 @@ public struct Network: Sendable {
   }
 
   /// The time for which the stream has been cut at `now`; nil if it is not.
-  public func silence(of id: PathID, at now: SimTime) -> SimDuration? {
+  public func timeSinceCut(of id: PathID, at now: SimTime) -> SimDuration? {
     isCut(id) ? now - streams[Int(id.index)].cutSince : nil
   }
 
   /// Whether a fault cuts the stream now.
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
-  /// Cuts, or heals one cut of, every stream for which `affects` holds.
+  /// Cuts every path for which `affects` returns true, or undoes one such cut.
   public mutating func setCut(
     _ isCut: Bool, at now: SimTime = .zero,
     where affects: (_ source: Station, _ target: Station) -> Bool
@@ -265,11 +270,11 @@ public struct Network: Sendable {
       streams[i].passesFrom =
         now
         + redial.delay(
-          afterCut: now - streams[i].cutSince, roundTrip: roundTrip(of: i), phase: phase)
+          afterCut: now - streams[i].cutSince, roundTrip: roundTrip(ofStream: i), phase: phase)
     }
   }
 
-  /// Has every stream for which `affects` holds lose so many more packets, in parts per million.
+  /// Adds `partsPerMillion` to the packet loss rate of every path for which `affects` returns true.
   public mutating func addLoss(
     _ partsPerMillion: Int64, where affects: (_ source: Station, _ target: Station) -> Bool
   ) {
@@ -278,7 +283,7 @@ public struct Network: Sendable {
     }
   }
 
-  /// Changes a link; packets under way keep their arrival.
+  /// Changes the link between two regions. Packets in flight keep their arrival times.
   public mutating func modifyLink(from: Int, to: Int, _ change: (inout RegionLink) -> Void) {
     change(&links[from * regionCount + to])
   }

@@ -1,20 +1,20 @@
 import SimKernel
 
-/// The way in which connections that are kept open for good come back after a cut (etcd rafthttp,
+/// Models how a long-lived peer connection recovers after a network partition (etcd rafthttp,
 /// stream.go and transport.go).
 ///
-/// A short cut ends with a segment that TCP repeats. After a longer one the connection has been
-/// given up, and is dialled anew: again and again, for a while each time, in which the first packet
-/// is repeated after one second, two, four (RFC 6298).
+/// After a short partition, TCP's next retransmission gets through. After a longer one, the
+/// connection has timed out and is dialed repeatedly. Each attempt resends its SYN after 1, 2 and 4
+/// seconds (RFC 6298).
 struct Redial: Sendable {
-  /// The silence after which a connection is given up (rafthttp, ConnReadTimeout).
+  /// The time without data after which a connection is closed (rafthttp, ConnReadTimeout).
   static let patience = SimDuration.seconds(5)
 
-  /// The time that one attempt may take.
+  /// The timeout of one dial attempt.
   let attempt: SimDuration
 
-  /// The time from the end of a cut of `length` until packets pass again; `phase` says how much
-  /// earlier than at the end of its patience the first attempt began.
+  /// Returns the time from the end of a partition of `length` until packets pass again. `phase` is
+  /// how long before the read timeout the first dial attempt began.
   func delay(
     afterCut length: SimDuration, roundTrip: SimDuration, phase: SimDuration
   ) -> SimDuration {

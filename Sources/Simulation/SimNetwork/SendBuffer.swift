@@ -1,17 +1,17 @@
 import SimKernel
 
-/// The messages that wait to leave on a connection between members. Where they come faster than it
-/// carries them, the rest is dropped (etcd rafthttp/peer.go, streamBufSize).
+/// The queue of unsent messages on a connection between members. When it is full, new messages are
+/// dropped (etcd rafthttp/peer.go, streamBufSize).
 struct SendBuffer: Sendable {
   static let capacity = 4_096
 
-  /// When each leaves, in order; those before `first` have left.
+  /// The departure time of each message, ascending. Those before index `first` have been sent.
   private var departures: [SimTime] = []
   private var first = 0
 
   var isEmpty: Bool { departures.isEmpty }
 
-  /// Whether another message finds room at `now`.
+  /// Discards the messages that have left by `now`, and returns whether another one fits.
   mutating func hasRoom(at now: SimTime) -> Bool {
     while first < departures.count, departures[first] <= now { first += 1 }
     if first * 2 >= departures.count {

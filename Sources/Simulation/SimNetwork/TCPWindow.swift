@@ -1,24 +1,24 @@
 import SimKernel
 
-/// The bytes that a TCP connection has under way: at most its window in each round trip, so that a
-/// far receiver gets no more than window / round trip a second, whatever the link carries.
+/// Models a TCP window with slow start. A connection sends at most one window per round trip, which
+/// limits its throughput regardless of the link's bandwidth.
 struct TCPWindow: Sendable {
-  /// Smaller messages pass at once unless others wait, and open the window for larger ones: what
-  /// gathers while there is no leader costs a real etcd no round trip more
+  /// The size in bytes below which a message never waits for the window unless others are queued. A
+  /// real etcd needs no extra round trip for the small writes that pile up during an election
   /// (f-300ms-default-timeouts in Benchmarks/measurements).
   static let smallest = 1 << 16
 
-  /// Bytes under way at first, and again after a pause (RFC 6928; Linux,
-  /// tcp_slow_start_after_idle).
+  /// The initial congestion window in bytes, which also applies after an idle period (RFC 6928;
+  /// Linux, tcp_slow_start_after_idle).
   static let first: Int64 = 14_480
 
-  /// The bytes that may be under way by now: twice as many after each round trip that needed them.
+  /// The congestion window in bytes. It doubles after each round trip that fills it.
   private var reached = Self.first
   /// The start of the round trip in which the last byte leaves, and the bytes that leave in it.
   private var round = SimTime.zero
   private var used: Int64 = 0
   private var lastUsed = SimTime.zero
-  /// Whether the whole window is there from the start and after pauses.
+  /// Whether slow start is disabled, so that the full window is always available.
   private let isAlwaysOpen: Bool
 
   init(isAlwaysOpen: Bool = false) {
@@ -26,8 +26,8 @@ struct TCPWindow: Sendable {
     if isAlwaysOpen { reached = 1 << 40 }
   }
 
-  /// Notes a message of `bytes` handed over `now`, and returns how long its last byte waits. `loss`
-  /// is in parts per million.
+  /// Records a message of `bytes` that is sent `now`, and returns how long its last byte waits for
+  /// the window. `loss` is in parts per million.
   mutating func wait(
     bytes: Int, window: Int64, loss: Int64 = 0, roundTrip: SimDuration, at now: SimTime
   ) -> SimDuration {
@@ -40,7 +40,7 @@ struct TCPWindow: Sendable {
       if used > reached { (used, reached) = (0, min(reached * 2, window)) }
       return .zero
     }
-    let window = Self.kept(of: window, loss: loss, roundTrip: roundTrip)
+    let window = Self.windowUnderLoss(of: window, loss: loss, roundTrip: roundTrip)
     reached = isAlwaysOpen ? window : min(reached, window)
     var rest = Int64(bytes)
     while rest > max(0, reached - used), reached < window {
@@ -54,9 +54,10 @@ struct TCPWindow: Sendable {
     return max(.zero, round - now)
   }
 
-  /// What losses leave of a window: a sender halves it at each, and is back after a while (Mathis
-  /// and others 1997; for few losses on long ways CUBIC, RFC 8312 section 5.1).
-  static func kept(of window: Int64, loss: Int64, roundTrip: SimDuration) -> Int64 {
+  /// Returns the average congestion window in bytes under `loss` parts per million, at most
+  /// `window` (Mathis and others 1997; CUBIC for low loss and long round trips, RFC 8312 section
+  /// 5.1).
+  static func windowUnderLoss(of window: Int64, loss: Int64, roundTrip: SimDuration) -> Int64 {
     guard loss > 0 else { return window }
     let share = Double(loss) / 1_000_000
     let ratio = Double(roundTrip.nanoseconds) / 1e9 / share
@@ -64,8 +65,8 @@ struct TCPWindow: Sendable {
     return min(window, Int64(max(2, segments) * Double(LossRecovery.segment)))
   }
 
-  /// The time that `bytes` take at a window in each round trip.
-  static func time(of bytes: Int, window: Int64, roundTrip: SimDuration) -> SimDuration {
+  /// Returns the time to send `bytes` at one `window` per round trip.
+  static func transferTime(of bytes: Int, window: Int64, roundTrip: SimDuration) -> SimDuration {
     let product = UInt64(max(0, bytes)).multipliedFullWidth(by: UInt64(roundTrip.nanoseconds))
     let divisor = UInt64(max(1, window))
     guard product.high < divisor else { return .seconds(1 << 32) }

@@ -98,7 +98,7 @@ extension ClientContext {
     } else if failure != .learner {
       avoidIfUnusable(member, for: load)
     }
-    redial(load)
+    probeAvoidedMembers(load)
     let hasAttemptsLeft = operations[id].attempts < Self.maxAttempts
     let canMoveOn = failure == .refused || failure == .learner || isConnectionLost && isReading(id)
     if failure.isRepeatable, isReading(id), hasAttemptsLeft {

@@ -9,7 +9,7 @@ import Workloads
 extension ClientContext {
   /// Returns the member to which the clients of `load` send their next request.
   mutating func nextEndpoint(of load: LoadIndex) -> MemberIndex {
-    redial(load)
+    probeAvoidedMembers(load)
     if loads[load].plan.memberChoice == .leader,
       let leader = engine.groups[loads[load].cluster].leader, canConnect(load, to: leader)
     {
@@ -19,7 +19,7 @@ extension ClientContext {
   }
 
   /// Probes the members that `load` is avoiding and whose backoff has expired.
-  mutating func redial(_ load: LoadIndex) {
+  mutating func probeAvoidedMembers(_ load: LoadIndex) {
     let now = now
     for member in loads[load].endpoints.dialled(at: now) {
       if isUnusable(member, for: load) {
@@ -36,7 +36,7 @@ extension ClientContext {
 
   /// Makes `load` avoid `member` after a failed request, if the next request would fail too.
   mutating func avoidIfUnusable(_ member: MemberIndex, for load: LoadIndex) {
-    guard loads[load].endpoints.members.contains(member), !isAwaitingPing(load, member),
+    guard loads[load].endpoints.members.contains(member), !isKeepAlivePending(load, member),
       isUnusable(member, for: load)
     else { return }
     loads[load].endpoints.failed(member, at: engine.now)
@@ -74,7 +74,7 @@ extension ClientContext {
   }
 
   /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
-  private func isAwaitingPing(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
+  private func isKeepAlivePending(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
     guard let timeout = loads[load].plan.keepAlive,
       let since = loads[load].unresponsiveSince[member]
     else { return false }
@@ -84,7 +84,7 @@ extension ClientContext {
   /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
   /// operations that were waiting on it, oldest first.
   mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex) -> [OperationID] {
-    guard loads[load].unresponsiveSince[member] != nil, !isAwaitingPing(load, member) else {
+    guard loads[load].unresponsiveSince[member] != nil, !isKeepAlivePending(load, member) else {
       return []
     }
     loads[load].endpoints.failed(member, at: engine.now)

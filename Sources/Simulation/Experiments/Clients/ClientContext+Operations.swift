@@ -7,8 +7,8 @@ import Workloads
 
 // How the clients of a load begin and end their operations.
 extension ClientContext {
-  /// Returns whether the clients of `load` are currently lost with their region.
-  func areClientsLost(_ load: LoadIndex) -> Bool {
+  /// Returns whether the clients of `load` are down because their region has failed.
+  func areClientsDownWithRegion(_ load: LoadIndex) -> Bool {
     loads[load].plan.isLostWithRegion && engine.lostRegions[loads[load].plan.region]
   }
 
@@ -32,7 +32,7 @@ extension ClientContext {
   }
 
   /// Schedules the next operation of one client, if `load` is a closed loop.
-  private mutating func think(_ load: LoadIndex, atLeast minimum: SimDuration) {
+  private mutating func scheduleAfterThinkTime(_ load: LoadIndex, atLeast minimum: SimDuration) {
     guard case .closed(_, let thinkTime) = loads[load].plan.arrivals else { return }
     schedule(RequestEvent.thinkTimeEnded(load), for: load, at: now + max(thinkTime, minimum))
   }
@@ -45,8 +45,8 @@ extension ClientContext {
     let value = loads[load].nextValue()
     engine.addToDigest(UInt64(key.index) << 32 | UInt64(value.sizeInBytes))
     engine.addToDigest(value.identity ^ kind.digestCode)
-    guard !areClientsLost(load) else {
-      think(load, atLeast: .milliseconds(100))
+    guard !areClientsDownWithRegion(load) else {
+      scheduleAfterThinkTime(load, atLeast: .milliseconds(100))
       return nil
     }
     let id = begin(kind, of: load, key: key, value: value, owner: nil)
@@ -79,7 +79,8 @@ extension ClientContext {
     guard !loads[operation.load].isDrivenByKind else { return operation }
     // A closed loop of operations that take no time would never let the run end.
     let minimum: SimDuration = operation.intended == now ? .microseconds(1) : .zero
-    think(operation.load, atLeast: outcome == .abandoned ? .milliseconds(100) : minimum)
+    scheduleAfterThinkTime(
+      operation.load, atLeast: outcome == .abandoned ? .milliseconds(100) : minimum)
     return operation
   }
 

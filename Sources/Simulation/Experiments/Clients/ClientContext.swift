@@ -22,7 +22,7 @@ struct ClientContext {
   /// The acknowledged versions that each member of the only cluster lacks; nil if there are several
   /// clusters or no read can be stale.
   var memberLedger: StalenessLedger?
-  /// The keys of the stations whose clients keep running when their region is lost.
+  /// The `Station.key` of each client location that keeps running when its region fails.
   var survivingStations: Set<UInt64> = []
   /// The linearizable reads to start when no member output is pending.
   var pendingReads: [(id: OperationID, member: MemberIndex)] = []
@@ -46,7 +46,7 @@ struct ClientContext {
     if let federation = plan.federation {
       self.federation = FederationState(federation, &self.engine)
     }
-    resetMemberLedger()
+    resetMemberStalenessLedger()
     fillStores()
   }
 
@@ -74,9 +74,10 @@ struct ClientContext {
     engine.clearObservations()
   }
 
-  /// Lets `observers` sample the current state. Being mutating spares the caller a copy of `self`.
-  @inline(never) mutating func offerSample(to observers: inout Observers, isUnderMaintenance: Bool)
-  {
+  /// Lets `observers` sample the current state. It is mutating only to avoid a copy of `self`.
+  @inline(never) mutating func letObserversSample(
+    to observers: inout Observers, isUnderMaintenance: Bool
+  ) {
     observers.sample(self, isUnderMaintenance: isUnderMaintenance)
   }
 

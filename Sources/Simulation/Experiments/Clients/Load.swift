@@ -56,7 +56,7 @@ struct Load: Sendable {
   /// Creates the clients of `plan` and opens their paths.
   init(_ plan: LoadPlan, _ engine: inout Engine) throws(ExperimentError) {
     let (seed, key) = (
-      engine.seed, streamKey("load", plan.name, engine.plan.regions[plan.region].name)
+      engine.seed, randomStreamKey("load", plan.name, engine.plan.regions[plan.region].name)
     )
     let station = Station(region: plan.region, zone: 0, key: key)
     let (whole, groups, runtimes) = (engine.plan, engine.groups, engine.runtimes)

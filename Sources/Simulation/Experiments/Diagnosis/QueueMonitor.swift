@@ -11,12 +11,12 @@ import Statistics
 /// Samples the queues of members and links, and detects clusters that cannot keep up.
 struct QueueMonitor: Sendable {
   /// A queue of one kind: on a link, or at the members of a region if `from` equals `to`.
-  private struct Queue: Hashable, Comparable, Sendable {
+  private struct QueueLocation: Hashable, Comparable, Sendable {
     var kind: QueueKind
     var from: Int
     var to: Int
 
-    static func < (a: Queue, b: Queue) -> Bool {
+    static func < (a: QueueLocation, b: QueueLocation) -> Bool {
       (a.kind.rawValue, a.from, a.to) < (b.kind.rawValue, b.from, b.to)
     }
   }
@@ -24,7 +24,7 @@ struct QueueMonitor: Sendable {
   /// The wait from which a resource counts as saturated.
   static let saturated: SimDuration = .milliseconds(100)
 
-  private var waits: [Queue: Histogram] = [:]
+  private var waits: [QueueLocation: Histogram] = [:]
   private var overloads: IndexedTable<ClusterID, OverloadMeter>
   /// The loads of each cluster that has any.
   private let clients: [(cluster: ClusterID, loads: [LoadIndex])]
@@ -42,13 +42,13 @@ struct QueueMonitor: Sendable {
     _ context: ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
   ) {
     let plan = context.engine.plan
-    let links = Self.linkQueues(context.engine)
+    let links = Self.linkQueueWaits(context.engine)
     for (queue, wait) in links { waits[queue, default: Histogram()].record(wait.nanoseconds) }
     for (cluster, loads) in clients {
       // A federation with one owner executes all writes in the owner's cluster.
       let owner = plan.federation?.owner ?? cluster
-      var queues = Self.memberQueues(of: cluster, context)
-      if owner != cluster { queues += Self.memberQueues(of: owner, context) }
+      var queues = Self.memberQueueWaits(of: cluster, context)
+      if owner != cluster { queues += Self.memberQueueWaits(of: owner, context) }
       for (queue, wait) in queues { waits[queue, default: Histogram()].record(wait.nanoseconds) }
       if !links.isEmpty, context.engine.groups[cluster].reachableLeader != nil {
         let regions = plan.groups[cluster].members.map(\.region)
@@ -69,16 +69,16 @@ struct QueueMonitor: Sendable {
   }
 
   /// Returns the queues of a millisecond or more at the running members of `cluster`.
-  private static func memberQueues(
+  private static func memberQueueWaits(
     of cluster: ClusterID, _ context: ClientContext
-  ) -> [(queue: Queue, wait: SimDuration)] {
-    var queues: [(queue: Queue, wait: SimDuration)] = []
+  ) -> [(queue: QueueLocation, wait: SimDuration)] {
+    var queues: [(queue: QueueLocation, wait: SimDuration)] = []
     let (now, applyCost) = (context.now, context.engine.plan.groups[cluster].machine.apply)
     for member in context.engine.groups[cluster].members where context.engine.members[member].isUp {
       let region = context.engine.region(of: member)
       func add(_ kind: QueueKind, _ wait: SimDuration) {
         if wait >= .milliseconds(1) {
-          queues.append((Queue(kind: kind, from: region, to: region), wait))
+          queues.append((QueueLocation(kind: kind, from: region, to: region), wait))
         }
       }
       add(.processor, context.engine.runtimes[member].processor.backlog(at: now))
@@ -94,18 +94,20 @@ struct QueueMonitor: Sendable {
   }
 
   /// Returns the queues of a millisecond or more on all links.
-  private static func linkQueues(_ engine: Engine) -> [(queue: Queue, wait: SimDuration)] {
+  private static func linkQueueWaits(_ engine: Engine) -> [(
+    queue: QueueLocation, wait: SimDuration
+  )] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
-    let kinds: [(Congestion.Cause, QueueKind)] = [
+    let kinds: [(Congestion.DelayCause, QueueKind)] = [
       (.bandwidth, .bandwidth), (.window, .window), (.loss, .packetLoss),
     ]
-    var queues: [(queue: Queue, wait: SimDuration)] = []
+    var queues: [(queue: QueueLocation, wait: SimDuration)] = []
     for link in 0..<count * count {
       for (cause, kind) in kinds {
         let wait = engine.network.congestion.backlog(by: cause, on: link, at: now)
         guard wait >= .milliseconds(1) else { continue }
-        queues.append((Queue(kind: kind, from: link / count, to: link % count), wait))
+        queues.append((QueueLocation(kind: kind, from: link / count, to: link % count), wait))
       }
     }
     return queues

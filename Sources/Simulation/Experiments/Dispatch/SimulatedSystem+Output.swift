@@ -45,10 +45,10 @@ extension SimulatedSystem {
 
   /// Shows the output of `member` to the owners, sends its messages and delivers its responses.
   mutating func dispatchOutput(of member: MemberIndex) {
-    if !engine.output.roleChanges.isEmpty || reportsCommits { addNotices(from: member) }
+    if !engine.output.roleChanges.isEmpty || reportsCommits { queueOperatorNotices(from: member) }
     notifyClients(of: .memberStepped(member))
     if !engine.output.applied.isEmpty { context.handleAppliedEntries(at: member) }
-    context.recordForwardedWrites(at: member)
+    context.recordLeaderForwardingTimes(at: member)
     engine.sendRaftMessages()
     for i in 0..<engine.output.writes.count {
       deliver(.applied(engine.output.writes[i]), to: engine.output.writes[i].request, from: member)
@@ -83,7 +83,7 @@ extension SimulatedSystem {
     case (.federation(let commit), .applied(let write)):
       context.federation?.completeCommit(commit, write.result, &context.engine)
     case (.federation(let commit), .refused):
-      context.federation?.loseCommit(commit, &context.engine)
+      context.federation?.reportCommitOutcomeUnknown(commit, &context.engine)
     case (.operatorStep(let step, let token), .membership(let problem)):
       notices.append(.membershipResponse(step: step, token: token, problem))
     // The step learns of a dropped proposal by its timeout.
@@ -93,7 +93,7 @@ extension SimulatedSystem {
   }
 
   /// Notifies the operators of the elections and commits in the output of `member`.
-  private mutating func addNotices(from member: MemberIndex) {
+  private mutating func queueOperatorNotices(from member: MemberIndex) {
     let cluster = engine.cluster(of: member)
     for case .leader in engine.output.roleChanges {
       let count = engine.groups[cluster].electionCount

@@ -25,15 +25,15 @@ extension SimulatedSystem {
   mutating func handleStart(of member: MemberIndex) {
     let cluster = engine.cluster(of: member)
     context.federation?.reconnectAgent(of: cluster, &context.engine)
-    dispatchPending()
+    dispatchPendingWork()
     engine.shortenFirstElection(of: member)
-    dispatchPending()
+    dispatchPendingWork()
   }
 
   /// Crashes `member` and keeps it down, or ends one such fault and restarts it.
   mutating func setDown(_ member: MemberIndex, _ isDown: Bool, hostSurvives: Bool) {
     if isDown {
-      engine.holdDown(member)
+      engine.blockStart(member)
       crash(member, hostSurvives: hostSurvives)
     } else if engine.release(member) {
       restart(member)
@@ -48,7 +48,7 @@ extension SimulatedSystem {
   }
 
   /// Starts a new or restored member, and adds it to the clients' endpoints.
-  mutating func commission(_ member: MemberIndex) {
+  mutating func startAndAddToEndpoints(_ member: MemberIndex) {
     engine.setRetired(member, false)
     restart(member)
     for load in context.loads.indices { context.loads[load].endpoints.enable(member) }

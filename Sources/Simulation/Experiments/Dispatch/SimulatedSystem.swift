@@ -57,7 +57,7 @@ struct SimulatedSystem {
       }
       guard let preferred else { continue }
       engine.campaign(preferred)
-      dispatchPending()
+      dispatchPendingWork()
     }
     context.federation?.start(&context.engine)
   }
@@ -85,7 +85,7 @@ struct SimulatedSystem {
   }
 
   /// Dispatches the member output, reads and finished operations that owners have left pending.
-  mutating func dispatchPending() {
+  mutating func dispatchPendingWork() {
     if let member = engine.steppedMember { dispatchOutput(of: member) }
     while !context.pendingReads.isEmpty {
       let (id, member) = context.pendingReads.removeFirst()

@@ -47,7 +47,8 @@ struct Simulation {
     }
     finishEvent()
     guard observers.isSampleDue(at: system.engine.now) else { return }
-    system.context.offerSample(to: &observers, isUnderMaintenance: operators.isAnyStepRunning)
+    system.context.letObserversSample(
+      to: &observers, isUnderMaintenance: operators.isAnyStepRunning)
   }
 
   /// Handles all events up to `limit`, or up to the end of the plan, and reports the progress to
@@ -77,7 +78,7 @@ struct Simulation {
 
   /// Dispatches what the current event has left pending, and passes its observations on.
   private mutating func finishEvent() {
-    system.dispatchPending()
+    system.dispatchPendingWork()
     if !system.notices.isEmpty {
       for notice in system.notices { operators.handle(notice, &system) }
       system.notices.removeAll(keepingCapacity: true)

@@ -1,7 +1,7 @@
 import KeyValue
 import RaftHost
 
-/// The changes of keys that one entry made, in their order; none where it had no effect.
+/// The mutations of one applied log entry, in order; empty if the entry changed nothing.
 struct AppliedMutations: Sequence, IteratorProtocol {
   private let data: [UInt8]
   private var offset = Member.mutationOffset

@@ -38,7 +38,7 @@ enum FederationObservation: Sendable {
 extension Engine {
   func record(_ observation: FederationObservation) { emit(.custom(observation)) }
 
-  func markTested(_ invariant: FederationInvariant) { record(.tested(invariant)) }
+  func markExercised(_ invariant: FederationInvariant) { record(.tested(invariant)) }
 
   /// Emits a violation of `invariant` at `time`, which defaults to now.
   func reportViolation(_ invariant: FederationInvariant, at time: SimTime? = nil, _ text: String) {

@@ -14,12 +14,12 @@ extension FederationState {
     for cluster in engine.groups.indices { startAgent(cluster, isSettled: true, &engine) }
     discovery.scheduleExports(&engine)
     for case .overreach(let group) in engine.plan.faults.map(\.kind) {
-      countRefusals(0, of: ClusterID(group), engine)
+      countRefusedObjects(0, of: ClusterID(group), engine)
     }
   }
 
   /// Counts the objects that `cluster` requested although they are not shared with it.
-  private func countRefusals(_ count: Int, of cluster: ClusterID, _ engine: Engine) {
+  private func countRefusedObjects(_ count: Int, of cluster: ClusterID, _ engine: Engine) {
     let labels = engine.plan.labels(region: engine.region(of: cluster))
     engine.emit(.count(.refused, labels, Int64(count)))
   }
@@ -38,21 +38,23 @@ extension FederationState {
   private mutating func startAgent(_ cluster: ClusterID, isSettled: Bool, _ engine: inout Engine) {
     checker.resetCallRate(of: cluster)
     let epoch = transport.beginEpoch(of: cluster, at: engine.now)
-    step(cluster, .started(epoch: epoch, isSettled: isSettled), &engine)
+    stepAgent(cluster, .started(epoch: epoch, isSettled: isSettled), &engine)
   }
 
   /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
   mutating func deliverMessage(_ slot: UInt32, _ engine: inout Engine) {
     let packet = transport.takePacket(slot, &engine)
-    guard transport.prepareForInput(packet.to, engine) else { return }
-    step(packet.to, .message(packet.message, from: packet.from), &engine)
+    guard transport.refreshAgentIfRunning(packet.to, engine) else { return }
+    stepAgent(packet.to, .message(packet.message, from: packet.from), &engine)
   }
 
   /// Fires the timer of `component` in the agent of `cluster`, unless the agent is down.
   mutating func wake(
     _ component: AgentComponent, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    if transport.prepareForInput(cluster, engine) { step(cluster, .wake(component), &engine) }
+    if transport.refreshAgentIfRunning(cluster, engine) {
+      stepAgent(cluster, .wake(component), &engine)
+    }
   }
 
   /// Passes the result of a transaction to its agent, unless the agent has stopped waiting.
@@ -63,19 +65,19 @@ extension FederationState {
     checker.clock.recordCommit(commit, setup, at: engine.now)
     let outcome: FederationAgent.Input =
       result.succeeded ? .committed(commit.token, at: result.revision) : .rejected(commit.token)
-    step(commit.cluster, outcome, &engine)
+    stepAgent(commit.cluster, outcome, &engine)
   }
 
   /// Tells the agent that waits for a transaction, if any, that the outcome is unknown.
-  mutating func loseCommit(_ number: CommitNumber, _ engine: inout Engine) {
+  mutating func reportCommitOutcomeUnknown(_ number: CommitNumber, _ engine: inout Engine) {
     guard let commit = transport.takeCommit(number) else { return }
-    step(commit.cluster, .outcomeUnknown(commit.token), &engine)
+    stepAgent(commit.cluster, .outcomeUnknown(commit.token), &engine)
   }
 
   /// Times out the transactions of `cluster` whose deadline has passed.
   mutating func expireCommits(in cluster: ClusterID, _ engine: inout Engine) {
     while let number = transport.popExpiredCommit(of: cluster, at: engine.now) {
-      loseCommit(number, &engine)
+      reportCommitOutcomeUnknown(number, &engine)
     }
     transport.scheduleCommitTimeout(in: cluster, &engine)
   }
@@ -86,24 +88,26 @@ extension FederationState {
     let cluster = engine.cluster(of: m)
     let inFlight = transport.removeCommitDeadlines(of: cluster)
     reconnectAgent(of: cluster, &engine)
-    for number in inFlight { loseCommit(number, &engine) }
+    for number in inFlight { reportCommitOutcomeUnknown(number, &engine) }
   }
 
   /// Connects the agent of `cluster` to the cluster's first running member.
   mutating func reconnectAgent(of cluster: ClusterID, _ engine: inout Engine) {
-    if let member = transport.switchMember(of: cluster, engine) { storeAdvanced(member, &engine) }
+    if let member = transport.switchMember(of: cluster, engine) {
+      notifyAgentOfStoreChange(member, &engine)
+    }
   }
 
   /// Notifies the agent that reads member `m`, if there is one, that the store has changed.
-  mutating func storeAdvanced(_ m: MemberIndex, _ engine: inout Engine) {
+  mutating func notifyAgentOfStoreChange(_ m: MemberIndex, _ engine: inout Engine) {
     let cluster = engine.cluster(of: m)
     guard transport.localMembers[cluster] == m, !engine.isRegionLost(of: cluster) else { return }
-    step(cluster, .storeAdvanced, &engine)
+    stepAgent(cluster, .storeAdvanced, &engine)
   }
 
   /// Makes the compromised agent of `cluster` request from each peer all objects that are shared
   /// with that peer but not with `cluster`.
-  mutating func overreach(by cluster: ClusterID, _ engine: inout Engine) {
+  mutating func requestUnsharedObjects(by cluster: ClusterID, _ engine: inout Engine) {
     let catalogue = engine.keys.catalogue
     let hidden = engine.groups.indices.flatMap { catalogue.keys(ownedBy: $0) }
       .filter { !catalogue.isShared($0, with: cluster) }
@@ -114,7 +118,7 @@ extension FederationState {
   }
 
   /// Passes `input` to the agent of `cluster` and executes the resulting effects.
-  private mutating func step(
+  private mutating func stepAgent(
     _ cluster: ClusterID, _ input: FederationAgent.Input, _ engine: inout Engine
   ) {
     transport.step(cluster, input, into: &effects, &engine)
@@ -140,7 +144,7 @@ extension FederationState {
       }
     case .commit(let token, let mutations, let work):
       let isProposed = transport.propose(mutations, token, in: cluster, after: work, &engine)
-      if !isProposed { step(cluster, .outcomeUnknown(token), &engine) }
+      if !isProposed { stepAgent(cluster, .outcomeUnknown(token), &engine) }
     case .wake(let component, let time):
       engine.schedule(.wake(cluster, component), at: time, in: cluster)
     case .observe(.listing(let reason), let origin) where reason != .first && reason != .polled:
@@ -152,20 +156,20 @@ extension FederationState {
       .judged(let peer, .bad) where setup.authority == nil:
       impact.recordDetection(of: peer, by: cluster, engine)
     case .judged(let member, let verdict) where setup.authority != nil:
-      checker.recordChange(at: engine.now)
+      checker.recordHubInputChange(at: engine.now)
       guard verdict == .bad else { return }
       traceWorkload(.missed(cluster: engine.name(of: member)), in: setup.center, engine)
       failover.recordDetection(of: member, engine)
     case .evicted(let member):
-      checker.recordChange(at: engine.now)
+      checker.recordHubInputChange(at: engine.now)
       traceWorkload(.givenUp(cluster: engine.name(of: member)), in: cluster, engine)
       failover.recordEviction(of: member, transport, engine)
     case .stopped(let isFenced):
-      engine.markTested(.fenced)
+      engine.markExercised(.fenced)
       guard failover.recordFencing(isFenced, of: cluster, at: engine.now) else { return }
       fencePods(isFenced, in: cluster, &engine)
     case .refused(let count, let peer):
-      countRefusals(count, of: peer, engine)
+      countRefusedObjects(count, of: peer, engine)
     case .observe, .judged, .ignoredWrite: break
     }
   }

@@ -12,7 +12,7 @@ extension FederationState {
     for entry in engine.output.applied where !entry.data.isEmpty {
       handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
     }
-    storeAdvanced(m, &engine)
+    notifyAgentOfStoreChange(m, &engine)
   }
 
   /// Handles an entry that member `m` has applied. A change counts as visible in a cluster as soon
@@ -45,15 +45,15 @@ extension FederationState {
         AppliedChange(mutation: mutation, cluster: cluster, member: m, revision: entry.revision),
         &engine)
     }
-    if hasCopies { checker.checkWriter(in: cluster, isAgent: hasMetadata, engine) }
+    if hasCopies { checker.checkCopiesWrittenByAgent(in: cluster, isAgent: hasMetadata, engine) }
   }
 
   private mutating func dispatch(_ change: AppliedChange, _ engine: inout Engine) {
     if tracedObject != nil { trace(change, engine) }
     guard let owner = engine.keys.catalogue.owner(of: change.key) else {
-      return handleMetadata(change, &engine)
+      return handleMetadataChange(change, &engine)
     }
-    if shared != nil, let object = engine.keys.sharedNumber(of: change.key),
+    if shared != nil, let object = engine.keys.sharedObjectNumber(of: change.key),
       let identity = change.identity
     {
       if owner == change.cluster {
@@ -62,15 +62,15 @@ extension FederationState {
         shared?.arrive(object, identity: identity, from: owner, at: change.cluster, now: engine.now)
       }
     }
-    guard owner == change.cluster else { return handleCopy(change, from: owner, &engine) }
-    if engine.keys.catalogue.isSecret(change.key) { engine.markTested(.isolation) }
-    checker.recordChange(at: engine.now)
+    guard owner == change.cluster else { return handleCopyChange(change, from: owner, &engine) }
+    if engine.keys.catalogue.isSecret(change.key) { engine.markExercised(.isolation) }
+    checker.recordHubInputChange(at: engine.now)
     replication.recordWrite(change, transport, engine)
     changes.recordWrite(in: owner, engine)
   }
 
   /// Handles a change to a cluster's copy of an object that belongs to `owner`.
-  private mutating func handleCopy(
+  private mutating func handleCopyChange(
     _ change: AppliedChange, from owner: ClusterID, _ engine: inout Engine
   ) {
     let (object, cluster, service) = (change.key, change.cluster, pods.services[change.key])
@@ -95,7 +95,7 @@ extension FederationState {
     guard version == nil, let hub = setup.authority,
       !transport.store(of: hub, engine).hasWork(on: object, for: cluster, engine.keys.catalogue)
     else { return }
-    replication.stopExpecting(object, in: cluster, engine)
+    replication.stopExpectingCopy(object, in: cluster, engine)
     guard change.replacesLiveValue(in: engine.members[change.member].store),
       let run = failover.recordRemoval(of: object, from: cluster, transport, engine)
     else { return }
@@ -103,7 +103,7 @@ extension FederationState {
   }
 
   /// Handles a change to a replication cursor, or to a record that a hub keeps about an object.
-  private mutating func handleMetadata(_ change: AppliedChange, _ engine: inout Engine) {
+  private mutating func handleMetadataChange(_ change: AppliedChange, _ engine: inout Engine) {
     let (role, object) = engine.keys.catalogue.meaning(of: change.key)
     // Keys that concern a whole cluster are derived from the cursor key of that cluster.
     var subject: ClusterID { ClusterID(Int(object.index)) }
@@ -113,37 +113,37 @@ extension FederationState {
       replication.recordCursor(change, of: subject, engine)
       checker.checkCursor(change, of: subject, transport, engine)
     case .work(let member):
-      handleWork(change, on: object, for: member, &engine)
-      checker.checkHubWrite(replication.ledger, engine)
+      handleWorkChange(change, on: object, for: member, &engine)
+      checker.checkHubWriteHasCause(replication.ledger, engine)
     case .status:
       checker.checkStatus(change, of: object, engine)
-      checker.checkHubWrite(replication.ledger, engine)
-    case .binding: checker.checkHubWrite(replication.ledger, engine)
+      checker.checkHubWriteHasCause(replication.ledger, engine)
+    case .binding: checker.checkHubWriteHasCause(replication.ledger, engine)
     case .deletion where change.identity != nil: changes.beginDeletion(of: object, at: engine.now)
     case .deletion:
-      engine.markTested(.deleted)
+      engine.markExercised(.deleted)
       changes.endDeletion(of: object, engine)
     case .cluster:
       let isDrained = checker.recordClusterState(change, of: subject, at: engine.now)
       let name = engine.name(of: subject)
-      traceOperation(
+      traceOperatorAction(
         isDrained ? .drained(cluster: name) : .uncordoned(cluster: name), change.cluster, engine)
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
-      traceOperation(.rearranged, change.cluster, engine)
+      traceOperatorAction(.rearranged, change.cluster, engine)
     case .stamp, .report, .lease: break
     }
   }
 
   /// Handles a change to the hub's Work that assigns `object` to the cluster `member`.
-  private mutating func handleWork(
+  private mutating func handleWorkChange(
     _ change: AppliedChange, on object: KeyID, for member: ClusterID, _ engine: inout Engine
   ) {
     let exists = engine.members[change.member].store.record(of: object) != nil
     guard change.identity != nil else {
       guard exists else { return }
-      checker.checkRemoval(change, of: object, from: member, engine)
-      return replication.stopExpecting(object, in: member, engine)
+      checker.checkWorkRemoval(change, of: object, from: member, engine)
+      return replication.stopExpectingCopy(object, in: member, engine)
     }
     // An object that fits nowhere under a new policy may stay, so only new placements are checked.
     let isNew = !replication.ledger.isPlaced(object, at: ReplicaID(member))
@@ -153,6 +153,6 @@ extension FederationState {
       failover.recordPlacement(of: object, in: member, transport, pods, engine)
     }
     // No cluster is expected to show an object that has been deleted in the meantime.
-    if exists { replication.expect(object, in: member, transport, engine) }
+    if exists { replication.expectCopy(object, in: member, transport, engine) }
   }
 }

@@ -53,7 +53,7 @@ extension FederationState {
 
   /// Handles the end of a pod's startup time.
   mutating func podStarted(_ service: ServiceID, in cluster: ClusterID, _ engine: inout Engine) {
-    guard pods.finishStart(of: service, in: cluster, engine) else { return }
+    guard pods.finishPodStartup(of: service, in: cluster, engine) else { return }
     setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
     recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, &engine)
     guard let object = workload(of: service, engine) else {
@@ -101,9 +101,9 @@ extension FederationState {
   private mutating func reconcilePods(
     of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    let target = pods.target(of: service, in: cluster)
+    let target = pods.desiredPodCount(of: service, in: cluster)
     if ready[service][cluster] > target { setEndpoints(service, cluster, ready: target, &engine) }
-    pods.startMissing(of: service, in: cluster, &engine)
+    pods.startMissingPods(of: service, in: cluster, &engine)
   }
 
   /// Records that the failover of `service` to `cluster` has reached `stage`, as seen by
@@ -113,7 +113,7 @@ extension FederationState {
     _ engine: inout Engine
   ) {
     let target = FailoverMonitor.Target(service: service, cluster: cluster)
-    guard failover.recordFirst(stage, of: target, seenBy: observer, engine),
+    guard failover.recordStageOnce(stage, of: target, seenBy: observer, engine),
       tracedService == service
     else { return }
     switch stage {

@@ -13,7 +13,7 @@ extension FederationState {
 
   /// Returns the object that stands for `service` in a timeline: its workload, or else its
   /// endpoints in an exporting cluster, preferably the first that a fault affects.
-  func object(of service: ServiceID, _ engine: Engine) -> KeyID? {
+  func objectToTrace(for service: ServiceID, _ engine: Engine) -> KeyID? {
     if plan.services[service].replicas != nil { return workload(of: service, engine) }
     let exporters = plan.services[service].backends.map { ClusterID($0.group) }
     let affected: [ClusterID] = engine.plan.faults.compactMap { fault in
@@ -58,7 +58,7 @@ extension FederationState {
   }
 
   /// Adds an operator's action on `hub` to the timeline, if that hub owns the traced object.
-  func traceOperation(_ event: ObjectStory.Event, _ hub: ClusterID, _ engine: Engine) {
+  func traceOperatorAction(_ event: ObjectStory.Event, _ hub: ClusterID, _ engine: Engine) {
     guard let key = tracedObject, engine.keys.catalogue.owner(of: key) == hub else { return }
     engine.trace(event, in: hub)
   }

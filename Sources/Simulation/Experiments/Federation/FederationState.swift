@@ -75,7 +75,7 @@ struct FederationState: Sendable {
     guard let owner = catalogue.owner(of: key), owner != cluster else {
       return .absent(asOf: store.revision)
     }
-    return replication.missingCopy(from: owner, in: store, of: cluster, catalogue)
+    return replication.sightingOfMissingCopy(from: owner, in: store, of: cluster, catalogue)
   }
 
   /// Checks the staleness that a read of `key` at member `m` observed against what the member's
@@ -89,12 +89,12 @@ struct FederationState: Sendable {
   /// Attributes the impact that follows to the loss of `region`. Call it before that has any
   /// effect.
   mutating func prepareForLoss(of region: Int, _ engine: Engine) {
-    impact.begin(RegionalFault(region: region, at: engine.now), pods, engine)
+    impact.attributeImpact(to: RegionalFault(region: region, at: engine.now), pods, engine)
   }
 
   /// Attributes the impact that follows to the newest active fault, after a fault began or ended.
   mutating func attributeToNewestFault(_ engine: Engine) {
-    impact.begin(impact.newestFault(hub: setup.center, engine), pods, engine)
+    impact.attributeImpact(to: impact.newestFault(hub: setup.center, engine), pods, engine)
   }
 
   /// Stops the pods of a lost region, or restarts its agents and pods when it is back.
@@ -106,7 +106,7 @@ struct FederationState: Sendable {
 
   /// Runs the final checks, and records everything that is still unfinished at `end`.
   mutating func finish(at end: SimTime, _ engine: Engine) {
-    replication.settleUnseenDeletions(transport, engine)
+    replication.markUnrelayedDeletionsDelivered(transport, engine)
     for run in failover.finish(at: end, transport, replication.ledger, engine) {
       checker.checkFencing(run, engine)
     }

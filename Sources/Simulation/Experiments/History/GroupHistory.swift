@@ -54,6 +54,6 @@ extension Simulation {
   /// Records the history of `cluster` from now on. Call it before `start`.
   mutating func follow(_ cluster: ClusterID) {
     system.engine.emitRaftActivity(of: cluster)
-    observers.follower = GroupFollower(cluster: cluster)
+    observers.follower = RaftStepCollector(cluster: cluster)
   }
 }

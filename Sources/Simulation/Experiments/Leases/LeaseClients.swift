@@ -10,7 +10,7 @@ struct LeaseClients: ClientKind {
   enum Event: EventPayload {
     /// The keepalive loop of the holder with this index runs.
     case holderLoop(Int)
-    /// The renewal in `slot` reached a member, or its pause before a retry is over.
+    /// The keepalive in `slot` reached a member, or is due to be retried.
     case renewal(slot: UInt32)
     /// A renewal may have waited too long for the leader to apply its committed entries.
     case applyTimeout(slot: UInt32, generation: UInt32)
@@ -91,7 +91,7 @@ struct LeaseClients: ClientKind {
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {
     switch event {
-    case .holderLoop(let holder): runLoop(of: holder, &context)
+    case .holderLoop(let holder): runKeepAliveRound(of: holder, &context)
     case .renewal(let slot): lessors.advanceRenewal(slot, &context)
     case .applyTimeout(let slot, let generation):
       lessors.stopWaitingForApply(slot, generation: generation, &context)
@@ -167,11 +167,11 @@ struct LeaseClients: ClientKind {
   }
 
   /// Runs one round of a holder's loop: it asks for a lease, renews it, or finds it lost.
-  private mutating func runLoop(of holder: Int, _ context: inout ClientContext) {
+  private mutating func runKeepAliveRound(of holder: Int, _ context: inout ClientContext) {
     let (load, now) = (holders[holder].load, context.now)
     context.schedule(Event.holderLoop(holder), for: load, at: now + Self.loopPeriod)
     switch holders[holder].stage {
-    case _ where context.areClientsLost(load): holders[holder].stage = .idle
+    case _ where context.areClientsDownWithRegion(load): holders[holder].stage = .idle
     case .idle:
       grantCounts[load] += 1
       let id = mixed(context.loads[load].salt ^ mixed(grantCounts[load])) >> 1 | 1

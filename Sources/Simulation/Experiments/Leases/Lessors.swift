@@ -74,7 +74,7 @@ struct Lessors: Sendable {
     switch renewal.stage {
     case .waiting: forwardToLeader(slot, from: location, &context)
     case .toLeader: renewAfterApply(slot, at: location, &context)
-    case .returning: finish(slot, &context)
+    case .returning: completeOrRetryRenewal(slot, &context)
     }
   }
 
@@ -86,7 +86,7 @@ struct Lessors: Sendable {
     guard known != .none else {
       // See waitLeader in etcd's v3_server.go.
       let timeout = context.engine.groups[cluster].plan.electionTimeout
-      return retry(slot, at: member, after: timeout, &context.engine)
+      return scheduleRenewalRetry(slot, at: member, after: timeout, &context.engine)
     }
     let leader = context.engine.groups[cluster].member(of: known)
     renewals[slot]?.leader = leader
@@ -146,7 +146,7 @@ struct Lessors: Sendable {
       !context.engine.deferIfPaused(leader, Event.applyTimeout(slot: slot, generation: generation))
     else { return }
     lessors[leader].awaitingApply.remove(at: index)
-    reply(slot, from: leader, &context)
+    returnRenewalResult(slot, from: leader, &context)
   }
 
   private mutating func renew(
@@ -164,24 +164,24 @@ struct Lessors: Sendable {
       case .revoking: return lessors[leader].awaitingRevocation.append(slot)
       }
     }
-    reply(slot, from: leader, &context)
+    returnRenewalResult(slot, from: leader, &context)
   }
 
-  private mutating func reply(
+  private mutating func returnRenewalResult(
     _ slot: UInt32, from leader: MemberIndex, _ context: inout ClientContext
   ) {
     renewals[slot]?.stage = .returning
     guard let member = renewals[slot]?.member, member != leader else {
-      return finish(slot, &context)
+      return completeOrRetryRenewal(slot, &context)
     }
     send(slot, from: leader, to: member, &context.engine)
   }
 
   /// Ends a renewal that is back at its member, or retries it if it has no result.
-  private mutating func finish(_ slot: UInt32, _ context: inout ClientContext) {
+  private mutating func completeOrRetryRenewal(_ slot: UInt32, _ context: inout ClientContext) {
     guard let renewal = renewals[slot] else { preconditionFailure("a renewal ended twice") }
     guard let ttl = renewal.ttl else {
-      return retry(slot, at: renewal.member, after: Self.retryPause, &context.engine)
+      return scheduleRenewalRetry(slot, at: renewal.member, after: Self.retryPause, &context.engine)
     }
     _ = renewals.remove(slot)
     let (id, now) = (renewal.operation, context.now)
@@ -192,7 +192,7 @@ struct Lessors: Sendable {
     results.append((id, renewal.member, ttl))
   }
 
-  private mutating func retry(
+  private mutating func scheduleRenewalRetry(
     _ slot: UInt32, at member: MemberIndex, after delay: SimDuration, _ engine: inout Engine
   ) {
     renewals[slot]?.stage = .waiting
@@ -221,7 +221,11 @@ struct Lessors: Sendable {
     let old = lessors[member]
     lessors[member] = Lessor(lastForwarded: old.lastForwarded)
     for slot in old.awaitingRevocation + old.awaitingApply.map(\.slot) {
-      if hostSurvives { reply(slot, from: member, &context) } else { _ = renewals.remove(slot) }
+      if hostSurvives {
+        returnRenewalResult(slot, from: member, &context)
+      } else {
+        _ = renewals.remove(slot)
+      }
     }
   }
 

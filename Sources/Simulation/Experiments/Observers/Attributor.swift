@@ -65,7 +65,7 @@ struct Attributor {
         shareInPartsPerMillion: count * 1_000_000 / decided)
     }
     var leaders = sum.leaders.byDescendingCount.map { (group.member(of: $0.key), $0.value) }
-    if leaders.isEmpty { leaders = [(clusters.usualLeader(of: group), 1)] }
+    if leaders.isEmpty { leaders = [(clusters.longestServingLeader(of: group), 1)] }
     let bounds =
       operation == .watch
       ? watchRoutes.filter { own.contains($0.key.watcher) }.map {

@@ -78,7 +78,7 @@ extension ClientMetrics {
   /// Adds the distribution that `histogram` returns for each load and index in `latencyMetrics`.
   private func addLatencies(
     window: ExpectRule.Window? = nil, phase: RunPhase? = nil, to records: inout RunRecords,
-    histogram: (LoadTally, Int) -> Histogram
+    histogram: (LoadMeasurements, Int) -> Histogram
   ) {
     for (tally, load) in zip(loads, plan.loads) {
       let pairs = plan.labels(cluster: tally.cluster, region: tally.region).pairs

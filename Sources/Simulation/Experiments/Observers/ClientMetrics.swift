@@ -29,7 +29,7 @@ struct ClientMetrics: Sendable {
   }
 
   /// The measurements of one load in one phase of the run.
-  struct PhaseTally: Sendable {
+  struct PhaseMeasurements: Sendable {
     var counts: Counts = Counts()
     /// The latencies of successful operations, by index in `latencyMetrics`.
     var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
@@ -38,7 +38,7 @@ struct ClientMetrics: Sendable {
   }
 
   /// The measurements of one load.
-  struct LoadTally: Sendable {
+  struct LoadMeasurements: Sendable {
     /// The cluster that the load used at the start of the run.
     let cluster: ClusterID
     let region: Int
@@ -47,7 +47,7 @@ struct ClientMetrics: Sendable {
     /// The latencies by index in `Windows.all`, then in `latencyMetrics`. Those of the whole run
     /// stay empty, because they are the sum over the phases.
     var windowLatencies: [[Histogram]]
-    var phases: [PhaseTally] = RunPhase.allCases.map { _ in PhaseTally() }
+    var phases: [PhaseMeasurements] = RunPhase.allCases.map { _ in PhaseMeasurements() }
   }
 
   static let latencyMetrics: [Metric] = [
@@ -60,7 +60,7 @@ struct ClientMetrics: Sendable {
   var phases: PhaseTracker
   var series: StepSeries
   private(set) var measuredFrom: SimTime
-  private(set) var loads: IndexedTable<LoadIndex, LoadTally>
+  private(set) var loads: IndexedTable<LoadIndex, LoadMeasurements>
   /// The outages by cluster and client region.
   var outages: IndexedTable<ClusterID, [RegionOutages]>
   /// The availability by client region.
@@ -81,9 +81,9 @@ struct ClientMetrics: Sendable {
       clientRegions: Set(plan.loads.map(\.region)).count)
     loads = IndexedTable(
       zip(clusters, plan.loads).map { cluster, load in
-        LoadTally(
+        LoadMeasurements(
           cluster: cluster, region: load.region, counts: windows.all.map { _ in Counts() },
-          windowLatencies: windows.all.map { _ in PhaseTally().latencies })
+          windowLatencies: windows.all.map { _ in PhaseMeasurements().latencies })
       })
     (availability, absences) = (
       plan.regions.map { _ in AvailabilityMeter() }, plan.regions.map { _ in (nil, nil) }
@@ -99,8 +99,9 @@ struct ClientMetrics: Sendable {
   }
 
   /// Changes the counts of `load` in every window that contains `time`.
-  private mutating func count(_ load: LoadIndex, at time: SimTime, _ change: (inout Counts) -> Void)
-  {
+  private mutating func updateCounts(
+    _ load: LoadIndex, at time: SimTime, _ change: (inout Counts) -> Void
+  ) {
     for window in windows.all.indices where windows.contain(time, window) {
       if window > 0 || time >= measuredFrom { change(&loads[load].counts[window]) }
     }
@@ -108,7 +109,7 @@ struct ClientMetrics: Sendable {
 
   mutating func recordOffer(_ request: RequestSnapshot, at now: SimTime) {
     let (load, slot) = (request.load, Int(request.id.slot))
-    count(load, at: now) { $0.offered += 1 }
+    updateCounts(load, at: now) { $0.offered += 1 }
     outages[loads[load].cluster][loads[load].region].recordOffer(request, at: now)
     while offeredIn.count <= slot { offeredIn.append(.normal) }
     offeredIn[slot] = phases.recordOffer(of: load, at: now)
@@ -124,7 +125,7 @@ struct ClientMetrics: Sendable {
     )
     if succeeded {
       outages[cluster][region].recordSuccess(isRead: isRead, at: now, latency: latency)
-      count(load, at: now) {
+      updateCounts(load, at: now) {
         $0.completed += 1
         if !isRead { $0.completedWrites += 1 }
       }
@@ -152,7 +153,8 @@ struct ClientMetrics: Sendable {
         current.map { engine.members[$0].id } ?? .none, operation.times.read.decider
       )
     }
-    loads[load].phases[phase].breakdowns[attribution].record(parts, latency, leader, decider)
+    loads[load].phases[phase].breakdowns[attribution].record(
+      latencyParts: parts, total: latency, leader: leader, quorumCompletedBy: decider)
   }
 
   /// Counts a measured operation that has ended, and returns the phase to which it belongs.
@@ -166,22 +168,24 @@ struct ClientMetrics: Sendable {
     availability[loads[load].region].finished(due, succeeded: succeeded)
     if succeeded {
       loads[load].phases[phase.index].counts.succeeded += 1
-      count(load, at: due) { $0.succeeded += 1 }
+      updateCounts(load, at: due) { $0.succeeded += 1 }
     } else {
       loads[load].phases[phase.index].counts.failed += 1
       series.recordFailure(of: operation, in: loads[load].region)
-      count(load, at: due) { $0.failed += 1 }
+      updateCounts(load, at: due) { $0.failed += 1 }
       recordError(error, of: load, at: due)
     }
     return phase
   }
 
   mutating func recordError(_ error: RequestFailure, of load: LoadIndex, at time: SimTime) {
-    count(load, at: time) { $0.errors[error, default: 0] += 1 }
+    updateCounts(load, at: time) { $0.errors[error, default: 0] += 1 }
   }
 
   mutating func recordConflict(of operation: Operation) {
-    if operation.isMeasured { count(operation.load, at: operation.intended) { $0.conflicts += 1 } }
+    if operation.isMeasured {
+      updateCounts(operation.load, at: operation.intended) { $0.conflicts += 1 }
+    }
   }
 
   /// Records the latency `parts` of an event that a watcher of `load` has received.
@@ -189,14 +193,16 @@ struct ClientMetrics: Sendable {
     of load: LoadIndex, _ parts: [Int64], latency: SimDuration, _ commit: CommitTrace
   ) {
     loads[load].phases[phases.current.index].breakdowns[Attribution.Operation.watch.index]
-      .record(parts, latency, commit.leader, commit.decider)
+      .record(
+        latencyParts: parts, total: latency, leader: commit.leader,
+        quorumCompletedBy: commit.decider)
   }
 
   /// Uncounts an operation whose client was lost with its region, because nobody waits for it.
   mutating func withdraw(_ id: OperationID, _ operation: Operation) {
     guard operation.isMeasured else { return }
     phases.withdraw(of: operation.load, due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
-    count(operation.load, at: operation.intended) { $0.offered -= 1 }
+    updateCounts(operation.load, at: operation.intended) { $0.offered -= 1 }
   }
 
   /// Records that the clients of `load` were lost with their region, or have come back.
@@ -225,7 +231,7 @@ struct ClientMetrics: Sendable {
         } else {
           let phase = phases.phase(due: operation.intended, offeredIn: offeredIn[Int(id.slot)])
           loads[load].phases[phase.index].counts.pending += 1
-          count(load, at: operation.intended) { $0.pending += 1 }
+          updateCounts(load, at: operation.intended) { $0.pending += 1 }
         }
       }
     }
@@ -239,7 +245,8 @@ struct ClientMetrics: Sendable {
 
 extension ClientMetrics.Breakdown {
   fileprivate mutating func record(
-    _ parts: [Int64], _ latency: SimDuration, _ leader: MemberID, _ decider: MemberID
+    latencyParts parts: [Int64], total latency: SimDuration, leader: MemberID,
+    quorumCompletedBy decider: MemberID
   ) {
     self.parts.record(parts, latency: latency.nanoseconds)
     if decider != .none { deciders[decider, default: 0] += 1 }

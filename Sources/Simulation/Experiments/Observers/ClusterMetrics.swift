@@ -11,7 +11,7 @@ import Statistics
 /// Measures the leadership, disks and recoveries of each etcd cluster, and checks that no term has
 /// two leaders (Raft paper §5.2).
 struct ClusterMetrics: Sendable {
-  private struct Cluster: Sendable {
+  private struct ClusterMeasurements: Sendable {
     var preVotes: Int64 = 0, candidacies: Int64 = 0, elections: Int64 = 0, leaderChanges: Int64 = 0
     /// The leader of each term. Never iterated.
     var leaders: [Term: MemberIndex] = [:]
@@ -31,7 +31,7 @@ struct ClusterMetrics: Sendable {
     var disks: [(syncs: Histogram, commits: Histogram)]
   }
 
-  private var clusters: IndexedTable<ClusterID, Cluster>
+  private var clusters: IndexedTable<ClusterID, ClusterMeasurements>
   /// The time for which each member has led, not counting its current term of office.
   private var timeAsLeader: IndexedTable<MemberIndex, SimDuration>
   private var measuredFrom: SimTime
@@ -42,7 +42,7 @@ struct ClusterMetrics: Sendable {
     clusters = IndexedTable(
       plan.groups.indices.map { group in
         let isRebuilt = plan.steps.contains { $0.isRecovery && $0.group == group }
-        return Cluster(recovery: RecoveryMeter(isWatched: isRebuilt), disks: disks)
+        return ClusterMeasurements(recovery: RecoveryMeter(isWatched: isRebuilt), disks: disks)
       })
     timeAsLeader = IndexedTable(repeating: .zero, count: engine.members.count)
     measuredFrom = engine.measuredFrom
@@ -55,7 +55,7 @@ struct ClusterMetrics: Sendable {
   func electionStage(of cluster: ClusterID) -> DowntimeStage { clusters[cluster].election.stage }
 
   /// Returns the member of `group` that has led longest, or its first member.
-  func usualLeader(of group: Group) -> MemberIndex {
+  func longestServingLeader(of group: Group) -> MemberIndex {
     group.members.max { timeAsLeader[$0] < timeAsLeader[$1] } ?? group.firstMember
   }
 
@@ -79,23 +79,25 @@ struct ClusterMetrics: Sendable {
       }
     case .roleChanged(let member, let change, let leader):
       clusters[engine.cluster(of: member)].election.update(change, of: member, leader, engine)
-      count(change, of: member, engine, into: &records)
+      countRoleChange(change, of: member, engine, into: &records)
     case .leaderChanged(let cluster, let leader): setLeader(leader, of: cluster, at: now)
     case .reachableLeaderChanged(let cluster, let leader):
       endLeaderlessPeriod(of: cluster, at: now)
       clusters[cluster].leaderlessSince = leader == nil ? now : nil
       clusters[cluster].countsLeaderless = true
-    case .clusterRebuilt(let cluster, let kept): clusters[cluster].recovery.begin(anewFrom: kept)
+    case .clusterRebuilt(let cluster, let kept):
+      clusters[cluster].recovery.recordRebuild(keepingUpTo: kept)
     default: break
     }
   }
 
   mutating func recordAcknowledged(_ write: Operation, _ engine: Engine) {
     let cluster = engine.cluster(of: write.member)
-    clusters[cluster].recovery.acknowledged(write.times.commit.index, at: engine.now)
+    clusters[cluster].recovery.recordAcknowledgedWrite(
+      index: write.times.commit.index, at: engine.now)
   }
 
-  private mutating func count(
+  private mutating func countRoleChange(
     _ change: MemberOutput.RoleChange, of member: MemberIndex, _ engine: Engine,
     into records: inout RunRecords
   ) {

@@ -13,7 +13,7 @@ struct Observers: Sendable {
 
   var probe: Probe?
   var story: StoryTeller?
-  var follower: GroupFollower?
+  var follower: RaftStepCollector?
   private var records: RunRecords = RunRecords()
   private var clusters: ClusterMetrics
   private var clients: ClientMetrics
@@ -62,7 +62,7 @@ struct Observers: Sendable {
       watches.consume(observation, of: watcher, context, &clients, into: &records)
     case .watchRefused(let load): clients.recordError(.noLeader, of: load, at: now)
     case .revisionCommitted(let member, let origin):
-      watches.append(origin, at: member, context.engine)
+      watches.recordNewRevision(origin, at: member, context.engine)
     case .revisionApplied(let member, let revision):
       watches.recordApplied(revision, by: member, context.engine)
     case .storeCompacted(let member): watches.recordCompaction(at: member, context.engine)

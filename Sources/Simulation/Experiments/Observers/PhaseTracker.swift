@@ -10,33 +10,34 @@ import SimKernel
 /// latency is no longer falling. It may settle at a new level, for example under another leader.
 struct PhaseTracker: Sendable {
   private static let healthySeconds: Int64 = 5
-  /// The number of recent seconds that are kept, which limits how long an operation can take before
-  /// its second is evaluated.
+  /// The number of recent seconds whose totals are kept. An operation that takes longer is ignored
+  /// when checking for recovery.
   private static let historyLength: Int64 = 64
 
   /// The operations of one load that were due in one second, or before the first fault.
-  private struct Totals: Sendable {
+  private struct OperationTotals: Sendable {
     var inFlight: Int = 0
     var succeeded: Int64 = 0
     var failed: Int64 = 0
     /// The sum of the successful operations' latencies in nanoseconds.
     var latency: Int64 = 0
 
-    mutating func add(_ other: Totals) {
+    mutating func add(_ other: OperationTotals) {
       succeeded += other.succeeded
       failed += other.failed
       latency += other.latency
     }
 
     /// Returns whether the share of failures is at most twice that of `baseline`.
-    func hasUsualFailureRate(_ baseline: Totals) -> Bool {
+    func hasFailureRateWithinTwice(of baseline: OperationTotals) -> Bool {
       let own = Int128(failed) * Int128(baseline.succeeded + baseline.failed)
       let usual = Int128(baseline.failed) * Int128(succeeded + failed)
       return failed == 0 || baseline.failed > 0 && own <= 2 * usual
     }
 
-    /// Returns whether the mean latency is not much above that of `later`, as a backlog's would be.
-    func isAboutAsFast(as later: Totals) -> Bool {
+    /// Returns whether the mean latency is at most twice that of `later`, plus 5 ms. A higher one
+    /// means that a backlog was still draining.
+    func hasLatencyWithinTwice(of later: OperationTotals) -> Bool {
       guard succeeded > 0, later.succeeded > 0 else { return true }
       return latency / succeeded <= 2 * (later.latency / later.succeeded) + 5_000_000
     }
@@ -51,11 +52,11 @@ struct PhaseTracker: Sendable {
   private var firstCandidate: Int64?
   /// The latest second that has a row in `history`.
   private var latestSecond: Int64 = -1
-  private var baseline: IndexedTable<LoadIndex, Totals>
+  private var baseline: IndexedTable<LoadIndex, OperationTotals>
   /// The totals of recent seconds, in a ring.
-  private var history: [IndexedTable<LoadIndex, Totals>] = []
+  private var history: [IndexedTable<LoadIndex, OperationTotals>] = []
 
-  init(loads: Int) { baseline = IndexedTable(repeating: Totals(), count: loads) }
+  init(loads: Int) { baseline = IndexedTable(repeating: OperationTotals(), count: loads) }
 
   mutating func beginDisruption(at now: SimTime, isTemporary: Bool) {
     if current != .fault { disturbances.append(.init(from: now.nanoseconds, to: now.nanoseconds)) }
@@ -69,7 +70,8 @@ struct PhaseTracker: Sendable {
     guard activeDisruptions == 0 else { return }
     latestSecond = now.nanoseconds / 1_000_000_000 + 1
     firstCandidate = latestSecond
-    let empty = IndexedTable<LoadIndex, Totals>(repeating: Totals(), count: baseline.count)
+    let empty = IndexedTable<LoadIndex, OperationTotals>(
+      repeating: OperationTotals(), count: baseline.count)
     history = Array(repeating: empty, count: Int(Self.historyLength))
   }
 
@@ -77,8 +79,8 @@ struct PhaseTracker: Sendable {
   mutating func recordOffer(of load: LoadIndex, at now: SimTime) -> RunPhase {
     guard current == .fault, let firstCandidate else { return current }
     let second = now.nanoseconds / 1_000_000_000
-    if second > latestSecond { advance(to: second, from: firstCandidate) }
-    if let row = row(of: now) { history[row][load].inFlight += 1 }
+    if second > latestSecond { detectRecoveryOrAdvanceHistory(to: second, from: firstCandidate) }
+    if let row = historyRow(of: now) { history[row][load].inFlight += 1 }
     return current
   }
 
@@ -94,9 +96,11 @@ struct PhaseTracker: Sendable {
     succeeded: Bool
   ) -> RunPhase {
     let phase = phase(due: due, offeredIn: offered)
-    let outcome = succeeded ? Totals(succeeded: 1, latency: latency.nanoseconds) : Totals(failed: 1)
+    let outcome =
+      succeeded
+      ? OperationTotals(succeeded: 1, latency: latency.nanoseconds) : OperationTotals(failed: 1)
     if phase == .normal { baseline[load].add(outcome) }
-    if offered == .fault, let row = row(of: due) {
+    if offered == .fault, let row = historyRow(of: due) {
       history[row][load].inFlight -= 1
       history[row][load].add(outcome)
     }
@@ -105,7 +109,7 @@ struct PhaseTracker: Sendable {
 
   /// Forgets an operation in flight whose client was lost.
   mutating func withdraw(of load: LoadIndex, due: SimTime, offeredIn offered: RunPhase) {
-    if offered == .fault, let row = row(of: due) { history[row][load].inFlight -= 1 }
+    if offered == .fault, let row = historyRow(of: due) { history[row][load].inFlight -= 1 }
   }
 
   /// Extends the fault phase to `end` if it has not ended.
@@ -114,7 +118,7 @@ struct PhaseTracker: Sendable {
   }
 
   /// Returns the row in `history` of the second of `time`; nil if it cannot count as healthy.
-  private func row(of time: SimTime) -> Int? {
+  private func historyRow(of time: SimTime) -> Int? {
     let second = time.nanoseconds / 1_000_000_000
     guard current == .fault, let firstCandidate, second >= firstCandidate,
       second > latestSecond - Self.historyLength
@@ -122,9 +126,10 @@ struct PhaseTracker: Sendable {
     return Int(second % Self.historyLength)
   }
 
-  /// Ends the fault phase if enough seconds before `second` were healthy, and otherwise clears the
-  /// rows up to `second`.
-  private mutating func advance(to second: Int64, from firstCandidate: Int64) {
+  /// Ends the fault phase if five seconds in a row before `second` were healthy. Otherwise clears
+  /// the slots of the ring buffer `history` for the new seconds up to `second`.
+  private mutating func detectRecoveryOrAdvanceHistory(to second: Int64, from firstCandidate: Int64)
+  {
     let oldest = second - Self.historyLength + 1
     let starts = stride(
       from: max(firstCandidate, oldest), through: second - Self.healthySeconds, by: 1)
@@ -134,7 +139,8 @@ struct PhaseTracker: Sendable {
       return
     }
     for reused in max(latestSecond + 1, oldest)...second {
-      history[Int(reused % Self.historyLength)] = .init(repeating: Totals(), count: baseline.count)
+      history[Int(reused % Self.historyLength)] = .init(
+        repeating: OperationTotals(), count: baseline.count)
     }
     latestSecond = second
   }
@@ -142,7 +148,8 @@ struct PhaseTracker: Sendable {
   /// Returns whether something succeeded in `seconds`, and every load was healthy in them.
   private func areHealthy(_ seconds: Range<Int64>) -> Bool {
     let middle = (seconds.lowerBound + seconds.upperBound) / 2
-    var halves = Array(repeating: (early: Totals(), late: Totals()), count: baseline.count)
+    var halves = Array(
+      repeating: (early: OperationTotals(), late: OperationTotals()), count: baseline.count)
     for second in seconds {
       for (load, totals) in history[Int(second % Self.historyLength)].enumerated() {
         if totals.inFlight > 0 { return false }
@@ -151,8 +158,9 @@ struct PhaseTracker: Sendable {
     }
     return halves.contains { $0.early.succeeded + $0.late.succeeded > 0 }
       && zip(halves, baseline).allSatisfy { half, baseline in
-        half.early.isAboutAsFast(as: half.late) && half.early.hasUsualFailureRate(baseline)
-          && half.late.hasUsualFailureRate(baseline)
+        half.early.hasLatencyWithinTwice(of: half.late)
+          && half.early.hasFailureRateWithinTwice(of: baseline)
+          && half.late.hasFailureRateWithinTwice(of: baseline)
       }
   }
 }

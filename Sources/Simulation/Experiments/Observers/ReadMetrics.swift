@@ -8,7 +8,7 @@ import Statistics
 /// Measures how out of date the answers to clients are: stale reads, and dead service endpoints.
 struct ReadMetrics: Sendable {
   /// The lookups or the calls of one region.
-  private struct EndpointUse: Sendable {
+  private struct DeadEndpointCounts: Sendable {
     var count: Int64 = 0
     /// The number that involved a dead endpoint, and the longest time for which one had been dead.
     var dead: Int64 = 0
@@ -21,20 +21,21 @@ struct ReadMetrics: Sendable {
   }
 
   /// The measurements of the clients in one region.
-  private struct Reader: Sendable {
+  private struct RegionReadMeasurements: Sendable {
     /// The age of reads and the number of versions that they lacked, by the object's region.
     var reads: [(age: Histogram, versions: Histogram)]
     var staleReads: Int64 = 0
-    var lookups: EndpointUse = EndpointUse()
+    var lookups: DeadEndpointCounts = DeadEndpointCounts()
     /// The number of lookups that returned an endpoint in the clients' own region.
     var localLookups: Int64 = 0
-    var calls: EndpointUse = EndpointUse()
+    var calls: DeadEndpointCounts = DeadEndpointCounts()
   }
 
-  private var regions: [Reader]
+  private var regions: [RegionReadMeasurements]
 
   init(regionCount: Int) {
-    let reader = Reader(reads: Array(repeating: (Histogram(), Histogram()), count: regionCount))
+    let reader = RegionReadMeasurements(
+      reads: Array(repeating: (Histogram(), Histogram()), count: regionCount))
     regions = Array(repeating: reader, count: regionCount)
   }
 

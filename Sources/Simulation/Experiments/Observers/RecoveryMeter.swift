@@ -1,28 +1,28 @@
 import RaftCore
 import SimKernel
 
-/// The cost of a cluster's recovery: acknowledged writes that it lacks, and the time until it
-/// acknowledged the next.
+/// Measures the cost of rebuilding a cluster after quorum loss: the acknowledged writes that were
+/// lost, and the time without acknowledged writes.
 struct RecoveryMeter: Sendable {
   private struct Ack: Sendable {
     var index: LogIndex
     var time: SimTime
   }
-  /// Kept only for groups that a step may let begin anew.
+  /// Whether an operator's step may rebuild the cluster. If not, nothing is recorded.
   let isWatched: Bool
   private var acks: [Ack] = []
   private var lastAck: SimTime?
   private var isOpen = false
   private(set) var happened = false
   private(set) var lostWrites = 0
-  /// From the oldest lost acknowledgement to the last one before the new beginning.
+  /// The time from the oldest lost write's acknowledgement to the last one before the rebuild.
   private(set) var lostSpan = SimDuration.zero
-  /// From the last acknowledged write before it to the first one after it.
+  /// The time from the last acknowledged write before a rebuild to the first one after it.
   private(set) var downtime = SimDuration.zero
 
   init(isWatched: Bool) { self.isWatched = isWatched }
 
-  mutating func acknowledged(_ index: LogIndex, at now: SimTime) {
+  mutating func recordAcknowledgedWrite(index: LogIndex, at now: SimTime) {
     guard isWatched, index > 0 else { return }
     if isOpen {
       isOpen = false
@@ -32,8 +32,8 @@ struct RecoveryMeter: Sendable {
     lastAck = now
   }
 
-  /// The cluster goes on with what was applied up to `kept`.
-  mutating func begin(anewFrom kept: LogIndex) {
+  /// Records a rebuild that keeps the entries up to `kept`, and counts later writes as lost.
+  mutating func recordRebuild(keepingUpTo kept: LogIndex) {
     happened = true
     isOpen = true
     let lost = acks.filter { $0.index > kept }

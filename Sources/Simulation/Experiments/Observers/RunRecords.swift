@@ -5,7 +5,7 @@ import Statistics
 
 /// The metrics, timeline and violations of a run, as its observers collect them.
 struct RunRecords: Sendable {
-  private struct Series: Hashable {
+  private struct MetricSeriesKey: Hashable {
     var metric: Metric
     var labels: Labels
   }
@@ -14,17 +14,18 @@ struct RunRecords: Sendable {
   private(set) var metrics: [MetricRecord] = []
   private(set) var timeline: [TimelineEvent] = []
   private(set) var violations: [SafetyViolation] = []
-  private var counters: [Series: Int64] = [:]
-  private var distributions: [Series: Histogram] = [:]
+  private var counters: [MetricSeriesKey: Int64] = [:]
+  private var distributions: [MetricSeriesKey: Histogram] = [:]
 
   /// Adds `amount` to a counter, which starts at zero.
   mutating func count(_ metric: Metric, _ labels: Labels, _ amount: Int64) {
-    counters[Series(metric: metric, labels: labels), default: 0] += amount
+    counters[MetricSeriesKey(metric: metric, labels: labels), default: 0] += amount
   }
 
   /// Adds one value to a distribution.
   mutating func sample(_ metric: Metric, _ labels: Labels, _ value: Int64) {
-    distributions[Series(metric: metric, labels: labels), default: Histogram()].record(value)
+    distributions[MetricSeriesKey(metric: metric, labels: labels), default: Histogram()].record(
+      value)
   }
 
   /// Adds one finished record for each of `values` that is not nil.

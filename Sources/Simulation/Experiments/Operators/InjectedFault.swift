@@ -21,7 +21,7 @@ struct InjectedFault: Sendable {
     hasBegun = true
     let affectsMembers = if case .endpoints = plan.kind { false } else { true }
     for region in affectedRegions(system.engine) {
-      system.engine.markFault(in: region, begins: begins, affectsMembers: affectsMembers)
+      system.engine.recordRegionFault(in: region, begins: begins, affectsMembers: affectsMembers)
     }
     if begins {
       system.engine.beginDisruption(plan.kind.isInstant ? .instant : .temporary)
@@ -60,10 +60,11 @@ struct InjectedFault: Sendable {
     case .transferLeader(let group, let position):
       guard begins, let leader = system.engine.groups[ClusterID(group)].leader else { return }
       system.engine.transferLeadership(from: leader, to: MemberID(position: position))
-      system.dispatchPending()
+      system.dispatchPendingWork()
     case .overreach(let group):
       if begins {
-        system.context.federation?.overreach(by: ClusterID(group), &system.context.engine)
+        system.context.federation?.requestUnsharedObjects(
+          by: ClusterID(group), &system.context.engine)
       }
     case .endpoints(let service, let group, let ready):
       let backends = system.engine.plan.federation?.services[service].backends

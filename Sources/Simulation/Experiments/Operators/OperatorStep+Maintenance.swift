@@ -13,7 +13,7 @@ extension OperatorStep {
   mutating func defragment(
     _ positions: [Int], of cluster: ClusterID, duration: SimDuration?, _ engine: inout Engine
   ) {
-    guard let member = currentTarget(among: positions, of: cluster, &engine) else { return }
+    guard let member = currentMemberOrFinish(among: positions, of: cluster, &engine) else { return }
     if stage == 0, engine.members[member].isUp {
       let size = Int(engine.members[member].store.backendSize)
       let duration = duration ?? engine.members[member].disk.time(toWrite: size)
@@ -28,17 +28,19 @@ extension OperatorStep {
 
   /// Makes one member after another write a copy of its database to its own disk.
   mutating func saveSnapshots(_ positions: [Int], of cluster: ClusterID, _ engine: inout Engine) {
-    guard let member = currentTarget(among: positions, of: cluster, &engine) else { return }
+    guard let member = currentMemberOrFinish(among: positions, of: cluster, &engine) else { return }
     targets?.removeFirst()
     let now = engine.now
     let done = engine.withMember(member) { $0.disk.copy(Int($0.store.backendSize), at: now) }
-    wait(done - now, &engine)
+    scheduleAdvance(done - now, &engine)
   }
 
   /// Asks the leader to clear all alarms, and repeats that until it has been applied. A database
   /// that is still full raises a new alarm afterwards.
   mutating func disarmAlarms(of cluster: ClusterID, _ engine: inout Engine) {
-    guard let leader = engine.groups[cluster].leader else { return wait(Self.retryPause, &engine) }
+    guard let leader = engine.groups[cluster].leader else {
+      return scheduleAdvance(Self.retryPause, &engine)
+    }
     let alarms = engine.members[leader].store.alarms
     if alarms.isEmpty || stage == 1 && engine.members[leader].appliedIndex > disarmedAfter {
       return succeed(&engine)
@@ -52,7 +54,7 @@ extension OperatorStep {
 
   /// Writes the hub's record of `cluster`, or its own if that is nil, and waits until the hub has
   /// moved all objects accordingly. A drain fails if some objects fit nowhere else.
-  mutating func writeToHub(
+  mutating func writeHubRecordAndAwaitMoves(
     _ value: Value, as role: ObjectRole, of cluster: ClusterID?, _ system: inout SimulatedSystem
   ) {
     guard let federation = system.context.federation, let hub = federation.setup.authority else {
@@ -61,7 +63,7 @@ extension OperatorStep {
     let (catalogue, member) = (system.engine.keys.catalogue, federation.transport.localMembers[hub])
     let key = catalogue.key(role, of: catalogue.cursorKey(of: cluster ?? hub))
     let store = system.engine.members[member].store
-    wait(Self.retryPause, &system.engine)
+    scheduleAdvance(Self.retryPause, &system.engine)
     guard store.record(of: key)?.value == value else {
       return system.engine.proposeLater(.mutations([.put(key, value)]), at: member)
     }

@@ -8,7 +8,9 @@ import SimKernel
 // Leader transfers, rolling restarts, and rebuilding a cluster that has lost its quorum.
 extension OperatorStep {
   /// The stages that each member goes through in a rolling restart.
-  private enum Restart { static let (drain, handOver, stop, start, awaitHealth) = (0, 1, 2, 3, 4) }
+  private enum RestartStage {
+    static let (drain, handOver, stop, start, awaitHealth) = (0, 1, 2, 3, 4)
+  }
 
   /// The intervals at which a draining and a restarted member are checked (assumed).
   private static let drainPoll: SimDuration = .milliseconds(10)
@@ -23,7 +25,7 @@ extension OperatorStep {
     let poll = system.engine.plan.groups[cluster].heartbeat + MachinePlan.lateTimer
     guard let old = targets?.first else {
       guard let leader = system.engine.groups[cluster].leader else {
-        return wait(Self.retryPause, &system.engine)
+        return scheduleAdvance(Self.retryPause, &system.engine)
       }
       if system.engine.members[leader].id == id { return succeed(&system.engine) }
       lastError = system.engine.members[leader].problem(ofTransferTo: id)
@@ -35,7 +37,7 @@ extension OperatorStep {
     let isUp = system.engine.members[old].isUp
     if isUp, system.engine.members[old].knownLeader == id { return succeed(&system.engine) }
     if isUp, system.engine.now - stageBegan < Self.commandTimeout {
-      return wait(poll, &system.engine)
+      return scheduleAdvance(poll, &system.engine)
     }
     lastError = .transferTimedOut
     fail(&system.engine)
@@ -43,7 +45,7 @@ extension OperatorStep {
 
   /// Returns the member that the step is working on, or ends the step if none is left. It goes
   /// through the running members at `positions`, or only the leader if there are no positions.
-  mutating func currentTarget(
+  mutating func currentMemberOrFinish(
     among positions: [Int], of cluster: ClusterID, _ engine: inout Engine
   ) -> MemberIndex? {
     if targets == nil {
@@ -58,39 +60,45 @@ extension OperatorStep {
   }
 
   /// Restarts one member after another, and waits until each is healthy again.
-  mutating func restartInTurn(
+  mutating func advanceRollingRestart(
     _ positions: [Int], of cluster: ClusterID, downFor down: SimDuration,
     _ change: StepPlan.MemberChange, _ system: inout SimulatedSystem
   ) {
-    guard let member = currentTarget(among: positions, of: cluster, &system.engine) else { return }
+    guard let member = currentMemberOrFinish(among: positions, of: cluster, &system.engine) else {
+      return
+    }
     let group = system.engine.plan.groups[cluster]
     let mayWait = system.engine.now - stageBegan < group.requestTimeout
     switch stage {
-    case Restart.drain:
+    case RestartStage.drain:
       // The member accepts no more requests, and waits up to one request timeout for those that it
       // has. Watches never end by themselves (etcd embed/etcd.go, Close).
       system.engine.setDraining(member, true)
-      if mayWait, system.context.isBusy(member) { return wait(Self.drainPoll, &system.engine) }
-      enter(Restart.handOver, wait: .zero, &system.engine)
-    case Restart.handOver:
+      if mayWait, system.context.isBusy(member) {
+        return scheduleAdvance(Self.drainPoll, &system.engine)
+      }
+      enter(RestartStage.handOver, wait: .zero, &system.engine)
+    case RestartStage.handOver:
       // A leader transfers its leadership before it stops (etcd server.go, Stop).
-      if let successor = system.engine.successor(of: member) {
+      if let successor = system.engine.leadershipSuccessor(of: member) {
         system.engine.transferLeadership(from: member, to: successor)
       }
-      enter(Restart.stop, wait: group.heartbeat, &system.engine)
-    case Restart.stop:
-      if mayWait, system.engine.successor(of: member) != nil {
-        return wait(group.heartbeat, &system.engine)
+      enter(RestartStage.stop, wait: group.heartbeat, &system.engine)
+    case RestartStage.stop:
+      if mayWait, system.engine.leadershipSuccessor(of: member) != nil {
+        return scheduleAdvance(group.heartbeat, &system.engine)
       }
       system.crash(member, hostSurvives: true)
-      enter(Restart.start, wait: down, &system.engine)
-    case Restart.start:
+      enter(RestartStage.start, wait: down, &system.engine)
+    case RestartStage.start:
       system.restart(member, with: system.engine.members[member].options.applying(change))
-      enter(Restart.awaitHealth, wait: Self.healthPoll, &system.engine)
+      enter(RestartStage.awaitHealth, wait: Self.healthPoll, &system.engine)
     default:
-      guard system.engine.isHealthy(member) else { return wait(Self.healthPoll, &system.engine) }
+      guard system.engine.isHealthy(member) else {
+        return scheduleAdvance(Self.healthPoll, &system.engine)
+      }
       targets?.removeFirst()
-      enter(Restart.drain, wait: .zero, &system.engine)
+      enter(RestartStage.drain, wait: .zero, &system.engine)
     }
   }
 
@@ -98,7 +106,7 @@ extension OperatorStep {
   func abortRestart(_ change: StepPlan.MemberChange, _ system: inout SimulatedSystem) {
     guard let member = targets?.first else { return }
     system.engine.setDraining(member, false)
-    guard stage == Restart.start else { return }
+    guard stage == RestartStage.start else { return }
     system.restart(member, with: system.engine.members[member].options.applying(change))
   }
 
@@ -114,7 +122,7 @@ extension OperatorStep {
     if stage == 0 { return enter(1, wait: preparation, &system.engine) }
     guard stage == 1 else {
       let hasLeader = system.engine.groups[cluster].leader != nil
-      return hasLeader ? succeed(&system.engine) : wait(heartbeat, &system.engine)
+      return hasLeader ? succeed(&system.engine) : scheduleAdvance(heartbeat, &system.engine)
     }
     let remaining = all.filter {
       !system.engine.runtimes[$0].isRetired && system.engine.runtimes[$0].hasEverRun
@@ -127,8 +135,8 @@ extension OperatorStep {
     }
     system.engine.rebuild(cluster, founders: founders, from: backup)
     // Writes that the new cluster has lost must not make later reads count as stale.
-    system.context.resetMemberLedger()
-    for member in founders { system.commission(member) }
+    system.context.resetMemberStalenessLedger()
+    for member in founders { system.startAndAddToEndpoints(member) }
     enter(2, wait: heartbeat, &system.engine)
   }
 }
@@ -137,7 +145,7 @@ extension Engine {
   /// Returns the voter to which `member` transfers its leadership when it stops: the one that has
   /// been connected longest (etcd util.go, longestConnected). Returns nil if it is not the leader
   /// or has no such peer.
-  fileprivate func successor(of member: MemberIndex) -> MemberID? {
+  fileprivate func leadershipSuccessor(of member: MemberIndex) -> MemberID? {
     guard members[member].isLeader else { return nil }
     var best: (id: MemberID, since: SimTime)?
     for (peer, since) in zip(groups[cluster(of: member)].members, connectionTimes(of: member)) {

@@ -51,16 +51,18 @@ struct OperatorStep: Sendable {
     let cluster = ClusterID(plan.group ?? 0)
     switch plan.kind {
     case .addMember(_, let position, let isLearner):
-      if add(position, to: cluster, asLearner: isLearner, firstStage: 0, &system) {
+      if advanceAddMember(position, to: cluster, asLearner: isLearner, firstStage: 0, &system) {
         succeed(&system.engine)
       }
     case .promoteMember(_, let position):
-      request(.promote(MemberID(position: position)), in: cluster, lastStage: 0, &system)
-    case .removeMember(let target): remove(target, &system)
-    case .replaceMember(_, let old, let new): replace(old, with: new, in: cluster, &system)
+      requestMembershipChange(
+        .promote(MemberID(position: position)), in: cluster, lastStage: 0, &system)
+    case .removeMember(let target): advanceRemoveMember(target, &system)
+    case .replaceMember(_, let old, let new):
+      advanceReplaceMember(old, with: new, in: cluster, &system)
     case .transferLeader(_, let position): transferLeader(of: cluster, to: position, &system)
     case .restart(_, let members, let down, let change):
-      restartInTurn(members, of: cluster, downFor: down, change, &system)
+      advanceRollingRestart(members, of: cluster, downFor: down, change, &system)
     case .defragment(_, let members, let duration):
       defragment(members, of: cluster, duration: duration, &system.engine)
     case .disarmAlarm: disarmAlarms(of: cluster, &system.engine)
@@ -78,16 +80,16 @@ struct OperatorStep: Sendable {
       rebuild(cluster, founders: [position], from: nil, preparation: duration, &system)
     case .drainCluster(let group), .uncordonCluster(let group):
       let isDrained = if case .drainCluster = plan.kind { true } else { false }
-      writeToHub(
+      writeHubRecordAndAwaitMoves(
         ClusterRecord(isDrained: isDrained).value, as: .cluster, of: ClusterID(group), &system)
     case .changePlacement:
       let number = system.engine.plan.steps[...index].count { $0.newPlacement != nil }
-      writeToHub(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
+      writeHubRecordAndAwaitMoves(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
     }
   }
 
   /// Schedules the next call of `advance`, and cancels the one that was scheduled before.
-  mutating func wait(_ delay: SimDuration, _ engine: inout Engine) {
+  mutating func scheduleAdvance(_ delay: SimDuration, _ engine: inout Engine) {
     token += 1
     let event = OperatorEvent.step(index, token: token)
     engine.schedule(event, at: engine.now + delay, .control, actor: engine.operatorActor)
@@ -96,7 +98,7 @@ struct OperatorStep: Sendable {
   /// Enters `stage`. With a `delay`, it also schedules the next call of `advance`.
   mutating func enter(_ stage: Int, wait delay: SimDuration? = nil, _ engine: inout Engine) {
     (self.stage, stageBegan) = (stage, engine.now)
-    if let delay { wait(delay, &engine) }
+    if let delay { scheduleAdvance(delay, &engine) }
   }
 
   mutating func succeed(_ engine: inout Engine) { end(failure: nil, &engine) }
@@ -131,63 +133,64 @@ struct OperatorStep: Sendable {
 
   /// Adds the member at `position` in `firstStage`, and starts it in the next. Returns true once it
   /// has been started.
-  private mutating func add(
+  private mutating func advanceAddMember(
     _ position: Int, to cluster: ClusterID, asLearner: Bool, firstStage: Int,
     _ system: inout SimulatedSystem
   ) -> Bool {
     let id = MemberID(position: position)
     if stage == firstStage {
-      request(asLearner ? .addLearner(id) : .addVoter(id), in: cluster, &system)
+      requestMembershipChange(asLearner ? .addLearner(id) : .addVoter(id), in: cluster, &system)
     } else if system.engine.now - stageBegan < plan.startsAfter {
-      wait(plan.startsAfter, &system.engine)
+      scheduleAdvance(plan.startsAfter, &system.engine)
     } else {
-      system.commission(system.engine.groups[cluster].member(at: position))
+      system.startAndAddToEndpoints(system.engine.groups[cluster].member(at: position))
       return true
     }
     return false
   }
 
-  private mutating func remove(
+  private mutating func advanceRemoveMember(
     _ target: ScenarioFault.MemberTarget, _ system: inout SimulatedSystem
   ) {
     if stage > 0 { return succeed(&system.engine) }
     if case .region = target { return fail(&system.engine) }
     guard let member = system.engine.members(matching: target).first else {
-      return wait(Self.retryPause, &system.engine)
+      return scheduleAdvance(Self.retryPause, &system.engine)
     }
     let id = system.engine.members[member].id
-    request(.remove(id), in: system.engine.cluster(of: member), &system)
+    requestMembershipChange(.remove(id), in: system.engine.cluster(of: member), &system)
   }
 
   /// Removes one member, adds another as a learner, and promotes it.
-  private mutating func replace(
+  private mutating func advanceReplaceMember(
     _ old: Int, with new: Int, in cluster: ClusterID, _ system: inout SimulatedSystem
   ) {
     switch stage {
-    case 0: request(.remove(MemberID(position: old)), in: cluster, &system)
+    case 0: requestMembershipChange(.remove(MemberID(position: old)), in: cluster, &system)
     case 1, 2:
-      if add(new, to: cluster, asLearner: true, firstStage: 1, &system) {
+      if advanceAddMember(new, to: cluster, asLearner: true, firstStage: 1, &system) {
         enter(3, wait: Self.retryPause, &system.engine)
       }
-    default: request(.promote(MemberID(position: new)), in: cluster, lastStage: 3, &system)
+    default:
+      requestMembershipChange(.promote(MemberID(position: new)), in: cluster, lastStage: 3, &system)
     }
   }
 
   /// Requests `change`, and moves to the next stage when it has been made. The step succeeds once
   /// it is past `lastStage`.
-  private mutating func request(
+  private mutating func requestMembershipChange(
     _ change: MembershipChange, in cluster: ClusterID, lastStage: Int = .max,
     _ system: inout SimulatedSystem
   ) {
     if stage > lastStage { return succeed(&system.engine) }
-    guard let member = system.engine.member(toChange: change.member, in: cluster) else {
-      return wait(Self.retryPause, &system.engine)
+    guard let member = system.engine.memberToContact(forChangeOf: change.member, in: cluster) else {
+      return scheduleAdvance(Self.retryPause, &system.engine)
     }
     if system.engine.members[member].roster.reflects(change) {
       return enter(stage + 1, wait: .zero, &system.engine)
     }
     isAwaitingResponse = true
-    wait(Self.commandTimeout, &system.engine)
+    scheduleAdvance(Self.commandTimeout, &system.engine)
     let request = RequestOwner.operatorStep(index, token: token).request
     system.engine.propose(change, request: request, at: member)
   }
@@ -197,7 +200,7 @@ struct OperatorStep: Sendable {
     switch error {
     case nil: enter(stage + 1, wait: .zero, &engine)
     case .memberNotFound, .memberExists, .notLearner: fail(&engine)
-    default: wait(Self.retryPause, &engine)
+    default: scheduleAdvance(Self.retryPause, &engine)
     }
   }
 }
@@ -205,7 +208,8 @@ struct OperatorStep: Sendable {
 extension Engine {
   /// Returns the member to which an operator sends a change that concerns the member `id`: the
   /// leader, or else a running voter that knows a leader, preferably not `id` itself.
-  fileprivate func member(toChange id: MemberID, in cluster: ClusterID) -> MemberIndex? {
+  fileprivate func memberToContact(forChangeOf id: MemberID, in cluster: ClusterID) -> MemberIndex?
+  {
     if let leader = groups[cluster].leader, isRunning(leader) { return leader }
     let voters = groups[cluster].members.filter {
       isRunning($0) && !members[$0].node.isLearner && members[$0].knownLeader != .none

@@ -47,7 +47,7 @@ struct Operators: Sendable {
   }
 
   mutating func start(_ engine: inout Engine) {
-    startAll(&engine) { if case .at(let offset) = $0 { offset } else { nil } }
+    scheduleFaultsAndSteps(&engine) { if case .at(let offset) = $0 { offset } else { nil } }
     for cluster in engine.groups.indices { scheduleBackup(of: cluster, &engine) }
   }
 
@@ -58,14 +58,16 @@ struct Operators: Sendable {
       if let duration = plan.faults[index].duration {
         system.engine.scheduleFault(index, begins: false, after: duration)
       }
-      startAll(&system.engine) { if case .afterFault(index, let delay) = $0 { delay } else { nil } }
+      scheduleFaultsAndSteps(&system.engine) {
+        if case .afterFault(index, let delay) = $0 { delay } else { nil }
+      }
       faults[index].inject(begins: true, &system)
     case .fault(let index, begins: false): faults[index].inject(begins: false, &system)
     case .step(let index, let token):
       guard steps[index].token == token, steps[index].phase != .ended else { return }
       let backup = plan.steps[index].group.flatMap { backups[ClusterID($0)] }
       steps[index].advance(backup: backup, &system)
-      startFollowersIfEnded(index, &system.engine)
+      scheduleDependentsIfEnded(index, &system.engine)
     case .backup(let cluster):
       scheduleBackup(of: cluster, &system.engine)
       let group = system.engine.groups[cluster]
@@ -78,11 +80,13 @@ struct Operators: Sendable {
   mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
     switch notice {
     case .reached(let milestone):
-      startAll(skipsBegunFaults: true, &system.engine) { $0.isMet(by: milestone) ? .zero : nil }
+      scheduleFaultsAndSteps(skipsBegunFaults: true, &system.engine) {
+        $0.isMet(by: milestone) ? .zero : nil
+      }
     case .membershipResponse(let index, let token, let error):
       guard steps[index].token == token, steps[index].isAwaitingResponse else { return }
       steps[index].handleMembershipResponse(error, &system.engine)
-      startFollowersIfEnded(index, &system.engine)
+      scheduleDependentsIfEnded(index, &system.engine)
     }
   }
 
@@ -94,7 +98,7 @@ struct Operators: Sendable {
   }
 
   /// Schedules every fault and waiting step for whose start condition `delay` returns a delay.
-  private mutating func startAll(
+  private mutating func scheduleFaultsAndSteps(
     skipsBegunFaults: Bool = false, _ engine: inout Engine,
     delay: (ScenarioFault.Start) -> SimDuration?
   ) {
@@ -105,17 +109,19 @@ struct Operators: Sendable {
     for index in steps.indices where steps[index].phase == .waiting {
       guard case .event(let condition) = plan.steps[index].start, let delay = delay(condition)
       else { continue }
-      steps[index].wait(delay, &engine)
+      steps[index].scheduleAdvance(delay, &engine)
     }
   }
 
   /// Schedules the faults and steps that follow the step `index`, if it has just ended.
-  private mutating func startFollowersIfEnded(_ index: Int, _ engine: inout Engine) {
+  private mutating func scheduleDependentsIfEnded(_ index: Int, _ engine: inout Engine) {
     guard steps[index].phase == .ended else { return }
-    startAll(&engine) { if case .afterStep(index, let delay) = $0 { delay } else { nil } }
+    scheduleFaultsAndSteps(&engine) {
+      if case .afterStep(index, let delay) = $0 { delay } else { nil }
+    }
     for other in steps.indices where steps[other].phase == .waiting {
       if case .afterStep(index, let delay) = plan.steps[other].start {
-        steps[other].wait(delay, &engine)
+        steps[other].scheduleAdvance(delay, &engine)
       }
     }
   }

@@ -45,7 +45,7 @@ extension ServiceClients {
       {
         calls[id]?.attempt = 1
         context.operations[id].failure = nil
-        connect(id, to: endpoints, &context)
+        callEndpoint(id, to: endpoints, &context)
       } else if event.stage == .backAtClient {
         context.finishedOperations.append((id, .failed))
       }
@@ -53,12 +53,12 @@ extension ServiceClients {
   }
 
   /// Sends the call `id` to one of `endpoints`, other than the site that it has already tried.
-  mutating func connect(
+  mutating func callEndpoint(
     _ id: OperationID, to endpoints: [SiteEndpoints], _ context: inout ClientContext
   ) {
     guard let call = calls[id] else { preconditionFailure("an owner does not know its operation") }
     let (load, untried) = (context.operations[id].load, endpoints.filter { $0.site != call.site })
-    guard let site = choose(call.service, for: id, from: call.caller, among: untried, &context)
+    guard let site = chooseSite(call.service, for: id, from: call.caller, among: untried, &context)
     else {
       context.operations[id].failure = .noEndpoint
       return context.finishedOperations.append((id, .failed))
@@ -79,7 +79,8 @@ extension ServiceClients {
   ) {
     let member = context.federation?.transport.localMembers[ClusterID(site)] ?? MemberIndex(0)
     let known = context.knownEndpoints(of: backend, at: member, in: nil)
-    guard let next = choose(backend, for: id, from: .ingress(site: site), among: known, &context)
+    guard
+      let next = chooseSite(backend, for: id, from: .ingress(site: site), among: known, &context)
     else {
       context.operations[id].failure = .unavailable
       return send(id, to: .backAtClient, &context)
@@ -88,8 +89,9 @@ extension ServiceClients {
     send(id, to: .atBackend, &context)
   }
 
-  /// Chooses a site of `service` for the call `id`, and records in the operation if it is dead.
-  private mutating func choose(
+  /// Chooses the cluster or external region that serves the call `id`. If `service` has no ready
+  /// endpoint there, records in the operation how long it has had none.
+  private mutating func chooseSite(
     _ service: ServiceID, for id: OperationID, from caller: ServiceCaller,
     among endpoints: [SiteEndpoints], _ context: inout ClientContext
   ) -> Int? {

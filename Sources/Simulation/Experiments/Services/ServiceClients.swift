@@ -182,7 +182,7 @@ struct ServiceClients: ClientKind {
         .found, of: service, in: ClusterID(site), by: region, &context.engine)
     }
     guard context.operations[id].kind == .resolve else {
-      return connect(id, to: endpoints, &context)
+      return callEndpoint(id, to: endpoints, &context)
     }
     if context.operations[id].isMeasured {
       let isLocal = endpoints.contains { context.engine.region(ofSite: $0.site) == region }

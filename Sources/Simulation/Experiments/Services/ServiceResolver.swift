@@ -21,7 +21,7 @@ enum ServiceCaller: Hashable, Sendable {
 /// Chooses the site for each call: by session affinity, by a proxy's outlier detection, or at
 /// random.
 struct SiteChooser: Sendable {
-  private struct Session: Hashable {
+  private struct AffinityKey: Hashable {
     var service: ServiceID
     var caller: ServiceCaller
   }
@@ -32,7 +32,7 @@ struct SiteChooser: Sendable {
   private let distances: [Int64]
   private var draws: Draws
   /// The site to which each caller of a service is pinned, and until when. Never iterated.
-  private var sessions: [Session: (site: Int, until: SimTime)] = [:]
+  private var sessions: [AffinityKey: (site: Int, until: SimTime)] = [:]
 
   init(distances: [Int64], hasProxy: Bool, draws: Draws) {
     (self.distances, self.draws) = (distances, draws)
@@ -47,7 +47,7 @@ struct SiteChooser: Sendable {
   ) -> Int? {
     let sites = sites.filter { $0.count > 0 }
     guard var chosen = sites.first?.site else { return nil }
-    let session = Session(service: service, caller: caller)
+    let session = AffinityKey(service: service, caller: caller)
     if let (site, until) = sessions[session], now < until,
       sites.contains(where: { $0.site == site })
     {

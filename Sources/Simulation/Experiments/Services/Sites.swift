@@ -18,10 +18,10 @@ extension Engine {
     groups.map { group in
       let first = runtimes[group.firstMember].station
       return Station(
-        region: first.region, zone: first.zone, key: streamKey("services", group.plan.name))
+        region: first.region, zone: first.zone, key: randomStreamKey("services", group.plan.name))
     }
       + plan.regions.enumerated().map {
-        Station(region: $0, zone: 0, key: streamKey("outside", $1.name))
+        Station(region: $0, zone: 0, key: randomStreamKey("outside", $1.name))
       }
   }
 

@@ -13,7 +13,8 @@ extension ClientContext {
       (key, Value(identity: mixed(engine.seed ^ UInt64(key.index)) | 1, sizeInBytes: size))
     }
     guard !objects.isEmpty || engine.plan.federation?.services.isEmpty == false else { return }
-    var contents = federation?.initialContents(objects, engine) ?? unfederatedContents(objects)
+    var contents =
+      federation?.initialContents(objects, engine) ?? initialWritesWithoutFederation(objects)
     for cluster in engine.groups.indices {
       let group = engine.groups[cluster]
       var store = Store(options: engine.members[group.firstMember].store.options)
@@ -28,7 +29,7 @@ extension ClientContext {
 
   /// Returns the writes that give each cluster the `objects` that its clients expect. Without a
   /// federation, nothing copies them anywhere else.
-  private func unfederatedContents(
+  private func initialWritesWithoutFederation(
     _ objects: [(KeyID, Value)]
   ) -> IndexedTable<ClusterID, [Mutation]> {
     var contents = IndexedTable<ClusterID, [Mutation]>(repeating: [], count: engine.groups.count)

@@ -48,13 +48,14 @@ extension ClientContext {
     let (work, bytes) = (engine.groups[cluster].plan.machine.request, payloadBytes(of: id))
     let wakeUp = engine.groups[cluster].plan.machine.wakeUp
     guard work > .zero || wakeUp > .zero || bytes > 0 else { return true }
-    let ready = copy(bytes, at: member, from: engine.process(work, at: member))
+    let ready = queueValueCopy(bytes, at: member, from: engine.process(work, at: member))
     schedule(RequestEvent.requestProcessed(id), for: member, at: ready)
     return false
   }
 
   /// Returns when `member` will have copied `bytes` of values if it begins at `time`.
-  mutating func copy(_ bytes: Int, at member: MemberIndex, from time: SimTime) -> SimTime {
+  mutating func queueValueCopy(_ bytes: Int, at member: MemberIndex, from time: SimTime) -> SimTime
+  {
     let work = engine.groups[engine.cluster(of: member)].plan.machine.request(carrying: bytes)
     return work > .zero ? servers[member].copying.admit(at: time, cost: work) : time
   }
@@ -79,7 +80,7 @@ extension ClientContext {
     } else if engine.members[member].node.isLearner, !kind.isServedByLearners {
       fail(id, from: member, .learner)
     } else if isManualEdit {
-      editCopy(id, at: member)
+      editFederatedCopy(id, at: member)
     } else {
       return member
     }
@@ -134,7 +135,8 @@ extension ClientContext {
     let isOverQuota = engine.members[member].store.isOverQuota(for: command)
     if isOverQuota { operations[id].failure = .etcd(.noSpace) }
     if engine.members[member].knownLeader != .none { operations[id].times.proposed = now }
-    engine.propose(isOverQuota ? spaceAlarm(of: member) : command, request: id.request, at: member)
+    engine.propose(
+      isOverQuota ? noSpaceAlarmCommand(of: member) : command, request: id.request, at: member)
   }
 
   /// Proposes a small write, which cannot exceed any limit.
@@ -158,13 +160,13 @@ extension ClientContext {
   }
 
   /// Returns the command with which `member` raises the NOSPACE alarm.
-  func spaceAlarm(of member: MemberIndex) -> Command {
+  func noSpaceAlarmCommand(of member: MemberIndex) -> Command {
     let alarm = StoreAlarm(member: engine.members[member].id.rawValue, .noSpace)
     return .alarm(AlarmRequest(alarm, isRaised: true))
   }
 
   /// Changes or deletes a federated copy directly, bypassing the cluster that owns the object.
-  private mutating func editCopy(_ id: OperationID, at member: MemberIndex) {
+  private mutating func editFederatedCopy(_ id: OperationID, at member: MemberIndex) {
     let key = operations[id].key
     guard let copy = engine.members[member].store.record(of: key) else {
       return fail(id, from: member, .notFound)
@@ -188,7 +190,7 @@ extension ClientContext {
   }
 
   /// Records the time for the client writes that `member` is about to forward to its leader.
-  mutating func recordForwardedWrites(at member: MemberIndex) {
+  mutating func recordLeaderForwardingTimes(at member: MemberIndex) {
     for i in 0..<engine.output.messages.count
     where engine.output.messages[i].message.type == .propose {
       for entry in engine.output.messages[i].message.entries {

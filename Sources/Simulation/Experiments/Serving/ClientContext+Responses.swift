@@ -31,7 +31,7 @@ extension ClientContext {
     if let error = write.result.error {
       // A write that is applied beyond the quota raises the alarm (server.go, applyEntryNormal).
       if error == .noSpace, engine.members[member].store.alarms.isEmpty {
-        engine.proposeLater(spaceAlarm(of: member), at: member)
+        engine.proposeLater(noSpaceAlarmCommand(of: member), at: member)
       }
       return fail(id, from: member, .etcd(error))
     }
@@ -65,18 +65,18 @@ extension ClientContext {
   mutating func respond(
     to id: OperationID, from member: MemberIndex, notBefore time: SimTime? = nil
   ) {
-    guard !operations[id].isAnswered, sessionAllowsResponse(to: id, at: member) else { return }
+    guard !operations[id].isAnswered, admitOrDeferSessionRead(id, at: member) else { return }
     operations[id].isAnswered = true
-    let bytes = readValues(for: id, at: member)
+    let bytes = readResponseBytes(for: id, at: member)
     operations[id].unsentBytes = Engine.requestBytes + bytes
-    let ready = copy(bytes, at: member, from: time ?? now)
+    let ready = queueValueCopy(bytes, at: member, from: time ?? now)
     operations[id].times.responded = time ?? now
     guard ready > now else { return sendResponse(id) }
     schedule(RequestEvent.responseReady(id), for: member, at: ready)
   }
 
   /// Reads what the operation `id` asks for, and returns the size of the keys and values in bytes.
-  private mutating func readValues(for id: OperationID, at member: MemberIndex) -> Int {
+  private mutating func readResponseBytes(for id: OperationID, at member: MemberIndex) -> Int {
     let (key, load) = (operations[id].key, operations[id].load)
     switch operations[id].kind {
     case .linearizableGet, .serializableGet:
@@ -104,18 +104,18 @@ extension ClientContext {
     let (member, bytes) = (operations[id].member, operations[id].unsentBytes)
     guard bytes > 0, !engine.deferIfPaused(member, RequestEvent.responseReady(id)) else { return }
     (operations[id].unsentBytes, operations[id].times.responded) = (0, now)
-    sendBack(id, from: member, bytes: bytes, isFailure: false)
+    sendToForwarderOrClient(id, from: member, bytes: bytes, isFailure: false)
   }
 
   /// Sends an error from `member` or its host, unless the request has been answered already.
   mutating func fail(_ id: OperationID, from member: MemberIndex, _ failure: RequestFailure) {
     guard !operations[id].isAnswered else { return }
     (operations[id].isAnswered, operations[id].failure) = (true, failure)
-    sendBack(id, from: member, bytes: Engine.frameBytes, isFailure: true)
+    sendToForwarderOrClient(id, from: member, bytes: Engine.frameBytes, isFailure: true)
   }
 
   /// Sends a response to the member that forwarded the request, or else to the client.
-  private mutating func sendBack(
+  private mutating func sendToForwarderOrClient(
     _ id: OperationID, from member: MemberIndex, bytes: Int, isFailure: Bool
   ) {
     guard let forwarder = operations[id].forwarder else {
@@ -161,7 +161,7 @@ extension ClientContext {
   /// Fails the requests at `member` whose request timeout has expired.
   mutating func expireRequests(at member: MemberIndex) {
     servers[member].hasDeadlineEvent = false
-    while let id = popRequest(at: member) {
+    while let id = popAnsweredOrExpiredRequest(at: member) {
       guard operations.isWaiting(id, at: member) else { continue }
       fail(id, from: member, timeoutError(of: id, at: member))
     }
@@ -169,7 +169,7 @@ extension ClientContext {
   }
 
   /// Removes the oldest request at `member` if it has been answered or has timed out.
-  private mutating func popRequest(at member: MemberIndex) -> OperationID? {
+  private mutating func popAnsweredOrExpiredRequest(at member: MemberIndex) -> OperationID? {
     let (operations, now) = (operations, now)
     return servers[member].deadlines.popFirst(at: now) { operations.isWaiting($0, at: member) }
   }

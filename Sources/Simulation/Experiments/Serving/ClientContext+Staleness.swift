@@ -14,8 +14,9 @@ extension ClientContext {
     isFederated ? federation?.replication.ledger : memberLedger
   }
 
-  /// Creates an empty `memberLedger`, if the run needs one.
-  mutating func resetMemberLedger() {
+  /// Starts over the tracking of which acknowledged writes each member lacks, which measures stale
+  /// reads. Does nothing unless the run has a single cluster and reads that can be stale.
+  mutating func resetMemberStalenessLedger() {
     let canReadStale = engine.plan.loads.contains { load in
       load.mix.contains {
         $0.operation == .serializableGet || load.ownership != .own && $0.operation.isRead
@@ -31,7 +32,7 @@ extension ClientContext {
     if isFederated {
       federation?.handleAppliedEntries(at: member, &engine)
     } else if memberLedger != nil {
-      for entry in engine.output.applied { record(entry, at: member) }
+      for entry in engine.output.applied { recordInStalenessLedger(entry, at: member) }
     }
     guard !servers[member].heldReads.isEmpty else { return }
     let held = servers[member].heldReads
@@ -39,7 +40,9 @@ extension ClientContext {
     for id in held where operations.isWaiting(id, at: member) { respond(to: id, from: member) }
   }
 
-  private mutating func record(_ entry: MemberOutput.AppliedEntry, at member: MemberIndex) {
+  private mutating func recordInStalenessLedger(
+    _ entry: MemberOutput.AppliedEntry, at member: MemberIndex
+  ) {
     let (now, replica, isFirst) = (now, replica(of: member), engine.isFirstToApply(entry.index))
     var lags: [LagSample] = []
     for mutation in AppliedMutations(entry)
@@ -61,7 +64,9 @@ extension ClientContext {
   }
 
   /// Returns whether the replica of `member` owns `key` or is supposed to have a copy of it.
-  private func isExpected(_ key: KeyID, at member: MemberIndex, _ ledger: StalenessLedger) -> Bool {
+  private func shouldHoldKey(_ key: KeyID, at member: MemberIndex, _ ledger: StalenessLedger)
+    -> Bool
+  {
     if ledger.isPlaced(key, at: replica(of: member)) { return true }
     return engine.keys.catalogue.owner(of: key) == engine.cluster(of: member)
   }
@@ -75,7 +80,7 @@ extension ClientContext {
 
   /// Returns what a read of `key` at `member` lacks now; nil if the ledger does not track it there.
   @inline(never) private func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
-    guard let ledger, isExpected(key, at: member, ledger) else { return nil }
+    guard let ledger, shouldHoldKey(key, at: member, ledger) else { return nil }
     let (replica, now) = (replica(of: member), now)
     var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
     guard federation?.shared != nil else {
@@ -83,7 +88,7 @@ extension ClientContext {
       return staleness
     }
     // The read also lacks what other clusters wrote to the same object.
-    for other in engine.keys.sharing(key) where other != key {
+    for other in engine.keys.keysOfSameObject(as: key) where other != key {
       let part = ledger.read(other, visibleVersion(of: other, at: member), at: replica, now: now)
       staleness.age = max(staleness.age, part.age)
       staleness.versionsBehind += part.versionsBehind
@@ -112,11 +117,12 @@ extension ClientContext {
     }
   }
 
-  /// Returns whether `member` may respond to `id` now. If its version is older than what the
-  /// client's session has seen, the read waits or goes to the object's owner, as the load chooses.
-  mutating func sessionAllowsResponse(to id: OperationID, at member: MemberIndex) -> Bool {
+  /// Returns true if `member` may respond to `id` now. A read that would return an older version
+  /// than the client has already seen is held back or sent to the object's owner, if the load says
+  /// so.
+  mutating func admitOrDeferSessionRead(_ id: OperationID, at member: MemberIndex) -> Bool {
     let (load, key, kind) = (operations[id].load, operations[id].key, operations[id].kind)
-    guard let policy = loads[load].plan.session, let ledger, isExpected(key, at: member, ledger)
+    guard let policy = loads[load].plan.session, let ledger, shouldHoldKey(key, at: member, ledger)
     else {
       return true
     }

@@ -21,7 +21,7 @@ extension Experiment {
     of name: String?, seed: UInt64, control: RunControl = RunControl()
   ) throws(StoryProblem) -> ObjectStory {
     guard let services = plan.federation?.services else { throw .noFederation }
-    var search = try simulation(tracing: nil, seed: seed)
+    var search = try makeSimulation(tracing: nil, seed: seed)
     let keys = search.system.engine.keys
     var found = name.flatMap { keys.key(named: $0, in: plan) }
     if name == nil {
@@ -30,14 +30,15 @@ extension Experiment {
       found = search.observers.story?.stalestRead?.key
     }
     if found == nil, let index = services.firstIndex(where: { name == nil || $0.name == name }) {
-      found = search.system.context.federation?.object(of: ServiceID(index), search.system.engine)
+      found = search.system.context.federation?.objectToTrace(
+        for: ServiceID(index), search.system.engine)
     }
     if found == nil, name == nil {
       found =
         search.system.context.federation?.failover.firstMoved ?? keys.loadKeys.first { _ in true }
     }
     guard let key = found else { throw .unknownObject(count: keys.objectsPerRegion) }
-    var traced = try simulation(tracing: key, seed: seed)
+    var traced = try makeSimulation(tracing: key, seed: seed)
     traced.start()
     traced.run(control: control)
     let object = keys.catalogue.object(key)
@@ -52,12 +53,13 @@ extension Experiment {
       entries: traced.observers.story?.entries ?? [])
   }
 
-  private func simulation(tracing key: KeyID?, seed: UInt64) throws(StoryProblem) -> Simulation {
+  private func makeSimulation(tracing key: KeyID?, seed: UInt64) throws(StoryProblem) -> Simulation
+  {
     do throws(ExperimentError) {
       var simulation = try Simulation(plan: plan, seed: seed)
       var keys = key.map { [$0] } ?? []
       if let key, plan.federation?.conflicts != nil {
-        keys += simulation.system.engine.keys.sharing(key)
+        keys += simulation.system.engine.keys.keysOfSameObject(as: key)
       }
       simulation.observers.story = StoryTeller(keys: keys)
       simulation.system.context.federation?.startTracing(keys, simulation.system.context.engine)

@@ -31,8 +31,9 @@ struct WatchChecker: Sendable {
     var violations: [Violation] = []
     for event in events {
       switch contract.take(WatchHistory.Change(event), in: log.history) {
-      case .success(let position): violations += compare(event, with: log[position], log.history)
-      case .failure(let breach): violations.append(describe(breach, event, log.history))
+      case .success(let position):
+        violations += contentViolations(event, with: log[position], log.history)
+      case .failure(let breach): violations.append(violation(breach, event, log.history))
       }
     }
     guard let last = events.last?.revision else { return violations }
@@ -63,7 +64,7 @@ struct WatchChecker: Sendable {
     return [("watch.resumable", text)]
   }
 
-  private func compare(
+  private func contentViolations(
     _ event: KeyEvent, with change: ChangeLog.Content, _ history: WatchHistory
   ) -> [Violation] {
     var violations: [Violation] = []
@@ -79,7 +80,7 @@ struct WatchChecker: Sendable {
     return violations
   }
 
-  private mutating func describe(
+  private mutating func violation(
     _ breach: WatchContract.Breach, _ event: KeyEvent, _ history: WatchHistory
   ) -> Violation {
     var next = contract.next(in: history)

@@ -21,7 +21,7 @@ struct WatchServerState: Sendable {
 // The members' side of watches.
 extension WatchClients {
   /// Handles an event of one client's current connection that happens at its member.
-  mutating func serve(_ event: Event, _ context: inout ClientContext) {
+  mutating func handleAtMember(_ event: Event, _ context: inout ClientContext) {
     let client = Int(event.index)
     guard let member = clients[client].member else { preconditionFailure("a watch has no member") }
     switch (event.kind, clients[client].connection.stream) {
@@ -44,13 +44,13 @@ extension WatchClients {
     of client: Int, at member: MemberIndex, _ context: inout ClientContext
   ) {
     guard context.engine.isServing(member), !context.engine.members[member].node.isLearner else {
-      return hangUp(client, from: member, timeout: WatchClient.dialTimeout, &context)
+      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
     }
     let shape = context.loads[clients[client].load].plan.shape
     if shape.requiresLeader, context.engine.members[member].knownLeader == .none {
       context.emit(.watchRefused(clients[client].load))
       clients[client].refusals += 1
-      return hangUp(client, from: member, timeout: WatchClient.dialTimeout, &context)
+      return closeFromServer(client, from: member, timeout: WatchClient.dialTimeout, &context)
     }
     clients[client].refusals = 0
     var request = WatchRequest(clients[client].range, from: clients[client].nextRevision)
@@ -78,12 +78,12 @@ extension WatchClients {
 
   /// Closes a connection from the member's side. If the link is cut, the client finds out after
   /// `timeout`.
-  private mutating func hangUp(
+  private mutating func closeFromServer(
     _ client: Int, from member: MemberIndex, timeout: SimDuration, _ context: inout ClientContext
   ) {
     let path = clients[client].paths[context.engine.position(of: member)].back
     let arrival = context.engine.send(bytes: Engine.frameBytes, on: path, as: .client)
-    loseConnection(of: client, at: arrival ?? context.now + timeout, &context)
+    scheduleConnectionLoss(of: client, at: arrival ?? context.now + timeout, &context)
   }
 
   /// Drops the streams of `member`, which has crashed. A surviving host resets their connections.
@@ -95,9 +95,9 @@ extension WatchClients {
     for client in connected {
       (clients[client].connection.stream, clients[client].connection.stalled) = (nil, [])
       if hostSurvives {
-        hangUp(client, from: member, timeout: clients[client].keepAlive, &context)
+        closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
       } else {
-        loseConnection(of: client, at: context.now + clients[client].keepAlive, &context)
+        scheduleConnectionLoss(of: client, at: context.now + clients[client].keepAlive, &context)
       }
     }
   }
@@ -148,7 +148,7 @@ extension WatchClients {
       response.sizeInBytes(context.engine.members[member].store.options) + Engine.frameBytes
     guard let arrival = context.engine.send(bytes: bytes, on: path.back, as: .client) else {
       clients[client].connection.stalled.append(response)
-      loseConnection(of: client, at: now + clients[client].keepAlive, &context)
+      scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
       return scheduleRetransmission(to: client, from: member, &context)
     }
     let read = max(clients[client].responseHop.delivery(of: arrival), clients[client].busyUntil)
@@ -200,7 +200,7 @@ extension WatchClients {
 
   // MARK: The loops of a member
 
-  mutating func runLoop(_ event: Event, _ context: inout ClientContext) {
+  mutating func runMemberLoop(_ event: Event, _ context: inout ClientContext) {
     let member = MemberIndex(Int(event.index))
     guard context.engine.isUp(member, incarnation: event.generation),
       !context.engine.deferIfPaused(member, event)
@@ -265,7 +265,7 @@ extension WatchClients {
       && context.loads[clients[client].load].plan.shape.requiresLeader
     {
       context.emit(.watchRefused(clients[client].load))
-      hangUp(client, from: member, timeout: clients[client].keepAlive, &context)
+      closeFromServer(client, from: member, timeout: clients[client].keepAlive, &context)
     }
     if !servers[member].clients.isEmpty { scheduleLeaderCheck(at: member, &context.engine) }
   }

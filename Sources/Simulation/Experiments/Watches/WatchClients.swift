@@ -70,12 +70,12 @@ struct WatchClients: ClientKind {
     context.engine.addToDigest(UInt64(event.kind.rawValue) << 32 | UInt64(index))
     switch event.kind {
     case .responseArrived: receiveResponse(UInt32(index), &context)
-    case .syncWatchers, .syncVictims, .leaderCheck: runLoop(event, &context)
+    case .syncWatchers, .syncVictims, .leaderCheck: runMemberLoop(event, &context)
     case _ where clients[index].connection.number != event.generation: break
     case .connect: connect(index, &context)
     case .connectionLost: reconnect(index, &context)
     case .relist: relist(index, &context)
-    case .requestArrived, .windowOpened, .retransmit, .progress: serve(event, &context)
+    case .requestArrived, .windowOpened, .retransmit, .progress: handleAtMember(event, &context)
     }
   }
 
@@ -97,7 +97,7 @@ struct WatchClients: ClientKind {
           schedule(.connect, for: client, after: .zero, &context)
           continue
         }
-        close(client, &context.engine)
+        discardConnection(client, &context.engine)
         (clients[client].nextRevision, clients[client].relistingSince) = (Revision(0), nil)
         context.emit(.watch(client, .stopped))
       }
@@ -117,7 +117,7 @@ struct WatchClients: ClientKind {
     if let since = clients[client].relistingSince {
       context.emit(.watch(client, .relisted(took: context.now - since)))
     }
-    begin(client, after: operation.revision, &context)
+    restartWatch(client, after: operation.revision, &context)
     connect(client, &context)
   }
 
@@ -133,18 +133,22 @@ struct WatchClients: ClientKind {
   }
 
   private mutating func connect(_ client: Int, _ context: inout ClientContext) {
-    guard !context.areClientsLost(clients[client].load) else { return }
+    guard !context.areClientsDownWithRegion(clients[client].load) else { return }
     let member = clients[client].endpoints.next(at: context.now)
     clients[client].member = member
     let path = clients[client].paths[context.engine.position(of: member)].out
     guard let arrival = context.engine.send(bytes: Engine.requestBytes, on: path, as: .client)
-    else { return loseConnection(of: client, at: context.now + WatchClient.dialTimeout, &context) }
+    else {
+      return scheduleConnectionLoss(of: client, at: context.now + WatchClient.dialTimeout, &context)
+    }
     let delivery = clients[client].requestHop.delivery(of: arrival)
     context.schedule(event(.requestArrived, of: client), for: member, at: delivery)
   }
 
   /// Makes `client` find its connection dead at `time`, unless it does so earlier.
-  mutating func loseConnection(of client: Int, at time: SimTime, _ context: inout ClientContext) {
+  mutating func scheduleConnectionLoss(
+    of client: Int, at time: SimTime, _ context: inout ClientContext
+  ) {
     if let planned = clients[client].connection.closesAt, planned <= time { return }
     clients[client].connection.closesAt = time
     schedule(.connectionLost, for: client, after: time - context.now, &context)
@@ -158,7 +162,7 @@ struct WatchClients: ClientKind {
       clients[client].endpoints.failed(member, at: context.now)
       clients[client].refusals = 0
     }
-    close(client, &context.engine)
+    discardConnection(client, &context.engine)
     clients[client].failures += 1
     // When every endpoint has failed, the client backs off (clientv3/watch.go, openWatchClient).
     let hasTriedAll = clients[client].failures > clients[client].endpoints.members.count
@@ -167,7 +171,7 @@ struct WatchClients: ClientKind {
   }
 
   /// Discards the connection of `client` on both sides.
-  private mutating func close(_ client: Int, _ engine: inout Engine) {
+  private mutating func discardConnection(_ client: Int, _ engine: inout Engine) {
     closeStream(of: client, &engine)
     let next = clients[client].connection.number + 1
     clients[client].connection = WatchClient.Connection(number: next)
@@ -186,7 +190,7 @@ struct WatchClients: ClientKind {
     } else if connection.pingTimeoutAt == nil {
       let timeout = clients[client].pingTimeout(ofSilenceSince: context.now)
       clients[client].connection.pingTimeoutAt = timeout
-      loseConnection(of: client, at: timeout, &context)
+      scheduleConnectionLoss(of: client, at: timeout, &context)
     }
   }
 
@@ -195,7 +199,7 @@ struct WatchClients: ClientKind {
       preconditionFailure("a watch response arrived twice")
     }
     guard clients[client].connection.number == connection, let member = clients[client].member,
-      !context.areClientsLost(clients[client].load)
+      !context.areClientsDownWithRegion(clients[client].load)
     else { return }
     context.engine.addToDigest(UInt64(bitPattern: response.revision.rawValue))
     context.engine.addToDigest(UInt64(response.events.count))
@@ -203,7 +207,7 @@ struct WatchClients: ClientKind {
     (clients[client].failures, clients[client].lastReceived) = (0, context.now)
     if response.isCreated {
       if clients[client].nextRevision == Revision(0) {
-        begin(client, after: response.revision, &context)
+        restartWatch(client, after: response.revision, &context)
       } else if clients[client].relistingSince == nil {
         clients[client].isResuming = true
       }
@@ -213,7 +217,7 @@ struct WatchClients: ClientKind {
     if response.isCanceled {
       guard response.compactRevision > Revision(0) else { return }
       context.emit(.watch(client, .compacted(response.compactRevision)))
-      close(client, &context.engine)
+      discardConnection(client, &context.engine)
       (clients[client].isResuming, clients[client].relistingSince) = (false, context.now)
       return relist(client, &context)
     }
@@ -232,7 +236,7 @@ struct WatchClients: ClientKind {
   }
 
   /// Makes `client` start afresh with the changes after `revision`.
-  private mutating func begin(
+  private mutating func restartWatch(
     _ client: Int, after revision: Revision, _ context: inout ClientContext
   ) {
     clients[client].nextRevision = revision.next

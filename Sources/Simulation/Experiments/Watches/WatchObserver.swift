@@ -44,7 +44,7 @@ struct WatchRoute: Hashable, Comparable, Sendable {
 /// Measures the delay of watch events, and checks the watch invariants.
 struct WatchObserver: Sendable {
   /// The measurements of the watchers that use one cluster from one region.
-  private struct Tally: Sendable {
+  private struct WatchMeasurements: Sendable {
     let cluster: ClusterID
     let region: Int
     var events: Int64 = 0, relists: Int64 = 0, resumes: Int64 = 0, progress: Int64 = 0
@@ -59,7 +59,7 @@ struct WatchObserver: Sendable {
   /// The watchers. The checker is nil until a watcher has started, and while it is lost.
   private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
     []
-  private var tallies: [Tally] = []
+  private var tallies: [WatchMeasurements] = []
   /// The changes of each cluster that has watchers.
   private var logs: IndexedTable<ClusterID, ChangeLog?>
   private let windows: Windows
@@ -75,7 +75,8 @@ struct WatchObserver: Sendable {
       guard tallyIndex(of: load) == nil else { continue }
       let empty = windows.all.map { _ in (total: Histogram(), sinceCommit: Histogram()) }
       let delays = context.engine.plan.regions.map { _ in empty }
-      tallies.append(Tally(cluster: load.cluster, region: load.plan.region, delays: delays))
+      tallies.append(
+        WatchMeasurements(cluster: load.cluster, region: load.plan.region, delays: delays))
     }
     tallies.sort { $0.cluster < $1.cluster }
   }
@@ -85,7 +86,9 @@ struct WatchObserver: Sendable {
   }
 
   /// Records a revision that `member` was the first to apply.
-  mutating func append(_ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: Engine) {
+  mutating func recordNewRevision(
+    _ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: Engine
+  ) {
     let (cluster, previous) = (engine.cluster(of: member), Revision(origin.revision.rawValue - 1))
     guard logs[cluster] != nil else { return }
     var events: [WatchEvent] = []
@@ -97,7 +100,8 @@ struct WatchObserver: Sendable {
     logs[cluster]?.forget(before: oldest)
   }
 
-  /// Returns, once in 4,096 changes, the position before which no watcher needs the cluster's log.
+  /// Returns the oldest position in the cluster's change log that a watcher still needs. To save
+  /// time, it returns nil except after every 4,096th change.
   private mutating func oldestNeededPosition(in cluster: ClusterID) -> Int? {
     guard let log = logs[cluster], (log.history.end - log.history.start) % 4_096 == 0 else {
       return nil
@@ -141,7 +145,8 @@ struct WatchObserver: Sendable {
       if isMeasuring { tallies[tally].events += Int64(events.count) }
       violations = watchers[watcher].checker?.check(events, in: log)
       for event in events {
-        measure(event.revision, in: log, of: watcher, from: member, sent, context.engine, &clients)
+        recordEventLatency(
+          event.revision, in: log, of: watcher, from: member, sent, context.engine, &clients)
       }
     case .progress(let revision):
       if isMeasuring { tallies[tally].progress += 1 }
@@ -160,7 +165,7 @@ struct WatchObserver: Sendable {
   }
 
   /// Records how long the change at `revision` took from its writer to `watcher`.
-  private mutating func measure(
+  private mutating func recordEventLatency(
     _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
     _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
   ) {

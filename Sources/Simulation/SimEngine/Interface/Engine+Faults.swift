@@ -60,7 +60,7 @@ extension Engine {
   }
 
   /// Records that a fault in `region` begins or ends, and whether it can make members unreachable.
-  public mutating func markFault(in region: Int, begins: Bool, affectsMembers: Bool) {
+  public mutating func recordRegionFault(in region: Int, begins: Bool, affectsMembers: Bool) {
     let now = now
     disruptions.faultStart[region] = begins ? now : nil
     if !begins { disruptions.lastOutage[region]?.ended = now }
@@ -97,7 +97,7 @@ extension Engine {
   public mutating func setNetworkFault(_ index: Int, begins: Bool) {
     switch plan.faults[index].kind {
     case .partition(let from, let to, let bothWays):
-      let paths = paths(from: from, to: to, bothWays: bothWays)
+      let paths = pathFilter(from: from, to: to, bothWays: bothWays)
       network.setCut(begins, at: now, where: paths.contains)
       for cluster in groups.indices { updateReachableLeader(of: cluster) }
       if begins, plan.faults[index].refuses { networkFaults.refusals.append((index, paths)) }
@@ -106,7 +106,7 @@ extension Engine {
       disruptions.lastHeal = now
       for member in members.indices { beginCatchUp(of: member, since: now) }
     case .memberLoss(let from, let to, let loss, let bothWays):
-      let paths = paths(from: from, to: to, bothWays: bothWays)
+      let paths = pathFilter(from: from, to: to, bothWays: bothWays)
       network.addLoss(begins ? loss : -loss, where: paths.contains)
     case .linkDelay(let from, let to, _, let bothWays),
       .linkLoss(let from, let to, _, let bothWays):
@@ -139,7 +139,7 @@ extension Engine {
     }
   }
 
-  private func paths(
+  private func pathFilter(
     from sources: [ScenarioFault.Endpoint], to targets: [ScenarioFault.Endpoint], bothWays: Bool
   ) -> PathFilter {
     var filter = PathFilter(bothWays: bothWays)

@@ -93,9 +93,9 @@ extension Engine {
   }
 
   /// Keeps `member` from starting until a matching call of `release`.
-  public mutating func holdDown(_ member: MemberIndex) { runtimes[member].holdCount += 1 }
+  public mutating func blockStart(_ member: MemberIndex) { runtimes[member].holdCount += 1 }
 
-  /// Undoes one `holdDown`. Returns whether the member should be launched: it has run before, or
+  /// Undoes one `blockStart`. Returns whether the member should be launched: it has run before, or
   /// its first start was blocked.
   public mutating func release(_ member: MemberIndex) -> Bool {
     runtimes[member].holdCount -= 1

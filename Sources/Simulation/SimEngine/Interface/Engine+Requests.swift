@@ -81,7 +81,7 @@ extension Engine {
   /// Returns when `member` learned from its leader that `index` is committed, or zero if it has
   /// not. Calls for one member must be in ascending order of `index`.
   public mutating func commitNoticeTime(of index: LogIndex, at member: MemberIndex) -> SimTime {
-    runtimes[member].forwarding.takeCommitNotice(of: index)
+    runtimes[member].forwarding.takeCommitNoticeTime(of: index)
   }
 
   /// Changes the catalog of objects, for example to give a key to a newly created object.

@@ -20,7 +20,7 @@ public struct TrafficCounters: Sendable {
 }
 
 extension Engine {
-  /// Opens a one-way path. See `Network.open` for `isAlwaysOpen`.
+  /// Opens a one-way network path. `isAlwaysOpen` disables TCP slow start on it.
   public mutating func openPath(
     from source: Station, to target: Station, isAlwaysOpen: Bool = false
   ) -> PathID {
@@ -34,7 +34,7 @@ extension Engine {
     bytes: Int, on path: PathID, as kind: TrafficKind, connections: Int = 1, isBulk: Bool = false
   ) -> SimTime? {
     if let link = network.interRegionLink(of: path) {
-      count(bytes: bytes, messages: connections, on: link, as: kind)
+      countTraffic(bytes: bytes, messages: connections, on: link, as: kind)
     }
     let outcome =
       isBulk
@@ -54,7 +54,7 @@ extension Engine {
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }
 
-  @inline(__always) private mutating func count(
+  @inline(__always) private mutating func countTraffic(
     bytes: Int, messages: Int, on link: Int, as kind: TrafficKind
   ) {
     guard isMeasuring else {

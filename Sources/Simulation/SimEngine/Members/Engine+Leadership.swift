@@ -6,7 +6,7 @@ import SimKernel
 import SimNetwork
 
 extension Engine {
-  mutating func changeRole(of member: MemberIndex, _ change: MemberOutput.RoleChange) {
+  mutating func handleRoleChange(of member: MemberIndex, _ change: MemberOutput.RoleChange) {
     let cluster = cluster(of: member)
     emit(.roleChanged(member, change, leader: groups[cluster].reachableLeader))
     switch change {
@@ -54,7 +54,7 @@ extension Engine {
   /// Returns whether `member` is running and connected to a majority of the voters that it knows.
   public func reachesQuorum(_ member: MemberIndex) -> Bool {
     guard isRunning(member) else { return false }
-    let votes = Votes(
+    let votes = ReachabilityVotes(
       byPosition: groups[cluster(of: member)].members.map { reaches($0, from: member) })
     return members[member].node.configuration.voters.result(of: votes) == .won
   }
@@ -78,7 +78,7 @@ extension Engine {
       || network.isCut(runtimes[peer].toPeer[position(of: member)])
   }
 
-  private struct Votes: CastVotes {
+  private struct ReachabilityVotes: CastVotes {
     let byPosition: [Bool]
 
     func vote(of voter: MemberID) -> Bool? {

@@ -29,7 +29,7 @@ extension Engine {
       schedule(timer: .readRetry, for: member, at: max(time, now), .timer)
     }
     if isVerbose || tracedCluster != nil { emitDetails(of: member) }
-    for i in 0..<output.roleChanges.count { changeRole(of: member, output.roleChanges[i]) }
+    for i in 0..<output.roleChanges.count { handleRoleChange(of: member, output.roleChanges[i]) }
     if !output.applied.isEmpty { recordApplied(by: member) }
   }
 

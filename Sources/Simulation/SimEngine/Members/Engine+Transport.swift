@@ -47,7 +47,7 @@ extension Engine {
     let (type, position) = (output.messages[i].message.type, output.messages[i].message.to.position)
     if type == .readIndex {
       let context = output.messages[i].message.entries.first?.data ?? []
-      runtimes[member].forwarding.forwardedRead(context: context, at: now)
+      runtimes[member].forwarding.recordForwardedRead(context: context, at: now)
     }
     precondition(runtimes[member].toPeer.indices.contains(position), "a message has no target")
     let cluster = cluster(of: member)
@@ -80,7 +80,7 @@ extension Engine {
       return runtimes[member].toPeerHops[position].delivery(ofAppend: arrival, work: work)
     }
     let peer = MemberID(position: position)
-    if network.silence(of: path, at: now) ?? .seconds(5) >= .seconds(5),
+    if network.timeSinceCut(of: path, at: now) ?? .seconds(5) >= .seconds(5),
       !runtimes[member].unreachablePeers.contains(peer)
     {
       runtimes[member].unreachablePeers.append(peer)
@@ -95,7 +95,9 @@ extension Engine {
       let message = takePacket(slot).outgoing.message
       return trace(member, .lost(message))
     }
-    guard members[member].isUp else { return refuse(dropPacket(slot, at: member), at: member) }
+    guard members[member].isUp else {
+      return refuseAppend(dropPacket(slot, at: member), at: member)
+    }
     if deferIfPaused(member, memberEvent: .packetArrived(slot: slot)) { return }
     let cluster = cluster(of: member)
     let work = groups[cluster].plan.machine.message
@@ -117,7 +119,7 @@ extension Engine {
       return
     }
     let packet = takePacket(slot)
-    runtimes[member].forwarding.received(packet.outgoing.message, at: now)
+    runtimes[member].forwarding.recordReceived(packet.outgoing.message, at: now)
     step(member) {
       $0.receive(
         packet.outgoing.message, sent: packet.sent, way: packet.outgoing.way,
@@ -138,7 +140,7 @@ extension Engine {
   }
 
   /// Returns "connection refused" to the sender of an append, if the host of `member` is up.
-  private mutating func refuse(_ message: Message, at member: MemberIndex) {
+  private mutating func refuseAppend(_ message: Message, at member: MemberIndex) {
     guard message.type == .append, !runtimes[member].isHostDown else { return }
     let sender = groups[cluster(of: member)].member(of: message.from)
     let delay = network.medianDelay(of: runtimes[member].toPeer[message.from.position])

@@ -9,17 +9,17 @@ public struct ForwardingTimes: Sendable {
   /// The time at which the latest ReadIndex response arrived.
   public private(set) var readConfirmed: SimTime = .zero
   private var readContext: [UInt8] = []
-  /// The commit indexes that the leader has announced, ascending. Those before `head` are spent.
+  /// The commit indexes that the leader has announced, ascending. Those before `head` are obsolete.
   private var commits: [(index: LogIndex, time: SimTime)] = []
   private var head: Int = 0
   private var highestCommit: LogIndex?
 
   /// Records a ReadIndex request, unless it repeats the previous one.
-  mutating func forwardedRead(context: [UInt8], at now: SimTime) {
+  mutating func recordForwardedRead(context: [UInt8], at now: SimTime) {
     if context != readContext { (readContext, readForwarded) = (context, now) }
   }
 
-  mutating func received(_ message: Message, at now: SimTime) {
+  mutating func recordReceived(_ message: Message, at now: SimTime) {
     if message.type == .readIndexResponse { readConfirmed = now }
     guard message.type == .append || message.type == .heartbeat else { return }
     if let highestCommit, highestCommit >= message.commit { return }
@@ -33,7 +33,7 @@ public struct ForwardingTimes: Sendable {
   }
 
   /// Returns when the commit of `index` was announced, and forgets earlier announcements.
-  mutating func takeCommitNotice(of index: LogIndex) -> SimTime {
+  mutating func takeCommitNoticeTime(of index: LogIndex) -> SimTime {
     while head < commits.count, commits[head].index < index { head += 1 }
     return head < commits.count ? commits[head].time : .zero
   }

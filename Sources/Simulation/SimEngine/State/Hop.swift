@@ -22,19 +22,19 @@ public struct Hop: Sendable {
   /// Returns the time at which an append that reached the machine at `arrival` reaches the process,
   /// which needs `work` to decode it.
   mutating func delivery(ofAppend arrival: SimTime, work: SimDuration) -> SimTime {
-    lastAppend = max(lastAppend, delay(of: arrival)) + work
+    lastAppend = max(lastAppend, addingHopDelay(to: arrival)) + work
     return lastAppend
   }
 
   /// Returns the time at which a message that reached the machine at `arrival` reaches the process.
   public mutating func delivery(of arrival: SimTime) -> SimTime {
-    let time = delay(of: arrival)
+    let time = addingHopDelay(to: arrival)
     guard keepsOrder else { return time }
     last = max(last, time)
     return last
   }
 
-  private mutating func delay(of arrival: SimTime) -> SimTime {
+  private mutating func addingHopDelay(to arrival: SimTime) -> SimTime {
     guard median > .zero else { return arrival }
     let multiplier = spread.constant ?? spread.value(at: draws.next())
     let (high, low) = median.nanoseconds.multipliedFullWidth(by: multiplier)

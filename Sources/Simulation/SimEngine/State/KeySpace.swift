@@ -12,7 +12,7 @@ public struct KeySpace: Sendable {
     public var keysPerRegion: Int
   }
 
-  private struct Scope: Hashable, Sendable {
+  private struct KindAndNamespace: Hashable, Sendable {
     var kind: ResourceKind
     var namespace: String
 
@@ -23,7 +23,7 @@ public struct KeySpace: Sendable {
   /// The objects that exist when the run begins.
   public private(set) var existing: [(key: KeyID, sizeInBytes: UInt32)] = []
   /// The blocks, in ascending order of their keys.
-  private var blocks: [(scope: Scope, block: Block)] = []
+  private var blocks: [(scope: KindAndNamespace, block: Block)] = []
   /// The region whose clients write each key; `UInt16.max` for keys that belong to no load.
   private var writers: ContiguousArray<UInt16> = []
   /// The position of each region's keys within a block; nil for a region without keys.
@@ -38,8 +38,8 @@ public struct KeySpace: Sendable {
       plan.loads.contains(where: \.failsOver) ? plan.groups.map { $0.members[0].region } : []
     let regions = Set(loads.map(\.region) + standby).sorted()
     positions = homes.indices.map { regions.firstIndex(of: $0) }
-    for scope in Self.scopes(of: loads) {
-      let users = loads.filter { Scope(of: $0) == scope }
+    for scope in Self.kindsAndNamespaces(of: loads) {
+      let users = loads.filter { KindAndNamespace(of: $0) == scope }
       guard let count = users.map(\.keyCount).max(), count > 0 else { continue }
       blocks.append((scope, Block(first: catalogue.keyCount, keysPerRegion: count)))
       writers.append(contentsOf: repeatElement(.max, count: catalogue.keyCount - writers.count))
@@ -60,8 +60,8 @@ public struct KeySpace: Sendable {
   }
 
   /// Returns the scopes that `loads` use, ordered by kind and then by namespace.
-  private static func scopes(of loads: [LoadPlan]) -> [Scope] {
-    let used = Set(loads.map { Scope(of: $0) })
+  private static func kindsAndNamespaces(of loads: [LoadPlan]) -> [KindAndNamespace] {
+    let used = Set(loads.map { KindAndNamespace(of: $0) })
     return ResourceKind.allCases.flatMap { kind in
       used.filter { $0.kind == kind }.sorted { $0.namespace < $1.namespace }
     }
@@ -69,7 +69,8 @@ public struct KeySpace: Sendable {
 
   /// Returns the block that `load` writes and reads.
   public func block(of load: LoadPlan) -> Block {
-    blocks.first { $0.scope == Scope(of: load) }?.block ?? Block(first: 0, keysPerRegion: 1)
+    blocks.first { $0.scope == KindAndNamespace(of: load) }?.block
+      ?? Block(first: 0, keysPerRegion: 1)
   }
 
   /// Returns the key with the number `index` among those that `region` has in `block`.
@@ -109,24 +110,25 @@ public struct KeySpace: Sendable {
     writers.indices.lazy.filter { writers[$0] != .max }.map { KeyID(UInt32($0)) }
   }
 
-  /// Returns the number of `key` among all keys of its region. When every cluster writes the same
-  /// objects, keys with equal numbers are one object, and each holds what one cluster wrote.
-  public func sharedNumber(of key: KeyID) -> Int? {
+  /// Returns the index of `key` among all keys of its region. When all clusters write the same
+  /// objects, keys with the same index are the clusters' versions of one object.
+  public func sharedObjectNumber(of key: KeyID) -> Int? {
     guard let (own, _, number) = location(of: key) else { return nil }
     return blocks.prefix { $0.block != own }.reduce(number) { $0 + $1.block.keysPerRegion }
   }
 
-  /// Returns the keys of all regions that have the same `sharedNumber` as `key`.
-  public func sharing(_ key: KeyID) -> [KeyID] {
+  /// Returns the keys of all regions that have the same `sharedObjectNumber` as `key`.
+  public func keysOfSameObject(as key: KeyID) -> [KeyID] {
     guard let (block, _, number) = location(of: key) else { return [key] }
     return positions.indices.filter { positions[$0] != nil }
       .map { self.key(number, block: block, region: $0) }
   }
 
-  /// Returns the key among `sharing(key)` that `cluster` owns, or `key` if it owns none.
+  /// Returns the key among `keysOfSameObject(as: key)` that `cluster` owns, or `key` if it owns
+  /// none.
   public func key(_ key: KeyID, writtenIn cluster: ClusterID) -> KeyID {
     if catalogue.owner(of: key) == cluster { return key }
-    return sharing(key).first { catalogue.owner(of: $0) == cluster } ?? key
+    return keysOfSameObject(as: key).first { catalogue.owner(of: $0) == cluster } ?? key
   }
 
   /// The number of objects that each region with clients has.
@@ -134,7 +136,7 @@ public struct KeySpace: Sendable {
 
   /// Returns the name that reports use for `key`: its region and its number there, from 1.
   public func name(of key: KeyID, in plan: Plan) -> String {
-    guard let region = writerRegion(of: key), let number = sharedNumber(of: key) else {
+    guard let region = writerRegion(of: key), let number = sharedObjectNumber(of: key) else {
       return "\(key.index)"
     }
     return "\(plan.regions[region].name)/\(number + 1)"

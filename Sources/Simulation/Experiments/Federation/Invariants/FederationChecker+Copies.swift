@@ -8,8 +8,8 @@ import SimKernel
 // The invariants of the copies that a cluster has of other clusters' objects.
 extension FederationChecker {
   /// Checks that a transaction that wrote copies in `cluster` came from its agent (F10).
-  func checkWriter(in cluster: ClusterID, isAgent: Bool, _ engine: Engine) {
-    engine.markTested(.copied)
+  func checkCopiesWrittenByAgent(in cluster: ClusterID, isAgent: Bool, _ engine: Engine) {
+    engine.markExercised(.copied)
     if isAgent { return }
     engine.reportViolation(
       .copied,
@@ -23,7 +23,7 @@ extension FederationChecker {
     _ engine: Engine
   ) {
     guard setup.keepsOrder else { return }
-    engine.markTested(.ordered)
+    engine.markExercised(.ordered)
     guard ledger.hasShownNewer(than: version, of: object, at: ReplicaID(cluster))
     else { return }
     let name = engine.keys.name(of: object, in: engine.plan)
@@ -38,8 +38,8 @@ extension FederationChecker {
   ) {
     let (object, replica) = (change.key, ReplicaID(change.cluster))
     guard expectsExactCopies, ledger.isPlaced(object, at: replica) else { return }
-    engine.markTested(.spared)
-    if followsRevokedRemoval(change, transport, engine) { return }
+    engine.markExercised(.spared)
+    if isDeletionFromOutdatedHubState(change, transport, engine) { return }
     let exists = ledger.isThere(object)
     guard
       exists
@@ -54,7 +54,7 @@ extension FederationChecker {
 
   /// Returns whether the hub wants the deleted copy now, but did not want it at the revision of the
   /// hub's store that the member cluster has reached.
-  private func followsRevokedRemoval(
+  private func isDeletionFromOutdatedHubState(
     _ change: AppliedChange, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     guard let hub = setup.authority else { return false }
@@ -112,7 +112,7 @@ extension FederationChecker {
     let expected = origin.record(of: key, asOf: revision)?.value.liveIdentity
     // An orphaned copy outlives its object.
     if expected == nil, setup.placement?.deletion == .orphan { return }
-    engine.markTested(.reflected)
+    engine.markExercised(.reflected)
     guard copy != expected, case .events(let later, _) = origin.events(after: revision),
       !later.contains(where: { $0.key == key && $0.value?.liveIdentity == copy })
     else { return }
@@ -136,7 +136,7 @@ extension FederationChecker {
       // A member that has just started is still learning what was committed.
       engine.runtimes[transport.localMembers[owner]].upSince + .seconds(5) < syncedAt
     else { return }
-    engine.markTested(.admitted)
+    engine.markExercised(.admitted)
     let slack = memberLags[owner].longest(at: now) + engine.groups[owner].plan.heartbeat * 2
     guard
       FederationContract.unreportedStaleness(syncedAt: syncedAt, missingSince: now - age) > slack

@@ -8,19 +8,20 @@ import SimKernel
 // The invariants of a hub's placements and status records.
 extension FederationChecker {
   /// Records a change that the hub must act on: to an object, a cluster's health or a policy.
-  mutating func recordChange(at now: SimTime) { lastChange = (now, 0) }
+  mutating func recordHubInputChange(at now: SimTime) { lastChange = (now, 0) }
 
   /// Records a write to the hub's record of `cluster`, and returns whether the cluster is drained.
   mutating func recordClusterState(
     _ change: AppliedChange, of cluster: ClusterID, at now: SimTime
   ) -> Bool {
-    recordChange(at: now)
+    recordHubInputChange(at: now)
     return hubContract.recordClusterState(change.identity, of: cluster)
   }
 
-  /// Switches to the plan's first placement policy for `number` 0, or else to that later one.
+  /// Records the placement policy now in force: the initial one for `number` 0, and otherwise that
+  /// of the plan's `number`th policy change.
   mutating func recordPlacementPolicy(_ number: Int, _ engine: Engine) {
-    recordChange(at: engine.now)
+    recordHubInputChange(at: engine.now)
     placement =
       number == 0 ? plan.placement : engine.plan.steps.compactMap(\.newPlacement)[number - 1]
     placementChangedAt = engine.now
@@ -38,7 +39,9 @@ extension FederationChecker {
   func checkEligibility(of member: ClusterID, for object: KeyID, _ engine: Engine) {
     // A decision under the previous policy may still be in flight.
     if let placementChangedAt, engine.now - placementChangedAt < .seconds(1) { return }
-    if !placement.allowed.isEmpty || engine.keys.catalogue.hasSecrets { engine.markTested(.placed) }
+    if !placement.allowed.isEmpty || engine.keys.catalogue.hasSecrets {
+      engine.markExercised(.placed)
+    }
     if isEligible(member, for: object, engine) { return }
     engine.reportViolation(
       .placed,
@@ -47,7 +50,7 @@ extension FederationChecker {
   }
 
   /// Checks that the hub removes `object` from `member` only if it is assigned elsewhere (F13).
-  func checkRemoval(
+  func checkWorkRemoval(
     _ change: AppliedChange, of object: KeyID, from member: ClusterID, _ engine: Engine
   ) {
     let (store, catalogue) = (engine.members[change.member].store, engine.keys.catalogue)
@@ -58,7 +61,7 @@ extension FederationChecker {
       let binding = store.record(of: catalogue.key(.binding, of: object)),
       binding.modRevision >= template.createRevision
     else { return }
-    engine.markTested(.kept)
+    engine.markExercised(.kept)
     let others = engine.groups.indices.filter { $0 != member }
     if others.contains(where: { store.hasWork(on: object, for: $0, catalogue) }) { return }
     engine.reportViolation(
@@ -68,7 +71,7 @@ extension FederationChecker {
   }
 
   /// Checks that an object never runs in two clusters at once if fencing is enabled (F12).
-  func checkFencing(_ run: FailoverMonitor.DoubleRun, _ engine: Engine) {
+  func checkFencing(_ run: FailoverMonitor.DuplicateRun, _ engine: Engine) {
     guard run.time > .zero, plan.health.fenceAfter != nil else { return }
     engine.reportViolation(
       .fenced,
@@ -81,7 +84,7 @@ extension FederationChecker {
     guard let status = change.identity,
       let template = engine.members[change.member].store.record(of: object)
     else { return }
-    engine.markTested(.reported)
+    engine.markExercised(.reported)
     guard HubContract.isStatusAhead(status, of: template.modRevision) else { return }
     engine.reportViolation(
       .reported,
@@ -89,7 +92,7 @@ extension FederationChecker {
   }
 
   /// Checks that a write by the hub has a recent cause, or is part of a backlog (K4).
-  mutating func checkHubWrite(_ ledger: StalenessLedger, _ engine: Engine) {
+  mutating func checkHubWriteHasCause(_ ledger: StalenessLedger, _ engine: Engine) {
     lastChange.hubWrites += 1
     let idle = engine.now - lastChange.at
     guard plan.placement.wave == nil, idle > .seconds(60) else { return }
@@ -102,7 +105,7 @@ extension FederationChecker {
     let replicas = engine.groups.indices.map { ReplicaID($0) }
     for source in replicas
     where replicas.contains(where: { ledger.unseenCount(from: source, at: $0) > 0 }) {
-      return recordChange(at: engine.now)
+      return recordHubInputChange(at: engine.now)
     }
     engine.reportViolation(
       .settled,
@@ -116,7 +119,7 @@ extension FederationChecker {
     in store: Store, at end: SimTime, after limit: SimDuration, _ ledger: StalenessLedger,
     _ engine: Engine
   ) {
-    if end - lastChange.at > limit { engine.markTested(.settled) }
+    if end - lastChange.at > limit { engine.markExercised(.settled) }
     let (catalogue, clusters) = (engine.keys.catalogue, engine.groups.indices)
     let objects = catalogue.keys(ownedBy: setup.center)
     for index in stride(from: 0, to: objects.count, by: 1 + objects.count / Self.sampleLimit) {
@@ -124,7 +127,7 @@ extension FederationChecker {
       guard let template = store.record(of: object), !store.isTerminating(object, catalogue),
         let changed = ledger.changedAt(object), end - changed > limit
       else { continue }
-      engine.markTested(.complete)
+      engine.markExercised(.complete)
       let works = clusters.count { store.hasWork(on: object, for: $0, catalogue) }
       let eligible = clusters.filter { $0 != setup.center && isEligible($0, for: object, engine) }
       let wanted = min(placement.clusters ?? eligible.count, eligible.count)

@@ -73,7 +73,7 @@ struct FederationChecker: Sendable {
     let now = engine.now
     guard case .write = message, let call = callRates[cluster]?.recordCall(to: peer, at: now)
     else { return }
-    if now <= call.nextAllowed { engine.markTested(.withinRate) }
+    if now <= call.nextAllowed { engine.markExercised(.withinRate) }
     if now < call.nextAllowed { clock.pause(from: now, to: call.nextAllowed) }
     guard call.exceedsLimit else { return }
     let (caller, callee) = (engine.name(of: cluster), engine.name(of: peer))
@@ -90,7 +90,7 @@ struct FederationChecker: Sendable {
       timeout = max(timeout, (rule.longestSilence ?? .zero) + .seconds(2))
     }
     if omitted.count > 0 {
-      engine.markTested(.withdrawn)
+      engine.markExercised(.withdrawn)
       guard engine.isQuiet(for: timeout + setup.watches.backoff.upperBound) else { return }
       engine.reportViolation(
         .withdrawn,
@@ -115,7 +115,7 @@ struct FederationChecker: Sendable {
 
   /// Checks that the merges of concurrent updates did not depend on their order (F18).
   func checkMerges(_ shared: SharedObjects, _ engine: Engine) {
-    if shared.mergeCount > 0 { engine.markTested(.merged) }
+    if shared.mergeCount > 0 { engine.markExercised(.merged) }
     guard shared.unlawfulMerges > 0 else { return }
     engine.reportViolation(
       .merged, "\(shared.unlawfulMerges) merges would give a different result in a different order")
@@ -129,7 +129,7 @@ struct FederationChecker: Sendable {
   ) {
     let limit = convergenceLimit(engine)
     guard setup.keepsOrder, plan.placement.wave == nil, engine.isQuiet(for: limit) else { return }
-    engine.markTested(.converged)
+    engine.markExercised(.converged)
     for cluster in engine.groups.indices where !engine.isRegionLost(of: cluster) {
       guard let oldest = ledger.oldestLacked(by: ReplicaID(cluster)),
         end - oldest > limit
@@ -162,7 +162,7 @@ struct FederationChecker: Sendable {
       let imports = engine.groups.indices
         .map { directory.merge(of: ServiceID(index), in: transport.store(of: $0, engine)) }
         .filter { $0.winner != nil }
-      if imports.count > 1 { engine.markTested(.agreed) }
+      if imports.count > 1 { engine.markExercised(.agreed) }
       let dissenter =
         FederationContract.firstDisagreement(among: imports.map(\.winner))
         ?? FederationContract.firstDisagreement(among: imports.map(\.ports))

@@ -22,7 +22,7 @@ struct UnsaturatedClock: Sendable {
 
   /// Records that `resource` is used for `time`. A utilization of 80% for more than a second counts
   /// as saturation.
-  mutating func use(
+  mutating func recordUse(
     _ resource: Resource, of cluster: ClusterID, for time: SimDuration, at now: SimTime
   ) {
     let i = cluster.number * Resource.allCases.count + resource.rawValue
@@ -41,9 +41,10 @@ struct UnsaturatedClock: Sendable {
     case .mirror where commit.writes > 0: (limit, workers) = (setup.watches.writes, 1)
     default: return
     }
-    use(.workers, of: commit.cluster, for: (now - commit.proposedAt) / Int64(workers), at: now)
+    recordUse(
+      .workers, of: commit.cluster, for: (now - commit.proposedAt) / Int64(workers), at: now)
     guard let limit else { return }
-    use(.writes, of: commit.cluster, for: limit.interval * Int64(commit.writes), at: now)
+    recordUse(.writes, of: commit.cluster, for: limit.interval * Int64(commit.writes), at: now)
   }
 
   /// Records a call to another cluster, which occupies a worker for a round trip and a commit.
@@ -51,7 +52,7 @@ struct UnsaturatedClock: Sendable {
     from cluster: ClusterID, oneWay: SimDuration, _ setup: FederationSetup, at now: SimTime
   ) {
     let time = (oneWay * 2 + .milliseconds(20)) / Int64(setup.agents.workers)
-    use(.callers, of: cluster, for: time, at: now)
+    recordUse(.callers, of: cluster, for: time, at: now)
   }
 
   /// Pauses the clock from `start` to `end`, merging that interval with those that it overlaps.

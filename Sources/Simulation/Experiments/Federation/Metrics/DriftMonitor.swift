@@ -26,7 +26,7 @@ struct DriftMonitor: Sendable {
         if tracedObject == copy { engine.trace(.drifted, in: cluster) }
       } else if !isManual, let index {
         let edit = edits.remove(at: index)
-        record(edit, until: now, engine)
+        emitDriftDuration(edit, until: now, engine)
         guard tracedObject == copy else { continue }
         engine.trace(.corrected(after: (now - edit.since).nanoseconds), in: cluster)
       }
@@ -35,10 +35,10 @@ struct DriftMonitor: Sendable {
 
   /// Records the edits that are still uncorrected at `end`.
   func finish(at end: SimTime, _ engine: Engine) {
-    for edit in edits { record(edit, until: end, engine) }
+    for edit in edits { emitDriftDuration(edit, until: end, engine) }
   }
 
-  private func record(_ edit: Edit, until end: SimTime, _ engine: Engine) {
+  private func emitDriftDuration(_ edit: Edit, until end: SimTime, _ engine: Engine) {
     guard edit.since >= engine.measuredFrom else { return }
     let labels = engine.plan.labels(region: engine.region(of: edit.cluster))
     engine.emit(.sample(.drift, labels, (end - edit.since).nanoseconds))

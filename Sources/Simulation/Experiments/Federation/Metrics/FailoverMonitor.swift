@@ -28,14 +28,14 @@ struct FailoverMonitor: Sendable {
   }
 
   /// The time for which `cluster` kept running `object` after another cluster had taken it over.
-  typealias DoubleRun = (object: KeyID, cluster: ClusterID, time: SimDuration)
+  typealias DuplicateRun = (object: KeyID, cluster: ClusterID, time: SimDuration)
 
-  private struct Copy: Hashable, Sendable {
+  private struct ObjectInCluster: Hashable, Sendable {
     let object: KeyID
     let cluster: ClusterID
   }
 
-  private struct Milestone: Hashable, Sendable {
+  private struct ObservedStage: Hashable, Sendable {
     let target: Target
     let stage: Stage
     /// The index of the observing cluster, or of the observing client's region.
@@ -54,9 +54,9 @@ struct FailoverMonitor: Sendable {
   /// The time of each cluster's last eviction.
   private var evictedAt: [ClusterID: SimTime] = [:]
   /// The copies that the hub has assigned to new clusters, and that have not arrived yet.
-  private var moving: Set<Copy> = []
+  private var moving: Set<ObjectInCluster> = []
   /// The copies that the hub has assigned to evicted clusters again, and that do not run yet.
-  private var returning: Set<Copy> = []
+  private var returning: Set<ObjectInCluster> = []
   /// The time since which each moved object has been running in its new cluster.
   private var takenOverAt: [KeyID: SimTime] = [:]
   /// The intervals in which each cluster was fenced.
@@ -65,7 +65,7 @@ struct FailoverMonitor: Sendable {
   private var targets: [Target] = []
   /// The targets that had no pods of the service before.
   private var newTargets: [Target] = []
-  private var milestones: Set<Milestone> = []
+  private var milestones: Set<ObservedStage> = []
 
   init(hub: ClusterID) { self.hub = hub }
 
@@ -102,10 +102,10 @@ struct FailoverMonitor: Sendable {
       stored.createRevision <= evictionRevision
     else { return }
     guard evictedAt[member] == nil else {
-      returning.insert(Copy(object: object, cluster: member))
+      returning.insert(ObjectInCluster(object: object, cluster: member))
       return
     }
-    moving.insert(Copy(object: object, cluster: member))
+    moving.insert(ObjectInCluster(object: object, cluster: member))
     if let target = pods.services[object].map({ Target(service: $0, cluster: member) }),
       !targets.contains(target)
     {
@@ -119,7 +119,7 @@ struct FailoverMonitor: Sendable {
   mutating func recordCopy(
     of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: Engine
   ) {
-    let copy = Copy(object: object, cluster: cluster)
+    let copy = ObjectInCluster(object: object, cluster: cluster)
     if !runsPods, returning.remove(copy) != nil { record(.returned, engine) }
     guard !moving.isEmpty, moving.remove(copy) != nil else { return }
     if !runsPods { takenOverAt[object] = engine.now }
@@ -129,7 +129,7 @@ struct FailoverMonitor: Sendable {
 
   /// Records that a pod of the workload `object` has become ready in the cluster of `target`.
   mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: Engine) {
-    let copy = Copy(object: object, cluster: target.cluster)
+    let copy = ObjectInCluster(object: object, cluster: target.cluster)
     if returning.remove(copy) != nil { record(.returned, engine) }
     if targets.contains(target), takenOverAt[object] == nil { takenOverAt[object] = engine.now }
   }
@@ -142,11 +142,11 @@ struct FailoverMonitor: Sendable {
 
   /// Records `stage` if `target` is part of a failover and `observer` sees the stage for the first
   /// time. Returns whether it did so.
-  mutating func recordFirst(
+  mutating func recordStageOnce(
     _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: Engine
   ) -> Bool {
     guard (stage == .started ? targets : newTargets).contains(target),
-      milestones.insert(Milestone(target: target, stage: stage, observer: observer)).inserted
+      milestones.insert(ObservedStage(target: target, stage: stage, observer: observer)).inserted
     else { return false }
     record(stage, engine)
     return true
@@ -169,7 +169,7 @@ struct FailoverMonitor: Sendable {
   func recordRemoval(
     of object: KeyID, from cluster: ClusterID, _ transport: FederationTransport,
     _ engine: Engine
-  ) -> DoubleRun? {
+  ) -> DuplicateRun? {
     let hubStore = transport.store(of: hub, engine)
     guard evictedAt[cluster] != nil, hubStore.record(of: object) != nil else { return nil }
     if takenOverAt[object] == nil, let cause, !hubStore.isTerminating(object, engine.keys.catalogue)
@@ -182,31 +182,31 @@ struct FailoverMonitor: Sendable {
         engine.record(.impactSince(FaultImpact.lastCopyDeleted.rawValue, cause))
       }
     }
-    return recordDoubleRun(of: object, in: cluster, until: engine.now, transport, engine)
+    return recordDuplicateRunTime(of: object, in: cluster, until: engine.now, transport, engine)
   }
 
   /// Records and returns the objects that still run in their old cluster at `end`.
   func finish(
     at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
     _ engine: Engine
-  ) -> [DoubleRun] {
-    var runs: [DoubleRun?] = []
+  ) -> [DuplicateRun] {
+    var runs: [DuplicateRun?] = []
     for object in engine.keys.catalogue.keys(ownedBy: hub) where takenOverAt[object] != nil {
       for cluster in engine.groups.indices
       where cluster != hub && !engine.isRegionLost(of: cluster)
         && !ledger.isPlaced(object, at: ReplicaID(cluster))
         && transport.store(of: cluster, engine).liveIdentity(of: object) != nil
       {
-        runs.append(recordDoubleRun(of: object, in: cluster, until: end, transport, engine))
+        runs.append(recordDuplicateRunTime(of: object, in: cluster, until: end, transport, engine))
       }
     }
     return runs.compactMap(\.self)
   }
 
-  private func recordDoubleRun(
+  private func recordDuplicateRunTime(
     of object: KeyID, in cluster: ClusterID, until end: SimTime, _ transport: FederationTransport,
     _ engine: Engine
-  ) -> DoubleRun? {
+  ) -> DuplicateRun? {
     guard let takeover = takenOverAt[object] else { return nil }
     // The time before the eviction, and the time that the cluster was down or fenced, do not count.
     let since = max(takeover, transport.startedAt[cluster], evictedAt[cluster] ?? .zero)

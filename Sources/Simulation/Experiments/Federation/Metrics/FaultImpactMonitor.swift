@@ -29,7 +29,7 @@ struct FaultImpactMonitor: Sendable {
   }
 
   /// Attributes new impact to `fault`, and takes the present capacities as normal.
-  mutating func begin(_ fault: RegionalFault, _ pods: PodState, _ engine: Engine) {
+  mutating func attributeImpact(to fault: RegionalFault, _ pods: PodState, _ engine: Engine) {
     currentFault = fault
     engine.record(.faultBegan(fault))
     for service in pods.ready.indices where capacityLosses[service] == nil {

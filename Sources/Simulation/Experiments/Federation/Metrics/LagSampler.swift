@@ -43,12 +43,12 @@ struct LagSampler: Sendable {
     for link in undelivered > 0 ? links : [] {
       let count = ledger.unseenCount(
         from: ReplicaID(link.origin), at: ReplicaID(link.importer))
-      if count > 0 { missing[cause(on: link, transport, engine), default: 0] += Int64(count) }
+      if count > 0 { missing[lagCause(on: link, transport, engine), default: 0] += Int64(count) }
       copies += count
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
     if let hub = setup.authority, undelivered > copies {
-      let cause = isDown(hub, engine) ? .outage : hubCause(transport) ?? .transit
+      let cause = isDown(hub, engine) ? .outage : hubLagCause(transport) ?? .transit
       missing[cause, default: 0] += Int64(undelivered - copies)
     }
     let ranked = missing.sorted { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
@@ -60,7 +60,7 @@ struct LagSampler: Sendable {
   }
 
   /// Returns what currently delays the copies on `link`.
-  private func cause(
+  private func lagCause(
     on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause {
     let relay = setup.source(ofCopiesFrom: link.origin, at: link.importer) ?? link.origin
@@ -70,11 +70,11 @@ struct LagSampler: Sendable {
       let isCut = paths.compactMap(\.self).contains(where: engine.network.isCut)
       if isCut || isDown(from, engine) || isDown(to, engine) { return .outage }
     }
-    if link.origin == setup.authority, let cause = hubCause(transport) {
+    if link.origin == setup.authority, let cause = hubLagCause(transport) {
       return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
     }
     for (from, to) in hops {
-      if let cause = mirrorCause(from: from, to: to, transport, engine) { return cause }
+      if let cause = mirrorLagCause(from: from, to: to, transport, engine) { return cause }
     }
     if setup.placement?.rollout != nil { return .rollout }
     switch setup.strategy {
@@ -89,7 +89,7 @@ struct LagSampler: Sendable {
   }
 
   /// Returns what delays the hub's controllers; nil if nothing does.
-  private func hubCause(_ transport: FederationTransport) -> LagCause? {
+  private func hubLagCause(_ transport: FederationTransport) -> LagCause? {
     switch transport.agents[setup.center].hubBlocker {
     case .writeLimit: .hubWriteLimit
     case .callLimit: .callLimit
@@ -100,12 +100,12 @@ struct LagSampler: Sendable {
   }
 
   /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
-  private func mirrorCause(
+  private func mirrorLagCause(
     from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause? {
     let now = engine.now
     let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
-    let isCongested = Congestion.Cause.allCases.contains {
+    let isCongested = Congestion.DelayCause.allCases.contains {
       engine.network.congestion.backlog(by: $0, on: link, at: now) >= QueueMonitor.saturated
     }
     switch transport.agents[to].mirrorBlocker(of: from) {

@@ -66,7 +66,7 @@ struct ReplicationMonitor: Sendable {
       at: engine.now, awaitsPlacement: awaitsPlacement)
     // Orphaned copies outlive their object, so no cluster is expected to show the deletion.
     guard change.identity == nil, setup.placement?.deletion == .orphan else { return }
-    for cluster in engine.groups.indices { stopExpecting(object, in: cluster, engine) }
+    for cluster in engine.groups.indices { stopExpectingCopy(object, in: cluster, engine) }
   }
 
   /// Records that a cluster's copy of an object of `owner` now has `version`; nil for a deletion.
@@ -75,17 +75,18 @@ struct ReplicationMonitor: Sendable {
   ) {
     let sighting =
       version.map(Sighting.value)
-      ?? missingCopy(
+      ?? sightingOfMissingCopy(
         from: owner, in: engine.members[change.member].store, of: change.cluster,
         engine.keys.catalogue)
     ledger.served(
       change.key, sighting, at: ReplicaID(change.cluster), now: engine.now, into: &samples)
-    flushSamples(engine)
+    emitBufferedLagSamples(engine)
   }
 
-  /// Returns what a reader observes if the `store` of `cluster` has no copy of an object of
-  /// `owner`. The cursor dates the absence, unless the copies are relayed by a third cluster.
-  func missingCopy(
+  /// Returns what a reader observes if `cluster` has no copy of an object of `owner`: its absence
+  /// as of the revision that replication has reached, which is unknown if a third cluster relays
+  /// the copies.
+  func sightingOfMissingCopy(
     from owner: ClusterID, in store: Store, of cluster: ClusterID, _ catalogue: ObjectCatalogue
   ) -> Sighting {
     guard setup.source(ofCopiesFrom: owner, at: cluster) == owner else { return .absent(asOf: nil) }
@@ -103,11 +104,11 @@ struct ReplicationMonitor: Sendable {
     ledger.reflected(
       ReplicaID(origin), through: revision, at: ReplicaID(change.cluster), now: engine.now,
       into: &samples)
-    flushSamples(engine)
+    emitBufferedLagSamples(engine)
   }
 
   /// Expects `member` to have `object`, because the hub has created a Work for it.
-  mutating func expect(
+  mutating func expectCopy(
     _ object: KeyID, in member: ClusterID, _ transport: FederationTransport,
     _ engine: Engine
   ) {
@@ -120,11 +121,11 @@ struct ReplicationMonitor: Sendable {
   }
 
   /// Stops expecting `cluster` to have the versions of `object`.
-  mutating func stopExpecting(_ object: KeyID, in cluster: ClusterID, _ engine: Engine) {
+  mutating func stopExpectingCopy(_ object: KeyID, in cluster: ClusterID, _ engine: Engine) {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
   }
 
-  private mutating func flushSamples(_ engine: Engine) {
+  private mutating func emitBufferedLagSamples(_ engine: Engine) {
     if let last = samples.last, tracedKeys.contains(last.key) {
       let cluster = ClusterID(Int(last.replica.index))
       engine.trace(.shown(lag: last.lag.nanoseconds), in: cluster)
@@ -146,7 +147,8 @@ struct ReplicationMonitor: Sendable {
   // MARK: The end of the run
 
   /// Counts an object as delivered if it was deleted before a broker passed it on.
-  mutating func settleUnseenDeletions(_ transport: FederationTransport, _ engine: Engine) {
+  mutating func markUnrelayedDeletionsDelivered(_ transport: FederationTransport, _ engine: Engine)
+  {
     guard setup.strategy == .broker else { return }
     var ignored: [LagSample] = []
     for object in ledger.lackedObjects where !ledger.isThere(object) {

@@ -86,7 +86,7 @@ struct FederationTransport: Sendable {
 
   /// Returns whether the agent of `cluster` is running. If so, also tells the agent whether its API
   /// server is available, which requires a running member that knows a leader.
-  mutating func prepareForInput(_ cluster: ClusterID, _ engine: Engine) -> Bool {
+  mutating func refreshAgentIfRunning(_ cluster: ClusterID, _ engine: Engine) -> Bool {
     guard !engine.isRegionLost(of: cluster) else { return false }
     agents[cluster].isServing = engine.groups[cluster].members.contains {
       engine.isRunning($0) && engine.members[$0].knownLeader != .none
@@ -133,17 +133,20 @@ struct FederationTransport: Sendable {
     if let arrival = engine.send(
       bytes: bytes, on: path, as: .federation(cause), connections: copies)
     {
-      deliver(Envelope(from: a, to: b, message: message), at: arrival, &engine)
+      scheduleArrival(Envelope(from: a, to: b, message: message), at: arrival, &engine)
       return arrival
     }
     if let refusal = message.refusal, engine.refusesConnection(from: stations[a], to: stations[b]) {
       let oneWay = SimDuration(nanoseconds: engine.plan.delay(from: stations[a], to: stations[b]))
-      deliver(Envelope(from: b, to: a, message: refusal), at: engine.now + oneWay * 2, &engine)
+      scheduleArrival(
+        Envelope(from: b, to: a, message: refusal), at: engine.now + oneWay * 2, &engine)
     }
     return nil
   }
 
-  private mutating func deliver(_ packet: Envelope, at arrival: SimTime, _ engine: inout Engine) {
+  private mutating func scheduleArrival(
+    _ packet: Envelope, at arrival: SimTime, _ engine: inout Engine
+  ) {
     let event = FederationEvent.messageArrived(slot: packets.insert(packet))
     engine.schedule(event, at: arrival, .message, actor: engine.agentActor(packet.to))
   }

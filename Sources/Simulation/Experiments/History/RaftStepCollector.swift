@@ -7,7 +7,7 @@ import Results
 import SimEngine
 
 /// Collects the steps of one Raft group for `GroupHistory`.
-struct GroupFollower: Sendable {
+struct RaftStepCollector: Sendable {
   private let cluster: ClusterID
   private var steps: [GroupStep] = []
 
@@ -27,7 +27,7 @@ struct GroupFollower: Sendable {
         }
       steps.append(GroupStep(time: engine.now, member: engine.position(of: member), event: event))
     case .timeline(let event):
-      guard let text = remark(on: event, engine.plan) else { return }
+      guard let text = faultOrStepText(on: event, engine.plan) else { return }
       steps.append(GroupStep(time: engine.now, member: nil, event: .remarked(text)))
     default: break
     }
@@ -40,7 +40,7 @@ struct GroupFollower: Sendable {
   }
 
   /// Returns the text for a fault or a step that concerns the cluster; nil for other events.
-  private func remark(on event: TimelineEvent, _ plan: Plan) -> String? {
+  private func faultOrStepText(on event: TimelineEvent, _ plan: Plan) -> String? {
     switch event.kind {
     case _ where !["", plan.groups[cluster].name].contains(event.cluster): nil
     case .faultStarted: "fault: \(event.text)"
@@ -61,14 +61,14 @@ extension GroupStep {
     var words: [String] = []
     var offset = Member.mutationOffset
     while let mutation = CommandCoding.mutation(in: data, at: offset) {
-      words.append(word(of: mutation))
+      words.append(mutationLabel(of: mutation))
       offset += CommandCoding.stride
     }
     if data.count == Member.mutationOffset { return "publish" }
     return words.isEmpty ? "command" : words.joined(separator: "+")
   }
 
-  private static func word(of mutation: Mutation) -> String {
+  private static func mutationLabel(of mutation: Mutation) -> String {
     switch mutation {
     case .put(let key, _): "put-k\(key.index)"
     case .delete(let key): "delete-k\(key.index)"
