@@ -138,11 +138,11 @@ final class ServerRulesTests: XCTestCase {
 
   /// Batches of 1,000 versions with a commit each, ten milliseconds apart.
   func testACompactionPausesApplyingInBatches() {
-    let run = CompactionRun(began: .zero, batches: 7, commit: .milliseconds(3))
+    let run = CompactionBatchSchedule(began: .zero, batches: 7, commit: .milliseconds(3))
     var busy = 0
     for i in 0..<2_000 {
       let now = SimTime.zero + .microseconds(Int64(i) * 100)
-      guard let end = run.end(at: now) else { continue }
+      guard let end = run.endOfRunningBatch(at: now) else { continue }
       busy += 1
       XCTAssertTrue(end > now && end - now <= .milliseconds(3))
     }
@@ -154,9 +154,9 @@ final class ServerRulesTests: XCTestCase {
   /// Some releases subtract the duration of a batch from the pause after it.
   func testSlowBatchesWithoutPausesBlockApplying() {
     for (commit, pause) in [(3, 7), (10, 0), (25, 0)] as [(Int64, Int64)] {
-      let run = CompactionRun(
+      let run = CompactionBatchSchedule(
         began: .zero, batches: 5, commit: .milliseconds(commit), pausesAfterSlowBatches: false)
-      let busy = (0..<200).count { run.end(at: .zero + .milliseconds($0)) != nil }
+      let busy = (0..<200).count { run.endOfRunningBatch(at: .zero + .milliseconds($0)) != nil }
       XCTAssertEqual(busy, Int(5 * commit))
       XCTAssertFalse(run.isOver(at: .zero + .milliseconds(5 * (commit + pause) - 1)))
       XCTAssertTrue(run.isOver(at: .zero + .milliseconds(5 * (commit + pause))))

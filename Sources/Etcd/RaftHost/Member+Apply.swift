@@ -76,14 +76,15 @@ extension Member {
   private mutating func deleteVersions(of versions: Int, at now: SimTime) {
     let deleted = versions - store.versionCount
     guard deleted > 0 else { return }
-    let batches = min(deleted, (versions + CompactionRun.batch - 1) / CompactionRun.batch)
-    compaction = CompactionRun(
+    let batches = min(
+      deleted, (versions + CompactionBatchSchedule.batch - 1) / CompactionBatchSchedule.batch)
+    compaction = CompactionBatchSchedule(
       began: now, batches: Int64(batches), commit: options.server.forcedCommit,
       pausesAfterSlowBatches: options.server.pausesAfterSlowBatches)
   }
 
   private mutating func waitForCompaction(at now: SimTime) {
-    if let end = compaction?.end(at: now) { commitsUntil = max(commitsUntil, end) }
+    if let end = compaction?.endOfRunningBatch(at: now) { commitsUntil = max(commitsUntil, end) }
     if compaction?.isOver(at: now) == true { compaction = nil }
   }
 

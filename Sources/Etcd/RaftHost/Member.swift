@@ -58,7 +58,7 @@ public struct Member: Sendable {
   var unwritten = UnwrittenValues()
   /// The end of the backend's commits that take time of their own; nothing is applied before it.
   var commitsUntil = SimTime.zero
-  var compaction: CompactionRun?
+  var compaction: CompactionBatchSchedule?
   /// The end of a copy of the backend, which holds its locks: nothing is applied or read before it.
   public internal(set) var backendHeldUntil = SimTime.zero
   /// Last index that Raft handed out for applying.

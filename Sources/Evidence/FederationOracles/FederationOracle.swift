@@ -12,7 +12,7 @@ public enum FederationOracle {
       + membership(seed: seed, samples: samples)
       + gossip(seed: seed, samples: samples) + missedMembers(seed: seed, samples: samples)
       + lostUpdates(seed: seed, samples: samples)
-      + arithmetic(seed: seed, samples: samples) + presets(seed: seed, samples: samples)
+      + arithmetic(seed: seed, samples: samples) + presetRows(seed: seed, samples: samples)
   }
 
   /// The number of samples that the tolerances were chosen for.

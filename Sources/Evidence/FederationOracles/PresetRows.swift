@@ -7,7 +7,7 @@ import SimKernel
 // The rows that check the constants of each preset through their effects.
 extension FederationOracle {
   /// Returns the federation of a scenario that names only a preset.
-  private static func plan(_ preset: String) -> FederationPlan {
+  private static func presetPlan(_ preset: String) -> FederationPlan {
     let text = """
       { "format": "fedsim.scenario/1", "duration": "1s", "regions": ["a", "b"], "links": [
           { "between": ["a", "b"], "rtt": "1ms" }],
@@ -21,28 +21,33 @@ extension FederationOracle {
     return plan
   }
 
-  static func presets(seed: UInt64, samples: Int) -> [OracleRow] {
-    streams(seed, samples) + fixedBackoffs() + limits() + workers() + retries()
-      + [reports(seed, samples)] + evictions(samples) + constants()
+  static func presetRows(seed: UInt64, samples: Int) -> [OracleRow] {
+    watchStreamRows(seed: seed, samples: samples) + fixedBackoffRows() + rateLimitRows()
+      + workerCountRows() + retryBackoffRows()
+      + [statusPollingRow(seed: seed, samples: samples)] + evictionDelayRows(samples: samples)
+      + durationConstantRows()
   }
 
   /// Returns the rows for the backoff, failure detection and lifetime of watches.
-  private static func streams(_ seed: UInt64, _ samples: Int) -> [OracleRow] {
-    func trials(_ preset: String, _ row: UInt64, _ run: (inout StreamTrial) -> Double) -> [Double] {
-      let settings = plan(preset).watches
+  private static func watchStreamRows(seed: UInt64, samples: Int) -> [OracleRow] {
+    func measureWatchTrials(
+      _ preset: String, row: UInt64, _ run: (inout WatchStreamTrial) -> Double
+    ) -> [Double] {
+      let settings = presetPlan(preset).watches
       return (0..<max(200, samples)).map { n in
-        var trial = StreamTrial(settings, draws: draws(seed, row, n))
+        var trial = WatchStreamTrial(settings, draws: draws(seed, row, n))
         return run(&trial)
       }
     }
-    func informer(
+    func informerRow(
       _ name: String, _ rule: String, _ range: ClosedRange<Double>, mean: Double, row: UInt64,
-      _ run: (inout StreamTrial) -> Double
+      _ run: (inout WatchStreamTrial) -> Double
     ) -> OracleRow {
       OracleRow(
         name: "informers: " + name, rule: rule, unit: "s",
         expected: .init(range: range, mean: mean),
-        simulated: .init(trials("ocm", row, run)), source: "client-go tools/cache/reflector.go")
+        simulated: .init(measureWatchTrials("ocm", row: row, run)),
+        source: "client-go tools/cache/reflector.go")
     }
     let silences:
       [(preset: String, rule: String, range: ClosedRange<Double>, mean: Double, source: String)] = [
@@ -61,21 +66,21 @@ extension FederationOracle {
         ),
       ]
     return [
-      informer("first backoff", "0.8 s plus up to 100% jitter", 0.8...1.6, mean: 1.2, row: 600) {
-        $0.backoffs(1)[0]
+      informerRow("first backoff", "0.8 s plus up to 100% jitter", 0.8...1.6, mean: 1.2, row: 600) {
+        $0.backoffSeconds(overRefusals: 1)[0]
       },
-      informer(
+      informerRow(
         "tenth backoff", "doubles up to 30 s, plus up to 100% jitter", 30...60, mean: 45, row: 601
-      ) { $0.backoffs(10)[9] },
-      informer(
+      ) { $0.backoffSeconds(overRefusals: 10)[9] },
+      informerRow(
         "backoff 2 min after the tenth", "the backoff has been reset", 0.8...1.6, mean: 1.2,
         row: 603
       ) { $0.backoff(afterRefusals: 10, thenWatchingFor: .seconds(121)) },
-      informer(
+      informerRow(
         "backoff 1 min after the tenth", "the backoff has not been reset yet", 30...60, mean: 45,
         row: 604
       ) { $0.backoff(afterRefusals: 10, thenWatchingFor: .seconds(60)) },
-      informer(
+      informerRow(
         "watch duration", "the client requests a timeout of 5 min plus up to 100% jitter",
         300...600, mean: 450, row: 602
       ) { $0.watchLifetime() },
@@ -84,13 +89,14 @@ extension FederationOracle {
         OracleRow(
           name: "time to detect a dead watch connection: " + row.preset, rule: row.rule, unit: "s",
           expected: .init(range: row.range, mean: row.mean, tolerance: 0.05),
-          simulated: .init(trials(row.preset, 610 + UInt64(number)) { $0.timeToDetectSilence() }),
+          simulated: .init(
+            measureWatchTrials(row.preset, row: 610 + UInt64(number)) { $0.timeToDetectSilence() }),
           source: row.source)
       }
   }
 
   /// Returns the rows for reconnection backoffs that have no jitter.
-  private static func fixedBackoffs() -> [OracleRow] {
+  private static func fixedBackoffRows() -> [OracleRow] {
     let table: [(preset: String, text: String, waits: [Double], source: String)] = [
       (
         "consul-peering", "2, 4, 8, 16, 32 and 64 s", [2, 4, 8, 16, 32, 64, 64, 64],
@@ -103,17 +109,17 @@ extension FederationOracle {
       ("nomad", "always 30 s", Array(repeating: 30, count: 8), "Nomad config.go"),
     ]
     return table.map { row in
-      var trial = StreamTrial(plan(row.preset).watches, draws: draws(7, 650, 0))
+      var trial = WatchStreamTrial(presetPlan(row.preset).watches, draws: draws(7, 650, 0))
       return OracleRow(
         name: "backoff over eight refused connections: " + row.preset, rule: row.text, unit: "s",
         expected: .init(
           range: row.waits[0]...row.waits[7], mean: row.waits.reduce(0, +) / 8, tolerance: 0.001),
-        simulated: .init(trial.backoffs(8)), source: row.source)
+        simulated: .init(trial.backoffSeconds(overRefusals: 8)), source: row.source)
     }
   }
 
   /// Returns the rows for the number of workers per controller.
-  private static func workers() -> [OracleRow] {
+  private static func workerCountRows() -> [OracleRow] {
     let table: [(preset: String, expected: Double, source: String)] = [
       ("karmada-push", 5, "Karmada options.go"), ("ocm", 5, "OCM pkg/work/hub/manager.go"),
       ("kubefed", 1, "KubeFed defaults.go"), ("clusternet", 10, "Clusternet pkg/known/constant.go"),
@@ -122,22 +128,25 @@ extension FederationOracle {
       OracleRow(
         name: "concurrent workers per controller: " + row.preset, rule: "a constant in the source",
         unit: "objects", expected: .init(range: row.expected...row.expected),
-        simulated: .init([Double(plan(row.preset).controllers.workers)]), source: row.source)
+        simulated: .init([Double(presetPlan(row.preset).controllers.workers)]), source: row.source)
     }
   }
 
   /// Returns the rows for 1,000 simultaneous requests under each rate limit.
-  private static func limits() -> [OracleRow] {
-    let kubefed = plan("kubefed").controllers
+  private static func rateLimitRows() -> [OracleRow] {
+    let kubefed = presetPlan("kubefed").controllers
     let table: [(name: String, limit: RateLimit?, rate: Double, burst: Double, source: String)] = [
       ("KubeFed, to a member cluster", kubefed.limit, 20, 30, "KubeFed cluster_util.go"),
       (
         "KubeFed, to the hub's API server", kubefed.ownWrites, 100, 200,
         "KubeFed controller-manager.go"
       ),
-      ("OCM, agent to hub", plan("ocm").controllers.limit, 50, 100, "OCM pkg/common/options"),
-      ("Karmada, hub", plan("karmada-push").controllers.ownWrites, 40, 60, "Karmada options.go"),
-      ("Consul, secondary", plan("consul-wan").watches.writes, 100, 1, "Consul config.go"),
+      ("OCM, agent to hub", presetPlan("ocm").controllers.limit, 50, 100, "OCM pkg/common/options"),
+      (
+        "Karmada, hub", presetPlan("karmada-push").controllers.ownWrites, 40, 60,
+        "Karmada options.go"
+      ),
+      ("Consul, secondary", presetPlan("consul-wan").watches.writes, 100, 1, "Consul config.go"),
     ]
     return table.map { row in
       var bucket = TokenBucket(row.limit ?? RateLimit(perSecond: 1_000_000))
@@ -154,9 +163,9 @@ extension FederationOracle {
   }
 
   /// Returns the rows for the backoff of a key that keeps failing.
-  private static func retries() -> [OracleRow] {
-    let clusternet = plan("clusternet").controllers.retry
-    let karmada = plan("karmada-push").controllers.retry
+  private static func retryBackoffRows() -> [OracleRow] {
+    let clusternet = presetPlan("clusternet").controllers.retry
+    let karmada = presetPlan("karmada-push").controllers.retry
     let table: [(name: String, rule: RetryPolicy?, text: String, waits: [Double], source: String)] =
       [
         (
@@ -168,7 +177,8 @@ extension FederationOracle {
           [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
         ),
         (
-          "Linkerd", plan("linkerd").watches.copyRetry, "5, 10 and 20 ms, then no more retries",
+          "Linkerd", presetPlan("linkerd").watches.copyRetry,
+          "5, 10 and 20 ms, then no more retries",
           [0.005, 0.01, 0.02], "linkerd2 multicluster/cmd/service-mirror/main.go"
         ),
       ]
@@ -188,8 +198,8 @@ extension FederationOracle {
 
   /// Returns the row for OCM's status polling. Longer intervals are more likely to contain a given
   /// change, so the mean delay is (10^2 + 10 x 19 + 19^2) / 3 divided by twice the mean of 14.5 s.
-  private static func reports(_ seed: UInt64, _ samples: Int) -> OracleRow {
-    let period = plan("ocm").controllers.reportEvery ?? .zero
+  private static func statusPollingRow(seed: UInt64, samples: Int) -> OracleRow {
+    let period = presetPlan("ocm").controllers.reportEvery ?? .zero
     let waits = (0..<max(1_000, samples)).map { n in
       var draws = draws(seed, 630, n)
       var looks = PollSchedule(
@@ -206,14 +216,14 @@ extension FederationOracle {
   }
 
   /// Returns the rows for the time from the failure of a member cluster to its eviction.
-  private static func evictions(_ samples: Int) -> [OracleRow] {
+  private static func evictionDelayRows(samples: Int) -> [OracleRow] {
     let table: [(preset: String, text: String, range: ClosedRange<Double>, mean: Double)] = [
       ("kubefed", "detected after 3 to 13 s, and evicted 60 s later", 63...73, 68),
       ("ocm", "evicted on detection, 300 s after the last lease renewal", 225...300, 266.1),
       ("clusternet", "evicted on detection, 540 s after the last status report", 360...540, 450),
     ]
     return table.enumerated().map { number, row in
-      let rule = plan(row.preset).health
+      let rule = presetPlan(row.preset).health
       let times = (0..<max(100, samples)).map { n in
         var trial = DetectionTrial(
           rule.preset, .blackHoled, draws: draws(7, 640 + UInt64(number), n))
@@ -228,8 +238,8 @@ extension FederationOracle {
   }
 
   /// Returns the rows for durations that are constants in the real systems.
-  private static func constants() -> [OracleRow] {
-    let (karmada, kubefed) = (plan("karmada-pull"), plan("kubefed"))
+  private static func durationConstantRows() -> [OracleRow] {
+    let (karmada, kubefed) = (presetPlan("karmada-pull"), presetPlan("kubefed"))
     let table: [(name: String, value: SimDuration?, expected: Double, source: String)] = [
       (
         "Karmada: graceful eviction timeout", karmada.system.evictionLasts, 600,
@@ -249,21 +259,21 @@ extension FederationOracle {
       ),
       ("KubeFed: drift correction delay", kubefed.system.driftDelay, 10, "KubeFed util/worker.go"),
       (
-        "Consul: minimum interval between lists", plan("consul-wan").watches.listEvery, 1,
+        "Consul: minimum interval between lists", presetPlan("consul-wan").watches.listEvery, 1,
         "Consul config.go"
       ),
       (
-        "Nomad: minimum interval between lists", plan("nomad").watches.listEvery, 0.1,
+        "Nomad: minimum interval between lists", presetPlan("nomad").watches.listEvery, 0.1,
         "Nomad leader.go"
       ),
       (
-        "Linkerd: resync interval", plan("linkerd").watches.compareEvery, 600,
+        "Linkerd: resync interval", presetPlan("linkerd").watches.compareEvery, 600,
         "linkerd2 controller/k8s"
       ),
-      ("Consul: DNS TTL", plan("consul-wan").nameTTL, 0, "Consul agent/config"),
+      ("Consul: DNS TTL", presetPlan("consul-wan").nameTTL, 0, "Consul agent/config"),
       ("Kubernetes: DNS TTL", karmada.nameTTL, 5, "CoreDNS plugin/kubernetes"),
       ("Serf: full state sync interval", GossipRule.wan.exchangePeriod, 60, "memberlist config.go"),
-      ("Federation v1: DNS TTL", plan("federation-v1").nameTTL, 180, "federation dns.go"),
+      ("Federation v1: DNS TTL", presetPlan("federation-v1").nameTTL, 180, "federation dns.go"),
     ]
     return table.map { row in
       OracleRow(

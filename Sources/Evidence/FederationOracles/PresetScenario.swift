@@ -6,33 +6,33 @@ import Statistics
 
 /// A scenario that runs a preset on the clusters hub, a, b and c, with 20 ms round trips.
 struct PresetScenario {
-  /// A fault, as the members of its JSON object. By default it starts after 20 s.
+  /// A fault of a scenario, as the text inside its JSON object. By default it starts after 20 s.
   struct Fault {
     let json: String
 
     static func partition(_ region: String, for seconds: Int, at start: Int = 20) -> Fault {
-      timed(#""kind": "partition", "isolate": "\#(region)""#, start, seconds)
+      timed(#""kind": "partition", "isolate": "\#(region)""#, at: start, for: seconds)
     }
     static func regionLoss(_ region: String, for seconds: Int, at start: Int = 20) -> Fault {
-      timed(#""kind": "regionLoss", "region": "\#(region)""#, start, seconds)
+      timed(#""kind": "regionLoss", "region": "\#(region)""#, at: start, for: seconds)
     }
     static func crash(_ target: String, for seconds: Int) -> Fault {
-      timed(#""kind": "crash", "target": "\#(target)""#, 20, seconds)
+      timed(#""kind": "crash", "target": "\#(target)""#, at: 20, for: seconds)
     }
-    private static func timed(_ json: String, _ start: Int, _ seconds: Int) -> Fault {
+    private static func timed(_ json: String, at start: Int, for seconds: Int) -> Fault {
       Fault(json: #""at": "\#(start)s", "for": "\#(seconds)s", \#(json)"#)
     }
   }
 
   let preset: String
-  /// Additional members of the JSON object `federation`.
+  /// Additional `"key": value` pairs for the scenario's JSON object `federation`.
   var keys: [String] = []
-  var load = PresetScenario.writes("1/m", to: 1)
+  var load = PresetScenario.writeLoadJSON("1/m", objects: 1)
   var faults: [Fault] = []
   var seconds = 30
 
   /// Returns a load of writes at the hub to `count` existing objects.
-  static func writes(_ rate: String, to count: Int) -> String {
+  static func writeLoadJSON(_ rate: String, objects count: Int) -> String {
     #""from": "hub", "arrivals": { "fixed": "\#(rate)" }, "#
       + #""keys": { "count": \#(count), "exist": true }"#
   }
@@ -56,7 +56,8 @@ struct PresetScenario {
 
 extension Outcome {
   /// Returns a statistic of `metric`. Durations are in seconds, and infinite if none was recorded.
-  func figure(_ metric: Metric, _ statistic: Statistic = .value, _ labels: Labels.Pair...) -> Double
+  func metricValue(_ metric: Metric, _ statistic: Statistic = .value, _ labels: Labels.Pair...)
+    -> Double
   {
     let found = value(metric, statistic, filter: Labels(labels)).merged.map { Double($0) }
     return metric.entry.unit == .duration && statistic != .count
@@ -64,9 +65,13 @@ extension Outcome {
   }
 
   /// Returns the longest time from a fault to an impact of this `kind`, in seconds.
-  func last(_ kind: String) -> Double { figure(.aftermath, .max, .init(.kind, kind)) }
+  func maxSecondsFromFault(toImpact kind: String) -> Double {
+    metricValue(.aftermath, .max, .init(.kind, kind))
+  }
   /// Returns the number of fault impacts of this `kind`.
-  func count(_ kind: String) -> Double { figure(.aftermath, .count, .init(.kind, kind)) }
+  func faultImpactCount(of kind: String) -> Double {
+    metricValue(.aftermath, .count, .init(.kind, kind))
+  }
 
   /// The percentage of calls that were too fast to have left their region.
   var localCalls: Double {

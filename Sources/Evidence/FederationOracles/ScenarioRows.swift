@@ -10,7 +10,7 @@ extension FederationOracle {
       ScenarioCheck.replication, ScenarioCheck.detection, ScenarioCheck.evictions,
       ScenarioCheck.placement, ScenarioCheck.discovery,
     ]
-    return all.joined().map { $0.row(seed: seed, runs: max(1, samples / 125)) }
+    return all.joined().map { $0.runAndCompare(seed: seed, runs: max(1, samples / 125)) }
   }
 }
 
@@ -35,7 +35,7 @@ private struct ScenarioCheck {
   }
 
   /// Simulates the scenario `runs` times. A run that fails or has a violation counts as infinite.
-  func row(seed: UInt64, runs: Int) -> OracleRow {
+  func runAndCompare(seed: UInt64, runs: Int) -> OracleRow {
     let experiment = scenario.experiment
     let values = (0..<runs).map { n -> Double in
       var draws = FederationOracle.draws(seed, 700, n)
@@ -56,34 +56,34 @@ private struct ScenarioCheck {
 extension ScenarioCheck {
   private static let immediateEviction = #""evictAfter": "0s""#
   private static let onlyInA = #""placement": { "only": ["a"] }"#
-  private static let onePod = service(#""replicas": 1"#)
+  private static let onePod = serviceJSON(#""replicas": 1"#)
   private static let fourEndpoints = #""endpoints": { "a": 1, "b": 3 }"#
   private static let endpointRemoval = PresetScenario.Fault(
     json: #""at": "21s", "kind": "endpoints", "service": "s", "group": "b", "ready": 0"#)
 
-  private static func service(_ keys: String) -> String {
+  private static func serviceJSON(_ keys: String) -> String {
     #""services": [{ "name": "s", \#(keys) }]"#
   }
 
   /// Returns a load of calls to the service from `region`.
-  private static func calls(_ rate: String, from region: String = "a") -> String {
+  private static func callLoadJSON(_ rate: String, from region: String = "a") -> String {
     #""from": "\#(region)", "arrivals": { "fixed": "\#(rate)" }, "#
       + #""operation": "call", "service": "s", "timeout": "1s""#
   }
 
-  private static func singleCluster(_ division: String) -> String {
+  private static func singleClusterPlacementJSON(_ division: String) -> String {
     #""placement": { "clusters": 1, "prefer": ["a"], "division": "\#(division)" }"#
   }
 
   /// Returns a load of `count` writes within one second.
-  private static func burst(_ count: Int) -> String {
+  private static func writeBurstJSON(_ count: Int) -> String {
     #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
   }
 
   private static let manyKeys = #", "keys": { "count": 100000 }"#
 
   /// Checks how long a reconnected agent needs for 300 Works that were created within one second.
-  private static func backlog(
+  private static func backlogDrainCheck(
     _ preset: String, rate: Double, burst most: Double, source: String
   ) -> Self {
     let time = (300 - most) / rate
@@ -96,36 +96,36 @@ extension ScenarioCheck {
         + "objects were created",
       source: source,
       .init(
-        preset: preset, keys: [onlyInA], load: burst(300) + manyKeys,
+        preset: preset, keys: [onlyInA], load: writeBurstJSON(300) + manyKeys,
         faults: [.partition("a", for: 50, at: 8)], seconds: 100)
-    ) { $0.figure(.syncLag, .max) - $0.figure(.syncLag, .min) }
+    ) { $0.metricValue(.syncLag, .max) - $0.metricValue(.syncLag, .min) }
   }
 
   /// Checks that a partition of `seconds` causes `count` relists.
-  private static func relists(
+  private static func relistCountCheck(
     _ count: Double, _ preset: String, after name: String, seconds: Int, runFor duration: Int,
     rule: String, source: String
   ) -> Self {
     Self(
       "relists after \(name): \(preset)", count...count, "lists", rule: rule, source: source,
       .init(preset: preset, faults: [.partition("a", for: seconds)], seconds: duration)
-    ) { $0.figure(.federationResyncs) }
+    ) { $0.metricValue(.federationResyncs) }
   }
 
   /// Checks how long clients call removed endpoints if the hub, which relays them, is down.
-  private static func deadEndpoints(_ preset: String, source: String) -> Self {
+  private static func deadEndpointsCheck(_ preset: String, source: String) -> Self {
     Self(
       "time calling dead endpoints while the hub is down: " + preset, 52...59, mean: 57.5, "s",
       rule: "nearly all of the 59 s between the endpoints' removal and the end of the run",
       source: source,
       .init(
-        preset: preset, keys: [service(fourEndpoints)], load: calls("2/s"),
+        preset: preset, keys: [serviceJSON(fourEndpoints)], load: callLoadJSON("2/s"),
         faults: [.regionLoss("hub", for: 60), endpointRemoval], seconds: 80)
-    ) { $0.figure(.callsToDeadFor) }
+    ) { $0.metricValue(.callsToDeadFor) }
   }
 
   /// Checks that a partition of `seconds` deletes the only copy of a workload `count` times.
-  private static func onlyCopyDeleted(
+  private static func onlyCopyDeletedCheck(
     _ count: Double, _ preset: String, seconds: Int, keys: [String] = [], rule: String,
     source: String
   ) -> Self {
@@ -135,32 +135,35 @@ extension ScenarioCheck {
       .init(
         preset: preset, keys: keys + [onlyInA, onePod], faults: [.partition("a", for: seconds)],
         seconds: seconds + 140)
-    ) { $0.count("lostRun") }
+    ) { $0.faultImpactCount(of: "lostRun") }
   }
 
   /// Checks that KubeFed starts `count` pods elsewhere when the region of a workload fails.
-  private static func rescheduled(_ count: Double, _ division: String, rule: String) -> Self {
+  private static func rescheduledPodsCheck(_ count: Double, _ division: String, rule: String)
+    -> Self
+  {
     Self(
       division + " pods rescheduled after a region outage: kubefed", count...count, "pods",
       rule: rule, source: "KubeFed sync/controller.go",
       .init(
-        preset: "kubefed", keys: [onePod, singleCluster(division)],
+        preset: "kubefed", keys: [onePod, singleClusterPlacementJSON(division)],
         faults: [.regionLoss("a", for: 100)], seconds: 125)
-    ) { $0.count("started") }
+    ) { $0.faultImpactCount(of: "started") }
   }
 
   /// Checks that a workload with one replica is duplicated into every member cluster.
-  private static func duplicatedReplica(_ preset: String, source: String) -> Self {
+  private static func duplicatedReplicaCheck(_ preset: String, source: String) -> Self {
     Self(
       "calls served locally with one replica: " + preset, 20...47, "%",
       rule: "each of the three member clusters runs the replica, so a third of 250 calls are local",
       source: source,
-      .init(preset: preset, keys: [onePod, #""endpointChoice": "all""#], load: calls("10/s"))
+      .init(
+        preset: preset, keys: [onePod, #""endpointChoice": "all""#], load: callLoadJSON("10/s"))
     ) { $0.localCalls }
   }
 
   /// Checks the percentage of objects that the scheduler places on the first of equal clusters.
-  private static func firstClusterShare(
+  private static func firstClusterShareCheck(
     _ range: ClosedRange<Double>, _ preset: String, rule: String, source: String
   ) -> Self {
     Self(
@@ -168,57 +171,58 @@ extension ScenarioCheck {
       source: source,
       .init(
         preset: preset, keys: [#""placement": { "clusters": 1 }"#],
-        load: PresetScenario.writes("5/s", to: 300))
-    ) { 100 * $0.figure(.syncLag, .count, .init(.to, "a")) / $0.figure(.syncLag, .count) }
+        load: PresetScenario.writeLoadJSON("5/s", objects: 300))
+    ) { 100 * $0.metricValue(.syncLag, .count, .init(.to, "a")) / $0.metricValue(.syncLag, .count) }
   }
 
   /// Checks that calls are spread evenly over all endpoints, local or not.
-  private static func evenCalls(_ preset: String, source: String) -> Self {
+  private static func evenCallSpreadCheck(_ preset: String, source: String) -> Self {
     Self(
       "calls served locally: " + preset, 13...37, "%",
       rule: "one of the four endpoints is local; 250 calls", source: source,
-      .init(preset: preset, keys: [service(fourEndpoints)], load: calls("10/s"))
+      .init(preset: preset, keys: [serviceJSON(fourEndpoints)], load: callLoadJSON("10/s"))
     ) { $0.localCalls }
   }
 
   static var replication: [Self] {
     [
-      relists(
+      relistCountCheck(
         6, "istio", after: "a partition", seconds: 60, runFor: 190,
         rule: "one of four clusters is isolated, so 3 watches relist in each direction",
         source: "client-go tools/cache/reflector.go"),
-      relists(
+      relistCountCheck(
         0, "clustermesh", after: "a 42 s partition", seconds: 42, runFor: 190,
         rule: "watches resume, and no heartbeat reaches the two-minute timeout",
         source: "Cilium pkg/kvstore/etcd.go"),
-      relists(
+      relistCountCheck(
         6, "clustermesh", after: "a 151 s partition", seconds: 151, runFor: 290,
         rule: "every heartbeat reaches the two-minute timeout, which a check detects within 30 s",
         source: "Cilium pkg/kvstore/etcd.go, remote_cluster.go"),
-      backlog("karmada-pull", rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
-      backlog("ocm", rate: 50, burst: 100, source: "OCM pkg/common/options"),
+      backlogDrainCheck(
+        "karmada-pull", rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
+      backlogDrainCheck("ocm", rate: 50, burst: 100, source: "OCM pkg/common/options"),
       Self(
         "maximum lag for 100 objects created in 1 s: karmada-push", 5...8.6, "s",
         rule:
           "each object needs 3 or 4 writes (binding, scheduling result, Work, status): (300 to 400 "
           + "- 60) / 40 s, minus up to 1 s",
         source: "Karmada controllermanager.go",
-        .init(preset: "karmada-push", keys: [onlyInA], load: burst(100) + manyKeys)
-      ) { $0.figure(.syncLag, .max) },
+        .init(preset: "karmada-push", keys: [onlyInA], load: writeBurstJSON(100) + manyKeys)
+      ) { $0.metricValue(.syncLag, .max) },
       Self(
         "maximum lag for 400 updates in 1 s: clustermesh", 1.7...2.3, "s",
         rule: "(400 - 100) / 100 s, minus the 1 s over which the updates arrive",
         source: "Cilium etcd.qps",
-        .init(preset: "clustermesh", load: burst(400))
-      ) { $0.figure(.syncLag, .max) },
+        .init(preset: "clustermesh", load: writeBurstJSON(400))
+      ) { $0.metricValue(.syncLag, .max) },
       Self(
         "maximum lag for 60 updates in 1 s: lighthouse", 8.6...9.4, "s",
         rule: "(60 - 10) / 5 s, minus the 1 s over which the updates arrive",
         source: "client-go rest/config.go",
-        .init(preset: "lighthouse", load: burst(60))
-      ) { $0.figure(.syncLag, .max) },
-      deadEndpoints("karmada-pull", source: "Karmada endpointslice_collect_controller.go"),
-      deadEndpoints("clusternet", source: "Clusternet serviceexport_controller.go"),
+        .init(preset: "lighthouse", load: writeBurstJSON(60))
+      ) { $0.metricValue(.syncLag, .max) },
+      deadEndpointsCheck("karmada-pull", source: "Karmada endpointslice_collect_controller.go"),
+      deadEndpointsCheck("clusternet", source: "Clusternet serviceexport_controller.go"),
     ]
   }
 
@@ -232,7 +236,7 @@ extension ScenarioCheck {
         .init(
           preset: "ocm", faults: [.regionLoss("hub", for: 310, at: 200)],
           seconds: 530)
-      ) { $0.count("evicted") },
+      ) { $0.faultImpactCount(of: "evicted") },
       Self(
         "healthy clusters evicted after a hub outage: clusternet", 1...3, mean: 2.9, "members",
         rule:
@@ -242,7 +246,7 @@ extension ScenarioCheck {
         .init(
           preset: "clusternet", faults: [.regionLoss("hub", for: 550, at: 200)],
           seconds: 770)
-      ) { $0.count("evicted") },
+      ) { $0.faultImpactCount(of: "evicted") },
       Self(
         "healthy clusters evicted after a hub outage: karmada-1.11-operator", 0...0, "members",
         rule: "the grace period restarts when the hub restarts",
@@ -250,19 +254,21 @@ extension ScenarioCheck {
         .init(
           preset: "karmada-1.11-operator", faults: [.regionLoss("hub", for: 100)],
           seconds: 320)
-      ) { $0.count("evicted") },
+      ) { $0.faultImpactCount(of: "evicted") },
       Self(
         "time to detect an API server failure: karmada-pull", 30...40.1, "s",
         rule: "the next probe comes within 10 s, and probes must then fail for 30 s",
         source: "Karmada cluster_condition_cache.go",
         .init(preset: "karmada-pull", faults: [.crash("a", for: 50)], seconds: 75)
-      ) { $0.last("detected") },
+      ) { $0.maxSecondsFromFault(toImpact: "detected") },
       Self(
         "NotReady to eviction: Karmada 1.11, API server failure", 599.9...600.1, "s",
         rule: "tainted after 300 s, tolerated for 300 s",
         source: "Karmada v1.11.0 cluster_controller.go",
         .init(preset: "karmada-1.11", faults: [.crash("a", for: 650)], seconds: 675)
-      ) { $0.last("evicted") - $0.last("detected") },
+      ) {
+        $0.maxSecondsFromFault(toImpact: "evicted") - $0.maxSecondsFromFault(toImpact: "detected")
+      },
       Self(
         "NotReady to eviction: Karmada 1.11 operator, push", 59.9...60.1, "s",
         rule: "tainted after 30 s, tolerated for 30 s",
@@ -271,7 +277,9 @@ extension ScenarioCheck {
           preset: "karmada-1.11-operator",
           keys: [#""strategy": "hubPush", "health": "karmadaPush""#],
           faults: [.partition("a", for: 150)], seconds: 175)
-      ) { $0.last("evicted") - $0.last("detected") },
+      ) {
+        $0.maxSecondsFromFault(toImpact: "evicted") - $0.maxSecondsFromFault(toImpact: "detected")
+      },
     ]
   }
 
@@ -282,34 +290,38 @@ extension ScenarioCheck {
         rule: "three objects are evicted every 2 s, so the last waits for 19 intervals",
         source: "Karmada eviction_worker.go, taint_toleration.go",
         .init(
-          preset: "karmada-pull", keys: [immediateEviction, singleCluster("duplicated")],
-          load: PresetScenario.writes("5/s", to: 60), faults: [.partition("a", for: 95)],
+          preset: "karmada-pull",
+          keys: [immediateEviction, singleClusterPlacementJSON("duplicated")],
+          load: PresetScenario.writeLoadJSON("5/s", objects: 60),
+          faults: [.partition("a", for: 95)],
           seconds: 120)
-      ) { $0.last("placed") - $0.last("evicted") },
-      onlyCopyDeleted(
+      ) {
+        $0.maxSecondsFromFault(toImpact: "placed") - $0.maxSecondsFromFault(toImpact: "evicted")
+      },
+      onlyCopyDeletedCheck(
         1, "karmada-1.11-operator", seconds: 100, rule: "evicted within 85 s, and deleted at once",
         source: "Karmada v1.11.0 evictiontask.go"),
-      onlyCopyDeleted(
+      onlyCopyDeletedCheck(
         0, "karmada-pull", seconds: 600, keys: [immediateEviction],
         rule: "the cluster returns before detection (35 s) plus the eviction timeout (600 s)",
         source: "Karmada evictiontask.go"),
-      onlyCopyDeleted(
+      onlyCopyDeletedCheck(
         1, "karmada-pull", seconds: 660, keys: [immediateEviction],
         rule: "evicted within 50 s, and deleted 600 s later", source: "Karmada evictiontask.go"),
-      onlyCopyDeleted(
+      onlyCopyDeletedCheck(
         1, "ocm", seconds: 310,
         rule: "removed from the placement within 300 s, and deleted at once",
         source: "OCM manifestworkreplicasetcontroller"),
-      rescheduled(0, "duplicated", rule: "a placement does not replace a failed cluster"),
-      rescheduled(1, "divided", rule: "replicas are moved to healthy clusters"),
+      rescheduledPodsCheck(0, "duplicated", rule: "a placement does not replace a failed cluster"),
+      rescheduledPodsCheck(1, "divided", rule: "replicas are moved to healthy clusters"),
     ]
   }
 
   static var placement: [Self] {
     [
-      duplicatedReplica("karmada-pull", source: "Karmada propagation_helper.go"),
-      duplicatedReplica("kubefed", source: "KubeFed sync/controller.go"),
-      duplicatedReplica("ocm", source: "OCM manifestworkreplicasetcontroller"),
+      duplicatedReplicaCheck("karmada-pull", source: "Karmada propagation_helper.go"),
+      duplicatedReplicaCheck("kubefed", source: "KubeFed sync/controller.go"),
+      duplicatedReplicaCheck("ocm", source: "OCM manifestworkreplicasetcontroller"),
       Self(
         "aggregated pods that fail back: Karmada 1.11", 0...0, "%",
         rule: "running pods are not moved while the replica count is correct",
@@ -317,13 +329,13 @@ extension ScenarioCheck {
         .init(
           preset: "karmada-1.11-operator",
           keys: [onePod, #""placement": { "division": "aggregated", "prefer": ["a"] }"#],
-          load: calls("2/s") + #", "during": ["220s", "240s"]"#,
+          load: callLoadJSON("2/s") + #", "during": ["220s", "240s"]"#,
           faults: [.regionLoss("a", for: 120)], seconds: 240)
-      ) { $0.count("started") > 0 ? $0.localCalls : .infinity },
-      firstClusterShare(
+      ) { $0.faultImpactCount(of: "started") > 0 ? $0.localCalls : .infinity },
+      firstClusterShareCheck(
         100...100, "karmada-pull", rule: "ties go to the first cluster by name",
         source: "Karmada spreadconstraint/util.go"),
-      firstClusterShare(
+      firstClusterShareCheck(
         11...56, "ocm", rule: "placement is balanced, so each cluster gets a third",
         source: "OCM placement"),
     ]
@@ -331,15 +343,15 @@ extension ScenarioCheck {
 
   static var discovery: [Self] {
     [
-      evenCalls("istio", source: "Istio loadbalancer.go"),
-      evenCalls("karmada-pull", source: "Karmada endpointslice_dispatch_controller.go"),
+      evenCallSpreadCheck("istio", source: "Istio loadbalancer.go"),
+      evenCallSpreadCheck("karmada-pull", source: "Karmada endpointslice_dispatch_controller.go"),
       Self(
         "headless service calls served locally: lighthouse", 13...37, "%",
         rule: "lookups return the pods of all clusters, and one of the four is local; 250 calls",
         source: "Lighthouse coredns/resolver",
         .init(
-          preset: "lighthouse", keys: [service(fourEndpoints + #", "headless": true"#)],
-          load: calls("10/s"))
+          preset: "lighthouse", keys: [serviceJSON(fourEndpoints + #", "headless": true"#)],
+          load: callLoadJSON("10/s"))
       ) { $0.localCalls },
       Self(
         "calls sent to the cluster with three of four endpoints: lighthouse", 38...62, "%",
@@ -348,17 +360,17 @@ extension ScenarioCheck {
           + "calls",
         source: "Lighthouse coredns/resolver/service_info.go",
         .init(
-          preset: "lighthouse", keys: [service(fourEndpoints)],
-          load: calls("50/s", from: "c") + #", "during": ["21s", "25s"]"#,
+          preset: "lighthouse", keys: [serviceJSON(fourEndpoints)],
+          load: callLoadJSON("50/s", from: "c") + #", "during": ["21s", "25s"]"#,
           faults: [.regionLoss("b", for: 8)])
-      ) { 100 * $0.figure(.operationsFailed) / $0.figure(.operationsOffered) },
+      ) { 100 * $0.metricValue(.operationsFailed) / $0.metricValue(.operationsOffered) },
       Self(
         "calls served locally with session affinity: istio", 7...43, "%",
         rule: "each of 200 client addresses picks one of the four endpoints at random",
         source: "kube-proxy, ClientIP",
         .init(
-          preset: "istio", keys: [service(fourEndpoints + #", "affinity": "3h""#)],
-          load: calls("10/s") + #", "addresses": 200"#)
+          preset: "istio", keys: [serviceJSON(fourEndpoints + #", "affinity": "3h""#)],
+          load: callLoadJSON("10/s") + #", "addresses": 200"#)
       ) { $0.localCalls },
       Self(
         "time that lookups still return the only, failed cluster: lighthouse", 9.7...10.1, mean: 10,
@@ -368,10 +380,10 @@ extension ScenarioCheck {
           + "and then the DNS record is removed",
         source: "Lighthouse coredns/resolver",
         .init(
-          preset: "lighthouse", keys: [service(#""endpoints": { "b": 1 }"#)],
-          load: calls("5/s"), faults: [.regionLoss("b", for: 25)],
+          preset: "lighthouse", keys: [serviceJSON(#""endpoints": { "b": 1 }"#)],
+          load: callLoadJSON("5/s"), faults: [.regionLoss("b", for: 25)],
           seconds: 50)
-      ) { $0.figure(.callsToDeadFor) },
+      ) { $0.metricValue(.callsToDeadFor) },
     ]
   }
 }

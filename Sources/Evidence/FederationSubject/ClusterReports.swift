@@ -5,7 +5,7 @@ import SimKernel
 /// The keys of the values that a cluster reports to the observers, besides the changes to its
 /// store. A key of 0 or more is a source cluster, and its value is the revision of the cursor for
 /// that cluster.
-enum ReportKey {
+enum ObserverReportKey {
   /// The clusters that a service lookup returns, as a bit set.
   static let answer = -1
   /// The digest of the ServiceImport that the cluster derives.
@@ -22,7 +22,7 @@ enum ReportKey {
 }
 
 /// A change that a cluster has reported for its store.
-struct ReportedChange {
+struct ReportedStoreChange {
   /// The index of the key, not counting the cursor keys.
   var number: Int
   /// The identity of the new value; nil for a deletion.

@@ -9,7 +9,7 @@ import SimKernel
 struct DelayInvariants: WorldObserver {
   /// One cluster's copy of an object: the expected value, the actual value, and the time since
   /// which the value is expected. The value 0 means absent.
-  private struct Copy {
+  private struct ObjectCopyState {
     var (wanted, shown): (Int64, Int64) = (0, 0)
     var since = SimTime.zero
   }
@@ -20,8 +20,8 @@ struct DelayInvariants: WorldObserver {
   private(set) var finding: Finding?
   private let catalogue: ObjectCatalogue
   private let options: FederationOptions
-  /// By object and cluster.
-  private var copies: [[Copy]]
+  /// The state of each copy, indexed by object and then by cluster.
+  private var copies: [[ObjectCopyState]]
   /// The last revision that each cluster has reported. A restarted cluster repeats its reports.
   private var lastRevisions: [UInt64]
   /// The longest allowed delay; nil if the trial has any fault besides light loss.
@@ -34,7 +34,7 @@ struct DelayInvariants: WorldObserver {
     self.options = options.varied(by: trial)
     catalogue = options.content(of: trial.members).catalogue
     copies = Array(
-      repeating: Array(repeating: Copy(), count: trial.members), count: options.objects)
+      repeating: Array(repeating: ObjectCopyState(), count: trial.members), count: options.objects)
     lastRevisions = Array(repeating: 0, count: trial.members)
     areTimestampsAccurate = self.options.variation[.lagMs] == nil
     let others = trial.options.filter { !TrialVariation.narrowWindow.contains($0) }
@@ -57,16 +57,19 @@ struct DelayInvariants: WorldObserver {
   }
 
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
-    if case .told(let key, let stamp) = note, key <= ReportKey.reflects, areTimestampsAccurate {
+    if case .told(let key, let stamp) = note, key <= ObserverReportKey.reflects,
+      areTimestampsAccurate
+    {
       return checkReportedStaleness(
-        ReportKey.reflects - key, SimTime(nanoseconds: Int64(stamp)), by: node, at: time)
+        ObserverReportKey.reflects - key, SimTime(nanoseconds: Int64(stamp)), by: node, at: time)
     }
-    if case .told(ReportKey.overdue, let peer) = note, limit != nil {
+    if case .told(ObserverReportKey.overdue, let peer) = note, limit != nil {
       let text =
         "\(node) was late to resend a message that \(NodeID(Int(peer))) had not acknowledged"
       finding = finding ?? Finding("L8", "resent", text, node, time)
     }
-    guard let change = ReportedChange(note), change.revision >= lastRevisions[node.index] else {
+    guard let change = ReportedStoreChange(note), change.revision >= lastRevisions[node.index]
+    else {
       return
     }
     lastRevisions[node.index] = change.revision
@@ -74,27 +77,30 @@ struct DelayInvariants: WorldObserver {
     let object = Int(meaning.object.index) - catalogue.clusterCount
     guard copies.indices.contains(object) else { return }
     switch meaning.role {
-    case .work(let member): expect(change.value, of: object, in: Int(member.index), at: time)
+    case .work(let member):
+      checkDelayThenExpect(change.value, of: object, in: Int(member.index), at: time)
     case .object where catalogue.owner(of: meaning.object) != ClusterID(node.index):
-      checkDelay(object, in: node.index, at: time)
+      checkDelay(ofObject: object, in: node.index, at: time)
       copies[object][node.index].shown = change.value
     case .object where !options.design.strategy.hasHub:
       for other in lastRevisions.indices
       where other != node.index && catalogue.isShared(meaning.object, with: ClusterID(other)) {
-        expect(change.value, of: object, in: other, at: time)
+        checkDelayThenExpect(change.value, of: object, in: other, at: time)
       }
     default: break
     }
   }
 
   /// Checks the previous change, and expects `cluster` to have `value` from `time` on.
-  private mutating func expect(_ value: Int64, of object: Int, in cluster: Int, at time: SimTime) {
-    checkDelay(object, in: cluster, at: time)
+  private mutating func checkDelayThenExpect(
+    _ value: Int64, of object: Int, in cluster: Int, at time: SimTime
+  ) {
+    checkDelay(ofObject: object, in: cluster, at: time)
     (copies[object][cluster].wanted, copies[object][cluster].since) = (value, time)
   }
 
   /// Checks that `cluster` has not lacked the expected value of `object` for longer than `limit`.
-  private mutating func checkDelay(_ object: Int, in cluster: Int, at time: SimTime) {
+  private mutating func checkDelay(ofObject object: Int, in cluster: Int, at time: SimTime) {
     let copy = copies[object][cluster]
     guard let limit, copy.wanted != copy.shown, copy.since > Self.start,
       copy.wanted != 0 || options.design.deletion != .orphan

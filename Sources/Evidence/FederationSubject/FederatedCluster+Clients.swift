@@ -35,7 +35,7 @@ extension FederatedCluster {
       value % (options.variation[.deletes] == nil ? 5 : 2) == 0
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
       : .put(key, Value(identity: identity, sizeInBytes: 100))
-    commit([mutation] + drainRequest(value), .client(request.id), &io)
+    commit([mutation] + occasionalDrainToggle(forWrittenValue: value), .client(request.id), &io)
   }
 
   /// Overwrites or deletes a random copy, which the federation must then restore.
@@ -47,19 +47,19 @@ extension FederatedCluster {
     let key = KeyID(
       UInt32(catalogue.clusterCount) + UInt32(io.uniform(below: UInt64(options.objects))))
     guard store.record(of: key)?.value.isRemoval == false, !hasPendingWrite(key) else { return }
-    io.mark(.copyChangedByHand)
+    io.recordCoverage(.copyChangedByHand)
     let scribble = Value(identity: 1, sizeInBytes: 100)
     commit([io.uniform(below: 2) == 0 ? .delete(key) : .put(key, scribble)], .nobody, &io)
   }
 
   /// Returns whether this cluster should have deleted its service by `now`.
-  func hasWithdrawn(at now: SimTime) -> Bool {
+  func isServiceWithdrawalDue(at now: SimTime) -> Bool {
     options.variation[.withdraws] != nil && id.index == catalogue.clusterCount - 1
       && now - .zero > TrialVariation.disturbedPeriod / 2
   }
 
   /// Deletes the objects with which this cluster exports its service.
-  mutating func withdraw(_ io: inout NodeIO<AgentPayload>) {
+  mutating func deleteServiceExport(_ io: inout NodeIO<AgentPayload>) {
     let keys = service?.export(from: agent.cluster, counter: 1).map(\.key) ?? []
     let left = keys.filter {
       store.record(of: $0)?.value.isRemoval == false && !hasPendingWrite($0)
@@ -72,7 +72,7 @@ extension FederatedCluster {
   }
 
   /// For every seventh `value` at a hub, returns the mutation that drains or uncordons a cluster.
-  private func drainRequest(_ value: Int64) -> [Mutation] {
+  private func occasionalDrainToggle(forWrittenValue value: Int64) -> [Mutation] {
     guard value % 7 == 0, setup.authority == agent.cluster else { return [] }
     let members = (setup.placement?.members ?? []).map {
       catalogue.key(.cluster, of: catalogue.cursorKey(of: $0.id))

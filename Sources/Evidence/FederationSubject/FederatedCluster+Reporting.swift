@@ -33,11 +33,11 @@ extension FederatedCluster {
     case .stream(.events(let stream, let frame)), .stream(.bookmark(let stream, let frame)):
       // A frame that covers no revisions is a heartbeat, and is not acknowledged.
       guard frame.after < frame.through else { return }
-      sends.recordFrame(frame, of: stream, to: peer, isRepeated: isRepeated, &io)
+      sends.recordFrameAndReportOverdue(frame, of: stream, to: peer, isRepeated: isRepeated, &io)
     case .rumours:
       let last = ClusterID(catalogue.clusterCount - 1)
       guard message.objects.contains(where: { catalogue.isShared($0, with: last) }) else { return }
-      sends.recordGossip(to: peer, &io)
+      sends.checkGossipFairness(to: peer, &io)
     default: break
     }
   }
@@ -53,7 +53,7 @@ extension FederatedCluster {
   }
 
   /// Resolves the service, checks one endpoint policy (F6), and reports the answer and the import.
-  mutating func reportServiceLookup(_ io: inout NodeIO<AgentPayload>) {
+  mutating func checkAndReportServiceLookup(_ io: inout NodeIO<AgentPayload>) {
     guard let service else { return }
     let lost =
       options.mutant == .deadEndpoints ? ClusterSet() : agent.unreachableSources(at: io.now)
@@ -73,12 +73,12 @@ extension FederatedCluster {
       )
     }
     io.note(
-      .told(ReportKey.answer, answer.members.reduce(0) { $0 | 1 << UInt64($1.index) }))
+      .told(ObserverReportKey.answer, answer.members.reduce(0) { $0 | 1 << UInt64($1.index) }))
     let imports = service.digest(
       of: store, catalogue, byArrival: options.mutant == .precedenceByArrival)
     guard imports != reportedImports else { return }
     reportedImports = imports
-    io.note(.told(ReportKey.imports, imports))
+    io.note(.told(ObserverReportKey.imports, imports))
   }
 
   /// Reports a committed transaction: a manual edit, or else its changes and cursors.
@@ -88,7 +88,8 @@ extension FederatedCluster {
     {
       let key = mutations[0].key
       let what =
-        store.record(of: key) == nil ? ReportKey.manuallyDeleted : ReportKey.manuallyChanged
+        store.record(of: key) == nil
+        ? ObserverReportKey.manuallyDeleted : ObserverReportKey.manuallyChanged
       return io.note(.told(what, UInt64(Int(key.index) - catalogue.clusterCount)))
     }
     defer { reportCursors(mutations, &io) }

@@ -6,7 +6,7 @@ import SimKernel
 // The cluster's store, which commits a transaction as soon as the disk has synced it.
 extension FederatedCluster {
   /// The recipient of the result of a transaction.
-  enum Waiter {
+  enum CommitWaiter {
     case agent(CommitToken)
     /// The agent, which is told that the outcome is unknown.
     case agentWithoutResult(CommitToken)
@@ -15,10 +15,10 @@ extension FederatedCluster {
     case nobody
   }
   /// A transaction that waits for its disk sync.
-  struct Commit {
+  struct UnsyncedCommit {
     var ticket: DiskTicket
     var mutations: [Mutation]
-    var waiter: Waiter
+    var waiter: CommitWaiter
     var deadline: SimTime
   }
 
@@ -27,10 +27,10 @@ extension FederatedCluster {
     _ mutations: [Mutation], _ token: CommitToken, _ io: inout NodeIO<AgentPayload>
   ) {
     if injects(.lostCommits, &io) {
-      io.mark(.commitLost)
+      io.recordCoverage(.commitLost)
       commit([], .agentWithoutResult(token), &io)
     } else if injects(.unheardCommits, &io) {
-      io.mark(.commitUnheard)
+      io.recordCoverage(.commitUnheard)
       commit(mutations, .agentWithoutResult(token), &io)
     } else {
       commit(mutations, .agent(token), &io)
@@ -39,12 +39,12 @@ extension FederatedCluster {
 
   /// Appends `mutations` to the commit log and starts a sync.
   mutating func commit(
-    _ mutations: [Mutation], _ waiter: Waiter, _ io: inout NodeIO<AgentPayload>
+    _ mutations: [Mutation], _ waiter: CommitWaiter, _ io: inout NodeIO<AgentPayload>
   ) {
     if !mutations.isEmpty { io.append(CommitLog.record(mutations), to: CommitLog.file) }
     if commits.isEmpty { io.setTimer(Self.commitTimer, after: Self.commitTimeout) }
     commits.append(
-      Commit(
+      UnsyncedCommit(
         ticket: io.sync(CommitLog.file), mutations: mutations, waiter: waiter,
         deadline: io.now + Self.commitTimeout))
   }
@@ -54,7 +54,7 @@ extension FederatedCluster {
     var late: [CommitToken] = []
     for i in commits.indices where commits[i].deadline <= io.now {
       guard case .agent(let token) = commits[i].waiter else { continue }
-      io.mark(.commitTimedOut)
+      io.recordCoverage(.commitTimedOut)
       late.append(token)
       commits[i].waiter = .nobody
     }
@@ -65,13 +65,13 @@ extension FederatedCluster {
   }
 
   /// Applies, in order, the transactions that were written before the sync `ticket`.
-  mutating func synced(_ ticket: DiskTicket, _ io: inout NodeIO<AgentPayload>) {
+  mutating func applyCommits(syncedBy ticket: DiskTicket, _ io: inout NodeIO<AgentPayload>) {
     guard let last = commits.firstIndex(where: { $0.ticket == ticket }) else { return }
     let lateness = options.variation[.lateNews] ?? 0
     if lateness > 0, last < 3, last + 1 < commits.count { return }
     let done = commits[...last]
     commits.removeFirst(last + 1)
-    var delayed: [(Waiter, Store.ApplyResult)] = []
+    var delayed: [(CommitWaiter, Store.ApplyResult)] = []
     for commit in done {
       let result = store.apply(commit.mutations)
       if result.succeeded { reportCommit(commit.mutations, &io) }
@@ -87,7 +87,7 @@ extension FederatedCluster {
       io.now - .zero < TrialVariation.disturbedPeriod, io.uniform(below: 8) == 0
     {
       // This is what the agent sees when its etcd member receives a snapshot.
-      io.mark(.newsCompacted)
+      io.recordCoverage(.newsCompacted)
       store.compact(upTo: store.revision)
     }
     if !delayed.isEmpty { stepAgent(.storeAdvanced, &io) }
@@ -96,7 +96,7 @@ extension FederatedCluster {
 
   /// Passes the result of a transaction to its `waiter`.
   private mutating func deliver(
-    _ waiter: Waiter, _ result: Store.ApplyResult, _ io: inout NodeIO<AgentPayload>
+    _ waiter: CommitWaiter, _ result: Store.ApplyResult, _ io: inout NodeIO<AgentPayload>
   ) {
     switch waiter {
     case .nobody: break
@@ -104,12 +104,12 @@ extension FederatedCluster {
     case .agentWithoutResult(let token): stepAgent(.outcomeUnknown(token), &io)
     case .agent(let token):
       if case .health(let member) = token.part { health?.recordHeartbeat(of: member, at: io.now) }
-      if !result.succeeded { io.mark(.commitRejected) }
+      if !result.succeeded { io.recordCoverage(.commitRejected) }
       stepAgent(result.succeeded ? .committed(token, at: result.revision) : .rejected(token), &io)
       if case .mirror(let origin) = token.part, setup.strategy.mirrorsPeers,
         let time = agent.lastSyncTime(with: origin)
       {
-        io.note(.told(ReportKey.reflects - Int(origin.index), UInt64(time.nanoseconds)))
+        io.note(.told(ObserverReportKey.reflects - Int(origin.index), UInt64(time.nanoseconds)))
       }
     }
   }

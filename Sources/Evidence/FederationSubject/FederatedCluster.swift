@@ -31,12 +31,12 @@ public struct FederatedCluster: SimulatedNode {
   var agent: FederationAgent
   var store = Store()
   /// Under way, in order.
-  var commits: [Commit] = []
+  var commits: [UnsyncedCommit] = []
   /// The outdated store that the agent reads after a restart; nil once it has caught up.
   private var lagging: Store?
   /// Nil unless the hub monitors the health of its member clusters.
   var health: HealthChecker?
-  var calls: CallChecker
+  var calls: RemoteCallChecker
   var sends: ResendChecker
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
@@ -68,7 +68,7 @@ public struct FederatedCluster: SimulatedNode {
     self.agentCatalogue = agentCatalogue
     let cluster = ClusterID(id.index)
     var setup = options.setup(of: count, tieSeed: io.uniform(below: 1 << 53))
-    calls = CallChecker(setup.agents, clusterCount: count)
+    calls = RemoteCallChecker(setup.agents, clusterCount: count)
     sends = ResendChecker(setup.watches, clusterCount: count)
     options.mutant?.inject(into: &setup, isHub: cluster == setup.center)
     self.setup = setup
@@ -107,7 +107,7 @@ public struct FederatedCluster: SimulatedNode {
     }
     guard let service else { return }
     let counter = UInt64(io.incarnation + 1)
-    if !hasWithdrawn(at: io.now) {
+    if !isServiceWithdrawalDue(at: io.now) {
       commit(service.export(from: ClusterID(id.index), counter: counter), .nobody, &io)
     }
     io.setTimer(Self.serviceTimer, after: TrialService.interval)
@@ -156,7 +156,7 @@ public struct FederatedCluster: SimulatedNode {
       if loses(payload.message, from: peer, &io) { return }
       checkIncoming(payload.message, from: peer, &io)
       if let refusal = payload.message.refusal, injects(.refusedCalls, &io) {
-        io.mark(.callRefused)
+        io.recordCoverage(.callRefused)
         return io.send(AgentPayload(message: refusal), to: peer)
       }
       stepAgent(.message(payload.message, from: ClusterID(peer.index)), &io)
@@ -170,11 +170,11 @@ public struct FederatedCluster: SimulatedNode {
     case .timer(Self.manualEditTimer): editCopyManually(&io)
     case .timer(Self.commitTimer): timeOutCommits(&io)
     case .timer(Self.serviceTimer):
-      if hasWithdrawn(at: io.now) { withdraw(&io) }
-      reportServiceLookup(&io)
+      if isServiceWithdrawalDue(at: io.now) { deleteServiceExport(&io) }
+      checkAndReportServiceLookup(&io)
       let isHub = agent.cluster == setup.center
-      if isHub || options.variation.isFenced(setup.strategy) {
-        health?.finishRound(isHub: isHub, &io)
+      if isHub || options.variation.usesSelfFencing(setup.strategy) {
+        health?.checkSilentPeersAfterRound(isHub: isHub, &io)
       }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
@@ -183,7 +183,7 @@ public struct FederatedCluster: SimulatedNode {
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
       stepAgent(.wake(part), &io)
-    case .disk(let ticket, .synced): synced(ticket, &io)
+    case .disk(let ticket, .synced): applyCommits(syncedBy: ticket, &io)
     case .disk(_, .failed): io.halt("its disk failed")
     case .disk: break
     case .client(let request): serve(request, &io)
@@ -202,7 +202,7 @@ public struct FederatedCluster: SimulatedNode {
         &agent, input, store: view, catalogue: agentCatalogue, now: io.now, into: &effects)
     }
     for effect in effects {
-      if let mark = FederationMark(effect) { io.mark(mark) }
+      if let mark = FederationMark(effect) { io.recordCoverage(mark) }
       health?.check(effect, &io)
       switch effect {
       case .send(let message, let peer, let reason):

@@ -52,7 +52,7 @@ public enum FederationCheck {
         if draws.isOne(in: 2) { trial.options += TrialVariation.narrowWindow }
       }
       if kind > 2 { trial.options = TrialVariation.randomOptions(&draws) }
-      if kind == 3 { TrialVariation.tighten(&trial.options) }
+      if kind == 3 { TrialVariation.minimizeLimits(&trial.options) }
       if kind > 4, configuration.faultKinds.contains(.crashAtStep), configuration.maximumFaults > 0
       {
         addCrashes(to: &trial, &draws)

@@ -46,5 +46,5 @@ public enum FederationMark: Int, CaseIterable, Sendable {
 
 extension NodeIO<AgentPayload> {
   /// Reports that the trial has reached `mark`.
-  mutating func mark(_ mark: FederationMark) { note(.mark(mark.rawValue)) }
+  mutating func recordCoverage(_ mark: FederationMark) { note(.mark(mark.rawValue)) }
 }

@@ -53,7 +53,7 @@ public struct FederationOptions: Sendable {
 
   /// Returns the pods that object `number` runs; nil if it is not a workload.
   func workload(_ number: Int) -> Workload? {
-    guard number < objects, let workload = variation.workload(number) else { return nil }
+    guard number < objects, let workload = variation.workload(ofObject: number) else { return nil }
     return design.strategy.hasHub ? workload : nil
   }
 

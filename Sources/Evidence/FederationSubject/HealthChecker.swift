@@ -11,7 +11,7 @@ struct HealthChecker: Sendable {
   /// The time within which the response to a probe counts as a heartbeat.
   private static let probeTimeout = SimDuration.milliseconds(1_600)
 
-  private struct Peer {
+  private struct PeerLiveness {
     var silentRounds = 0
     var lastHeartbeat: SimTime?
     /// The most recent probes, and the send time of the newest one that was answered.
@@ -20,7 +20,7 @@ struct HealthChecker: Sendable {
     var (isNotReady, isEvicted) = (false, false)
     var evictionRound = 0
   }
-  private var peers: [Peer]
+  private var peers: [PeerLiveness]
   private var isStopped = false
   private var rounds = 0
   /// Whether the hub probes its member clusters instead of receiving heartbeats.
@@ -32,7 +32,7 @@ struct HealthChecker: Sendable {
 
   init(clusterCount: Int, probes: Bool, at start: SimTime) {
     self.probes = probes
-    peers = Array(repeating: Peer(), count: clusterCount)
+    peers = Array(repeating: PeerLiveness(), count: clusterCount)
     (grace, maxSilentRounds) = probes ? (.milliseconds(1_500), 14) : (.seconds(2), 8)
     // A member cluster that starts must assume that it has never reached the hub.
     peers[0].silentRounds = Int(start.nanoseconds / TrialService.interval.nanoseconds)
@@ -60,7 +60,7 @@ struct HealthChecker: Sendable {
       peers[Int(peer.index)].probes = peers[Int(peer.index)].probes.suffix(7) + [(number, io.now)]
     case .stopped(let isDown):
       isStopped = isDown
-      io.note(.told(ReportKey.stopped, isDown ? 1 : 0))
+      io.note(.told(ObserverReportKey.stopped, isDown ? 1 : 0))
       let silence = io.now - peers[0].confirmedAt
       guard !isDown, silence > Self.fence else { return }
       io.reportViolation(
@@ -100,7 +100,7 @@ struct HealthChecker: Sendable {
   }
 
   /// Counts a round, and checks that an unreachable peer has led to an eviction or to fencing.
-  mutating func finishRound(isHub: Bool, _ io: inout NodeIO<AgentPayload>) {
+  mutating func checkSilentPeersAfterRound(isHub: Bool, _ io: inout NodeIO<AgentPayload>) {
     rounds += 1
     for i in isHub ? 1..<peers.count : 0..<1 {
       peers[i].silentRounds += 1

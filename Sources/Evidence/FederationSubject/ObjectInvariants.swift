@@ -100,7 +100,8 @@ public struct ObjectInvariants: WorldObserver {
     if hasCursors, case .told(let origin, let revision) = note, origin >= 0 {
       return reached(origin, revision, at: node, time)
     }
-    guard let change = ReportedChange(note), change.revision >= lastRevisions[node.index] else {
+    guard let change = ReportedStoreChange(note), change.revision >= lastRevisions[node.index]
+    else {
       return
     }
     let (object, revision) = (change.number, change.revision)

@@ -5,7 +5,7 @@ import SimKernel
 
 /// Checks that a cluster resends unacknowledged frames in time, and gossips to every peer (L8).
 struct ResendChecker: Sendable {
-  private struct Peer {
+  private struct PeerSendState {
     var stream: StreamID?
     /// The last revision of each unacknowledged frame.
     var unacknowledged: [Revision] = []
@@ -19,23 +19,23 @@ struct ResendChecker: Sendable {
   private static let mostPassedOver = 120
 
   private let resendTimeout: SimDuration
-  private var peers: [Peer]
+  private var peers: [PeerSendState]
 
   init(_ settings: PeerWatchSettings, clusterCount: Int) {
     resendTimeout = settings.retransmit.lowerBound
-    peers = Array(repeating: Peer(), count: clusterCount)
+    peers = Array(repeating: PeerSendState(), count: clusterCount)
   }
 
   /// Records a frame sent to `peer`, and reports it if a retransmission is overdue.
-  mutating func recordFrame(
+  mutating func recordFrameAndReportOverdue(
     _ frame: EventFrame, of stream: StreamID, to peer: ClusterID, isRepeated: Bool,
     _ io: inout NodeIO<AgentPayload>
   ) {
     let i = Int(peer.index)
-    if peers[i].stream != stream { peers[i] = Peer(stream: stream) }
+    if peers[i].stream != stream { peers[i] = PeerSendState(stream: stream) }
     // Only the observer knows whether a pause or a clock change explains the delay.
     if let since = peers[i].since, io.now - since > resendTimeout {
-      io.note(.told(ReportKey.overdue, UInt64(peer.index)))
+      io.note(.told(ObserverReportKey.overdue, UInt64(peer.index)))
     }
     if isRepeated {
       peers[i].since = nil
@@ -57,7 +57,7 @@ struct ResendChecker: Sendable {
   }
 
   /// Records a gossip message that could have gone to any peer, and checks that none is starved.
-  mutating func recordGossip(to peer: ClusterID, _ io: inout NodeIO<AgentPayload>) {
+  mutating func checkGossipFairness(to peer: ClusterID, _ io: inout NodeIO<AgentPayload>) {
     for i in peers.indices where i != io.id.index {
       peers[i].passedOver = i == peer.index ? 0 : peers[i].passedOver + 1
       guard peers[i].passedOver > Self.mostPassedOver else { continue }

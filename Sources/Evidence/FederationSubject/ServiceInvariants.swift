@@ -77,8 +77,8 @@ public struct ServiceInvariants: WorldObserver {
   public mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard finding == nil, case .told(let what, let value) = note else { return }
     switch what {
-    case ReportKey.imports: imports[node.index] = value
-    case ReportKey.answer:
+    case ObserverReportKey.imports: imports[node.index] = value
+    case ObserverReportKey.answer:
       named[node.index] = value
       judge(value, by: node, at: time)
     default: break

@@ -97,7 +97,7 @@ struct TrialVariation: Sendable {
   ]
 
   /// Sets all limits to their minimum, a combination that random choice rarely produces.
-  static func tighten(_ options: inout [OptionWord]) {
+  static func minimizeLimits(_ options: inout [OptionWord]) {
     for limit in [Option.batchLimit, .windowFrames, .pageSize, .workers, .callBurst, .fanOut] {
       options = options.filter { $0.name != limit.rawValue } + [OptionWord(limit.rawValue, 1)]
     }
@@ -108,7 +108,7 @@ struct TrialVariation: Sendable {
   func duration(_ option: Option) -> SimDuration? { self[option].map { .milliseconds(Int64($0)) } }
 
   /// Returns the pods that the hub's object `number` runs; nil if it is not a workload.
-  func workload(_ number: Int) -> Workload? {
+  func workload(ofObject number: Int) -> Workload? {
     guard number % 3 == 0, let position = self[.pods] else { return nil }
     var workload = Workload(replicas: Self.replicas)
     workload.division =
@@ -117,7 +117,7 @@ struct TrialVariation: Sendable {
   }
 
   /// Returns whether member clusters fence themselves, which requires a pulling agent in each.
-  func isFenced(_ strategy: FederationStrategy) -> Bool {
+  func usesSelfFencing(_ strategy: FederationStrategy) -> Bool {
     self[.fences] != nil && strategy == .hubPull
   }
 
@@ -134,7 +134,7 @@ struct TrialVariation: Sendable {
       setup.agents.workers = workers
       setup.placement?.controllers.workers = workers
     }
-    if isFenced(setup.strategy) { setup.placement?.health?.fenceAfter = HealthChecker.fence }
+    if usesSelfFencing(setup.strategy) { setup.placement?.health?.fenceAfter = HealthChecker.fence }
     setup.watches.compareEvery = duration(.compareMs)
     setup.agents.reportEvery = duration(.reportMs)
     setup.agents.callsTogether = self[.callsTogether] != nil

@@ -9,7 +9,7 @@ import SimKernel
 /// converge to their Works even after manual edits (F1).
 struct WorkInvariants: WorldObserver {
   /// The state of one object in one member cluster.
-  private struct Assignment {
+  private struct WorkAndCopyState {
     /// The values of the Work and of the copy; 0 if absent.
     var (work, copy): (Int64, Int64) = (0, 0)
     var isManuallyEdited = false
@@ -26,7 +26,7 @@ struct WorkInvariants: WorldObserver {
   private let options: FederationOptions
   private let catalogue: ObjectCatalogue
   /// Indexed by object and cluster; empty without a hub.
-  private var assignments: [[Assignment]] = []
+  private var assignments: [[WorkAndCopyState]] = []
   /// For each object, the hub's revision that created it, and whether it is marked for deletion.
   private var templates: [(since: UInt64?, isMarked: Bool)] = []
   /// The last revision that the hub has reported. A restarted hub repeats its reports.
@@ -45,7 +45,7 @@ struct WorkInvariants: WorldObserver {
     mayMove = options.design.isKarmada
     guard options.design.strategy.hasHub else { return }
     assignments = Array(
-      repeating: Array(repeating: Assignment(), count: trial.members), count: options.objects)
+      repeating: Array(repeating: WorkAndCopyState(), count: trial.members), count: options.objects)
     templates = Array(repeating: (nil, false), count: options.objects)
   }
 
@@ -69,24 +69,26 @@ struct WorkInvariants: WorldObserver {
   mutating func noted(_ note: NodeObservation, by node: NodeID, at time: SimTime) {
     guard !assignments.isEmpty else { return }
     switch note {
-    case .told(ReportKey.stopped, let isDown):
+    case .told(ObserverReportKey.stopped, let isDown):
       isFenced[node.index] = isDown == 1
-      if isDown == 0 { checkResumption(node, at: time) }
+      if isDown == 0 { checkResumeAfterFencing(node, at: time) }
     case .told(0, let revision) where node.index > 0: checkCursor(revision, by: node, at: time)
-    case .told(ReportKey.manuallyDeleted, let object):
+    case .told(ObserverReportKey.manuallyDeleted, let object):
       assignments[Int(object)][node.index].copy = 0
       fallthrough
-    case .told(ReportKey.manuallyChanged, let object):
+    case .told(ObserverReportKey.manuallyChanged, let object):
       assignments[Int(object)][node.index].isManuallyEdited = true
-    default: if let change = ReportedChange(note) { handleChange(change, by: node, at: time) }
+    default: if let change = ReportedStoreChange(note) { handleChange(change, by: node, at: time) }
     }
   }
 
-  private mutating func handleChange(_ change: ReportedChange, by node: NodeID, at time: SimTime) {
+  private mutating func handleChange(
+    _ change: ReportedStoreChange, by node: NodeID, at time: SimTime
+  ) {
     if node.index == 0 {
       guard change.revision >= hubRevision else { return }
       hubRevision = change.revision
-      handleHubRecord(change.number, change.value, at: time)
+      trackHubWriteAndCheckWaves(key: change.number, value: change.value, at: time)
     } else if change.number < assignments.count {
       var assignment = assignments[change.number][node.index]
       (assignment.copy, assignment.isManuallyEdited) = (change.value, false)
@@ -100,14 +102,14 @@ struct WorkInvariants: WorldObserver {
   }
 
   /// Tracks a change to the hub's store, and checks the size of rollout waves (K5).
-  private mutating func handleHubRecord(_ key: Int, _ value: Int64, at time: SimTime) {
+  private mutating func trackHubWriteAndCheckWaves(key: Int, value: Int64, at time: SimTime) {
     let meaning = catalogue.meaning(of: KeyID(UInt32(key + catalogue.clusterCount)))
     let object = Int(meaning.object.index) - catalogue.clusterCount
     switch meaning.role {
     case .cluster: mayMove = true
     case .deletion: if value != 0 { templates[object].isMarked = true }
     case .object where templates.indices.contains(object):
-      guard value != 0 else { return handleDeletion(object, at: time) }
+      guard value != 0 else { return checkAndRecordDeletion(ofObject: object, at: time) }
       templates[object].since = templates[object].since ?? hubRevision
     case .report(let member):
       var assignment = assignments[object][Int(member.index)]
@@ -126,7 +128,7 @@ struct WorkInvariants: WorldObserver {
       if wave == 1 { checkSoak(of: object, value, at: time) }
       let open = assignments[object].count { $0.work != 0 && $0.reported < $0.workRevision }
       guard open > wave, !mayMove else { return }
-      report(
+      recordViolation(
         "K5", "wave",
         "k\(object) is being updated on \(open) member clusters at once; the wave size is \(wave)",
         0, time)
@@ -134,11 +136,12 @@ struct WorkInvariants: WorldObserver {
     }
   }
 
-  /// Checks that the hub deletes an object only on request (F15), and allows orphans of it.
-  private mutating func handleDeletion(_ object: Int, at time: SimTime) {
+  /// Checks that the hub deletes an object only on request (F15), and records that its copies may
+  /// now be orphans.
+  private mutating func checkAndRecordDeletion(ofObject object: Int, at time: SimTime) {
     let (since, isMarked) = templates[object]
     if options.design.deletion == .foreground, since != nil, !isMarked {
-      report(
+      recordViolation(
         "F15", "unasked", "the hub deleted k\(object), although no client requested that", 0, time)
     }
     templates[object] = (nil, false)
@@ -151,7 +154,7 @@ struct WorkInvariants: WorldObserver {
       let last = assignments[object].filter({ $0.work == value }).compactMap(\.doneAt).max(),
       time - last < TrialVariation.soak
     else { return }
-    report(
+    recordViolation(
       "K5", "soak",
       "the rollout of k\(object) continued after \((time - last).text); the soak time is "
         + "\(TrialVariation.soak.text)",
@@ -159,10 +162,10 @@ struct WorkInvariants: WorldObserver {
       time)
   }
 
-  /// Checks that `node` resumes without the objects removed from it earlier than the fencing
-  /// timeout (F12). Resuming needs more recent contact with the hub, so it must know of those
-  /// removals.
-  private mutating func checkResumption(_ node: NodeID, at time: SimTime) {
+  /// Checks that `node`, when it stops fencing itself, runs no object that the hub removed from it
+  /// more than a fencing timeout ago (F12). It has reached the hub since, so it must know of the
+  /// removal.
+  private mutating func checkResumeAfterFencing(_ node: NodeID, at time: SimTime) {
     for object in assignments.indices where areClocksAccurate {
       let assignment = assignments[object][node.index]
       guard assignment.work == 0, assignment.copy != 0,
@@ -171,7 +174,7 @@ struct WorkInvariants: WorldObserver {
         continue
       }
       let age = (time - assignment.workWrittenAt).text
-      report(
+      recordViolation(
         "F12", "taken off",
         "\(node) resumed running k\(object), which the hub removed from it \(age) ago",
         node.index, time)
@@ -189,7 +192,7 @@ struct WorkInvariants: WorldObserver {
       else {
         continue
       }
-      report(
+      recordViolation(
         "F21", "order",
         "the replication cursor of \(node) is past the Work for k\(object), but that Work has not "
           + "been applied",
@@ -199,7 +202,7 @@ struct WorkInvariants: WorldObserver {
 
   mutating func settled(at time: SimTime) {
     if let member = isFenced.firstIndex(of: true) {
-      report(
+      recordViolation(
         "F1", "stopped",
         "after all faults ended, \(NodeID(member)) is still fenced and runs no workloads", member,
         time)
@@ -207,7 +210,7 @@ struct WorkInvariants: WorldObserver {
     for (object, members) in assignments.enumerated() {
       for (member, assignment) in members.enumerated() where assignment.work != 0 {
         guard assignment.isManuallyEdited || assignment.copy != assignment.work else { continue }
-        report(
+        recordViolation(
           "F1", assignment.isManuallyEdited ? "drifted" : "unlike",
           "after all faults ended, k\(object) on \(NodeID(member)) does not match its Work on the "
             + "hub",
@@ -218,7 +221,7 @@ struct WorkInvariants: WorldObserver {
       if let member = members.firstIndex(where: {
         $0.work == 0 && $0.copy != 0 && !(keepsOrphans && $0.mayBeOrphan)
       }) {
-        report(
+        recordViolation(
           "F1", "left", "\(NodeID(member)) still has k\(object), which is no longer placed on it",
           member, time)
       }
@@ -227,13 +230,13 @@ struct WorkInvariants: WorldObserver {
       witnessed.workloads += 1
       let wanted = workload.replicas * (workload.division == .duplicated ? pods.count : 1)
       guard pods.reduce(0, +) != wanted else { continue }
-      report(
+      recordViolation(
         "K2", "pods", "k\(object) has \(pods) pods per cluster; expected \(wanted) in total", 0,
         time)
     }
   }
 
-  private mutating func report(
+  private mutating func recordViolation(
     _ invariant: String, _ site: String, _ message: String, _ node: Int, _ time: SimTime
   ) {
     finding = finding ?? Finding(invariant, site, message, NodeID(node), time)

@@ -16,7 +16,7 @@ extension CalmLimits {
     resigning = each.allSatisfy(\.checkQuorum) ? timeout * 5 / 2 : nil
     if each.allSatisfy(\.checkQuorum) { loyalty = each.map { $0.electionTimeout / 2 }.min() }
     let longestDelay = trial.network.oneWay.flatMap { $0 }.max() ?? .zero
-    func time(steps: Int64) -> SimDuration {
+    func maxDuration(ofNetworkAndDiskSteps steps: Int64) -> SimDuration {
       let (network, disk) = (trial.network, trial.disk)
       return Self.upperBound(of: steps, least: longestDelay, mean: network.jitter, network.shape)
         + Self.upperBound(of: steps, least: disk.syncMinimum, mean: disk.syncMean, disk.shape)
@@ -28,8 +28,8 @@ extension CalmLimits {
     let isSlow = each.contains { $0.applyCost > .zero || $0.maxUncommittedSize > 0 }
     // A follower that missed a commit index learns it from the next heartbeat.
     let heartbeat = each.map(\.heartbeat).max() ?? options.heartbeat
-    answer = isNarrow || isSlow ? nil : time(steps: 12) + heartbeat
-    following = isNarrow || isSlow ? nil : time(steps: 8)
+    answer = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 12) + heartbeat
+    following = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 8)
   }
 
   /// Returns a bound that the sum of `count` random delays almost never exceeds.

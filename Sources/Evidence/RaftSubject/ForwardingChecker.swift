@@ -8,9 +8,11 @@ struct ForwardingChecker: Sendable {
   /// The accepted writes that have not been forwarded or rejected yet.
   fileprivate var held: [(request: EntryRequest, since: SimTime)] = []
 
-  mutating func took(_ request: EntryRequest, at now: SimTime) { held.append((request, now)) }
+  mutating func recordAcceptedWrite(_ request: EntryRequest, at now: SimTime) {
+    held.append((request, now))
+  }
 
-  mutating func sent(_ message: Message) {
+  mutating func recordSent(_ message: Message) {
     guard message.type == .propose, let request = message.entries.first.flatMap(Member.request)
     else { return }
     held.removeAll { $0.request == request }

@@ -12,7 +12,7 @@ struct MembershipChecker: Sendable {
   /// The idle ticks under `leader` since the unstarted member last sent a proposal.
   fileprivate var (unpublishedTicks, leader) = (0, MemberID.none)
 
-  mutating func sent(_ message: Message) {
+  mutating func recordSent(_ message: Message) {
     if message.type == .propose { unpublishedTicks = 0 }
   }
 }
@@ -36,7 +36,7 @@ extension RaftUnderTest {
   /// Checks whether a copy of the member accepts or rejects `change` correctly when unresponsive
   /// peers count as disconnected. The real member treats them as connected, because few changes
   /// would succeed under faults otherwise.
-  func checkRefusal(of change: MembershipChange, _ io: inout NodeIO<RaftPayload>) {
+  func checkAdmission(of change: MembershipChange, _ io: inout NodeIO<RaftPayload>) {
     let longAgo = SimTime(nanoseconds: io.now.nanoseconds - 2 * Member.healthInterval.nanoseconds)
     func isConnected(_ id: MemberID) -> Bool {
       id == member.id || id.node.map { deliveries.isHeard($0) } == true
@@ -70,7 +70,7 @@ extension RaftUnderTest {
   }
 
   /// Checks on each tick that an unstarted member republishes within ten election timeouts.
-  mutating func checkPublishing(_ io: inout NodeIO<RaftPayload>) {
+  mutating func checkPublishIsRetried(_ io: inout NodeIO<RaftPayload>) {
     let leader = member.node.lead
     guard leader == membershipChecker.leader, leader != .none, leader != member.id,
       member.roster.member(member.id)?.isStarted == false, !member.roster.isRemoved(leader)

@@ -71,7 +71,9 @@ extension RaftUnderTest {
     _ command: Command, _ request: ClientRequest, _ io: inout NodeIO<RaftPayload>
   ) {
     if rejectIfOverQuota(command, request, &io) { return }
-    if !member.node.isLeader { forwardingChecker.took(request.id.entryRequest, at: io.now) }
+    if !member.node.isLeader {
+      forwardingChecker.recordAcceptedWrite(request.id.entryRequest, at: io.now)
+    }
     member.propose(
       command, in: request.session.map { SessionID($0) } ?? .none,
       sequence: UInt64(request.id.sequence), request: request.id.entryRequest, at: io.now,
@@ -107,7 +109,7 @@ extension RaftUnderTest {
     default: return io.reply(.unsupported, to: request.id)
     }
     requests.add(request)
-    checkRefusal(of: change, &io)
+    checkAdmission(of: change, &io)
     // The operator has looked: all that can be connected is.
     let since = SimTime(nanoseconds: io.now.nanoseconds - 2 * Member.healthInterval.nanoseconds)
     member.propose(
@@ -117,7 +119,9 @@ extension RaftUnderTest {
 
   /// Answers whom the member has answered.
   mutating func answer(_ io: inout NodeIO<RaftPayload>) {
-    if options.hostMutations.contains(.refusesWhatIsUnderway) { output.refuse(requests.writes) }
+    if options.hostMutations.contains(.refusesWhatIsUnderway) {
+      output.rejectIfSteppedDown(requests.writes)
+    }
     for write in output.writes {
       guard let request = requests.take(write.request) else { continue }
       // Of a repetition the place is where it took effect, which is known from then.

@@ -19,10 +19,10 @@ extension RaftUnderTest {
   ) {
     guard let node = outgoing.message.to.node else { return }
     told.sends(outgoing.message, to: node, &io)
-    reportCaughtUp(for: outgoing.message, to: node, &io)
-    recordSentForReads(outgoing.message, &io)
-    forwardingChecker.sent(outgoing.message)
-    membershipChecker.sent(outgoing.message)
+    reportSnapshotOrTimeoutNow(for: outgoing.message, to: node, &io)
+    trackReadIndexRetry(outgoing.message, &io)
+    forwardingChecker.recordSent(outgoing.message)
+    membershipChecker.recordSent(outgoing.message)
     recordLimitCoverage(of: outgoing.message, &io)
     let journal = outgoing.state == nil ? [] : told.journal
     send(.raft(outgoing.message, outgoing.state, journal), to: node, &io)

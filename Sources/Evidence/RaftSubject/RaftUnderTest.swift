@@ -150,7 +150,7 @@ public struct RaftUnderTest: SimulatedNode {
     finish(after: input, &io)
     guard case .timer(Timer.tick) = event, !isStopped else { return }
     mutator?.mutateBeforeInput(&member, at: io.now)
-    checkPublishing(&io)
+    checkPublishIsRetried(&io)
     tickStore(&io)
     mutator?.mutateAfterInput(&member, at: io.now, books: &books, output: &output)
   }
@@ -211,7 +211,7 @@ public struct RaftUnderTest: SimulatedNode {
       incoming.append(IncomingSnapshot(state: state, journal: payload.journal))
       send(.snapshotArrived(payload.number), to: sender, &io)
     }
-    readChecker.received(payload, by: member.id)
+    readChecker.recordReceived(payload, by: member.id)
     member.receive(
       payload.message, sent: io.now, way: AppendTrace(), state: payload.state, at: io.now,
       books: &books, output: &output)

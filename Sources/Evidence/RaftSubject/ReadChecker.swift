@@ -16,7 +16,7 @@ struct ReadChecker: Sendable {
   /// The contexts of the member's own requests that a peer forwarded back to it as the leader.
   fileprivate var returned: [[UInt8]] = []
 
-  mutating func received(_ payload: RaftPayload, by member: MemberID) {
+  mutating func recordReceived(_ payload: RaftPayload, by member: MemberID) {
     switch payload.message.type {
     case .readIndexResponse: (request, isAnswered) = (nil, true)
     case .readIndex where payload.message.from == member:
@@ -55,7 +55,7 @@ extension RaftUnderTest {
 
   /// Records an outgoing message, and starts the retry deadline if it is the member's own ReadIndex
   /// request.
-  mutating func recordSentForReads(_ message: Message, _ io: inout NodeIO<RaftPayload>) {
+  mutating func trackReadIndexRetry(_ message: Message, _ io: inout NodeIO<RaftPayload>) {
     readChecker.hasSent = true
     guard message.type == .readIndex, message.from == member.id,
       let context = message.entries.first, !readChecker.returned.contains(context.data)

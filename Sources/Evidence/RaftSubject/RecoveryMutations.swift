@@ -33,7 +33,7 @@ extension PendingRequests {
 
 extension MemberOutput {
   /// Rejects `writes` if the member has just stepped down as leader.
-  mutating func refuse(_ writes: [EntryRequest]) {
+  mutating func rejectIfSteppedDown(_ writes: [EntryRequest]) {
     guard roleChanges.contains(where: { $0 == .steppedDown }) else { return }
     for write in writes { refusals.append((write, .proposalDropped)) }
   }

@@ -13,7 +13,7 @@ struct ReportedProgress: Sendable {
 extension RaftUnderTest {
   /// Reports an outgoing snapshot or MsgTimeoutNow. The target of the latter must have the leader's
   /// whole log (thesis §3.10), which cannot grow during the transfer.
-  mutating func reportCaughtUp(
+  mutating func reportSnapshotOrTimeoutNow(
     for message: Message, to node: NodeID, _ io: inout NodeIO<RaftPayload>
   ) {
     if message.type == .snapshot { reportSnapshotSent(message, to: node, &io) }
@@ -77,9 +77,9 @@ extension RaftUnderTest {
 }
 
 extension ToldState {
-  /// Reports that a leader that promotes a learner claims that the learner has 90% of its log (etcd
-  /// readyPercentThreshold).
-  func reportCaughtUp(
+  /// If `change` is this leader's promotion of a learner, tells the checkers that the learner must
+  /// have 90% of the leader's log (etcd readyPercentThreshold).
+  func reportLearnerCaughtUp(
     for change: ConfChange, in entry: Entry, _ member: inout Member,
     _ io: inout NodeIO<RaftPayload>
   ) {

@@ -181,7 +181,7 @@ struct ToldState: Sendable {
       if entry.kind.isConfChange {
         changes.append(index)
         let change = ConfChange(decoding: entry)
-        if let change { reportCaughtUp(for: change, in: entry, &member, &io) }
+        if let change { reportLearnerCaughtUp(for: change, in: entry, &member, &io) }
         proposed = proposed.changed(by: change)
         io.note(.configured(index: index.rawValue, proposed))
       }

@@ -50,8 +50,8 @@ public enum AgentMessage: Hashable, Sendable {
   /// A health probe, and its response.
   case probe(UInt32)
   case probed(UInt32)
-  /// A hub's response to a probe. The member cluster has all its Works once it reaches the
-  /// revision.
+  /// A hub's response to a probe. The member cluster has all its Works once it has replicated the
+  /// hub's store up to `ordersUpTo`.
   case probedHub(UInt32, ordersUpTo: Revision)
   /// The response to a probe from a cluster whose API server is unavailable.
   case refused(UInt32)
@@ -68,7 +68,7 @@ public enum AgentMessage: Hashable, Sendable {
   case summary([KnownObject])
   case wanted([KeyID])
 
-  /// Bytes it takes on the wire. O(its events).
+  /// The size of the message on the wire, in bytes. O(its events).
   public var wireBytes: Int {
     switch self {
     case .stream(let message): message.wireBytes
@@ -150,7 +150,7 @@ public enum AgentEffect: Hashable, Sendable {
   case send(AgentMessage, to: ClusterID, TrafficCause)
   /// Propose the mutations to the local etcd as one transaction, after this much processing time.
   case commit(CommitToken, [Mutation], after: SimDuration)
-  /// Wake the component at this time. Additional wakes are harmless.
+  /// Wake the component at this time. Additional wake-ups are harmless.
   case wake(AgentComponent, at: SimTime)
   /// For observers: an event of the mirror of this cluster.
   case observe(MirrorObservation, of: ClusterID)

@@ -22,7 +22,7 @@ struct DriftWatch: Sendable {
 
   /// In the order in which they were found.
   private(set) var drifts: ContiguousArray<Drift> = []
-  var alarm = Alarm()
+  var alarm = WakeTimer()
 
   /// Returns those whose turn it is; their next one is at `retry`.
   mutating func takeDue(at now: SimTime, retry: SimTime) -> [Drift] {

@@ -5,7 +5,7 @@ import SimKernel
 extension FederationAgent {
   mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout AgentContext) {
     // What an earlier life was to be woken for never comes.
-    alarms = (Alarm(), Alarm())
+    alarms = (WakeTimer(), WakeTimer())
     writer.restart()
     fence?.start(epoch: epoch)
     hubCommits.removeAll()
@@ -28,7 +28,7 @@ extension FederationAgent {
     startHealth(isSettled: isSettled, &context)
     startPeers(isSettled: isSettled, &context)
     startGossip(isSettled: isSettled, &context)
-    startDriftWatch(isSettled: isSettled, &context)
+    startDriftDetection(isSettled: isSettled, &context)
     for i in servers.indices { step(server: i, .restarted, &context) }
     for i in mirrors.indices {
       let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))
@@ -53,7 +53,7 @@ extension FederationAgent {
     var told: ContiguousArray<Int> = []
     var tellsAll = setup.authority == nil || setup.sharesServices && hub == nil
     if case .events(let events, let through) = context.store.events(after: before) {
-      if drift != nil { watchDrift(events, &context) }
+      if drift != nil { scheduleDriftCorrections(events, &context) }
       for event in events {
         let meaning = context.catalogue.meaning(of: event.key)
         spread(event, &context)
@@ -77,7 +77,7 @@ extension FederationAgent {
       hub?.start(isSettled: false, context)
       callForAll(&context)
       buryAll(&context)
-      forgetDrift(&context)
+      discardDriftAndRelist(&context)
       told = ContiguousArray(servers.indices)
     }
     if tellsAll { told = ContiguousArray(servers.indices) }
@@ -136,7 +136,7 @@ extension FederationAgent {
       hubCommits[hubCommitCount] = object
       outbox.add(CommitToken(part: .hub, number: hubCommitCount), mutations)
     }
-    while let (token, mutations) = outbox.next(at: context.now) {
+    while let (token, mutations) = outbox.dequeueIfAllowed(at: context.now) {
       context.effects.append(.commit(token, mutations, after: processing))
     }
   }

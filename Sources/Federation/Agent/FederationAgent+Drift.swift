@@ -1,10 +1,11 @@
 import KeyValue
 import SimKernel
 
-// A member keeps its copies as the hub ordered them.
+// A member cluster reverts manual edits to its copies of the hub's objects.
 extension FederationAgent {
-  /// The process looks at what happened while it was away, as far as its store remembers.
-  mutating func startDriftWatch(isSettled: Bool, _ context: inout AgentContext) {
+  /// Starts detecting manual edits to copies. Unless `isSettled`, it also scans the store's
+  /// uncompacted history for edits made while the agent was down.
+  mutating func startDriftDetection(isSettled: Bool, _ context: inout AgentContext) {
     guard let placement = setup.placement, let hub = setup.authority, hub != cluster,
       placement.correctsDrift, placement.deletion != .orphan
     else { return }
@@ -12,10 +13,10 @@ extension FederationAgent {
     guard !isSettled,
       case .events(let events, _) = context.store.events(after: context.store.compactedRevision)
     else { return }
-    watchDrift(events, &context)
+    scheduleDriftCorrections(events, &context)
   }
 
-  mutating func watchDrift(_ events: [WatchEvent], _ context: inout AgentContext) {
+  mutating func scheduleDriftCorrections(_ events: [WatchEvent], _ context: inout AgentContext) {
     guard let hub = setup.authority,
       drift?.learn(from: events, copiesOf: hub, context.store, context.catalogue) == true
     else { return }
@@ -25,8 +26,9 @@ extension FederationAgent {
     self.draws = draws
   }
 
-  /// The history of its store has a gap: what an agent remembers of orders may be out of date.
-  mutating func forgetDrift(_ context: inout AgentContext) {
+  /// Discards pending drift corrections and relists the hub's Works. After a gap in the local
+  /// store's history, the remembered desired values may be stale.
+  mutating func discardDriftAndRelist(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let i = ordersMirror else { return }
     drift?.forget { _ in true }
     mirrors[i].listAgain(&context)
@@ -35,8 +37,8 @@ extension FederationAgent {
 
   private var ordersMirror: Int? { mirrors.firstIndex(where: \.view.scope.hasWorks) }
 
-  /// Tells the mirror of the hub's orders which deleted copies it is to bring back now.
-  mutating func lendMissing(toMirror i: Int, _ context: AgentContext) {
+  /// Gives the mirror of the hub's Works the manually deleted copies that are due to be restored.
+  mutating func passDeletedCopies(toMirror i: Int, _ context: AgentContext) {
     // The end of a copy that was overwritten shows in the store.
     if let withdrawn = mirrors[i].withdrawn {
       drift?.forget { $0.isDeleted && withdrawn.contains($0.copy) }
@@ -46,14 +48,14 @@ extension FederationAgent {
       .map { .put($0.copy, $0.ordered) }
   }
 
-  /// An agent that fetches knows what was ordered, and needs no hub for it. Where the hub writes,
-  /// it finds the difference and writes again.
+  /// Reverts the manual edits whose correction is due. In pull mode the agent restores the desired
+  /// values itself; in push mode it asks the hub to write them again.
   mutating func correctDrift(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
     let now = context.now
     let drifts = drift?.takeDue(at: now, retry: now + setup.agents.callTimeout) ?? []
     let next = drift?.drifts.lazy.map(\.nextTry).min() ?? .distantFuture
-    drift?.alarm.plan(.drift, at: next, now: now, into: &context.effects)
+    drift?.alarm.scheduleWake(.drift, at: next, now: now, into: &context.effects)
     guard !drifts.isEmpty else { return }
     if setup.placement?.pushes == true {
       context.effects.append(.send(.wanted(drifts.map(\.copy)), to: hub, .status))

@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 /// The reason why a controller or an agent is not making progress on the work that it has.
-public enum Blocker: Sendable {
+public enum ProgressBlocker: Sendable {
   case writeLimit, callLimit, workers, retryBackoff, batchLimit, reconnectBackoff, listing, stopped
   /// The watch stream has delivered nothing since this time.
   case silence(since: SimTime)
@@ -25,7 +25,7 @@ extension FederationAgent {
 
   /// Returns what holds up the longer of a hub's two queues: that of its controllers, or that of
   /// its calls to member clusters. Returns nil if nothing is queued, or if this is not a hub.
-  public var hubBlocker: Blocker? {
+  public var hubBlocker: ProgressBlocker? {
     guard let hub else { return nil }
     if let calls, calls.waitingCount > hub.waitingCount { return calls.blocker }
     if outbox.nextReleaseTime < .distantFuture { return .writeLimit }
@@ -33,7 +33,7 @@ extension FederationAgent {
   }
 
   /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
-  public func mirrorBlocker(of source: ClusterID) -> Blocker? {
+  public func mirrorBlocker(of source: ClusterID) -> ProgressBlocker? {
     guard let i = mirror(of: source) else { return nil }
     if mirrors[i].allowedAt < .distantFuture { return .writeLimit }
     switch mirrors[i].reflector.phase {

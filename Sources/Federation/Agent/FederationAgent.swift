@@ -53,7 +53,7 @@ public struct FederationAgent: Sendable {
   /// The copies that its mirrors may still write; nil for any number.
   private var copies: TokenBucket?
   /// A hub's transactions that wait until it may write them, the first first.
-  var outbox = Outbox()
+  var outbox = RateLimitedWriteQueue()
   /// By number of a hub's transaction, its object; never iterated.
   var hubCommits: [UInt64: KeyID] = [:]
   var hubCommitCount: UInt64 = 0
@@ -61,7 +61,7 @@ public struct FederationAgent: Sendable {
   var seen = Revision(0)
   /// Servers that have been told of the news under way, by place.
   var toldAt: ContiguousArray<Revision>
-  var alarms: (hub: Alarm, calls: Alarm) = (Alarm(), Alarm())
+  var alarms: (hub: WakeTimer, calls: WakeTimer) = (WakeTimer(), WakeTimer())
 
   /// Creates the agent of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
@@ -72,7 +72,7 @@ public struct FederationAgent: Sendable {
         seed: seed, .federation, UInt64(cluster.index) << 16 | UInt64(other.index), isServer)
     }
     mirrors = ContiguousArray(
-      setup.sources(of: cluster).map { source in
+      setup.watchedClusters(of: cluster).map { source in
         var settings = setup.watches
         settings.fetchesLists = setup.strategy == .snapshotDiff
         settings.keepsOrphans = source.scope.hasWorks && setup.placement?.deletion == .orphan
@@ -100,7 +100,7 @@ public struct FederationAgent: Sendable {
     }
     if let placement = setup.placement, setup.authority == cluster {
       hub = HubPipeline(cluster, placement)
-      outbox = Outbox(placement.controllers.ownWrites)
+      outbox = RateLimitedWriteQueue(placement.controllers.ownWrites)
       health = placement.health.map {
         HealthWatch(
           $0, clusterCount: setup.clusterCount,
@@ -226,7 +226,7 @@ public struct FederationAgent: Sendable {
   mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout AgentContext) {
     mirrors[i].allowance = copies
     let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
-    if isDrifting { lendMissing(toMirror: i, context) }
+    if isDrifting { passDeletedCopies(toMirror: i, context) }
     defer { if isDrifting { mirrors[i].missing = [] } }
     mirrors[i].step(input, &context)
     copies = mirrors[i].allowance
@@ -241,15 +241,15 @@ public struct FederationAgent: Sendable {
     switch part {
     case .server(let importer):
       if let i = server(for: importer) { step(server: i, .wake, &context) }
-    case .hub: alarms.hub.rang(at: context.now)
+    case .hub: alarms.hub.recordWake(at: context.now)
     case .calls:
-      alarms.calls.rang(at: context.now)
+      alarms.calls.recordWake(at: context.now)
       calls?.meetDeadlines(at: context.now)
     case .mirror, .writer: break
     case .health(let peer): wakeHealth(peer, &context)
     case .fence: lookAtFence(&context)
     case .drift:
-      drift?.alarm.rang(at: context.now)
+      drift?.alarm.recordWake(at: context.now)
       correctDrift(&context)
     case .peers: wakePeers(&context)
     case .peer(let peer): probePeer(peer, .wake, &context)
@@ -267,10 +267,10 @@ public struct FederationAgent: Sendable {
     // Where its store is behind what it has seen, it goes on once that has caught up.
     if seen <= context.store.revision, let time = hub?.nextStart() {
       let next = min(time, outbox.nextReleaseTime)
-      alarms.hub.plan(.hub, at: next, now: context.now, into: &context.effects)
+      alarms.hub.scheduleWake(.hub, at: next, now: context.now, into: &context.effects)
     }
     if let time = calls?.nextDeadline() {
-      alarms.calls.plan(.calls, at: time, now: context.now, into: &context.effects)
+      alarms.calls.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
     }
   }
 }

@@ -11,15 +11,15 @@ public struct FederationSetup: Hashable, Sendable {
   public var watches: PeerWatchSettings
   public var agents: ControllerSettings
   public var gossip = GossipRule.wan
-  /// The time by which each cluster's clock is ahead of true time; those not named are right.
+  /// The time by which each cluster's clock is ahead of true time; zero for clusters not listed.
   public var clockOffsets: [ClusterID: SimDuration] = [:]
-  /// The method by which clusters notice who is gone; nil where their watches tell.
+  /// The detector with which clusters find unreachable peers; nil to rely on watch timeouts.
   public var peerHealth: PeerHealth?
-  /// For the strategies with a hub.
+  /// The settings of the hub's controllers; nil for strategies without a hub.
   public var placement: HubSettings?
-  /// Whether the members of a hub show each other, and it, the services they have.
+  /// Whether member clusters export their services to each other and to the hub.
   public var sharesServices = false
-  /// Whether they show them to the hub alone, which passes them on.
+  /// Whether member clusters export services only to the hub, which relays them to the others.
   public var relaysServices = false
 
   public init(
@@ -36,25 +36,25 @@ public struct FederationSetup: Hashable, Sendable {
     self.placement = placement
   }
 
-  /// The cluster whose clients write everything, where there is one.
+  /// The hub, which owns all objects; nil if the strategy has no hub.
   public var authority: ClusterID? { strategy.hasHub ? center : nil }
 
-  /// Whether copies never go back to an older version, nor come back once deleted: not where
-  /// mirrors have bad habits or give changes up.
+  /// Whether a copy never reverts to an older version or reappears after its deletion. False if
+  /// mirrors are configured with flaws, or drop a change after too many retries.
   public var keepsOrder: Bool {
     watches.habits.isDisjoint(with: .careless) && watches.copyRetry?.giveUpAfter == nil
   }
 
-  /// Whose stores `cluster` watches, and for what; ascending.
-  func sources(of cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
+  /// Returns the clusters that `cluster` watches, with the scope of each watch; ascending.
+  func watchedClusters(of cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
     switch strategy {
     case .gossip: return []
     case .hubPush, .hubPull:
-      if cluster == center { return members(beside: cluster) }
+      if cluster == center { return serviceSources(for: cluster) }
       let orders = orderScope.map { [(cluster: center, scope: $0)] } ?? []
-      return relaysServices ? orders : orders + members(beside: cluster)
-    case .broker: return cluster == center ? others(than: cluster) : [(center, .relayed)]
-    case .peerWatch, .snapshotDiff, .naiveMirror: return others(than: cluster)
+      return relaysServices ? orders : orders + serviceSources(for: cluster)
+    case .broker: return cluster == center ? allClusters(except: cluster) : [(center, .relayed)]
+    case .peerWatch, .snapshotDiff, .naiveMirror: return allClusters(except: cluster)
     }
   }
 
@@ -64,33 +64,34 @@ public struct FederationSetup: Hashable, Sendable {
     switch strategy {
     case .gossip: return []
     case .hubPush, .hubPull:
-      if cluster == center { return orderScope.map { others(than: cluster, $0) } ?? [] }
+      if cluster == center { return orderScope.map { allClusters(except: cluster, $0) } ?? [] }
       guard sharesServices else { return [] }
-      return relaysServices ? [(center, .own)] : others(than: cluster)
-    case .broker: return cluster == center ? others(than: cluster, .relayed) : [(center, .own)]
-    case .peerWatch, .snapshotDiff, .naiveMirror: return others(than: cluster)
+      return relaysServices ? [(center, .own)] : allClusters(except: cluster)
+    case .broker:
+      return cluster == center ? allClusters(except: cluster, .relayed) : [(center, .own)]
+    case .peerWatch, .snapshotDiff, .naiveMirror: return allClusters(except: cluster)
     }
   }
 
-  /// What members watch in the store of their hub.
+  /// The keys that member clusters watch in the hub's store; nil if they do not watch it.
   private var orderScope: WatchScope? {
     let relays = sharesServices && relaysServices
     if strategy == .hubPull { return relays ? .worksAndServices : .works }
     return relays ? .services : nil
   }
 
-  private func others(
-    than cluster: ClusterID, _ scope: WatchScope = .own
+  private func allClusters(
+    except cluster: ClusterID, _ scope: WatchScope = .own
   ) -> [(cluster: ClusterID, scope: WatchScope)] {
     (0..<clusterCount).map { (ClusterID($0), scope) }.filter { $0.0 != cluster }
   }
 
-  /// Whose services `cluster` watches where there is a hub, which has none.
-  private func members(beside cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
-    sharesServices ? others(than: cluster).filter { $0.cluster != center } : []
+  /// Returns the other member clusters whose services `cluster` watches. The hub exports none.
+  private func serviceSources(for cluster: ClusterID) -> [(cluster: ClusterID, scope: WatchScope)] {
+    sharesServices ? allClusters(except: cluster).filter { $0.cluster != center } : []
   }
 
-  /// Whom `cluster` exchanges messages with; ascending.
+  /// Returns the clusters with which `cluster` exchanges messages, in ascending order.
   public func peers(of cluster: ClusterID) -> [ClusterID] {
     let knowsCenterOnly = !sharesServices || relaysServices
     if strategy.hasCenter, cluster != center, knowsCenterOnly, peerHealth == nil {
@@ -105,13 +106,14 @@ public struct FederationSetup: Hashable, Sendable {
     return (0..<clusterCount).map { ClusterID($0) }.filter { $0 != cluster }
   }
 
-  /// Whether others than its owner can have copies of `object`: a broker must be allowed to see
-  /// what it passes on.
+  /// Returns whether `object` can be replicated beyond its owner. With a broker, that requires the
+  /// object to be shared with the broker.
   public func reachesOthers(_ object: KeyID, _ catalogue: ObjectCatalogue) -> Bool {
     strategy != .broker || catalogue.isShared(object, with: center)
   }
 
-  /// By whose watch the copies in `cluster` come that `owner` owns; nil where none does.
+  /// Returns the cluster that `cluster` watches to get copies of the objects of `owner`; nil if
+  /// they do not arrive through a watch.
   public func source(ofCopiesFrom owner: ClusterID, at cluster: ClusterID) -> ClusterID? {
     guard owner != cluster else { return nil }
     switch strategy {

@@ -16,7 +16,8 @@ extension HubPipeline {
       }
     }
     let lot = settings.rules.choosesByName ? nil : mixed(settings.seed ^ UInt64(object.index))
-    return inOrder(scheduler.place(current: ClusterSet(current), avoiding: avoided, lot: lot))
+    return inOrder(
+      scheduler.chooseClusters(current: ClusterSet(current), avoiding: avoided, lot: lot))
   }
 
   /// The preferred ones first: that is the order in which they get a change.

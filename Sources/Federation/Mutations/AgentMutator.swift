@@ -36,7 +36,7 @@ public struct AgentMutator: Sendable {
     }
     switch bug {
     case .acceptsStaleWrites: agent.applyIgnoredWrites(&context)
-    case .trustsCache: agent.hub?.skipBarrier(context)
+    case .trustsCache: agent.hub?.skipCacheSyncWait(context)
     case .expiresTombstones(let age): expireTombstones(after: age, input, since: seen, &context)
     case .cursorRunsAhead: break
     }
@@ -87,8 +87,9 @@ extension FederationAgent {
 }
 
 extension HubPipeline {
-  /// Pretends that the write with which a starting hub waits for its cache has committed.
-  fileprivate mutating func skipBarrier(_ context: AgentContext) {
+  /// Makes a starting hub treat its cache as synced, by pretending that its barrier write has
+  /// committed.
+  fileprivate mutating func skipCacheSyncWait(_ context: AgentContext) {
     guard !isCurrent else { return }
     begin(context) { _, _ in }
     ended(context.catalogue.cursorKey(of: hub), succeeded: true, context)

@@ -2,25 +2,25 @@ import SimKernel
 
 /// Chooses member clusters for objects. It filters and scores the clusters once, when created.
 public struct ClusterScheduler: Sendable {
-  private struct Candidate: Sendable {
+  private struct ScoredCluster: Sendable {
     var id: ClusterID
     var worth: Int64
     /// The position of the cluster in the order of names.
     var rank: Int
     var region: Int
-    /// The value that is mixed with an object's lot for the draw between candidates.
+    /// The value that is hashed with an object's random number to break ties between clusters.
     var salt: UInt64
   }
 
   private let policy: PlacementPolicy
-  private let candidates: [Candidate]
+  private let candidates: [ScoredCluster]
 
   /// Creates a scheduler that chooses among the `profiles` that `policy` allows.
   public init(_ policy: PlacementPolicy, among profiles: [ClusterProfile]) {
     self.policy = policy
     let allowed = profiles.filter { policy.allowed?.contains($0.id) ?? true }
     candidates = allowed.sorted { ($0.name, $0.id) < ($1.name, $1.id) }.enumerated().map {
-      Candidate(
+      ScoredCluster(
         id: $1.id, worth: policy.weight(of: $1.id), rank: $0, region: $1.region,
         salt: mixed(UInt64($1.id.index) &+ 1))
     }
@@ -29,14 +29,14 @@ public struct ClusterScheduler: Sendable {
   /// Returns the clusters for an object that is now in `current`, best first and without those in
   /// `avoided`. There may be fewer than the policy wants.
   ///
-  /// Ties go to the first name; with a `lot`, which is the object's own, they are drawn, so that
-  /// many objects spread evenly and few move when a cluster comes or goes (Thaler, Ravishankar
-  /// 1998, highest random weight). O(n x clusters chosen), or O(n log n) with `regionCount`.
-  public func place(
+  /// Ties go to the first name. With `lot`, a random number per object, rendezvous hashing breaks
+  /// them instead, so that objects spread evenly and few move when a cluster joins or leaves
+  /// (Thaler, Ravishankar 1998). O(n x clusters chosen), or O(n log n) with `regionCount`.
+  public func chooseClusters(
     current: ClusterSet = ClusterSet(), avoiding avoided: ClusterSet = ClusterSet(),
     lot: UInt64? = nil
   ) -> [ClusterID] {
-    let ranked = best(of: candidates, current, avoided, lot)
+    let ranked = topRanked(of: candidates, current: current, avoiding: avoided, lot: lot)
     guard let regionCount = policy.regionCount else { return ranked.map(\.id) }
     // Take the best cluster of each of the best regions, and then the best others in those regions.
     var (regions, chosen, others): ([Int], [Int], [Int]) = ([], [], [])
@@ -52,18 +52,19 @@ public struct ClusterScheduler: Sendable {
     return chosen.sorted().map { ranked[$0].id }
   }
 
-  /// The candidates in order of merit, as many as can matter.
-  private func best(
-    of group: [Candidate], _ current: ClusterSet, _ avoided: ClusterSet, _ lot: UInt64?
-  ) -> [Candidate] {
-    typealias Entry = (candidate: Candidate, worth: Int64, draw: UInt64)
-    func precedes(_ a: Entry, _ b: Entry) -> Bool {
+  /// Returns the highest-scoring clusters, best first: as many as the policy can choose, or all if
+  /// it spreads over regions.
+  private func topRanked(
+    of group: [ScoredCluster], current: ClusterSet, avoiding avoided: ClusterSet, lot: UInt64?
+  ) -> [ScoredCluster] {
+    typealias RankingEntry = (candidate: ScoredCluster, worth: Int64, draw: UInt64)
+    func precedes(_ a: RankingEntry, _ b: RankingEntry) -> Bool {
       if a.worth != b.worth { return a.worth > b.worth }
       return a.draw != b.draw ? a.draw > b.draw : a.candidate.rank < b.candidate.rank
     }
     let most =
       policy.regionCount == nil ? min(policy.clusters.upperBound, group.count) : group.count
-    var best: [Entry] = []
+    var best: [RankingEntry] = []
     best.reserveCapacity(most + 1)
     // What the last of a full list has: all but a few of a thousand candidates stop at it.
     var bar = (worth: Int64.min, draw: UInt64.min)
@@ -80,7 +81,7 @@ public struct ClusterScheduler: Sendable {
       // From the back: most draws fall behind the best few.
       var place = best.count
       if most > 16 {
-        place = best.partition(by: entry, precedes)
+        place = best.insertionIndex(of: entry, precedes)
       } else {
         while place > 0, precedes(entry, best[place - 1]) { place -= 1 }
       }
@@ -92,9 +93,9 @@ public struct ClusterScheduler: Sendable {
 }
 
 extension Array {
-  /// Returns the place of `element` in an array in the order of `precedes`. O(log n).
-  fileprivate func partition(
-    by element: Element, _ precedes: (Element, Element) -> Bool
+  /// Returns the index at which to insert `element` in an array sorted by `precedes`. O(log n).
+  fileprivate func insertionIndex(
+    of element: Element, _ precedes: (Element, Element) -> Bool
   ) -> Int {
     var (low, high) = (0, count)
     while low < high {

@@ -49,7 +49,7 @@ struct RemoteCalls: Sendable {
   var waitingCount: Int { worklist.waitingCount + held.count }
 
   /// What holds up the waiting calls; nil if none is waiting.
-  var blocker: Blocker? {
+  var blocker: ProgressBlocker? {
     if !held.isEmpty { return .callLimit }
     return worklist.isSaturated ? .workers : worklist.waitingCount > 0 ? .retryBackoff : nil
   }

@@ -1,35 +1,35 @@
-/// The rule for what shows of concurrent writes where everyone writes.
+/// The policy that resolves concurrent writes to an object that several clusters may write.
 public enum ConflictRule: String, CaseIterable, Sendable {
-  /// The larger stamp, whole. Loses updates silently.
+  /// The write with the later timestamp replaces the whole object. Loses updates silently.
   case lastWriter
-  /// Field by field the larger stamp; losers are reported.
+  /// For each field the write with the later timestamp wins; overwritten values are reported.
   case fieldMerge
-  /// All of them, side by side until a write settles them.
+  /// All concurrent versions are kept as siblings until a later write resolves them.
   case keepBoth
 }
 
-/// The reason why something that a user wrote does not show.
+/// The reason why a user's write is not visible after concurrent writes were merged.
 public enum VersionConflict: Hashable, Sendable {
-  /// Created on both sides of a cut; the older life shows.
+  /// The object was created on both sides of a partition; the older one is visible.
   case concurrentCreation(hidden: ObjectUID, shown: ObjectUID)
-  /// A life went on after a deletion that the shown life's creator had seen.
+  /// The hidden object was still written after a deletion that preceded the visible one's creation.
   case superseded(hidden: ObjectUID, shown: ObjectUID)
   /// Two writes set one field without seeing each other.
   case field(path: Symbol, lost: OwnedField)
-  /// Concurrent versions stand side by side.
+  /// Concurrent versions with these timestamps are all kept as siblings.
   case siblings([Stamp])
 }
 
 /// The version that readers of a key get.
 public struct VisibleVersion: Hashable, Sendable {
   public var uid: ObjectUID
-  /// Of the version that shows; the largest where several were merged.
+  /// The timestamp of the visible version; the latest if several were merged.
   public var stamp: Stamp
-  /// The writes that show, in order of stamps: more than one for fieldMerge and keepBoth only.
+  /// The timestamps of the visible writes, ascending. Only fieldMerge and keepBoth yield several.
   public var writes: [Stamp]
   public var fields: Fields
-  /// In order of paths; removed fields included.
+  /// The last write of each field, sorted by field path, including removed fields.
   public var owned: [OwnedField]
-  /// In a fixed order.
+  /// The conflicts among the key's concurrent writes, in a deterministic order.
   public var conflicts: [VersionConflict]
 }

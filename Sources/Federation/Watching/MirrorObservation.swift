@@ -4,23 +4,25 @@ import SimKernel
 
 /// An event at a mirror, for counters and checkers.
 public enum MirrorObservation: Hashable, Sendable {
-  /// A watch runs.
+  /// A watch is established, and delivers the changes after this revision.
   case watching(after: Revision)
   /// A listing begins, because nothing was copied yet, the history was compacted, or an earlier
   /// listing did not finish.
   case listing(ListReason)
-  /// A listing is committed: this many objects, this many copies swept.
+  /// A list is committed: `objects` were listed, and `swept` copies missing from it were deleted.
   case listed(objects: Int, swept: Int, revision: Revision)
-  /// A list from before what the copies show was refused (a lagging server).
+  /// A list from a lagging server was rejected, because it is older than the local copies
+  /// (`floor`).
   case oldListRefused(revision: Revision, floor: Revision)
   /// A source revision had too many operations for one transaction.
   case torn(revision: Revision, operations: Int)
-  /// Nothing was heard for `streamDeadAfter`.
+  /// The watch stream timed out: nothing was received for `streamDeadAfter`.
   case streamDead
   case streamClosed(CloseReason)
   /// The stream is opened again at the given instant.
   case backingOff(until: SimTime)
-  /// Someone else moved the cursor since; the mirror goes on from there.
+  /// The mirror's transaction failed because another writer changed its replication cursor; the
+  /// mirror continues from the stored cursor.
   case commitRejected
 
 }

@@ -31,7 +31,7 @@ public struct PeerMirror: Sendable {
   let settings: PeerWatchSettings
   /// Decides when to list, watch and back off. The mirror sends the requests and stores the copies.
   var reflector: Reflector
-  var alarm = Alarm()
+  var alarm = WakeTimer()
   var epoch: UInt32 = 0
   var attempts: UInt32 = 0
   var stream = StreamID(epoch: 0, attempt: 0)
@@ -135,7 +135,7 @@ public struct PeerMirror: Sendable {
     case .rejected(let token, let record): commitRejected(token, record, &context)
     case .outcomeUnknown(let token): commitUnknown(token, context.now)
     case .wake:
-      alarm.rang(at: context.now)
+      alarm.recordWake(at: context.now)
       meetDeadlines(&context)
     }
     return true
@@ -148,7 +148,7 @@ public struct PeerMirror: Sendable {
     let resend = reflector.isListening ? resendAt : .distantFuture
     let deadline = min(
       reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt)
-    alarm.plan(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
+    alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
 
   /// Gives the first ping a random phase, as if the stream had been open for a long time.
@@ -162,7 +162,7 @@ public struct PeerMirror: Sendable {
   ) {
     precondition(
       reflector.phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
-    alarm = Alarm()
+    alarm = WakeTimer()
     (epoch, attempts) = (newEpoch, 0)
     reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)

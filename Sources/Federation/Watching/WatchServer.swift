@@ -22,7 +22,7 @@ public struct WatchServer: Sendable {
   let view: WatchView
   let settings: PeerWatchSettings
   var draws: Draws
-  var alarm = Alarm()
+  var alarm = WakeTimer()
   /// The state of its work for the stream `stream`.
   var mode = Mode.idle
   var stream: StreamID?
@@ -90,13 +90,14 @@ public struct WatchServer: Sendable {
       guard mode == .watching else { break }
       sendNews(&context)
     case .wake:
-      alarm.rang(at: context.now)
+      alarm.recordWake(at: context.now)
       meetDeadlines(&context)
     case .restarted:
       forget()
-      alarm = Alarm()
+      alarm = WakeTimer()
     }
-    alarm.plan(.server(importer), at: nextDeadline(), now: context.now, into: &context.effects)
+    alarm.scheduleWake(
+      .server(importer), at: nextDeadline(), now: context.now, into: &context.effects)
   }
 
   private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {

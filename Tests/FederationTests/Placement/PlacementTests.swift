@@ -14,7 +14,7 @@ final class PlacementTests: XCTestCase {
     var policy = PlacementPolicy()
     func chosen(current: [Int] = []) -> [Int] {
       ClusterScheduler(policy, among: profiles)
-        .place(current: ClusterSet(current.map { ClusterID($0) })).map { Int($0.index) }
+        .chooseClusters(current: ClusterSet(current.map { ClusterID($0) })).map { Int($0.index) }
     }
     policy.allowed = ClusterSet([1, 2, 3].map { ClusterID($0) })
     policy.clusters = 4...9
@@ -38,12 +38,12 @@ final class PlacementTests: XCTestCase {
       var policy = PlacementPolicy()
       (policy.clusters, policy.regionCount) = (1...most, regionCount)
       policy.weights = profiles.map { _ in Int64(draws.int(in: 0...9)) }
-      let chosen = ClusterScheduler(policy, among: profiles).place()
+      let chosen = ClusterScheduler(policy, among: profiles).chooseClusters()
       let regions = Set(chosen.map { profiles[Int($0.index)].region })
       XCTAssertEqual(regions.count, min(most, regionCount, Set(profiles.map(\.region)).count))
       XCTAssertEqual(chosen.count, min(most, profiles.count { regions.contains($0.region) }))
       XCTAssertEqual(Set(chosen).count, chosen.count)
-      XCTAssertEqual(ClusterScheduler(policy, among: profiles.reversed()).place(), chosen)
+      XCTAssertEqual(ClusterScheduler(policy, among: profiles.reversed()).chooseClusters(), chosen)
     }
   }
 }

@@ -19,7 +19,9 @@ final class SchedulerTests: XCTestCase {
     let scheduler = scheduler(50, places: 3)
     var counts = Array(repeating: 0, count: 50)
     for object in 0..<10_000 as Range<UInt64> {
-      for cluster in scheduler.place(lot: mixed(object)) { counts[Int(cluster.index)] += 1 }
+      for cluster in scheduler.chooseClusters(lot: mixed(object)) {
+        counts[Int(cluster.index)] += 1
+      }
     }
     XCTAssertEqual(counts.reduce(0, +), 30_000)
     XCTAssertLessThan(ChiSquare.statistic(uniform: counts), ChiSquare.bound(cells: 50))
@@ -30,8 +32,8 @@ final class SchedulerTests: XCTestCase {
     let lost = ClusterSet([ClusterID(7)])
     var moved = 0
     for object in 0..<2_000 as Range<UInt64> {
-      let before = scheduler.place(lot: mixed(object))
-      let after = scheduler.place(avoiding: lost, lot: mixed(object))
+      let before = scheduler.chooseClusters(lot: mixed(object))
+      let after = scheduler.chooseClusters(avoiding: lost, lot: mixed(object))
       XCTAssertFalse(after.contains(ClusterID(7)))
       XCTAssertEqual(
         Set(before).subtracting(after), Set(before).intersection([ClusterID(7)]),

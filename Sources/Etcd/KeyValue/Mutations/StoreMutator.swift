@@ -55,14 +55,14 @@ public struct StoreMutator: Sendable {
     for number in watches.watchers.indices {
       guard var watcher = watches.watchers[number], watcher.state == .unsynced else { continue }
       let before = number < watchers.count ? watchers[number] : nil
-      mutateAfterInput(&watcher, before?.serial == watcher.serial ? before : nil, store, mutations)
+      mutateCatchUp(&watcher, before?.serial == watcher.serial ? before : nil, store, mutations)
       watches.watchers[number] = watcher
     }
   }
 
   /// Changes the revision from which an unsynced watcher catches up. `before` is its state before
   /// the input; nil for a new watcher.
-  private func mutateAfterInput(
+  private func mutateCatchUp(
     _ watcher: inout Watcher, _ before: Watcher?, _ store: Store, _ mutations: StoreMutations
   ) {
     guard let before else {

@@ -54,7 +54,7 @@ public struct WatchContract: Sendable {
       Int64(range.lower.index), to: Int64(range.upper.index), from: from, in: history)
   }
 
-  private func wants(_ change: WatchHistory.Change) -> Bool {
+  private func matchesFilter(_ change: WatchHistory.Change) -> Bool {
     lower <= change.key && change.key < upper && !(change.isDelete ? omitsDeletes : omitsPuts)
   }
 
@@ -64,7 +64,7 @@ public struct WatchContract: Sendable {
     position = max(position, history.start)
     while position < history.end {
       let change = history[position]
-      if wants(change), change.revision >= from { return position }
+      if matchesFilter(change), change.revision >= from { return position }
       position += 1
     }
     return nil
@@ -81,18 +81,18 @@ public struct WatchContract: Sendable {
     _ event: WatchHistory.Change, in history: WatchHistory
   ) -> Result<Int, Breach> {
     guard event.revision <= history.revision else { return .failure(.future) }
-    guard wants(event) else { return .failure(.unwanted) }
+    guard matchesFilter(event) else { return .failure(.unwanted) }
     guard event.revision >= from else { return .failure(.early) }
     if let next = next(in: history), history[next].revision == event.revision,
       history[next].key == event.key
     {
-      accept(event, at: next)
+      markDelivered(event, at: next)
       return .success(next)
     }
     return .failure(classifyUnexpected(event, in: history))
   }
 
-  private mutating func accept(_ event: WatchHistory.Change, at index: Int) {
+  private mutating func markDelivered(_ event: WatchHistory.Change, at index: Int) {
     position = index + 1
     told = event.revision
     lastEvent = event.revision
@@ -102,13 +102,13 @@ public struct WatchContract: Sendable {
     _ event: WatchHistory.Change, in history: WatchHistory
   ) -> Breach {
     guard let index = history.position(of: event) else {
-      if history.hasForgotten(event.revision) { return .again }
+      if history.mayHaveDiscarded(event.revision) { return .again }
       return event.revision < told ? .late : .unknown
     }
     if index < position { return skipped.contains(index) ? .late : .again }
     let missed = position
     skipped = missed..<index
-    accept(event, at: index)
+    markDelivered(event, at: index)
     return .gap(missed: missed)
   }
 

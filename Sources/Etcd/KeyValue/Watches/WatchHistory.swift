@@ -61,7 +61,7 @@ public struct WatchHistory: Sendable {
   }
 
   /// Returns whether changes at `revision` may have been discarded.
-  func hasForgotten(_ revision: Revision) -> Bool {
+  func mayHaveDiscarded(_ revision: Revision) -> Bool {
     start > 0 && changes.first.map { revision <= $0.revision } ?? true
   }
 }

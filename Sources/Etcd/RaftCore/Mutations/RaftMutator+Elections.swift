@@ -38,7 +38,7 @@ extension RaftMutator {
     }
     if has(.ignoreEarlierVote), message.term == raft.term { raft.vote = message.from }
     let ours = raft.log.last
-    switch accepts(EntryID(term: message.logTerm, index: message.index), over: ours) {
+    switch faultyUpToDateVerdict(EntryID(term: message.logTerm, index: message.index), over: ours) {
     case true?: (message.logTerm, message.index) = (ours.term, ours.index)
     case false?: (message.logTerm, message.index) = (0, 0)
     case nil: break
@@ -47,7 +47,7 @@ extension RaftMutator {
 
   /// Returns a mutant's decision on whether a candidate's log is up to date (Raft §5.4.1); nil if
   /// no mutation applies.
-  private func accepts(_ theirs: EntryID, over ours: EntryID) -> Bool? {
+  private func faultyUpToDateVerdict(_ theirs: EntryID, over ours: EntryID) -> Bool? {
     if has(.skipUpToDateCheck) { return true }
     if has(.compareIndexOnly) || has(.compareIndexFirst) && theirs.index != ours.index {
       return theirs.index >= ours.index
@@ -99,7 +99,7 @@ extension RaftMutator {
     for index in raft.messages.indices where raft.messages[index].entries.last?.id == last.id {
       raft.messages[index].entries.removeLast()
     }
-    func shorten(_ messages: inout [Message]) {
+    func lowerSelfAcks(_ messages: inout [Message]) {
       for index in messages.indices
       where messages[index].to == raft.id && messages[index].type == .appendResponse
         && messages[index].index == last.index
@@ -107,7 +107,7 @@ extension RaftMutator {
         messages[index].index = last.index - 1
       }
     }
-    shorten(&raft.messagesToSelf)
-    shorten(&raft.messagesAfterAppend)
+    lowerSelfAcks(&raft.messagesToSelf)
+    lowerSelfAcks(&raft.messagesAfterAppend)
   }
 }

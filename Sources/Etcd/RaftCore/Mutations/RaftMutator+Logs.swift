@@ -6,7 +6,7 @@ extension RaftMutator {
       message.logTerm = ours
     }
     guard has(.truncateOnMatch), message.term >= raft.term, raft.role != .leader,
-      message.index >= raft.log.committed, raft.log.matches(previous(of: message)),
+      message.index >= raft.log.committed, raft.log.matches(previousEntryID(of: message)),
       let first = message.entries.firstIndex(where: { $0.index > raft.log.committed })
     else { return }
     raft.log.append(message.entries[first...], &raft.journal)
@@ -15,7 +15,7 @@ extension RaftMutator {
   func mutateAppendOutcome(_ message: Message, _ raft: inout Raft) {
     let isTaken =
       raft.role == .follower && raft.term == message.term && message.index >= before.log.committed
-      && raft.log.matches(previous(of: message))
+      && raft.log.matches(previousEntryID(of: message))
     guard isTaken, !raft.journal.isFailed else { return }
     if has(.commitBeyondMatched) {
       raft.log.commit(to: min(message.commit, raft.log.lastIndex), &raft.journal)
@@ -28,7 +28,7 @@ extension RaftMutator {
     }
   }
 
-  private func previous(of message: Message) -> EntryID {
+  private func previousEntryID(of message: Message) -> EntryID {
     EntryID(term: message.logTerm, index: message.index)
   }
 
@@ -51,18 +51,18 @@ extension RaftMutator {
 extension NodeCore {
   /// Mutates the sync flag of `ready` and the storage acknowledgments that follow its write.
   /// `previous` is the hard state before it.
-  mutating func mutate(_ ready: inout Ready, after previous: HardState) {
+  mutating func mutateDurability(of ready: inout Ready, after previous: HardState) {
     let mutations = raft.options.mutations
     let isVote = ready.hardState.map { $0.vote != previous.vote || $0.term != previous.term }
     ready.mustSync =
       isVote == true && !mutations.contains(.voteWithoutSync)
       || !ready.entries.isEmpty && !mutations.contains(.entriesWithoutSync)
     if mutations.isDisjoint(with: [.storageAckByBatch, .storageAckOnlyWithEntries]) { return }
-    pending.stored = mutated(pending.stored, ready)
+    pending.stored = mutatedAck(pending.stored, ready)
     for index in ready.messages.indices where ready.messages[index].type == .storageAppend {
       ready.messages[index].responses = ready.messages[index].responses.compactMap { response in
         guard response.type == .storageAppendResponse else { return response }
-        guard let ack = mutated(StorageAck(response), ready) else { return nil }
+        guard let ack = mutatedAck(StorageAck(response), ready) else { return nil }
         var response = response
         (response.logTerm, response.index) = (ack.last.term, ack.last.index)
         return response
@@ -70,7 +70,7 @@ extension NodeCore {
     }
   }
 
-  private func mutated(_ ack: StorageAck?, _ ready: Ready) -> StorageAck? {
+  private func mutatedAck(_ ack: StorageAck?, _ ready: Ready) -> StorageAck? {
     let none = EntryID(term: 0, index: 0)
     guard var ack else { return nil }
     if raft.options.mutations.contains(.storageAckOnlyWithEntries), ready.entries.isEmpty {

@@ -9,17 +9,17 @@ extension RaftMutator {
       if hasAny(.ofQuorums), quorum.result(of: raft.votes) == .won { raft.conclude(.won) }
     }
     guard raft.role == .leader, let own = raft.members.progress.slot(of: raft.id) else {
-      return commit(&raft)
+      return commitByFaultyQuorum(&raft)
     }
     let isSingle = has(.singleVoterCommitsUnsynced) && raft.members.configuration.voters.isSingleton
     if isSingle || has(.leaderCountsUnsynced) {
       _ = raft.members.progress[own].update(to: raft.log.lastIndex)
     }
     if isSingle { _ = raft.commitByQuorum() }
-    commit(&raft)
+    commitByFaultyQuorum(&raft)
   }
 
-  private func commit(_ raft: inout Raft) {
+  private func commitByFaultyQuorum(_ raft: inout Raft) {
     guard raft.role == .leader, hasAny(.ofCommits) else { return }
     let index = FaultyQuorum(raft, half: .jointCommitsByHalf).committedIndex(raft)
     let term = has(.commitPriorTermByCount) ? raft.log.term(at: index) ?? 0 : raft.term
@@ -41,13 +41,13 @@ extension RaftMutator {
 /// A quorum calculation with the enabled mutations.
 private struct FaultyQuorum {
   /// One half of a joint configuration: the members that count, and how many of them are needed.
-  private struct Half {
+  private struct JointConfigHalf {
     var members: [MemberID]
     var needed: Int
   }
 
   private let mutations: CoreMutations
-  private let halves: [Half]
+  private let halves: [JointConfigHalf]
 
   /// If the mutation `onlyIncoming` is enabled, only the incoming voters count.
   init(_ raft: borrowing Raft, half onlyIncoming: CoreMutations) {
@@ -59,7 +59,7 @@ private struct FaultyQuorum {
     let (id, isLeader) = (raft.id, raft.role == .leader)
     self.mutations = mutations
     halves = sets.filter { !$0.isEmpty }.map { set in
-      var half = Half(members: set.members, needed: set.quorumSize)
+      var half = JointConfigHalf(members: set.members, needed: set.quorumSize)
       if mutations.contains(.halfIsQuorum) { half.needed = max(1, set.count / 2) }
       if mutations.contains(.countLearners) { half.members += configuration.learners.members }
       if mutations.contains(.countRemovedLeader), isLeader, !set.contains(id) {

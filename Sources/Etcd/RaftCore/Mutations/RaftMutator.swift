@@ -63,16 +63,16 @@ struct RaftMutator {
     mutateRoleChange(&raft)
     mutateConfChangeState(&raft)
     mutateInflights(&raft)
-    if has(.snapshotToInactive) { restoreActivity(but: sender, &raft) }
+    if has(.snapshotToInactive) { restoreRecentlyActive(except: sender, &raft) }
     applyFaultyQuorums(&raft)
     if raft.role == .leader {
-      if has(.readBeforeTermCommit) { serveEarlyReads(&raft) }
+      if has(.readBeforeTermCommit) { serveReadsBeforeTermCommit(&raft) }
       if has(.fullCommitInHeartbeats) { uncapHeartbeatCommits(&raft) }
     }
   }
 
   /// Starts the queued ReadIndex requests although the leader has not committed in its term.
-  private func serveEarlyReads(_ raft: inout Raft) {
+  private func serveReadsBeforeTermCommit(_ raft: inout Raft) {
     let early = raft.earlyReads
     raft.earlyReads.removeAll()
     for request in early { raft.serve(request) }
@@ -85,7 +85,7 @@ struct RaftMutator {
   }
 
   /// Undoes the `isRecentlyActive` flags that `mutateBeforeStep` set, except the sender's.
-  private func restoreActivity(but sender: MemberID, _ raft: inout Raft) {
+  private func restoreRecentlyActive(except sender: MemberID, _ raft: inout Raft) {
     for slot in raft.members.progress.slots {
       let member = raft.members.progress[slot].id
       guard member != sender, member != raft.id, let old = before.members.progress.slot(of: member)

@@ -58,7 +58,7 @@ struct NodeCore: Sendable {
     }
     if isAsync { addStorageMessages(to: &ready) } else { holdBack(ready) }
     accept(ready)
-    if hasMutations { mutate(&ready, after: previous) }
+    if hasMutations { mutateDurability(of: &ready, after: previous) }
     return true
   }
 

@@ -12,7 +12,7 @@ public struct MemberMutator: Sendable {
   /// The leader's latest heartbeat round, its true send time, and the total shift of the send times
   /// since then.
   private var round: (number: UInt32, sent: SimTime, moved: SimDuration) = (0, .zero, .zero)
-  private var snapshots = SnapshotMutator()
+  private var snapshots = SnapshotAndPublishMutator()
 
   public init() {}
 
@@ -27,7 +27,7 @@ public struct MemberMutator: Sendable {
 
   public mutating func mutateBeforeInput(_ member: inout Member, at now: SimTime) {
     let mutations = member.options.mutations
-    server.recordState(member)
+    server.recordStateBeforeInput(member)
     store = StoreMutator(member.store, &member.watches)
     waiting = (member.incomingStates + [member.durableState].compactMap(\.self)).map(\.applied)
     if mutations.contains(.sessionsEndByOwnClock) {
@@ -103,16 +103,16 @@ extension Member {
   ) {
     guard phase == .persisting, !ledAtReady else { return }
     let mutations = options.mutations
-    func isEarly(_ message: Message) -> Bool {
+    func isSentBeforeSync(_ message: Message) -> Bool {
       switch message.type {
       case .appendResponse: mutations.contains(.ackBeforeSync)
       case .voteResponse: mutations.contains(.voteBeforeSync)
       default: false
       }
     }
-    for message in ready.messagesAfterPersist where isEarly(message) {
+    for message in ready.messagesAfterPersist where isSentBeforeSync(message) {
       send(message, at: now, books: &books, output: &output)
     }
-    ready.messagesAfterPersist.removeAll(where: isEarly)
+    ready.messagesAfterPersist.removeAll(where: isSentBeforeSync)
   }
 }

@@ -15,7 +15,7 @@ struct ServerMutator: Sendable {
   /// The read responses that are being delayed until the next input.
   private var reads: [MemberOutput.ServedRead] = []
 
-  mutating func recordState(_ member: Member) {
+  mutating func recordStateBeforeInput(_ member: Member) {
     (revocations, snapshots) = (member.revokes.underway, member.snapshotsUnderway)
     let queue = member.applyQueue
     let isFull = queue.underway == member.options.applyStretch && queue.count > queue.underway
@@ -34,7 +34,9 @@ struct ServerMutator: Sendable {
     if mutations.contains(.stretchesSkip), let end = batchEnd, member.appliedIndex == end {
       member.appliedIndex = end + 1
     }
-    if mutations.contains(.promotesWhoLags) { promote(&member, at: now, &books, &output) }
+    if mutations.contains(.promotesWhoLags) {
+      promoteLaggingLearner(&member, at: now, &books, &output)
+    }
     if mutations.contains(.readsAreAskedTwice), member.reads.question == member.reads.firstQuestion
     {
       output.messages.removeAll { $0.message.type == .readIndex }
@@ -51,7 +53,7 @@ struct ServerMutator: Sendable {
   }
 
   /// Promotes a learner whose promotion was just rejected because its log is behind.
-  private func promote(
+  private func promoteLaggingLearner(
     _ member: inout Member, at now: SimTime, _ books: inout GroupBooks,
     _ output: inout MemberOutput
   ) {

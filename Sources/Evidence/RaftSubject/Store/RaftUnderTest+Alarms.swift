@@ -7,11 +7,11 @@ import SimKernel
 /// Alarms, quotas and coverage points.
 extension RaftUnderTest {
   /// Reports the alarms and lease checkpoints of an applied command, and records its coverage.
-  mutating func reportRuleChanges(
+  mutating func reportAlarmsAndCheckpoints(
     _ applied: MemberOutput.AppliedEntry, _ result: Store.ApplyResult, _ command: StoreCommand,
     _ io: inout NodeIO<RaftPayload>
   ) {
-    if let error = result.error { mark(error, &io) }
+    if let error = result.error { recordErrorCoverage(error, &io) }
     if result.isRefused, result.error == .noSpace || result.error == .corrupt {
       io.note(.refusedForAlarm(index: applied.index.rawValue))
     }
@@ -59,7 +59,7 @@ extension RaftUnderTest {
 
   /// Acts as the operator on each tick: after a NOSPACE alarm it compacts and defragments, and then
   /// it disarms all alarms.
-  mutating func clearAlarms(_ now: SimTime) {
+  mutating func stepAlarmRecovery(_ now: SimTime) {
     let alarms = member.store.alarms
     storeBooks.alarmed = alarms.isEmpty ? 0 : storeBooks.alarmed + 1
     if alarms.isEmpty { return }
@@ -85,7 +85,7 @@ extension RaftUnderTest {
 
   // MARK: Coverage
 
-  mutating func mark(_ error: EtcdError, _ io: inout NodeIO<RaftPayload>) {
+  mutating func recordErrorCoverage(_ error: EtcdError, _ io: inout NodeIO<RaftPayload>) {
     if let number = CoveragePoint.number(of: error) { recordCoverage(number, &io) }
   }
 

@@ -39,7 +39,7 @@ extension RaftUnderTest {
         in: applied.data, at: Member.mutationOffset, member.store.options)
       let answer = StoreAnswer(result, of: command)
       if result.isRefused || !storeBooks.refused.isEmpty { watchRefusals(applied, result, &io) }
-      reportRuleChanges(applied, result, command, &io)
+      reportAlarmsAndCheckpoints(applied, result, command, &io)
       io.note(.store(.applied(index: applied.index.rawValue, command, answer)))
     }
     for lease in output.unrevoked {
@@ -106,7 +106,7 @@ extension RaftUnderTest {
 
   /// The member looks after leases.
   mutating func revokeExpired(_ io: inout NodeIO<RaftPayload>) {
-    clearAlarms(io.now)
+    stepAlarmRecovery(io.now)
     guard let next = member.nextLeaseExpiry, next <= io.now else {
       if storeBooks.nextContent & 3 == 0, member.lessor.isPrimary, output.applied.isEmpty {
         io.note(.foundNoneExpired(index: member.appliedIndex.rawValue))
@@ -166,7 +166,7 @@ extension RaftUnderTest {
       let isRare = code == StoreWorkload.Code.rare.rawValue
       let command = isRare ? workload.rareCommand() : workload.command()
       if let error = RequestLimits().refusal(of: command, member.store.options) {
-        mark(error, &io)
+        recordErrorCoverage(error, &io)
         return io.reply(.custom(-Int64(error.rawValue)), to: request.id)
       }
       requests.add(request)
@@ -190,7 +190,7 @@ extension RaftUnderTest {
   private mutating func renew(_ lease: KeyLeaseID, _ io: inout NodeIO<RaftPayload>) -> Int64 {
     var ttl: Int64 = 0
     switch member.keepLeaseAlive(lease, at: io.now) {
-    case .refused(let error): mark(error, &io)
+    case .refused(let error): recordErrorCoverage(error, &io)
     case .revoking: io.mark(.renewalTooLate)
     case .renewed(let seconds):
       ttl = seconds
@@ -216,7 +216,7 @@ extension RaftUnderTest {
     var workload = StoreWorkload(argument, member.store)
     let read = workload.read()
     let found = member.store.range(read)
-    if case .failure(let error) = found { mark(error, &io) }
+    if case .failure(let error) = found { recordErrorCoverage(error, &io) }
     let answer = StoreAnswer(found)
     io.note(.store(.read(index: member.appliedIndex.rawValue, StoreQuery(read), answer)))
     io.reply(.custom(answer.digest), to: request.id)

@@ -41,8 +41,9 @@ extension StoreWorkload {
       }
   }
 
-  /// Replaces half of the store operations with lease operations in one trial of eight, sometimes
-  /// with low revocation limits, and with a mix that includes alarms in one trial of thirty-two.
+  /// In one trial of eight, replaces half of the store operations with lease operations, sometimes
+  /// with low revocation limits. In one trial of thirty-two, replaces them with a mix that includes
+  /// alarms.
   static func addBursts(to trial: inout Trial) {
     var draws = Draws(seed: trial.seed, .swarm, fnv1a("bursts"))
     let theme = draws.below(32)

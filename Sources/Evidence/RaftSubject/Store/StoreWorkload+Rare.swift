@@ -10,8 +10,8 @@ extension StoreWorkload {
     case 0, 1, 2:
       let left = Int64(draws.below(3))
       return .leaseCheckpoint([KeyLeaseCheckpoint(lease(), remainingTTL: left)])
-    case 3: return alarm(.noSpace)
-    case 4: return alarm(.corrupt)
+    case 3: return raiseAlarmCommand(.noSpace)
+    case 4: return raiseAlarmCommand(.corrupt)
     case 5, 6: return .put(PutRequest(KeyID(1_000_000 + UInt32(draws.below(3))), value))
     case 7: return .leaseGrant(newLease(), ttl: KeyLeaseTable.maximumTTL + 1)
     case 8: return .compact(Revision(store.revision.rawValue + 5))
@@ -30,7 +30,7 @@ extension StoreWorkload {
     }
   }
 
-  private mutating func alarm(_ kind: AlarmKind) -> Command {
+  private mutating func raiseAlarmCommand(_ kind: AlarmKind) -> Command {
     .alarm(AlarmRequest(StoreAlarm(member: 1 + draws.below(3), kind), isRaised: true))
   }
 }

@@ -5,7 +5,7 @@ import SimKernel
 
 /// A single watch between two clusters without network delay. The server responds at once, refuses
 /// every request, or falls silent.
-struct StreamTrial {
+struct WatchStreamTrial {
   /// The time at which a trial gives up and returns infinity.
   private static let end = SimTime.zero + .seconds(86_400)
 
@@ -25,18 +25,18 @@ struct StreamTrial {
       origin: ClusterID(0), importer: ClusterID(1), settings: settings, draws: draws)
     let cursor = catalogue.cursorKey(of: ClusterID(0))
     _ = store.apply([.put(cursor, MirrorCursor.watching(Revision(1)).value)])
-    step(.started(cursor: store.record(of: cursor), epoch: 1, isSettled: true))
+    stepMirror(.started(cursor: store.record(of: cursor), epoch: 1, isSettled: true))
   }
 
   /// Refuses `count` connections in a row, and returns the backoff after each, in seconds.
-  mutating func backoffs(_ count: Int) -> [Double] {
+  mutating func backoffSeconds(overRefusals count: Int) -> [Double] {
     var backoffs: [Double] = []
     while backoffs.count < count {
       guard now < Self.end else { return Array(repeating: .infinity, count: count) }
       if let request = requests.popLast() {
-        step(.message(.closed(request.stream, .refused)))
+        stepMirror(.message(.closed(request.stream, .refused)))
       } else {
-        wake()
+        advanceToNextWake()
       }
       for case .backingOff(let end) in observations { backoffs.append(seconds(end - now)) }
       observations.removeAll()
@@ -47,12 +47,12 @@ struct StreamTrial {
   /// Returns the backoff in seconds after a watch that followed `count` refusals and ran for
   /// `span`.
   mutating func backoff(afterRefusals count: Int, thenWatchingFor span: SimDuration) -> Double {
-    _ = backoffs(count)
-    while requests.isEmpty, now < Self.end { wake() }
+    _ = backoffSeconds(overRefusals: count)
+    while requests.isEmpty, now < Self.end { advanceToNextWake() }
     guard let stream = requests.popLast()?.stream else { return .infinity }
-    step(.message(.opened(stream, at: Revision(1))))
+    stepMirror(.message(.opened(stream, at: Revision(1))))
     now = now + span
-    step(.message(.closed(stream, .refused)))
+    stepMirror(.message(.closed(stream, .refused)))
     for case .backingOff(let end) in observations { return seconds(end - now) }
     return .infinity
   }
@@ -64,12 +64,12 @@ struct StreamTrial {
       guard now < Self.end else { return .infinity }
       guard now <= end, let request = requests.popLast() else {
         requests.removeAll()
-        wake()
+        advanceToNextWake()
         continue
       }
       switch request {
-      case .open(let stream, _): step(.message(.opened(stream, at: Revision(1))))
-      case .ping(let stream): step(.message(.pong(stream)))
+      case .open(let stream, _): stepMirror(.message(.opened(stream, at: Revision(1))))
+      case .ping(let stream): stepMirror(.message(.pong(stream)))
       default: break
       }
     }
@@ -108,13 +108,13 @@ struct StreamTrial {
     return .infinity
   }
 
-  private mutating func wake() {
+  private mutating func advanceToNextWake() {
     now = max(now, wakes.min() ?? Self.end)
     wakes.removeAll { $0 <= now }
-    step(.wake)
+    stepMirror(.wake)
   }
 
-  private mutating func step(_ input: PeerMirror.Input) {
+  private mutating func stepMirror(_ input: PeerMirror.Input) {
     var effects: [AgentEffect] = []
     mirror.step(input, local: store, catalogue: catalogue, now: now, into: &effects)
     for effect in effects {

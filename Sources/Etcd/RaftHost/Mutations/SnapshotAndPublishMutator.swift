@@ -3,7 +3,7 @@ import SimKernel
 
 /// Injects the bugs that lose a second concurrent snapshot, the leases restored from a snapshot, or
 /// the retry of publishing a member's attributes.
-struct SnapshotMutator: Sendable {
+struct SnapshotAndPublishMutator: Sendable {
   /// Whether the member has installed a snapshot since it last became the primary lessor.
   private var isRestored = false
   private var wasPrimary = false
@@ -12,7 +12,7 @@ struct SnapshotMutator: Sendable {
     _ member: inout Member, didInstallSnapshot: Bool, at now: SimTime, output: inout MemberOutput
   ) {
     let mutations = member.options.mutations
-    if mutations.contains(.oneSnapshotAtATime) { keepOneSnapshot(of: member, &output) }
+    if mutations.contains(.oneSnapshotAtATime) { dropConcurrentSnapshots(of: member, &output) }
     if mutations.contains(.publishesOnce), member.publishAgainAt > now {
       member.publishAgainAt = .distantFuture
     }
@@ -29,7 +29,7 @@ struct SnapshotMutator: Sendable {
   }
 
   /// Drops outgoing snapshots so that at most one is in flight. Raft still treats them as sent.
-  private func keepOneSnapshot(of member: Member, _ output: inout MemberOutput) {
+  private func dropConcurrentSnapshots(of member: Member, _ output: inout MemberOutput) {
     let new = output.messages.count { $0.state != nil }
     var allowed = member.snapshotsUnderway > new ? 0 : 1
     output.messages.removeAll { outgoing in

@@ -4,8 +4,8 @@ import HostileWorld
 import SimKernel
 
 /// Checks that calls between clusters keep their rate limit (F20) and have unique IDs (K7).
-struct CallChecker: Sendable {
-  /// Nil without a rate limit.
+struct RemoteCallChecker: Sendable {
+  /// The check of the outgoing call rate; nil without a rate limit.
   private var rate: CallRateContract?
   /// The first calls of each incarnation of the other clusters.
   private var received: [(caller: NodeID, write: RemoteWrite)] = []

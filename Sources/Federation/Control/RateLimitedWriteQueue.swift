@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 /// The queue in which the transactions of all of a hub's controllers wait for its write rate limit.
-struct Outbox: Sendable {
+struct RateLimitedWriteQueue: Sendable {
   private var bucket: TokenBucket?
   private var waiting: ContiguousArray<(token: CommitToken, mutations: [Mutation])> = []
   /// The index of the first transaction in `waiting` that has not been released.
@@ -18,7 +18,7 @@ struct Outbox: Sendable {
 
   /// Removes and returns the next transaction if the limit allows it. Each mutation costs one
   /// token.
-  mutating func next(at now: SimTime) -> (token: CommitToken, mutations: [Mutation])? {
+  mutating func dequeueIfAllowed(at now: SimTime) -> (token: CommitToken, mutations: [Mutation])? {
     guard head < waiting.count, bucket.map({ $0.nextToken <= now }) ?? true else { return nil }
     let first = waiting[head]
     bucket?.take(first.mutations.count, at: now)
@@ -31,7 +31,8 @@ struct Outbox: Sendable {
     return first
   }
 
-  /// The earliest time at which `next` returns a transaction; the distant future if none is queued.
+  /// The earliest time at which `dequeueIfAllowed` returns a transaction; the distant future if
+  /// none is queued.
   var nextReleaseTime: SimTime {
     head < waiting.count ? bucket?.nextToken ?? .zero : .distantFuture
   }

@@ -3,7 +3,7 @@ import SimKernel
 /// The schedule of the deletions that follow a compaction: batches of 1,000 versions, each with its
 /// own commit and a pause after it (etcd mvcc/kvstore_compaction.go). No entry is applied during a
 /// batch.
-struct CompactionRun: Sendable {
+struct CompactionBatchSchedule: Sendable {
   static let batch = 1_000
   static let defaultPause = SimDuration.milliseconds(10)
 
@@ -21,7 +21,7 @@ struct CompactionRun: Sendable {
   }
 
   /// Returns the end of the batch that is running at `now`; nil during a pause or after the last.
-  func end(at now: SimTime) -> SimTime? {
+  func endOfRunningBatch(at now: SimTime) -> SimTime? {
     let cycle = commit + pause
     let (number, rest) = (now - began).nanoseconds.quotientAndRemainder(
       dividingBy: cycle.nanoseconds)
