@@ -18,11 +18,11 @@ final class ReferenceTests: XCTestCase {
       entry.name.hasPrefix("faults.") || entry.name.hasPrefix("steps.")
     }
     let pages: [(file: String, title: String, body: String)] = [
-      ("keys", "Scenario keys", Self.keysNote + keys(Reference.keys.filter { !isFault($0) })),
-      ("faults", "Faults and operator steps", keys(Reference.keys.filter(isFault))),
-      ("metrics", "Metrics", table(Reference.metrics, "Metric", ["Type", "Labels"])),
-      ("diagnostics", "Diagnostics", table(Reference.diagnostics, "Code", ["Severity"])),
-      ("invariants", "Invariants", table(Reference.invariants, "Name", ["Title", "Class"])),
+      ("keys", "Scenario keys", Self.keysNote + keys(ReferenceManual.keys.filter { !isFault($0) })),
+      ("faults", "Faults and operator steps", keys(ReferenceManual.keys.filter(isFault))),
+      ("metrics", "Metrics", table(ReferenceManual.metrics, "Metric", ["Type", "Labels"])),
+      ("diagnostics", "Diagnostics", table(ReferenceManual.diagnostics, "Code", ["Severity"])),
+      ("invariants", "Invariants", table(ReferenceManual.invariants, "Name", ["Title", "Class"])),
       ("commands", "Commands", commands), ("limits", "Input limits", limits),
     ]
     for (file, title, body) in pages {
@@ -36,10 +36,10 @@ final class ReferenceTests: XCTestCase {
   }
 
   func testEveryEntryIsFoundUnderEachOfItsNames() {
-    for entry in Reference.all {
+    for entry in ReferenceManual.all {
       XCTAssertFalse(entry.summary.isEmpty, entry.name)
       for name in [entry.name] + entry.aliases.filter({ $0.contains(".") }) {
-        XCTAssertTrue(Reference.entries(named: name).contains { $0.name == entry.name }, name)
+        XCTAssertTrue(ReferenceManual.entries(named: name).contains { $0.name == entry.name }, name)
       }
     }
   }
@@ -82,7 +82,7 @@ final class ReferenceTests: XCTestCase {
     }
     return names.map { name in
       let own = entries.filter { $0.kind == .key && $0.name != "scenario" && parent($0) == name }
-      let head = Reference.keys.last { $0.name == name }
+      let head = ReferenceManual.keys.last { $0.name == name }
       let summary = head.map {
         [$0[fact: "Use"].isEmpty ? "" : "`\($0[fact: "Use"])`:", $0.summary]
       }

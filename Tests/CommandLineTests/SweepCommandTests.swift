@@ -49,7 +49,7 @@ final class SweepCommandTests: XCTestCase {
       }
       XCTAssertLessThan(rounds, 9)
       for (seed, limit) in limits.enumerated() {
-        guard case .upTo(let found)? = search.limit(under: UInt64(seed)) else {
+        guard case .upTo(let found)? = search.limit(forSeed: UInt64(seed)) else {
           return XCTFail("\(limit)")
         }
         XCTAssertTrue(found <= limit && limit * 97 / 100 <= found, "\(found) for \(limit)")

@@ -8,7 +8,7 @@ final class FirstLineTests: XCTestCase {
 
   private func line(_ history: [Call], line: UInt = #line) throws -> String {
     let check = checkLinearizable(history, model: KeyedRegisters())
-    return Judge.sentence(try XCTUnwrap(check.verdict.violation, line: line), history)
+    return Judge.explainViolation(try XCTUnwrap(check.verdict.violation, line: line), history)
   }
 
   private func put(_ value: Int64, _ span: ClosedRange<Int64>) -> Call {
@@ -89,7 +89,7 @@ final class FirstLineTests: XCTestCase {
       calledAt: .zero)
     refused.ending = .refused(at: .zero)
     XCTAssertEqual(
-      Judge.sentence(try XCTUnwrap(violation), history, records: [refused]),
+      Judge.explainViolation(try XCTUnwrap(violation), history, records: [refused]),
       "client 2 read 9 from k1, although 'put k1 9' from client 0 was rejected")
   }
 }

@@ -9,7 +9,7 @@ final class GreedyLinearizerTests: XCTestCase {
       let history = (0..<6).map { call(of: $0, &draws) }
       let isSound = checkLinearizable(history, model: KeyedRegisters()).isSound
       if isSound { linearizable += 1 }
-      guard GreedyLinearizer.findsOrder(history, budget: 1_000) else { continue }
+      guard GreedyLinearizer.findsLinearization(history, budget: 1_000) else { continue }
       explained += 1
       XCTAssertTrue(isSound, "seed \(seed)")
     }

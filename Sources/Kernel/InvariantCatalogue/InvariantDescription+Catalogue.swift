@@ -3,17 +3,17 @@ extension InvariantDescription {
   public static let all: [InvariantDescription] = (raft + storeAndFederation).flatMap(\.self)
 
   private static let storeAndFederation: [[InvariantDescription]] = [
-    entry(
+    descriptions(
       "M1", title: "Responses match the reference store",
       "Every key-value request returns the same response as a single-node reference store, "
         + "including revision numbers.",
       kind: .client),
-    entry(
+    descriptions(
       "M2", title: "Replicas match the reference store",
       "At each log index, every replica has the same keys, values and revision as a single-node "
         + "reference store, and retains no versions that compaction should have removed.",
       kind: .client),
-    entry(
+    descriptions(
       "lease.never-early", title: "Lease expiry",
       "A lease never expires before its TTL has passed.",
       variants: (
@@ -22,29 +22,29 @@ extension InvariantDescription {
           + "renewed. Once it has expired, the leader revokes it promptly and does not renew it."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "watch.ordered", title: "Ordered watch events",
       "A watch delivers events in revision order.",
       variants: (
         "W1", "A watch delivers events in revision order, and none from before its start revision."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "watch.unique", title: "Unique watch events",
       "A watch never delivers the same event twice.",
       alias: "W2",
       kind: .client),
-    entry(
+    descriptions(
       "watch.atomic", title: "Atomic watch events",
       "A watch delivers all events of one revision together.",
       alias: "W3",
       kind: .client),
-    entry(
+    descriptions(
       "federation.isolation", title: "Isolation between clusters",
       "A cluster never receives an object, or the name of an object, that is not shared with it.",
       variants: ("F9", "A cluster never receives or stores an object that is not shared with it."),
       by: .both),
-    entry(
+    descriptions(
       "federation.placed", title: "Placement on eligible clusters",
       "A hub creates Work objects only for member clusters that `placement` and `share` allow.",
       variants: (
@@ -53,7 +53,7 @@ extension InvariantDescription {
           + "policies allow."
       ),
       by: .run),
-    entry(
+    descriptions(
       "federation.fenced", title: "Fencing",
       "With `fenceAfter`, a member cluster never keeps running a workload after another cluster "
         + "has taken it over.",
@@ -64,7 +64,7 @@ extension InvariantDescription {
           + "removed from it."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.ordered", title: "Copies never go backward",
       "A cluster's copy of an object never reverts to an older version, and never reappears after "
         + "its deletion.",
@@ -79,7 +79,7 @@ extension InvariantDescription {
           + "the object was deleted or moved."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.converged", title: "Convergence",
       "After writes and faults have ended, every cluster has the latest version of the objects "
         + "that it should have, within the time that the replication strategy needs.",
@@ -89,7 +89,7 @@ extension InvariantDescription {
           + "that it should have, and no others."
       ),
       kind: .liveness, by: .both),
-    entry(
+    descriptions(
       "federation.agreed", title: "Consistent service imports",
       "Clusters that have received the same ServiceExports derive the same ServiceImport from "
         + "them.",
@@ -99,7 +99,7 @@ extension InvariantDescription {
           + "regardless of the order of arrival."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.kept", title: "Safe moves between clusters",
       "A hub removes an object from a member cluster only after it has assigned the object to "
         + "another one.",
@@ -109,7 +109,7 @@ extension InvariantDescription {
           + "another one has a copy."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.copied", title: "Only the federation writes copies",
       "Only the federation's controllers write a cluster's copies of remote objects, except for "
         + "the scenario's manual edits.",
@@ -117,7 +117,7 @@ extension InvariantDescription {
         "F10", "Every value in a copy of an object was written by the cluster that owns the object."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.deleted", title: "Foreground deletion",
       "With `foreground` deletion, every deletion completes once all clusters are reachable again.",
       variants: (
@@ -126,7 +126,7 @@ extension InvariantDescription {
           + "every deletion eventually completes."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.withinRate", title: "Rate limits",
       "Requests from one cluster to another never exceed the rate limit in `controllers.calls`.",
       variants: (
@@ -134,7 +134,7 @@ extension InvariantDescription {
         "Requests from one cluster to another never exceed the rate limit, in any time window."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.withdrawn", title: "Service lookups follow cluster health",
       "With `withdraw`, service lookups omit the clusters that are down, and no others.",
       variants: (
@@ -146,7 +146,7 @@ extension InvariantDescription {
         "After faults have ended, service lookups return every cluster that provides the service."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.reflected", title: "Accurate replication cursors",
       "A cluster's copies include every change up to the source revision that it has recorded as "
         + "replicated (its cursor), even after a crash.",
@@ -157,12 +157,12 @@ extension InvariantDescription {
           + "Violations are reported as F21 or federation.reflected."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.admitted", title: "Staleness is never under-reported",
       "A cluster's copies are never staler than the cluster reports them to be.",
       alias: "F8",
       by: .both),
-    entry(
+    descriptions(
       "federation.spared", title: "Deletions remove nothing else",
       "A cluster never deletes its copy of an object that still exists and is placed there, or a "
         + "copy that the `orphan` policy should keep.",
@@ -172,19 +172,19 @@ extension InvariantDescription {
           + "copy that the orphan policy should keep."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.merged", title: "Order-independent merges",
       "Merging concurrent updates gives the same result in any order, and merging an update again "
         + "changes nothing.",
       alias: "F18",
       by: .run),
-    entry(
+    descriptions(
       "F3", title: "No silently lost updates",
       "An acknowledged update is included in the object's final version, or its writer is notified "
         + "of the conflict. A scenario run does not fail if this is violated; it counts the lost "
         + "updates in a metric.",
       by: .counted),
-    entry(
+    descriptions(
       "federation.reported", title: "Accurate object status",
       "An object's status on the hub never refers to a future version, and eventually refers to "
         + "the latest one.",
@@ -194,7 +194,7 @@ extension InvariantDescription {
           + "clusters have applied, and eventually refers to the latest one."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.complete", title: "Complete placement",
       "After writes and faults have ended, each object is placed on as many member clusters as its "
         + "placement policy requires.",
@@ -205,47 +205,47 @@ extension InvariantDescription {
           + "if others can take over."
       ),
       by: .both),
-    entry(
+    descriptions(
       "federation.settled", title: "An idle hub stops writing",
       "A hub stops writing once the actual state matches the desired state.",
       alias: "K4",
       by: .both),
-    entry(
+    descriptions(
       "K5", title: "Rollout waves",
       "A rollout updates no more member clusters at a time than its wave size, and waits for the "
         + "soak time between waves."
     ),
-    entry(
+    descriptions(
       "K6", title: "Eviction of unreachable clusters",
       "A hub evicts a member cluster that stays unreachable, never evicts a healthy one, and "
         + "places no new objects on an evicted one."
     ),
-    entry(
+    descriptions(
       "K7", title: "Unique request IDs between clusters",
       "A cluster never uses the same ID for two different requests to another cluster, even after "
         + "a restart."
     ),
-    entry(
+    descriptions(
       "L8", title: "Timely replication under light loss",
       "When the only fault is an occasional lost message, lost messages are resent on time and "
         + "every change is replicated within a bounded delay.",
       kind: .liveness),
-    entry(
+    descriptions(
       "network.accounted", title: "Traffic accounting",
       "The cross-region traffic counted by purpose adds up to the total traffic on cross-region "
         + "links.",
       alias: "F19",
       by: .run),
-    entry(
+    descriptions(
       "F17", title: "Name lookups terminate",
       "Every lookup of a service name terminates. A scenario whose names form a loop is rejected.",
       by: .reading),
-    entry(
+    descriptions(
       "watch.complete", title: "No missed watch events",
       "A watch delivers every event in its key range, even across reconnects.",
       variants: ("W4", "A watch delivers every event in its key range, without gaps."),
       kind: .client),
-    entry(
+    descriptions(
       "watch.resumable", title: "Resumable watches",
       "A watch is never rejected as compacted if its start revision is still available.",
       variants: (
@@ -254,19 +254,19 @@ extension InvariantDescription {
           + "compacted. The revision that it is told to resume from skips no available history."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "watch.bookmark", title: "Accurate progress notifications",
       "A watch sends a progress notification only after all events up to that revision.",
       alias: "W6",
       kind: .client),
-    entry(
+    descriptions(
       "watch.filtered", title: "Watch filters",
       "A watch delivers no events outside its key range.",
       variants: (
         "W7", "A watch delivers only events that match its key range and event type filters."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "watch.content", title: "Correct watch event contents",
       "A watch event contains the value that was written, and shows correctly whether the key was "
         + "created.",
@@ -281,7 +281,7 @@ extension InvariantDescription {
           + "previous value."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "watch.not-from-the-future", title: "No watch events from the future",
       "A watch never delivers an event or a progress notification for a revision that no member "
         + "has applied.",
@@ -291,13 +291,13 @@ extension InvariantDescription {
           + "exist yet."
       ),
       kind: .client),
-    entry(
+    descriptions(
       "client.session", title: "Session consistency",
       "A client with a session never reads data older than it has already seen, unless it is "
         + "configured to accept such reads.",
       variants: ("F5", "A client with a session never reads data older than it has already seen."),
       by: .run),
-    entry(
+    descriptions(
       "client.linearizable-read", title: "Linearizable reads",
       "Within one cluster, a linearizable read reflects every write that was acknowledged before "
         + "the read began.",

@@ -5,7 +5,7 @@ public struct InvariantDescription: Sendable {
   public enum Kind: String, Sendable { case safety, client, liveness }
 
   /// The commands that check an invariant, as `fedsim list promises` prints them.
-  public enum Watcher: String, Sendable {
+  public enum CheckingCommands: String, Sendable {
     case check, run
     case both = "check --federation, run"
     case counted = "run, as a metric"
@@ -15,10 +15,11 @@ public struct InvariantDescription: Sendable {
   public let name: String
   /// A short noun phrase, shared by all names of the invariant.
   public let title: String
-  /// The exact condition. A run may check less than a trial, so each name has its own statement.
+  /// The condition that must hold. It can differ between the names of one invariant, because
+  /// scenario runs may check less than randomized trials.
   public let meaning: String
   public let kind: Kind
-  public let watcher: Watcher
+  public let watcher: CheckingCommands
 
   /// Returns the invariant called `name`; nil if there is none.
   public static func named(_ name: String) -> InvariantDescription? {
@@ -27,10 +28,10 @@ public struct InvariantDescription: Sendable {
 
   /// Returns one invariant under all its names. `alias` has the same statement as `name`; each of
   /// `variants` has its own.
-  static func entry(
+  static func descriptions(
     _ name: String, title: String, _ meaning: String, alias: String? = nil,
     variants: (name: String, meaning: String)..., kind: Kind = .safety,
-    by watcher: Watcher = .check
+    by watcher: CheckingCommands = .check
   ) -> [InvariantDescription] {
     var names: [(name: String, meaning: String)] = [(name, meaning)] + variants
     if let alias { names.insert((alias, meaning), at: 1) }

@@ -22,7 +22,7 @@ package final class RunCache: Sendable {
   }
 
   /// Returns a digest of every input of a run's result except the seed: the simulator's version,
-  /// the resolved scenario, and the windows for which expectations make the run record metrics.
+  /// the resolved scenario, and the time windows in which metrics are recorded.
   package static func key(of plan: Plan) -> String {
     var inputs = plan
     // Reports take these from the scenario and not from the run.

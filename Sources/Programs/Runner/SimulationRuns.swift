@@ -53,19 +53,21 @@ package struct SimulationRuns: Sendable {
       isLast: { number, result in isLast(plans[runs[number].scenario], result) },
       cancel: { number in controls[number].stop() })
     let totalNanoseconds = runs.reduce(0.0) { $0 + Double(plans[$1.scenario].duration.nanoseconds) }
-    func simulated(_ state: ProgressState) -> ProgressState {
+    func withSimulatedTimeProgress(_ state: ProgressState) -> ProgressState {
       let reached = controls.reduce(0.0) { $0 + Double($1.simulatedNanoseconds) }
       return ProgressState(
         finished: state.finished, total: state.total,
         share: totalNanoseconds > 0 ? min(reached / totalNanoseconds, 1) : 0,
         events: controls.reduce(0) { $0 &+ $1.events })
     }
-    let (values, isStopped) = try pool.run(threads: threads) { observe(simulated($0), $1) }
+    let (values, isStopped) = try pool.run(threads: threads) {
+      observe(withSimulatedTimeProgress($0), $1)
+    }
     var found: [[SeedResult]] = plans.map { _ in [] }
     for case (let run, let result?) in zip(runs, values)
     where result.isComplete || result.events > 0 {
       found[run.scenario].append(result)
     }
-    return (found, simulated(pool.progress), isStopped)
+    return (found, withSimulatedTimeProgress(pool.progress), isStopped)
   }
 }

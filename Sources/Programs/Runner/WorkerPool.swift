@@ -34,13 +34,13 @@ package final class WorkerPool<Value: Sendable>: Sendable {
     threads: Int, observe: ProgressObserver
   ) throws(SimulatorBug) -> (values: [Value?], isStopped: Bool) {
     let start = DispatchTime.now()
-    let group = begin(threads: threads)
+    let group = startThreads(count: threads)
     var isStopped = false
     repeat {
       let elapsed = Double(DispatchTime.now().uptimeNanoseconds - start.uptimeNanoseconds) / 1e9
       if !observe(progress, elapsed), !isStopped {
         isStopped = true
-        dropTasks(from: 0)
+        cancelTasks(from: 0)
       }
     } while group.wait(timeout: .now() + .milliseconds(50)) == .timedOut
     let wanted = isStopped ? count : end.load(ordering: .acquiring)
@@ -56,12 +56,12 @@ package final class WorkerPool<Value: Sendable>: Sendable {
       finished: done, total: count, share: Double(done) / Double(max(1, count)), events: 0)
   }
 
-  private func begin(threads: Int) -> DispatchGroup {
+  private func startThreads(count threads: Int) -> DispatchGroup {
     let group = DispatchGroup()
     for number in 0..<min(threads, count) {
       group.enter()
       let thread = Thread {
-        self.doTasks()
+        self.runPendingTasks()
         group.leave()
       }
       thread.name = "worker \(number)"
@@ -71,7 +71,7 @@ package final class WorkerPool<Value: Sendable>: Sendable {
     return group
   }
 
-  private func doTasks() {
+  private func runPendingTasks() {
     while true {
       let number = next.wrappingAdd(1, ordering: .relaxed).oldValue
       guard number < end.load(ordering: .acquiring) else { return }
@@ -85,11 +85,11 @@ package final class WorkerPool<Value: Sendable>: Sendable {
       }
       results.withLock { $0[number] = result }
       finished.wrappingAdd(1, ordering: .relaxed)
-      if endsWork { dropTasks(from: number + 1) }
+      if endsWork { cancelTasks(from: number + 1) }
     }
   }
 
-  private func dropTasks(from number: Int) {
+  private func cancelTasks(from number: Int) {
     _ = end.min(number, ordering: .acquiringAndReleasing)
     for number in min(number, count)..<count { cancel(number) }
   }

@@ -10,15 +10,15 @@ extension WorkerPool {
   ) throws(CommandFailure) -> (values: [Value?], isInterrupted: Bool) {
     var meter = ProgressMeter(label: label, noun: "runs", in: context)
     context.interrupt.listen()
-    func scaled(_ state: ProgressState) -> ProgressState {
+    func progressInRuns(_ state: ProgressState) -> ProgressState {
       var state = state
       if let runs { (state.finished, state.total) = (Int(state.share * Double(runs)), runs) }
       return state
     }
     let values = try run(threads: threads, in: context) { state, elapsed in
-      meter.update(scaled(state), elapsed: elapsed)
+      meter.update(progressInRuns(state), elapsed: elapsed)
     }.values
-    let state = scaled(progress)
+    let state = progressInRuns(progress)
     context.printProgress(meter.end(state))
     let isInterrupted = values.contains { $0 == nil }
     if isInterrupted {

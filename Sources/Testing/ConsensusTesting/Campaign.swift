@@ -95,7 +95,7 @@ struct Campaign {
     if isUntested { throw UntestedSubject(site: site, summary: summary) }
     // By default everything is asked for that a subject can show.
     let asked = configuration.checks == .all ? [] : configuration.checks.subtracting(.conduct)
-    if summary.runs > 0, let gaps = summary.gaps(in: asked) {
+    if summary.runs > 0, let gaps = summary.uncheckedDescription(of: asked) {
       Surroundings.announce("\(site.key): \(gaps)")
     }
   }
@@ -115,14 +115,14 @@ struct Campaign {
   }
 
   private mutating func run(seed: UInt64, repeats: Bool) throws {
-    let runs = try guarded.run([seed], onto: surroundings.tape(), draw: draw())
+    let runs = try guarded.run([seed], tracingTo: surroundings.tape(), draw: draw())
     try settle(runs[0], file: nil, repeats: repeats)
   }
 
   /// Runs the trial of a fixture; throws if it fails.
   mutating func replay(_ trial: Trial, file: String, repeats: Bool) throws {
     if surroundings.announces { Surroundings.announce("\(site.key): \(file)") }
-    let runs = try guarded.run([trial.seed], onto: surroundings.tape()) { _ in trial }
+    let runs = try guarded.run([trial.seed], tracingTo: surroundings.tape()) { _ in trial }
     try settle(runs[0], file: file, repeats: repeats)
   }
 
@@ -147,7 +147,7 @@ struct Campaign {
     guard repeats, run.trap == nil, configuration.checks.contains(.deterministic) else { return }
     let again = try guarded.run([run.seed]) { _ in run.trial }[0]
     if again.result.digest != result.digest {
-      throw counterexample(Divergence.unexplained, again, file)
+      throw counterexample(NondeterminismFinder.unexplained, again, file)
     }
   }
 }
@@ -164,7 +164,7 @@ extension Campaign {
     Surroundings.announce(
       "\(site.key): \(file ?? "seed \(run.seed)") fails: \(FailureReport(first).headline)")
     let investigation = FailureInvestigation(first, after: run, guarded, configuration)
-    investigation.explain(shrinking: file == nil && surroundings.shrinks)
+    investigation.traceFailure(shrinking: file == nil && surroundings.shrinks)
     let kept = file ?? save(investigation.example) ?? first.fixture
     if let old = first.fixture, old != kept { store?.remove(old) }
     surroundings.keep(investigation.example.result.trace)

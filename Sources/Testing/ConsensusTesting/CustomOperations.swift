@@ -41,8 +41,8 @@ public func linearizable<M: Model>(
   }
 }
 
-/// Collects the calls of one run that a model has checked, since a `historyCheck` cannot return
-/// them.
+/// Collects the IDs of the requests in one run that were checked for linearizability, since a
+/// `historyCheck` cannot return them.
 final class ModelCheckedCalls: @unchecked Sendable {
   static var current: ModelCheckedCalls? { local.get() }
   private static let local = TaskLocal<ModelCheckedCalls?>(wrappedValue: nil)
@@ -51,8 +51,9 @@ final class ModelCheckedCalls: @unchecked Sendable {
 
   func add(_ checked: [RequestID]) { calls = (calls ?? []).union(checked) }
 
-  /// Runs `judge`, and returns its result and the calls that it checked; nil if it used no model.
-  static func during(_ judge: () -> RunResult) -> (RunResult, Set<RequestID>?) {
+  /// Runs the history check `judge`. Returns its result and the IDs of the requests that it checked
+  /// against a model, which are nil if it used no model.
+  static func collecting(during judge: () -> RunResult) -> (RunResult, Set<RequestID>?) {
     let modelled = ModelCheckedCalls()
     return (local.withValue(modelled, operation: judge), modelled.calls)
   }

@@ -4,7 +4,9 @@ extension DefaultTrialSource {
   /// Returns a fault plan of crashes and power failures only, and may slow the trial's disk. Few
   /// other faults expose a node that acknowledges unsynced data. Crashes are cheap to simulate, so
   /// the plan has up to three times `maximumFaults`.
-  static func outages(_ configuration: SimulationConfiguration, _ trial: inout Trial) -> [Fault] {
+  static func crashOnlyFaults(_ configuration: SimulationConfiguration, _ trial: inout Trial)
+    -> [Fault]
+  {
     var draws = Draws(seed: trial.seed, .swarm, 2)
     if draws.isOne(in: 2) {
       // A slow sync widens the window in which a crash loses data.
@@ -17,7 +19,7 @@ extension DefaultTrialSource {
     var outages = CrashPlanBuilder(trial, configuration, seed: draws.draw(0))
     if draws.isOne(in: 3) {
       let elections = max(1, count / 4)
-      for election in 1...elections { outages.addElection(election, of: elections) }
+      for election in 1...elections { outages.addCrashAtElection(election, of: elections) }
     } else {
       for number in 0..<count { outages.addCrash(number, of: count) }
     }
@@ -44,15 +46,15 @@ private struct CrashPlanBuilder {
 
   private mutating func randomMember() -> NodeID { NodeID(Int(draws.below(UInt64(trial.members)))) }
 
-  private mutating func randomStart(_ number: Int, of count: Int) -> FaultStart {
+  private mutating func randomStart(inSlot number: Int, of count: Int) -> FaultStart {
     let slot = max(1, trial.duration.nanoseconds / Int64(count))
     return .at(SimTime(nanoseconds: slot * Int64(number) + Int64(draws.below(UInt64(slot)))))
   }
 
-  /// Adds a power failure of all nodes at the moment of the `election`th election, and a joint
-  /// restart. A minority then crashes again and misses the election, so a node that forgot its vote
-  /// votes twice.
-  mutating func addElection(_ election: Int, of count: Int) {
+  /// Adds a power failure of all nodes at the moment of the `election`th election, and restarts
+  /// them together. A minority then crashes again and misses the election, so a node that forgot
+  /// its vote votes twice.
+  mutating func addCrashAtElection(_ election: Int, of count: Int) {
     let away = draws.duration(of: timescale, perMille: 10_000...20_000)
     let pause = draws.duration(of: timescale, perMille: 50...500)
     let crash = nextID
@@ -69,12 +71,12 @@ private struct CrashPlanBuilder {
     }
     // Protocols that report no leader never trigger the faults above.
     faults.append(
-      .crash(id: nextID, .all, at: randomStart(election - 1, of: count), downtime: pause))
+      .crash(id: nextID, .all, at: randomStart(inSlot: election - 1, of: count), downtime: pause))
   }
 
   /// Adds a power failure of all nodes, the leader or one node, between events or inside a handler.
   mutating func addCrash(_ number: Int, of count: Int) {
-    let start = randomStart(number, of: count)
+    let start = randomStart(inSlot: number, of: count)
     let isBrief = draws.isOne(in: 2)
     let downtime = draws.duration(of: timescale, perMille: isBrief ? 1...30 : 5...1_000)
     let target: FaultTarget =

@@ -34,7 +34,7 @@ public struct DefaultTrialSource: TrialSource {
     let isOutage = share < 3 && configuration.faultKinds.contains(.crash)
     trial.faults = FaultPlan(
       isOutage
-        ? Self.outages(configuration, &trial) : Self.faults(configuration, trial, &draws))
+        ? Self.crashOnlyFaults(configuration, &trial) : Self.faults(configuration, trial, &draws))
     return trial
   }
 

@@ -1,7 +1,7 @@
 import Swarm
 
 /// Reruns a failing trial to record its trace, shrink it, and measure how often it traps. Each
-/// rerun has a deadline, and `example` remains a valid report whichever of them fail.
+/// rerun has a deadline, and `example` stays a valid counterexample even if reruns fail.
 final class FailureInvestigation {
   private(set) var example: Counterexample
   private let first: CheckedRun
@@ -25,10 +25,12 @@ final class FailureInvestigation {
   }
 
   /// Adds a trace to `example`, and first shrinks its trial if `shrinking` is true.
-  func explain(shrinking: Bool) {
+  func traceFailure(shrinking: Bool) {
     let trial = first.trial
     if example.finding.kind == .nondeterminism {
-      example.finding = Divergence.finding { rerun(trial, recording: true)?.result }
+      example.finding = NondeterminismFinder.findFirstDifference {
+        rerun(trial, recording: true)?.result
+      }
     } else {
       // The signature of a trap depends on the last event of its trace.
       if first.trap != nil, let run = rerun(trial, recording: true), run.trap != nil {
@@ -75,7 +77,7 @@ final class FailureInvestigation {
         "shrinking \(original.finding.signature) (seed \(first.seed)): \(shrunk.trial.sizeText) "
           + "after \(shrunk.runs) runs"
       )
-      return !mayRerun(share)
+      return !mayRerun(withinShare: share)
     }
     let shrunk = Shrinker.shrink(first.trial, within: bounds) { [self] in
       rerun($0, recording: true, share: share)?.result.trace ?? []
@@ -83,7 +85,9 @@ final class FailureInvestigation {
       if trial == first.trial {
         return .init(failure: TrialFailure(original.finding), events: original.result.events)
       }
-      let run = mayRerun(share) ? rerun(trial, recording: first.trap != nil, share: share) : nil
+      let run =
+        mayRerun(withinShare: share)
+        ? rerun(trial, recording: first.trap != nil, share: share) : nil
       if let run, run.finding?.signature == original.finding.signature { useForReport(run) }
       return .init(failure: run?.finding.map { TrialFailure($0) }, events: run?.result.events ?? 0)
     }
@@ -107,15 +111,15 @@ final class FailureInvestigation {
     if !example.remarks.contains(text) { example.remarks.append(text) }
   }
 
-  private func timeLeft(_ share: Double) -> Duration? {
+  private func timeLeft(inShare share: Double) -> Duration? {
     configuration.shrinkTimeLimit.map { $0 * share - clock.elapsed }
   }
 
   /// Returns whether an optional rerun may start within `share` of the time limit. If a limit
   /// prevents it, adds the reason to the report.
-  private func mayRerun(_ share: Double = 1) -> Bool {
+  private func mayRerun(withinShare share: Double = 1) -> Bool {
     if isStuck || hasOverflowed { return false }
-    if let left = timeLeft(share), left <= .zero {
+    if let left = timeLeft(inShare: share), left <= .zero {
       addRemark("shrinkTimeLimit was reached")
       return false
     }
@@ -126,18 +130,18 @@ final class FailureInvestigation {
   }
 
   private func rerun(_ trial: Trial, recording: Bool, share: Double = 1) -> CheckedRun? {
-    rerun(trial.seed, onto: recording ? TraceBuffer() : nil, share: share) { _ in trial }
+    rerun(trial.seed, tracingTo: recording ? TraceBuffer() : nil, share: share) { _ in trial }
   }
 
   private func rerun(
-    _ seed: UInt64, onto tape: TraceBuffer? = nil, share: Double = 1,
+    _ seed: UInt64, tracingTo tape: TraceBuffer? = nil, share: Double = 1,
     draw: @escaping (UInt64) -> Trial
   ) -> CheckedRun? {
     guard !hasOverflowed else { return nil }
     let timeout = Duration.seconds(10) + first.duration * 20
-    let limit = min(timeout, max(.seconds(1), timeLeft(share) ?? timeout))
+    let limit = min(timeout, max(.seconds(1), timeLeft(inShare: share) ?? timeout))
     do {
-      let run = try guarded.run([seed], onto: tape, within: limit, draw: draw)[0]
+      let run = try guarded.run([seed], tracingTo: tape, within: limit, draw: draw)[0]
       if let trap = run.trap { (hasTrapped, hasOverflowed) = (true, trap.isStackOverflow) }
       return run
     } catch {

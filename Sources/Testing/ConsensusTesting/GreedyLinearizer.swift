@@ -4,7 +4,7 @@
 package struct GreedyLinearizer {
   package typealias Call = ClientOperation<ClientCommand, ClientReply>
 
-  private struct Step {
+  private struct RegisterOperation {
     var input: ClientCommand
     var output: ClientReply?
     var (calledAt, returnedAt): (Int64, Int64)
@@ -16,17 +16,18 @@ package struct GreedyLinearizer {
   private static let triesPerCall = 20
 
   /// The operations on one key, by response time; those without a response come last.
-  private var steps: [Step]
+  private var steps: [RegisterOperation]
   private var tries: Int
 
   /// Returns true if it finds a linearization of `history` within `budget` states.
-  package static func findsOrder(_ history: [Call], budget: Int) -> Bool {
+  package static func findsLinearization(_ history: [Call], budget: Int) -> Bool {
     guard history.count <= min(maxCalls, budget / triesPerCall) else { return false }
     var rest = history.map { call in
       guard case .returned(let reply, let time) = call.completion else {
-        return Step(input: call.input, calledAt: call.calledAt, returnedAt: .max)
+        return RegisterOperation(input: call.input, calledAt: call.calledAt, returnedAt: .max)
       }
-      return Step(input: call.input, output: reply, calledAt: call.calledAt, returnedAt: time)
+      return RegisterOperation(
+        input: call.input, output: reply, calledAt: call.calledAt, returnedAt: time)
     }
     while let key = rest.first.map(\.input.key) {
       let own = rest.filter { $0.input.key == key }.sorted { $0.returnedAt < $1.returnedAt }

@@ -2,7 +2,7 @@ import Linearizability
 
 extension Judge {
   /// Returns one sentence that explains the response that makes `history` non-linearizable.
-  static func sentence(
+  static func explainViolation(
     _ violation: Violation, _ history: [ClientOperation<ClientCommand, ClientReply>],
     records: [OperationRecord] = []
   ) -> String {

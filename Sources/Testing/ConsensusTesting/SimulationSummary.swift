@@ -1,6 +1,6 @@
 import HostileWorld
 
-/// The summary of a campaign without a counterexample.
+/// The summary of a series of randomized trials that found no counterexample.
 public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   /// The number of trials that were generated from seeds.
   public var runs = 0
@@ -21,8 +21,8 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   private var othersServed = 0
 
   /// The checks that never applied: they are turned off, no trial exercised them, or the subject
-  /// does not report the state that they need. Includes `conduct` unless a node reported
-  /// misconduct, because a node that reports none may not be checking for it.
+  /// does not report the state that they need. Includes `conduct` (comparison with a
+  /// reference model) unless a node reported a mismatch, since nodes need not make that comparison.
   public var unchecked: Checks {
     Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
   }
@@ -50,11 +50,11 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       + (counts.operationsUnsupported == 0
         ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
       + (unseen.isEmpty ? "" : "; never seen: \(unseen.joined(separator: ", "))")
-      + (gaps(in: .all).map { "; \($0)" } ?? "")
+      + (uncheckedDescription(of: .all).map { "; \($0)" } ?? "")
   }
 
   /// Describes which of `checks` and how many custom operations went unchecked; nil if none did.
-  func gaps(in checks: Checks) -> String? {
+  func uncheckedDescription(of checks: Checks) -> String? {
     var names = unchecked.intersection(checks).names
     if unjudgedOperations > 0 {
       names.append(

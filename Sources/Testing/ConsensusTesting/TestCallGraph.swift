@@ -24,11 +24,11 @@ struct TestCallGraph {
   init(_ paths: [String]) {
     for path in paths {
       guard let data = FileManager.default.contents(atPath: path) else { continue }
-      read(String(decoding: data, as: UTF8.self))
+      parseFunctions(String(decoding: data, as: UTF8.self))
     }
   }
 
-  private mutating func read(_ text: String) {
+  private mutating func parseFunctions(_ text: String) {
     var type = (name: "", mayBeCase: false)
     var isMarked = false
     var depth: Int?
@@ -44,7 +44,7 @@ struct TestCallGraph {
       let words = code.split { !($0.isLetter || $0.isNumber || $0 == "_" || $0 == "@") }
       isMarked = isMarked || words.contains("@Test")
       if let index = words.firstIndex(of: "func"), index + 1 < words.count {
-        let name = Self.name(code[words[index].endIndex...].dropFirst())
+        let name = Self.functionNamePattern(code[words[index].endIndex...].dropFirst())
         let isCase =
           indent > 0 && type.mayBeCase && name.hasPrefix("test") && code.contains(name + "()")
           && !words[..<index].contains { ["private", "fileprivate", "static"].contains($0) }
@@ -65,7 +65,7 @@ struct TestCallGraph {
 
   /// Returns the function name at the start of `text`, as a regular expression that is safe in a
   /// shell.
-  static func name(_ text: Substring) -> String {
+  static func functionNamePattern(_ text: Substring) -> String {
     let name =
       text.first == "`"
       ? text.dropFirst().prefix { $0 != "`" } : text.prefix { !"(<".contains($0) }
@@ -76,7 +76,7 @@ struct TestCallGraph {
 
   /// Returns a `swift test --filter` pattern for the tests that call `helper` directly or
   /// indirectly; nil if there are none.
-  func filter(forCallersOf helper: String) -> String? {
+  func testFilter(forCallersOf helper: String) -> String? {
     var others = functions
     var open = [helper]
     var tests: [Function] = []
@@ -94,7 +94,7 @@ struct TestCallGraph {
 
   /// Returns ever larger sets of files to search: the file at `path`, the Swift files of its
   /// folder, and those of each parent folder below the package root.
-  static func files(around path: String) -> some Sequence<[String]> {
+  static func wideningFileSets(around path: String) -> some Sequence<[String]> {
     let manager = FileManager.default
     var folder = URL(fileURLWithPath: path).deletingLastPathComponent()
     var scopes = [path]

@@ -22,11 +22,11 @@ public struct TestSite: Hashable, Sendable {
   /// What `swift test --filter` finds the test by: its name, or those of the tests that call it if
   /// it is a helper.
   var filter: String {
-    let name = TestCallGraph.name(function[...])
-    for files in TestCallGraph.files(around: filePath) {
+    let name = TestCallGraph.functionNamePattern(function[...])
+    for files in TestCallGraph.wideningFileSets(around: filePath) {
       let sources = TestCallGraph(files)
       if sources.isTest(name) { return name }
-      if let filter = sources.filter(forCallersOf: name) { return filter }
+      if let filter = sources.testFilter(forCallersOf: name) { return filter }
     }
     if name.hasPrefix("test") { return name }
     let file = fileID.split(separator: "/").last ?? ""

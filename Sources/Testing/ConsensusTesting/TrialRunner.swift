@@ -141,7 +141,9 @@ public struct Judge: Sendable {
   private func linearizability(_ result: RunResult) -> RunVerdict? {
     var history = keyedHistory(result.history)
     let claimsOrder = checks.contains(.logIndices) && history.contains { $0.logIndex != nil }
-    if !claimsOrder, GreedyLinearizer.findsOrder(history, budget: searchLimit) { return nil }
+    if !claimsOrder, GreedyLinearizer.findsLinearization(history, budget: searchLimit) {
+      return nil
+    }
     // Reports call clients as diagrams do.
     for i in history.indices { history[i].client %= ClientScript.limit + 1 }
     let check = checkLinearizable(history, model: KeyedRegisters(), budget: searchLimit)
@@ -152,7 +154,8 @@ public struct Judge: Sendable {
       return .violation(
         Finding(
           .client, "Linearizability", site: culprit.input.siteName,
-          Self.sentence(violation, history, records: result.history) + "\n" + violation.description,
+          Self.explainViolation(violation, history, records: result.history) + "\n"
+            + violation.description,
           at: time))
     case .unknown(let states):
       return .undecided("the linearizability search reached its limit after \(states) states")

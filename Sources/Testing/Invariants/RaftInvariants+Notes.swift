@@ -6,13 +6,13 @@ extension RaftInvariants {
     switch note {
     case .appended(let index, let term, let digest):
       // Its leader may be gone before anybody looks at it.
-      electionRestriction.elected(term: term)
+      electionRestriction.recordElection(term: term)
       logs.appended(
         node, index: index, term: term, digest: digest, &ghost, at: time, &found)
     case .durable(let index, let term): durability.durable(node, index: index, term: term, &ghost)
     case .acknowledged(let term, let index, let leader):
       guard leader.index < ghost.nodes.count else { return }
-      matchIndexes.acknowledged(node, to: leader, term: term, index: index)
+      matchIndexes.recordAcknowledgment(node, to: leader, term: term, index: index)
       durability.acknowledged(
         node, term: term, index: index, leader: leader, &ghost, at: time, &found)
     case .committed(let index, let term):
@@ -23,10 +23,10 @@ extension RaftInvariants {
       joint.applied(node, index: index, term: term, ghost, at: time, &found)
     case .truncated(let from): logs.truncated(node, from: from, &ghost, at: time, &found)
     case .voted(let term, let candidate, let isPreVote):
-      voteResponses.voted(node, term: term, candidate: candidate, at: time, &found)
+      voteResponses.checkGrantedVote(node, term: term, candidate: candidate, at: time, &found)
       guard !isPreVote else { return }
       elections.voted(node, term: term, candidate: candidate, &ghost, at: time, &found)
-      electionRestriction.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
+      electionRestriction.checkVote(node, term: term, candidate: candidate, ghost, at: time, &found)
       durability.voted(node, term: term, candidate: candidate, ghost, at: time, &found)
     case .durableVote(let term, let candidate):
       durability.durableVote(node, term: term, candidate: candidate, &ghost)
@@ -39,7 +39,7 @@ extension RaftInvariants {
     case .sendingSnapshot(let peer, let index, let isHeard):
       traffic.sendingSnapshot(
         node, to: peer, index: index, isHeard: isHeard, at: time, &found)
-      timely.sendingSnapshot(node, to: peer, index: index, ghost, at: time, &found)
+      timely.checkSnapshotIsNeeded(node, to: peer, index: index, ghost, at: time, &found)
     case .mark, .store, .told: break
     default: notedRarely(note, by: node, at: time)
     }
@@ -50,22 +50,26 @@ extension RaftInvariants {
     case .vouched(let peer, let index):
       configurations.vouched(node, for: peer, index: index, ghost, at: time, &found)
     case .credited(let peer, let index):
-      matchIndexes.credited(node, peer, index: index, ghost, at: time, &found)
+      matchIndexes.checkMatchIndexUpdate(
+        leader: node, peer: peer, index: index, ghost, at: time, &found)
     case .handingOver: stepDowns.resetDeadline(node, at: time)
     case .probing(let peer, let next, let held):
-      matchIndexes.probing(node, peer, next: next, held: held, ghost, at: time, &found)
+      matchIndexes.checkProbe(
+        leader: node, peer: peer, next: next, held: held, ghost, at: time, &found)
     case .awaitingSnapshot(let peer, let firstIndex):
-      matchIndexes.awaitingSnapshot(node, peer, firstIndex: firstIndex, ghost, at: time, &found)
+      matchIndexes.checkSnapshotIsNeeded(
+        leader: node, peer: peer, firstIndex: firstIndex, ghost, at: time, &found)
     case .shown(let index): ghost.nodes[node.index].shown = index
-    case .askedForVote(let request): voteResponses.asked(node, request, ghost, at: time)
+    case .askedForVote(let request): voteResponses.recordVoteRequest(node, request, ghost, at: time)
     case .refusedVote(let candidate):
-      voteResponses.refused(node, candidate: candidate, at: time, &found)
+      voteResponses.checkRejectedVote(node, candidate: candidate, at: time, &found)
     case .idle(let durable):
-      voteResponses.idle(node, at: time, &found)
+      voteResponses.checkStalePreVotesRejected(node, at: time, &found)
       durability.idle(node, durable: durable, ghost, at: time, &found)
     case .askingReadIndex(let number): reads.asking(node, number: number, at: time, &found)
     case .sessionUsed(let session, let index, let stamp, let isOver):
-      sessions.used(session, by: node, index: index, stamp: stamp, isOver: isOver, at: time, &found)
+      sessions.checkSessionUse(
+        session, by: node, index: index, stamp: stamp, isOver: isOver, at: time, &found)
     case .ruled, .lease, .tookLeasesOver, .foundNoneExpired, .refusedForAlarm, .occupies: break
     }
   }
@@ -76,7 +80,7 @@ extension RaftInvariants {
   ) {
     switch note {
     case .campaigned(let term, let isPreVote, let hasUnapplied):
-      if !isPreVote { electionRestriction.campaigned(node, term: term, ghost) }
+      if !isPreVote { electionRestriction.recordCampaign(node, term: term, ghost) }
       configurations.campaigned(
         node, term: term, isPreVote: isPreVote, hasUnapplied: hasUnapplied, ghost, at: time,
         &found)
@@ -84,20 +88,20 @@ extension RaftInvariants {
       configurations.configured(node, index: index, &ghost, at: time, &found)
     case .appliedConfiguration(let index, let configuration):
       configurations.applied(node, index: index, configuration, &ghost, at: time, &found)
-      matchIndexes.forget(node)
-      voteResponses.reconfigured(node)
+      matchIndexes.resetMatchIndexes(node)
+      voteResponses.recordConfigurationChange(node)
       // New members have to catch up first.
-      timely.calm.disturb(until: time)
+      timely.calm.recordDisturbance(until: time)
       stepDowns.resetDeadline(node, at: time)
     case .snapshotTaken(let index, let term, let state):
       applies.snapshot(
         node, index: index, term: term, state: state, isInstalled: false, ghost, at: time, &found)
-      timely.tookSnapshot(node, index: index, isInstalled: false, at: time)
+      timely.recordSnapshot(node, index: index, isInstalled: false, at: time)
     case .snapshotInstalled(let index, let term, let state):
       applies.snapshot(
         node, index: index, term: term, state: state, isInstalled: true, ghost, at: time, &found)
       install(node, index: index, term: term)
-      timely.tookSnapshot(node, index: index, isInstalled: true, at: time)
+      timely.recordSnapshot(node, index: index, isInstalled: true, at: time)
     case .recovered(let term, let candidate, let lastIndex, let lastTerm):
       durability.recovered(
         node, term: term, candidate: candidate, lastIndex: lastIndex, lastTerm: lastTerm, &ghost,

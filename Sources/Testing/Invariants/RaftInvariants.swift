@@ -70,9 +70,9 @@ public struct RaftInvariants: WorldObserver {
   ) {
     if ghost.nodes[node.index].hasLost { found.isSuspended = true }
     ghost.nodes[node.index].restart()
-    matchIndexes.forget(node)
-    voteResponses.started(node)
-    timely.calm.started(node, at: time)
+    matchIndexes.resetMatchIndexes(node)
+    voteResponses.resetRequests(node)
+    timely.calm.recordNodeStart(node, at: time)
   }
 
   public mutating func stopped(_ node: NodeID, at time: SimTime) {
@@ -80,7 +80,7 @@ public struct RaftInvariants: WorldObserver {
     ghost.nodes[node.index].probe = nil
     if ghost.nodes[node.index].lies { ghost.nodes[node.index].hasLost = true }
     reads.stopped(node)
-    timely.stopped(node, at: time)
+    timely.recordNodeStop(node, at: time)
   }
 
   public mutating func probed(
@@ -93,16 +93,16 @@ public struct RaftInvariants: WorldObserver {
     logs.checkEnd(node, after, ghost, at: time, &found)
     if after.role == .leader, before?.role != .leader || before?.term != after.term {
       elections.elected(node, term: after.term, ghost, at: time, &found)
-      electionRestriction.elected(term: after.term)
+      electionRestriction.recordElection(term: after.term)
       stepDowns.resetDeadline(node, at: time)
     }
-    voteResponses.probed(node, before: before, after: after, at: time)
+    voteResponses.trackLastAppend(node, before: before, after: after, at: time)
     reads.probed(node, after, ghost, at: time, &found)
-    timely.probed(node, before: before, after: after, ghost, at: time, &found)
+    timely.trackLeaderAndCheckLag(node, before: before, after: after, ghost, at: time, &found)
   }
 
   public mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {
-    stepDowns.delivered(from: peer, to: node, at: time)
+    stepDowns.recordMessage(from: peer, to: node, at: time)
     if stepDowns.isDue(at: time) { stepDowns.check(ghost, at: time, &found) }
   }
 
@@ -112,17 +112,17 @@ public struct RaftInvariants: WorldObserver {
   }
 
   public mutating func ended(_ operation: OperationRecord, at time: SimTime) {
-    timely.ended(operation, ghost, at: time, &found)
+    timely.checkFinishedOperation(operation, ghost, at: time, &found)
     if case .admin = operation.command { stepDowns.recordAdminCommand(at: time) }
   }
 
   public mutating func sessionEnded(_ operation: OperationRecord, at time: SimTime) {
-    timely.sessionEnded(operation, at: time, &found)
+    timely.checkSessionExpiry(operation, at: time, &found)
   }
 
   public mutating func faultBegan(_ fault: Fault, nodes: NodeSet, at time: SimTime) {
-    timely.began(fault, at: time)
-    if fault.kind == .pause || fault.kind == .slowCPU { stepDowns.excuse(nodes) }
+    timely.recordFaultStart(fault, at: time)
+    if fault.kind == .pause || fault.kind == .slowCPU { stepDowns.exemptNodes(nodes) }
     if fault.kind == .admin { stepDowns.recordAdminCommand(at: time) }
     for node in nodes.nodes where node.index < ghost.nodes.count {
       if fault.kind == .diskLies { ghost.nodes[node.index].lies = true }
@@ -134,14 +134,14 @@ public struct RaftInvariants: WorldObserver {
   public mutating func clockChanged(_ node: NodeID, _ clock: NodeClock, at time: SimTime) {
     ghost.nodes[node.index].clock = clock
     reads.clockChanged(node, ghost, at: time, &found)
-    timely.calm.clockChanged(clock, at: time)
-    stepDowns.excuse(NodeSet([node]))
-    voteResponses.excuse(node)
+    timely.calm.recordClockChange(clock, at: time)
+    stepDowns.exemptNodes(NodeSet([node]))
+    voteResponses.exemptFromStickiness(node)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) {
     self.core = core
-    timely.calm.healed(core, of: ghost.nodes.count, at: time)
+    timely.calm.recordFaultsHealed(core, of: ghost.nodes.count, at: time)
   }
 
   public mutating func finished(at time: SimTime) {

@@ -62,7 +62,7 @@ public struct StoreOracle: WorldObserver {
   public mutating func stopped(_ node: NodeID, at time: SimTime) {
     watches.stopped(node)
     leases.stopped(node)
-    lessors.forget(node)
+    lessors.resetLessorState(node)
     if lying.contains(node) { lossy.insert(node) }
   }
 
@@ -80,7 +80,7 @@ public struct StoreOracle: WorldObserver {
     _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, at time: SimTime
   ) {
     leases.probed(node, before: before, after: after)
-    lessors.probed(node, after, at: time, &found)
+    lessors.checkRevocationsReachLog(node, after, at: time, &found)
   }
 
   public mutating func healed(core: NodeSet, at time: SimTime) { self.core = core }
@@ -106,7 +106,7 @@ public struct StoreOracle: WorldObserver {
       switch note {
       case .durable: leases.synced(node)
       case .writeApplied(_, let index):
-        if index > store.index { revocations.tookEffect(at: index) }
+        if index > store.index { revocations.recordClientCommand(at: index) }
       default: break
       }
       return
@@ -120,16 +120,16 @@ public struct StoreOracle: WorldObserver {
       checkRead(node, index, query, answer, at: time)
     case .looksAfterLeases(let does):
       leases.looksAfter(node, does, at: time)
-      lessors.forget(node)
+      lessors.resetLessorState(node)
     case .renewed(let lease):
       leases.start(lease, node, at: time)
       if leases.isNewest(node), let ttl = store.ttl(of: lease) {
-        revocations.renewed(lease, ttl: ttl, at: time)
+        revocations.recordRenewal(lease, ttl: ttl, at: time)
       }
     case .expired(let lease):
       let least = lessors.leastTTL(of: lease, from: reached[node.index])
       leases.expired(lease, leastTTL: least, node, at: time, &found)
-      revocations.ordered(lease)
+      revocations.recordPendingRevocation(lease)
     case .watching(let watcher, let watch): watches.began(watcher, node, watch, store)
     case .delivered(let watcher, let delivery):
       watches.delivered(watcher, delivery, store, at: time, &found)
@@ -142,17 +142,19 @@ public struct StoreOracle: WorldObserver {
       guard index > store.index else { return }
       store.rules.apply(rule)
       if case .checkpoint(let lease, let remaining) = rule {
-        lessors.checkpoint(lease, remaining: remaining, index: index)
+        lessors.recordCheckpoint(lease, remaining: remaining, index: index)
       }
     case .tookLeasesOver(let index, let grace):
-      lessors.tookOver(node, index: index, graceEnd: time + grace)
+      lessors.recordNewPrimary(node, index: index, graceEnd: time + grace)
     case .foundNoneExpired(let index):
-      if !leases.isClockOutOfBound { lessors.foundNone(node, index: index, at: time, &found) }
+      if !leases.isClockOutOfBound {
+        lessors.checkNoLeaseOverdue(node, index: index, at: time, &found)
+      }
     case .refusedForAlarm(let index): blamedOnAlarm = index
     case .lease(let lease, let step):
-      lessors.noted(
+      lessors.checkLessorAction(
         step, of: lease, by: node, trustsClocks: !leases.isClockOutOfBound, at: time, &found)
-      if step == .returned { revocations.ordered(lease) }
+      if step == .returned { revocations.recordPendingRevocation(lease) }
       if step == .refused { leases.refused(lease, node, at: time) }
       if case .answered(0, let index) = step, lessors.ttl(of: lease, at: index) != nil,
         let ttl = lessors.leastTTL(of: lease, from: index)
@@ -173,10 +175,10 @@ public struct StoreOracle: WorldObserver {
     reached[node.index] = index
     if case .grant(let lease, let ttl) = command, case .done = answer {
       leases.start(lease, node, at: time)
-      lessors.applied(grantOf: lease, ttl: ttl, node, at: time)
+      lessors.recordApplied(grantOf: lease, ttl: ttl, node, at: time)
     }
     if case .revoke(let lease) = command {
-      lessors.applied(revocationOf: lease, isDone: answer != .failed(.other), node)
+      lessors.recordApplied(revocationOf: lease, isDone: answer != .failed(.other), node)
     }
     if let first = answers[index] {
       guard first.command != command || first.answer != answer else { return }
@@ -215,11 +217,11 @@ public struct StoreOracle: WorldObserver {
     guard case .done = answer else { return }
     switch command {
     case .grant(let lease, let ttl):
-      revocations.granted(lease, ttl: ttl, at: time)
-      lessors.granted(lease, ttl: ttl, index: index)
+      revocations.recordGrant(lease, ttl: ttl, at: time)
+      lessors.recordGrant(lease, ttl: ttl, index: index)
     case .revoke(let lease):
-      lessors.revoked(lease, index: index)
-      revocations.revoked(
+      lessors.recordRevocation(lease, index: index)
+      revocations.checkRevocation(
         lease, by: node, index: index, isExcused: leases.isClockOutOfBound || isCut, at: time,
         &found)
     default: break

@@ -13,16 +13,16 @@ package enum ManualPage {
     ]
     let groups = CommandPurpose.allCases.flatMap { purpose in
       [".SH \(purpose.title)"]
-        + commands.filter { $0.purpose == purpose }.flatMap(section)
+        + commands.filter { $0.purpose == purpose }.flatMap(commandSection)
     }
     let codes = ExitCode.allCases.flatMap { taggedParagraph(".B \($0.rawValue)", $0.meaning) }
     return
       (head + paragraph(root.overview) + [".SH EXAMPLES"] + exampleBlock(root.examples) + groups
-      + [".SH GLOBAL OPTIONS"] + GlobalOptions.all.flatMap(option)
+      + [".SH GLOBAL OPTIONS"] + GlobalOptions.all.flatMap(optionParagraph)
       + [".SH EXIT STATUS"] + codes).map { $0 + "\n" }.joined()
   }
 
-  private static func section(_ spec: CommandSpec) -> [String] {
+  private static func commandSection(_ spec: CommandSpec) -> [String] {
     var lines = [".SS \"\(escaped(spec.usageLine).replacing("\"", with: "\\(dq"))\""]
     lines += paragraph(spec.overview)
     let isEvidenceCommand = EvidenceProgram.commands.contains { $0.name == spec.name }
@@ -36,14 +36,14 @@ package enum ManualPage {
     if isEvidenceCommand {
       lines += paragraph(spec.options.map(\.label).joined(separator: ", "))
     } else {
-      lines += spec.options.flatMap(option)
+      lines += spec.options.flatMap(optionParagraph)
     }
     if !spec.examples.isEmpty { lines += [".PP"] + exampleBlock(spec.examples) }
     if !spec.note.isEmpty { lines += [".PP"] + paragraph(spec.note) }
     return lines
   }
 
-  private static func option(_ spec: OptionSpec) -> [String] {
+  private static func optionParagraph(_ spec: OptionSpec) -> [String] {
     taggedParagraph(".B \"\(escaped(spec.label))\"", spec.help)
   }
 
@@ -60,8 +60,8 @@ package enum ManualPage {
     text.folded(to: 66, head: "", indent: 0).map(escaped)
   }
 
-  /// Returns `text` escaped for roff, so that it contains no requests and keeps its ASCII hyphens
-  /// and quotes.
+  /// Returns `text` escaped for roff, so that it contains no roff commands and keeps its ASCII
+  /// hyphens and quotes.
   private static func escaped(_ text: String) -> String {
     var result = ""
     for character in text {

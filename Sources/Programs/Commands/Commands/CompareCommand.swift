@@ -175,7 +175,7 @@ struct CompareCommand: Subcommand {
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {
       comparison.rendered(as: format, options(isFile))
     }
-    let measured = MeasuredRuns(comparison.outcomes, comparison.judgements)
+    let measured = EvaluatedOutcomes(comparison.outcomes, comparison.judgements)
     try context.write(shared.exports, measured) { render($0, true) }
     try comparison.report.writePage(to: shared.pagePath, options(true))
     try context.publish(measured, render)

@@ -79,7 +79,8 @@ package struct ExplainCommand: Subcommand {
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let isFile =
       path == "-" || path.contains { "/:".contains($0) } || path.hasSuffix(".json")
-      || FileManager.default.fileExists(atPath: path) && Reference.entries(named: path).isEmpty
+      || FileManager.default.fileExists(atPath: path)
+        && ReferenceManual.entries(named: path).isEmpty
     guard isFile else { return try lookUp(in: context) }
     let source = ScenarioSource(path)
     var isTrial = path == "-" && object == nil
@@ -96,9 +97,9 @@ package struct ExplainCommand: Subcommand {
   }
 
   private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let entries = Reference.entries(named: path)
+    let entries = ReferenceManual.entries(named: path)
     guard !entries.isEmpty else {
-      let names = Reference.all.map(\.name)
+      let names = ReferenceManual.all.map(\.name)
       let lastParts = names.compactMap { $0.split(separator: ".").last.map(String.init) }
       let hint = nearestName(to: path, among: names + lastParts).map { "Did you mean '\($0)'?" }
       throw CommandFailure(

@@ -53,7 +53,7 @@ struct PlanCommand: Subcommand {
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    let request = try options.request(in: context)
+    let request = try options.planningRequest(in: context)
     if let path = folder.requestedPath {
       try OutputFolder(path).prepare()
       try OutputFolder(path).checkWritable()
@@ -68,7 +68,7 @@ struct PlanCommand: Subcommand {
     }
     let report = TopologyReport(result)
     try report.writePage(to: pagePath, context.reportOptions(isFile: true))
-    let next = try save(result, comparing: report.rivals, in: context)
+    let next = try saveScenarios(result, comparing: report.rivals, in: context)
     try context.publish { format, isFile in
       report.document(format, context.reportOptions(isFile: isFile)) + (format == .text ? next : "")
     }
@@ -80,7 +80,7 @@ struct PlanCommand: Subcommand {
   {
     var estimate = RunEstimate()
     for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
-    if let time = estimate.text(threads: jobs) {
+    if let time = estimate.durationText(threads: jobs) {
       context.note("this will take \(time); lower --rate or use fewer --seeds to speed it up")
     }
     let runs = SimulationRuns(plans, seeds: seeds.seeds)
@@ -96,7 +96,9 @@ struct PlanCommand: Subcommand {
   /// Saves a scenario of each layout with the outage that all layouts share, and a second one if
   /// its worst outage is different. Returns the text that says where the files are. A failure is
   /// only a warning unless the user named the folder.
-  private func save(_ result: PlanResult, comparing rivals: [String], in context: CommandContext)
+  private func saveScenarios(
+    _ result: PlanResult, comparing rivals: [String], in context: CommandContext
+  )
     throws(CommandFailure) -> String
   {
     let worst = result.layouts.filter { $0.worstImpact.outage != $0.impacts[0].outage }

@@ -29,7 +29,7 @@ extension RunCommand {
         (options.charts, options.by) = (shared.charts, shared.by)
         return options
       }
-      let measured = MeasuredRuns(outcomes, judgements)
+      let measured = EvaluatedOutcomes(outcomes, judgements)
       try context.write(shared.exports, measured) { report.document($0, options(true)) }
       try report.writePage(to: shared.pagePath, options(true))
       try context.publish(measured) { report.document($0, options($1)) }

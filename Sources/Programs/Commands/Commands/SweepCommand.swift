@@ -38,7 +38,7 @@ struct SweepCommand: Subcommand {
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
     ])
 
-  /// The limit on grid points times seeds.
+  /// The maximum number of runs in a sweep: combinations of values times seeds.
   static let maxRuns = 20_000
 
   static let toolFormats = ToolFormat.severalRuns
@@ -98,29 +98,29 @@ struct SweepCommand: Subcommand {
       let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
       context.simulator = cache.wrapping(context.simulator)
     }
-    let reader = SweepReader(
+    let reader = SweepPlanBuilder(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
       variations: variations, rule: rule, context: context)
     let sweep = Sweep(
       variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
-    let (grid, searches) = try sweep.grid()
+    let (grid, searches) = try sweep.initialGrid()
     var estimate = RunEstimate()
     for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
-    if let time = estimate.text(threads: jobs) {
+    if let time = estimate.durationText(threads: jobs) {
       context.note(
         "these \(grid.count * seeds.seeds.count) runs will take \(time)"
           + (folder == nil ? "; --keep <folder> lets you resume after an interruption" : ""))
     }
     let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)
-    func options(_ isFile: Bool) -> ReportOptions {
+    func reportOptions(isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
       options.metrics = metrics
       return options
     }
-    try report.writePage(to: pagePath, options(true))
+    try report.writePage(to: pagePath, reportOptions(isFile: true))
     let outcomes = report.points.map(\.outcome)
-    let measured = MeasuredRuns(outcomes, outcomes.map { Judgement($0) })
-    try context.publish(measured) { report.document($0, options($1)) }
+    let measured = EvaluatedOutcomes(outcomes, outcomes.map { Judgement($0) })
+    try context.publish(measured) { report.document($0, reportOptions(isFile: $1)) }
     return report.isInterrupted ? .interrupted : .done
   }
 }

@@ -14,13 +14,13 @@ struct CompletionFinder {
     while let word = before.first, word.hasPrefix("-") {
       before.removeFirst()
       guard takesValue(word, root) else { continue }
-      if before.isEmpty { return values(after: word, typed, root, []) }
+      if before.isEmpty { return valueCompletions(after: word, typed, root, []) }
       before.removeFirst()
     }
     guard let name = before.popFirst() else {
       return typed.hasPrefix("-")
-        ? options(typed, root, [])
-        : specs.map { ShellCompletion($0.name, $0.summary) }.completing(typed)
+        ? optionCompletions(typed, root, [])
+        : specs.map { ShellCompletion($0.name, $0.summary) }.matchingPrefix(typed)
     }
     guard let spec = specs.first(where: { $0.name == name }) else { return [] }
     return completions(typed, after: before, spec)
@@ -38,10 +38,10 @@ struct CompletionFinder {
       } else if word == "--" {
         optionsEnded = true
       } else if takesValue(word, spec), rest.popFirst() == nil {
-        return values(after: word, typed, spec, arguments)
+        return valueCompletions(after: word, typed, spec, arguments)
       }
     }
-    if typed.hasPrefix("-"), !optionsEnded { return options(typed, spec, arguments) }
+    if typed.hasPrefix("-"), !optionsEnded { return optionCompletions(typed, spec, arguments) }
     guard arguments.count < max(spec.count.upperBound, spec.arguments.count),
       let argument = spec.arguments.isEmpty
         ? nil : spec.arguments[min(arguments.count, spec.arguments.count - 1)]
@@ -58,21 +58,21 @@ struct CompletionFinder {
   }
 
   /// Returns the options that start with `typed`, or the option's values if it is `--name=...`.
-  private func options(
+  private func optionCompletions(
     _ typed: String, _ spec: CommandSpec, _ arguments: [String]
   ) -> [ShellCompletion] {
     if let equals = typed.firstIndex(of: "=") {
       let (name, value) = (typed[..<equals], typed[typed.index(after: equals)...])
-      return values(after: String(name), String(value), spec, arguments).map {
+      return valueCompletions(after: String(name), String(value), spec, arguments).map {
         ShellCompletion("\(name)=\($0.word)", $0.meaning)
       }
     }
     return (spec.options + GlobalOptions.all).map { ShellCompletion($0.name, $0.help) }
-      .completing(typed)
+      .matchingPrefix(typed)
   }
 
   /// Returns the completions of `typed` as the value of the option `name`.
-  private func values(
+  private func valueCompletions(
     after name: String, _ typed: String, _ spec: CommandSpec, _ arguments: [String]
   ) -> [ShellCompletion] {
     guard let option = spec.option(named: name), let label = option.valueName else { return [] }

@@ -12,5 +12,5 @@ struct ShellCompletion: Hashable, Sendable {
 
 extension [ShellCompletion] {
   /// Returns the completions whose word begins with `start`.
-  func completing(_ start: String) -> [ShellCompletion] { filter { $0.word.hasPrefix(start) } }
+  func matchingPrefix(_ start: String) -> [ShellCompletion] { filter { $0.word.hasPrefix(start) } }
 }

@@ -19,18 +19,19 @@ struct ValueCompleter {
     switch label {
     // A list without allowed values is a list of regions.
     case "<list>":
-      return list(typed, of: words.isEmpty ? Self.regions : words.map { ShellCompletion($0) })
-    case _ where !words.isEmpty: return words.map { ShellCompletion($0) }.completing(typed)
+      return listItemCompletions(
+        typed, of: words.isEmpty ? Self.regions : words.map { ShellCompletion($0) })
+    case _ where !words.isEmpty: return words.map { ShellCompletion($0) }.matchingPrefix(typed)
     case "<file>", "<folder>", "<result>", "<measurement>", "<file or folder>":
       return PathCompleter.completions(of: typed)
     case "<scenario>", "<baseline> <other>":
       let templates = Templates.all.map {
         ShellCompletion(ScenarioSource.builtinPrefix + $0.name, $0.summary)
       }
-      return PathCompleter.completions(of: typed) + templates.completing(typed)
+      return PathCompleter.completions(of: typed) + templates.matchingPrefix(typed)
     case "<fmt=file>":
       guard let equals = typed.firstIndex(of: "=") else {
-        return Export.formats.map { ShellCompletion("\($0)=") }.completing(typed)
+        return Export.formats.map { ShellCompletion("\($0)=") }.matchingPrefix(typed)
       }
       return PathCompleter.completions(of: String(typed[typed.index(after: equals)...])).map {
         ShellCompletion(typed[...equals] + $0.word)
@@ -41,8 +42,8 @@ struct ValueCompleter {
       }.first
       return SettingCompleter(document: document).completions(of: typed)
     case "<name=time>":
-      return MachinePlan.times.map { ShellCompletion("\($0.name)=") }.completing(typed)
-    case "<rule>": return Self.rule(typed)
+      return MachinePlan.times.map { ShellCompletion("\($0.name)=") }.matchingPrefix(typed)
+    case "<rule>": return Self.expectationCompletions(typed)
     default: return []
     }
   }
@@ -53,21 +54,23 @@ struct ValueCompleter {
 
   /// Completes the last item of a comma-separated list, omitting items that it already has. An item
   /// may have a weight, as in `aws:us-east-1=3`.
-  private func list(_ typed: String, of all: [ShellCompletion]) -> [ShellCompletion] {
+  private func listItemCompletions(_ typed: String, of all: [ShellCompletion]) -> [ShellCompletion]
+  {
     let start = typed.lastIndex(of: ",").map { typed[...$0] } ?? ""
     let given = start.split(separator: ",").map { $0.prefix { $0 != "=" } }
     return all.filter { !given.contains(Substring($0.word)) }
-      .map { ShellCompletion(start + $0.word, $0.meaning) }.completing(typed)
+      .map { ShellCompletion(start + $0.word, $0.meaning) }.matchingPrefix(typed)
   }
 
   /// Completes the metric at the start of an expectation, and then its statistic.
-  private static func rule(_ typed: String) -> [ShellCompletion] {
+  private static func expectationCompletions(_ typed: String) -> [ShellCompletion] {
     guard let blank = typed.firstIndex(of: " ") else {
-      return Metric.allCases.map { ShellCompletion($0.rawValue, $0.entry.title) }.completing(typed)
+      return Metric.allCases.map { ShellCompletion($0.rawValue, $0.entry.title) }.matchingPrefix(
+        typed)
     }
     guard let metric = Metric.named(String(typed[..<blank])), metric.entry.kind == .distribution
     else { return [] }
     return Statistic.allCases.filter { $0 != .value }
-      .map { ShellCompletion(typed[...blank] + $0.rawValue) }.completing(typed)
+      .map { ShellCompletion(typed[...blank] + $0.rawValue) }.matchingPrefix(typed)
   }
 }

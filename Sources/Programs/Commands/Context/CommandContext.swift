@@ -101,7 +101,7 @@ package struct CommandContext: Sendable {
 
   /// Like `publish(_:)`, for what runs measured, which has forms for other tools too.
   package func publish(
-    _ measured: MeasuredRuns, _ render: (GlobalOptions.Format, _ isFile: Bool) -> String
+    _ measured: EvaluatedOutcomes, _ render: (GlobalOptions.Format, _ isFile: Bool) -> String
   ) throws(CommandFailure) {
     guard let format = options.toolFormat else { return try publish(render) }
     guard let path = options.output, path != "-" else {
@@ -124,7 +124,7 @@ package struct CommandContext: Sendable {
 
   /// Writes the files of `--export`.
   package func write(
-    _ exports: [Export], _ measured: MeasuredRuns, _ render: (GlobalOptions.Format) -> String
+    _ exports: [Export], _ measured: EvaluatedOutcomes, _ render: (GlobalOptions.Format) -> String
   ) throws(CommandFailure) {
     for export in exports {
       let text =

@@ -40,7 +40,7 @@ package enum InputFile {
       return .failure(failure)
     }
     guard bytes.count > limit.bytes else { return .success(bytes) }
-    guard limit.allowsLargerFile(by: bytes) else {
+    guard limit.allowsLargerFile(startingWith: bytes) else {
       let reason = "it is larger than \(limit.bytes >> 20) MiB, and is not a file that fedsim saved"
       return limit.isCheckedByReader
         ? .success(bytes) : .failure(CommandFailure(.badInput, reason: reason))

@@ -8,7 +8,7 @@ package struct InputLimit: Sendable {
   /// Whether the file's parser reports an oversized file itself. It then receives `bytes + 1`
   /// bytes.
   let isCheckedByReader: Bool
-  /// Whether a document that fedsim saved may have up to `savedBytes`.
+  /// Whether the larger limit `savedBytes` applies to files that fedsim itself wrote.
   let admitsSavedFiles: Bool
 
   static let savedBytes: Int = 1 << 30
@@ -24,7 +24,7 @@ package struct InputLimit: Sendable {
     bytes: 16 << 20, isCheckedByReader: false, admitsSavedFiles: true)
 
   /// Returns whether a file that begins with `head` may be larger than `bytes`.
-  func allowsLargerFile(by head: [UInt8]) -> Bool {
+  func allowsLargerFile(startingWith head: [UInt8]) -> Bool {
     guard admitsSavedFiles else { return false }
     // A result whose keys were sorted begins with "attribution" and states its format much later.
     let start = head.prefix(200).filter { (0x21..<0x7F).contains($0) && $0 != UInt8(ascii: "[") }

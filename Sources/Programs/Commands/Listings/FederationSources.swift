@@ -49,11 +49,11 @@ enum FederationConstant: String {
 }
 
 extension FederationPreset {
-  typealias Files = [FederationConstant: String]
+  typealias SourceFileBySetting = [FederationConstant: String]
 
   /// The modeled system and version, and the file in its repository that defines each setting. A
   /// setting without a file is an assumption.
-  var sources: (system: String, files: Files) {
+  var sources: (system: String, files: SourceFileBySetting) {
     switch self {
     case .karmadaPush: ("Karmada 1.19", Self.informers + Self.karmada + Self.karmadaProbes)
     case .karmadaPull: ("Karmada 1.19", Self.informers + Self.karmada)
@@ -143,7 +143,7 @@ extension FederationPreset {
 
   private static let peering = "agent/grpc-external/services/peerstream/server.go"
   private static let reflector = "client-go tools/cache/reflector.go"
-  private static let informers: Files =
+  private static let informers: SourceFileBySetting =
     dns + [
       .backoff: reflector, .backoffLasts: reflector, .watchLifetime: reflector, .lists: reflector,
       .pageSize: "client-go tools/pager/pager.go",
@@ -151,12 +151,12 @@ extension FederationPreset {
       .streamDeadAfter: "apimachinery pkg/util/net/http.go",
       .keepalive: "apimachinery pkg/util/net/http.go",
     ]
-  /// The sources of the settings for cross-cluster service names.
-  private static let dns: Files = [
+  /// The CoreDNS source files that define the settings for cross-cluster service lookups.
+  private static let dns: SourceFileBySetting = [
     .nameTTL: "coredns plugin/kubernetes/kubernetes.go",
     .lookups: "coredns plugin/kubernetes/kubernetes.go",
   ]
-  private static let members: Files = {
+  private static let members: SourceFileBySetting = {
     let config = "memberlist/config.go (DefaultWANConfig)"
     return [
       .probeEvery: config, .probeTimeout: config, .helpers: config, .gossip: config,
@@ -164,7 +164,7 @@ extension FederationPreset {
     ]
   }()
 
-  private static let karmada: Files = {
+  private static let karmada: SourceFileBySetting = {
     let manager = "cmd/controller-manager/app/options/options.go"
     let slices = "pkg/controllers/multiclusterservice"
     return [
@@ -193,20 +193,20 @@ extension FederationPreset {
     ]
   }()
 
-  private static let oldKarmada: Files =
+  private static let oldKarmada: SourceFileBySetting =
     karmada + [
       .evictions: "pkg/controllers/cluster/taint_manager.go",
       .evictAfter: "pkg/controllers/cluster; cmd/webhook/app/options/options.go",
     ]
   private static let manifests = "operator/pkg/controlplane: manifests.go, webhook/mainfests.go"
 
-  private static let karmadaProbes: Files = [
+  private static let karmadaProbes: SourceFileBySetting = [
     .probeEvery: "pkg/controllers/status/cluster_status_controller.go",
     .probeTimeout: "pkg/util/membercluster_client.go",
     .probeFailures: "pkg/controllers/status/cluster_condition_cache.go",
   ]
 
-  private static let ocm: Files = [
+  private static let ocm: SourceFileBySetting = [
     .strategy: "pkg/work/spoke/spokeagent.go", .reportEvery: "pkg/work/spoke/options.go",
     .division: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
     .ties: "pkg/placement/plugins/balance/balance.go",
@@ -224,7 +224,7 @@ extension FederationPreset {
     .drift: "pkg/work/spoke/controllers/manifestcontroller",
   ]
 
-  private static let clusternet: Files = [
+  private static let clusternet: SourceFileBySetting = [
     .renewEvery: "pkg/agent/options/cluster_reg_options.go", .workers: "pkg/known/constant.go",
     .retry: "pkg/known/constant.go",
     .silence: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
@@ -233,7 +233,7 @@ extension FederationPreset {
     .services: "pkg/controllers/mcs/serviceexport_controller.go",
   ]
 
-  private static let kubefed: Files = {
+  private static let kubefed: SourceFileBySetting = {
     let defaults = "pkg/apis/core/v1beta1/defaults/defaults.go"
     return [
       .strategy: "pkg/controller/sync/controller.go", .probeEvery: defaults,
@@ -249,7 +249,7 @@ extension FederationPreset {
     ]
   }()
 
-  private static let lighthouse: Files = [
+  private static let lighthouse: SourceFileBySetting = [
     .writes: "lighthouse pkg/agent/main.go; client-go rest/config.go",
     .balance: "lighthouse coredns/resolver/service_info.go",
     .endpointChoice: "lighthouse coredns/resolver/resolver.go",
@@ -258,7 +258,7 @@ extension FederationPreset {
     .probeFailures: "pkg/pinger/pinger.go", .publishEvery: "pkg/cableengine/syncer",
   ]
 
-  private static let linkerd: Files = [
+  private static let linkerd: SourceFileBySetting = [
     .strategy: "multicluster/service-mirror/cluster_watcher.go",
     .probeEvery: "multicluster/service-mirror/probe_worker.go",
     .probeTimeout: "multicluster/service-mirror/probe_worker.go",
@@ -270,6 +270,8 @@ extension FederationPreset {
 }
 
 /// Merges two tables of sources. For a key in both, the second table wins.
-private func + (a: FederationPreset.Files, b: FederationPreset.Files) -> FederationPreset.Files {
+private func + (a: FederationPreset.SourceFileBySetting, b: FederationPreset.SourceFileBySetting)
+  -> FederationPreset.SourceFileBySetting
+{
   a.merging(b) { _, second in second }
 }

@@ -63,7 +63,7 @@ extension ListTopic {
 
   /// The card of one of them.
   static func card(of preset: FederationPreset) -> Listing? {
-    federation(preset.rawValue).map { FederationCard(preset: preset, plan: $0).listing }
+    federation(preset.rawValue).map { FederationPresetTable(preset: preset, plan: $0).listing }
   }
 
   /// A federation that says nothing but its preset.

@@ -45,14 +45,15 @@ struct PlanFolder {
     let folders = [standard] + (2...99).map { "\(standard)-\($0)" }
     return folders.first { folder in
       files.allSatisfy { file in
-        text(at: "\(folder)/\(file.name).json").map { $0 == withChecksum(file.text) } ?? true
+        fileContents(at: "\(folder)/\(file.name).json").map { $0 == withChecksum(file.text) }
+          ?? true
       }
     } ?? standard
   }
 
   private func isReplaceable(_ path: String, by text: String) -> Bool {
     guard OutputFile(path).exists else { return true }
-    guard let old = Self.text(at: path) else { return false }
+    guard let old = Self.fileContents(at: path) else { return false }
     if old == text { return true }
     if inputs.contains(where: { OutputFile($0).resolved == OutputFile(path).resolved }) {
       return false
@@ -71,7 +72,7 @@ struct PlanFolder {
     return "\(firstLine)\n  \"x-checksum\": \"\(digest)\",\(text.dropFirst(firstLine.count))"
   }
 
-  private static func text(at path: String) -> String? {
+  private static func fileContents(at path: String) -> String? {
     (try? InputFile.bytes(of: path).get()).map { String(decoding: $0, as: UTF8.self) }
   }
 }

@@ -10,10 +10,10 @@ extension PlanningOptions {
   /// The limit on candidate sites. The search time grows with the cube of their number.
   static let maxCandidates: Int = 200
 
-  func request(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
+  func planningRequest(in context: CommandContext) throws(CommandFailure) -> PlanningRequest {
     var request = requirements
     if let currentPath { request.current = try ScenarioSource(currentPath).plan(in: context) }
-    request.map = SiteMap(scenario: request.current, matrix: try matrix(in: context))
+    request.map = SiteMap(scenario: request.current, matrix: try readRoundTripMatrix(in: context))
     if let current = request.current { request.adoptLoad(of: current) }
     if let users {
       let sites = try sites(named: users.map(\.name), for: "--users", in: request.map)
@@ -35,11 +35,13 @@ extension PlanningOptions {
         .usage,
         "--outage must be at least twice the client timeout, or no client could recover during it.")
     }
-    request.candidates = try candidates(for: request)
+    request.candidates = try candidateSites(for: request)
     return request
   }
 
-  private func matrix(in context: CommandContext) throws(CommandFailure) -> RoundTripMatrix? {
+  private func readRoundTripMatrix(in context: CommandContext) throws(CommandFailure)
+    -> RoundTripMatrix?
+  {
     guard let matrixPath else { return nil }
     let file = try InputFile.read(matrixPath, limit: .matrix, in: context.terminal)
     do throws(RoundTripMatrixError) {
@@ -59,7 +61,7 @@ extension PlanningOptions {
 
   /// Returns the candidate sites for etcd members: those with known round-trip times to the users
   /// and to the sites of the current layout.
-  private func candidates(for request: PlanningRequest) throws(CommandFailure) -> [Site] {
+  private func candidateSites(for request: PlanningRequest) throws(CommandFailure) -> [Site] {
     let fixed = request.users.map(\.site) + (request.current?.sites ?? [])
     func siteWithoutRoundTrip(to site: Site) -> Site? {
       fixed.first { $0 != site && request.map.roundTrip(between: site, and: $0) == nil }
@@ -143,7 +145,7 @@ extension PlanningRequest {
   fileprivate mutating func adoptLoad(of plan: Plan) {
     let rates = plan.regions.indices.map { region in
       plan.loads.filter { $0.region == region }.reduce(0.0) {
-        $0 + RunEstimate.rate(of: $1.arrivals)
+        $0 + RunEstimate.operationsPerSecond(of: $1.arrivals)
       }
     }
     let total = rates.reduce(0, +)

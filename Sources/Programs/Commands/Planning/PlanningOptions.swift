@@ -5,12 +5,12 @@ import Topologies
 
 /// The options of `fedsim plan` that describe the users, the requirements and the prices.
 struct PlanningOptions: Sendable {
-  typealias NamedUsers = (name: String, weight: Int)
+  typealias WeightedRegion = (name: String, weight: Int)
 
-  static let users = ValueOption<[NamedUsers]>(
+  static let users = ValueOption<[WeightedRegion]>(
     "--users <list>",
     "Regions of your users, with optional weights, such as 'aws:us-east-1=3,aws:eu-west-1'.",
-    read: readUsers)
+    read: parseUserRegions)
   static let candidates = ValueOption<[String]>(
     "--regions <list>",
     "Candidate regions for etcd members. (default: your own sites, or all regions of the users' "
@@ -30,24 +30,24 @@ struct PlanningOptions: Sendable {
   )
   static let allowWait = Flag(
     "--allow-wait", "Allow users in a lost region to have downtime until that region recovers.")
-  static let reads = ValueOption<Reads>(
+  static let reads = ValueOption<ReadConsistency>(
     oneOf: "--reads <kind>",
     "Required read consistency: linearizable (alias: fresh) or stale (alias: old). (default: stale)"
   )
-  static let rto = duration(
+  static let rto = durationOption(
     "--rto <time>",
     "Recovery time objective: the longest acceptable downtime for any user, such as 15s.")
-  static let rpo = duration(
+  static let rpo = durationOption(
     "--rpo <time>",
     "Recovery point objective: the longest window of acknowledged writes that may be lost; 0 for "
       + "none."
   )
-  static let maxWriteP99 = duration(
+  static let maxWriteP99 = durationOption(
     "--max-write-p99 <time>", "Highest acceptable p99 write latency in any region, such as 100ms.")
-  static let clientTimeout = duration(
+  static let clientTimeout = durationOption(
     "--client-timeout <time>", "How long clients wait for a response, 100ms to 10m. (default: 9s)",
     .milliseconds(100)...(.seconds(600)))
-  static let outage = duration(
+  static let outage = durationOption(
     "--outage <time>",
     "Length of each simulated outage, 20s to 1h. (default: five client timeouts, at least 30s)",
     .seconds(20)...(.seconds(3_600)))
@@ -77,18 +77,18 @@ struct PlanningOptions: Sendable {
     member.spec, cluster.spec,
   ]
 
-  enum Reads: String, CaseIterable, Sendable { case linearizable, stale, fresh, old }
+  enum ReadConsistency: String, CaseIterable, Sendable { case linearizable, stale, fresh, old }
 
   /// The limit on regions with users. Each may need its own cluster and its own rows in the report.
   static let maxUserRegions: Int = 12
   static let maxRate: Int = 10_000
 
-  let users: [NamedUsers]?
+  let users: [WeightedRegion]?
   let candidates: [String]?
   let matrixPath: String?
   let currentPath: String?
   /// The read consistency, request rate and client timeout; nil to take them from `--current`.
-  let reads: Reads?
+  let reads: ReadConsistency?
   let rate: Int?
   let clientTimeout: SimDuration?
   /// The requirements and the prices, without users or sites.
@@ -117,7 +117,7 @@ struct PlanningOptions: Sendable {
     requirements = request
   }
 
-  private static func duration(
+  private static func durationOption(
     _ label: String, _ help: String, _ range: ClosedRange<SimDuration> = .zero...(.seconds(86_400))
   ) -> ValueOption<SimDuration> {
     ValueOption(label, help) { text throws(BadValue) in
@@ -133,8 +133,8 @@ struct PlanningOptions: Sendable {
     }
   }
 
-  private static func readUsers(_ text: String) throws(BadValue) -> [NamedUsers] {
-    let found = try readList(text) { part throws(BadValue) -> NamedUsers in
+  private static func parseUserRegions(_ text: String) throws(BadValue) -> [WeightedRegion] {
+    let found = try readList(text) { part throws(BadValue) -> WeightedRegion in
       let parts = part.split(separator: "=", maxSplits: 1, omittingEmptySubsequences: false)
       guard let weight = parts.count == 1 ? 1 : Int(parts[1]), (1...1_000_000).contains(weight)
       else { throw BadValue("A weight must be a whole number from 1 to 1000000.") }

@@ -25,7 +25,7 @@ struct LimitSearch: Sendable {
   var seeds: [UInt64] { results.keys.sorted() }
 
   /// Returns the first two adjacent tested values with different results; nil if all agree.
-  private func firstTransition(under seed: UInt64) -> (low: Int64, high: Int64)? {
+  private func firstTransition(forSeed seed: UInt64) -> (low: Int64, high: Int64)? {
     let values = (results[seed] ?? [:]).sorted { $0.key < $1.key }
     return zip(values, values.dropFirst()).first { $0.value != $1.value }.map { ($0.key, $1.key) }
   }
@@ -35,7 +35,8 @@ struct LimitSearch: Sendable {
   var nextProbes: [(value: Int64, seeds: [UInt64])] {
     var seedsOf: [Int64: [UInt64]] = [:]
     for seed in seeds {
-      guard let (low, high) = firstTransition(under: seed), Int128(high - low) * 50 > Int128(high),
+      guard let (low, high) = firstTransition(forSeed: seed),
+        Int128(high - low) * 50 > Int128(high),
         let middle = range.middle(low, high)
       else { continue }
       seedsOf[middle, default: []].append(seed)
@@ -43,11 +44,11 @@ struct LimitSearch: Sendable {
     return seedsOf.sorted { $0.key < $1.key }.map { ($0.key, $0.value) }
   }
 
-  func limit(under seed: UInt64) -> Limit? {
+  func limit(forSeed seed: UInt64) -> Limit? {
     guard let values = results[seed], let first = values.min(by: { $0.key < $1.key }) else {
       return nil
     }
-    guard let (low, high) = firstTransition(under: seed) else {
+    guard let (low, high) = firstTransition(forSeed: seed) else {
       return first.value ? .everywhere : .nowhere
     }
     return first.value ? .upTo(low) : .from(high)
@@ -63,7 +64,7 @@ struct LimitSearch: Sendable {
 
   /// Describes the limit that holds for every seed, such as "holds up to rtt=85ms (the limit is
   /// 85ms to 90ms, depending on the seed)". Returns an empty string if there are no results.
-  func text(of path: String) -> String {
+  func limitDescription(ofSetting path: String) -> String {
     let limits = seeds.compactMap(limit)
     guard let first = limits.first else { return "" }
     let ends = "\(path)=\(range.text(range.first)) to \(range.text(range.last))"

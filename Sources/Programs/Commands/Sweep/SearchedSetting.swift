@@ -13,7 +13,8 @@ struct SearchedSetting {
     requestedRange.isDuration ? String(path.split(separator: ".").last ?? "") : ""
   }
 
-  /// The end of the range that etcd is most likely to accept, for reading the other settings.
+  /// The end of the range that etcd is most likely to accept. The scenario is first parsed with
+  /// this value, to learn its other settings.
   var safestValue: String {
     requestedRange.text(key == "electionTimeout" ? requestedRange.last : requestedRange.first)
   }
@@ -48,7 +49,7 @@ struct SearchedSetting {
   }
 
   /// Returns what etcd's tuning guide says about the setting in `plan`; nil if it says nothing.
-  func advice(for plan: Plan) -> String? {
+  func tuningAdvice(for plan: Plan) -> String? {
     let roundTrip = plan.longestVoterRoundTrip.nanoseconds
     func time(_ nanoseconds: Int64) -> String {
       durationText((nanoseconds + 999_999) / 1_000_000 * 1_000_000)

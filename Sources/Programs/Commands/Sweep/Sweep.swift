@@ -4,13 +4,14 @@ import Results
 import Runner
 import ScenarioFormat
 
-/// Runs a sweep: first a grid of values, and then the values that narrow down a limit.
+/// Runs a sweep: first a grid of values, and then the values that narrow down where an expectation
+/// stops being met.
 struct Sweep {
   let variations: [SweepDimension]
   let jobs: Int
   /// The metrics to show; nil for the default ones.
   let metrics: [Metric]?
-  let reader: SweepReader
+  let reader: SweepPlanBuilder
   let context: CommandContext
 
   /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
@@ -23,7 +24,7 @@ struct Sweep {
   }
 
   /// The search for a limit while the other dimension has one fixed value.
-  struct Search {
+  struct BisectionSearch {
     /// The value of the other dimension; empty if only one setting is varied.
     let other: String
     var limit: LimitSearch
@@ -31,21 +32,25 @@ struct Sweep {
     let notes: [String]
   }
 
-  /// Returns the first points to simulate, and the searches that begin with them.
-  func grid() throws(CommandFailure) -> (points: [SweepReader.Variant], searches: [Search]) {
+  /// Returns the combinations of values to simulate first and, with `--find`, the bisection
+  /// searches that start from their results.
+  func initialGrid() throws(CommandFailure) -> (
+    points: [SweepPlanBuilder.Variant], searches: [BisectionSearch]
+  ) {
     guard let (index, setting) = searched else {
       let values = variations.reduce([[String]()]) { found, variation in
         found.flatMap { start in variation.points.map { start + [$0] } }
       }
-      return (try reader.plans(at: values), [])
+      return (try reader.variants(at: values), [])
     }
-    var (searches, points): ([Search], [[String]]) = ([], [])
+    var (searches, points): ([BisectionSearch], [[String]]) = ([], [])
     for other in variations.count == 1 ? [""] : variations[1 - index].points {
-      let plan = try reader.plans(at: [values(setting.safestValue, other)], warns: false)[0].plan
+      let plan = try reader.variants(
+        at: [pointValues(searched: setting.safestValue, other: other)], warns: false)[0].plan
       guard let range = setting.acceptedRange(in: plan) else {
         throw CommandFailure(
           .badInput,
-          "\(condition(other))etcd would not start with any value of '\(setting.path)' in this "
+          "\(settingPrefix(other))etcd would not start with any value of '\(setting.path)' in this "
             + "range: \(setting.restriction)."
         )
       }
@@ -54,9 +59,9 @@ struct Sweep {
       let cut =
         "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
         + "\(setting.restriction)."
-      let notes = (isCut ? [cut] : []) + [setting.advice(for: plan)].compactMap(\.self)
-      searches.append(Search(other: other, limit: LimitSearch(range), notes: notes))
-      points += range.points.map { values(range.text($0), other) }
+      let notes = (isCut ? [cut] : []) + [setting.tuningAdvice(for: plan)].compactMap(\.self)
+      searches.append(BisectionSearch(other: other, limit: LimitSearch(range), notes: notes))
+      points += range.points.map { pointValues(searched: range.text($0), other: other) }
     }
     // The first variation changes slowest, as in a sweep without a search.
     if index == 0 {
@@ -64,13 +69,13 @@ struct Sweep {
         setting.requestedRange.value(of: $0[0]) ?? 0 < setting.requestedRange.value(of: $1[0]) ?? 0
       }
     }
-    return (try reader.plans(at: points), searches)
+    return (try reader.variants(at: points), searches)
   }
 
   /// Simulates the `grid` and narrows the `searches`. After an interruption, points that lack a
   /// seed are left out and no limit is reported.
   func simulate(
-    _ grid: [SweepReader.Variant], _ searches: [Search], seeds: [UInt64]
+    _ grid: [SweepPlanBuilder.Variant], _ searches: [BisectionSearch], seeds: [UInt64]
   ) throws(CommandFailure) -> SweepReport {
     var report = SweepReport(paths: variations.map(\.path), points: [], rule: grid.first?.rule)
     var searches = searches
@@ -87,7 +92,7 @@ struct Sweep {
           report.points.append(
             SweepPoint(values: variant.values, outcome: outcome, isRefusedByEtcd: isRefused))
         }
-        record(variant, complete, in: &searches)
+        recordVerdicts(variant, complete, in: &searches)
       }
       if unfinished > 0 {
         report.interrupt(leaving: unfinished, ofPoints: grid.count)
@@ -98,12 +103,14 @@ struct Sweep {
         return report
       }
       isGrid = false
-      wanted = try nextRound(searches)
+      wanted = try nextBisectionRuns(searches)
     }
     for search in searches {
       guard let rule = reader.rule, let path = searched?.setting.path else { continue }
-      let text = search.limit.text(of: path)
-      if !text.isEmpty { report.answer.append("\(condition(search.other))\(rule) \(text).") }
+      let text = search.limit.limitDescription(ofSetting: path)
+      if !text.isEmpty {
+        report.answer.append("\(settingPrefix(search.other))\(rule) \(text).")
+      }
       report.answer += search.notes.filter { !report.answer.contains($0) }
     }
     return report
@@ -111,12 +118,12 @@ struct Sweep {
 
   /// Returns the results of each variant, and the number of runs that an interruption prevented.
   private func simulate(
-    _ wanted: [(variant: SweepReader.Variant, seeds: [UInt64])], label: String
+    _ wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])], label: String
   ) throws(CommandFailure) -> (results: [[SeedResult]], unfinished: Int) {
     let seeds = Dictionary(
       wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
     let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
-    let finished = FinishedPoints(variants: wanted, sweep: self)
+    let finished = SweepProgressLog(variants: wanted, sweep: self)
     let (results, _) = try runs.simulate(
       label: label, noun: "runs", threads: jobs, in: context, pendingLines: finished.takeLines
     ) {
@@ -128,23 +135,24 @@ struct Sweep {
   }
 
   /// Returns one value for each dimension, in the order of `variations`.
-  private func values(_ searchedValue: String, _ other: String) -> [String] {
+  private func pointValues(searched searchedValue: String, other: String) -> [String] {
     variations.indices.map { $0 == searched?.index ? searchedValue : other }
   }
 
   /// Returns a sentence prefix such as "With heartbeat=50ms, "; empty if one setting is varied.
-  private func condition(_ other: String) -> String {
+  private func settingPrefix(_ other: String) -> String {
     guard let index = searched?.index, variations.count > 1 else { return "" }
-    return "With \(variations[1 - index].setting(other)), "
+    return "With \(variations[1 - index].overrideText(for: other)), "
   }
 
-  private func record(
-    _ variant: SweepReader.Variant, _ results: [SeedResult], in searches: inout [Search]
+  private func recordVerdicts(
+    _ variant: SweepPlanBuilder.Variant, _ results: [SeedResult],
+    in searches: inout [BisectionSearch]
   ) {
     guard let (index, setting) = searched,
       let value = setting.requestedRange.value(of: variant.values[index]),
       let search = searches.firstIndex(where: {
-        values(variant.values[index], $0.other) == variant.values
+        pointValues(searched: variant.values[index], other: $0.other) == variant.values
       })
     else { return }
     for result in results {
@@ -158,15 +166,18 @@ struct Sweep {
   }
 
   /// Returns the variants and seeds to simulate next; empty when all searches are finished.
-  private func nextRound(
-    _ searches: [Search]
-  ) throws(CommandFailure) -> [(variant: SweepReader.Variant, seeds: [UInt64])] {
+  private func nextBisectionRuns(
+    _ searches: [BisectionSearch]
+  ) throws(CommandFailure) -> [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])] {
     let wanted = searches.flatMap { search in
       search.limit.nextProbes.map {
-        (values: values(search.limit.range.text($0.value), search.other), seeds: $0.seeds)
+        (
+          values: pointValues(searched: search.limit.range.text($0.value), other: search.other),
+          seeds: $0.seeds
+        )
       }
     }
-    return zip(try reader.plans(at: wanted.map(\.values), warns: false), wanted).map {
+    return zip(try reader.variants(at: wanted.map(\.values), warns: false), wanted).map {
       ($0, $1.seeds)
     }
   }

@@ -28,7 +28,7 @@ struct SweepDimension: Hashable, Sendable {
           ? "The range must be ascending; did you mean '\(path)=\(ends.1)..\(ends.0)'?"
           : "A range needs two ascending numbers with compatible units, such as '1ms..300ms'.")
     }
-    let list = elements(of: values)
+    let list = splitAtTopLevelCommas(in: values)
     guard !list.contains(""), Set(list).count == list.count, list.count > 1 else {
       throw BadValue("It needs at least two values, without duplicates, such as '50ms,100ms'.")
     }
@@ -44,10 +44,10 @@ struct SweepDimension: Hashable, Sendable {
   }
 
   /// Returns the `--set` override for `value`, such as "heartbeat=50ms".
-  func setting(_ value: String) -> String { "\(path)=\(value)" }
+  func overrideText(for value: String) -> String { "\(path)=\(value)" }
 
   /// Splits `text` at the commas that are outside brackets and quotes.
-  private static func elements(of text: String) -> [String] {
+  private static func splitAtTopLevelCommas(in text: String) -> [String] {
     var (parts, depth, isQuoted) = ([""], 0, false)
     for character in text {
       if character == "\"" { isQuoted.toggle() }

@@ -15,7 +15,7 @@ struct TraceExportCommand: Subcommand {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let plan = try options.source.plan(overrides: options.overrides, in: context)
     let export = TraceExport(
-      plan: plan, group: try group(of: plan), seed: options.seed ?? plan.seed,
+      plan: plan, group: try selectedClusterIndex(in: plan), seed: options.seed ?? plan.seed,
       until: min(options.until ?? .max, plan.duration.nanoseconds))
     if let until = options.until, until > export.until {
       context.warn(
@@ -26,9 +26,9 @@ struct TraceExportCommand: Subcommand {
     context.interrupt.listen()
     let text: String?
     switch options.form {
-    case .mermaid: text = try export.diagram(isStopped: context.interrupt.isRaised)
+    case .mermaid: text = try export.mermaidDiagram(isStopped: context.interrupt.isRaised)
     case .datadriven:
-      let script = try export.script(isStopped: context.interrupt.isRaised)
+      let script = try export.datadrivenScript(isStopped: context.interrupt.isRaised)
       if let script { context.explain("the script has \(script.caseCount) cases") }
       text = script?.text
     }
@@ -38,7 +38,7 @@ struct TraceExportCommand: Subcommand {
   }
 
   /// Returns the index of the etcd cluster that `--group` names, or of the only cluster.
-  private func group(of plan: Plan) throws(CommandFailure) -> Int {
+  private func selectedClusterIndex(in plan: Plan) throws(CommandFailure) -> Int {
     let names = plan.groups.map(\.name)
     guard let groupName = options.groupName else {
       if names.count == 1 { return 0 }

@@ -9,13 +9,13 @@ import SimKernel
 import Text
 
 extension TraceExport {
-  /// The limit beyond which a diagram is unreadable.
+  /// The maximum number of messages in a sequence diagram; more would be unreadable.
   private static let maxMessages = 300
 
   /// Returns the history as a Mermaid sequence diagram, with messages in order of arrival and
   /// without heartbeats; nil if `isStopped` ended the work.
-  func diagram(isStopped: () -> Bool) throws(CommandFailure) -> String? {
-    let history = try history()
+  func mermaidDiagram(isStopped: () -> Bool) throws(CommandFailure) -> String? {
+    let history = try clusterHistory()
     var lines = [
       "sequenceDiagram", "  %% fedsim \(Tool.version), trace format \(Release.traceFormat)",
     ]
@@ -24,7 +24,7 @@ extension TraceExport {
     while let step = history.next() {
       if isStopped() { return nil }
       let time = NumberText.fixed(step.time.nanoseconds, per: 1_000_000, decimals: 1) + " ms"
-      if let arrow = Self.arrow(for: step) {
+      if let arrow = Self.messageArrow(for: step) {
         count += 1
         if count > Self.maxMessages { throw messageLimitFailure(at: step.time.nanoseconds) }
         lines.append("  \(arrow) at \(time)")
@@ -60,7 +60,7 @@ extension TraceExport {
 
   /// Returns the arrow for a message step, such as "m1->>m2: MsgVote, term 2"; nil for other steps.
   /// Responses are dotted, and lost messages end in a cross.
-  private static func arrow(for step: GroupStep) -> String? {
+  private static func messageArrow(for step: GroupStep) -> String? {
     let (message, arrives): (Message, Bool)
     switch step.event {
     case .core(let note):

@@ -19,11 +19,12 @@ struct TraceExport: Sendable {
 
   var members: [MemberPlan] { plan.groups[group].members }
 
-  /// Returns the history as a datadriven script that passes; nil if `isStopped` ended the work.
-  func script(
+  /// Returns the history as a test script in etcd raft's datadriven format; nil if `isStopped`
+  /// ended the work.
+  func datadrivenScript(
     isStopped: () -> Bool
   ) throws(CommandFailure) -> (text: String, caseCount: Int)? {
-    let history = try history()
+    let history = try clusterHistory()
     // The current time and member, for error messages.
     var (time, member) = (Int64(0), Int?.none)
     do throws(ExportProblem) {
@@ -43,11 +44,11 @@ struct TraceExport: Sendable {
       let text = try writer.finish(logs: history.logs)
       return (text, writer.caseCount)
     } catch {
-      throw failure(error, at: time, member.map { members[$0].name })
+      throw commandFailure(error, at: time, member: member.map { members[$0].name })
     }
   }
 
-  func history() throws(CommandFailure) -> GroupHistory {
+  func clusterHistory() throws(CommandFailure) -> GroupHistory {
     do throws(ExperimentError) {
       return try GroupHistory(
         of: plan, group: group, seed: seed, until: SimDuration(nanoseconds: until))
@@ -114,8 +115,8 @@ struct TraceExport: Sendable {
     }
   }
 
-  private func failure(
-    _ problem: ExportProblem, at time: Int64, _ member: String?
+  private func commandFailure(
+    _ problem: ExportProblem, at time: Int64, member: String?
   ) -> CommandFailure {
     let place =
       "at \(SimDuration(nanoseconds: time).compactText)" + (member.map { " on member \($0)" } ?? "")
@@ -133,13 +134,14 @@ struct TraceExport: Sendable {
     }
   }
 
-  /// Returns the advice to end the trace shortly before `time`; empty if no time is earlier.
+  /// Returns the advice to end the trace shortly before `time`; empty if `time` is at the start.
   static func untilHint(before time: Int64) -> String {
     guard let earlier = roundTime(before: time) else { return "" }
     return " Use '--until \(SimDuration(nanoseconds: earlier).compactText)' to stop earlier."
   }
 
-  /// Returns the roundest time that is at most 5% before `nanoseconds`; nil if none is earlier.
+  /// Returns a round number of nanoseconds, with as many trailing zeros as possible, that is at
+  /// most 5% less than `nanoseconds`; nil if that is 1 or less.
   static func roundTime(before nanoseconds: Int64) -> Int64? {
     guard nanoseconds > 1 else { return nil }
     var unit: Int64 = 1_000_000_000_000

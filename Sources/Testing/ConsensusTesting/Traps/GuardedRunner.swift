@@ -28,7 +28,7 @@ struct GuardedRunner {
   /// that does not pass. `seeds` must not be empty. With a time `limit`, nothing is printed. Throws
   /// `InvalidTrial` or `RunTimeout`.
   func run(
-    _ seeds: [UInt64], onto tape: TraceBuffer? = nil, within limit: Duration? = nil,
+    _ seeds: [UInt64], tracingTo tape: TraceBuffer? = nil, within limit: Duration? = nil,
     draw: @escaping (UInt64) -> Trial
   ) throws -> [CheckedRun] {
     let clock = Stopwatch()
@@ -49,7 +49,7 @@ struct GuardedRunner {
     if !catchesTraps {
       work()
     } else if let trap = try TrapGuard.run(isQuiet: limit != nil, work, keepWaiting: keepWaiting) {
-      return sequence.runs + [try sequence.stopped(by: trap, tape ?? TraceBuffer())]
+      return sequence.runs + [try sequence.trappedRun(for: trap, tape ?? TraceBuffer())]
     }
     if let error = sequence.error { throw error }
     return sequence.runs
@@ -82,7 +82,7 @@ private final class RunSequence {
         let unjudged = try runner.unjudged(trial, attendance)
         if attendance.isCalledOff?() == true { throw RunTimeout(isStuck: false) }
         end = unjudged.endedAt
-        let (result, modelled) = ModelCheckedCalls.during { runner.judged(unjudged, trial) }
+        let (result, modelled) = ModelCheckedCalls.collecting { runner.judged(unjudged, trial) }
         runs.append(
           CheckedRun(
             seed: seed, trial: trial, result: result, duration: clock.elapsed, modelled: modelled))
@@ -94,7 +94,7 @@ private final class RunSequence {
   }
 
   /// Returns the result of the run during which the thread trapped.
-  func stopped(by trap: Trap, _ tape: TraceBuffer) throws -> CheckedRun {
+  func trappedRun(for trap: Trap, _ tape: TraceBuffer) throws -> CheckedRun {
     guard let trial else {
       throw InvalidTrial(problems: ["the trial source trapped on seed \(seed): \(trap.message)"]
       )

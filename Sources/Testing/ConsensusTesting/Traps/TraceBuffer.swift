@@ -8,7 +8,7 @@ final class TraceBuffer: @unchecked Sendable {
   private var lines: [TraceRecord] = []
   private let listener: (@Sendable (TraceRecord) -> Void)?
 
-  init(toldTo listener: (@Sendable (TraceRecord) -> Void)? = nil) { self.listener = listener }
+  init(listener: (@Sendable (TraceRecord) -> Void)? = nil) { self.listener = listener }
 
   var trace: [TraceRecord] { records + lines }
 

@@ -24,7 +24,7 @@ struct RunTimeout: Error {
       return Int(count)
     }
 
-    nonisolated(unsafe) private static let parkings = unsafe Job.semaphore()
+    nonisolated(unsafe) private static let parkings = unsafe GuardedThreadJob.semaphore()
 
     /// Runs `work`, and returns its trap; nil if it finished. `isQuiet` hides its standard error.
     /// `keepWaiting` is called every second, and returns false to abandon the work. Once `most`
@@ -32,23 +32,23 @@ struct RunTimeout: Error {
     static func run(
       isQuiet: Bool, most: Int = 600, _ work: @escaping () -> Void, keepWaiting: () -> Bool
     ) throws(RunTimeout) -> Trap? {
-      install()
-      let job = unsafe Job(work, log: isQuiet ? tmpfile() : nil)
-      guard parked < most, start(job) else {
+      installSignalHandlers()
+      let job = unsafe GuardedThreadJob(work, log: isQuiet ? tmpfile() : nil)
+      guard parked < most, startThread(job) else {
         work()
-        return job.close()
+        return job.finishAndTakeTrap()
       }
       while !job.hasEnded(within: 1) {
         if keepWaiting() { continue }
         unsafe sem_post(parkings)
         throw RunTimeout(isStuck: true)
       }
-      let trap = job.close()
+      let trap = job.finishAndTakeTrap()
       if trap != nil { unsafe sem_post(parkings) }
       return trap
     }
 
-    private static func start(_ job: Job) -> Bool {
+    private static func startThread(_ job: GuardedThreadJob) -> Bool {
       var thread = pthread_t()
       let attributes = UnsafeMutablePointer<pthread_attr_t>.allocate(capacity: 1)
       unsafe pthread_attr_init(attributes)
@@ -56,14 +56,14 @@ struct RunTimeout: Error {
         unsafe pthread_attr_destroy(attributes)
         unsafe attributes.deallocate()
       }
-      unsafe pthread_attr_setguardsize(attributes, 2 * Job.reserve)
+      unsafe pthread_attr_setguardsize(attributes, 2 * GuardedThreadJob.reserve)
       unsafe pthread_attr_getstacksize(attributes, &job.stackSize)
       let reference = unsafe Unmanaged.passRetained(job)
       let error = unsafe pthread_create(
         &thread, attributes,
         { argument in
           guard let argument = unsafe argument else { return nil }
-          let job = unsafe Unmanaged<Job>.fromOpaque(argument).takeRetainedValue()
+          let job = unsafe Unmanaged<GuardedThreadJob>.fromOpaque(argument).takeRetainedValue()
           withExtendedLifetime(job) { job.run() }
           return nil
         }, reference.toOpaque())
@@ -72,7 +72,7 @@ struct RunTimeout: Error {
     }
 
     /// Installs the signal handlers once. Signals on other threads go to the previous handlers.
-    private static func install() {
+    private static func installSignalHandlers() {
       _ = installed
     }
 
@@ -86,10 +86,12 @@ struct RunTimeout: Error {
     }()
 
     private static let installed: Void = {
-      _ = unsafe (Job.key, previousHandlers, allocator)
+      _ = unsafe (GuardedThreadJob.key, previousHandlers, allocator)
       for signal in signals {
         var action = sigaction()
-        unsafe action.__sigaction_handler.sa_sigaction = { unsafe TrapGuard.handle($0, $1, $2) }
+        unsafe action.__sigaction_handler.sa_sigaction = {
+          unsafe TrapGuard.handleSignal($0, $1, $2)
+        }
         // After a stack overflow, the handler needs a separate stack.
         action.sa_flags = Int32(SA_ONSTACK | SA_SIGINFO)
         unsafe sigaction(signal, &action, previousHandlers + Int(signal))
@@ -97,11 +99,11 @@ struct RunTimeout: Error {
     }()
 
     /// Parks a guarded thread that received `signal`. It must not allocate.
-    private static func handle(
+    private static func handleSignal(
       _ signal: Int32, _ info: UnsafeMutablePointer<siginfo_t>?, _ context: UnsafeMutableRawPointer?
     ) {
-      if let exitState = unsafe pthread_getspecific(Job.key)?.assumingMemoryBound(
-        to: Job.ExitState.self)
+      if let exitState = unsafe pthread_getspecific(GuardedThreadJob.key)?.assumingMemoryBound(
+        to: GuardedThreadJob.ExitState.self)
       {
         let address = unsafe Int(bitPattern: info?.pointee._sifields._sigfault.si_addr)
         if signal == SIGSEGV, unsafe exitState.pointee.stack.contains(address) {
@@ -135,7 +137,7 @@ struct RunTimeout: Error {
         // The word offsets of RIP and EFLAGS in `ucontext_t`, and the trap flag.
         let (instruction, flags, step) = (21, 22, 0x100)
         guard let words = unsafe context?.assumingMemoryBound(to: Int.self),
-          library(at: unsafe words[instruction]) == allocator
+          libraryBaseAddress(at: unsafe words[instruction]) == allocator
         else { return false }
         unsafe words[flags] |= step
         return true
@@ -144,9 +146,10 @@ struct RunTimeout: Error {
       #endif
     }
 
-    private static let allocator = library(at: unsafe Int(bitPattern: dlsym(nil, "malloc")))
+    private static let allocator = libraryBaseAddress(
+      at: unsafe Int(bitPattern: dlsym(nil, "malloc")))
 
-    private static func library(at address: Int) -> Int {
+    private static func libraryBaseAddress(at address: Int) -> Int {
       var info = (0, 0, 0, 0)
       _ = unsafe dladdr(address, &info)
       return info.1
@@ -154,7 +157,7 @@ struct RunTimeout: Error {
   }
 
   /// A closure that runs on its own thread.
-  @safe private final class Job {
+  @safe private final class GuardedThreadJob {
     @safe struct ExitState {
       var semaphore: UnsafeMutablePointer<sem_t>
       var signal: Int32 = 0
@@ -224,7 +227,7 @@ struct RunTimeout: Error {
     }
 
     /// Releases the resources of a job that has ended, and returns its trap, if any.
-    func close() -> Trap? {
+    func finishAndTakeTrap() -> Trap? {
       let signal = unsafe exitState.pointee.signal
       let text = unsafe log.map { unsafe Self.lastLine(of: $0) } ?? ""
       if let log = unsafe log { unsafe fclose(log) }
@@ -234,7 +237,8 @@ struct RunTimeout: Error {
           return Trap(
             message: "stack overflow, possibly from infinite recursion", isStackOverflow: true)
         }
-        return Trap(message: text.isEmpty ? Self.meaning(of: signal) : text, isStackOverflow: false)
+        return Trap(
+          message: text.isEmpty ? Self.likelyCause(of: signal) : text, isStackOverflow: false)
       }
       unsafe sem_destroy(exitState.pointee.semaphore)
       unsafe exitState.pointee.semaphore.deallocate()
@@ -242,7 +246,7 @@ struct RunTimeout: Error {
       return nil
     }
 
-    private static func meaning(of signal: Int32) -> String {
+    private static func likelyCause(of signal: Int32) -> String {
       switch signal {
       case SIGILL, SIGTRAP:
         "a failed precondition, bounds check, force unwrap or arithmetic check (signal \(signal)); "

@@ -1,4 +1,5 @@
-/// The cases of `NodeObservation`, from which a campaign determines which checks could apply.
+/// The cases of `NodeObservation` without payloads. The kinds that nodes reported show which
+/// invariants a test was able to check.
 public enum NoteKind: Int, CaseIterable, Hashable, Sendable {
   case voted, campaigned, appended, truncated, durable, durableVote, acknowledged, committed
   case applied, configured, appliedConfiguration, snapshotTaken, snapshotInstalled, readServed

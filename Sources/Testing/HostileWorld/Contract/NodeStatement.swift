@@ -1,7 +1,8 @@
 import SimKernel
 
-/// An observation for invariants that few protocols have. It is separate from `NodeObservation` so
-/// that existing exhaustive switches over that type keep compiling.
+/// An event that a node reports to the invariant checkers, and that only some protocols have. It is
+/// separate from `NodeObservation` so that existing exhaustive switches over that type keep
+/// compiling.
 @frozen public enum NodeStatement: Hashable, Sendable {
   /// The node assumes that `peer` has all entries up to `index`: it promotes the peer to voter,
   /// transfers leadership to it, or reports it as caught up.
@@ -33,8 +34,8 @@ import SimKernel
   /// The node applied an entry at `index` that opened or used the session, or found it expired.
   /// `stamp` is the entry's timestamp; the log's clock is the latest timestamp so far.
   case sessionUsed(Int64, index: UInt64, stamp: SimTime, isOver: Bool)
-  /// The node applied an alarm or a lease checkpoint at `index`. Report it before the `applied` of
-  /// that index, whose command must be `nothing`.
+  /// The node applied an alarm or a lease checkpoint at `index`. Report it before `applied` for
+  /// that index, and give `nothing` as the command there.
   case ruled(index: UInt64, StoreRule)
   /// An action of the primary lessor on the lease with this ID.
   case lease(Int64, LessorStep)

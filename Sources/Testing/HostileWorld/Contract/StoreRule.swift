@@ -3,6 +3,7 @@
   /// A member raises or disarms an alarm. While it is active, the store rejects commands that need
   /// space or, if `refusesAll` is true, all commands except alarms.
   case alarm(member: Int64, refusesAll: Bool, isRaised: Bool)
-  /// A future primary lessor gives the lease `remaining` seconds; 0 restores its full TTL.
+  /// A lease checkpoint: after a leader change, the lease has `remaining` seconds left. 0 restores
+  /// its full TTL.
   case checkpoint(lease: Int64, remaining: Int64)
 }

@@ -3,7 +3,7 @@ import SimKernel
 extension World {
   /// Describes the two most frequent kinds of event in a run that reached its event limit, such as
   /// "n1 timer 1 (98%)". It runs up to 200 more events, so the world must not be used afterward.
-  mutating func lastWork() -> String? {
+  mutating func sampleMostFrequentEvents() -> String? {
     recorder = TraceRecorder(isOn: true)
     let end = self.end
     for _ in 0..<200 {

@@ -159,7 +159,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     result.configurations = machines.map { $0.configuration }
     result.unavailability = observer.unavailability
     result.witnesses = observer.witnesses
-    if case .undecided = result.verdict { result.lastWork = lastWork() }
+    if case .undecided = result.verdict { result.lastWork = sampleMostFrequentEvents() }
     return result
   }
 

@@ -23,7 +23,8 @@ struct MatchIndexChecks: Sendable {
     acknowledgments = matchIndexes
   }
 
-  mutating func acknowledged(_ peer: NodeID, to leader: NodeID, term: UInt64, index: UInt64) {
+  mutating func recordAcknowledgment(_ peer: NodeID, to leader: NodeID, term: UInt64, index: UInt64)
+  {
     let slot = leader.index * nodes + peer.index
     seesAcknowledgments = true
     guard (term, index) > (acknowledgments[slot].term, acknowledgments[slot].index) else { return }
@@ -31,12 +32,12 @@ struct MatchIndexChecks: Sendable {
   }
 
   /// Clears the match indexes of `node` after a restart or a configuration change.
-  mutating func forget(_ node: NodeID) {
+  mutating func resetMatchIndexes(_ node: NodeID) {
     for i in 0..<nodes { matchIndexes[node.index * nodes + i] = TermIndex() }
   }
 
-  mutating func credited(
-    _ node: NodeID, _ peer: NodeID, index: UInt64, _ ghost: Ghost, at time: SimTime,
+  mutating func checkMatchIndexUpdate(
+    leader node: NodeID, peer: NodeID, index: UInt64, _ ghost: Ghost, at time: SimTime,
     _ found: inout FirstFinding
   ) {
     guard peer.index < nodes, let term = ghost.nodes[node.index].probe?.term else { return }
@@ -69,11 +70,12 @@ struct MatchIndexChecks: Sendable {
     }
   }
 
-  func probing(
-    _ node: NodeID, _ peer: NodeID, next: UInt64, held: UInt64?, _ ghost: Ghost, at time: SimTime,
+  func checkProbe(
+    leader node: NodeID, peer: NodeID, next: UInt64, held: UInt64?, _ ghost: Ghost,
+    at time: SimTime,
     _ found: inout FirstFinding
   ) {
-    guard let match = matchIndex(of: peer, with: node, ghost) else { return }
+    guard let match = matchIndex(of: peer, atLeader: node, ghost) else { return }
     if next <= match {
       found.report(.p3, "again", at: time, [node, peer]) {
         "\(node) set its next index for \(peer) to \(next), although the match index is already "
@@ -87,11 +89,11 @@ struct MatchIndexChecks: Sendable {
     }
   }
 
-  func awaitingSnapshot(
-    _ node: NodeID, _ peer: NodeID, firstIndex: UInt64, _ ghost: Ghost, at time: SimTime,
+  func checkSnapshotIsNeeded(
+    leader node: NodeID, peer: NodeID, firstIndex: UInt64, _ ghost: Ghost, at time: SimTime,
     _ found: inout FirstFinding
   ) {
-    guard let match = matchIndex(of: peer, with: node, ghost), firstIndex <= match &+ 1 else {
+    guard let match = matchIndex(of: peer, atLeader: node, ghost), firstIndex <= match &+ 1 else {
       return
     }
     found.report(.p3, "snapshot", at: time, [node, peer]) {
@@ -101,7 +103,7 @@ struct MatchIndexChecks: Sendable {
   }
 
   /// Returns the match index of leader `node` for `peer`; nil if it has reported none in its term.
-  private func matchIndex(of peer: NodeID, with node: NodeID, _ ghost: Ghost) -> UInt64? {
+  private func matchIndex(of peer: NodeID, atLeader node: NodeID, _ ghost: Ghost) -> UInt64? {
     guard peer.index < nodes else { return nil }
     let match = matchIndexes[node.index * nodes + peer.index]
     return match.term == ghost.nodes[node.index].probe?.term && match.index > 0

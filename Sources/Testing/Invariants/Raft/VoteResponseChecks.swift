@@ -8,7 +8,7 @@ import SimKernel
 /// responses are compared with what the requests allowed.
 struct VoteResponseChecks: Sendable {
   /// The requests of one candidate to one voter, in the voter's current incarnation.
-  private struct Requests: Sendable {
+  private struct VoteRequestHistory: Sendable {
     /// Bit sets of the requested terms and of the terms in which a vote is allowed, modulo 64. A
     /// collision can hide a violation, but cannot cause a false one.
     var requested: UInt64 = 0
@@ -21,11 +21,11 @@ struct VoteResponseChecks: Sendable {
 
   private let nodes: Int
   private let stickiness: SimDuration?
-  /// Indexed by voter and candidate; empty until the subject reports a request.
-  private var requests: ContiguousArray<Requests> = []
+  /// The vote requests, by voter and candidate; empty until a node reports one.
+  private var requests: ContiguousArray<VoteRequestHistory> = []
   /// For each node, the last time that its log grew in its current term and role.
   private var lastAppendAt: ContiguousArray<SimTime?>
-  /// Nodes whose timers may run fast.
+  /// Nodes that are exempt from the leader stickiness check, because their timers may run fast.
   private var excused = NodeSet()
 
   init(loyalty: SimDuration?, nodes: Int) {
@@ -33,18 +33,18 @@ struct VoteResponseChecks: Sendable {
     lastAppendAt = ContiguousArray(repeating: nil, count: nodes)
   }
 
-  mutating func excuse(_ node: NodeID) { excused.insert(node) }
+  mutating func exemptFromStickiness(_ node: NodeID) { excused.insert(node) }
 
-  mutating func started(_ node: NodeID) {
-    for slot in slots(of: node) { requests[slot] = Requests() }
+  mutating func resetRequests(_ node: NodeID) {
+    for slot in requestIndexes(of: node) { requests[slot] = VoteRequestHistory() }
   }
 
   /// Records that `node` has a new configuration, and may therefore ignore some candidates.
-  mutating func reconfigured(_ node: NodeID) {
-    for slot in slots(of: node) { requests[slot].outdated = nil }
+  mutating func recordConfigurationChange(_ node: NodeID) {
+    for slot in requestIndexes(of: node) { requests[slot].outdated = nil }
   }
 
-  @inline(__always) mutating func probed(
+  @inline(__always) mutating func trackLastAppend(
     _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, at time: SimTime
   ) {
     guard let before, before.term == after.term, before.role == after.role else {
@@ -54,17 +54,20 @@ struct VoteResponseChecks: Sendable {
     if after.lastIndex > before.lastIndex { lastAppendAt[node.index] = time }
   }
 
-  mutating func asked(_ node: NodeID, _ request: VoteRequestNote, _ ghost: Ghost, at time: SimTime)
-  {
+  mutating func recordVoteRequest(
+    _ node: NodeID, _ request: VoteRequestNote, _ ghost: Ghost, at time: SimTime
+  ) {
     guard request.candidate.index < nodes else { return }
-    if requests.isEmpty { requests = ContiguousArray(repeating: Requests(), count: nodes * nodes) }
+    if requests.isEmpty {
+      requests = ContiguousArray(repeating: VoteRequestHistory(), count: nodes * nodes)
+    }
     let slot = node.index * nodes + request.candidate.index
     let voter = ghost.nodes[node.index]
     let term = voter.probe?.term
     let isNewer = term.map { $0 < request.term } ?? false
-    requests[slot].requested |= Self.bit(request.term)
+    requests[slot].requested |= Self.termBit(request.term)
     if !isNewer || request.isTransfer || !hasActiveLeader(node, ghost, at: time) {
-      requests[slot].allowed |= Self.bit(request.term)
+      requests[slot].allowed |= Self.termBit(request.term)
     }
     let own = ghost.tree[voter.log.last ?? 0]
     if !isNewer || !voter.hasLog || (request.lastTerm, request.lastIndex) < (own.term, own.index) {
@@ -76,16 +79,16 @@ struct VoteResponseChecks: Sendable {
     }
   }
 
-  func voted(
+  func checkGrantedVote(
     _ node: NodeID, term: UInt64, candidate: NodeID, at time: SimTime, _ found: inout FirstFinding
   ) {
     guard !requests.isEmpty, candidate != node, candidate.index < nodes else { return }
     let sent = requests[node.index * nodes + candidate.index]
-    if sent.requested & Self.bit(term) == 0 {
+    if sent.requested & Self.termBit(term) == 0 {
       found.report(.l10, "term", at: time, [node, candidate]) {
         "\(node) granted \(candidate) a vote for term \(term), which was not the requested term"
       }
-    } else if sent.allowed & Self.bit(term) == 0 {
+    } else if sent.allowed & Self.termBit(term) == 0 {
       found.report(.l11, "vote", at: time, [node, candidate]) {
         "\(node) granted \(candidate) a vote for term \(term), although it had an active leader "
           + "when the request arrived"
@@ -93,7 +96,7 @@ struct VoteResponseChecks: Sendable {
     }
   }
 
-  mutating func refused(
+  mutating func checkRejectedVote(
     _ node: NodeID, candidate: NodeID, at time: SimTime, _ found: inout FirstFinding
   ) {
     guard !requests.isEmpty, candidate.index < nodes else { return }
@@ -108,8 +111,8 @@ struct VoteResponseChecks: Sendable {
   }
 
   /// Checks that `node`, which has sent all its responses, rejected every outdated pre-vote.
-  func idle(_ node: NodeID, at time: SimTime, _ found: inout FirstFinding) {
-    for slot in slots(of: node) {
+  func checkStalePreVotesRejected(_ node: NodeID, at time: SimTime, _ found: inout FirstFinding) {
+    for slot in requestIndexes(of: node) {
       guard let term = requests[slot].outdated else { continue }
       let candidate = NodeID(slot % nodes)
       found.report(.l10, "untold", at: time, [node, candidate]) {
@@ -126,9 +129,9 @@ struct VoteResponseChecks: Sendable {
     return time - led < stickiness
   }
 
-  private func slots(of node: NodeID) -> Range<Int> {
+  private func requestIndexes(of node: NodeID) -> Range<Int> {
     requests.isEmpty ? 0..<0 : node.index * nodes..<(node.index + 1) * nodes
   }
 
-  private static func bit(_ term: UInt64) -> UInt64 { 1 << (term & 63) }
+  private static func termBit(_ term: UInt64) -> UInt64 { 1 << (term & 63) }
 }

@@ -26,8 +26,8 @@ struct LessorChecks: Sendable {
     var waiting: (rounds: Int, end: UInt64)?
   }
 
-  /// The rounds that a revocation may take: one each to wait for the write in flight, to be written
-  /// and to be applied, and one because the first round is partial.
+  /// How many times the lessor may apply its whole log before a proposed revocation counts as lost:
+  /// once each for the write in flight, its own write and its apply, plus a partial first pass.
   private static let rounds = 4
   /// The tolerance for clock drift over the lifetime of a lease.
   private static let slack = SimDuration.milliseconds(100)
@@ -40,11 +40,11 @@ struct LessorChecks: Sendable {
 
   init(clockBound: Int64) { self.clockBound = clockBound }
 
-  mutating func granted(_ lease: Int64, ttl: Int64, index: UInt64) {
+  mutating func recordGrant(_ lease: Int64, ttl: Int64, index: UInt64) {
     grants.append(Grant(lease: lease, ttl: ttl, indexes: index..<UInt64.max))
   }
 
-  mutating func revoked(_ lease: Int64, index: UInt64) {
+  mutating func recordRevocation(_ lease: Int64, index: UInt64) {
     guard let i = grants.lastIndex(where: { $0.lease == lease }) else { return }
     grants[i].indexes = grants[i].indexes.lowerBound..<index
   }
@@ -61,28 +61,31 @@ struct LessorChecks: Sendable {
   }
 
   /// Clears the lessor state of `node`, which has become primary again or is no longer primary.
-  mutating func forget(_ node: NodeID) {
+  mutating func resetLessorState(_ node: NodeID) {
     views.removeAll { $0.node == node }
     primaries.removeAll { $0.node == node }
   }
 
-  mutating func tookOver(_ node: NodeID, index: UInt64, graceEnd: SimTime) {
+  mutating func recordNewPrimary(_ node: NodeID, index: UInt64, graceEnd: SimTime) {
     primaries.append((node, index, graceEnd))
   }
 
-  mutating func checkpoint(_ lease: Int64, remaining: Int64, index: UInt64) {
+  mutating func recordCheckpoint(_ lease: Int64, remaining: Int64, index: UInt64) {
     guard let i = grants.lastIndex(where: { $0.lease == lease }) else { return }
     grants[i].checkpoints.append((index, remaining))
   }
 
-  mutating func applied(grantOf lease: Int64, ttl: Int64, _ node: NodeID, at time: SimTime) {
+  mutating func recordApplied(grantOf lease: Int64, ttl: Int64, _ node: NodeID, at time: SimTime) {
     guard primaries.contains(where: { $0.node == node }) else { return }
     views.removeAll { $0.node == node && $0.lease == lease }
     views.append(LeaseView(node: node, lease: lease, due: time + .seconds(min(ttl, 1_000_000))))
   }
 
-  /// Checks that no lease at `index` is overdue, after `node` reported that none has expired.
-  func foundNone(_ node: NodeID, index: UInt64, at time: SimTime, _ found: inout FirstFinding) {
+  /// Checks that no lease that exists at log index `index` is past its expiry, after `node`
+  /// reported that none has expired.
+  func checkNoLeaseOverdue(
+    _ node: NodeID, index: UInt64, at time: SimTime, _ found: inout FirstFinding
+  ) {
     guard let primary = primaries.last(where: { $0.node == node }) else { return }
     for grant in grants where grant.indexes.contains(index) {
       let left = grant.checkpoints.last { $0.index <= primary.index }?.remaining ?? 0
@@ -96,15 +99,16 @@ struct LessorChecks: Sendable {
     }
   }
 
-  /// Records that `node` applied a revocation, and restarts the count for its other pending ones.
-  mutating func applied(revocationOf lease: Int64, isDone: Bool, _ node: NodeID) {
+  /// Records that `node` applied a revocation, and restarts the timeout of its other pending
+  /// revocations.
+  mutating func recordApplied(revocationOf lease: Int64, isDone: Bool, _ node: NodeID) {
     if isDone { views.removeAll { $0.node == node && $0.lease == lease } }
     for i in views.indices where views[i].node == node && views[i].waiting != nil {
       views[i].waiting = views[i].lease == lease ? nil : (0, 0)
     }
   }
 
-  mutating func probed(
+  mutating func checkRevocationsReachLog(
     _ node: NodeID, _ probe: ConsensusProbe, at time: SimTime, _ found: inout FirstFinding
   ) {
     for i in views.indices where views[i].node == node && probe.role == .leader {
@@ -118,7 +122,7 @@ struct LessorChecks: Sendable {
     }
   }
 
-  mutating func noted(
+  mutating func checkLessorAction(
     _ step: LessorStep, of lease: Int64, by node: NodeID, trustsClocks: Bool, at time: SimTime,
     _ found: inout FirstFinding
   ) {

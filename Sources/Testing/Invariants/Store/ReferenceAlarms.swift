@@ -31,7 +31,7 @@ struct ReferenceAlarms: Sendable {
     checkpoints.filter { $0.lease == lease }.map(\.remaining).min()
   }
 
-  mutating func forget(_ lease: Int64) { checkpoints.removeAll { $0.lease == lease } }
+  mutating func removeCheckpoints(_ lease: Int64) { checkpoints.removeAll { $0.lease == lease } }
 
   /// Returns whether an active alarm rejects `command`.
   func refuses(_ command: StoreCommand) -> Bool {

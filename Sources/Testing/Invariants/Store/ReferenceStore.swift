@@ -47,7 +47,7 @@ struct ReferenceStore: Sendable {
         return .failed(.leaseNotFound)
       }
       leases.remove(at: place)
-      rules.forget(id)
+      rules.removeCheckpoints(id)
       let lost = items.filter { $0.lease == id }
       for item in lost { delete(item, at: revision + 1) }
       if !lost.isEmpty { revision += 1 }

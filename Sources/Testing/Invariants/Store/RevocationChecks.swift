@@ -12,25 +12,25 @@ struct RevocationChecks: Sendable {
   /// been renewed or granted again (etcd issue 15247).
   private var pendingRevocations: [Int64] = []
 
-  mutating func tookEffect(at index: UInt64) { clientIndexes.insert(index) }
+  mutating func recordClientCommand(at index: UInt64) { clientIndexes.insert(index) }
 
-  mutating func granted(_ lease: Int64, ttl: Int64, at time: SimTime) {
+  mutating func recordGrant(_ lease: Int64, ttl: Int64, at time: SimTime) {
     deadlines.removeAll { $0.lease == lease }
     deadlines.append((lease, time + .seconds(min(ttl, 1_000_000))))
   }
 
   /// Extends the deadline of `lease` after the latest primary lessor renewed it.
-  mutating func renewed(_ lease: Int64, ttl: Int64, at time: SimTime) {
+  mutating func recordRenewal(_ lease: Int64, ttl: Int64, at time: SimTime) {
     guard let slot = deadlines.firstIndex(where: { $0.lease == lease }) else { return }
     deadlines[slot].until = max(deadlines[slot].until, time + .seconds(min(ttl, 1_000_000)))
   }
 
   /// Records that a lessor found `lease` expired, or that its holder revoked it.
-  mutating func ordered(_ lease: Int64) { pendingRevocations.append(lease) }
+  mutating func recordPendingRevocation(_ lease: Int64) { pendingRevocations.append(lease) }
 
   /// Checks a revocation at `index`. `isExcused` is true if a checkpoint shortened the lease or
   /// clocks are unreliable.
-  mutating func revoked(
+  mutating func checkRevocation(
     _ lease: Int64, by node: NodeID, index: UInt64, isExcused: Bool, at time: SimTime,
     _ found: inout FirstFinding
   ) {

@@ -1,7 +1,7 @@
 import SimKernel
 
-/// The time limits that a subject must meet in steady state: with no fault, no node down and no
-/// leader change. A nil limit is not checked.
+/// The time limits that the system under test must meet in steady state: with no fault, no node
+/// down and no leader change. A nil limit is not checked.
 public struct CalmLimits: Hashable, Sendable {
   /// The minimum time for which the session of an idle client must stay valid.
   public var session: SimDuration?

@@ -6,13 +6,15 @@ import SimKernel
 struct SessionChecks: Sendable {
   private let timeout: SimDuration?
   private var (index, clock) = (UInt64(0), SimTime.zero)
-  /// The log time of each session's last use. Never iterated.
+  /// The log's timestamp at each session's last use. Never iterated, because the order is not
+  /// deterministic.
   private var uses: [Int64: SimTime] = [:]
 
   init(timeout: SimDuration?) { self.timeout = timeout }
 
-  /// Checks the first node that applies the entry at `index`. X2 compares the others with it.
-  mutating func used(
+  /// Records a use of `session`, or checks that it did not expire early. Only the first node to
+  /// apply the entry at `index` is checked; invariant X2 ensures that the others agree.
+  mutating func checkSessionUse(
     _ session: Int64, by node: NodeID, index: UInt64, stamp: SimTime, isOver: Bool,
     at time: SimTime, _ found: inout FirstFinding
   ) {

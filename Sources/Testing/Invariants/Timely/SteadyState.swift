@@ -16,28 +16,29 @@ struct SteadyState: Sendable {
     down.isEmpty && time >= since && time - since >= rest
   }
 
-  mutating func disturb(until time: SimTime) { since = max(since, time) }
+  mutating func recordDisturbance(until time: SimTime) { since = max(since, time) }
 
-  mutating func started(_ node: NodeID, at time: SimTime) {
+  mutating func recordNodeStart(_ node: NodeID, at time: SimTime) {
     down.remove(node)
-    disturb(until: time)
+    recordDisturbance(until: time)
   }
 
-  mutating func stopped(_ node: NodeID, at time: SimTime) {
+  mutating func recordNodeStop(_ node: NodeID, at time: SimTime) {
     down.insert(node)
-    disturb(until: time)
+    recordDisturbance(until: time)
   }
 
-  /// Records the start of `fault`. `sync` is the longest fault-free sync; nil if unknown.
-  mutating func began(_ fault: Fault, sync: SimDuration?, at time: SimTime) {
+  /// Records the start of `fault`. `sync` is the longest fsync on a healthy disk; nil if unknown.
+  mutating func recordFaultStart(_ fault: Fault, sync: SimDuration?, at time: SimTime) {
     switch fault.kind {
     // Their lasting effects are reported as node and clock events.
-    case .crash, .crashAtStep, .restart, .admin, .clockStep, .clockJump: disturb(until: time)
-    case .overload: disturb(until: time + (fault.duration ?? .seconds(1)))
+    case .crash, .crashAtStep, .restart, .admin, .clockStep, .clockJump:
+      recordDisturbance(until: time)
+    case .overload: recordDisturbance(until: time + (fault.duration ?? .seconds(1)))
     default:
-      longestLingering = max(longestLingering, Self.lingeringTime(of: fault, sync))
+      longestLingering = max(longestLingering, Self.aftereffectDuration(of: fault, maxSync: sync))
       let isEndless = fault.duration == nil || longestLingering == Self.forever
-      disturb(
+      recordDisturbance(
         until: isEndless ? .distantFuture : time + (fault.duration ?? .zero) + longestLingering)
     }
   }
@@ -45,7 +46,9 @@ struct SteadyState: Sendable {
   private static let forever = SimDuration.seconds(1_000_000)
 
   /// Returns how long `fault` has effects after it ends, until the last delayed operation finishes.
-  private static func lingeringTime(of fault: Fault, _ sync: SimDuration?) -> SimDuration {
+  private static func aftereffectDuration(of fault: Fault, maxSync sync: SimDuration?)
+    -> SimDuration
+  {
     let added = SimDuration(nanoseconds: fault.number(.addNs))
     switch fault.kind {
     case .delay:
@@ -61,15 +64,16 @@ struct SteadyState: Sendable {
     }
   }
 
-  mutating func clockChanged(_ clock: NodeClock, at time: SimTime) {
-    disturb(until: time)
+  mutating func recordClockChange(_ clock: NodeClock, at time: SimTime) {
+    recordDisturbance(until: time)
     if clock.driftPPM != 0 || clock.isFrozen || clock.local(at: time) != time {
       areClocksTrue = false
     }
   }
 
-  /// Records that faults have ended within `core`. They continue on all other nodes.
-  mutating func healed(_ core: NodeSet, of nodes: Int, at time: SimTime) {
+  /// Records that faults have ended among the nodes in `core`. Steady state resumes only if those
+  /// are all the nodes.
+  mutating func recordFaultsHealed(_ core: NodeSet, of nodes: Int, at time: SimTime) {
     since =
       core.count >= nodes && longestLingering < Self.forever
       ? time + longestLingering : .distantFuture

@@ -28,7 +28,7 @@ struct SteadyStateChecks: Sendable {
   private var installedAt = SimTime.zero
   private var lags: ContiguousArray<Lag>
   private var samples: ContiguousArray<LogSamples>
-  /// For each client, the process and the call time of its last answered operation in the log.
+  /// For each client, the process ID and start time of its last answered write or session opening.
   private var uses: ContiguousArray<(process: Int, calledAt: SimTime)>
 
   init(_ limits: CalmLimits, nodes: Int) {
@@ -40,24 +40,24 @@ struct SteadyStateChecks: Sendable {
 
   // MARK: Disturbances
 
-  mutating func stopped(_ node: NodeID, at time: SimTime) {
-    calm.stopped(node, at: time)
+  mutating func recordNodeStop(_ node: NodeID, at time: SimTime) {
+    calm.recordNodeStop(node, at: time)
     if leader == node { leader = nil }
     samples[node.index] = LogSamples(snapshot: samples[node.index].snapshot)
   }
 
-  mutating func began(_ fault: Fault, at time: SimTime) {
-    calm.began(fault, sync: limits.sync, at: time)
+  mutating func recordFaultStart(_ fault: Fault, at time: SimTime) {
+    calm.recordFaultStart(fault, sync: limits.sync, at: time)
   }
 
   // MARK: Followers
 
-  mutating func probed(
+  mutating func trackLeaderAndCheckLag(
     _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, _ ghost: Ghost,
     at time: SimTime, _ found: inout FirstFinding
   ) {
     if before?.role != after.role || before?.term != after.term {
-      calm.disturb(until: time)
+      calm.recordDisturbance(until: time)
       if leader == node { leader = nil }
       if after.role == .leader {
         (leader, hasLed) = (node, true)
@@ -66,18 +66,18 @@ struct SteadyStateChecks: Sendable {
       }
     }
     guard before?.lastIndex != after.lastIndex else { return }
-    sampleLog(node, after.lastIndex, at: time)
+    sampleLog(of: node, lastIndex: after.lastIndex, at: time)
     guard let limit = limits.following, let leader, let head = ghost.nodes[leader.index].probe
     else { return }
     guard leader == node else {
-      return checkLag(node, head, limit, ghost, at: time, &found)
+      return checkLag(node, behind: head, limit: limit, ghost, at: time, &found)
     }
     for i in lags.indices where i != leader.index {
-      checkLag(NodeID(i), head, limit, ghost, at: time, &found)
+      checkLag(NodeID(i), behind: head, limit: limit, ghost, at: time, &found)
     }
   }
 
-  private mutating func sampleLog(_ node: NodeID, _ last: UInt64, at time: SimTime) {
+  private mutating func sampleLog(of node: NodeID, lastIndex last: UInt64, at time: SimTime) {
     let i = node.index
     samples[i].old = min(samples[i].old, last)
     if time - samples[i].time >= limits.following ?? limits.rest {
@@ -87,7 +87,7 @@ struct SteadyStateChecks: Sendable {
   }
 
   private mutating func checkLag(
-    _ node: NodeID, _ head: ConsensusProbe, _ limit: SimDuration, _ ghost: Ghost,
+    _ node: NodeID, behind head: ConsensusProbe, limit: SimDuration, _ ghost: Ghost,
     at time: SimTime, _ found: inout FirstFinding
   ) {
     let i = node.index
@@ -111,13 +111,14 @@ struct SteadyStateChecks: Sendable {
 
   /// Records a snapshot of `node`. After installing one from a peer, a node may never learn the
   /// outcome of its own proposals, so requests from before then have no deadline.
-  mutating func tookSnapshot(_ node: NodeID, index: UInt64, isInstalled: Bool, at time: SimTime) {
+  mutating func recordSnapshot(_ node: NodeID, index: UInt64, isInstalled: Bool, at time: SimTime) {
     if isInstalled { installedAt = time }
     samples[node.index].snapshot = max(samples[node.index].snapshot, index)
   }
 
-  /// Checks that the receiver of a snapshot did not long have all compacted entries already (P2).
-  mutating func sendingSnapshot(
+  /// Checks that a snapshot is necessary (P2). It is not if `peer` has for some time had every
+  /// entry that the leader compacted.
+  mutating func checkSnapshotIsNeeded(
     _ node: NodeID, to peer: NodeID, index: UInt64, _ ghost: Ghost, at time: SimTime,
     _ found: inout FirstFinding
   ) {
@@ -137,7 +138,7 @@ struct SteadyStateChecks: Sendable {
   // MARK: Clients
 
   /// Records the use of a session by a finished operation, and checks its latency (L7).
-  mutating func ended(
+  mutating func checkFinishedOperation(
     _ operation: OperationRecord, _ ghost: Ghost, at time: SimTime, _ found: inout FirstFinding
   ) {
     let client = operation.id.process % (ClientScript.limit + 1)
@@ -165,7 +166,7 @@ struct SteadyStateChecks: Sendable {
   }
 
   /// Checks that the expired session of `operation` was idle for at least its timeout (X3).
-  mutating func sessionEnded(
+  mutating func checkSessionExpiry(
     _ operation: OperationRecord, at time: SimTime, _ found: inout FirstFinding
   ) {
     let client = operation.id.process % (ClientScript.limit + 1)

@@ -2,7 +2,7 @@ import HostileWorld
 import SimKernel
 
 /// Checks that a leader without messages from a quorum steps down (L9; thesis §6.2). It needs only
-/// message deliveries and probes.
+/// message deliveries and each node's role.
 struct StepDownChecks: Sendable {
   private let limit: SimDuration?
   private let nodes: Int
@@ -10,7 +10,7 @@ struct StepDownChecks: Sendable {
   private var lastReceived: ContiguousArray<SimTime>
   /// For each node, the time from which its deadline is measured.
   private var since: ContiguousArray<SimTime>
-  /// Nodes whose timers may not have run.
+  /// Nodes that are exempt from the check, because a fault may have delayed their timers.
   private var excused = NodeSet()
   private var nextCheck: SimTime
 
@@ -21,7 +21,7 @@ struct StepDownChecks: Sendable {
     nextCheck = limit == nil ? .distantFuture : .zero
   }
 
-  mutating func excuse(_ more: NodeSet) { excused.bits |= more.bits }
+  mutating func exemptNodes(_ more: NodeSet) { excused.bits |= more.bits }
 
   /// Restarts the deadline of `node` after an election, a transfer or a configuration change.
   mutating func resetDeadline(_ node: NodeID, at time: SimTime) {
@@ -36,7 +36,9 @@ struct StepDownChecks: Sendable {
   /// Returns whether `check` should run at `time`.
   @inline(__always) func isDue(at time: SimTime) -> Bool { time >= nextCheck }
 
-  @inline(__always) mutating func delivered(from peer: NodeID, to node: NodeID, at time: SimTime) {
+  @inline(__always) mutating func recordMessage(
+    from peer: NodeID, to node: NodeID, at time: SimTime
+  ) {
     lastReceived[node.index * nodes + peer.index] = time
   }
 

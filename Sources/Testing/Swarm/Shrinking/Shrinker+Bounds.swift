@@ -6,8 +6,8 @@ extension Shrinker {
     public var runs = 600
     /// The maximum total number of events in all runs.
     public var events: UInt64 = .max
-    /// The minimum number of members that the subject supports. A trial that starts with fewer
-    /// keeps its number.
+    /// The minimum number of members that the system under test supports. A trial that starts with
+    /// fewer keeps its number.
     public var members = 1
     /// Called after each run with the smallest trial so far; returns true to stop. If it reads a
     /// clock, the result depends on the machine.

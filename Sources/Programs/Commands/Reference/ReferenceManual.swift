@@ -3,7 +3,7 @@ import Results
 import ScenarioFormat
 
 /// The entries that `fedsim explain` prints, generated from the scenario schema and the catalogs.
-enum Reference {
+enum ReferenceManual {
   /// The scenario itself, followed by all of its keys, depth first.
   static let keys: [ReferenceEntry] =
     [

@@ -6,7 +6,7 @@ import SimKernel
 
 /// The table that `fedsim list federations <preset>` prints: each setting of the preset, with its
 /// value and the source file of the real system that defines it.
-struct FederationCard {
+struct FederationPresetTable {
   let preset: FederationPreset
   let plan: FederationPlan
 
@@ -30,27 +30,27 @@ struct FederationCard {
     let (usesWatches, polls) = (plan.strategy != .gossip, plan.strategy == .snapshotDiff)
     var rows: [(FederationConstant, String?)] = [
       (.strategy, plan.strategy.rawValue),
-      (.backoff, usesWatches ? range(watches.backoff) : nil),
+      (.backoff, usesWatches ? rangeText(watches.backoff) : nil),
       (.backoffLasts, watches.backoffLasts.map(backoffResetText)),
-      (.streamDeadAfter, usesWatches ? time(watches.streamDeadAfter) : nil),
-      (.keepalive, usesWatches ? time(watches.keepaliveAfter) : nil),
+      (.streamDeadAfter, usesWatches ? timeText(watches.streamDeadAfter) : nil),
+      (.keepalive, usesWatches ? timeText(watches.keepaliveAfter) : nil),
       (.watchLifetime, polls || !usesWatches ? nil : watchLifetimeText),
       (.lists, usesWatches ? relisting : nil),
-      (.listsAfter, watches.listsAfter.map(range)),
+      (.listsAfter, watches.listsAfter.map(rangeText)),
       (.pageSize, usesWatches ? "\(watches.pageSize) objects" : nil),
-      (.bookmarkEvery, polls || !usesWatches ? nil : time(watches.bookmarkEvery)),
-      (.listEvery, polls ? time(watches.listEvery) : nil),
-      (.compareEvery, watches.compareEvery.map(time)),
+      (.bookmarkEvery, polls || !usesWatches ? nil : timeText(watches.bookmarkEvery)),
+      (.listEvery, polls ? timeText(watches.listEvery) : nil),
+      (.compareEvery, watches.compareEvery.map(timeText)),
       (.copyRetry, watches.copyRetry.map { "\($0.giveUpAfter ?? 0)" }),
-      (.writes, plan.strategy.hasHub ? nil : watches.writes.map { limit($0) }),
+      (.writes, plan.strategy.hasHub ? nil : watches.writes.map { rateLimitText($0) }),
     ]
-    if plan.health.preset != .none { rows += detector(plan.health.preset) }
+    if plan.health.preset != .none { rows += failureDetectorRows(plan.health.preset) }
     switch plan.peerHealth {
-    case .probes(let rule): rows += detector(rule)
-    case .swim(let rule): rows += swim(rule)
+    case .probes(let rule): rows += failureDetectorRows(rule)
+    case .swim(let rule): rows += swimRows(rule)
     case nil: break
     }
-    if !usesWatches { rows += gossip(.wan) }
+    if !usesWatches { rows += gossipRows(.wan) }
     if plan.strategy.hasHub { rows += hub }
     rows += [
       (.endpointChoice, plan.endpointChoice.rawValue),
@@ -63,7 +63,7 @@ struct FederationCard {
       ),
       (.forgets, system.forgetsServices ? "unknown until relisted" : nil),
       (.lookups, system.forwardsLookups ? "forwarded to that cluster" : "answered locally"),
-      (.nameTTL, time(plan.nameTTL)),
+      (.nameTTL, timeText(plan.nameTTL)),
     ]
     return rows.compactMap { constant, value in value.map { (constant, $0) } }
   }
@@ -78,36 +78,37 @@ struct FederationCard {
   }
 
   private func backoffResetText(_ span: SimDuration) -> String {
-    span == PeerWatchSettings.endless.lowerBound ? "never" : "after \(time(span)) without a retry"
+    span == PeerWatchSettings.endless.lowerBound
+      ? "never" : "after \(timeText(span)) without a retry"
   }
 
   /// Formats a period and its jitter, such as "3s plus up to 10% jitter".
-  private func jittered(_ period: SimDuration, _ perMille: Int64) -> String {
-    time(period) + (perMille > 0 ? " plus up to \(perMille / 10)% jitter" : "")
+  private func jitteredPeriodText(_ period: SimDuration, perMille: Int64) -> String {
+    timeText(period) + (perMille > 0 ? " plus up to \(perMille / 10)% jitter" : "")
   }
 
   private var watchLifetimeText: String {
     let span = plan.watches.watchLifetime
-    return span == PeerWatchSettings.endless ? "unlimited" : range(span)
+    return span == PeerWatchSettings.endless ? "unlimited" : rangeText(span)
   }
 
-  private func swim(_ rule: SwimRule) -> [(FederationConstant, String?)] {
+  private func swimRows(_ rule: SwimRule) -> [(FederationConstant, String?)] {
     [
-      (.probeEvery, "\(time(rule.probeInterval)), one peer at a time"),
-      (.helpers, "\(rule.helpers), after \(time(rule.probeTimeout))"),
-      (.probeTimeout, time(rule.probeInterval)),
-      (.suspicion, "at least \(time(rule.leastSuspicion(members: 3)))"),
+      (.probeEvery, "\(timeText(rule.probeInterval)), one peer at a time"),
+      (.helpers, "\(rule.helpers), after \(timeText(rule.probeTimeout))"),
+      (.probeTimeout, timeText(rule.probeInterval)),
+      (.suspicion, "at least \(timeText(rule.leastSuspicion(members: 3)))"),
     ]
   }
 
-  private func gossip(_ rule: GossipRule) -> [(FederationConstant, String?)] {
+  private func gossipRows(_ rule: GossipRule) -> [(FederationConstant, String?)] {
     [
-      (.gossip, "\(rule.fanOut) peers every \(time(rule.interval))"),
-      (.exchange, time(rule.exchangePeriod)),
+      (.gossip, "\(rule.fanOut) peers every \(timeText(rule.interval))"),
+      (.exchange, timeText(rule.exchangePeriod)),
     ]
   }
 
-  private func detector(_ preset: HealthPreset) -> [(FederationConstant, String?)] {
+  private func failureDetectorRows(_ preset: HealthPreset) -> [(FederationConstant, String?)] {
     switch preset.detector {
     case .probing(let detector):
       let rule = detector.rule
@@ -115,37 +116,42 @@ struct FederationCard {
         switch rule.threshold {
         case .failures(let count): "\(count) failures in a row"
         case .standing(let count): "1 failure, if up for \(count) probes"
-        case .lasting(let span): "\(time(span)) of failures"
+        case .lasting(let span): "\(timeText(span)) of failures"
         }
       let successes: String? =
-        if case .lasting(let span) = rule.threshold { "\(time(span)) of successes" } else { nil }
+        if case .lasting(let span) = rule.threshold { "\(timeText(span)) of successes" } else {
+          nil
+        }
       return [
         (
           .probeEvery,
-          jittered(rule.period, rule.jitterPerMille)
+          jitteredPeriodText(rule.period, perMille: rule.jitterPerMille)
             + (rule.pace == .pauses ? " after the last probe ends" : "")
         ),
-        (.probeTimeout, time(rule.timeout)), (.probeFailures, threshold),
+        (.probeTimeout, timeText(rule.timeout)), (.probeFailures, threshold),
         (.probeSuccesses, successes),
-        (.publishEvery, rule.publishPeriod.map(time)),
+        (.publishEvery, rule.publishPeriod.map(timeText)),
       ]
     case .listening(let detector):
       let rule = detector.rule
       return [
-        (.renewEvery, preset.renewals.map { jittered($0.period, $0.jitterPerMille) }),
-        (.silence, time(rule.grace)), (.lookEvery, rule.checkPeriod.map(time)),
+        (
+          .renewEvery,
+          preset.renewals.map { jitteredPeriodText($0.period, perMille: $0.jitterPerMille) }
+        ),
+        (.silence, timeText(rule.grace)), (.lookEvery, rule.checkPeriod.map(timeText)),
         (
           .silenceFrom,
           rule.basis == .sending ? "the renewal's timestamp" : "when the hub saw the renewal"
         ),
         (
           .probeSuccesses,
-          preset.statusLasts.flatMap { $0 > .zero ? "\(time($0)) of successes" : nil }
+          preset.statusLasts.flatMap { $0 > .zero ? "\(timeText($0)) of successes" : nil }
         ),
         (
           .ownStatus,
           preset.statusLasts.map {
-            $0 > .zero ? "after \(time($0))" : "with the next lease renewal"
+            $0 > .zero ? "after \(timeText($0))" : "with the next lease renewal"
           }
         ),
       ]
@@ -156,43 +162,52 @@ struct FederationCard {
   private var hub: [(FederationConstant, String?)] {
     let (system, controllers, health) = (plan.system, plan.controllers, plan.health)
     let retry = controllers.retry
-    let driftDelay = system.driftDelay > .zero ? "after \(time(system.driftDelay))" : "immediately"
+    let driftDelay =
+      system.driftDelay > .zero ? "after \(timeText(system.driftDelay))" : "immediately"
     return [
-      (.evictAfter, health.evictAfter.map(time) ?? "never"),
-      (.evictUnreadyAfter, health.evictUnreadyAfter.map(time)),
+      (.evictAfter, health.evictAfter.map(timeText) ?? "never"),
+      (.evictUnreadyAfter, health.evictUnreadyAfter.map(timeText)),
       (.moves, system.keepsPlaces ? "divided replicas only" : "all objects"),
       (
         .evictions,
-        system.evictions.map { "\($0.workers) objects every \(time($0.pause))" } ?? "unlimited"
+        system.evictions.map { "\($0.workers) objects every \(timeText($0.pause))" }
+          ?? "unlimited"
       ),
-      (.lastCopy, system.emptiesAfter.map { "deleted after \(time($0))" } ?? "kept"),
-      (.evictionLasts, system.evictionLasts.map(time) ?? "none"),
-      (.failbackAfter, health.failbackAfter.map(time) ?? "never"),
-      (.fenceAfter, health.fenceAfter.map(time) ?? "never"),
-      (.calls, limit(controllers.limit)), (.writes, limit(controllers.ownWrites)),
-      (.workers, "\(controllers.workers)"), (.retry, range(retry.base...retry.longest)),
-      (.callTimeout, time(controllers.callTimeout)), (.retryOverall, limit(retry.overall)),
-      (.retryOnReturn, retry.resetsOnReconnect ? "after \(time(retry.reconnectAfter))" : "no"),
+      (.lastCopy, system.emptiesAfter.map { "deleted after \(timeText($0))" } ?? "kept"),
+      (.evictionLasts, system.evictionLasts.map(timeText) ?? "none"),
+      (.failbackAfter, health.failbackAfter.map(timeText) ?? "never"),
+      (.fenceAfter, health.fenceAfter.map(timeText) ?? "never"),
+      (.calls, rateLimitText(controllers.limit)), (.writes, rateLimitText(controllers.ownWrites)),
+      (.workers, "\(controllers.workers)"), (.retry, rangeText(retry.base...retry.longest)),
+      (.callTimeout, timeText(controllers.callTimeout)),
+      (.retryOverall, rateLimitText(retry.overall)),
+      (
+        .retryOnReturn,
+        retry.resetsOnReconnect ? "after \(timeText(retry.reconnectAfter))" : "no"
+      ),
       (
         .reportEvery,
-        controllers.reportEvery.map { jittered($0, ControllerSettings.reportJitter) }
+        controllers.reportEvery.map {
+          jitteredPeriodText($0, perMille: ControllerSettings.reportJitter)
+        }
           ?? "immediately"
       ),
-      (.drift, system.driftLooks.map { "every \(range($0))" } ?? driftDelay),
+      (.drift, system.driftLooks.map { "every \(rangeText($0))" } ?? driftDelay),
       (.ties, system.choosesByName ? "first by name" : "random for each object"),
       (.replicaTies, system.drawsReplicaTies ? "random for each object" : "first cluster"),
       (.division, plan.placement.division.rawValue), (.deletion, plan.placement.deletion.rawValue),
     ]
   }
 
-  private func time(_ duration: SimDuration) -> String { duration.compactText }
+  private func timeText(_ duration: SimDuration) -> String { duration.compactText }
 
-  private func range(_ range: ClosedRange<SimDuration>) -> String {
+  private func rangeText(_ range: ClosedRange<SimDuration>) -> String {
     range.lowerBound == range.upperBound
-      ? time(range.lowerBound) : "\(time(range.lowerBound)) to \(time(range.upperBound))"
+      ? timeText(range.lowerBound)
+      : "\(timeText(range.lowerBound)) to \(timeText(range.upperBound))"
   }
 
-  private func limit(_ limit: RateLimit?) -> String {
+  private func rateLimitText(_ limit: RateLimit?) -> String {
     limit.map { "\($0.perSecondText)/s, burst \($0.burst)" } ?? "unlimited"
   }
 }

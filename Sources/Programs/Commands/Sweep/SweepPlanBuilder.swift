@@ -3,7 +3,7 @@ import Results
 import ScenarioFormat
 
 /// Builds the plans of a sweep by reading its scenario with different overrides.
-struct SweepReader {
+struct SweepPlanBuilder {
   /// The plan for one point of the sweep, with its value in each dimension.
   struct Variant: Sendable {
     var values: [String]
@@ -21,14 +21,14 @@ struct SweepReader {
 
   /// Returns a variant for each of `values`. Prints the diagnostics of the first invalid one and
   /// throws.
-  func plans(
+  func variants(
     at values: [[String]], warns: Bool = true
   ) throws(CommandFailure) -> [Variant] {
     let loader = ScenarioLoader(context: context, overrides: overrides)
     var seen: Set<DiagnosticCode> = []
     var found: [Variant] = []
     for values in values {
-      let settings = zip(variations, values).map { $0.setting($1) }
+      let settings = zip(variations, values).map { $0.overrideText(for: $1) }
       var result = source.read(bytes, overrides: overrides + settings)
       let isValid = result.plan != nil
       // Print each kind of warning only once.

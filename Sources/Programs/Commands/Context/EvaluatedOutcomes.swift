@@ -1,9 +1,10 @@
 import Reporting
 import Results
 
-/// Outcomes with their verdicts, for the formats of other tools.
-package struct MeasuredRuns: Sendable {
-  /// At least one.
+/// Simulation outcomes and the results of their expectations, for output in the formats that other
+/// tools read.
+package struct EvaluatedOutcomes: Sendable {
+  /// The outcome of each scenario; never empty.
   package let outcomes: [Outcome]
   package let judgements: [Judgement]
 

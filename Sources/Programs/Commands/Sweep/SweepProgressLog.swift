@@ -4,18 +4,19 @@ import Results
 import Runner
 import Synchronization
 
-/// Collects the runs of a sweep as they finish, and makes a progress line for each complete point.
-final class FinishedPoints: Sendable {
+/// Collects the runs of a sweep as they finish, and makes a progress line for each combination of
+/// values once all its seeds have run.
+final class SweepProgressLog: Sendable {
   private struct State {
     var results: [String: [SeedResult]] = [:]
     var lines = ""
   }
 
-  private let variants: [(variant: SweepReader.Variant, seeds: [UInt64])]
+  private let variants: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])]
   private let sweep: Sweep
   private let state = Mutex(State())
 
-  init(variants: [(variant: SweepReader.Variant, seeds: [UInt64])], sweep: Sweep) {
+  init(variants: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])], sweep: Sweep) {
     (self.variants, self.sweep) = (variants, sweep)
   }
 

@@ -1,37 +1,37 @@
 import HostileWorld
 
 /// Finds the first difference between two runs of the same trial.
-enum Divergence {
+enum NondeterminismFinder {
   /// The violation to report if only the digests of the runs are known.
-  static let unexplained = finding("two runs of the same trial differed", at: nil)
+  static let unexplained = nondeterminismViolation("two runs of the same trial differed", at: nil)
 
   /// Reruns the trial in pairs, and returns a violation that describes their first difference.
   /// `record` runs it once with tracing, and returns nil if it cannot.
-  static func finding(_ record: () -> RunResult?) -> Finding {
+  static func findFirstDifference(rerunning record: () -> RunResult?) -> Finding {
     // Two nondeterministic runs can agree by chance, so try several pairs.
     for _ in 0..<8 {
       guard let first = record(), let second = record() else { return unexplained }
-      if let found = finding(first, second) { return found }
+      if let found = firstDifference(first, second) { return found }
     }
-    return finding(
+    return nondeterminismViolation(
       "two runs of the same trial differed, but the difference did not recur with tracing on",
       at: nil)
   }
 
   /// Returns a violation that describes the first difference; nil if the runs are identical.
-  private static func finding(_ first: RunResult, _ second: RunResult) -> Finding? {
+  private static func firstDifference(_ first: RunResult, _ second: RunResult) -> Finding? {
     let same = zip(first.trace, second.trace).prefix { $0 == $1 }.count
     let payloads = zip(first.arrivals, second.arrivals).first { $0 != $1 }?.0
     if let payloads, payloads.record <= same {
       let record = first.trace[payloads.record - 1]
-      return finding(
+      return nondeterminismViolation(
         "two runs of the same trial differed in the content of \(record.text) from "
-          + "\(name(record.peer)) to \(name(record.node)) at \(record.time.text)",
+          + "\(nodeName(record.peer)) to \(nodeName(record.node)) at \(record.time.text)",
         at: record)
     }
     guard same < max(first.trace.count, second.trace.count) else {
       guard first.digest != second.digest else { return nil }
-      return finding(
+      return nondeterminismViolation(
         "two runs of the same trial had the same trace, but differed in file contents or in the "
           + "use of random numbers",
         at: nil)
@@ -43,15 +43,16 @@ enum Divergence {
       return "\(record.time.text) \(nodes.joined(separator: " ")) \(record.kind.rawValue) "
         + record.text
     }
-    return finding(
+    return nondeterminismViolation(
       "two runs of the same trial diverged after \(same) steps\n  first   \(text(first.trace))\n  "
         + "second  \(text(second.trace))",
       at: same < first.trace.count ? first.trace[same] : second.trace[same])
   }
 
-  private static func name(_ node: NodeID?) -> String { node.map { "\($0)" } ?? "?" }
+  private static func nodeName(_ node: NodeID?) -> String { node.map { "\($0)" } ?? "?" }
 
-  private static func finding(_ message: String, at record: TraceRecord?) -> Finding {
+  private static func nondeterminismViolation(_ message: String, at record: TraceRecord?) -> Finding
+  {
     Finding(
       .nondeterminism, "Determinism", site: record?.kind.rawValue ?? "",
       message
