@@ -3,7 +3,8 @@ public struct FederationSummary: Hashable, Sendable {
   /// Whether a hub moves the objects of a lost cluster to another cluster.
   public enum Failover: String, CaseIterable, Sendable { case on, off, noHub }
 
-  /// The preset with the scenario's overrides and the assumptions; empty without a preset.
+  /// A sentence that names the federation preset, the settings that the scenario overrides and any
+  /// modeling assumptions; empty without a preset.
   public var preset: String
   /// The region of the hub, the broker or the primary; empty without one.
   public var center: String

@@ -1,10 +1,10 @@
-/// All runs of one scenario, and what the report must say of it.
+/// The results of all runs of one scenario, with the scenario's metadata that reports show.
 public struct Outcome: Sendable {
   /// Name of the scenario: its file name without folder and extension.
   public var name: String
   public var title: String = ""
   public var question: String = ""
-  /// One line for the table's head, such as "1 cluster, 5 voters over 3 regions".
+  /// A one-line description of the deployment, such as "1 cluster, 5 voters over 3 regions".
   public var summary: String = ""
   /// Digest of the resolved scenario: 32 hexadecimal digits.
   public var scenarioDigest: String = ""
@@ -12,12 +12,12 @@ public struct Outcome: Sendable {
   public var document: String = ""
   /// Canonical text of load, duration and warm-up; equal texts are comparable loads.
   public var loadSignature: String = ""
-  /// Simulated nanoseconds asked for, and how many at the start are not measured.
+  /// The configured run length and the unmeasured warm-up at its start, in simulated nanoseconds.
   public var duration: Int64 = 0
   public var warmup: Int64 = 0
   public var regions: [String] = []
   public var clusters: [ClusterSummary] = []
-  /// Round trips in force between regions, one row per region, nanoseconds.
+  /// The matrix of round-trip times between regions, in nanoseconds.
   public var roundTrips: [[Int64]] = []
   /// Pairs of regions whose round trip is estimated and not measured, such as "lab to aws:x".
   public var estimatedLinks: [String] = []
@@ -26,19 +26,20 @@ public struct Outcome: Sendable {
   public var hasFederation: Bool = false
   public var faults: [FaultSummary] = []
   public var rules: [ExpectRule] = []
-  /// Domain warnings of the scenario, one sentence each.
+  /// Warnings about the scenario's configuration, one sentence each.
   public var warnings: [String] = []
-  /// In ascending order of seed.
+  /// The result of each run, in ascending order of seed.
   public var runs: [SeedResult] = []
-  /// "one cluster over three regions"; empty in results of old versions.
+  /// The layout as a phrase, such as "one cluster over three regions"; empty in old result files.
   public var topology = ""
-  /// "clients use the nearest member"; empty where they differ, and in results of old versions.
+  /// How clients choose a member, such as "clients use the nearest member"; empty if the loads
+  /// differ in that, and in old result files.
   public var clients = ""
-  /// The steps of operators.
+  /// The scenario's operator actions, such as adding a member or defragmenting.
   public var steps: [FaultSummary] = []
-  /// What the scenario is held against, if anything.
+  /// The published measurement that the scenario tries to reproduce, if any.
   public var published: PublishedClaim?
-  /// nil without a federation, and in results of old versions.
+  /// The federation's description; nil without a federation, and in old result files.
   public var system: FederationSummary?
   /// The values of the settings that a report may name as a cause, by key. A value is empty if it
   /// differs between loads or clusters. Results of older versions have none.
@@ -58,10 +59,10 @@ public struct Outcome: Sendable {
   public struct FaultSummary: Hashable, Sendable {
     /// Short name, such as "cut eu-west-1".
     public var text: String
-    /// Nanoseconds; nil when started by a trigger, or never ending.
+    /// The start and end in nanoseconds; nil if a trigger starts the fault, or if it never ends.
     public var start: Int64?
     public var end: Int64?
-    /// "eu-west-1 is cut off", to stand behind "when"; empty in results of old versions.
+    /// The fault as a clause, such as "eu-west-1 is cut off"; empty in old result files.
     public var clause: String
     public init(text: String, start: Int64?, end: Int64?, clause: String = "") {
       self.text = text
@@ -76,14 +77,14 @@ public struct Outcome: Sendable {
 }
 
 extension Outcome {
-  /// This outcome with the runs that came to their end: figures of others cover less time.
+  /// This outcome without its interrupted runs, whose metrics cover less simulated time.
   public var complete: Outcome {
     var complete = self
     complete.runs = runs.filter(\.isComplete)
     return complete
   }
 
-  /// The same, but all runs where none came to its end: they say what they can.
+  /// This outcome without its interrupted runs, or unchanged if all runs were interrupted.
   public var completeOrAll: Outcome { complete.runs.isEmpty ? self : complete }
 
   /// The number of runs that the command did not finish because it was interrupted.

@@ -44,7 +44,7 @@ final class JSONParserTests: XCTestCase {
         ("9007199254740992", 6, nil, #line),
       ]
       for row in rows {
-        guard case .success(let number) = JSONNumber.reading(row.text) else {
+        guard case .success(let number) = JSONNumber.parse(row.text) else {
           XCTFail("\(row.text) is a number", line: row.line)
           continue
         }

@@ -83,7 +83,7 @@ final class PlannerTests: XCTestCase {
         + sets.flatMap { [Topology(.federated, sites: $0), Topology(.failover, sites: $0)] }
       let best = try planner.plan(simulate: simulate).recommended
       for topology in all {
-        let scenarios = try planner.scenarios(of: topology)
+        let scenarios = try planner.outageScenarios(of: topology)
         let other = Assessment(
           Array(zip(scenarios, try simulate(scenarios.map(\.plan)))), for: request)
         guard other.failures.isEmpty else { continue }

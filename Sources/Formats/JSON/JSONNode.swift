@@ -1,4 +1,4 @@
-/// One JSON value, with its place if it was read.
+/// A JSON value, with its position in the source text if it was parsed.
 package struct JSONNode: Hashable, Sendable {
   package var value: JSONValue
   package var span: SourceSpan
@@ -12,13 +12,13 @@ package struct JSONNode: Hashable, Sendable {
 package enum JSONValue: Hashable, Sendable {
   case null
   case bool(Bool)
-  /// As it is written.
+  /// The number's text, exactly as written in the source.
   case number(String)
   case string(String)
   case array([JSONNode])
-  /// In the order written, each key once.
+  /// The members in source order, without duplicate keys.
   case object([JSONMember])
-  /// Something that was already reported.
+  /// A placeholder for a malformed value whose syntax error was already reported.
   case invalid
 }
 
@@ -46,9 +46,9 @@ extension JSONNode {
   package var string: String? {
     if case .string(let string) = value { string } else { nil }
   }
-  /// The number, unless it has more digits than other tools keep.
+  /// The value as a number; nil for other types, or if it is too large or precise for a double.
   package var number: JSONNumber? {
-    if case .number(let text) = value { try? JSONNumber.reading(text).get() } else { nil }
+    if case .number(let text) = value { try? JSONNumber.parse(text).get() } else { nil }
   }
   package var isInvalid: Bool { value == .invalid }
 
@@ -68,7 +68,7 @@ extension JSONNode {
     }
   }
 
-  /// The span to underline: the whole of a short value, the opening bracket of a long one.
+  /// The span that a diagnostic underlines: a whole scalar, or the opening bracket of a container.
   package var caret: SourceSpan {
     switch value {
     case .object, .array: span.opening

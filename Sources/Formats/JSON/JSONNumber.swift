@@ -1,12 +1,12 @@
 /// A decimal number exactly as written: `digits` x 10^`exponent`.
 package struct JSONNumber: Hashable, Sendable {
-  /// Signed, without trailing zeros unless 0.
+  /// The signed significand, without trailing zeros.
   package var digits: Int64
   package var exponent: Int
-  /// As written.
+  /// The number as written in the source.
   package var text: String
 
-  /// The whole number it is, or nil when it has a fraction.
+  /// The value as an integer, or nil if it has a fraction or overflows.
   package var integer: Int64? { scaled(by: 0) }
 
   /// The number times 10^`power`, when that is a whole number that fits.
@@ -25,9 +25,9 @@ package struct JSONNumber: Hashable, Sendable {
 }
 
 extension JSONNumber {
-  package enum Problem: Error, Equatable {
+  package enum ParseFailure: Error, Equatable {
     case malformed(String)
-    /// A number with letters behind it, such as 80ms.
+    /// A number followed by a unit, such as 80ms.
     case quantity
     case tooLarge(String)
   }
@@ -37,11 +37,13 @@ extension JSONNumber {
   private static let mostDigits = 17
 
   /// Reads `text` by the JSON grammar.
-  package static func reading(_ text: String) -> Result<JSONNumber, Problem> {
+  package static func parse(_ text: String) -> Result<JSONNumber, ParseFailure> {
     let bytes = Array(text.utf8)
-    let numeral = JSONNumeral(bytes, from: 0)
-    if numeral.fraction?.isEmpty == true { return .failure(malformed(text, numeral)) }
-    if isInfiniteOrNone(text) { return .failure(.malformed("\(text) is not a valid JSON number")) }
+    let numeral = JSONNumberRanges(bytes, from: 0)
+    if numeral.fraction?.isEmpty == true {
+      return .failure(parseFailure(for: text, ranges: numeral))
+    }
+    if isInfinityOrNaN(text) { return .failure(.malformed("\(text) is not a valid JSON number")) }
     if numeral.whole.isEmpty {
       return .failure(.malformed("a number must start with a digit or '-'"))
     }
@@ -49,33 +51,36 @@ extension JSONNumber {
       return .failure(.malformed("a number must not have leading zeros"))
     }
     if numeral.exponent?.isEmpty == true || numeral.end < bytes.count {
-      return .failure(malformed(text, numeral))
+      return .failure(parseFailure(for: text, ranges: numeral))
     }
-    func digits(_ range: Range<Int>?) -> Substring {
+    func digitText(in range: Range<Int>?) -> Substring {
       range.map { String(decoding: bytes[$0], as: UTF8.self)[...] } ?? ""
     }
-    let size = Int(digits(numeral.exponent).drop { $0 == "0" }.prefix(6)) ?? 0
+    let size = Int(digitText(in: numeral.exponent).drop { $0 == "0" }.prefix(6)) ?? 0
     let isSmall = numeral.exponent.map { bytes[$0.lowerBound - 1] == UInt8(ascii: "-") } ?? false
-    return assembled(
-      text, bytes[0] == UInt8(ascii: "-"), String(digits(numeral.whole) + digits(numeral.fraction)),
-      (isSmall ? -size : size) - (numeral.fraction?.count ?? 0))
+    return validatedNumber(
+      text: text, isNegative: bytes[0] == UInt8(ascii: "-"),
+      digits: String(digitText(in: numeral.whole) + digitText(in: numeral.fraction)),
+      exponent: (isSmall ? -size : size) - (numeral.fraction?.count ?? 0))
   }
 
-  /// Whether `text` is what other languages write for what is no number.
-  static func isInfiniteOrNone(_ text: String) -> Bool {
+  /// Returns whether `text` spells NaN or infinity, which JSON does not allow.
+  static func isInfinityOrNaN(_ text: String) -> Bool {
     ["nan", "infinity", "inf"].contains(text.lowercased().drop { $0 == "-" || $0 == "+" })
   }
 
-  private static func malformed(_ text: String, _ numeral: JSONNumeral) -> Problem {
+  private static func parseFailure(for text: String, ranges numeral: JSONNumberRanges)
+    -> ParseFailure
+  {
     let unit = text.drop { "0"..."9" ~= $0 || $0 == "." || $0 == "-" }
     let isUnit = unit.allSatisfy { $0.isLetter || $0 == "/" || $0 == "%" }
     return !numeral.whole.isEmpty && isUnit && !unit.isEmpty
       ? .quantity : .malformed("\(quoted(text)) is not a number")
   }
 
-  private static func assembled(
-    _ text: String, _ isNegative: Bool, _ written: String, _ power: Int
-  ) -> Result<JSONNumber, Problem> {
+  private static func validatedNumber(
+    text: String, isNegative: Bool, digits written: String, exponent power: Int
+  ) -> Result<JSONNumber, ParseFailure> {
     var digits = written.drop { $0 == "0" }
     var exponent = power
     while digits.last == "0" {
@@ -109,18 +114,18 @@ extension JSONNumber {
   }
 }
 
-/// The places of a number's digits in a text.
-struct JSONNumeral {
+/// The byte ranges of the integer, fraction and exponent digits of a number in a text.
+struct JSONNumberRanges {
   let whole: Range<Int>
-  /// After a point.
+  /// The digits after the decimal point; nil without a point.
   let fraction: Range<Int>?
-  /// After an "e" and a sign.
+  /// The digits of the exponent, without its sign; nil without an exponent.
   let exponent: Range<Int>?
-  /// Where what can belong to a number ends.
+  /// The offset just after the number.
   let end: Int
   let hasLeadingZero: Bool
 
-  /// Where a digit is missing after a point or an "e".
+  /// The offset at which a digit is missing after the decimal point or the "e"; nil if none is.
   var gap: Int? {
     if let fraction, fraction.isEmpty { return fraction.lowerBound }
     if let exponent, exponent.isEmpty { return exponent.lowerBound }
@@ -129,22 +134,22 @@ struct JSONNumeral {
 
   init(_ bytes: [UInt8], from start: Int) {
     var offset = start
-    func take(_ byte: UInt8) -> Bool {
+    func consumeByte(_ byte: UInt8) -> Bool {
       guard offset < bytes.count, bytes[offset] == byte else { return false }
       offset += 1
       return true
     }
-    func digits() -> Range<Int> {
+    func consumeDigits() -> Range<Int> {
       let first = offset
       while offset < bytes.count, 0x30...0x39 ~= bytes[offset] { offset += 1 }
       return first..<offset
     }
-    _ = take(UInt8(ascii: "-"))
-    whole = digits()
-    fraction = take(UInt8(ascii: ".")) ? digits() : nil
-    if take(UInt8(ascii: "e")) || take(UInt8(ascii: "E")) {
-      if !take(UInt8(ascii: "+")) { _ = take(UInt8(ascii: "-")) }
-      exponent = digits()
+    _ = consumeByte(UInt8(ascii: "-"))
+    whole = consumeDigits()
+    fraction = consumeByte(UInt8(ascii: ".")) ? consumeDigits() : nil
+    if consumeByte(UInt8(ascii: "e")) || consumeByte(UInt8(ascii: "E")) {
+      if !consumeByte(UInt8(ascii: "+")) { _ = consumeByte(UInt8(ascii: "-")) }
+      exponent = consumeDigits()
     } else {
       exponent = nil
     }

@@ -1,5 +1,5 @@
 extension JSONParser {
-  mutating func object() throws(Stop) -> JSONNode {
+  mutating func parseObject() throws(ParsingAborted) -> JSONNode {
     let start = offset
     enter(start)
     var members: [JSONMember] = []
@@ -16,7 +16,7 @@ extension JSONParser {
       }
       let first = known[key]
       if isStrict, first != nil {
-        refuse("duplicate key \"\(key)\"", from: keySpan.start)
+        reportStrictModeError("duplicate key \"\(key)\"", from: keySpan.start)
       }
       let value = try valueOfKey(keySpan)
       if let first {
@@ -32,7 +32,7 @@ extension JSONParser {
     return close(.object(members), from: start)
   }
 
-  mutating func array() throws(Stop) -> JSONNode {
+  mutating func parseArray() throws(ParsingAborted) -> JSONNode {
     let start = offset
     enter(start)
     var elements: [JSONNode] = []
@@ -41,7 +41,7 @@ extension JSONParser {
       try requireMore(opened: start, brief: "the file ends where a value is expected")
       if ends(UInt8(ascii: "]"), isEmpty: elements.isEmpty) || closesOther(start) { break }
       let before = offset
-      let element = try value()
+      let element = try parseValue()
       elements.append(element)
       if offset == before { try resynchronise() }
       if try endsAfter(element, closing: "]", opened: start) { break }
@@ -68,14 +68,14 @@ extension JSONParser {
   }
 
   /// Ends the parse at the end of the file, which comes too early here.
-  private mutating func requireMore(opened start: Int, brief: String) throws(Stop) {
+  private mutating func requireMore(opened start: Int, brief: String) throws(ParsingAborted) {
     guard offset >= bytes.count else { return }
     let closing = bytes[start] == UInt8(ascii: "{") ? "'}'" : "']'"
     let last = max(0, tokenEnd - 1)
     report(
       .unterminated, "the file ends before \(closing)", at: last..<tokenEnd,
       related: [opening(start)], brief: brief)
-    throw Stop()
+    throw ParsingAborted()
   }
 
   /// Whether `closing` stands here and may, which after a comma it may not in strict JSON.
@@ -95,7 +95,7 @@ extension JSONParser {
     let isCloser = byte == UInt8(ascii: "}") || byte == UInt8(ascii: "]")
     guard isCloser, byte != closer(of: bytes[start]), !isStrict else { return false }
     let wanted = Character(Unicode.Scalar(closer(of: bytes[start])))
-    fail(
+    reportStructuralError(
       "expected '\(wanted)', found \(describedByte)", at: byteRange, related: [opening(start)])
     if !open.dropLast().contains(where: { closer(of: $0) == byte }) {
       endToken()
@@ -118,21 +118,21 @@ extension JSONParser {
         brief: "a key in quotes is expected", from: first)
       return (text, SourceSpan(range, in: origin))
     }
-    fail(
+    reportStructuralError(
       "expected a key in double quotes", at: byteRange, label: "found \(describedByte)",
       related: [opening(start)], brief: "a key in quotes is expected")
     return nil
   }
 
-  private mutating func valueOfKey(_ keySpan: SourceSpan) throws(Stop) -> JSONNode {
+  private mutating func valueOfKey(_ keySpan: SourceSpan) throws(ParsingAborted) -> JSONNode {
     try skipSpace()
     let atEnd = offset >= bytes.count
     if !take(":") {
       let isEquals = !atEnd && bytes[offset] == UInt8(ascii: "=")
-      fail(
+      reportStructuralError(
         "expected ':' after this key", at: keySpan.start..<keySpan.end,
         label: isEquals ? "followed by '='" : "", brief: "':' is expected")
-      if atEnd { throw Stop() }
+      if atEnd { throw ParsingAborted() }
       if isEquals {
         offset += 1
       } else if !startsValue(bytes[offset]) {
@@ -144,16 +144,16 @@ extension JSONParser {
       report(
         .unterminated, "the file ends before a value", at: tokenEnd - 1..<tokenEnd,
         brief: "the file ends where a value is expected")
-      throw Stop()
+      throw ParsingAborted()
     }
-    return try value()
+    return try parseValue()
   }
 
   /// Whether `value` is the last of what holds it. A comma after it is stepped over, and
   /// reported at the end of the value when it is missing.
   private mutating func endsAfter(
     _ value: JSONNode, closing: Character, opened start: Int
-  ) throws(Stop) -> Bool {
+  ) throws(ParsingAborted) -> Bool {
     let end = tokenEnd
     try skipSpace()
     let isExcused = excusesMissingComma
@@ -170,15 +170,15 @@ extension JSONParser {
         "expected ',' or '\(closing)' after this value", at: max(0, end - 1)..<end,
         related: [opening(start)], brief: "',' or '\(closing)' is expected")
     }
-    guard offset < bytes.count else { throw Stop() }
+    guard offset < bytes.count else { throw ParsingAborted() }
     if startsValue(bytes[offset]) { return false }
     try resynchronise()
-    guard offset < bytes.count else { throw Stop() }
+    guard offset < bytes.count else { throw ParsingAborted() }
     return !take(",") && bytes[offset] == closing.asciiValue
   }
 
   /// Skips to the next comma or closing bracket of the present level, or to the end.
-  private mutating func resynchronise() throws(Stop) {
+  private mutating func resynchronise() throws(ParsingAborted) {
     isReliable = false
     var level = 0
     while offset < bytes.count {

@@ -1,7 +1,7 @@
 extension JSONParser {
   /// Skips white space and comments.
-  mutating func skipSpace() throws(Stop) {
-    if mistakes.count >= mistakeLimit { throw Stop() }
+  mutating func skipSpace() throws(ParsingAborted) {
+    if mistakes.count >= mistakeLimit { throw ParsingAborted() }
     while offset < bytes.count {
       switch bytes[offset] {
       case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\n"), UInt8(ascii: "\r"):
@@ -19,7 +19,7 @@ extension JSONParser {
   }
 
   /// Steps over a comment, to the end of its line or past its closing `*/`.
-  mutating func skipComment() throws(Stop) {
+  mutating func skipComment() throws(ParsingAborted) {
     let start = offset
     let isLine = byte(after: offset) == UInt8(ascii: "/")
     offset += 2
@@ -34,7 +34,7 @@ extension JSONParser {
     guard !isLine else { return }
     report(
       .unterminated, "this comment is not closed", at: start..<start + 2, help: "close it with */")
-    throw Stop()
+    throw ParsingAborted()
   }
 
   func byte(after position: Int) -> UInt8? {
@@ -86,13 +86,13 @@ extension JSONParser {
 
   // MARK: - Numbers
 
-  mutating func number() -> JSONNode {
+  mutating func parseNumber() -> JSONNode {
     if isStrict { return strictNumber() }
     let start = offset
     while offset < bytes.count, isNumberPart(offset) { offset += 1 }
     tokenEnd = offset
     let text = String(decoding: bytes[start..<offset], as: UTF8.self)
-    switch JSONNumber.reading(text) {
+    switch JSONNumber.parse(text) {
     case .success: return node(.number(text), from: start)
     case .failure(.tooLarge(let why)):
       report(.numberTooLarge, why, at: start..<offset)
@@ -111,15 +111,15 @@ extension JSONParser {
   /// Reads a number up to where the grammar ends it.
   private mutating func strictNumber() -> JSONNode {
     let start = offset
-    let numeral = JSONNumeral(bytes, from: start)
+    let numeral = JSONNumberRanges(bytes, from: start)
     offset = numeral.end
     tokenEnd = offset
     if numeral.whole.isEmpty {
-      refuse("a value is expected", from: start)
+      reportStrictModeError("a value is expected", from: start)
     } else if numeral.hasLeadingZero {
-      refuse("a number cannot begin with 0", from: start)
+      reportStrictModeError("a number cannot begin with 0", from: start)
     } else if let gap = numeral.gap {
-      refuse("a digit is expected", from: gap)
+      reportStrictModeError("a digit is expected", from: gap)
     }
     return node(.number(String(decoding: bytes[start..<offset], as: UTF8.self)), from: start)
   }
@@ -153,7 +153,7 @@ extension JSONParser {
       if byte == quote {
         endToken()
         if isStrict, String(validating: content, as: UTF8.self) == nil {
-          refuse("not UTF-8", from: start)
+          reportStrictModeError("not UTF-8", from: start)
         }
         return String(decoding: content, as: UTF8.self)
       }
@@ -191,7 +191,7 @@ extension JSONParser {
     let start = offset
     guard let byte = byte(after: offset), byte >= 0x20 else {
       if isStrict {
-        refuse(
+        reportStrictModeError(
           start + 1 < bytes.count ? "invalid escape sequence" : "unterminated string", from: start)
       }
       offset += 1

@@ -1,45 +1,44 @@
-/// A JSON parser (RFC 8259) that keeps the place of every key and value, names every mistake, and
-/// goes on after those that leave no doubt about the rest.
+/// A JSON parser (RFC 8259) that records the source position of every key and value, reports every
+/// syntax error, and continues after errors that leave the structure unambiguous.
 ///
-/// Deviation: unless it is strict, comments (`//`, `/* */`) and a comma after the last value are
-/// read over, as in the JSON that editors and their settings use. People write them in files of any
-/// name.
+/// Outside strict mode it accepts comments (`//`, `/* */`) and trailing commas, as JSONC does,
+/// whatever the file's extension.
 package struct JSONParser {
-  /// Largest text in bytes, unless it is strict.
+  /// The maximum input size in bytes; strict mode has no limit.
   package static let sizeLimit = 4 << 20
   package static let depthLimit = 64
-  /// Most values in one text, unless it is strict.
+  /// The maximum number of values in one input; strict mode has no limit.
   package static let valueLimit = 100_000
-  /// Mistakes kept at most, so that hostile input stays cheap.
+  /// The maximum number of errors recorded, which bounds the cost of malformed input.
   private static let capacity = 2_000
 
   /// The result of reading a text.
   package struct Document {
     /// nil when the text could not be read to its end.
     package var root: JSONNode?
-    /// Whether every key and value stands where its author meant it, so that a missing key is
-    /// missing indeed.
+    /// Whether the tree was parsed without guessing its structure, so that a key that is absent
+    /// from it is also absent from the text.
     package var isReliable: Bool
     package var mistakes: [JSONSyntaxError]
   }
 
-  /// Thrown once nothing more can be learned from the text; the reason is among the mistakes.
-  struct Stop: Error {}
+  /// Thrown when parsing cannot continue; the cause is recorded in `mistakes`.
+  struct ParsingAborted: Error {}
 
   let bytes: [UInt8]
   let origin: SourceSpan.Origin
-  /// Whether the text is a program's: the first mistake counts, and nothing is read over.
+  /// Whether parsing stops at the first error and rejects comments and trailing commas.
   let isStrict: Bool
-  /// With so many mistakes no more are looked for.
+  /// The number of errors at which parsing stops.
   let mistakeLimit: Int
   var mistakes: [JSONSyntaxError] = []
   var offset: Int
-  /// One past the last byte of the last token, where something missing is looked for.
+  /// The offset just after the last token, where a missing token is reported.
   var tokenEnd: Int
   var depth = 0
   var valueCount = 0
   var isReliable = true
-  /// A comma is not asked for after a value that was missing or swallowed it.
+  /// Whether to suppress the next missing-comma error, because the previous value was malformed.
   var excusesMissingComma = false
   /// The brackets that are open, outermost first.
   var open: [UInt8] = []
@@ -55,27 +54,27 @@ package struct JSONParser {
     tokenEnd = start
   }
 
-  /// Parses the whole of `bytes` as people write it. Time and memory are linear in the size, which
-  /// is limited. What stands before `start` is not looked at.
+  /// Parses hand-written JSON from offset `start` on, allowing comments and trailing commas and
+  /// collecting errors. Time and memory are linear in the input size.
   package static func parse(
     _ bytes: [UInt8], from start: Int, origin: SourceSpan.Origin, mistakeLimit: Int
   ) -> Document {
     var parser = JSONParser(
       bytes, from: start, origin: origin, isStrict: false, mistakeLimit: mistakeLimit)
-    let root = parser.acceptsEncoding() ? try? parser.document() : nil
+    let root = parser.validateSizeAndEncoding() ? try? parser.parseDocument() : nil
     return Document(
       root: root, isReliable: root != nil && parser.isReliable, mistakes: parser.mistakes)
   }
 
-  /// Parses the whole of `bytes` as programs write it.
+  /// Parses `bytes` as standard JSON, and throws the first syntax error.
   package static func parseStrictly(_ bytes: [UInt8]) throws(JSONSyntaxError) -> JSONNode {
     var parser = JSONParser(bytes, from: 0, origin: .file, isStrict: true, mistakeLimit: 1)
-    let root = try? parser.document()
+    let root = try? parser.parseDocument()
     if let mistake = parser.mistakes.first { throw mistake }
     return root ?? JSONNode(value: .invalid)
   }
 
-  private mutating func acceptsEncoding() -> Bool {
+  private mutating func validateSizeAndEncoding() -> Bool {
     if bytes.count > Self.sizeLimit {
       report(
         .inputTooLarge, "the file is larger than \(Self.sizeLimit >> 20) MiB", at: 0..<1)
@@ -100,13 +99,13 @@ package struct JSONParser {
     }
   }
 
-  private mutating func document() throws(Stop) -> JSONNode {
+  private mutating func parseDocument() throws(ParsingAborted) -> JSONNode {
     try skipSpace()
     guard offset < bytes.count else {
       report(
         .noValue, bytes.isEmpty ? "the file is empty" : "the file contains no JSON value",
         at: offset..<offset, brief: "the file ends where a value is expected")
-      throw Stop()
+      throw ParsingAborted()
     }
     if !isStrict, let language = otherLanguage {
       // Markdown has no data to convert.
@@ -115,12 +114,12 @@ package struct JSONParser {
       } else {
         report(.otherLanguage, "this looks like \(language)", at: byteRange)
       }
-      throw Stop()
+      throw ParsingAborted()
     }
-    let root = try value()
+    let root = try parseValue()
     try skipSpace()
     if offset < bytes.count {
-      fail(
+      reportStructuralError(
         "expected the end of the file after this value", at: offset..<offset + 1,
         help: bytes[offset] == UInt8(ascii: ":") ? "enclose the whole file in braces: { ... }" : "",
         brief: "unexpected text after the JSON document")
@@ -128,8 +127,8 @@ package struct JSONParser {
     return root
   }
 
-  /// The language of the text when it goes on with a key outside of all braces: "duration: 90s",
-  /// "---", "- name:", "duration = ".
+  /// The name of the format if the text looks like YAML, TOML or Markdown instead of JSON, judging
+  /// by a first line such as "duration: 90s", "---" or "duration = ".
   private var otherLanguage: String? {
     if bytes[offset] == UInt8(ascii: "{") || bytes[offset] == UInt8(ascii: "[") { return nil }
     let lines = String(decoding: bytes[offset...].prefix(50_000), as: UTF8.self)
@@ -148,11 +147,11 @@ package struct JSONParser {
 
   // MARK: - Values
 
-  mutating func value() throws(Stop) -> JSONNode {
+  mutating func parseValue() throws(ParsingAborted) -> JSONNode {
     valueCount += 1
     guard valueCount <= Self.valueLimit || isStrict else {
       report(.inputTooLarge, "the file contains more than \(Self.valueLimit) values", at: byteRange)
-      throw Stop()
+      throw ParsingAborted()
     }
     let start = offset
     let byte = bytes[offset]
@@ -161,28 +160,28 @@ package struct JSONParser {
       report(
         .inputTooLarge, "nesting is deeper than \(Self.depthLimit) levels", at: byteRange,
         brief: "nested too deeply")
-      throw Stop()
+      throw ParsingAborted()
     }
     switch byte {
     case UInt8(ascii: "{"), UInt8(ascii: "["):
       depth += 1
-      let result = byte == UInt8(ascii: "{") ? try object() : try array()
+      let result = byte == UInt8(ascii: "{") ? try parseObject() : try parseArray()
       depth -= 1
       return result
-    case UInt8(ascii: "'") where isStrict: return missingValue()
+    case UInt8(ascii: "'") where isStrict: return reportMissingValue()
     case UInt8(ascii: "\""), UInt8(ascii: "'"):
       let string = quotedString()
       return node(string.map(JSONValue.string) ?? .invalid, from: start)
     case UInt8(ascii: "-"), UInt8(ascii: "+"), UInt8(ascii: "."),
       UInt8(ascii: "0")...UInt8(ascii: "9"):
-      return number()
-    case _ where isWordStart(byte): return word()
-    default: return missingValue()
+      return parseNumber()
+    case _ where isWordStart(byte): return parseLiteral()
+    default: return reportMissingValue()
     }
   }
 
-  private mutating func missingValue() -> JSONNode {
-    fail(
+  private mutating func reportMissingValue() -> JSONNode {
+    reportStructuralError(
       "expected a value", at: byteRange, label: "found \(describedByte)",
       brief: "a value is expected")
     excusesMissingComma = true
@@ -193,7 +192,7 @@ package struct JSONParser {
     JSONNode(value: value, span: SourceSpan(start..<max(start, tokenEnd), in: origin))
   }
 
-  private mutating func word() -> JSONNode {
+  private mutating func parseLiteral() -> JSONNode {
     let start = offset
     let words: [(text: String, value: JSONValue)] = [
       ("true", .bool(true)), ("false", .bool(false)), ("null", .null),
@@ -207,7 +206,7 @@ package struct JSONParser {
     }
     let range = takeWord()
     let text = String(decoding: bytes[range], as: UTF8.self)
-    if JSONNumber.isInfiniteOrNone(text) {
+    if JSONNumber.isInfinityOrNaN(text) {
       report(
         .syntax, "\(text) is not a valid JSON number", at: range, help: "use a finite number",
         brief: "a value is expected", from: start)
@@ -227,7 +226,7 @@ package struct JSONParser {
 
   var byteRange: Range<Int> { offset..<min(offset + 1, bytes.count) }
 
-  /// The character at `offset`, for a label.
+  /// The character at `offset`, quoted or as a code point, for an error message.
   var describedByte: String {
     guard offset < bytes.count else { return "the end of the file" }
     var end = offset + 1
@@ -239,7 +238,8 @@ package struct JSONParser {
     return "U+" + String(repeating: "0", count: max(0, 4 - hexadecimal.count)) + hexadecimal
   }
 
-  /// Notes a mistake. `brief` says the same of the byte at `start`, or where the parser stands.
+  /// Records a syntax error. `brief` is its message in strict mode, which is reported at `start` or
+  /// else at the current offset.
   mutating func report(
     _ kind: JSONSyntaxError.Kind, _ message: String, at range: Range<Int>, label: String = "",
     related: [(span: SourceSpan, label: String)] = [], help: String = "", brief: String = "",
@@ -256,13 +256,13 @@ package struct JSONParser {
         brief: brief, offset: start ?? offset))
   }
 
-  /// Notes what is a mistake only in strict JSON, or one of another kind there.
-  mutating func refuse(_ brief: String, from start: Int) {
+  /// Records a syntax error at `start` that has only a strict-mode message, `brief`.
+  mutating func reportStrictModeError(_ brief: String, from start: Int) {
     report(.syntax, "", at: start..<start, brief: brief, from: start)
   }
 
-  /// Reports a mistake after which the structure is a guess.
-  mutating func fail(
+  /// Records a syntax error that forces a guess at the structure, and marks the tree unreliable.
+  mutating func reportStructuralError(
     _ message: String, at range: Range<Int>, label: String = "",
     related: [(span: SourceSpan, label: String)] = [], help: String = "", brief: String = ""
   ) {

@@ -65,17 +65,19 @@ private struct JSONWriter {
     case .null, .invalid: text += "null"
     case .bool(let flag): text += flag ? "true" : "false"
     case .number(let number): text += number
-    case .string(let string): quote(string)
+    case .string(let string): writeQuoted(string)
     case .array(let elements):
       text += "["
-      write(elements, of: node, level, padding: "") { $0.write($1, level: level + 1) }
+      writeChildren(elements, of: node, level: level, padding: "") {
+        $0.write($1, level: level + 1)
+      }
       text += "]"
     case .object(let members):
       text += "{"
       let members = layout.sortsKeys ? members.sorted { $0.key < $1.key } : members
       let colon = layout.spacing == .none ? ":" : ": "
-      write(members, of: node, level, padding: layout.spacing == .wide ? " " : "") {
-        $0.quote($1.key)
+      writeChildren(members, of: node, level: level, padding: layout.spacing == .wide ? " " : "") {
+        $0.writeQuoted($1.key)
         $0.text += colon
         $0.write($1.value, level: level + 1)
       }
@@ -83,8 +85,8 @@ private struct JSONWriter {
     }
   }
 
-  private mutating func write<Child>(
-    _ children: [Child], of node: JSONNode, _ level: Int, padding: String,
+  private mutating func writeChildren<Child>(
+    _ children: [Child], of node: JSONNode, level: Int, padding: String,
     _ write: (inout JSONWriter, Child) -> Void
   ) {
     if children.isEmpty { return }
@@ -99,12 +101,12 @@ private struct JSONWriter {
     text += breaks ? margin : padding
   }
 
-  private mutating func quote(_ string: String) {
+  private mutating func writeQuoted(_ string: String) {
     text += "\""
     if needsNoEscaping(string) {
       text += string
     } else {
-      for scalar in string.unicodeScalars { append(scalar) }
+      for scalar in string.unicodeScalars { writeEscaped(scalar) }
     }
     text += "\""
   }
@@ -118,7 +120,7 @@ private struct JSONWriter {
     return true
   }
 
-  private mutating func append(_ scalar: Unicode.Scalar) {
+  private mutating func writeEscaped(_ scalar: Unicode.Scalar) {
     switch scalar {
     case "\"": text += "\\\""
     case "\\": text += "\\\\"

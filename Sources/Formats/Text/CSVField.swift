@@ -4,12 +4,12 @@
 /// Control characters are replaced, so each row is one line.
 package func csvField(_ text: String) -> String {
   let safe = terminalSafe(text)
-  let scalars = ((isFormula(safe) ? "'" : "") + safe).unicodeScalars
+  let scalars = ((isSpreadsheetFormula(safe) ? "'" : "") + safe).unicodeScalars
   guard scalars.contains(where: { $0 == "," || $0 == "\"" }) else { return String(scalars) }
   return "\"" + scalars.map { $0 == "\"" ? "\"\"" : String($0) }.joined() + "\""
 }
 
-private func isFormula(_ text: String) -> Bool {
+private func isSpreadsheetFormula(_ text: String) -> Bool {
   // Spreadsheets may trim spaces, and East Asian ones also accept the full-width signs.
   let scalars = text.unicodeScalars.drop(while: \.properties.isWhitespace)
   guard let first = scalars.first, "=+-@＝＋－＠".unicodeScalars.contains(first) else { return false }

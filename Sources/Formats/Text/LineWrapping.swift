@@ -32,11 +32,11 @@ extension String {
   /// Returns the text in lines of at most `width` columns, or no lines if it is empty. A word that
   /// is too long is split, and a number stays on the same line as its unit.
   package func wrapped(to width: Int) -> [String] {
-    let words = unbreakableWords.flatMap { $0.pieces(of: Swift.max(width, 2)) }
+    let words = unbreakableWords.flatMap { $0.chunks(ofWidth: Swift.max(width, 2)) }
     return lineRuns(of: words.map(\.columns), in: width).map { words[$0].joined(separator: " ") }
   }
 
-  private func pieces(of width: Int) -> [String] {
+  private func chunks(ofWidth width: Int) -> [String] {
     var pieces = [""]
     var used = 0
     for character in self {

@@ -8,10 +8,10 @@ package func markdownEscaped(_ text: String, keepsCode: Bool = false) -> String 
   // Leading spaces would begin a code block, and trailing ones would undo emphasis.
   var rest = Array(line.unicodeScalars).drop(while: \.properties.isWhitespace)
   while rest.last?.properties.isWhitespace == true { rest.removeLast() }
-  let marker = blockMarker(in: rest)
+  let marker = blockMarkerIndex(in: rest)
   var result = ""
   while let scalar = rest.first {
-    if keepsCode, let end = endOfCode(in: rest) {
+    if keepsCode, let end = closingBacktickIndex(in: rest) {
       result.unicodeScalars.append(contentsOf: rest[...end])
       rest = rest[(end + 1)...]
       continue
@@ -27,7 +27,7 @@ package func markdownEscaped(_ text: String, keepsCode: Bool = false) -> String 
 }
 
 /// Returns the index of the character that would make `line` a list item or a horizontal rule.
-private func blockMarker(in line: ArraySlice<Unicode.Scalar>) -> Int? {
+private func blockMarkerIndex(in line: ArraySlice<Unicode.Scalar>) -> Int? {
   let rest = line.drop { "0"..."9" ~= $0 }
   guard let first = rest.first else { return nil }
   let next = rest.dropFirst().first ?? " "
@@ -39,7 +39,7 @@ private func blockMarker(in line: ArraySlice<Unicode.Scalar>) -> Int? {
 }
 
 /// Returns the index of the closing backtick if `text` begins with a name in backticks.
-private func endOfCode(in text: ArraySlice<Unicode.Scalar>) -> Int? {
+private func closingBacktickIndex(in text: ArraySlice<Unicode.Scalar>) -> Int? {
   guard text.first == "`" else { return nil }
   let rest = text.dropFirst().drop {
     $0.properties.isAlphabetic || "0123456789.-_=[]".unicodeScalars.contains($0)

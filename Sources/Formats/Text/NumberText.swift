@@ -1,25 +1,27 @@
-/// The notation of numbers: three significant digits but never fewer than the whole ones, thousands
-/// apart, nothing taken from a locale.
+/// Locale-independent number formatting, with thousands separators and three significant digits.
+/// The integer part is never shortened.
 package enum NumberText {
-  /// `value / unit` with three significant digits; "<0.001" for what would round to nothing.
+  /// Formats `value / unit` with three significant digits, or as "<0.001" if it is that small.
   package static func significant(_ value: Int64, per unit: Int64) -> String {
     if value == 0 { return "0" }
     if value < 0 { return "-" + significant(value == .min ? .max : -value, per: unit) }
     if Int128(value) * 1_000 < Int128(unit) { return "<0.001" }
     var decimals = 0
-    while decimals < 4, Int128(value) * power(decimals) < Int128(unit) * 100 { decimals += 1 }
+    while decimals < 4, Int128(value) * powerOfTen(decimals) < Int128(unit) * 100 { decimals += 1 }
     // 9.996 has two decimals, but what it is rounded to, 10.0, has one.
-    if decimals > 0, scaled(value, unit, decimals) >= 1_000 { decimals -= 1 }
+    if decimals > 0, roundedFixedPoint(value, per: unit, decimals: decimals) >= 1_000 {
+      decimals -= 1
+    }
     return fixed(value, per: unit, decimals: decimals)
   }
 
-  /// `value / unit` with exactly so many decimals.
+  /// Formats `value / unit` with `decimals` decimal places.
   package static func fixed(_ value: Int64, per unit: Int64, decimals: Int) -> String {
-    let number = scaled(value, unit, decimals)
+    let number = roundedFixedPoint(value, per: unit, decimals: decimals)
     let sign = number < 0 ? "-" : ""
     let (whole, rest) = number.magnitude.quotientAndRemainder(
-      dividingBy: UInt128(power(decimals)))
-    let grouped = sign + grouped(String(whole))
+      dividingBy: UInt128(powerOfTen(decimals)))
+    let grouped = sign + withThousandsSeparators(String(whole))
     if decimals == 0 { return grouped }
     let digits = String(rest)
     return grouped + "." + String(repeating: "0", count: decimals - digits.count) + digits
@@ -32,17 +34,17 @@ package enum NumberText {
     return String(digits.drop { $0 == "." }.reversed())
   }
 
-  private static func power(_ exponent: Int) -> Int128 {
+  private static func powerOfTen(_ exponent: Int) -> Int128 {
     (0..<exponent).reduce(1) { product, _ in product * 10 }
   }
 
   /// `value / unit * 10^decimals`, rounded half away from zero.
-  private static func scaled(_ value: Int64, _ unit: Int64, _ decimals: Int) -> Int128 {
-    let twice = Int128(value) * power(decimals) * 2
+  private static func roundedFixedPoint(_ value: Int64, per unit: Int64, decimals: Int) -> Int128 {
+    let twice = Int128(value) * powerOfTen(decimals) * 2
     return (twice + (value < 0 ? -1 : 1) * Int128(unit)) / (2 * Int128(unit))
   }
 
-  fileprivate static func grouped(_ digits: String) -> String {
+  fileprivate static func withThousandsSeparators(_ digits: String) -> String {
     var result = ""
     for (i, digit) in digits.enumerated() {
       if i > 0, (digits.count - i) % 3 == 0 { result.append(",") }
@@ -53,12 +55,15 @@ package enum NumberText {
 }
 
 extension BinaryInteger {
-  /// This number with its thousands apart: "12,345".
-  package var grouped: String { (self < 0 ? "-" : "") + NumberText.grouped(String(magnitude)) }
+  /// This number with thousands separators: "12,345".
+  package var grouped: String {
+    (self < 0 ? "-" : "") + NumberText.withThousandsSeparators(String(magnitude))
+  }
 }
 
 extension Double {
-  /// This number with exactly so many decimals and its thousands together; "-" for what is none.
+  /// Formats this number with `decimals` decimal places and no thousands separators. Returns "-"
+  /// for NaN, infinity and magnitudes from 10^15.
   package func fixed(_ decimals: Int) -> String {
     guard isFinite, magnitude < 1e15 else { return "-" }
     var scale = 1.0
@@ -71,9 +76,9 @@ extension Double {
     return sign + "\(whole)." + String(repeating: "0", count: decimals - digits.count) + digits
   }
 
-  /// This number, 0 or more, with three digits or its whole ones: "0.250", "998".
+  /// This non-negative number with about three significant digits: "0.250", "998", "1234".
   package var threeDigits: String { fixed(self >= 100 ? 0 : self >= 10 ? 1 : self >= 1 ? 2 : 3) }
 
-  /// This number with one decimal, or none if that is 0.
+  /// This number with one decimal place, which is omitted if it is 0: "2.5", "3".
   package var tenths: String { NumberText.trimmed(fixed(1)) }
 }

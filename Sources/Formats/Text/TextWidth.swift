@@ -5,7 +5,7 @@ extension String {
     utf8.allSatisfy { $0 < 0x80 } ? utf8.count : reduce(0) { $0 + $1.columns }
   }
 
-  /// This text if it fits, else its beginning and "~".
+  /// Returns this text truncated to `width` terminal columns, ending in "~" if it was truncated.
   package func cut(to width: Int) -> String {
     guard columns > width else { return self }
     guard width > 0 else { return "" }

@@ -3,7 +3,8 @@ import Statistics
 
 /// The values of one metric under one set of labels from all seeds, in one window or phase.
 struct MetricGroup {
-  /// One seed's value. `isMerged` is false for an interrupted run, unless all runs are.
+  /// One seed's value. `isMerged` says whether it counts in the statistics over all seeds; an
+  /// interrupted run counts only if no run completed.
   typealias SeedValue = (seed: UInt64, value: MetricRecord.Value, isMerged: Bool)
 
   /// The properties that the records of one group have in common.
@@ -18,9 +19,10 @@ struct MetricGroup {
   /// The value of each seed, in the order of the runs.
   var values: [SeedValue] = []
 
-  /// Returns the groups of `outcome` in the catalogue's order, then by labels, the whole run first.
-  static func all(
-    of outcome: Outcome, _ records: KeyPath<SeedResult, [MetricRecord]>
+  /// Groups the `records` of all runs by metric, labels, window and phase. The groups are in the
+  /// order of `Metric.allCases`, then of their labels, with whole-run values first.
+  static func allGroups(
+    of outcome: Outcome, records: KeyPath<SeedResult, [MetricRecord]>
   ) -> [MetricGroup] {
     let isAnyComplete = outcome.runs.contains(where: \.isComplete)
     var indexes: [Key: Int] = [:]
@@ -50,7 +52,7 @@ struct MetricGroup {
   }
 }
 
-extension MetricGroup: SavedObject {
+extension MetricGroup: ResultFileObject {
   static var initial: Self { Self(key: Key(metric: .okRate, labels: .none)) }
   static var fields: [JSONField<Self>] {
     let kind = JSONCodec.string.withSchema(["enum": .strings(["histogram", "scalar"])])
@@ -59,8 +61,8 @@ extension MetricGroup: SavedObject {
       .inlined(scalarFields, .optional) { $0.value.scalar.map(Optional.some) },
       .inlined(SavedHistogram.fields, .optional) { $0.value.histogram.map(SavedHistogram.init) },
     ]
-    let quantile: [JSONField<(rank: String, estimate: Estimate)>] = [
-      .computed("q", .decimal) { $0.rank }, .inlined(Estimate.fields) { $0.estimate },
+    let quantile: [JSONField<(rank: String, estimate: CrossSeedEstimate)>] = [
+      .computed("q", .decimal) { $0.rank }, .inlined(CrossSeedEstimate.fields) { $0.estimate },
     ]
     let merged: [JSONField<MergedDistribution>] = [
       .computed("quantiles", .list(.object(quantile))) { $0.quantiles },
@@ -75,7 +77,7 @@ extension MetricGroup: SavedObject {
       .computed("better", .enumeration("direction")) { $0.key.metric.entry.better },
       .computed("perSeed", .list(.object(perSeed))) { $0.values },
       .stored("phase", \.key.phase, .nullable(.enumeration("phase")), .optional),
-      .inlined(Estimate.fields, .optional) { $0.mergedScalar },
+      .inlined(CrossSeedEstimate.fields, .optional) { $0.mergedScalar },
       .inlined(merged, .optional) { $0.mergedDistribution },
     ]
   }
@@ -109,7 +111,7 @@ extension MetricGroup: SavedObject {
   }
 
   /// A value for all seeds together, and the spread of the seeds' own values; nil without data.
-  private struct Estimate {
+  private struct CrossSeedEstimate {
     var value: Int64?
     var interval: Interval?
 
@@ -124,14 +126,14 @@ extension MetricGroup: SavedObject {
   }
 
   private typealias MergedDistribution = (
-    whole: Histogram, quantiles: [(rank: String, estimate: Estimate)]
+    whole: Histogram, quantiles: [(rank: String, estimate: CrossSeedEstimate)]
   )
 
   /// The median of the seeds' values; nil if the metric is a distribution.
-  private var mergedScalar: Estimate? {
+  private var mergedScalar: CrossSeedEstimate? {
     guard key.metric.entry.kind == .scalar else { return nil }
     let interval = Interval(of: values.filter(\.isMerged).compactMap(\.value.scalar))
-    return Estimate(value: interval?.median, interval: interval)
+    return CrossSeedEstimate(value: interval?.median, interval: interval)
   }
 
   /// The samples of all seeds and their quantiles; nil if the metric is a scalar.
@@ -142,14 +144,14 @@ extension MetricGroup: SavedObject {
     for histogram in histograms { whole.merge(histogram) }
     let quantiles = SavedHistogram.quantiles.map { rank, statistic in
       let interval = Interval(of: histograms.compactMap { $0.value(of: statistic) })
-      return (rank, Estimate(value: whole.value(of: statistic), interval: interval))
+      return (rank, CrossSeedEstimate(value: whole.value(of: statistic), interval: interval))
     }
     return (whole, quantiles)
   }
 }
 
-/// A histogram together with the parts in which a result file holds it.
-private struct SavedHistogram: SavedObject {
+/// A histogram with the fields that a result file stores for it: min, max, sum and buckets.
+private struct SavedHistogram: ResultFileObject {
   var histogram: Histogram
   /// The extremes; nil for an empty histogram.
   var min: Int64?

@@ -33,16 +33,16 @@ struct ResultDocument {
       ) { $0.exitCode.rawValue },
       .stored("warnings", \.outcome.warnings, .list(.string)),
       .stored("runs", \.outcome.runs, runs),
-      perRun("violations", \.violations),
-      metrics(\.records),
-      perRun("attribution", \.attributions),
+      perRunListField("violations", \.violations),
+      metricsField(\.records),
+      perRunListField("attribution", \.attributions),
       .nested(
         "phases", \.self,
-        [metrics(\.phased), perRun("attribution", \.phasedAttributions)], .optional,
+        [metricsField(\.phased), perRunListField("attribution", \.phasedAttributions)], .optional,
         description: "For runs with faults: the metrics and latency breakdowns for each phase "
           + "(before the first fault, from a fault until recovery, and after recovery)."),
-      perRun("series", \.series),
-      perRun("timeline", \.timeline),
+      perRunListField("series", \.series),
+      perRunListField("timeline", \.timeline),
       .custom(
         "expect", schema: expectations.schema, encode: { expectations.encode($0.judgement.items) },
         decode: { $1.outcome.rules = try expectations.decode($0).map(\.rule) }),
@@ -104,7 +104,7 @@ struct ResultDocument {
   }
 
   /// Returns a field that lists the `items` of all runs, each with the seed of its run.
-  private static func perRun<Item: SavedObject>(
+  private static func perRunListField<Item: ResultFileObject>(
     _ key: String, _ items: WritableKeyPath<SeedResult, [Item]>
   ) -> JSONField<Self> {
     let entries = JSONCodec<[(seed: UInt64, item: Item)]>.list(
@@ -121,12 +121,12 @@ struct ResultDocument {
   }
 
   /// Returns the field that lists the `records` of all runs, grouped across seeds.
-  private static func metrics(
+  private static func metricsField(
     _ records: WritableKeyPath<SeedResult, [MetricRecord]>
   ) -> JSONField<Self> {
     let groups = JSONCodec<[MetricGroup]>.list(.savedObject)
     return .custom("metrics", schema: groups.schema) { document in
-      groups.encode(MetricGroup.all(of: document.outcome, records))
+      groups.encode(MetricGroup.allGroups(of: document.outcome, records: records))
     } decode: { list, document in
       let runIndex = document.runIndexDecoder()
       try MetricGroup.decodeRecords(list) { entry, record in

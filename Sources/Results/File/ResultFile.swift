@@ -31,14 +31,14 @@ public enum ResultFile {
   /// figures, verdicts, the exit code) are not read.
   public static func decode(_ bytes: [UInt8]) throws(ResultFileError) -> Outcome {
     let root = try parse(bytes)
-    return try outcome(in: root, root: root, bytes)
+    return try decodeOutcome(in: root, root: root, bytes)
   }
 
   /// Returns the outcomes in a file that holds either one result or a list of results.
   public static func decodeAll(_ bytes: [UInt8]) throws(ResultFileError) -> [Outcome] {
     let root = try parse(bytes)
     return try (root.elements ?? [root]).map { (document) throws(ResultFileError) in
-      try outcome(in: document, root: root, bytes)
+      try decodeOutcome(in: document, root: root, bytes)
     }
   }
 
@@ -51,7 +51,7 @@ public enum ResultFile {
   }
 
   /// Decodes `document`, which is `root` or one of its elements; `root` was parsed from `bytes`.
-  private static func outcome(
+  private static func decodeOutcome(
     in document: JSONNode, root: JSONNode, _ bytes: [UInt8]
   ) throws(ResultFileError) -> Outcome {
     do {

@@ -99,11 +99,11 @@ extension Metric {
     let aggregation: Aggregation
     /// The metric's rows in `compare` and Markdown tables; nil if it appears only on request.
     public let row: Row?
-    /// The sentence in a run's summary if an expectation names the metric. It is nil if there is
-    /// none, or if the report composes it from several metrics.
+    /// The template of the sentence that a run's summary shows if an expectation names the metric;
+    /// nil if there is none, or if the report combines several metrics in one sentence.
     public let sentence: Sentence?
-    /// The condition under which the summary has that sentence even without an expectation, and its
-    /// position among such sentences; nil for never.
+    /// When a run's summary describes the metric although no expectation names it, and the sort
+    /// rank of that sentence; nil for never.
     public let mention: (rank: Int, if: MentionCondition)?
     /// The definition, in sentences that can be read without any other entry.
     public let meaning: String
@@ -174,7 +174,7 @@ extension Metric {
   public enum MentionCondition: Sendable {
     /// The scalar is greater than 0.
     case positive
-    /// The longest duration is at least 1 s, and is an outlier unless the median is that long too.
+    /// The maximum is at least 1 s, and is an outlier unless the median is also at least 1 s.
     case slow
     /// The scenario has a federation.
     case federated

@@ -25,7 +25,7 @@ public struct PlanningRequest: Sendable {
     public var cluster: Int64 = 0
   }
 
-  /// At least one entry, and each site once.
+  /// The sites that have users, each listed once; never empty.
   public var users: [Users]
   /// The sites at which members can run. Their round trips to all users must be known.
   public var candidates: [Site]
@@ -42,7 +42,7 @@ public struct PlanningRequest: Sendable {
   public var rto: SimDuration?
   public var rpo: SimDuration?
   public var maxWriteP99: SimDuration?
-  /// Millionths of a dollar per month; nil for no limit.
+  /// The maximum monthly cost in millionths of a dollar; nil for no limit.
   public var budget: Int64?
   public var prices: Prices = Prices()
 

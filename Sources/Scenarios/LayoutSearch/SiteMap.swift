@@ -10,8 +10,8 @@ public struct Site: Hashable, Sendable {
 
   public init(_ region: CloudRegion) { (name, cloud) = (region.description, region) }
 
-  /// Creates a cloud region if `name` is a provider's code for one, and a private site otherwise.
-  /// A city name is a private site: a data center in Berlin is not Google's.
+  /// Creates a cloud region if `name` is a provider's region code, and a private site otherwise. A
+  /// city name such as "Berlin" is a private site even if a cloud region is there.
   public init(named name: String, in catalogue: RegionCatalogue = .builtIn) {
     if case .region(let region) = catalogue.meaning(of: name),
       name.contains(":") || name.lowercased() == region.name.lowercased()

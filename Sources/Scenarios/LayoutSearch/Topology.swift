@@ -39,21 +39,22 @@ public struct Topology: Hashable, Sendable {
 
   /// Returns a description that can stand in a sentence.
   public func title(for request: PlanningRequest) -> String {
-    func list(_ sites: [Site]) -> String {
+    func siteListText(_ sites: [Site]) -> String {
       let names = sites.map(request.shortName)
       return names.dropLast().joined(separator: ", ") + (names.count > 1 ? " and " : "")
         + (names.last ?? "")
     }
     switch shape {
-    case .zones: return "one cluster in three zones of \(list(sites))"
+    case .zones: return "one cluster in three zones of \(siteListText(sites))"
     case .stretched:
       let more =
         learners.isEmpty
-        ? "" : ", with \(learners.count == 1 ? "a learner" : "learners") in \(list(learners))"
-      return "one cluster stretched over \(list(sites))\(more)"
-    case .federated: return "federated clusters in \(list(sites)), without client failover"
-    case .failover: return "federated clusters in \(list(sites)), with client failover"
-    case .current: return "today's layout in \(list(sites))"
+        ? ""
+        : ", with \(learners.count == 1 ? "a learner" : "learners") in \(siteListText(learners))"
+      return "one cluster stretched over \(siteListText(sites))\(more)"
+    case .federated: return "federated clusters in \(siteListText(sites)), without client failover"
+    case .failover: return "federated clusters in \(siteListText(sites)), with client failover"
+    case .current: return "today's layout in \(siteListText(sites))"
     }
   }
 

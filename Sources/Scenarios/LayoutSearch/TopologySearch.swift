@@ -1,7 +1,8 @@
 import Plans
 import SimKernel
 
-/// Finds the best layout of each kind by quorum arithmetic, so that only a few need simulating.
+/// Finds the best placement of etcd members for each kind of layout by estimating latency from
+/// quorum round trips, so that only a few layouts need simulating.
 ///
 /// The search is exhaustive within each kind, with branch and bound. Fewer candidates therefore
 /// never give a better layout.
@@ -31,7 +32,7 @@ package struct TopologySearch: Sendable {
     /// The monthly price without traffic.
     package var price: Int64 = .max
 
-    /// The limits that every layout meets.
+    /// Limits that exclude no layout: every value is at its maximum.
     package static let unlimited: Estimate = Estimate()
 
     /// Returns whether no value exceeds that of `limits`.
@@ -88,23 +89,25 @@ package struct TopologySearch: Sendable {
     readRates = request.rates.map { Double($0) * readShare / 1e12 }
   }
 
-  /// The candidate that is nearest to the users with the largest share.
+  /// The candidate site that is nearest to the users with the largest share of requests.
   package var mainSite: Site? {
     let user = weights.firstIndex(of: weights.max() ?? 0) ?? 0
-    return candidates.isEmpty ? nil : sites[nearest(to: user, of: candidates)]
+    return candidates.isEmpty ? nil : sites[nearestSite(to: user, of: candidates)]
   }
 
   /// Returns the layout of `kind` within `limits` that has the lowest `objective`, with ties going
-  /// to the shorter election timeout. A larger layout is preferred only if it is better by more
-  /// than a tie.
+  /// to the shorter election timeout. A layout with more members must win by more than
+  /// `PlanningRequest.tieMargin`.
   package func best(
     _ kind: Kind, within limits: Estimate = .unlimited,
     by objective: @escaping Objective = { $0.latency }
   ) -> Candidate? {
-    var best = BestSoFar(limits: limits, objective: objective)
+    var best = BestLayoutSoFar(limits: limits, objective: objective)
     switch kind {
     case .zones:
-      for site in candidates { best.offer(estimate(voters: [site])) { topology(.zones, [site]) } }
+      for site in candidates {
+        best.keepIfBetter(estimate(voters: [site])) { topology(.zones, [site]) }
+      }
     case .stretched: searchStretched(members: 3, &best)
     case .extended:
       searchStretched(members: 3, &best)
@@ -119,11 +122,11 @@ package struct TopologySearch: Sendable {
   }
 
   /// The best layout that a search has found so far.
-  private struct BestSoFar {
+  private struct BestLayoutSoFar {
     let limits: Estimate
     let objective: Objective
     private(set) var found: Candidate?
-    /// The objective and the span that a layout has to beat.
+    /// The objective value to beat, and the longest voter round trip as a tie-breaker.
     private var threshold: (Int64, Int64) = (.max, .max)
 
     init(limits: Estimate, objective: @escaping Objective) {
@@ -135,13 +138,13 @@ package struct TopologySearch: Sendable {
       estimate.isWithin(limits) && (objective(estimate), estimate.span) < threshold
     }
 
-    mutating func offer(_ estimate: Estimate, _ topology: () -> Topology) {
+    mutating func keepIfBetter(_ estimate: Estimate, _ topology: () -> Topology) {
       if canWin(estimate) {
         (found, threshold) = ((topology(), estimate), (objective(estimate), estimate.span))
       }
     }
 
-    /// Makes the layouts that follow win only if they are better by more than a tie.
+    /// Requires later layouts to beat the current best by more than `PlanningRequest.tieMargin`.
     mutating func requireClearImprovement() {
       guard let value = found.map({ objective($0.estimate) }) else { return }
       threshold = (value - PlanningRequest.tieMargin(at: value), 0)
@@ -150,7 +153,7 @@ package struct TopologySearch: Sendable {
 
   // MARK: Stretched clusters
 
-  private func searchStretched(members: Int, _ best: inout BestSoFar) {
+  private func searchStretched(members: Int, _ best: inout BestLayoutSoFar) {
     let userSites = candidates.filter { $0 < weights.count }
     guard members <= (request.needsLinearizableReads ? 5 : 3 + userSites.count),
       members <= best.limits.members
@@ -158,43 +161,53 @@ package struct TopologySearch: Sendable {
     // The shortest path from each user to a leader, through any member.
     let ranked = candidates.map { leader in
       let delays = weights.indices.map { user in
-        candidates.map { distance(user, $0) + distance($0, leader) }.min() ?? 0
+        candidates.map { roundTrip(user, $0) + roundTrip($0, leader) }.min() ?? 0
       }
-      return (leader: leader, delays: delays, mean: lowerBound(delays, quorum: 0).latency)
+      return (
+        leader: leader, delays: delays,
+        mean: lowerBoundEstimate(leaderDelays: delays, quorumRoundTrip: 0).latency
+      )
     }
     for (leader, delays, _) in ranked.sorted(by: { $0.mean < $1.mean }) {
       let others = candidates.filter { areIndependent[leader * sites.count + $0] }
-        .sorted { (distance(leader, $0), $0) < (distance(leader, $1), $1) }
+        .sorted { (roundTrip(leader, $0), $0) < (roundTrip(leader, $1), $1) }
       for (index, partner) in others.enumerated() {
-        guard best.canWin(lowerBound(delays, quorum: distance(leader, partner))) else { break }
+        guard
+          best.canWin(
+            lowerBoundEstimate(leaderDelays: delays, quorumRoundTrip: roundTrip(leader, partner)))
+        else { break }
         for third in others[(index + 1)...] where areIndependent[partner * sites.count + third] {
           let core = [leader, partner, third]
           if members > 3 {
-            extend(core, by: members - 3, at: userSites.filter { !core.contains($0) }, &best)
+            searchExtensions(
+              of: core, by: members - 3, at: userSites.filter { !core.contains($0) }, &best)
           } else if survivesProviderLoss(core) {
-            best.offer(estimate(voters: core)) { topology(.stretched, core) }
+            best.keepIfBetter(estimate(voters: core)) { topology(.stretched, core) }
           }
         }
       }
     }
   }
 
-  /// Offers `core` with `count` more members at `spare` sites: learners where they gain the most,
-  /// and every pair of voters if `count` is 2.
-  private func extend(_ core: [Int], by count: Int, at spare: [Int], _ best: inout BestSoFar) {
+  /// Evaluates the layouts that add `count` members at `spare` sites to the voters in `core`:
+  /// learners where they cut read latency the most, and every pair of voters if `count` is 2.
+  private func searchExtensions(
+    of core: [Int], by count: Int, at spare: [Int], _ best: inout BestLayoutSoFar
+  ) {
     if !request.needsLinearizableReads, spare.count >= count, survivesProviderLoss(core) {
       var learners: [Int] = []
-      func gain(_ site: Int) -> Double {
-        weights[site] * Double(distance(site, nearest(to: site, of: core + learners)))
+      func learnerLatencyGain(_ site: Int) -> Double {
+        weights[site] * Double(roundTrip(site, nearestSite(to: site, of: core + learners)))
       }
-      while learners.count < count, let next = spare.max(by: { gain($0) < gain($1) }),
-        gain(next) > 0,
-        (core + learners).allSatisfy({ distance($0, next) < Self.unknown })
+      while learners.count < count,
+        let next = spare.max(by: { learnerLatencyGain($0) < learnerLatencyGain($1) }),
+        learnerLatencyGain(next) > 0,
+        (core + learners).allSatisfy({ roundTrip($0, next) < Self.unknown })
       {
         learners.append(next)
       }
       if learners.count == count {
-        best.offer(estimate(voters: core, learners: learners)) {
+        best.keepIfBetter(estimate(voters: core, learners: learners)) {
           topology(.stretched, core, learners: learners)
         }
       }
@@ -205,7 +218,7 @@ package struct TopologySearch: Sendable {
       for fifth in apart[(index + 1)...] where areIndependent[fourth * sites.count + fifth] {
         let voters = core + [fourth, fifth]
         if survivesProviderLoss(voters) {
-          best.offer(estimate(voters: voters)) { topology(.stretched, voters) }
+          best.keepIfBetter(estimate(voters: voters)) { topology(.stretched, voters) }
         }
       }
     }
@@ -220,7 +233,8 @@ package struct TopologySearch: Sendable {
   }
 
   /// Returns a lower bound for all layouts with these user-to-leader delays and quorum distance.
-  private func lowerBound(_ leaderDelays: [Int64], quorum: Int64) -> Estimate {
+  private func lowerBoundEstimate(leaderDelays: [Int64], quorumRoundTrip quorum: Int64) -> Estimate
+  {
     var (latency, slowest) = (0.0, Int64(0))
     for user in weights.indices {
       let write = leaderDelays[user] + quorum + Self.commitTime
@@ -233,23 +247,23 @@ package struct TopologySearch: Sendable {
       price: 0)
   }
 
-  /// Estimates one cluster whose leader is the first of `voters`. A single voter stands for three
-  /// zones.
+  /// Estimates the latency and price of one cluster whose leader is at the first site of `voters`.
+  /// A single site means three voters in that region's zones.
   private func estimate(voters: [Int], learners: [Int] = []) -> Estimate {
     let leader = voters[0]
-    let quorum = voters.map { distance(leader, $0) }.sorted()[voters.count / 2]
+    let quorum = voters.map { roundTrip(leader, $0) }.sorted()[voters.count / 2]
     var (latency, slowest, span) = (0.0, Int64(0), Int64(0))
-    for a in voters { for b in voters { span = max(span, distance(a, b)) } }
+    for a in voters { for b in voters { span = max(span, roundTrip(a, b)) } }
     for user in weights.indices {
-      let member = nearest(to: user, of: voters)
-      let (near, round) = (distance(user, member), distance(member, leader) + quorum)
+      let member = nearestSite(to: user, of: voters)
+      let (near, round) = (roundTrip(user, member), roundTrip(member, leader) + quorum)
       var (write, read) = (near + round + Self.commitTime, near)
       // A nearer learner serves the reads, and refuses each write before it goes to a voter.
-      for learner in learners where distance(user, learner) < near {
-        (write, read) = (write + distance(user, learner), min(read, distance(user, learner)))
+      for learner in learners where roundTrip(user, learner) < near {
+        (write, read) = (write + roundTrip(user, learner), min(read, roundTrip(user, learner)))
       }
       if request.needsLinearizableReads {
-        read = near + round + readIndexWait(round, at: member, voters)
+        read = near + round + readIndexWait(roundTime: round, at: member, voters: voters)
       }
       latency += weights[user] * Double(PlanningRequest.meanLatency(write: write, read: read))
       slowest = max(slowest, write)
@@ -257,15 +271,15 @@ package struct TopologySearch: Sendable {
     let members = Int64(max(3, voters.count) + learners.count)
     return Estimate(
       latency: Int64(latency), slowestWrite: slowest, lag: 0, span: span, members: members,
-      timeouts: timeouts(among: voters + learners),
+      timeouts: maxConsecutiveTimeouts(among: voters + learners),
       price: members * request.prices.member + request.prices.cluster)
   }
 
   /// Returns the median wait of a read at `member` for the ReadIndex round before it, as etcd runs
   /// one round at a time.
-  private func readIndexWait(_ round: Int64, at member: Int, _ voters: [Int]) -> Int64 {
+  private func readIndexWait(roundTime round: Int64, at member: Int, voters: [Int]) -> Int64 {
     var rate = 0.0
-    for user in weights.indices where nearest(to: user, of: voters) == member {
+    for user in weights.indices where nearestSite(to: user, of: voters) == member {
       rate += readRates[user]
     }
     // A round is in progress with probability x / (x + e^-x); the series stands in for e^x.
@@ -276,11 +290,11 @@ package struct TopologySearch: Sendable {
 
   // MARK: Federations
 
-  private func searchFederated(_ shape: Topology.Shape, _ best: inout BestSoFar) {
+  private func searchFederated(_ shape: Topology.Shape, _ best: inout BestLayoutSoFar) {
     guard !candidates.isEmpty else { return }
     var homes: [Int] = []
-    for home in weights.indices.map({ nearest(to: $0, of: candidates) }) where !homes.contains(home)
-    { homes.append(home) }
+    for home in weights.indices.map({ nearestSite(to: $0, of: candidates) })
+    where !homes.contains(home) { homes.append(home) }
     var sets = candidates.enumerated().flatMap { index, a in
       candidates[(index + 1)...].map { [a, $0] }
     }
@@ -289,23 +303,25 @@ package struct TopologySearch: Sendable {
     }
     sets += subsets.filter { $0.count > 2 }
     // Where all users depend on one provider or one area, a standby elsewhere completes the set.
-    sets += subsets.filter { $0.count > 1 && lag(of: $0) == nil }.flatMap { set in
+    sets += subsets.filter { $0.count > 1 && worstReplicationLag(of: $0) == nil }.flatMap { set in
       candidates.filter { !set.contains($0) }.map { set + [$0] }
     }
     // A standby near each cluster shortens the replication lag, if a limit calls for that.
-    sets += subsets.filter { $0.count > 1 && lag(of: $0) ?? 0 > best.limits.lag }.map { set in
-      set.reduce(set) { set, site in
-        let peers = candidates.filter { lag(of: [site, $0]) != nil }
-        let isCovered =
-          peers.isEmpty || set.contains { lag(of: [site, $0]) ?? .max <= best.limits.lag }
-        return isCovered || set.contains(nearest(to: site, of: peers))
-          ? set : set + [nearest(to: site, of: peers)]
+    sets += subsets.filter { $0.count > 1 && worstReplicationLag(of: $0) ?? 0 > best.limits.lag }
+      .map { set in
+        set.reduce(set) { set, site in
+          let peers = candidates.filter { worstReplicationLag(of: [site, $0]) != nil }
+          let isCovered =
+            peers.isEmpty
+            || set.contains { worstReplicationLag(of: [site, $0]) ?? .max <= best.limits.lag }
+          return isCovered || set.contains(nearestSite(to: site, of: peers))
+            ? set : set + [nearestSite(to: site, of: peers)]
+        }
       }
-    }
     for count in 2...2 * homes.count {
       for set in sets where set.count == count {
         guard let estimate = estimate(clusters: set) else { continue }
-        best.offer(estimate) { topology(shape, set) }
+        best.keepIfBetter(estimate) { topology(shape, set) }
       }
       best.requireClearImprovement()
     }
@@ -313,26 +329,26 @@ package struct TopologySearch: Sendable {
 
   /// Returns the longest delay from a cluster to its nearest peer that does not fail with it; nil
   /// if a cluster has no such peer.
-  private func lag(of clusters: [Int]) -> Int64? {
+  private func worstReplicationLag(of clusters: [Int]) -> Int64? {
     var longest: Int64 = 0
     for site in clusters {
       let peers = clusters.filter {
         areIndependent[site * sites.count + $0]
           && (request.survives != .provider || providers[$0] != providers[site])
       }
-      guard !peers.isEmpty, clusters.allSatisfy({ distance(site, $0) < Self.unknown }) else {
+      guard !peers.isEmpty, clusters.allSatisfy({ roundTrip(site, $0) < Self.unknown }) else {
         return nil
       }
-      longest = max(longest, distance(site, nearest(to: site, of: peers)) / 2)
+      longest = max(longest, roundTrip(site, nearestSite(to: site, of: peers)) / 2)
     }
     return longest
   }
 
   private func estimate(clusters: [Int]) -> Estimate? {
-    guard let lag = lag(of: clusters) else { return nil }
+    guard let lag = worstReplicationLag(of: clusters) else { return nil }
     var (latency, slowest) = (0.0, Int64(0))
     for user in weights.indices {
-      let near = distance(user, nearest(to: user, of: clusters))
+      let near = roundTrip(user, nearestSite(to: user, of: clusters))
       let write = near + Self.commitTime
       latency += weights[user] * Double(PlanningRequest.meanLatency(write: write, read: near))
       slowest = max(slowest, write)
@@ -341,32 +357,32 @@ package struct TopologySearch: Sendable {
     // Among equally fast layouts, `span` prefers the one that risks the fewest writes.
     return Estimate(
       latency: Int64(latency), slowestWrite: slowest, lag: lag, span: lag, members: 3 * count,
-      timeouts: timeouts(among: clusters),
+      timeouts: maxConsecutiveTimeouts(among: clusters),
       price: count * (3 * request.prices.member + request.prices.cluster))
   }
 
   // MARK: Geometry
 
   /// Returns the most failed sites that a client tries in a row before it reaches a working one.
-  private func timeouts(among members: [Int]) -> Int64 {
+  private func maxConsecutiveTimeouts(among members: [Int]) -> Int64 {
     guard request.survives == .provider, members.count > 1 else { return 1 }
     var most = 1
     for user in weights.indices {
-      let lost = providers[nearest(to: user, of: members)]
+      let lost = providers[nearestSite(to: user, of: members)]
       let nearestSurvivor = members.reduce(Int64.max) {
-        providers[$1] == lost ? $0 : min($0, distance(user, $1))
+        providers[$1] == lost ? $0 : min($0, roundTrip(user, $1))
       }
-      most = max(most, members.count { distance(user, $0) < nearestSurvivor })
+      most = max(most, members.count { roundTrip(user, $0) < nearestSurvivor })
     }
     return Int64(most)
   }
 
-  private func distance(_ a: Int, _ b: Int) -> Int64 { distances[a * sites.count + b] }
+  private func roundTrip(_ a: Int, _ b: Int) -> Int64 { distances[a * sites.count + b] }
 
   /// Returns the nearest of `others`, which must not be empty; the first wins a tie.
-  private func nearest(to site: Int, of others: [Int]) -> Int {
+  private func nearestSite(to site: Int, of others: [Int]) -> Int {
     var found = others[0]
-    for other in others where distance(site, other) < distance(site, found) { found = other }
+    for other in others where roundTrip(site, other) < roundTrip(site, found) { found = other }
     return found
   }
 

@@ -1,9 +1,8 @@
-/// The interpretation of region names by somebody who knows the regions.
+/// The functions that normalize the region names in a matrix file and suggest fixes for typos.
 public struct RegionSpelling {
-  /// The name that all spellings of one region have in common; a name that means nothing is its
-  /// own.
+  /// Returns the canonical name of a region, or `name` itself if it is unknown.
   let full: (_ name: String) -> String
-  /// The one of `names` that a mistyped one was meant to be.
+  /// Returns the entry of `names` that `name` is probably a typo of, or nil.
   let nearest: (_ name: String, _ names: [String]) -> String?
 
   public init(
@@ -13,7 +12,7 @@ public struct RegionSpelling {
     (self.full, self.nearest) = (full, nearest)
   }
 
-  /// Returns what a row's name must share with a column's, in whatever letter case.
+  /// Returns the canonical name in lower case, by which rows are matched to columns.
   func key(_ name: String) -> String {
     name.utf8.count > 200 ? name : full(name).lowercased()
   }

@@ -14,8 +14,8 @@ public struct Assessment: Sendable {
     public let downtimes: [Int64]
     /// The longest downtime of any user in each run.
     public let downtimeBySeed: [Int64]
-    /// The age up to which acknowledged writes are lost; nil if the cluster has to be restored from
-    /// a backup.
+    /// The window of acknowledged writes that are lost (RPO), in nanoseconds; nil if the cluster
+    /// has to be restored from a backup.
     public let dataLoss: Int64?
 
     public var outage: Outage { scenario.outage }
@@ -55,14 +55,18 @@ public struct Assessment: Sendable {
   init(_ runs: [(scenario: TopologyScenario, outcome: Outcome)], for request: PlanningRequest) {
     let (scenario, outcome) = runs[0]
     let regions = request.users.map { Labels([.init(.region, $0.site.name)]) }
-    func values(_ metric: Metric, _ statistic: Statistic) -> [MetricValues] {
+    func steadyValuesPerUserSite(_ metric: Metric, _ statistic: Statistic) -> [MetricValues] {
       regions.map { outcome.value(metric, statistic, filter: $0, window: scenario.steadyState) }
     }
     (topology, self.request) = (scenario.topology, request)
-    writes = values(.writeLatency, .p50).map(\.merged)
-    reads = values(request.needsLinearizableReads ? .readLatency : .staleReadLatency, .p50).map(
+    writes = steadyValuesPerUserSite(.writeLatency, .p50).map(\.merged)
+    reads = steadyValuesPerUserSite(
+      request.needsLinearizableReads ? .readLatency : .staleReadLatency, .p50
+    ).map(
       \.merged)
-    writeP99 = writes.contains(nil) ? nil : values(.writeLatency, .p99).flatMap(\.present).max()
+    writeP99 =
+      writes.contains(nil)
+      ? nil : steadyValuesPerUserSite(.writeLatency, .p99).flatMap(\.present).max()
     impacts = runs.map { run in
       let times = regions.map { region in
         ["write", "read"].map {
@@ -74,7 +78,7 @@ public struct Assessment: Sendable {
       let downtimes = times.map { $0.joined().max() ?? 0 }
       let bySeed = run.outcome.runs.indices.map { seed in times.joined().map { $0[seed] }.max() ?? 0
       }
-      let loss = Self.dataLoss(in: run.scenario.outage, steady: runs[0], request)
+      let loss = Self.dataLossWindow(in: run.scenario.outage, steady: runs[0], request)
       return Impact(
         scenario: run.scenario, outcome: run.outcome, downtimes: downtimes, downtimeBySeed: bySeed,
         dataLoss: loss)
@@ -91,7 +95,7 @@ public struct Assessment: Sendable {
 
   /// Returns 0 if every cluster keeps its quorum. Otherwise, it returns the p99 replication lag
   /// from the lost clusters to their nearest survivors, or nil if there is no copy.
-  private static func dataLoss(
+  private static func dataLossWindow(
     in outage: Outage, steady: (scenario: TopologyScenario, outcome: Outcome),
     _ request: PlanningRequest
   ) -> Int64? {
@@ -102,7 +106,9 @@ public struct Assessment: Sendable {
     }
     if lost.isEmpty { return 0 }
     guard plan.federation != nil, lost.count < plan.groups.count else { return nil }
-    let lags = plan.linksToNearestSurvivor(for: request).filter { outage.affects($0.from) }.map {
+    let lags = plan.writeSitesPairedWithNearestReplica(for: request).filter {
+      outage.affects($0.from)
+    }.map {
       from, to in
       let labels = Labels([.init(.from, from.name), .init(.to, to.name)])
       return steady.outcome.value(
@@ -168,10 +174,10 @@ public struct Assessment: Sendable {
 
   /// The verdict on each requirement of the request.
   public var verdicts: [Verdict] {
-    func flag(_ requirement: Requirement, _ isMet: Bool) -> Verdict {
+    func booleanVerdict(_ requirement: Requirement, _ isMet: Bool) -> Verdict {
       Verdict(requirement: requirement, limit: nil, value: nil, isMet: isMet)
     }
-    func number(_ requirement: Requirement, _ value: Int64?, _ limit: Int64?) -> Verdict? {
+    func limitVerdict(_ requirement: Requirement, _ value: Int64?, _ limit: Int64?) -> Verdict? {
       limit.map { limit in
         Verdict(
           requirement: requirement, limit: limit, value: value,
@@ -180,13 +186,13 @@ public struct Assessment: Sendable {
     }
     let isOverloaded = impacts[0].outcome.hasData(.overloadOffered)
     return [
-      flag(.survive, downtime != nil),
-      request.needsLinearizableReads ? flag(.reads, plan.groups.count == 1) : nil,
-      number(.rto, downtime, request.rto?.nanoseconds),
-      number(.rpo, dataLoss, request.rpo?.nanoseconds),
-      number(.maxWriteP99, writeP99, request.maxWriteP99?.nanoseconds),
-      number(.budget, price, request.budget),
-      isOverloaded ? flag(.capacity, false) : nil,
+      booleanVerdict(.survive, downtime != nil),
+      request.needsLinearizableReads ? booleanVerdict(.reads, plan.groups.count == 1) : nil,
+      limitVerdict(.rto, downtime, request.rto?.nanoseconds),
+      limitVerdict(.rpo, dataLoss, request.rpo?.nanoseconds),
+      limitVerdict(.maxWriteP99, writeP99, request.maxWriteP99?.nanoseconds),
+      limitVerdict(.budget, price, request.budget),
+      isOverloaded ? booleanVerdict(.capacity, false) : nil,
     ].compactMap(\.self)
   }
 

@@ -20,20 +20,19 @@ public struct PlanResult: Sendable {
     + "Ties within 1 ms or 2% are broken by fewer members, then shorter downtime, less data loss "
     + "and lower cost."
 
-  /// Returns the best of `layouts`, whether or not they meet the requirements. Each step keeps
-  /// every layout that is at least as good as one it keeps, so no other beats the winner on all
-  /// measures.
+  /// Returns the best of `layouts`, ignoring the requirements. It compares latency, member count,
+  /// downtime, data loss and price in that order, and treats small differences as ties.
   public static func best(of layouts: [Assessment]) -> Assessment? {
     var left = layouts
-    func keep(_ value: (Assessment) -> Int64?, within margin: (Int64) -> Int64) {
+    func keepLowest(_ value: (Assessment) -> Int64?, within margin: (Int64) -> Int64) {
       guard let least = left.compactMap(value).min() else { return }
       left = left.filter { value($0).map { $0 - least <= margin(least) } ?? false }
     }
-    keep({ $0.latency }, within: PlanningRequest.tieMargin)
-    keep({ Int64($0.memberCount) }, within: { _ in 0 })
-    keep({ $0.downtime }, within: { max(1_000_000_000, $0 / 10) })
-    keep({ $0.dataLoss }, within: { $0 / 4 })
-    keep({ $0.price }, within: { $0 / 10 })
+    keepLowest({ $0.latency }, within: PlanningRequest.tieMargin)
+    keepLowest({ Int64($0.memberCount) }, within: { _ in 0 })
+    keepLowest({ $0.downtime }, within: { max(1_000_000_000, $0 / 10) })
+    keepLowest({ $0.dataLoss }, within: { $0 / 4 })
+    keepLowest({ $0.price }, within: { $0 / 10 })
     // A change that gains nothing is not worth making.
     return left.first { $0.topology.shape == .current }
       ?? left.min { ($0.latency, $0.price) < ($1.latency, $1.price) }
@@ -66,7 +65,7 @@ public struct Planner: Sendable {
       for topology in topologies where !(assessed.map(\.topology) + new).contains(topology) {
         new.append(topology)
       }
-      let scenarios = try new.map(scenarios)
+      let scenarios = try new.map(outageScenarios)
       var outcomes = try (new.isEmpty ? [] : simulate(scenarios.joined().map(\.plan)))[...]
       assessed += scenarios.map {
         Assessment($0.map { ($0, outcomes.removeFirst()) }, for: request)
@@ -79,7 +78,7 @@ public struct Planner: Sendable {
     // Clients have no need to fail over when only a zone is lost.
     let kinds = Kind.allCases.filter { $0 != .failover || request.survives != .zone }
     var recovering = Estimate.unlimited
-    recovering.timeouts = timeouts(within: request.longestRecovery)
+    recovering.timeouts = clientTimeoutCount(within: request.longestRecovery)
     var open = kinds.compactMap { kind in
       search.best(kind, within: recovering).map { (kind: kind, best: $0, limits: initialLimits) }
     }
@@ -88,7 +87,7 @@ public struct Planner: Sendable {
     for _ in 0..<Self.maximumRetries {
       open = open.compactMap { kind, best, limits in
         guard let failed = assessment(best.topology),
-          let limits = tightened(limits, after: failed, best.estimate)
+          let limits = tightenedLimits(limits, after: failed, best.estimate)
         else { return nil }
         return search.best(kind, within: limits).map { (kind, $0, limits) }
       }
@@ -99,7 +98,7 @@ public struct Planner: Sendable {
     let extremes = (assessed.contains(where: \.failures.isEmpty) ? [] : kinds).flatMap {
       kind -> [(kind: Kind, topology: Topology)] in
       let own = tried.filter { $0.kind == kind }.compactMap { assessment($0.topology) }
-      guard own.contains(where: canImprove) else { return [] }
+      guard own.contains(where: otherSitesCouldFix) else { return [] }
       let failed = own.flatMap(\.failures).filter { $0.limit != 0 }.map(\.requirement)
       return objectives.filter { failed.contains($0.requirement) }.flatMap { _, value in
         // First with the other requirements in force, then without them.
@@ -114,12 +113,12 @@ public struct Planner: Sendable {
     let groups = kinds.map { kind in
       (tried + extremes).filter { $0.kind == kind }.compactMap { assessment($0.topology) }
     }
-    return result(groups + [assessed.filter { $0.topology.shape == .current }])
+    return makePlanResult(groups + [assessed.filter { $0.topology.shape == .current }])
   }
 
-  /// Shows the best layout of each group. Where none passes, it shows the fastest one, or the one
-  /// that comes closest if there is no recommendation.
-  private func result(_ groups: [[Assessment]]) -> PlanResult {
+  /// Returns a result that lists the best passing layout of each group. A group without one
+  /// contributes its fastest layout, or its closest to passing if no group has one.
+  private func makePlanResult(_ groups: [[Assessment]]) -> PlanResult {
     let hasWinner = groups.joined().contains(where: \.failures.isEmpty)
     var shown = groups.compactMap { group in
       PlanResult.best(of: group.filter(\.failures.isEmpty))
@@ -144,9 +143,9 @@ public struct Planner: Sendable {
     }
   }
 
-  /// Returns a scenario for the outage that all layouts share, and one for each other outage that
-  /// hits a member of `topology`. No further outage can affect it.
-  func scenarios(of topology: Topology) throws(PlanningError) -> [TopologyScenario] {
+  /// Returns the outage scenarios to simulate for `topology`: first the outage at the site nearest
+  /// the largest group of users, then one per other failure domain that holds one of its members.
+  func outageScenarios(of topology: Topology) throws(PlanningError) -> [TopologyScenario] {
     var scenarios: [TopologyScenario] = []
     for site in [search.mainSite].compactMap(\.self) + topology.sites + topology.learners {
       let outage = Outage(at: site, request)
@@ -163,13 +162,14 @@ public struct Planner: Sendable {
     var limits = Estimate.unlimited
     limits.slowestWrite = request.maxWriteP99?.nanoseconds ?? .max
     limits.lag = request.survives == .zone ? .max : request.rpo?.nanoseconds ?? .max
-    limits.timeouts = timeouts(within: min(request.rto ?? request.outage, request.longestRecovery))
+    limits.timeouts = clientTimeoutCount(
+      within: min(request.rto ?? request.outage, request.longestRecovery))
     limits.price = request.budget ?? .max
     return limits
   }
 
   /// Returns how many client timeouts fit into `time`, and at least one.
-  private func timeouts(within time: SimDuration) -> Int64 {
+  private func clientTimeoutCount(within time: SimDuration) -> Int64 {
     max(1, (time.nanoseconds - 1) / request.clientTimeout.nanoseconds)
   }
 
@@ -181,16 +181,16 @@ public struct Planner: Sendable {
   }
 
   /// Returns whether other sites could fix the failed requirements of `layout`.
-  private func canImprove(_ layout: Assessment) -> Bool {
+  private func otherSitesCouldFix(_ layout: Assessment) -> Bool {
     !layout.failures.isEmpty && layout.failures.allSatisfy { $0.value != nil }
   }
 
   /// Returns limits that exclude `failed` and all layouts that would fail in the same way; nil if
   /// it passed, or if no other layout of its kind can do better.
-  private func tightened(_ limits: Estimate, after failed: Assessment, _ estimate: Estimate)
+  private func tightenedLimits(_ limits: Estimate, after failed: Assessment, _ estimate: Estimate)
     -> Estimate?
   {
-    guard canImprove(failed) else { return nil }
+    guard otherSitesCouldFix(failed) else { return nil }
     var limits = limits
     for failure in failed.failures {
       // Go only half of the way, as part of the excess may be noise that another layout lacks.

@@ -32,7 +32,7 @@ public struct TopologyScenario: Sendable {
     let start = SimDuration.seconds(measuresSteadyState ? Int64(steady) + 7 : 10)
     (self.topology, self.outage) = (topology, outage)
     steadyState = .init(from: Self.warmup.nanoseconds, to: (start - .seconds(2)).nanoseconds)
-    let layout = LayoutDocument(topology: topology, request: request)
+    let layout = LayoutScenarioWriter(topology: topology, request: request)
     let title = topology.title(for: request)
     let head: JSONNode = [
       "format": .string(ScenarioSchema.format), "x-tool": ResultFile.tool,
@@ -42,23 +42,24 @@ public struct TopologyScenario: Sendable {
     ]
     let body =
       head + layout.document(including: request.candidates.filter(outage.affects).prefix(1))
-    let healthy = try Self.read(body.text(.document), topology)
+    let healthy = try Self.parsePlan(body.text(.document), topology)
     let times: JSONNode = ["at": .time(start), "for": .time(request.outage)]
     let rules =
-      Self.downtimeRules(outage, request)
-      + (measuresSteadyState ? Self.steadyRules(steadyState, healthy, request) : [])
+      Self.downtimeExpectations(outage, request)
+      + (measuresSteadyState ? Self.steadyStateExpectations(steadyState, healthy, request) : [])
     let whole =
       body + [
         "faults": .array(outage.faults(in: healthy).map { times + $0 }), "expect": .array(rules),
         "suppressWarnings": .strings(["W202"]),
       ]
     document = whole.text(.document) + "\n"
-    plan = try Self.read(document, topology)
+    plan = try Self.parsePlan(document, topology)
   }
 
   private static let warmup: SimDuration = .seconds(5)
 
-  private static func read(_ text: String, _ topology: Topology) throws(PlanningError) -> Plan {
+  private static func parsePlan(_ text: String, _ topology: Topology) throws(PlanningError) -> Plan
+  {
     let result = ScenarioReader.read(bytes: Array(text.utf8), name: "\(topology.name).json")
     guard let plan = result.plan else {
       let reason =
@@ -68,7 +69,9 @@ public struct TopologyScenario: Sendable {
     return plan
   }
 
-  private static func downtimeRules(_ outage: Outage, _ request: PlanningRequest) -> [JSONNode] {
+  private static func downtimeExpectations(_ outage: Outage, _ request: PlanningRequest)
+    -> [JSONNode]
+  {
     let limit = min(request.rto ?? request.outage, request.longestRecovery)
     return request.users.filter { !request.allowsWaiting || !outage.destroys($0.site) }.flatMap {
       users in
@@ -82,12 +85,12 @@ public struct TopologyScenario: Sendable {
     }
   }
 
-  /// Returns the rules on write latency and replication lag. They are present even without a
-  /// requirement, because they make the run record its steady state.
-  private static func steadyRules(
+  /// Returns the expectations on p99 write latency and replication lag. They exist even if the user
+  /// set no limit, because a run records metrics for `window` only if an expectation uses it.
+  private static func steadyStateExpectations(
     _ window: ExpectRule.Window, _ plan: Plan, _ request: PlanningRequest
   ) -> [JSONNode] {
-    func rule(_ metric: Metric, _ labels: JSONNode, _ limit: SimDuration?) -> JSONNode {
+    func p99Expectation(_ metric: Metric, _ labels: JSONNode, _ limit: SimDuration?) -> JSONNode {
       [
         "metric": .string(metric.rawValue), "stat": "p99", "where": labels,
         "during": .array([window.from, window.to].map { .time(SimDuration(nanoseconds: $0)) }),
@@ -95,11 +98,11 @@ public struct TopologyScenario: Sendable {
       ]
     }
     let writes = request.users.map {
-      rule(.writeLatency, ["region": .string($0.site.name)], request.maxWriteP99)
+      p99Expectation(.writeLatency, ["region": .string($0.site.name)], request.maxWriteP99)
     }
     return writes
-      + plan.linksToNearestSurvivor(for: request).map { from, to in
-        rule(
+      + plan.writeSitesPairedWithNearestReplica(for: request).map { from, to in
+        p99Expectation(
           .syncLag, ["from": .string(from.name), "to": .string(to.name)],
           request.survives == .zone ? nil : request.rpo)
       }
@@ -112,12 +115,13 @@ extension PlanningRequest {
 }
 
 extension Plan {
-  /// Returns, for each site of a federation that accepts writes, the nearest site that outlives it.
-  /// Writes that have not arrived there are lost with their cluster.
-  func linksToNearestSurvivor(for request: PlanningRequest) -> [(from: Site, to: Site)] {
+  /// Pairs each site that accepts writes with the nearest cluster outside its failure domain. The
+  /// replication lag between the two is the data lost if the first site fails.
+  func writeSitesPairedWithNearestReplica(for request: PlanningRequest) -> [(from: Site, to: Site)]
+  {
     guard let federation else { return [] }
     let (sites, homes) = (sites, groups.map { $0.members[0].region })
-    func nearest(to region: Int, of others: [Int]) -> Int? {
+    func nearestRegion(to region: Int, of others: [Int]) -> Int? {
       others.contains(region)
         ? region
         : others.min {
@@ -127,13 +131,14 @@ extension Plan {
     let hub =
       federation.strategy.hasHub
       ? federation.hub ?? 0 : federation.strategy == .snapshotDiff ? federation.hub : nil
-    let origins = hub.map { [homes[$0]] } ?? loads.compactMap { nearest(to: $0.region, of: homes) }
+    let origins =
+      hub.map { [homes[$0]] } ?? loads.compactMap { nearestRegion(to: $0.region, of: homes) }
     return Set(origins).sorted().compactMap { origin in
       let survivors = homes.filter {
         $0 != origin
           && (request.survives != .provider || sites[$0].provider != sites[origin].provider)
       }
-      return nearest(to: origin, of: survivors).map { (sites[origin], sites[$0]) }
+      return nearestRegion(to: origin, of: survivors).map { (sites[origin], sites[$0]) }
     }
   }
 }

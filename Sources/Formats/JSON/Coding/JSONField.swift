@@ -77,8 +77,8 @@ package struct JSONField<Root> {
     computed(key, .string.withSchema(["const": .string(value)])) { _ in value }
   }
 
-  /// Returns a row that writes the `fields` of a part directly into the enclosing object, or
-  /// nothing if `part` returns nil. They are never read. `presence` replaces their own.
+  /// Returns an encode-only field that flattens the `fields` of a sub-value into the enclosing
+  /// object, or writes nothing if `part` returns nil. `presence` overrides that of each field.
   package static func inlined<Part>(
     _ fields: [JSONField<Part>], _ presence: JSONKeyPresence? = nil, part: @escaping (Root) -> Part?
   ) -> Self {
@@ -87,7 +87,7 @@ package struct JSONField<Root> {
       write: { root, members in members += part(root).flatMap { fields.encode($0).members } ?? [] })
   }
 
-  /// Returns a row without keys that runs `read` on the whole object, after the rows above it.
+  /// Returns a keyless field that runs `read` on the whole object once earlier fields are decoded.
   package static func decodingStep(
     _ read: @escaping (_ object: JSONNode, inout Root) throws -> Void
   ) -> Self {

@@ -21,7 +21,7 @@ struct ColumnHeading {
   private static let fillers: Set<String> = [
     "in", "value", "percentile", "network", "tcp", "icmp", "half",
   ]
-  /// The spellings of each unit that `RoundTripCell` reads.
+  /// The accepted spellings of each time unit, such as "msec" and "milliseconds" for "ms".
   private static let units: [(unit: String, spellings: Set<String>)] = [
     ("ns", spellings(of: ["n"], ["nano"])),
     ("us", spellings(of: ["u", "µ", "μ", "mu"], ["micro"])),

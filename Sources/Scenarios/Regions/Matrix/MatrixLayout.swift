@@ -1,9 +1,9 @@
-/// The layout of a text's round trips: what separates fields, where the header is, and what it says
-/// about the values.
+/// The detected structure of a CSV file of round trips: its separator, its header line, and the
+/// unit and direction of its values.
 struct MatrixLayout {
-  /// The meaning of a row after the header.
+  /// How the rows below the header are organized.
   enum Form {
-    /// A region, named in this column, with its round trips to those of the header.
+    /// A matrix: each row has a region in column `names`, and its round trip to each other one.
     case table(names: Int)
     /// A pair of regions with its round trip.
     case list(Columns)
@@ -31,13 +31,13 @@ struct MatrixLayout {
   /// Whether the header or a title says that the values are one-way delays.
   private(set) var isOneWay = false
 
-  /// The forms that would be right where the layout is not understood.
+  /// The accepted file layouts, as text for error messages.
   static let forms =
     "a table with the regions in its first row and column, or a list with the header from,to,rtt"
-  /// Lines looked at for the header: there may be a title above it, and rows must follow.
+  /// The number of leading lines that are searched for the header, which may follow a title.
   private static let sample = 40
 
-  /// The layout of a text, or nil when there is nothing in it.
+  /// Detects the layout of `text`; fails if it has only blank lines.
   init?(of text: CSVText, _ names: RegionSpelling) {
     var lines = Array(text.lines().lazy.filter { !$0.isBlank }.prefix(Self.sample))
     let declared = lines.first?.declaredSeparator
@@ -48,7 +48,7 @@ struct MatrixLayout {
       for number in lines.indices {
         guard let form = sample.form(withHeaderAt: number) else { continue }
         self.init(separator, lines[number], form)
-        interpret(sample.rows[number], titles: sample.rows[..<number].joined())
+        inferUnitAndDirection(sample.rows[number], titles: sample.rows[..<number].joined())
         return
       }
     }
@@ -64,8 +64,8 @@ struct MatrixLayout {
     (self.separator, self.header, self.form) = (separator, header, form)
   }
 
-  /// Takes the unit and the direction from the heading of the values, or else from a title.
-  private mutating func interpret(_ row: [String], titles: some Sequence<String>) {
+  /// Sets `unit` and `isOneWay` from the value column's heading, or else from a title line.
+  private mutating func inferUnitAndDirection(_ row: [String], titles: some Sequence<String>) {
     let text: String
     switch form {
     case .list(let columns): text = row[columns.roundTrip]
@@ -84,13 +84,13 @@ struct MatrixLayout {
   }
 
   /// The fields of a table's row with the region's name first.
-  func arranged(_ fields: [CSVText.Line.Field]) -> [CSVText.Line.Field] {
+  func fieldsWithNameFirst(_ fields: [CSVText.Line.Field]) -> [CSVText.Line.Field] {
     guard case .table(let names) = form, names > 0, names < fields.count else { return fields }
     return [fields[names]] + fields[..<names] + fields[(names + 1)...]
   }
 
-  /// The regions of the text as written, until there are more than a matrix may have. A table's
-  /// rows add only the regions that have no column.
+  /// Returns the region names in `text` as written, stopping once there are too many for a matrix.
+  /// In a table, the header's names come first, then those that only have a row.
   func names(in text: CSVText, _ spelling: RegionSpelling) -> [String] {
     var names: [String] = []
     var known: Set<String> = []
@@ -101,7 +101,7 @@ struct MatrixLayout {
     case .list(let list): columns = [list.from, list.to]
     case .table(let column):
       let row = (try? header.fields(separatedBy: separator, atMost: MatrixSample.width)) ?? []
-      names = arranged(row).dropFirst().map(\.text).filter { !$0.isEmpty }
+      names = fieldsWithNameFirst(row).dropFirst().map(\.text).filter { !$0.isEmpty }
       (columns, heads) = ([column], Set(names.map(spelling.key)))
     }
     let width = (columns.max() ?? 0) + 1

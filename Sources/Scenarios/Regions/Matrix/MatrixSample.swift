@@ -13,7 +13,8 @@ struct MatrixSample {
     }
   }
 
-  /// Returns the form of the rows below row `number`, or nil if that row is a title or has values.
+  /// Returns whether the file is a table or a list if row `number` is its header; nil if that row
+  /// is a title or holds values.
   func form(withHeaderAt number: Int) -> MatrixLayout.Form? {
     let row = rows[number]
     guard row.count > 1 else { return nil }
@@ -21,24 +22,24 @@ struct MatrixSample {
     if row.count(where: { !$0.isEmpty }) > RoundTripMatrix.maximumRegions + 1 {
       return .table(names: 0)
     }
-    let list = Self.list(under: row)
+    let list = Self.listForm(forHeader: row)
     if case .list = list { return list }
-    return table(withHeaderAt: number) ?? list
+    return tableForm(withHeaderAt: number) ?? list
   }
 
   /// Returns the list form for the header `row`; nil unless it names both ends of a link.
-  private static func list(under row: [String]) -> MatrixLayout.Form? {
+  private static func listForm(forHeader row: [String]) -> MatrixLayout.Form? {
     guard row.count(where: { !$0.isEmpty && !isNumber($0) }) > 1 else { return nil }
     let headings = row.prefix(200).map(ColumnHeading.init)
-    func best(_ rank: (ColumnHeading) -> Int?) -> [Int] {
+    func bestRankedColumns(_ rank: (ColumnHeading) -> Int?) -> [Int] {
       let ranks = headings.map(rank)
       guard let least = ranks.compactMap(\.self).min() else { return [] }
       return ranks.indices.filter { ranks[$0] == least }
     }
-    guard let from = best({ $0.rank(asEndpoint: ColumnHeading.sources) }).first,
-      let to = best({ $0.rank(asEndpoint: ColumnHeading.targets) }).first
+    guard let from = bestRankedColumns({ $0.rank(asEndpoint: ColumnHeading.sources) }).first,
+      let to = bestRankedColumns({ $0.rank(asEndpoint: ColumnHeading.targets) }).first
     else { return nil }
-    let delays = best(\.rankAsDelay)
+    let delays = bestRankedColumns(\.rankAsDelay)
     let expected =
       "one column of typical round trips, called rtt, latency, median, p50, mean or avg"
     guard let delay = delays.first else {
@@ -57,20 +58,23 @@ struct MatrixSample {
 
   /// Returns the table form for a header in row `number`; nil unless a later row is named like one
   /// of its columns.
-  private func table(withHeaderAt number: Int) -> MatrixLayout.Form? {
+  private func tableForm(withHeaderAt number: Int) -> MatrixLayout.Form? {
     let row = rows[number]
     // The names of the rows may also be in the last column.
     for column in [0, row.count - 1] {
       let heads = row.indices.filter { $0 != column && !row[$0].isEmpty }.map { row[$0] }
       let below = rows[(number + 1)...].filter { column < $0.count }.map { $0[column] }
-      let rowNames = Set(below.map(key))
-      guard heads.contains(where: { rowNames.contains(key($0)) }) else { continue }
+      let rowNames = Set(below.map(comparisonKey))
+      guard heads.contains(where: { rowNames.contains(comparisonKey($0)) }) else { continue }
       // A row of values can look like a header, because names and numbers recur.
       let numbers = heads.filter(Self.isNumber)
       if !numbers.isEmpty, !numbers.contains(where: rowNames.contains) { continue }
-      if !numbers.isEmpty, numbers.count >= heads.count - 1, followsNames(number) { continue }
-      let corner = key(row[column])
-      guard !corner.isEmpty, rowNames.contains(corner), !heads.map(key).contains(corner) else {
+      if !numbers.isEmpty, numbers.count >= heads.count - 1, hasHeaderAbove(row: number) {
+        continue
+      }
+      let corner = comparisonKey(row[column])
+      guard !corner.isEmpty, rowNames.contains(corner), !heads.map(comparisonKey).contains(corner)
+      else {
         return .table(names: column)
       }
       return .unclear(
@@ -81,30 +85,34 @@ struct MatrixSample {
   }
 
   /// Returns whether an earlier row has a name for every cell of row `number` but the first.
-  private func followsNames(_ number: Int) -> Bool {
+  private func hasHeaderAbove(row number: Int) -> Bool {
     rows[..<number].contains { row in
       row.count == rows[number].count
         && row.dropFirst().allSatisfy { !$0.isEmpty && !Self.isNumber($0) }
     }
   }
 
-  private func key(_ text: String) -> String { Self.isNumber(text) ? text : names.key(text) }
+  private func comparisonKey(_ text: String) -> String {
+    Self.isNumber(text) ? text : names.key(text)
+  }
 
-  /// The form to use when no row is a valid header, usually one that explains the problem.
+  /// The fallback when no row is a valid header: usually `.unclear`, with an error message.
   var formWithoutHeader: MatrixLayout.Form {
     let below = rows.dropFirst().filter { $0.contains { !$0.isEmpty } }
     // The reader says what is wrong with a header that stands alone.
     guard let header = rows.first, header.count > 1, !below.isEmpty else { return .table(names: 0) }
-    func isName(_ row: [String], _ column: Int) -> Bool {
+    func hasName(_ row: [String], inColumn column: Int) -> Bool {
       column < row.count && !CSVText.Line.Field(text: row[column], index: 0).isBlank
         && !Self.isNumber(row[column])
     }
-    if !below.contains(where: { isName($0, 0) }) {
+    if !below.contains(where: { hasName($0, inColumn: 0) }) {
       return .unclear(
         message: "the rows below this one do not begin with a region's name",
         expected: MatrixLayout.forms)
     }
-    if below.allSatisfy({ isName($0, 0) && isName($0, 1) && $0.contains(where: Self.isNumber) }) {
+    if below.allSatisfy({
+      hasName($0, inColumn: 0) && hasName($0, inColumn: 1) && $0.contains(where: Self.isNumber)
+    }) {
       return .unclear(
         message: "the rows list pairs of regions, but no header names their columns",
         expected: "a header such as from,to,rtt")

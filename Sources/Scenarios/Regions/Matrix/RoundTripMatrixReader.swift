@@ -1,6 +1,6 @@
 import SimKernel
 
-/// Puts a matrix together from lines, and gathers what is wrong with them.
+/// Parses a CSV file into a round-trip matrix, and collects the errors in it.
 struct RoundTripMatrixReader {
   typealias Line = CSVText.Line
 
@@ -14,11 +14,11 @@ struct RoundTripMatrixReader {
   private var columnCount = 0
   private var layout: MatrixLayout?
   private var numerals = NumeralStyle(separator: UInt8(ascii: ","), unit: "")
-  /// Columns that hold no round trips, but remarks.
+  /// The indexes of the columns that hold comments instead of round trips.
   private var remarks: Set<Int> = []
   /// The line of each region's row, once read.
   private var rowLines: [Int?] = []
-  /// Row by row, as given.
+  /// The round trips in row-major order; nil where the file gives none.
   private var cells: [SimDuration?] = []
 
   /// Names of a table's rows that summarize the others.
@@ -44,7 +44,7 @@ struct RoundTripMatrixReader {
     }
     guard problems.isEmpty else { return nil }
     return RoundTripMatrix(
-      names: regions, cells: regions.indices.flatMap(completedRow),
+      names: regions, cells: regions.indices.flatMap(rowFilledFromReverse),
       statesUnit: numerals.statesUnit, isOneWay: layout?.isOneWay ?? false)
   }
 
@@ -62,10 +62,10 @@ struct RoundTripMatrixReader {
     case .unclear(let message, let expected):
       report(header, header.bytes.startIndex, message, expected: expected)
     case .table:
-      guard fitsLimit(header), let rowNames = surveyTable(rows(), below: header),
+      guard checkRegionLimit(header), let rowNames = prescanTable(rows(), below: header),
         readHeader(header), addRegions(withoutColumn: rowNames)
       else { return }
-      makeRoom()
+      allocateCells()
       for row in rows() {
         if isFull { return }
         readRow(row)
@@ -76,25 +76,25 @@ struct RoundTripMatrixReader {
           expected: MatrixLayout.forms)
       }
     case .list(let columns):
-      guard surveyList(rows(), columns) else { return }
-      makeRoom()
+      guard prescanList(rows(), columns) else { return }
+      allocateCells()
       for row in rows() {
         if isFull { return }
-        readPair(row, columns)
+        readListRow(row, columns)
       }
     }
   }
 
-  /// The beginning of a table's row that has values.
+  /// The region-name cell of a table row that has values, with its line.
   private struct RowName {
     let line: Line
     let field: Line.Field
   }
 
-  /// Learns from all rows how numbers are written, and which columns are about something else: no
-  /// row has their name, and they have words and no number, or nothing at all. Returns the rows
-  /// that have values, or nil if there are too many.
-  private mutating func surveyTable(_ rows: some Sequence<Line>, below header: Line) -> [RowName]? {
+  /// Scans all rows to detect the number format and the columns that hold only comments. Returns
+  /// the names of the rows that have values, or nil if there are too many.
+  private mutating func prescanTable(_ rows: some Sequence<Line>, below header: Line) -> [RowName]?
+  {
     let heads = fields(of: header, reporting: false) ?? []
     var hasNumber = Array(repeating: false, count: heads.count)
     var hasWord = hasNumber
@@ -116,7 +116,7 @@ struct RoundTripMatrixReader {
       if hasValue { found.append(RowName(line: row, field: name)) }
       // Notes and summaries may come on top of the regions.
       guard named.count <= RoundTripMatrix.maximumRegions + 100 else {
-        reportExcess(at: name, in: row)
+        reportTooManyRegions(at: name, in: row)
         return nil
       }
     }
@@ -130,8 +130,8 @@ struct RoundTripMatrixReader {
     return found
   }
 
-  /// Learns the regions of a list and how its numbers are written; false if there are too many.
-  private mutating func surveyList(
+  /// Collects the regions and the number format of a list; false if it has too many regions.
+  private mutating func prescanList(
     _ rows: some Sequence<Line>, _ columns: MatrixLayout.Columns
   ) -> Bool {
     for row in rows {
@@ -139,7 +139,7 @@ struct RoundTripMatrixReader {
       for (column, field) in fields.enumerated() where !field.text.isEmpty {
         if column != columns.from, column != columns.to {
           numerals.look(at: field.text)
-        } else if index(of: field.text) == nil, !add(field, in: row) {
+        } else if regionIndex(named: field.text) == nil, !addRegion(field, in: row) {
           return false
         }
       }
@@ -152,15 +152,15 @@ struct RoundTripMatrixReader {
       || text.contains(where: \.isNumber)
   }
 
-  private mutating func makeRoom() {
+  private mutating func allocateCells() {
     rowLines = Array(repeating: nil, count: regions.count)
     cells = Array(repeating: nil, count: regions.count * regions.count)
   }
 
-  /// Adds the region that `field` names; false after reporting that there is no room for it.
-  private mutating func add(_ field: Line.Field, in line: Line) -> Bool {
+  /// Adds the region that `field` names. If there are too many, reports that and returns false.
+  private mutating func addRegion(_ field: Line.Field, in line: Line) -> Bool {
     guard regions.count < RoundTripMatrix.maximumRegions else {
-      reportExcess(at: field, in: line)
+      reportTooManyRegions(at: field, in: line)
       return false
     }
     indexByName[names.full(field.text)] = regions.count
@@ -169,11 +169,13 @@ struct RoundTripMatrixReader {
     return true
   }
 
-  private func index(of name: String) -> Int? { indexByName[names.full(name)] }
+  private func regionIndex(named name: String) -> Int? { indexByName[names.full(name)] }
 
-  private func row(called name: String) -> Int? { index(of: name) ?? indexByKey[names.key(name)] }
+  private func rowIndex(forRegion name: String) -> Int? {
+    regionIndex(named: name) ?? indexByKey[names.key(name)]
+  }
 
-  private mutating func reportExcess(at field: Line.Field, in line: Line) {
+  private mutating func reportTooManyRegions(at field: Line.Field, in line: Line) {
     report(
       line, field.index, "the matrix has too many regions",
       expected: "at most \(RoundTripMatrix.maximumRegions)")
@@ -182,14 +184,14 @@ struct RoundTripMatrixReader {
   // MARK: The header
 
   /// Checks the width of a table before any of its rows is read.
-  private mutating func fitsLimit(_ header: Line) -> Bool {
+  private mutating func checkRegionLimit(_ header: Line) -> Bool {
     let heads = (fields(of: header, reporting: false) ?? []).dropFirst().filter { !$0.text.isEmpty }
     guard heads.count > RoundTripMatrix.maximumRegions else { return true }
-    reportExcess(at: heads[RoundTripMatrix.maximumRegions], in: header)
+    reportTooManyRegions(at: heads[RoundTripMatrix.maximumRegions], in: header)
     return false
   }
 
-  /// Reads the regions' names; false when the rows cannot be read without them.
+  /// Reads the region names in the header. Returns false if an error prevents reading the rows.
   private mutating func readHeader(_ line: Line) -> Bool {
     guard let all = fields(of: line) else { return false }
     let fields = all.dropFirst().prefix(through: all.lastIndex { !$0.text.isEmpty } ?? 0)
@@ -198,22 +200,22 @@ struct RoundTripMatrixReader {
         line, line.bytes.startIndex, "the first row names no regions", expected: MatrixLayout.forms)
       return false
     }
-    for field in fields where !isFull { addHead(field, in: line) }
+    for field in fields where !isFull { addHeaderRegion(field, in: line) }
     columnCount = regions.count
     return regions.count == fields.count
   }
 
-  private mutating func addHead(_ field: Line.Field, in line: Line) {
+  private mutating func addHeaderRegion(_ field: Line.Field, in line: Line) {
     if field.text.isEmpty {
       report(line, field.index, "this column has no name", expected: "a region's name")
     } else if field.text.utf8.count > 200 {
       report(line, field.index, "this name is too long", expected: "at most 200 bytes")
-    } else if index(of: field.text) != nil {
+    } else if regionIndex(named: field.text) != nil {
       report(
         line, field.index, "\(quoted(field.text)) is the header of two columns",
         expected: "each region once")
     } else {
-      _ = add(field, in: line)
+      _ = addRegion(field, in: line)
     }
   }
 
@@ -222,32 +224,36 @@ struct RoundTripMatrixReader {
   /// Adds the regions that have a row and no column, as in Microsoft's table for Azure. Returns
   /// false if there are too many regions.
   private mutating func addRegions(withoutColumn rows: [RowName]) -> Bool {
-    let taken = Set(rows.compactMap { row(called: $0.field.text) })
+    let taken = Set(rows.compactMap { rowIndex(forRegion: $0.field.text) })
     let rowless = Array(regions.indices.filter { !taken.contains($0) }.prefix(50))
-    for name in rows where row(called: name.field.text) == nil && !isFull {
+    for name in rows where rowIndex(forRegion: name.field.text) == nil && !isFull {
       if Self.summaries.contains(name.field.text.lowercased()) { continue }
-      if let meant = column(meantBy: name, among: rowless) {
+      if let meant = intendedColumn(forMisnamedRow: name, among: rowless) {
         report(
           name.line, name.field.index, "\(quoted(name.field.text)) is not in the first row",
           expected: MatrixLayout.forms, suggestion: regions[meant])
-      } else if !add(name.field, in: name.line) {
+      } else if !addRegion(name.field, in: name.line) {
         return false
       }
     }
     return true
   }
 
-  /// Returns the column whose row this seems to be under a wrong name: the row has the 0 of the
-  /// diagonal there, or it has no value there and almost the same name.
-  private mutating func column(meantBy name: RowName, among columns: [Int]) -> Int? {
+  /// Returns the column that a row with a misspelled name probably belongs to: one where the row
+  /// has 0, as on the diagonal, or one with a similar name where the row is empty.
+  private mutating func intendedColumn(forMisnamedRow name: RowName, among columns: [Int]) -> Int? {
     let cells = fields(of: name.line, reporting: false) ?? []
-    func cell(_ column: Int) -> String { column + 1 < cells.count ? cells[column + 1].text : "" }
-    if let zero = columns.first(where: { (try? RoundTripCell.parse(cell($0))) == .zero }) {
+    func cellText(inColumn column: Int) -> String {
+      column + 1 < cells.count ? cells[column + 1].text : ""
+    }
+    if let zero = columns.first(where: {
+      (try? RoundTripCell.parse(cellText(inColumn: $0))) == .zero
+    }) {
       return zero
     }
     // Short and numbered names, such as "ams" and "dc2", are alike without being typos.
     let text = name.field.text
-    let empty = columns.filter { !Self.hasDigit(cell($0)) }.map { regions[$0] }
+    let empty = columns.filter { !Self.hasDigit(cellText(inColumn: $0)) }.map { regions[$0] }
     guard text.count > 3, RegionCatalogue.builtIn.meaning(of: text) == .unknown,
       let near = names.nearest(text, empty),
       text.filter(\.isLetter) != near.filter(\.isLetter)
@@ -256,8 +262,8 @@ struct RoundTripMatrixReader {
   }
 
   private mutating func readRow(_ line: Line) {
-    guard let fields = fields(of: line), saysSomething(fields),
-      let row = row(named: fields[0], in: line)
+    guard let fields = fields(of: line), hasContent(fields),
+      let row = unreadRowIndex(named: fields[0], in: line)
     else { return }
     rowLines[row] = line.number
     for (column, field) in fields.dropFirst().enumerated() where !isFull && !field.isBlank {
@@ -266,23 +272,25 @@ struct RoundTripMatrixReader {
           line, field.index, "this value is beyond the last column",
           expected: "\(columnCount) values, one for each region in the first row")
       }
-      cells[row * regions.count + column] = cell(field, in: line, isDiagonal: row == column)
+      cells[row * regions.count + column] = readRoundTrip(
+        field, in: line, isDiagonal: row == column)
     }
   }
 
-  /// Whether a row is more than blanks, or than the unit below the header.
-  private func saysSomething(_ fields: [Line.Field]) -> Bool {
+  /// Returns whether a row has any cell that is neither blank nor just the unit "ms".
+  private func hasContent(_ fields: [Line.Field]) -> Bool {
     fields.contains { !$0.isBlank && $0.text != "ms" }
   }
 
-  /// The region whose row this is, if it has none yet.
-  private mutating func row(named field: Line.Field, in line: Line) -> Int? {
+  /// Returns the index of the region that `field` names; nil if it is unknown. Reports an empty
+  /// name or a second row for the region, and returns nil then too.
+  private mutating func unreadRowIndex(named field: Line.Field, in line: Line) -> Int? {
     guard !field.text.isEmpty else {
       report(line, field.index, "this row has no name", expected: "a region from the first row")
       return nil
     }
     // A row that belongs to no region is a note, a summary, or a typo that was reported.
-    guard let row = row(called: field.text) else { return nil }
+    guard let row = rowIndex(forRegion: field.text) else { return nil }
     if let earlier = rowLines[row] {
       report(
         line, field.index, "\(quoted(field.text)) already has a row, on line \(earlier)",
@@ -292,11 +300,11 @@ struct RoundTripMatrixReader {
     return row
   }
 
-  /// A row of a list: two regions, and the round trip from one to the other.
-  private mutating func readPair(_ line: Line, _ columns: MatrixLayout.Columns) {
-    guard let fields = fields(of: line), saysSomething(fields) else { return }
-    guard fields.count > columns.last, let from = index(of: fields[columns.from].text),
-      let to = index(of: fields[columns.to].text)
+  /// Reads one row of a list: two regions, and the round trip from the first to the second.
+  private mutating func readListRow(_ line: Line, _ columns: MatrixLayout.Columns) {
+    guard let fields = fields(of: line), hasContent(fields) else { return }
+    guard fields.count > columns.last, let from = regionIndex(named: fields[columns.from].text),
+      let to = regionIndex(named: fields[columns.to].text)
     else {
       return report(
         line, line.bytes.startIndex, "this row lacks a region or the round trip",
@@ -319,11 +327,11 @@ struct RoundTripMatrixReader {
         "the round trip from \(quoted(regions[from])) to \(quoted(regions[to])) is listed twice",
         expected: "one row for each pair, or one for each direction")
     }
-    cells[from * regions.count + to] = cell(value, in: line, isDiagonal: from == to)
+    cells[from * regions.count + to] = readRoundTrip(value, in: line, isDiagonal: from == to)
   }
 
-  /// Returns the first cell beyond a list's header, unless those cells are only a remark. A digit
-  /// there or right after the value can be the rest of a number that a comma has split.
+  /// Returns the first cell beyond the header's columns if the extra cells may belong to the value,
+  /// as when an unquoted comma splits "1,5". Returns nil if they are only a comment.
   private func extraCell(of fields: [Line.Field], _ columns: MatrixLayout.Columns) -> Line.Field? {
     guard fields.count > columns.count else { return nil }
     let extra = fields[columns.count...].filter { !$0.isBlank }
@@ -334,8 +342,10 @@ struct RoundTripMatrixReader {
     return changesValue ? extra.first : nil
   }
 
-  /// Returns the round trip in a cell; nil if it has none, or after a report.
-  private mutating func cell(_ field: Line.Field, in line: Line, isDiagonal: Bool) -> SimDuration? {
+  /// Parses the round trip in a cell; nil for an empty diagonal, or after reporting an error.
+  private mutating func readRoundTrip(_ field: Line.Field, in line: Line, isDiagonal: Bool)
+    -> SimDuration?
+  {
     // People cross the diagonal out.
     if isDiagonal, !Self.hasDigit(field.text) { return nil }
     do throws(RoundTripCell.Refusal) {
@@ -351,11 +361,11 @@ struct RoundTripMatrixReader {
     return nil
   }
 
-  /// The fields of a line, in a table without its remarks.
+  /// Splits a line into fields, without a table's comment columns; nil if the line is malformed.
   private mutating func fields(of line: Line, reporting: Bool = true) -> [Line.Field]? {
     guard let layout else { return nil }
     do throws(CSVText.Refusal) {
-      let fields = layout.arranged(try line.fields(separatedBy: layout.separator))
+      let fields = layout.fieldsWithNameFirst(try line.fields(separatedBy: layout.separator))
       if remarks.isEmpty { return fields }
       return fields.indices.filter { !remarks.contains($0) }.map { fields[$0] }
     } catch {
@@ -366,8 +376,8 @@ struct RoundTripMatrixReader {
 
   // MARK: The whole
 
-  /// The row with blanks taken from the opposite direction.
-  private func completedRow(_ row: Int) -> [SimDuration?] {
+  /// Returns a row of the matrix, with each missing value taken from the opposite direction.
+  private func rowFilledFromReverse(_ row: Int) -> [SimDuration?] {
     regions.indices.map { cells[row * regions.count + $0] ?? cells[$0 * regions.count + row] }
   }
 

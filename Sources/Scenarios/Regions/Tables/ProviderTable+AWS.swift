@@ -1,9 +1,10 @@
 extension ProviderTable {
-  /// AWS: 32 regions, p50 over a year to 2025-05-29 (cloudping.co), less 2.5 ms for the endpoint.
+  /// Round trips between 32 AWS regions: p50 over the year to 2025-05-29 (cloudping.co), minus 2.5
+  /// ms for the response time of the probed endpoint.
   ///
-  /// That share was found against pings of 2020 and averages of 2023. The two directions differ by
-  /// up to 11.8 ms (il-central-1, ap-south-1). Between zones: the median over pairs of zones,
-  /// measured in 18 regions; the other 14 have about the median of those.
+  /// The 2.5 ms was calibrated against pings of 2020 and averages of 2023. The two directions
+  /// differ by up to 11.8 ms (il-central-1, ap-south-1). Between zones: the median over pairs of
+  /// zones, measured in 18 regions; the other 14 have about the median of those.
   static let aws = ProviderTable(
     provider: .aws,
     provenance: Provenance(

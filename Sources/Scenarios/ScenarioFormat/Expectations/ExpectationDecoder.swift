@@ -253,7 +253,7 @@ struct ExpectationDecoder {
     guard case .success(let baseUnits)? = type.alternative(for: node)?.baseUnits(node) else {
       return nil
     }
-    return (written[0].1, unit.limit(fromGrains: baseUnits))
+    return (written[0].1, unit.limit(fromParsedValue: baseUnits))
   }
 
   private mutating func window(_ view: ObjectView, of metric: Metric) -> ExpectRule.Window? {

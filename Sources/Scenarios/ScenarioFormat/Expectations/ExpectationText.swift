@@ -165,7 +165,7 @@ public enum ExpectationText {
 
   private static func member(_ key: String, _ value: JSONNode, number: Bool = false) -> JSONMember {
     var value = value
-    if number, let text = value.string, case .success = JSONNumber.reading(text) {
+    if number, let text = value.string, case .success = JSONNumber.parse(text) {
       value.value = .number(text)
     }
     return JSONMember(key: key, keySpan: value.span, value: value)

@@ -3,7 +3,7 @@ import Plans
 import Results
 
 extension Metric.Unit {
-  /// The type of a limit of this unit in a scenario.
+  /// The schema type of an expectation's limit on a metric with this unit.
   var limitType: SchemaType {
     switch self {
     case .duration: .duration(DurationRange.instant)
@@ -14,8 +14,9 @@ extension Metric.Unit {
     }
   }
 
-  /// The grains of `limitType` in the metric's own unit.
-  func limit(fromGrains baseUnits: Int64) -> Int64 {
+  /// Converts an expectation's limit from the unit in which it was parsed to the metric's unit.
+  /// Only rates differ: they are parsed per hour and measured per second.
+  func limit(fromParsedValue baseUnits: Int64) -> Int64 {
     // A rate is read in thousandths an hour and judged in thousandths a second.
     self == .rate ? (baseUnits + 1_800) / 3_600 : baseUnits
   }

@@ -3,7 +3,7 @@ import JSON
 /// The keys of one kind of scenario object. Checking, reading, the JSON Schema, the reference and
 /// the resolved scenario all derive from these tables.
 struct KeyTable<Root: ScenarioSection>: Sendable {
-  /// The further keys that an object takes when its first key has a certain value.
+  /// The extra keys that an object accepts for one value of its discriminator, such as `kind`.
   struct Variant: Sendable {
     let schema: SchemaObject.Case
     let keys: [ScenarioKey<Root>]
@@ -18,13 +18,13 @@ struct KeyTable<Root: ScenarioSection>: Sendable {
   let object: SchemaObject
   let keys: [ScenarioKey<Root>]
   let variants: [Variant]
-  /// The stored keys, including those of the variants.
+  /// The accessors of the keys that map directly to a property, including those of the variants.
   let storages: [ScenarioKey<Root>.Storage]
-  /// The names with which the resolved object begins. Other values follow in declaration order, so
-  /// a new key need not be listed.
+  /// The keys that come first when the object is written out as part of a resolved scenario. Other
+  /// keys follow in declaration order.
   let resolvedOrder: [String]
-  /// Returns the resolved values that are not simply a stored key. Such a value replaces a stored
-  /// key of the same name.
+  /// Returns the computed JSON members to write for the object in a resolved scenario. Each
+  /// replaces a stored key of the same name.
   let derived: @Sendable (Root, ResolvedPlan) -> JSONNode
 
   /// Creates a table. The parameters up to `refusals` are those of its `SchemaObject`.

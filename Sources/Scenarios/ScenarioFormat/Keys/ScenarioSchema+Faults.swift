@@ -80,13 +80,13 @@ extension ScenarioSchema {
     "Transfers leadership to another member, like etcdctl move-leader."
 
   /// Returns the `target` key of `transferLeader`.
-  static func newLeader<Root>() -> Key<Root> {
+  static func transferTargetKey<Root>() -> Key<Root> {
     Key.manual(
       "target", .reference("a member such as \"etcd/us-east-1a\", or a region"), required: true,
       "The member that becomes leader. A region means the cluster's first voter in that region.")
   }
 
-  private static func faultTarget(_ subject: String) -> Key<ScenarioFault> {
+  private static func faultTargetKey(_ subject: String) -> Key<ScenarioFault> {
     Key.manual(
       "target", .memberOrRegion, required: true,
       "\(subject): \"leader\", a member such as \"etcd/us-east-1a\", or a region for all of its "
@@ -99,7 +99,7 @@ extension ScenarioSchema {
       "Kills a member's process, which loses unsynced writes. The member restarts when the fault "
         + "ends.",
       [
-        faultTarget("The member to crash"), groupOfTarget,
+        faultTargetKey("The member to crash"), groupOfTarget,
         Key.manual(
           "restartAfter", .duration(.wait), fallback: "the value of `for`",
           "The time until the crashed member restarts, as an alternative to `for`."),
@@ -159,16 +159,16 @@ extension ScenarioSchema {
       "pause",
       "Freezes a member's process, like SIGSTOP. The member handles its backlog when the fault "
         + "ends.",
-      [faultTarget("The member to pause"), groupOfTarget]),
+      [faultTargetKey("The member to pause"), groupOfTarget]),
     .init(
       "slowDisk", "Adds latency to each fsync of a member.",
       [
-        faultTarget("The member whose disk is slow"), groupOfTarget,
+        faultTargetKey("The member whose disk is slow"), groupOfTarget,
         Key.manual(
           "extra", .duration(.disk), required: true,
           "The latency added to each fsync during the fault."),
       ]),
-    .init("transferLeader", transferSummary, [newLeader(), groupOfTarget]),
+    .init("transferLeader", transferSummary, [transferTargetKey(), groupOfTarget]),
     .init(
       "endpoints", "Changes the number of ready endpoints that a service has in one cluster.",
       [

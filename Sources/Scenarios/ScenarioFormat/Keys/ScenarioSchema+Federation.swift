@@ -58,22 +58,23 @@ extension ScenarioSchema {
           + "Without a hub, only `writes` applies."),
       Key.stored(
         "health", \.health.preset, .choice(FederationPlan.healthPresets),
-        fallback: orPreset("no health checks"),
+        fallback: defaultTextUnlessPreset("no health checks"),
         "The health check by which a hub marks a member cluster NotReady. Each value uses the "
           + "probe or lease timing of the system that it is named after."),
       Key.stored(
         "evictAfter", \.health.evictAfter, .either(.duration(.instant), or: "never"),
-        fallback: orPreset(), flag: "\(placementPolicy).clusterTolerations[].tolerationSeconds",
+        fallback: defaultTextUnlessPreset(),
+        flag: "\(placementPolicy).clusterTolerations[].tolerationSeconds",
         "The time from when the hub marks a member cluster NotReady until it moves the cluster's "
           + "workloads to other clusters. Requires `health`."),
       Key.stored(
         "failbackAfter", \.health.failbackAfter, .either(.duration(.wait), or: "never"),
-        fallback: orPreset(),
+        fallback: defaultTextUnlessPreset(),
         "How long a recovered member cluster must be healthy before the hub moves evicted "
           + "workloads back to it. Requires `evictAfter`."),
       Key.stored(
         "fenceAfter", \.health.fenceAfter, .either(.duration(.wait), or: "never"),
-        fallback: orPreset(),
+        fallback: defaultTextUnlessPreset(),
         "The time without contact with the hub after which a member cluster stops its workloads, "
           + "so that they never run in two clusters. Requires `hubPull` and a lease-based `health` "
           + "check, and must be longer than the lease renewal interval."),
@@ -98,7 +99,7 @@ extension ScenarioSchema {
         "The multi-cluster services, which clients in every cluster can resolve and call."),
       Key.stored(
         "endpointChoice", \.endpointChoice, .choice(),
-        fallback: orPreset()
+        fallback: defaultTextUnlessPreset()
           + "; \(quoted(defaultFederation.headlessChoice.rawValue)) for headless services",
         "Which endpoints of a service clients call. `nearest` uses the nearest cluster that has "
           + "endpoints, and `locality` the nearest such region. `localFirst` uses local endpoints "
@@ -106,23 +107,25 @@ extension ScenarioSchema {
           + "`ambassador` models a client-side proxy that calls the nearest endpoint, tries "
           + "another after 1 s, and ejects one after five consecutive failures."),
       Key.stored(
-        "staleEndpoints", \.staleEndpoints, .choice(), fallback: orPreset(),
+        "staleEndpoints", \.staleEndpoints, .choice(), fallback: defaultTextUnlessPreset(),
         "What happens to the service endpoints of an unreachable cluster. `keep` leaves them in "
           + "use, `withdraw` removes them unless the service has no others, and `withdrawAll` "
           + "always removes them."),
       Key.stored(
-        "nameTTL", \.nameTTL, .duration(.instant), fallback: orPreset(),
+        "nameTTL", \.nameTTL, .duration(.instant), fallback: defaultTextUnlessPreset(),
         "The DNS TTL: how long clients cache the addresses of a service. It applies to headless "
           + "services, to services with `routes`, and to all services for clients in a region "
           + "without a cluster."),
       Key.manual(
-        "backoff", .object(backoff), fallback: orPreset(defaultFederation.watches.backoff),
+        "backoff", .object(backoff),
+        fallback: defaultTextUnlessPreset(defaultFederation.watches.backoff),
         "The exponential backoff before a broken watch on another cluster is reopened."),
       Key.stored(
         "batchLimit", \.watches.batchLimit, .integer(1...10_000), flag: "etcd --max-txn-ops",
         "The maximum number of replicated changes that a cluster writes in one etcd transaction."),
       Key.stored(
-        "streamDeadAfter", \.watches.streamDeadAfter, .duration(.wait), fallback: orPreset(),
+        "streamDeadAfter", \.watches.streamDeadAfter, .duration(.wait),
+        fallback: defaultTextUnlessPreset(),
         "The time after which an unresponsive watch on another cluster is considered broken: the "
           + "keepalive interval plus the keepalive timeout."),
       Key.stored(
@@ -130,7 +133,7 @@ extension ScenarioSchema {
         "The interval between bookmark events on an idle watch between clusters."),
       Key.stored(
         "compareEvery", \.watches.compareEvery, .either(.duration(.wait), or: "never"),
-        fallback: orPreset(),
+        fallback: defaultTextUnlessPreset(),
         "The anti-entropy interval: how often a cluster compares its copies with the originals, "
           + "and relists if they differ. It applies to `peerWatch` and `broker`."),
       Key.stored(
@@ -138,7 +141,7 @@ extension ScenarioSchema {
         "The number of nodes in each cluster that open their own watch on every other cluster, as "
           + "in Cilium without KVStoreMesh. It applies to `peerWatch`."),
       Key.stored(
-        "listEvery", \.watches.listEvery, .duration(.wait), fallback: orPreset(),
+        "listEvery", \.watches.listEvery, .duration(.wait), fallback: defaultTextUnlessPreset(),
         "The minimum interval between two full lists that a cluster fetches from another. It "
           + "applies to `snapshotDiff`."),
     ],
@@ -174,28 +177,29 @@ extension ScenarioSchema {
     "The concurrency, rate limits and retries of the controllers that replicate objects.",
     [
       Key.stored(
-        "workers", \.workers, .integer(1...10_000), fallback: orPreset(),
+        "workers", \.workers, .integer(1...10_000), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --concurrent-work-syncs",
         "The number of objects that each controller reconciles concurrently. Requires a hub."),
       Key.stored(
-        "calls", \.limit, .either(.rate, or: "unlimited"), fallback: orPreset(),
+        "calls", \.limit, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --cluster-api-qps", resolvedName: "callsPerSecond",
         "The rate limit on API requests between the hub and each member cluster."),
       Key.stored(
-        "writes", \.ownWrites, .either(.rate, or: "unlimited"), fallback: orPreset(),
+        "writes", \.ownWrites, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --kube-api-qps", resolvedName: "writesPerSecond",
         "The rate limit on writes by controllers to their own cluster. All controllers of a hub "
           + "share one limit, and each agent that writes copies has its own."),
       Key.manual(
-        "retry", .object(retry), fallback: orPreset(defaultRetry),
+        "retry", .object(retry), fallback: defaultTextUnlessPreset(defaultRetry),
         "The exponential backoff before a controller retries a failed request. Requires a hub."),
       Key.stored(
         "reportEvery", \.reportEvery, .optional(.duration(.wait), nilAs: "at once"),
-        fallback: orPreset("status is reported immediately"),
+        fallback: defaultTextUnlessPreset("status is reported immediately"),
         "The interval at which agents poll for status changes to report to the hub, plus up to 90% "
           + "jitter. It applies to `hubPull`."),
       Key.stored(
-        "resetBackoffOnReconnect", \.retry.resetsOnReconnect, .boolean, fallback: orPreset(),
+        "resetBackoffOnReconnect", \.retry.resetsOnReconnect, .boolean,
+        fallback: defaultTextUnlessPreset(),
         formerly: ["forgetFailures"],
         "Whether controllers reset their retry backoff when an unreachable cluster reconnects. "
           + "Requires a hub."),
@@ -215,10 +219,12 @@ extension ScenarioSchema {
     "The delay before a broken watch is reopened. It doubles after each failed attempt.",
     [
       SchemaField(
-        "min", .duration(.wait), fallback: orPreset(defaultFederation.watches.backoff.lowerBound),
+        "min", .duration(.wait),
+        fallback: defaultTextUnlessPreset(defaultFederation.watches.backoff.lowerBound),
         "The delay before the first attempt to reopen a broken watch."),
       SchemaField(
-        "max", .duration(.wait), fallback: orPreset(defaultFederation.watches.backoff.upperBound),
+        "max", .duration(.wait),
+        fallback: defaultTextUnlessPreset(defaultFederation.watches.backoff.upperBound),
         "The maximum delay between attempts to reopen a broken watch."),
     ])
 
@@ -230,11 +236,11 @@ extension ScenarioSchema {
     "The delay before a controller retries a failed request. It doubles after each failure.",
     [
       SchemaField(
-        "min", .duration(.wait), fallback: orPreset(defaultRetry.lowerBound),
+        "min", .duration(.wait), fallback: defaultTextUnlessPreset(defaultRetry.lowerBound),
         flag: "karmada-controller-manager --rate-limiter-base-delay",
         "The delay before a controller's first retry of a failed request."),
       SchemaField(
-        "max", .duration(.wait), fallback: orPreset(defaultRetry.upperBound),
+        "max", .duration(.wait), fallback: defaultTextUnlessPreset(defaultRetry.upperBound),
         flag: "karmada-controller-manager --rate-limiter-max-delay",
         "The maximum delay between a controller's retries of a failed request."),
     ])

@@ -82,12 +82,14 @@ extension ScenarioSchema {
           + "full version from 3.4.0 on, such as \"3.5.12\", or \"3.5\" for the latest known patch "
           + "release."),
       Key.stored(
-        "heartbeat", \.heartbeat, .duration(.between("1ms", "10s")), fallback: orPreset(),
+        "heartbeat", \.heartbeat, .duration(.between("1ms", "10s")),
+        fallback: defaultTextUnlessPreset(),
         flag: "etcd --heartbeat-interval",
         "The interval between the leader's heartbeats, which is also one Raft tick."),
       Key.manual(
         "electionTimeout", .duration(.electionTimeout),
-        fallback: orPreset(GroupPlan.defaults.electionTimeout), flag: "etcd --election-timeout",
+        fallback: defaultTextUnlessPreset(GroupPlan.defaults.electionTimeout),
+        flag: "etcd --election-timeout",
         "The minimum time without a message from the leader before a follower starts an election. "
           + "It is rounded down to a multiple of `heartbeat`."),
       Key.stored(
@@ -184,13 +186,15 @@ extension ScenarioSchema {
     "processing", "the processing times", plural: "processing times",
     "The time that a member spends on requests and messages, apart from network delay and fsync.",
     [
-      cost("request", \.request, "The CPU time that a member spends on each client request."),
-      cost("message", \.message, "The CPU time that a member spends on each message from a peer."),
-      cost(
+      processingTimeKey(
+        "request", \.request, "The CPU time that a member spends on each client request."),
+      processingTimeKey(
+        "message", \.message, "The CPU time that a member spends on each message from a peer."),
+      processingTimeKey(
         "clientHop", \.clientHop,
         "The median delay that gRPC and the network stack add to each message between a client and "
           + "a member."),
-      cost(
+      processingTimeKey(
         "peerHop", \.peerHop,
         "The median delay that the transport and the network stack add to each message between "
           + "members."),
@@ -198,26 +202,26 @@ extension ScenarioSchema {
         "hopSpread", \.hopSpread, .multipliers, fallback: fromPreset,
         "The variation of `clientHop` and `peerHop`, as a list of [cumulative probability, "
           + "multiple of the median] points."),
-      cost(
+      processingTimeKey(
         "walWrite", \.walWrite,
         "The time to write a batch of entries to the WAL, excluding the fsync."),
-      cost(
+      processingTimeKey(
         "wakeUp", \.wakeUp, "The time that a CPU needs to wake up after being idle for `idleAfter`."
       ),
-      cost(
+      processingTimeKey(
         "idleAfter", \.idleAfter,
         "The idle time after which a CPU sleeps, so that its next task is delayed by `wakeUp`."),
-      cost(
+      processingTimeKey(
         "backendCommit", \.backendCommit,
         "The time for which each commit of the backend database blocks writes from being applied. "
           + "etcd commits every 100 ms or 10,000 writes."),
-      cost(
+      processingTimeKey(
         "apply", \.apply, "The time to apply one committed entry. It does not delay other CPU work."
       ),
-      cost(
+      processingTimeKey(
         "requestMegabyte", \.requestMegabyte, fallback: "{default}",
         "The additional time per megabyte of values in a client request or response."),
-      cost(
+      processingTimeKey(
         "messageMegabyte", \.messageMegabyte, fallback: "{default}",
         "The additional time per megabyte of values in a message from a peer."),
     ],
@@ -227,7 +231,7 @@ extension ScenarioSchema {
     ],
     derived: { machine, _ in ["hopSpreadPoints": machine.hopSpread.customPoints] })
 
-  private static func cost(
+  private static func processingTimeKey(
     _ key: String, _ path: Key<MachinePlan>.Path<SimDuration>,
     fallback: String = fromPreset, _ summary: String
   ) -> Key<MachinePlan> {

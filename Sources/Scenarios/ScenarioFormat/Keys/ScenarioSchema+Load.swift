@@ -15,11 +15,11 @@ extension LoadShape: ScenarioSection {
 }
 
 extension ScenarioSchema {
-  /// The kinds that clients write; services are exported by `services`.
+  /// The resource kinds that a load can write. Service exports come from `services` instead.
   static let resources: [ResourceKind] = ResourceKind.allCases.filter { $0 != .serviceExport }
 
   /// Returns a count in words, such as "one key" or "2 keys".
-  private static func count(_ number: Int, _ noun: String) -> String {
+  private static func countText(_ number: Int, _ noun: String) -> String {
     number == 1 ? "one \(noun)" : counted(number, noun)
   }
 
@@ -128,7 +128,7 @@ extension ScenarioSchema {
           + "API server uses 40 s."),
       Key.nested(
         "txn", \.shape, txnKeys,
-        fallback: count(LoadShape.defaults.puts, "put") + " per transaction",
+        fallback: countText(LoadShape.defaults.puts, "put") + " per transaction",
         "The settings of the `txn` operation."),
       Key.nested(
         "range", \.shape, rangeKeys, fallback: "all keys, without a limit",
@@ -137,7 +137,7 @@ extension ScenarioSchema {
       Key.nested(
         "lease", \.shape, leaseKeys,
         fallback: "a TTL of \(LoadShape.defaults.ttl.text) and "
-          + "\(count(LoadShape.defaults.leaseKeys, "key")) per lease",
+          + "\(countText(LoadShape.defaults.leaseKeys, "key")) per lease",
         "The settings of the `lease` operation."),
       Key.nested("watch", \.shape, watchKeys, "The settings of the `watch` operation."),
       Key.stored(

@@ -4,8 +4,8 @@ import Regions
 import SimKernel
 
 extension RegionPlan: ScenarioSection {
-  /// A custom region. It has the round trip between zones of most catalog regions, and the median
-  /// of those measured within a zone.
+  /// The defaults of a user-defined region: the inter-zone round trip of most catalog regions, and
+  /// the median of the measured intra-zone round trips.
   static let defaults = RegionPlan(
     name: "", interZone: .milliseconds(1), intraZone: .microseconds(200))
 }

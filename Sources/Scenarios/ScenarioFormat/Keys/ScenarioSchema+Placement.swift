@@ -43,7 +43,7 @@ extension ScenarioSchema {
         flag: "\(placementPolicy).clusterAffinity.labelSelector",
         "The labels that a member cluster must have to be eligible to receive objects."),
       Key.stored(
-        "division", \.division, .choice(), fallback: orPreset(),
+        "division", \.division, .choice(), fallback: defaultTextUnlessPreset(),
         flag: "\(placementPolicy).replicaScheduling",
         "How a service's `replicas` are distributed over the chosen clusters. `divided` splits "
           + "them by `weights`, `aggregated` packs them into as few clusters as `capacity` allows, "
@@ -57,7 +57,7 @@ extension ScenarioSchema {
         "capacity", \.room, .perCluster(0...255), fallback: "unlimited", formerly: ["room"],
         "The maximum number of pods of each service that a member cluster can run."),
       Key.stored(
-        "deletion", \.deletion, .choice(), fallback: orPreset(),
+        "deletion", \.deletion, .choice(), fallback: defaultTextUnlessPreset(),
         "How deleting an object on the hub affects its copies in member clusters. `background` "
           + "deletes the object first and the copies afterward. `foreground` keeps the object, "
           + "with a finalizer, until the copies are deleted. `orphan` leaves the copies in place."),
@@ -83,7 +83,7 @@ extension ScenarioSchema {
       [
         "only": .array(placement.allowed.map(resolved.cluster)),
         "prefer": .array(placement.preferred.map(resolved.cluster)),
-        "addedBytes": resolved.byCluster(placement.addedBytes) { .number($0) },
+        "addedBytes": resolved.objectKeyedByCluster(placement.addedBytes) { .number($0) },
       ]
     })
 

@@ -107,7 +107,7 @@ extension ScenarioSchema {
           "The region in which the new member runs."),
         startsAfter,
       ]),
-    .init("transferLeader", transferSummary, [newLeader(), ofGroup]),
+    .init("transferLeader", transferSummary, [transferTargetKey(), ofGroup]),
     .init(
       "restart", "Restarts members one at a time, and waits for each to become healthy.", rolling),
     .init(

@@ -17,8 +17,8 @@ extension PublishedClaim: ScenarioSection {
 
 /// The declarations of all scenario keys, in one `KeyTable` for each kind of object.
 public enum ScenarioSchema {
-  /// Declarations name this type: with `.stored` alone, the compiler can take minutes to report an
-  /// error in a table.
+  /// A short name for key declarations to spell out. With a bare `.stored`, the Swift type checker
+  /// can take minutes to report an error in a table.
   typealias Key = ScenarioKey
 
   /// The version that this reader reads, as written in a file's `format`.
@@ -37,7 +37,7 @@ public enum ScenarioSchema {
         "An explanation that is printed if the simulation disagrees with the published result."),
     ])
 
-  /// The whole file.
+  /// The schema of the top-level object of a scenario file.
   public static var root: SchemaObject { rootKeys.object }
 
   static let rootKeys: KeyTable<Plan> = KeyTable(
@@ -115,7 +115,7 @@ public enum ScenarioSchema {
     JSONSchemaText.text(of: root, identifier: "fedsim-scenario.schema.json")
   }
 
-  /// The safety properties that every run watches, by the names that violations carry.
+  /// The invariants that every run checks, under the names with which violations are reported.
   public static let invariants = InvariantDescription.all.filter { $0.name.contains(".") }
     .map { (name: $0.name, meaning: $0.meaning) }
 
@@ -123,13 +123,15 @@ public enum ScenarioSchema {
   static let fromPreset: String = "set by the preset"
 
   /// Returns the default of a key that some presets change from `value`.
-  static func orPreset(_ value: String = "{default}") -> String {
+  static func defaultTextUnlessPreset(_ value: String = "{default}") -> String {
     "\(value), unless the preset changes it"
   }
 
-  static func orPreset(_ value: SimDuration) -> String { orPreset(quoted(value.compactText)) }
+  static func defaultTextUnlessPreset(_ value: SimDuration) -> String {
+    defaultTextUnlessPreset(quoted(value.compactText))
+  }
 
-  static func orPreset(_ range: ClosedRange<SimDuration>) -> String {
-    orPreset("\(range.lowerBound.text) to \(range.upperBound.text)")
+  static func defaultTextUnlessPreset(_ range: ClosedRange<SimDuration>) -> String {
+    defaultTextUnlessPreset("\(range.lowerBound.text) to \(range.upperBound.text)")
   }
 }

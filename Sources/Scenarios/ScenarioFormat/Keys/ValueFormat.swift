@@ -9,7 +9,7 @@ struct ValueFormat<Value: Sendable>: Sendable {
   let read: @Sendable (ObjectView, _ key: String, inout PlanBuilder) -> Value?
   /// Returns a value as the resolved scenario shows it.
   let write: @Sendable (Value, ResolvedPlan) -> JSONNode
-  /// Returns a value as the reference states it as a default.
+  /// Returns the text with which the reference documentation shows a default value.
   var literal: @Sendable (Value) -> String = { _ in "none" }
 
   /// Returns a format for a property that is nil while its key is absent. The resolved scenario
@@ -113,7 +113,7 @@ extension ValueFormat<[Int: Int]> {
   static func perCluster(_ range: ClosedRange<Int64>) -> Self {
     Self(
       type: .perCluster(.integer(range)), read: { $2.byGroup($0, $1) },
-      write: { $1.byCluster($0) { .number($0) } })
+      write: { $1.objectKeyedByCluster($0) { .number($0) } })
   }
 }
 
@@ -121,5 +121,5 @@ extension ValueFormat<[Int: SimDuration]> {
   static let instantPerCluster = Self(
     type: .perCluster(.duration(.instant)),
     read: { $2.byGroup($0, $1).mapValues { SimDuration(nanoseconds: Int64($0)) } },
-    write: { $1.byCluster($0, JSONNode.duration) })
+    write: { $1.objectKeyedByCluster($0, JSONNode.duration) })
 }

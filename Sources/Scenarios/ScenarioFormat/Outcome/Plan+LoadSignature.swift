@@ -9,7 +9,7 @@ extension Plan {
   /// releases, because saved results contain it.
   public var loadSignature: String {
     let lines = loads.map { load in
-      "load from \(regions[load.region].name): \(summary(of: load))\(otherKeys(of: load))"
+      "load from \(regions[load.region].name): \(summary(of: load))\(nonDefaultKeysText(of: load))"
     }
     let times = [
       "duration \(durationText(duration.nanoseconds))",
@@ -28,7 +28,7 @@ extension Plan {
   ]
 
   /// Returns the other keys of `load` that differ from their defaults, each as ", key value".
-  private func otherKeys(of load: LoadPlan) -> String {
+  private func nonDefaultKeysText(of load: LoadPlan) -> String {
     let object = ResolvedPlan(plan: self, omitsDefaults: true).write(ScenarioSchema.loadKeys, load)
     return object.without("mix").without("arrivals").leaves(at: "")
       .filter { !Self.summarizedKeys.contains($0.path.dropFirst()) }

@@ -4,7 +4,7 @@ import Results
 import SimKernel
 
 extension Plan {
-  /// The results of all seeds, with what a report must say of the scenario.
+  /// Returns `runs` together with the scenario's metadata that reports show.
   public func outcome(of runs: [SeedResult]) -> Outcome {
     var outcome = Outcome(name: name)
     outcome.title = title
@@ -49,12 +49,12 @@ extension Plan {
     let each =
       sizes.allSatisfy { $0 == size }
       ? "of \(size) voters" : "of \(sizes.map(String.init).joined(separator: ", ")) voters"
-    let sync = federation.map { ", \(words(for: $0))" } ?? ""
+    let sync = federation.map { ", \(presetDescription(for: $0))" } ?? ""
     return "\(groups.count) clusters \(each), \(over)\(sync)"
   }
 
-  /// The preset, or the strategy, and what the scenario has otherwise.
-  private func words(for federation: FederationPlan) -> String {
+  /// Returns a phrase that names the federation's preset or strategy, and the overridden settings.
+  private func presetDescription(for federation: FederationPlan) -> String {
     let changes = federation.system.changes
     return "\(federation.system.name ?? federation.strategy.rawValue) federation"
       + (changes.isEmpty ? "" : " with \(changes.joined(separator: ", "))")
@@ -95,7 +95,7 @@ extension Plan {
     }
   }
 
-  /// The sources of the links between regions, each once, in order of first use.
+  /// The citations for the round trips between regions, each once, in order of first use.
   private var sources: [String] {
     let n = regions.count
     var seen: Set<String> = []
@@ -105,7 +105,7 @@ extension Plan {
     }
   }
 
-  /// Notes for readers of the counts about clients that are lost with their region.
+  /// Warnings that clients in a lost region send no requests, so none of theirs count as failed.
   private var lostClients: [String] {
     faults.compactMap { fault in
       guard case .regionLoss(let region) = fault.kind,

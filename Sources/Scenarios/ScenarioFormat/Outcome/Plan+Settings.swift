@@ -8,21 +8,21 @@ extension Plan {
   /// empty if it differs between the clusters or loads.
   var settings: [String: String] {
     var settings: [String: String] = [:]
-    func add(_ key: String, _ values: [String]) {
+    func recordSetting(_ key: String, _ values: [String]) {
       guard let first = values.first else { return }
       settings[key] = values.allSatisfy { $0 == first } ? first : ""
     }
-    func add(_ key: String, _ times: [SimDuration]) {
-      add(key, times.map { durationText($0.nanoseconds) })
+    func recordSetting(_ key: String, _ times: [SimDuration]) {
+      recordSetting(key, times.map { durationText($0.nanoseconds) })
     }
-    add("groups.electionTimeout", groups.map(\.electionTimeout))
-    add("groups.preset", groups.map(\.preset))
-    add("groups.processing.request", groups.map(\.machine.request))
-    add(
+    recordSetting("groups.electionTimeout", groups.map(\.electionTimeout))
+    recordSetting("groups.preset", groups.map(\.preset))
+    recordSetting("groups.processing.request", groups.map(\.machine.request))
+    recordSetting(
       "load.timeout",
       loads.flatMap { $0.timeout.map { [$0] } ?? groups.map(\.defaultClientTimeout) })
-    add("load.keepAlive", loads.compactMap(\.keepAlive))
-    add(
+    recordSetting("load.keepAlive", loads.compactMap(\.keepAlive))
+    recordSetting(
       "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
     )
     for fault in faults {
@@ -32,24 +32,25 @@ extension Plan {
       default: break
       }
     }
-    add("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
+    recordSetting("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
     for case .defragment(_, _, let takes) in steps.map(\.kind) {
       settings["steps.takes"] = takes.map { durationText($0.nanoseconds) } ?? ""
     }
     guard let federation else { return settings }
     let controllers = federation.controllers
-    add("federation.controllers.workers", ["\(controllers.workers)"])
-    add("federation.controllers.calls", controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
-    add(
+    recordSetting("federation.controllers.workers", ["\(controllers.workers)"])
+    recordSetting(
+      "federation.controllers.calls", controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
+    recordSetting(
       "federation.controllers.writes", controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
     )
-    add("federation.controllers.retry.max", [controllers.retry.longest])
-    add("federation.batchLimit", ["\(federation.watches.batchLimit)"])
-    add("federation.backoff.max", [federation.watches.backoff.upperBound])
-    add("federation.streamDeadAfter", [federation.watches.streamDeadAfter])
-    add("federation.listEvery", [federation.watches.listEvery])
+    recordSetting("federation.controllers.retry.max", [controllers.retry.longest])
+    recordSetting("federation.batchLimit", ["\(federation.watches.batchLimit)"])
+    recordSetting("federation.backoff.max", [federation.watches.backoff.upperBound])
+    recordSetting("federation.streamDeadAfter", [federation.watches.streamDeadAfter])
+    recordSetting("federation.listEvery", [federation.watches.listEvery])
     if federation.strategy.hasHub || federation.strategy == .snapshotDiff && federation.hub != nil {
-      add("federation.hub", [groups[federation.hub ?? 0].name])
+      recordSetting("federation.hub", [groups[federation.hub ?? 0].name])
     }
     if federation.strategy.mirrorsPeers, federation.hub == nil, !loads.contains(where: \.failsOver)
     {
@@ -60,7 +61,7 @@ extension Plan {
       settings["federation.evictAfter"] = time ?? "never"
     }
     let (key, value) = Self.endpointSetting(of: federation)
-    add(key, [value])
+    recordSetting(key, [value])
     return settings
   }
 

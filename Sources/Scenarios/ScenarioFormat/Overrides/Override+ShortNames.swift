@@ -3,8 +3,8 @@ import Results
 
 // Lets `--set` and `--vary` take the last part of a path: `heartbeat` for `groups.*.heartbeat`.
 extension Override {
-  /// Returns the overrides with full paths that this one stands for in `root`; none after an error.
-  /// A name that the schema does not know is left for the schema check to report.
+  /// Expands a short `--set` name such as `heartbeat` into overrides with full paths in `root`.
+  /// Returns none if the name is ambiguous, and this override if the name is unknown.
   func expanded(in root: JSONNode, findings: inout Findings) -> [Override] {
     let names = path.map(\.text)
     if ScenarioSchema.root.field(names[0]) != nil || names[0].hasPrefix("x-") { return [self] }
@@ -18,7 +18,7 @@ extension Override {
       let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
       return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
     }
-    let parents = Self.parents(of: names[0], in: root)
+    let parents = Self.parentPaths(ofKey: names[0], in: root)
     guard parents.count <= 1 else {
       let paths = parents.map { ($0 + names).joined(separator: ".") }
       findings.add(
@@ -31,7 +31,7 @@ extension Override {
 
   /// Returns the shortest paths to the objects that have a key `name`, in the sections that
   /// `root` has. Faults and steps count only if nothing else has such a key.
-  private static func parents(of name: String, in root: JSONNode) -> [[String]] {
+  private static func parentPaths(ofKey name: String, in root: JSONNode) -> [[String]] {
     for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
         ScenarioSchema.root.field(key)?.type.object.map { (path: [key], object: $0) }
@@ -47,7 +47,8 @@ extension Override {
     return []
   }
 
-  /// Returns this override below `parents`, with its first name replaced by `name` if there is one.
+  /// Returns this override with `parents` prepended to its path. `name`, if given, replaces the
+  /// first segment of the original path.
   private func prefixed(_ parents: [String], _ name: String? = nil) -> Override {
     let names = parents + [name ?? path[0].text]
     return Override(

@@ -61,7 +61,7 @@ extension Override {
     case "null": return JSONNode(value: .null, span: span)
     default: break
     }
-    if case .success = JSONNumber.reading(text) {
+    if case .success = JSONNumber.parse(text) {
       return JSONNode(value: .number(text), span: span)
     }
     if let first = text.first, "{[\"".contains(first) {

@@ -20,7 +20,7 @@ package struct QuantityRange: Hashable, Sendable {
 
   /// Fails unless both texts are quantities of one kind and the second is larger.
   package init?(from first: String, to last: String) {
-    if let low = Self.millionths(first), let high = Self.millionths(last) {
+    if let low = Self.parseMillionths(first), let high = Self.parseMillionths(last) {
       (self.first, self.last, unit) = (low, high, .number)
       step = low % 1_000_000 == 0 && high % 1_000_000 == 0 ? 1_000_000 : 1
     } else {
@@ -71,7 +71,7 @@ package struct QuantityRange: Hashable, Sendable {
   package func value(of text: String) -> Int64? {
     switch unit {
     case .table(let index): try? Self.tables[index].reading(text).get()
-    case .number: Self.millionths(text)
+    case .number: Self.parseMillionths(text)
     }
   }
 
@@ -119,7 +119,7 @@ package struct QuantityRange: Hashable, Sendable {
   }
 
   /// Parses a decimal number without a unit into millionths.
-  private static func millionths(_ text: String) -> Int64? {
+  private static func parseMillionths(_ text: String) -> Int64? {
     guard let match = text.wholeMatch(of: /(\d{1,12})(?:\.(\d{1,6}))?/) else { return nil }
     let decimals = match.2 ?? ""
     return Int64(match.1 + decimals + String(repeating: "0", count: 6 - decimals.count))

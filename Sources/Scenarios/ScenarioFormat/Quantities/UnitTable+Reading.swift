@@ -43,11 +43,11 @@ extension UnitTable {
   /// A number as people write it before a unit: "05" and ".5" too, which JSON has not.
   private static func number(_ numeral: Substring) -> JSONNumber? {
     guard let first = numeral.first, isDigit(first) || first == "." else {
-      return try? JSONNumber.reading(String(numeral)).get()
+      return try? JSONNumber.parse(String(numeral)).get()
     }
     let digits = numeral.drop { $0 == "0" }
     let isWhole = digits.first.map(isDigit) ?? false
-    return try? JSONNumber.reading(isWhole ? String(digits) : "0" + digits).get()
+    return try? JSONNumber.parse(isWhole ? String(digits) : "0" + digits).get()
   }
 
   private static func isDigit(_ character: Character) -> Bool { "0"..."9" ~= character }

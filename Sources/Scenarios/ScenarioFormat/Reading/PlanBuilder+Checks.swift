@@ -19,7 +19,7 @@ extension PlanBuilder {
 
   /// Reports an error if `view` sets both keys, and returns whether it does.
   @discardableResult
-  mutating func rejectBoth(_ first: String, _ second: String, in view: ObjectView) -> Bool {
+  mutating func rejectIfBothSet(_ first: String, _ second: String, in view: ObjectView) -> Bool {
     guard let one = view.node(first), let other = view.node(second) else { return false }
     findings.add(
       .conflictingKeys, "use either \"\(first)\" or \"\(second)\", not both", at: other.caret,
@@ -28,7 +28,7 @@ extension PlanBuilder {
   }
 
   /// Reports an error if `view` has none of `keys`. The message calls the object `subject`.
-  mutating func requireAny(
+  mutating func requireAnyKey(
     of keys: [String], in view: ObjectView, subject: String? = nil, help: String = ""
   ) {
     guard keys.allSatisfy({ view.node[$0] == nil }) else { return }
@@ -40,7 +40,7 @@ extension PlanBuilder {
   /// Returns the only one of `keys` that `view` has. Otherwise it reports an error and returns nil.
   /// In the message, `conjunction` precedes the last key.
   @discardableResult
-  mutating func requireOne(
+  mutating func requireExactlyOneKey(
     of keys: [String], in view: ObjectView, subject: String, conjunction: String = "and"
   ) -> String? {
     let present = keys.filter { view.node[$0] != nil }

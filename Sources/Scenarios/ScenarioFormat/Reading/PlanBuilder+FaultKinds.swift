@@ -15,7 +15,7 @@ extension PlanBuilder {
     case "linkDelay":
       let oneWay = oneWay(of: view)
       guard let ends = linkEnds(view) else { return nil }
-      requireAny(of: ["rtt", "oneWay"], in: view, subject: "a linkDelay fault")
+      requireAnyKey(of: ["rtt", "oneWay"], in: view, subject: "a linkDelay fault")
       guard let oneWay else { return nil }
       let span = view.caret(view.node("rtt") == nil ? "oneWay" : "rtt")
       warnOfSpeed([GivenRoundTrip(from: ends.from, to: ends.to, time: oneWay * 2, span: span)])

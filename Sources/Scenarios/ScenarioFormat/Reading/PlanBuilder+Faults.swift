@@ -6,8 +6,8 @@ extension PlanBuilder {
   mutating func readFaults() {
     let views = root.views("faults")
     for view in views {
-      guard let kind = faultKind(view), let (start, after) = start(of: view) else { continue }
-      checkID(view, among: faults)
+      guard let kind = faultKind(view), let (start, after) = readStart(of: view) else { continue }
+      rejectDuplicateID(view, among: faults)
       var draft = EventDraft(read(ScenarioSchema.faultKeys, from: view), view, dependency: after)
       (draft.plan.kind, draft.plan.start) = (kind, start)
       draft.plan.text = draft.id ?? faultText(kind)
@@ -20,7 +20,9 @@ extension PlanBuilder {
     let dependencies = faults.map { fault in
       fault.dependency.flatMap { $0.isOnStep || dropped.contains($0.id) ? nil : $0 }
     }
-    for (fault, start) in resolve(dependencies) { faults[fault].plan.start = start }
+    for (fault, start) in resolveStartDependencies(dependencies) {
+      faults[fault].plan.start = start
+    }
   }
 
   /// Adds the later occurrences of a fault that comes again and again.
@@ -44,7 +46,7 @@ extension PlanBuilder {
       return
     }
     let draft = faults[faults.count - 1]
-    let count = occurrences(of: view)
+    let count = occurrenceCount(ofFault: view)
     for number in 1..<count {
       var next = draft
       (next.plan.start, next.id) = (.at(first + every * Int64(number)), nil)
@@ -65,7 +67,7 @@ extension PlanBuilder {
     let key = view.has("restartAfter") ? "restartAfter" : "for"
     guard let node = view.node(key) else { return }
     if key != "for" {
-      rejectBoth("for", key, in: view)
+      rejectIfBothSet("for", key, in: view)
       draft.plan.duration = view.duration(key)
     }
     draft.endSpan = node.caret

@@ -14,7 +14,7 @@ extension PlanBuilder {
       .flatMap(FederationPreset.init)
     let known = findings.all.count
     defer { if preset?.rawValue != view.text("preset") { findings.dropWarnings(from: known) } }
-    requireAny(
+    requireAnyKey(
       of: ["strategy", "preset"], in: view, subject: "a federation",
       help: "\"strategy\": \"peerWatch\", or \"preset\": \"karmada-pull\"")
     // After an unknown preset, the other keys are still checked.
@@ -86,7 +86,9 @@ extension PlanBuilder {
       "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
       "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
     ]
-    let others = view.object.fields.filter { $0.fallback.contains(ScenarioSchema.orPreset("")) }
+    let others = view.object.fields.filter {
+      $0.fallback.contains(ScenarioSchema.defaultTextUnlessPreset(""))
+    }
     let keys = leading + others.map(\.key).filter { !leading.contains($0) }
     let placement = view.node("placement")
     let settings =
@@ -227,7 +229,7 @@ extension PlanBuilder {
 
   private mutating func readShares(_ view: ObjectView) {
     for share in view.views("share") {
-      requireAny(
+      requireAnyKey(
         of: ["resource", "namespace"], in: share,
         help: "without either, the rule would restrict every object")
       var rule = read(ScenarioSchema.shareKeys, from: share)

@@ -20,7 +20,7 @@ extension PlanBuilder {
   private mutating func readSingleGroup(_ view: ObjectView) {
     guard let name = view.text("name") else { return }
     guard let node = view.node("members") else {
-      return requireAny(
+      return requireAnyKey(
         of: ["members", "perRegion"], in: view,
         help: "use \"members\": { REGION: 3 } for one cluster, or \"perRegion\": 3 for a cluster "
           + "in each region")

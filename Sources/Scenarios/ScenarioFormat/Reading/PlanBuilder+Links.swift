@@ -97,7 +97,7 @@ extension PlanBuilder {
 
   /// Nanoseconds one way, from `rtt` or `oneWay`.
   mutating func oneWay(of view: ObjectView) -> Int64? {
-    rejectBoth("rtt", "oneWay", in: view)
+    rejectIfBothSet("rtt", "oneWay", in: view)
     return view.baseUnits("oneWay") ?? view.baseUnits("rtt").map { $0 / 2 }
   }
 

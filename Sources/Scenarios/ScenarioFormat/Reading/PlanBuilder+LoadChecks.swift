@@ -8,7 +8,7 @@ extension PlanBuilder {
   mutating func check(_ load: LoadPlan, _ view: ObjectView) {
     let operations = load.mix.map(\.operation)
     let operationSpan = view.caret(view.node("mix") == nil ? "operation" : "mix")
-    checkRequest(of: load, view)
+    checkRequestMatchesRoute(of: load, view)
     if federation?.conflicts != nil,
       let other = operations.first(where: { $0.isWrite && $0 != .put && $0 != .delete })
     {
@@ -73,7 +73,7 @@ extension PlanBuilder {
   }
 
   /// Checks that the `request` of a load matches a route of the Ingress that the load calls.
-  private mutating func checkRequest(of load: LoadPlan, _ view: ObjectView) {
+  private mutating func checkRequestMatchesRoute(of load: LoadPlan, _ view: ObjectView) {
     guard let index = load.service, let services = federation?.services else { return }
     let service = services[services[index].alias ?? index]
     let request = load.request ?? LoadPlan.defaultRequest
@@ -128,7 +128,7 @@ extension PlanBuilder {
   }
 
   /// Returns whether the clients of a load can fail over to another cluster, or reports why not.
-  mutating func canFailOver(_ load: LoadPlan, _ view: ObjectView) -> Bool {
+  mutating func checkFailoverSupport(_ load: LoadPlan, _ view: ObjectView) -> Bool {
     let supported: [LoadPlan.Operation] = [.put, .delete, .linearizableGet, .serializableGet]
     var (problem, help) = ("", "")
     if federation?.conflicts == nil {
@@ -150,7 +150,7 @@ extension PlanBuilder {
   }
 
   /// Warns if a load writes Secrets that no sharing rule allows to be replicated.
-  mutating func warnOfSecrets(_ load: LoadPlan, _ view: ObjectView) {
+  mutating func warnOfUnsharedSecrets(_ load: LoadPlan, _ view: ObjectView) {
     guard let federation, load.resource == .secret, load.mix.contains(where: \.operation.isWrite),
       !federation.shares.contains(where: {
         ($0.resource ?? .secret) == .secret && ($0.namespace ?? load.namespace) == load.namespace

@@ -17,7 +17,7 @@ extension PlanBuilder {
       guard let arrivals = arrivals(view, regions: regions.count) else { continue }
       load = read(ScenarioSchema.loadKeys, from: view, onto: load)
       check(load, view)
-      load.failsOver = load.failsOver && canFailOver(load, view)
+      load.failsOver = load.failsOver && checkFailoverSupport(load, view)
       let usesLeaseKeys =
         load.mix.contains { $0.operation == .lease } && view.view("keys")?.integer("count") == nil
       for (region, arrivals) in zip(regions, arrivals) {
@@ -27,7 +27,7 @@ extension PlanBuilder {
         }
         loads.append(load)
       }
-      if !regions.isEmpty { warnOfSecrets(load, view) }
+      if !regions.isEmpty { warnOfUnsharedSecrets(load, view) }
     }
   }
 
@@ -87,7 +87,7 @@ extension PlanBuilder {
   /// The member that a load names; `target` becomes its group.
   private mutating func loadMember(_ view: ObjectView, _ target: inout LoadPlan.Target) -> Int? {
     guard let node = view.node("member"), let name = node.string else { return nil }
-    rejectBoth("member", "members", in: view)
+    rejectIfBothSet("member", "members", in: view)
     var path = name
     if case .group(let group) = target, !name.contains("/") {
       path = "\(groups[group].plan.name)/\(name)"
@@ -115,7 +115,7 @@ extension PlanBuilder {
       return view.choice("operation").map { [LoadPlan.Share(operation: $0, weight: 1)] }
         ?? LoadPlan.defaults.mix
     }
-    rejectBoth("operation", "mix", in: view)
+    rejectIfBothSet("operation", "mix", in: view)
     let names = LoadPlan.Operation.allCases.map(\.rawValue)
     var shares: [LoadPlan.Share] = []
     for entry in view.entries("mix") {
@@ -149,11 +149,11 @@ extension PlanBuilder {
   private mutating func arrivals(_ view: ObjectView, regions count: Int) -> [LoadPlan.Arrivals]? {
     let splits = view.flag("split") == true
     if view.node("arrivals") != nil {
-      for key in ["clients", "think"] { rejectBoth("arrivals", key, in: view) }
+      for key in ["clients", "think"] { rejectIfBothSet("arrivals", key, in: view) }
       return view.view("arrivals").flatMap { openLoop($0, parts: splits ? count : 1) }
         .map { Array(repeating: $0, count: count) }
     }
-    requireAny(
+    requireAnyKey(
       of: ["arrivals", "clients"], in: view,
       help: "\"arrivals\": { \"poisson\": \"200/s\" } or \"clients\": 4")
     guard let clients = view.integer("clients") else { return nil }
@@ -174,7 +174,8 @@ extension PlanBuilder {
 
   private mutating func openLoop(_ view: ObjectView, parts: Int) -> LoadPlan.Arrivals? {
     guard
-      let key = requireOne(of: ["poisson", "fixed", "every"], in: view, subject: "\"arrivals\""),
+      let key = requireExactlyOneKey(
+        of: ["poisson", "fixed", "every"], in: view, subject: "\"arrivals\""),
       let baseUnits = view.baseUnits(key)
     else { return nil }
     let gap = key == "every" ? Int128(baseUnits) : Self.gap(ofRate: baseUnits)

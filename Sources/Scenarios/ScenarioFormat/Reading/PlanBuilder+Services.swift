@@ -16,7 +16,7 @@ extension PlanBuilder {
           at: view.nameSpan)
         continue
       }
-      requireOne(
+      requireExactlyOneKey(
         of: ["endpoints", "replicas", "externalEndpoints", "externalName"], in: view,
         subject: "a service")
       var service = read(ScenarioSchema.serviceKeys, from: view)

@@ -4,19 +4,19 @@ import Plans
 import SimKernel
 import Text
 
-/// Checks the products that `SizeLimit` bounds. Counts are `Int128`, which no product overflows.
+/// Checks a scenario's total counts against `SizeLimit`, in `Int128` so that they cannot overflow.
 extension PlanBuilder {
-  /// One object's part of a count, and the span to report if it is the largest part.
-  private typealias Share = (count: Int128, span: SourceSpan)
+  /// One scenario object's contribution to a limited total, and its position for the diagnostic.
+  private typealias CountContribution = (count: Int128, span: SourceSpan)
 
   /// The maximum number of occurrences of one fault.
   static let mostRepetitions: Int = 10_000
 
-  /// Returns whether the shorthands of the file can be expanded. It counts what they stand for
-  /// without building anything, so that a scenario that is too large is refused at once.
-  mutating func checkExpansion() -> Bool {
+  /// Returns whether the clusters, members, faults and loads that keys such as `perRegion` and
+  /// `every` expand to are within the size limits, and reports them otherwise.
+  mutating func checkExpandedSizeLimits() -> Bool {
     let regionCount = root.elements("regions").count
-    var (clusters, members): ([Share], [Share]) = ([], [])
+    var (clusters, members): ([CountContribution], [CountContribution]) = ([], [])
     for view in root.views("groups") {
       let regions = view.node("regions") == nil ? regionCount : view.elements("regions").count
       let each = view.integer("perRegion")
@@ -25,20 +25,22 @@ extension PlanBuilder {
       clusters.append((count, span))
       members.append((count * Int128(each ?? Self.memberCount(view)), span))
     }
-    let streams: [Share] = root.views("load").map { view in
+    let streams: [CountContribution] = root.views("load").map { view in
       let isEverywhere = view.text("from")?.lowercased() == "everywhere"
       let count = isEverywhere ? regionCount : max(1, view.elements("from").count)
       return (Int128(count), view.caret("from"))
     }
-    let faults: [Share] = root.views("faults").map {
-      (Int128(occurrences(of: $0)), $0.node("times")?.caret ?? $0.caret("every"))
+    let faults: [CountContribution] = root.views("faults").map {
+      (Int128(occurrenceCount(ofFault: $0)), $0.node("times")?.caret ?? $0.caret("every"))
     }
     let total = members.reduce(0) { $0 + $1.count }
     let services = root.view("federation")?.elements("services").count
-    return fits(clusters, .clusters) && fits(members, .members) && fits(faults, .faults)
-      && fits(clusters.map { ($0.count * Int128(services ?? 0), $0.span) }, .serviceImports)
-      && fits(streams, .streams)
-      && fits(streams.map { ($0.count * total, $0.span) }, .routes)
+    return checkSizeLimit(clusters, .clusters) && checkSizeLimit(members, .members)
+      && checkSizeLimit(faults, .faults)
+      && checkSizeLimit(
+        clusters.map { ($0.count * Int128(services ?? 0), $0.span) }, .serviceImports)
+      && checkSizeLimit(streams, .streams)
+      && checkSizeLimit(streams.map { ($0.count * total, $0.span) }, .routes)
   }
 
   /// Returns the number of voters and learners that a group declares.
@@ -52,7 +54,7 @@ extension PlanBuilder {
   }
 
   /// Returns how often a fault begins before the end of the run, and at least 1.
-  func occurrences(of view: ObjectView) -> Int {
+  func occurrenceCount(ofFault view: ObjectView) -> Int {
     guard let first = view.baseUnits("at"), let every = view.baseUnits("every"), every > 0,
       first < duration
     else { return 1 }
@@ -61,38 +63,45 @@ extension PlanBuilder {
   }
 
   /// Checks the counts that depend on defaults and presets, once loads and federation are read.
-  mutating func checkWorkload() {
+  mutating func checkWorkloadSizeLimits() {
     if let strategy = federation?.strategy {
       let share = (Int128(groups.count), root.caret("groups"))
-      _ = fits([share], strategy.mirrorsPeers ? .peerClusters : .federatedClusters)
+      _ = checkSizeLimit([share], strategy.mirrorsPeers ? .peerClusters : .federatedClusters)
       let endpoints = (federation?.services ?? []).flatMap(\.backends).map(\.endpoints)
-      _ = fits([(Int128(endpoints.reduce(0, +)), root.caret("federation"))], .endpoints)
+      _ = checkSizeLimit([(Int128(endpoints.reduce(0, +)), root.caret("federation"))], .endpoints)
     }
     let views = root.views("load")
     let viewsByName = Dictionary(zip(loadNames, views), uniquingKeysWith: { first, _ in first })
-    func span(_ load: LoadPlan, _ keys: String...) -> SourceSpan {
+    func firstKeySpan(_ load: LoadPlan, _ keys: String...) -> SourceSpan {
       keys.lazy.compactMap { viewsByName[load.name]?.node($0)?.caret }.first ?? root.caret("load")
     }
     let defaultTimeout =
       groups.map(\.plan.defaultClientTimeout).max() ?? EtcdTiming.clientTimeoutMargin
-    let requests: [Share] = loads.map { load in
-      (inFlight(load, timeout: load.timeout ?? defaultTimeout), span(load, "arrivals", "clients"))
+    let requests: [CountContribution] = loads.map { load in
+      (
+        maxRequestsInFlight(load, timeout: load.timeout ?? defaultTimeout),
+        firstKeySpan(load, "arrivals", "clients")
+      )
     }
-    _ = fits(requests, .requestsInFlight)
+    _ = checkSizeLimit(requests, .requestsInFlight)
     let skewed = loads.filter { $0.keyChoice == .zipf }
-    _ = fits(skewed.map { (Int128($0.keyCount), span($0, "keys")) }, .zipfKeys)
+    _ = checkSizeLimit(skewed.map { (Int128($0.keyCount), firstKeySpan($0, "keys")) }, .zipfKeys)
 
     let failsOver = keyLoads.contains(where: \.failsOver)
     let regionCount = failsOver ? regions.count : Set(keyLoads.map(\.region)).count
-    func keys(of loads: [LoadPlan], copies: Int) -> [Share] {
-      largestPerKeySpace(loads).map {
-        (Int128($0.keyCount) * Int128(regionCount * copies), span($0, "keys", "lease", "from"))
+    func keyCounts(of loads: [LoadPlan], copies: Int) -> [CountContribution] {
+      largestLoadPerKeySpace(loads).map {
+        (
+          Int128($0.keyCount) * Int128(regionCount * copies),
+          firstKeySpan($0, "keys", "lease", "from")
+        )
       }
     }
     let placed = federation?.strategy.hasHub == true ? federation?.placement.clusters : nil
     let copies = federation == nil ? 1 : min(placed ?? .max, groups.count)
-    if fits(keys(of: keyLoads, copies: 1), .keys) {
-      _ = fits(keys(of: keyLoads.filter(\.keysExist), copies: copies), .existingCopies)
+    if checkSizeLimit(keyCounts(of: keyLoads, copies: 1), .keys) {
+      _ = checkSizeLimit(
+        keyCounts(of: keyLoads.filter(\.keysExist), copies: copies), .existingCopies)
     }
   }
 
@@ -101,18 +110,18 @@ extension PlanBuilder {
 
   /// Returns the load with the most keys for each resource in each namespace. Loads share these
   /// keys, so that load determines how many each region has.
-  private func largestPerKeySpace(_ loads: [LoadPlan]) -> [LoadPlan] {
+  private func largestLoadPerKeySpace(_ loads: [LoadPlan]) -> [LoadPlan] {
     var seen: Set<[String]> = []
     return loads.sorted { $0.keyCount > $1.keyCount }
       .filter { seen.insert([$0.resource.rawValue, $0.namespace]).inserted }
   }
 
-  /// Reports a hub whose keys a run could not number. A run has 2^30 keys, and a hub derives eight
-  /// from each object, plus two for each cluster.
-  mutating func checkHubKeys() {
+  /// Reports an error if a hub would need more than the simulator's 2^30 keys. A hub uses eight
+  /// keys per object, plus two per object and member cluster.
+  mutating func checkHubKeyLimit() {
     guard let federation, federation.strategy.hasHub else { return }
     let clusters = groups.count
-    let perRegion = largestPerKeySpace(keyLoads).map(\.keyCount).reduce(0, +)
+    let perRegion = largestLoadPerKeySpace(keyLoads).map(\.keyCount).reduce(0, +)
     let objects =
       perRegion * Set(keyLoads.map(\.region)).count + federation.services.count * clusters
     let maximum = (1 << 30) / (8 + 2 * clusters) - clusters
@@ -124,7 +133,7 @@ extension PlanBuilder {
   }
 
   /// Returns the number of requests that a load has in flight when none is answered.
-  private func inFlight(_ load: LoadPlan, timeout: SimDuration) -> Int128 {
+  private func maxRequestsInFlight(_ load: LoadPlan, timeout: SimDuration) -> Int128 {
     switch load.arrivals {
     case .closed(let clients, _): return Int128(clients)
     case .poisson(let gap), .fixed(let gap):
@@ -134,8 +143,9 @@ extension PlanBuilder {
     }
   }
 
-  /// Returns whether the shares add up to no more than `limit`, and reports them otherwise.
-  private mutating func fits(_ shares: [Share], _ limit: SizeLimit) -> Bool {
+  /// Returns whether the counts add up to at most `limit`. Reports an error if not, and a warning
+  /// if the total is merely expensive to simulate.
+  private mutating func checkSizeLimit(_ shares: [CountContribution], _ limit: SizeLimit) -> Bool {
     let total = shares.reduce(0) { $0 + $1.count }
     guard total > limit.warningThreshold ?? limit.maximum,
       let largest = shares.max(by: { $0.count < $1.count })

@@ -10,7 +10,7 @@ extension PlanBuilder {
 
   mutating func readSteps() {
     for (view, newcomers) in zip(root.views("steps"), newcomers) {
-      guard let kind = stepKind(view, newcomers), let (start, after) = start(of: view) else {
+      guard let kind = stepKind(view, newcomers), let (start, after) = readStart(of: view) else {
         continue
       }
       var plan = read(ScenarioSchema.stepKeys, from: view)
@@ -20,7 +20,7 @@ extension PlanBuilder {
         guard let fault = index(of: after) else { continue }
         plan.start = .event(.afterFault(fault, delay: after.delay))
       }
-      checkID(view, among: steps)
+      rejectDuplicateID(view, among: steps)
       steps.append(EventDraft(plan, view, dependency: after?.isOnStep == true ? after : nil))
       if plan.isRecovery, root.node("federation") != nil {
         findings.add(
@@ -29,7 +29,9 @@ extension PlanBuilder {
           help: "other clusters would see its revisions go backward, which fedsim does not model")
       }
     }
-    for case (let step, .afterStep(let other, let delay)) in resolve(steps.map(\.dependency)) {
+    for case (let step, .afterStep(let other, let delay)) in resolveStartDependencies(
+      steps.map(\.dependency))
+    {
       steps[step].plan.start = .afterStep(other, delay: delay)
     }
     for case (let fault, let after?) in faults.map(\.dependency).enumerated() where after.isOnStep {

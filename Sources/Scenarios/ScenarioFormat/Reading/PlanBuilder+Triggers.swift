@@ -8,7 +8,7 @@ struct EventDraft<Event> {
   var id: String?
   /// The fault or step that it waits for, which is looked up when all of them have been read.
   var dependency: EventDependency?
-  /// The position of its `kind` or `do`, which the other spans fall back on.
+  /// The source position of its `kind` or `do` key, which is the default of the other spans.
   var span: SourceSpan
   var startSpan: SourceSpan
   var endSpan: SourceSpan
@@ -31,18 +31,20 @@ struct EventDependency {
 extension PlanBuilder {
   /// Returns when a fault or step starts, or nil after an error. With a dependency, `start` is time
   /// zero until the dependency is resolved.
-  mutating func start(of view: ObjectView) -> (start: ScenarioFault.Start, after: EventDependency?)?
-  {
+  mutating func readStart(of view: ObjectView) -> (
+    start: ScenarioFault.Start, after: EventDependency?
+  )? {
     let isStep = view.object.name == "step"
     guard let trigger = view.view("when") else {
       let example = isStep ? "\"afterStep\": \"ID\"" : "\"leaderElected\": 2"
-      requireAny(of: ["at", "when"], in: view, help: "\"at\": \"40s\" or \"when\": { \(example) }")
+      requireAnyKey(
+        of: ["at", "when"], in: view, help: "\"at\": \"40s\" or \"when\": { \(example) }")
       return view.duration("at").map { (.at($0), nil) }
     }
     let events = ["leaderElected", "commitReached", "afterFault"]
     let keys = isStep ? ["afterStep"] + events : events + ["afterStep"]
-    guard !rejectBoth("at", "when", in: view),
-      let key = requireOne(
+    guard !rejectIfBothSet("at", "when", in: view),
+      let key = requireExactlyOneKey(
         of: keys, in: trigger, subject: isStep ? "a step's trigger" : "a trigger", conjunction: "or"
       )
     else { return nil }
@@ -63,7 +65,7 @@ extension PlanBuilder {
   }
 
   /// Reports an error if one of the `earlier` faults or steps has the `id` of `view`.
-  mutating func checkID<Event>(_ view: ObjectView, among earlier: [EventDraft<Event>]) {
+  mutating func rejectDuplicateID<Event>(_ view: ObjectView, among earlier: [EventDraft<Event>]) {
     guard let id = view.text("id"), let first = earlier.first(where: { $0.id == id }) else {
       return
     }
@@ -82,7 +84,9 @@ extension PlanBuilder {
 
   /// Returns the start of each event that has a dependency, by the event's index. The events and
   /// their dependencies are all faults or all steps, and cycles among them are reported.
-  mutating func resolve(_ dependencies: [EventDependency?]) -> [(Int, ScenarioFault.Start)] {
+  mutating func resolveStartDependencies(_ dependencies: [EventDependency?]) -> [(
+    Int, ScenarioFault.Start
+  )] {
     var starts: [(Int, ScenarioFault.Start)] = []
     var predecessors: [Int: Int] = [:]
     for case (let event, let dependency?) in dependencies.enumerated() {

@@ -11,7 +11,7 @@ extension PlanBuilder {
       warnOfTiming(number)
     }
     warnOfTimes()
-    checkHubKeys()
+    checkHubKeyLimit()
     let used = loads.map(\.namespace) + (federation?.services.map(\.namespace) ?? [])
     for shared in sharedNamespaces where !used.contains(shared.name) {
       findings.add(

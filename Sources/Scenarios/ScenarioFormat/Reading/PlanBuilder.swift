@@ -61,13 +61,13 @@ struct PlanBuilder {
     plan.published = root.view("published").map { read(ScenarioSchema.publishedKeys, from: $0) }
     plan.measuresOnceServing = root.node("warmup") == nil
     checkWarmup()
-    guard checkExpansion() else { return nil }
+    guard checkExpandedSizeLimits() else { return nil }
     readRegions()
     readLinks()
     readGroups()
     readFederation()
     readLoads()
-    checkWorkload()
+    checkWorkloadSizeLimits()
     readNewMembers()
     readFaults()
     readSteps()

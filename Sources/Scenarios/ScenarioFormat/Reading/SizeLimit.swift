@@ -1,5 +1,5 @@
-/// The limits on counts that several keys of a scenario multiply to. Each is far above real use,
-/// and near the size at which a run needs gigabytes of memory.
+/// The limits on totals that several scenario keys determine, such as regions x clusters x members.
+/// Each is near the size at which a run needs gigabytes of memory.
 package enum SizeLimit: CaseIterable {
   case clusters, members, peerClusters, federatedClusters, faults, streams, routes
   case requestsInFlight, keys, existingCopies, zipfKeys, serviceImports, endpoints

@@ -26,21 +26,21 @@ extension Plan {
     return (resolved.document + ["hidden": .array(hidden)]).text(.compact)
   }
 
-  /// This plan without the text that only describes it. Names by which the resolved scenario refers
-  /// to an item are replaced by ones that identify the item.
+  /// This plan without titles and other text that cannot affect a run. Display names of faults,
+  /// steps, services and distributions are replaced by stable identifiers.
   private var withoutDescriptions: Plan {
     var plan = self
     (plan.name, plan.title, plan.question, plan.seed) = ("", "", "", 0)
     (plan.published, plan.rules) = (nil, [])
     for index in links.indices {
       (plan.links[index].isEstimated, plan.links[index].source) = (false, "")
-      plan.links[index].jitter.nameByContent()
+      plan.links[index].jitter.replaceNameWithDigest()
     }
     for (index, group) in groups.enumerated() {
       plan.groups[index].preset = ""
-      plan.groups[index].machine.hopSpread.nameByContent()
+      plan.groups[index].machine.hopSpread.replaceNameWithDigest()
       for member in group.members.indices {
-        plan.groups[index].members[member].disk.nameByContent()
+        plan.groups[index].members[member].disk.replaceNameWithDigest()
       }
     }
     for (index, service) in (federation?.services ?? []).enumerated() {
@@ -54,7 +54,7 @@ extension Plan {
 
 extension DistributionPlan {
   /// Replaces the name with a digest of the points.
-  fileprivate mutating func nameByContent() {
+  fileprivate mutating func replaceNameWithDigest() {
     var digest = RunDigest()
     for point in points {
       digest.combine(point.partsPerMillion)

@@ -19,23 +19,27 @@ extension ResolvedPlan {
   }
 
   func write(_ kind: ScenarioFault.Kind) -> JSONNode {
-    func link(_ kind: String, _ from: JSONNode, _ to: JSONNode, _ bothWays: Bool) -> JSONNode {
+    func linkFaultJSON(_ kind: String, _ from: JSONNode, _ to: JSONNode, _ bothWays: Bool)
+      -> JSONNode
+    {
       ["kind": .string(kind), "from": from, "to": to, "bothWays": .bool(bothWays)]
     }
     return switch kind {
-    case .crash(let target): ["kind": "crash", "target": name(target)]
+    case .crash(let target): ["kind": "crash", "target": targetName(target)]
     case .regionLoss(let index): ["kind": "regionLoss", "region": region(index)]
     case .partition(let from, let to, let bothWays):
-      link("partition", names(from), names(to), bothWays)
+      linkFaultJSON("partition", endpointNames(from), endpointNames(to), bothWays)
     case .linkDelay(let from, let to, let oneWay, let bothWays):
-      link("linkDelay", region(from), region(to), bothWays) + ["oneWay": .duration(oneWay)]
+      linkFaultJSON("linkDelay", region(from), region(to), bothWays) + ["oneWay": .duration(oneWay)]
     case .linkLoss(let from, let to, let loss, let bothWays):
-      link("linkLoss", region(from), region(to), bothWays) + ["lossPpm": .number(loss)]
+      linkFaultJSON("linkLoss", region(from), region(to), bothWays) + ["lossPpm": .number(loss)]
     case .memberLoss(let from, let to, let loss, let bothWays):
-      link("linkLoss", names(from), names(to), bothWays) + ["lossPpm": .number(loss)]
-    case .pause(let target): ["kind": "pause", "target": name(target)]
+      linkFaultJSON("linkLoss", endpointNames(from), endpointNames(to), bothWays) + [
+        "lossPpm": .number(loss)
+      ]
+    case .pause(let target): ["kind": "pause", "target": targetName(target)]
     case .slowDisk(let target, let extra):
-      ["kind": "slowDisk", "target": name(target), "extra": .duration(extra)]
+      ["kind": "slowDisk", "target": targetName(target), "extra": .duration(extra)]
     case .transferLeader(let group, let index):
       ["kind": "transferLeader", "to": member(group, index)]
     case .overreach(let group): ["kind": "overreach", "group": cluster(group)]
@@ -48,27 +52,27 @@ extension ResolvedPlan {
   }
 
   func write(_ kind: StepPlan.Kind) -> JSONNode {
-    func members(_ group: Int, _ indexes: [Int]) -> JSONNode {
+    func memberNamesJSON(_ group: Int, _ indexes: [Int]) -> JSONNode {
       ["members": .array(indexes.map { member(group, $0) })]
     }
     return switch kind {
     case .addMember(let group, let new, _): ["member": member(group, new)]
     case .promoteMember(let group, let target), .transferLeader(let group, let target):
       ["target": member(group, target)]
-    case .removeMember(let target), .loseForever(let target): ["target": name(target)]
+    case .removeMember(let target), .loseForever(let target): ["target": targetName(target)]
     case .replaceMember(let group, let old, let new):
       ["target": member(group, old), "by": member(group, new)]
     case .restart(let group, let indexes, let down, let change):
-      members(group, indexes) + [
+      memberNamesJSON(group, indexes) + [
         "downFor": .duration(down), "version": .string(change.version?.description),
         "preVote": .bool(change.preVote), "snapshotEvery": .number(change.snapshotEvery),
         "readRetryReusesContext": .bool(change.readRetryReusesContext),
       ]
     case .defragment(let group, let indexes, let takes):
-      members(group, indexes) + ["takes": .string(takes?.compactText)]
-    case .saveSnapshot(let group, let indexes): members(group, indexes)
+      memberNamesJSON(group, indexes) + ["takes": .string(takes?.compactText)]
+    case .saveSnapshot(let group, let indexes): memberNamesJSON(group, indexes)
     case .restoreSnapshot(let group, let indexes, let every, let takes):
-      members(group, indexes) + ["savedEvery": .duration(every), "takes": .duration(takes)]
+      memberNamesJSON(group, indexes) + ["savedEvery": .duration(every), "takes": .duration(takes)]
     case .forceNewCluster(let group, let target, let takes):
       ["target": member(group, target), "takes": .duration(takes)]
     case .drainCluster(let group), .uncordonCluster(let group), .disarmAlarm(let group):
@@ -77,7 +81,7 @@ extension ResolvedPlan {
     }
   }
 
-  private func name(_ target: ScenarioFault.MemberTarget) -> JSONNode {
+  private func targetName(_ target: ScenarioFault.MemberTarget) -> JSONNode {
     switch target {
     case .member(let group, let index): member(group, index)
     case .leader(let group): .string("leader of \(plan.groups[group].name)")
@@ -85,7 +89,7 @@ extension ResolvedPlan {
     }
   }
 
-  private func names(_ endpoints: [ScenarioFault.Endpoint]) -> JSONNode {
+  private func endpointNames(_ endpoints: [ScenarioFault.Endpoint]) -> JSONNode {
     .array(
       endpoints.map { endpoint in
         switch endpoint {

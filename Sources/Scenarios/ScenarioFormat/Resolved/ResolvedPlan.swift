@@ -59,7 +59,8 @@ public struct ResolvedPlan {
   }
 
   /// Returns an object with a member for each cluster in `values`, in the order of the clusters.
-  func byCluster<Value>(_ values: [Int: Value], _ write: (Value) -> JSONNode) -> JSONNode {
+  func objectKeyedByCluster<Value>(_ values: [Int: Value], _ write: (Value) -> JSONNode) -> JSONNode
+  {
     .object(values.sorted { $0.key < $1.key }.map { (plan.groups[$0.key].name, write($0.value)) })
   }
 }

@@ -4,7 +4,7 @@ import Plans
 extension SchemaType {
   /// The type with its limits or its choices, in the words of the reference page.
   public var reference: String {
-    func limits(_ range: ClosedRange<Int64>, _ text: (Int64) -> String) -> String {
+    func rangeText(_ range: ClosedRange<Int64>, _ text: (Int64) -> String) -> String {
       guard range.upperBound < .max else { return "" }
       return
         " from \(range.lowerBound == 0 ? "0" : text(range.lowerBound)) to \(text(range.upperBound))"
@@ -13,10 +13,10 @@ extension SchemaType {
     case .text: "string"
     case .name: "name"
     case .boolean: "boolean"
-    case .integer(let range): "integer" + limits(range) { String($0) }
-    case .decimal(let range): "number" + limits(range, decimalText)
-    case .duration(let range): "duration" + limits(range, UnitTable.duration.text)
-    case .size(let range): "size" + limits(range, UnitTable.size.text)
+    case .integer(let range): "integer" + rangeText(range) { String($0) }
+    case .decimal(let range): "number" + rangeText(range, decimalText)
+    case .duration(let range): "duration" + rangeText(range, UnitTable.duration.text)
+    case .size(let range): "size" + rangeText(range, UnitTable.size.text)
     case .rate, .percentage, .bandwidth: String(described.dropFirst("a ".count))
     case .choice(let names): alternatives(names.map(quoted))
     case .reference(let phrase): phrase

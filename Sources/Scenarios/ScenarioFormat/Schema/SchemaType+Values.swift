@@ -78,7 +78,7 @@ extension SchemaType {
     switch baseUnits(node) {
     case .success(let value): return value
     case .failure(.quantity(.missingUnit, let units, _)):
-      let number = node.number ?? node.string.flatMap { try? JSONNumber.reading($0).get() }
+      let number = node.number ?? node.string.flatMap { try? JSONNumber.parse($0).get() }
       guard let number else { return nil }
       return units.factor(of: units.usual[0]).flatMap { try? units.scaled(number, by: $0).get() }
     case .failure: return nil
@@ -105,7 +105,7 @@ extension SchemaType {
 
   /// The number that `node` has in quotes, where one of this type is meant.
   func number(in node: JSONNode) -> String? {
-    guard let text = node.string, case .success = JSONNumber.reading(text),
+    guard let text = node.string, case .success = JSONNumber.parse(text),
       (try? baseUnits(JSONNode(value: .number(text), span: node.span)).get()) != nil
     else { return nil }
     return "\(text), without quotes"

@@ -1,38 +1,40 @@
 extension Templates {
   /// Scenarios of the gallery, from the folder `Gallery`, which links to their files.
   static let gallery: [Template] = [
-    scenario(
+    galleryTemplate(
       "stretched-three-regions",
       "One cluster over three regions, to compare with federated-three-regions.",
       PackageResources.stretched_three_regions_json),
-    scenario(
+    galleryTemplate(
       "federated-three-regions",
       "A federated cluster per region, with the load of stretched-three-regions.",
       PackageResources.federated_three_regions_json),
-    scenario(
+    galleryTemplate(
       "region-outage-stretched", "A 15 s region outage in a stretched cluster.",
       PackageResources.region_outage_stretched_json),
-    scenario(
+    galleryTemplate(
       "region-outage-federated", "A 15 s region outage in a federation.",
       PackageResources.region_outage_federated_json),
-    scenario(
+    galleryTemplate(
       "wrong-leader", "Leadership moves to the data center with the minority of members.",
       PackageResources.wrong_leader_json),
-    scenario(
+    galleryTemplate(
       "workload-failover", "A hub reschedules the pods of a failed member cluster.",
       PackageResources.workload_failover_json),
-    scenario(
+    galleryTemplate(
       "service-failover", "Clients call a service while its nearest cluster is down.",
       PackageResources.service_failover_json),
-    scenario(
+    galleryTemplate(
       "karmada-pull", "Karmada in pull mode during a member cluster outage, then a hub outage.",
       PackageResources.karmada_pull_json),
-    scenario(
+    galleryTemplate(
       "ocm", "Open Cluster Management during a member cluster outage, then a hub outage.",
       PackageResources.ocm_json),
   ]
 
-  private static func scenario(_ name: String, _ summary: String, _ bytes: [UInt8]) -> Template {
+  private static func galleryTemplate(_ name: String, _ summary: String, _ bytes: [UInt8])
+    -> Template
+  {
     Template(
       name: name, summary: summary, fileExtension: "json",
       text: String(decoding: bytes, as: UTF8.self))

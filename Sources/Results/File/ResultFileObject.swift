@@ -1,18 +1,18 @@
 import JSON
 
 /// A type that a result file holds as a JSON object.
-protocol SavedObject {
+protocol ResultFileObject {
   /// The value that the decoder starts from. It supplies the defaults of optional keys.
   static var initial: Self { get }
   /// The table of the object's keys.
   static var fields: [JSONField<Self>] { get }
 }
 
-extension JSONCodec where Value: SavedObject {
+extension JSONCodec where Value: ResultFileObject {
   static var savedObject: Self { object(Value.fields, initial: Value.initial) }
 }
 
-extension ToolVersion: SavedObject {
+extension ToolVersion: ResultFileObject {
   static var initial: Self { Self() }
   static var fields: [JSONField<Self>] {
     let traceFormat = JSONCodec<Int?>.nullable(.unsigned)
@@ -33,14 +33,14 @@ extension JSONField {
   }
 }
 
-extension Outcome.ClusterSummary: SavedObject {
+extension Outcome.ClusterSummary: ResultFileObject {
   static var initial: Self { Self(name: "", members: []) }
   static var fields: [JSONField<Self>] {
     [.stored("name", \.name, .string), .stored("members", \.members, .list(.string))]
   }
 }
 
-extension Outcome.FaultSummary: SavedObject {
+extension Outcome.FaultSummary: ResultFileObject {
   static var initial: Self { Self(text: "", start: nil, end: nil) }
   static var fields: [JSONField<Self>] {
     let clause = "The event as a clause that can follow \"when\", such as \"eu-west-1 is cut off\"."
@@ -53,7 +53,7 @@ extension Outcome.FaultSummary: SavedObject {
   }
 }
 
-extension FederationSummary: SavedObject {
+extension FederationSummary: ResultFileObject {
   static var initial: Self { Self(preset: "", center: "", failover: .noHub) }
   static var fields: [JSONField<Self>] {
     [
@@ -64,7 +64,7 @@ extension FederationSummary: SavedObject {
   }
 }
 
-extension PublishedClaim: SavedObject {
+extension PublishedClaim: ResultFileObject {
   static var initial: Self { Self(text: "", source: "") }
   static var fields: [JSONField<Self>] {
     [
@@ -75,7 +75,7 @@ extension PublishedClaim: SavedObject {
   }
 }
 
-extension SeedResult: SavedObject {
+extension SeedResult: ResultFileObject {
   static var initial: Self {
     Self(
       seed: 0, digest: "", isComplete: false, events: 0, endTime: 0, records: [], attributions: [],
@@ -102,7 +102,7 @@ extension SeedResult: SavedObject {
   }
 }
 
-extension SafetyViolation: SavedObject {
+extension SafetyViolation: ResultFileObject {
   static var initial: Self { Self(invariant: "", time: 0, text: "") }
   static var fields: [JSONField<Self>] {
     [
@@ -113,7 +113,7 @@ extension SafetyViolation: SavedObject {
   }
 }
 
-extension Attribution: SavedObject {
+extension Attribution: ResultFileObject {
   static var initial: Self {
     let floor = Floor(
       clientRoundTrip: 0, leaderRoundTrip: 0, quorumRoundTrip: 0, disk: 0, leader: "", decider: "")
@@ -154,14 +154,14 @@ extension Attribution: SavedObject {
   }
 }
 
-extension Attribution.Decider: SavedObject {
+extension Attribution.Decider: ResultFileObject {
   static var initial: Self { Self(member: "", shareInPartsPerMillion: 0) }
   static var fields: [JSONField<Self>] {
     [.stored("member", \.member, .string), .stored("sharePpm", \.shareInPartsPerMillion, .amount)]
   }
 }
 
-extension SeriesRecord: SavedObject {
+extension SeriesRecord: ResultFileObject {
   static var initial: Self {
     Self(metric: .okRate, labels: .none, statistic: .value, step: 1, values: [])
   }
@@ -177,7 +177,7 @@ extension SeriesRecord: SavedObject {
   }
 }
 
-extension TimelineEvent: SavedObject {
+extension TimelineEvent: ResultFileObject {
   static var initial: Self { Self(time: 0, kind: .crash) }
   static var fields: [JSONField<Self>] {
     [
@@ -192,7 +192,7 @@ extension TimelineEvent: SavedObject {
   }
 }
 
-extension Judgement.Item: SavedObject {
+extension Judgement.Item: ResultFileObject {
   /// The expectation and its verdict as a JSON object.
   package var encoded: JSONNode { Self.fields.encode(self) }
 
@@ -254,7 +254,7 @@ extension Judgement.Item: SavedObject {
   }
 }
 
-extension ExpectRule.Operand: SavedObject {
+extension ExpectRule.Operand: ResultFileObject {
   /// The operand as a JSON object.
   package var encoded: JSONNode { Self.fields.encode(self) }
 

@@ -5,7 +5,7 @@ import SimKernel
 
 /// Writes the regions, links, clusters and load of a layout as the keys of a scenario. The result
 /// does not refer to the user's matrix or scenario file.
-struct LayoutDocument {
+struct LayoutScenarioWriter {
   let topology: Topology
   let request: PlanningRequest
   /// The user's own scenario as JSON; an empty object without one.
@@ -28,14 +28,16 @@ struct LayoutDocument {
       !sites.contains(site)
         && sites.allSatisfy { request.map.roundTrip(between: $0, and: site) != nil }
     }
-    var document: JSONNode = ["regions": .array(sites.enumerated().map(region))]
+    var document: JSONNode = [
+      "regions": .array(sites.enumerated().map { regionJSON(index: $0.offset, site: $0.element) })
+    ]
     if let network = current["network"] { document += ["network": network] }
     let links = links(among: sites)
     if !links.isEmpty { document += ["links": .array(links)] }
     return document + clusters + ["load": .array(request.users.indices.flatMap(loads))]
   }
 
-  private func region(_ index: Int, _ site: Site) -> JSONNode {
+  private func regionJSON(index: Int, site: Site) -> JSONNode {
     var keys: JSONNode = [:]
     // The regions of the user's scenario come first, in their own order.
     let declared = current["regions"]?.elements?.dropFirst(index).first
@@ -125,10 +127,9 @@ struct LayoutDocument {
     }
   }
 
-  /// Returns the requests of one entry of `users` for its own objects, and a fifth as many reads of
-  /// the next region's. Each region has its own namespace, so writes conflict only after a
-  /// failover.
-  private func loads(of index: Int) -> [JSONNode] {
+  /// Returns the loads of one user site: reads and writes in its own namespace, plus reads in the
+  /// next site's namespace at a fifth of that rate.
+  private func loads(forUsersAt index: Int) -> [JSONNode] {
     let site = request.users[index].site
     let read = request.needsLinearizableReads ? "linearizableGet" : "serializableGet"
     let failsOver =
