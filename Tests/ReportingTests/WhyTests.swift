@@ -92,7 +92,8 @@ final class WhyTests: XCTestCase {
     XCTAssertEqual(
       TimeBreakdownChart(outcomes: [outcome], frame: ReportFrame(ReportOptions())).lines(), [])
     XCTAssertEqual(
-      TimeBreakdownChart(outcomes: [outcome, outcome], frame: ReportFrame(ReportOptions())).lines(), [])
+      TimeBreakdownChart(outcomes: [outcome, outcome], frame: ReportFrame(ReportOptions())).lines(),
+      [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {
