@@ -32,8 +32,10 @@ struct LeaseObserver: Sendable {
     case .renewed(let lease, let ttl): leases[lease] = (ttl, engine.now)
     case .revoked(let lease, let keyCount, let member):
       let cluster = engine.cluster(of: member)
-      results.count(.leaseKeysExpired, engine.plan.labels(cluster: cluster), Int64(keyCount))
-      recordExpiry(of: lease, in: cluster, at: engine.now, engine, into: &results)
+      if clusters.contains(cluster) {
+        results.count(.leaseKeysExpired, engine.plan.labels(cluster: cluster), Int64(keyCount))
+        recordExpiry(of: lease, in: cluster, at: engine.now, engine, into: &results)
+      }
       // Older releases are known to revoke too early (etcd-io/etcd issue 15247).
       guard let (ttl, renewed) = leases.removeValue(forKey: lease), engine.now - renewed < ttl,
         engine.plan.groups[cluster].version.confirmsBeforeRevoking
