@@ -1,5 +1,3 @@
-import Statistics
-
 /// The verdicts on the expectations of an outcome, and its violations.
 public struct Judgement: Sendable, Equatable {
   public enum Verdict: String, CaseIterable, Sendable {

@@ -1,4 +1,3 @@
-import Federation
 import SimKernel
 
 /// The figures that the parts of the federation are held against before any scenario is believed.

@@ -1,5 +1,4 @@
 import Experiments
-import Plans
 import Results
 import ScenarioFormat
 import Statistics

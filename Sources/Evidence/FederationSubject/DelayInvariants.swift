@@ -1,4 +1,3 @@
-import ConsensusTesting
 import Federation
 import HostileWorld
 import KeyValue

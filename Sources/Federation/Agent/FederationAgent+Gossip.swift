@@ -1,5 +1,4 @@
 import KeyValue
-import SimKernel
 
 /// One object as a cluster knows it, for those who compare.
 public struct KnownObject: Hashable, Sendable {

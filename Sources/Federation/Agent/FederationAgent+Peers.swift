@@ -1,4 +1,3 @@
-import Controllers
 import SimKernel
 
 // Which of the other clusters are there, where that is not told by whose watches are alive.

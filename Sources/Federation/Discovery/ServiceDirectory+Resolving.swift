@@ -1,5 +1,4 @@
 import KeyValue
-import SimKernel
 
 /// One cluster's part of an answer.
 public struct ServiceBackend: Hashable, Sendable {

@@ -1,4 +1,3 @@
-import Controllers
 import KeyValue
 import SimKernel
 

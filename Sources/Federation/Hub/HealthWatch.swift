@@ -1,4 +1,3 @@
-import Controllers
 import SimKernel
 
 /// The rule by which a hub notices that a member is gone, and the time for which it tolerates that.

@@ -1,5 +1,4 @@
 import KeyValue
-import SimKernel
 
 // What operators write in a hub's store about its members and its placement.
 extension HubPipeline {

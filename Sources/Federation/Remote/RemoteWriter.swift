@@ -1,5 +1,4 @@
 import KeyValue
-import SimKernel
 
 /// Carries out what other clusters ask to have written here.
 struct RemoteWriter: Sendable {

@@ -1,6 +1,5 @@
 import Controllers
 import KeyValue
-import SimKernel
 
 // Anti-entropy: copies may have been changed by others, or by a mistake.
 extension PeerMirror {

@@ -1,5 +1,4 @@
 import Controllers
-import KeyValue
 import SimKernel
 
 extension PeerMirror {

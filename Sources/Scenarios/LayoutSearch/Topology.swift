@@ -1,4 +1,3 @@
-import Plans
 import SimKernel
 
 /// A layout: where the members of one cluster, or of several, run.

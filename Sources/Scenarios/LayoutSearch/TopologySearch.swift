@@ -1,4 +1,3 @@
-import Plans
 import SimKernel
 
 /// Finds the best placement of etcd members for each kind of layout by estimating latency from

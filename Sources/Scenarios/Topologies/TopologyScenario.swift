@@ -1,7 +1,6 @@
 import Federation
 import JSON
 import Plans
-import Regions
 import Results
 import ScenarioFormat
 import SimKernel

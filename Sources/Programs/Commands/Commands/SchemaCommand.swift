@@ -1,4 +1,3 @@
-import Plans
 import Reporting
 import Results
 import ScenarioFormat

@@ -1,5 +1,4 @@
 import Results
-import Statistics
 import Text
 
 /// The sentences that compare scenarios: latency without faults, downtime, staleness and traffic.

@@ -1,5 +1,4 @@
 import Results
-import Statistics
 import Text
 
 /// The main numbers of several scenarios side by side: latency, the effect of faults, and costs.

@@ -1,5 +1,4 @@
 import Results
-import Statistics
 import Text
 
 /// Warnings and ranges that a reader needs in order to trust the numbers of the scenarios.

@@ -1,5 +1,4 @@
 import Results
-import Text
 
 /// The curves that one plot compares: one for each scenario, or one for each client region if the
 /// report has a single scenario.

@@ -1,6 +1,5 @@
 import Results
 import Statistics
-import Text
 
 /// The distribution of one duration over all seeds: by percentile, as a CDF, or as a histogram.
 struct DistributionChart {

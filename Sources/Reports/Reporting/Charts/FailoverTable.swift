@@ -1,5 +1,4 @@
 import Results
-import Statistics
 
 /// The time from a fault until each stage of the failover.
 struct FailoverTable {

@@ -1,5 +1,4 @@
 import Results
-import Statistics
 import Text
 
 /// Shaded tables of the round trips between regions, and of write latency by client region.

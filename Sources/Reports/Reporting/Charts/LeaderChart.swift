@@ -1,5 +1,4 @@
 import Results
-import Text
 
 /// The Raft role of every member over time, with all scenarios on one time axis.
 struct LeaderChart {

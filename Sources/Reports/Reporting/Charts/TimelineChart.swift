@@ -1,5 +1,4 @@
 import Results
-import Text
 
 /// Latency over time on shared axes, above one-line strips for throughput, failures, faults and
 /// leaders.

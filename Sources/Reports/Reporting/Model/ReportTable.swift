@@ -1,5 +1,3 @@
-import Text
-
 /// A table of text cells. In HTML, a row with only a label is a heading, and a label with leading
 /// spaces is indented.
 package struct ReportTable {

@@ -1,6 +1,3 @@
-import Results
-import Text
-
 /// The three or four figures that open the page of a run or a comparison.
 struct KeyFigures {
   let facts: [ClientExperience]

@@ -1,6 +1,5 @@
 import Results
 import Statistics
-import Text
 
 /// The HTML charts of latency and downtime.
 struct PageCharts {

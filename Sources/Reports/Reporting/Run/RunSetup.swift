@@ -1,5 +1,4 @@
 import Results
-import Text
 
 /// What one scenario simulated: its seeds, faults, operator steps, data sources and warnings.
 struct RunSetup {

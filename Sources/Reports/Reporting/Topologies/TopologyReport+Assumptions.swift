@@ -1,7 +1,6 @@
 import Plans
 import Results
 import SimKernel
-import Text
 import Topologies
 
 extension TopologyReport {

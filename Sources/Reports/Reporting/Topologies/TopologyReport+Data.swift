@@ -1,6 +1,5 @@
 import Plans
 import Results
-import Statistics
 import Text
 import Topologies
 

@@ -1,7 +1,6 @@
 import JSON
 import Plans
 import Results
-import Statistics
 import Topologies
 
 extension TopologyReport {

@@ -1,5 +1,4 @@
 import Plans
-import Results
 import SimKernel
 import Topologies
 

@@ -1,7 +1,6 @@
 import Plans
 import Results
 import SimKernel
-import Statistics
 import Text
 import Topologies
 

@@ -1,5 +1,4 @@
 import JSON
-import Plans
 
 /// A diagnostic before its place is worked out.
 struct UnlocatedDiagnostic {

@@ -1,6 +1,3 @@
-import Plans
-import SimKernel
-
 /// The limits of a duration, in nanoseconds.
 typealias DurationRange = ClosedRange<Int64>
 

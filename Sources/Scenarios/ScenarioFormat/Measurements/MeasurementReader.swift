@@ -1,5 +1,4 @@
 import JSON
-import Plans
 import SimKernel
 
 /// The result of reading a measurement file.

@@ -1,5 +1,4 @@
 import JSON
-import Results
 
 // Lets `--set` and `--vary` take the last part of a path: `heartbeat` for `groups.*.heartbeat`.
 extension Override {

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import SimKernel
 
 /// A group of the plan, and where in the file its parts stand.
 struct GroupDraft {

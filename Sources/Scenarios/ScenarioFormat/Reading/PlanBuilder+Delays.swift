@@ -1,5 +1,4 @@
 import JSON
-import Plans
 import Regions
 import SimKernel
 

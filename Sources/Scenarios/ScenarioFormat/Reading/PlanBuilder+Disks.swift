@@ -1,7 +1,6 @@
 import JSON
 import Plans
 import Regions
-import SimKernel
 
 extension PlanBuilder {
   /// The disk of each region's members of one group.

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import Results
 
 extension PlanBuilder {
   mutating func readExpectations() {

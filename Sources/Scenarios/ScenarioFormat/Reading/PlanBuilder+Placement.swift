@@ -1,7 +1,6 @@
 import Federation
 import JSON
 import Plans
-import SimKernel
 
 extension PlanBuilder {
   /// Completes `federation.placement`, whose stored keys have already been read.

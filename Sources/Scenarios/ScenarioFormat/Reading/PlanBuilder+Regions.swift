@@ -1,8 +1,6 @@
 import JSON
-import Plans
 import Regions
 import Results
-import SimKernel
 
 extension PlanBuilder {
   mutating func readRegions() {

@@ -1,7 +1,6 @@
 import Federation
 import JSON
 import Plans
-import SimKernel
 
 extension PlanBuilder {
   /// Returns the services of a federation, without their references to each other.

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import SimKernel
 
 extension PlanBuilder {
   /// The members that a step brings in, appended to their group; empty for most steps, nil after a

@@ -1,6 +1,4 @@
-import JSON
 import Plans
-import SimKernel
 
 extension PlanBuilder {
   /// Declares the members that join later, so that any fault and any step may name them.

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import Results
 import SimKernel
 
 /// Advice on things that come too late: after the run, or before what they are about.

@@ -1,7 +1,6 @@
 import JSON
 import Plans
 import Regions
-import SimKernel
 
 /// A declared region and what is known of its distances.
 struct RegionEntry {

@@ -1,6 +1,5 @@
 import JSON
 import Plans
-import Results
 import SimKernel
 
 /// A plan as a JSON document, with all defaults and delays filled in and with names for indexes.

@@ -1,5 +1,4 @@
 import JSON
-import Plans
 import SimKernel
 
 /// An object of a scenario file, together with the declarations of its keys. Its accessors return

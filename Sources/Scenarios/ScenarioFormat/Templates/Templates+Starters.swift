@@ -1,5 +1,3 @@
-import Plans
-
 extension Templates {
   static let threeRegions = """
     {

@@ -1,6 +1,4 @@
-import KeyValue
 import Plans
-import RaftCore
 import RaftHost
 import SimEngine
 import SimKernel

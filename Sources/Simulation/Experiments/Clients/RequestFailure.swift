@@ -1,6 +1,5 @@
 import KeyValue
 import RaftHost
-import SimKernel
 
 /// The reason why an operation failed, as its client sees it.
 enum RequestFailure: Hashable, Sendable {

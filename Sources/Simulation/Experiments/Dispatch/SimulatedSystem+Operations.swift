@@ -1,6 +1,4 @@
-import Plans
 import SimEngine
-import SimKernel
 import Workloads
 
 // The life of a client operation, and the points at which its owner can take over.

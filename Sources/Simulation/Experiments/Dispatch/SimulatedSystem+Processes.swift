@@ -1,5 +1,3 @@
-import Federation
-import Plans
 import RaftHost
 import SimEngine
 import Workloads

@@ -1,6 +1,4 @@
-import Federation
 import Plans
-import RaftHost
 import SimEngine
 import SimKernel
 

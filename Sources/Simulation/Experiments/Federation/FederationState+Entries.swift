@@ -3,7 +3,6 @@ import KeyValue
 import RaftHost
 import Results
 import SimEngine
-import SimKernel
 
 // The dispatch of applied log entries to the pods, the monitors and the checker.
 extension FederationState {

@@ -4,7 +4,6 @@ import Plans
 import RaftHost
 import Results
 import SimEngine
-import SimKernel
 
 // The events of pods and services.
 extension FederationState {

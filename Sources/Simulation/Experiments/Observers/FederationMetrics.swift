@@ -1,4 +1,3 @@
-import Federation
 import Plans
 import Results
 import SimEngine

@@ -1,6 +1,4 @@
-import Plans
 import Results
-import SimEngine
 import SimKernel
 
 /// Measures the gaps in which requests were offered in a region and none succeeded.

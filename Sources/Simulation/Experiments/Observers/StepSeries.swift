@@ -1,4 +1,3 @@
-import Plans
 import Results
 import SimKernel
 import Statistics

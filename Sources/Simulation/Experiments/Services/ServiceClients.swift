@@ -2,7 +2,6 @@ import Federation
 import Plans
 import RaftHost
 import SimEngine
-import SimKernel
 import Workloads
 
 /// Clients that look up a service by name, and may then call one of its endpoints.

@@ -1,4 +1,3 @@
-import Federation
 import KeyValue
 import Plans
 import RaftCore

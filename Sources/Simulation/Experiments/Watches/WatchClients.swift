@@ -1,7 +1,6 @@
 import KeyValue
 import Plans
 import RaftHost
-import Results
 import SimEngine
 import SimKernel
 import Workloads

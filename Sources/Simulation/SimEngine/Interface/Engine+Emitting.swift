@@ -1,5 +1,4 @@
 import Objects
-import Plans
 import RaftCore
 import RaftHost
 import Results

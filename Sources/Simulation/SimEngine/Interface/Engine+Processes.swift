@@ -1,4 +1,3 @@
-import KeyValue
 import Objects
 import Plans
 import RaftCore

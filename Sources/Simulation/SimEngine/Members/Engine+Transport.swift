@@ -1,4 +1,3 @@
-import Objects
 import Plans
 import RaftCore
 import RaftHost

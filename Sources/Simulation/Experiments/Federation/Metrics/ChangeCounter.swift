@@ -1,6 +1,5 @@
 import Federation
 import KeyValue
-import Plans
 import Results
 import SimEngine
 import SimKernel
