@@ -1,5 +1,5 @@
 import Calibration
-import Plans
+@testable import Plans
 import ScenarioFormat
 import SimKernel
 import XCTest

@@ -1,5 +1,5 @@
 import Foundation
-import Reporting
+@testable import Reporting
 import Results
 import XCTest
 

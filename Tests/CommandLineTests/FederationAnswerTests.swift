@@ -1,6 +1,6 @@
 import Experiments
 import Plans
-import Reporting
+@testable import Reporting
 import Results
 import ScenarioFormat
 import TestSupport

@@ -114,10 +114,10 @@ final class FileCommandTests: XCTestCase {
   func testTheListedInvariantsAreThoseThatRunsWatch() throws {
     let sources = URL(fileURLWithPath: #filePath).deletingLastPathComponent()
       .deletingLastPathComponent().deletingLastPathComponent()
-      .appendingPathComponent("Sources/Simulation/Experiments")
+      .appendingPathComponent("Sources/Simulation")
     var found: Set<String> = []
     for path in try InputFile.files(in: sources.path, extensions: ["swift"]) {
-      for match in try read(path).matches(of: /\(\s*"([a-z]+\.[^" ]+)",/) {
+      for match in try read(path).matches(of: /(?:\(\s*|of: )"([a-z]+\.[^" ]+)",/) {
         found.insert(String(match.1))
       }
       for match in try read(path).matches(of: /reportViolation\(\s*\.(\w+)/) {

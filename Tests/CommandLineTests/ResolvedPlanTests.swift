@@ -1,7 +1,7 @@
 import Controllers
 import Federation
 import JSON
-import Plans
+@testable import Plans
 import Results
 import SimKernel
 import XCTest

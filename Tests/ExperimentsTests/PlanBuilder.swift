@@ -58,7 +58,7 @@ struct PlanBuilder {
           disk: disk(pair.1))
       }, preferredLeaderRegion: leader, heartbeat: .milliseconds(100), electionTicks: 10,
       preVote: true, checkQuorum: true, snapshotEvery: 10_000, snapshotKeep: 5_000,
-      compactEvery: .seconds(300), machine: MachinePlan(),
+      compactEvery: .seconds(300), machine: .instant,
       requestTimeout: .seconds(7), preset: "test")
   }
 

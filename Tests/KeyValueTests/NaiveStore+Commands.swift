@@ -1,4 +1,4 @@
-import KeyValue
+@testable import KeyValue
 
 extension NaiveStore {
   struct Answer: Equatable {

@@ -1,4 +1,4 @@
-import KeyValue
+@testable import KeyValue
 import XCTest
 
 /// Transactions with branches, in the cases where etcd's rules are easily taken for others.

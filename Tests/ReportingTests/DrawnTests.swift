@@ -1,4 +1,4 @@
-import Reporting
+@testable import Reporting
 import Results
 import Statistics
 import XCTest

@@ -93,11 +93,6 @@ public struct WatchResponse: Hashable, Sendable {
   /// More of the same response follows.
   public var isFragment = false
 
-  public init(id: WatchID, revision: Revision) {
-    self.id = id
-    self.revision = revision
-  }
-
   /// Everything up to and including `revision` has been told.
   public var isProgressNotice: Bool { events.isEmpty && !isCreated && !isCanceled }
 

@@ -33,22 +33,8 @@ public struct OracleRow: Hashable, Sendable {
     public var p50: Double?
     public var p99: Double?
     /// The allowed deviation of mean and quantiles: a share of them, or, if `isAbsolute`, units.
-    public var tolerance: Double
-    public var isAbsolute: Bool
-
-    public init(
-      range: ClosedRange<Double>? = nil, usualMost: Double? = nil, mean: Double? = nil,
-      p50: Double? = nil,
-      p99: Double? = nil, tolerance: Double = 0.1, isAbsolute: Bool = false
-    ) {
-      self.range = range
-      self.usualMost = usualMost
-      self.mean = mean
-      self.p50 = p50
-      self.p99 = p99
-      self.tolerance = tolerance
-      self.isAbsolute = isAbsolute
-    }
+    public var tolerance: Double = 0.1
+    public var isAbsolute: Bool = false
 
     /// Whether `sample` is as expected, with the tolerance multiplied by `widening`.
     public func isMet(by sample: Sample, widening: Double = 1) -> Bool {

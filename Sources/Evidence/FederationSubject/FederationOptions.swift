@@ -78,7 +78,8 @@ public struct FederationOptions: Sendable {
       callTimeout: .milliseconds(700))
     var setup = FederationSetup(
       design.strategy, clusterCount: count, watches: watches, agents: controllers)
-    setup.gossip = GossipRule(interval: .milliseconds(100), exchangePeriod: .seconds(2))
+    setup.gossip.interval = .milliseconds(100)
+    setup.gossip.exchangePeriod = .seconds(2)
     setup.placement = hubSettings(of: count, controllers, tieSeed: tieSeed)
     (setup.sharesServices, setup.relaysServices) = (design.isKarmada, design.isKarmada)
     variation.apply(to: &setup)

@@ -116,8 +116,6 @@ public struct ServiceDirectory: Sendable {
   static let port = Symbol(0)
   static let perSlice = ResourceKind.endpointsPerSlice
 
-  public func name(of service: ServiceID) -> ServiceName { entries[Int(service.index)].name }
-
   /// Returns the key of the first endpoints of `service` in `cluster`; nil if it does not back it.
   public func endpoints(of service: ServiceID, in cluster: ClusterID) -> KeyID? {
     backing(of: service, in: cluster)?.slices.first

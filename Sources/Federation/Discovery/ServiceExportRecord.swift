@@ -25,28 +25,23 @@ public struct ServiceExportRecord: Hashable, Sendable {
   public var createdAtSecond: Int64
   public var kind: Kind
   public var affinity: Affinity
-  public var trafficPolicy: TrafficPolicy
+  public var trafficPolicy: TrafficPolicy = .cluster
   /// Nil or one of the distributions a service may ask for, by its name.
   public var distribution: Symbol?
-  public var labels: Fields
+  public var labels: Fields = Fields()
   public var ports: [ServicePort]
   /// In order, each once.
   public var families: [Family]
 
   public init(
     cluster: ClusterID, clusterName: String, createdAtSecond: Int64, kind: Kind = .clusterIP,
-    affinity: Affinity = .none, trafficPolicy: TrafficPolicy = .cluster,
-    distribution: Symbol? = nil, labels: Fields = Fields(), ports: [ServicePort] = [],
-    families: [Family] = [.ipv4]
+    affinity: Affinity = .none, ports: [ServicePort] = [], families: [Family] = [.ipv4]
   ) {
     self.cluster = cluster
     self.clusterName = clusterName
     self.createdAtSecond = createdAtSecond
     self.kind = kind
     self.affinity = affinity
-    self.trafficPolicy = trafficPolicy
-    self.distribution = distribution
-    self.labels = labels
     self.ports = ports
     self.families = families
   }

@@ -3,26 +3,15 @@ import SimKernel
 /// Times and limits of spreading rumours (memberlist config.go, DefaultWANConfig; util.go).
 public struct GossipRule: Hashable, Sendable {
   /// From one round of sending to the next.
-  public var interval: SimDuration
+  public var interval: SimDuration = .milliseconds(500)
   /// Peers a round sends to, drawn without repetition.
-  public var fanOut: Int
+  public var fanOut: Int = 4
   /// A rumour dies at an agent after this times ceil(log10(n + 1)) sends.
-  public var retransmitMultiplier: Int
+  public var retransmitMultiplier: Int = 4
   /// Rumours in one message together have at most this many bytes.
-  public var packetBytes: Int
+  public var packetBytes: Int = 1_400
   /// From one full exchange to the next, in groups of up to 32.
-  public var exchangePeriod: SimDuration
-
-  public init(
-    interval: SimDuration = .milliseconds(500), fanOut: Int = 4, retransmitMultiplier: Int = 4,
-    packetBytes: Int = 1_400, exchangePeriod: SimDuration = .seconds(60)
-  ) {
-    self.interval = interval
-    self.fanOut = fanOut
-    self.retransmitMultiplier = retransmitMultiplier
-    self.packetBytes = packetBytes
-    self.exchangePeriod = exchangePeriod
-  }
+  public var exchangePeriod: SimDuration = .seconds(60)
 
   /// WAN: 4 peers each 500 ms, full exchange each 60 s.
   public static let wan = GossipRule()

@@ -25,11 +25,6 @@ public struct ReplicaDivision: Hashable, Sendable {
   public var unplaced: Int
   public var total: Int { counts.reduce(unplaced, +) }
 
-  /// Everyone gets all of them.
-  public static func duplicated(_ replicas: Int, over count: Int) -> [Int] {
-    Array(repeating: replicas, count: count)
-  }
-
   /// By weight, after Webster: the next replica goes to the largest weight / (2 held + 1); ties to
   /// the one that holds fewer, then to the first name, or the last if it `prefersLast`. Leasts are
   /// filled first. O(replicas x log candidates).

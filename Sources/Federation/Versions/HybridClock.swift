@@ -5,12 +5,7 @@ public struct HybridTime: Hashable, Comparable, Sendable {
   /// Nanoseconds of a cluster's own, possibly skewed, clock; the largest seen so far.
   public var nanoseconds: Int64
   /// Tells apart what happened at one `nanoseconds`.
-  public var counter: UInt32
-
-  public init(nanoseconds: Int64, counter: UInt32 = 0) {
-    self.nanoseconds = nanoseconds
-    self.counter = counter
-  }
+  public var counter: UInt32 = 0
 
   /// Before every reading.
   public static let zero = HybridTime(nanoseconds: 0)

@@ -12,11 +12,6 @@ public struct VersionVector: Hashable, Sendable {
 
   public init() {}
 
-  /// The vector with these counts; zero means none. The last of several for one cluster stands.
-  public init(_ counts: [(cluster: ClusterID, count: UInt32)]) {
-    for (cluster, count) in counts { self[cluster] = count }
-  }
-
   /// Writes seen of `cluster`. O(log entries).
   public subscript(cluster: ClusterID) -> UInt32 {
     get {

@@ -41,7 +41,7 @@ public struct PeerMirror: Sendable {
   var cursorModRevision = Revision(0)
 
   // The stream.
-  var patience: DoublingWait
+  var patience: DoublingBackoff
   /// The instant at which the request under way, or a ping, is sent again.
   var resendAt = SimTime.distantFuture
   /// The wait until the first ping, as if its streams had been open for long; nil once it is used.
@@ -88,7 +88,7 @@ public struct PeerMirror: Sendable {
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
     reflector = Reflector(settings.reflectorPolicy, draws: draws)
-    patience = DoublingWait(settings.retransmit)
+    patience = DoublingBackoff(settings.retransmit)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
 

@@ -11,7 +11,7 @@ struct SendWindow: Sendable {
   let limit: Int
   private var frames: ContiguousArray<EventFrame> = []
   private var head = 0
-  private var wait: DoublingWait
+  private var wait: DoublingBackoff
   private var gapReports = 0
   private var isRecovering = false
   /// The instant at which the first frame is sent again; never while nothing is under way.
@@ -19,7 +19,7 @@ struct SendWindow: Sendable {
 
   init(limit: Int, retransmit: ClosedRange<SimDuration>) {
     self.limit = limit
-    wait = DoublingWait(retransmit)
+    wait = DoublingBackoff(retransmit)
   }
 
   var isFull: Bool { frames.count - head >= limit }

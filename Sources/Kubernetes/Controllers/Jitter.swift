@@ -15,7 +15,7 @@ extension Draws {
 }
 
 /// An exponential backoff that doubles from the lower bound of a range to its upper bound.
-public struct DoublingWait: Sendable {
+public struct DoublingBackoff: Sendable {
   private let range: ClosedRange<SimDuration>
   private var current: SimDuration
 

@@ -17,13 +17,6 @@ public struct TokenBucket: Hashable, Sendable {
     self.burst = burst
   }
 
-  /// Creates a full bucket that gains `rate` tokens per second. The interval is rounded up to whole
-  /// nanoseconds.
-  public init(perSecond rate: Int64, burst: Int64) {
-    self.init(
-      interval: SimDuration(nanoseconds: (1_000_000_000 + rate - 1) / rate), burst: burst)
-  }
-
   /// Reserves the next token and returns when it is available, which is never before `now`.
   public mutating func reserve(at now: SimTime) -> SimTime {
     let allowed = max(now, fullAt - interval * (burst - 1))

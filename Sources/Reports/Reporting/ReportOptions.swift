@@ -12,45 +12,29 @@ public struct ReportOptions: Hashable, Sendable {
   }
 
   /// The number of columns of the widest line. Reports limit it to the range 40 to 200.
-  public var width: Int
+  public var width: Int = 80
   /// The rows of the terminal; nil for a pipe or a file.
   public var height: Int?
-  public var charset: Charset
+  public var charset: Charset = .ascii
   /// Whether SGR codes are written; without, no escape byte is.
-  public var color: Bool
+  public var color: Bool = false
   /// False on terminals with 16 colours.
-  public var has256Colors: Bool
-  public var theme: Theme
-  public var timeUnit: TimeUnit
+  public var has256Colors: Bool = true
+  public var theme: Theme = .dark
+  public var timeUnit: TimeUnit = .auto
   /// Every chart as a table, nothing drawn.
-  public var accessible: Bool
+  public var accessible: Bool = false
   /// The charts to draw, in order; nil for the report's own choice.
   public var charts: [ChartKind]?
   /// Splits the rows of tables by this label.
   public var by: LabelName?
   /// Changes smaller than so many per cent count as none.
-  public var noisePercent: Int
+  public var noisePercent: Int = 0
   /// Rows to show; nil for those that have something to say.
   public var metrics: [Metric]?
   /// The price of 10^9 bytes between regions, in millionths of a dollar; nil to leave costs out.
   public var pricePerGigabyte: Int64?
 
-  public init(
-    width: Int = 80, charset: Charset = .ascii, color: Bool = false, has256Colors: Bool = true,
-    theme: Theme = .dark, timeUnit: TimeUnit = .auto, accessible: Bool = false,
-    charts: [ChartKind]? = nil, by: LabelName? = nil, noisePercent: Int = 0,
-    metrics: [Metric]? = nil
-  ) {
-    self.width = width
-    self.charset = charset
-    self.color = color
-    self.has256Colors = has256Colors
-    self.theme = theme
-    self.timeUnit = timeUnit
-    self.accessible = accessible
-    self.charts = charts
-    self.by = by
-    self.noisePercent = noisePercent
-    self.metrics = metrics
-  }
+  /// Plain ASCII text of 80 columns, with the charts and rows that the report chooses.
+  public static let plain: ReportOptions = ReportOptions()
 }

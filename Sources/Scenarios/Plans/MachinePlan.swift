@@ -7,49 +7,58 @@ import SimKernel
 /// of one stream keep their order. Presets say what their numbers were fitted to.
 public struct MachinePlan: Hashable, Sendable {
   /// Processor time of one client request.
-  public var request: SimDuration
+  public var request: SimDuration = .zero
   /// Processor time of one peer message, its sending and the bookkeeping around it included.
-  public var message: SimDuration
+  public var message: SimDuration = .zero
   /// Median time of a hop between client and member in gRPC and the network stack.
-  public var clientHop: SimDuration
+  public var clientHop: SimDuration = .zero
   /// Median time of a hop between members: transport, network stack, hand-over to the Raft loop.
-  public var peerHop: SimDuration
+  public var peerHop: SimDuration = .zero
   /// Multipliers of both hops, parts per million, 1,000,000 at the median.
-  public var hopSpread: DistributionPlan
+  public var hopSpread: DistributionPlan = MachinePlan.steady
   /// Time to write a batch to the WAL file, before its fsync.
-  public var walWrite: SimDuration
+  public var walWrite: SimDuration = .zero
   /// The time that a processor needs to wake when it was idle for `idleAfter` or longer: a core
   /// sleeps, a virtual one is halted and must be scheduled again.
-  public var wakeUp: SimDuration
-  public var idleAfter: SimDuration
+  public var wakeUp: SimDuration = .zero
+  public var idleAfter: SimDuration = .zero
   /// The time for which a commit of the backend keeps writes from being applied; it happens every
   /// 100 ms or 10,000 writes, whichever comes first (etcd --backend-batch-interval,
   /// --backend-batch-limit).
-  public var backendCommit: SimDuration
+  public var backendCommit: SimDuration = .zero
   /// Time that applying one entry takes, beside the processor (etcd applies in its own thread).
-  public var apply: SimDuration
+  public var apply: SimDuration = .zero
   /// Time that a member needs for a megabyte of values in a request or an answer, and in a message
   /// of a peer: to receive, decode, copy and encode it. The first 4 kB are in the times above.
   public var requestMegabyte: SimDuration = .milliseconds(8)
   public var messageMegabyte: SimDuration = .milliseconds(2)
 
-  public init(
-    request: SimDuration = .zero, message: SimDuration = .zero, clientHop: SimDuration = .zero,
-    peerHop: SimDuration = .zero, hopSpread: DistributionPlan = MachinePlan.steady,
-    walWrite: SimDuration = .zero, wakeUp: SimDuration = .zero, idleAfter: SimDuration = .zero,
-    backendCommit: SimDuration = .zero, apply: SimDuration = .zero
-  ) {
-    self.request = request
-    self.message = message
-    self.clientHop = clientHop
-    self.peerHop = peerHop
-    self.hopSpread = hopSpread
-    self.walWrite = walWrite
-    self.wakeUp = wakeUp
-    self.idleAfter = idleAfter
-    self.backendCommit = backendCommit
-    self.apply = apply
-  }
+  /// A machine on which processing takes no time.
+  public static let instant = MachinePlan()
+  /// An assumption, for presets that nobody calibrated.
+  public static let assumed = MachinePlan(request: .microseconds(30), message: .microseconds(15))
+
+  /// Fitted with `fedsim calibrate` to a real etcd 3.5.1 whose members shared two virtual cores.
+  public static let small = MachinePlan(
+    request: .microseconds(65), message: .microseconds(58), clientHop: .microseconds(90),
+    peerHop: .microseconds(115), hopSpread: skewed, walWrite: .microseconds(100),
+    wakeUp: .microseconds(310), idleAfter: .microseconds(2_100), backendCommit: .milliseconds(1))
+
+  /// After published benchmarks on 8 virtual cores (etcd-io/etcd#7156; etcd.io, performance;
+  /// gardener/etcd-druid etcd-network-latency; etcd-io/etcd#12232).
+  public static let cloud = MachinePlan(
+    request: .microseconds(18), message: .microseconds(2), clientHop: .microseconds(50),
+    peerHop: .microseconds(120), hopSpread: skewed, walWrite: .microseconds(30),
+    backendCommit: .milliseconds(2))
+
+  /// Most hops near the median, few much longer.
+  public static let skewed = DistributionPlan(
+    name: "skewed",
+    points: [
+      .init(0, 500_000), .init(100_000, 700_000), .init(500_000, 1_000_000),
+      .init(750_000, 1_900_000), .init(900_000, 4_400_000), .init(970_000, 6_500_000),
+      .init(990_000, 7_000_000), .init(998_000, 14_000_000), .init(1_000_000, 30_000_000),
+    ])
 
   /// Every hop takes its median.
   public static let steady = DistributionPlan(

@@ -10,7 +10,8 @@ final class ControlTests: XCTestCase {
   func testABucketNeverLetsThroughMoreThanRateTimesTimePlusBurst() {
     forEverySeed(count: 100) { draws in
       let (rate, burst) = (Int64(draws.int(in: 1...50)), Int64(draws.int(in: 1...10)))
-      var bucket = TokenBucket(perSecond: rate, burst: burst)
+      var bucket = TokenBucket(
+ interval: RateLimit(perSecond: Int(rate)).interval, burst: burst)
       var (now, calls) = (SimTime.zero, [SimTime]())
       for _ in 0..<120 {
         now = now + .milliseconds(Int64(draws.below(60)))
@@ -36,7 +37,7 @@ final class ControlTests: XCTestCase {
   }
 
   func testABucketThatRestedHoldsItsBurstAndBackoffItsLongest() {
-    var bucket = TokenBucket(perSecond: 10, burst: 3)
+    var bucket = TokenBucket(interval: .milliseconds(100), burst: 3)
     let times = (0..<5).map { _ in bucket.reserve(at: SimTime.zero + .seconds(9)) - SimTime.zero }
     XCTAssertEqual(
       times, [9_000, 9_000, 9_000, 9_100, 9_200].map { SimDuration.milliseconds($0) })

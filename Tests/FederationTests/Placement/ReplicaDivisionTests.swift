@@ -36,7 +36,6 @@ final class ReplicaDivisionTests: XCTestCase {
     let division = ReplicaDivision.aggregated(9, rooms: [3, 8, 8, 1])
     XCTAssertEqual(division.counts, [0, 8, 1, 0])
     XCTAssertEqual(ReplicaDivision.aggregated(30, rooms: [3, 8]).unplaced, 19)
-    XCTAssertEqual(ReplicaDivision.duplicated(2, over: 3), [2, 2, 2])
   }
 
   /// One replica at a time, looking at all clusters each time.

@@ -61,7 +61,7 @@ final class HybridClockTests: XCTestCase {
     forEverySeed(count: 300) { draws in
       func vector() -> [UInt32] { (0..<4).map { _ in UInt32(draws.below(3)) } }
       func sparse(_ dense: [UInt32]) -> VersionVector {
-        VersionVector(dense.indices.map { (ClusterID($0), dense[$0]) })
+        dense.indices.reduce(into: VersionVector()) { $0[ClusterID($1)] = dense[$1] }
       }
       let (a, b) = (vector(), vector())
       let covers = zip(a, b).allSatisfy { $0 >= $1 }

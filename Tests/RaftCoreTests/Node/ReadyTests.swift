@@ -1,4 +1,4 @@
-import RaftCore
+@testable import RaftCore
 import RaftText
 import XCTest
 

@@ -30,7 +30,7 @@ struct RegionalCluster {
         MemberPlan(name: "m\($0)", region: $0, zone: 0, isLearner: false, disk: fsync)
       }, preferredLeaderRegion: leader, heartbeat: .milliseconds(100), electionTicks: 10,
       preVote: true, checkQuorum: true, snapshotEvery: 100_000, snapshotKeep: 5_000,
-      compactEvery: nil, machine: MachinePlan(), requestTimeout: .seconds(7), preset: "")
+      compactEvery: nil, machine: MachinePlan.instant, requestTimeout: .seconds(7), preset: "")
     return Plan(
       name: "published", title: "", question: "", duration: duration, warmup: .zero, seed: 1,
       regions: regions.map { RegionPlan(name: "r\($0)", interZone: .zero, intraZone: .zero) },

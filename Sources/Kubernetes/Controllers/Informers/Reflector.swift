@@ -14,8 +14,10 @@ public struct Reflector: Sendable {
     public var backoffResetsAfter: SimDuration?
     /// The time without a message after which a stream has timed out.
     public var idleTimeout: SimDuration
-    /// Whether every failure of a stream, or at least a timeout, causes a new list.
-    public var relistsAfterFailure = false, relistsAfterTimeout = false
+    /// Whether the client lists again, instead of resuming its watch, after any stream failure.
+    public var relistsAfterFailure: Bool = false
+    /// Whether the client lists again after a stream has timed out.
+    public var relistsAfterTimeout: Bool = false
     /// With `relistsAfterTimeout`, the range of the random time for which the server must be
     /// unresponsive before a list is needed; nil if the timeout alone is enough.
     public var relistDelay: ClosedRange<SimDuration>?
@@ -49,7 +51,7 @@ public struct Reflector: Sendable {
   /// The random stream for jitter.
   public private(set) var draws: Draws
   private let policy: Policy
-  private var backoff: DoublingWait
+  private var backoff: DoublingBackoff
   private var lastBackoffEnd = SimTime.zero
   /// The time from which a list is needed if the server stays unresponsive.
   private var relistAt = SimTime.distantFuture
@@ -57,7 +59,7 @@ public struct Reflector: Sendable {
 
   /// Creates a stopped reflector.
   public init(_ policy: Policy, draws: Draws) {
-    (self.policy, self.draws, backoff) = (policy, draws, DoublingWait(policy.backoff))
+    (self.policy, self.draws, backoff) = (policy, draws, DoublingBackoff(policy.backoff))
   }
 
   /// Whether a stream is open on which the server is expected to send messages.

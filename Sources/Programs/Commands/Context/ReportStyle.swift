@@ -8,12 +8,12 @@ extension CommandContext {
     let color = TerminalColor.decide(
       isFile && options.color == .auto ? .never : options.color, theme: options.theme,
       for: stream, in: surroundings)
-    var report = ReportOptions(
-      width: width(isFile: isFile),
-      charset: ReportOptions.Charset.decide(options.charset, for: stream, in: surroundings),
-      color: color != .none, has256Colors: color != .sixteen,
-      theme: options.theme, timeUnit: options.timeUnit,
-      accessible: options.isAccessible)
+    var report = ReportOptions.plain
+    report.charset = ReportOptions.Charset.decide(options.charset, for: stream, in: surroundings)
+    (report.color, report.has256Colors) = (color != .none, color != .sixteen)
+    (report.theme, report.timeUnit) = (options.theme, options.timeUnit)
+    report.accessible = options.isAccessible
+    report.width = width(isFile: isFile)
     report.height = stream.rows
     return report
   }

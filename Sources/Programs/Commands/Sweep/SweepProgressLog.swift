@@ -33,7 +33,7 @@ final class SweepProgressLog: Sendable {
     let report = SweepReport(
       paths: sweep.variations.map(\.path),
       points: [SweepPoint(values: variant.values, outcome: outcome)], rule: variant.rule)
-    var options = ReportOptions()
+    var options = ReportOptions.plain
     options.metrics = sweep.metrics
     let line = report.progressLine(options)
     if !line.isEmpty { state.withLock { $0.lines += line + "\n" } }

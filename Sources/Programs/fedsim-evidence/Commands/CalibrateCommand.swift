@@ -30,7 +30,7 @@ struct CalibrateCommand: Subcommand {
     guard parts.count == 2, names.contains(parts[0]) else {
       throw BadValue(parts.first ?? "", noneOf: names)
     }
-    guard MachinePlan().setting(parts[0], to: parts[1]) != nil else {
+    guard MachinePlan.instant.setting(parts[0], to: parts[1]) != nil else {
       throw BadValue("The time needs a unit, as in 40us, and must be at most 1s.")
     }
     return (parts[0], parts[1])
@@ -109,7 +109,7 @@ struct CalibrateCommand: Subcommand {
     trialCount = try parsed.last(Self.trials) ?? 1_000
     seed = try parsed.last(Self.seed) ?? 1
     let preset = MachinePlan.preset(try parsed.last(Self.preset) ?? "etcd-3.5-small")
-    machine = try parsed.all(Self.set).reduce(preset ?? MachinePlan()) {
+    machine = try parsed.all(Self.set).reduce(preset ?? MachinePlan.instant) {
       $0.setting($1.name, to: $1.time) ?? $0
     }
     isFitting = parsed.isOn(Self.fit)

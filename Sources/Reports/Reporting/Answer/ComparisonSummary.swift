@@ -143,7 +143,7 @@ struct ComparisonSummary {
     let found = times.indices.compactMap { index in
       times[index].map { "\(PlainNumber.duration($0)) in \(letter(index))" }
     }
-    let others = times.letters { $0 == nil }
+    let others = times.scenarioLetters { $0 == nil }
     guard !found.isEmpty else { return nil }
     return "The hub detects a lost cluster after \(found.listed)"
       + (others.isEmpty ? "." : "; it is not detected in \(others.listed).")

@@ -97,7 +97,7 @@ struct FailoverComparison {
 
   /// Returns the failed calls of all scenarios: "139 calls fail in B and C, and none in A".
   private func failedCallsClause(_ counts: [String?]) -> String {
-    let spared = counts.letters { $0 == "none" }
+    let spared = counts.scenarioLetters { $0 == "none" }
     let others = counts.map { $0 == "none" ? nil : $0 }
     guard others.contains(where: { $0 != nil }) else { return "no call fails in \(spared.listed)" }
     let words = others.listedByScenario.split(separator: " ", maxSplits: 1)
@@ -113,12 +113,12 @@ struct FailoverComparison {
     let times = memberFaults.map { $0.failoverTime.map(PlainNumber.duration) }
     guard times.contains(where: { $0 != nil }) else { return start + "; no workload fails over." }
     return start + "; workloads fail over after \(times.listedByScenario)"
-      + (times.contains(nil) ? ", and never in \(times.letters { $0 == nil }.listed)." : ".")
+      + (times.contains(nil) ? ", and never in \(times.scenarioLetters { $0 == nil }.listed)." : ".")
   }
 
   /// The end of the sentence about the hub, which names the scenarios that evict healthy clusters.
   private var evictionClause: String {
-    let letters = hubFaults.letters { $0.count(FailoverStage.evicted) > 0 }
+    let letters = hubFaults.scenarioLetters { $0.count(FailoverStage.evicted) > 0 }
     return letters.isEmpty ? "." : "; in \(letters.listed) the hub evicts healthy member clusters."
   }
 }

@@ -13,16 +13,16 @@ struct RegionalImpact {
   }
 
   /// Returns the nanoseconds from the fault until `stage`; nil if it was never reached.
-  func time(until stage: FailoverStage) -> Int64? { medianOverRuns(stage.rawValue, .p50) }
+  func time(until stage: FailoverStage) -> Int64? { medianImpactStatistic(stage.rawValue, .p50) }
   /// Returns the shortest duration of `harm` in nanoseconds; nil if it never occurred.
-  func shortestDuration(of harm: FaultImpact) -> Int64? { medianOverRuns(harm.rawValue, .min) }
+  func shortestDuration(of harm: FaultImpact) -> Int64? { medianImpactStatistic(harm.rawValue, .min) }
   /// Returns the longest duration of `harm` in nanoseconds; nil if most runs do not have it.
   func longestDuration(of harm: FaultImpact) -> Int64? {
-    count(harm) > 0 ? medianOverRuns(harm.rawValue, .max) : nil
+    count(harm) > 0 ? medianImpactStatistic(harm.rawValue, .max) : nil
   }
   /// Returns how often a failover stage or a kind of harm occurred.
   func count(_ kind: some RawRepresentable<String>) -> Int64 {
-    medianOverRuns(kind.rawValue, .count) ?? 0
+    medianImpactStatistic(kind.rawValue, .count) ?? 0
   }
 
   /// The nanoseconds until another cluster has taken over; nil if none ever does.
@@ -33,7 +33,7 @@ struct RegionalImpact {
     regions.isEmpty ? nil : PlainNumber.countOrNone(count(FaultImpact.failedCall))
   }
 
-  private func medianOverRuns(_ kind: String, _ statistic: Statistic) -> Int64? {
+  private func medianImpactStatistic(_ kind: String, _ statistic: Statistic) -> Int64? {
     let values = outcome.runs.compactMap { run in
       regions.reduce(into: Histogram()) { all, region in
         let labels = Labels([.init(.region, region), .init(.kind, kind)])

@@ -46,7 +46,7 @@ struct ReportCaveats {
   /// Returns the first warning in `texts`, which has an entry for each scenario. It names the
   /// affected scenarios unless all are affected.
   private func combinedWarning(_ texts: [String?]) -> String? {
-    let letters = texts.letters { $0 != nil }
+    let letters = texts.scenarioLetters { $0 != nil }
     let scope = letters.count < facts.count ? " for \(letters.listed)" : ""
     return texts.compactMap(\.self).first.map { "Warning\(scope): \($0)" }
   }

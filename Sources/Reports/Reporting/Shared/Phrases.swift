@@ -39,7 +39,7 @@ extension [String] {
 extension [String?] {
   /// Each distinct text, with the letters of the scenarios that have it. Element i is scenario i.
   var groupedByText: [(text: String, letters: [String])] {
-    compactMap(\.self).distinct.map { text in (text, letters { $0 == text }) }
+    compactMap(\.self).distinct.map { text in (text, scenarioLetters { $0 == text }) }
   }
 
   /// An English list of each scenario's text: "3 s in A and B and 5 s in C".
@@ -48,7 +48,7 @@ extension [String?] {
 
 extension Array {
   /// Returns the letters of the scenarios whose element satisfies `condition`.
-  func letters(where condition: (Element) -> Bool) -> [String] {
+  func scenarioLetters(where condition: (Element) -> Bool) -> [String] {
     indices.filter { condition(self[$0]) }.map(letter)
   }
 

@@ -44,7 +44,7 @@ struct MatrixLayout {
     if declared != nil { lines.removeFirst() }
     guard let first = lines.first else { return nil }
     for separator in declared.map({ [$0] }) ?? CSVText.Line.separators {
-      let sample = MatrixSample(lines, separator: separator, names)
+      let sample = MatrixFilePreview(lines, separator: separator, names)
       for number in lines.indices {
         guard let form = sample.form(withHeaderAt: number) else { continue }
         self.init(separator, lines[number], form)
@@ -55,7 +55,7 @@ struct MatrixLayout {
     // No line is a header, so the first line with fields is diagnosed as one.
     let header = lines.first { $0.separatorCount > 0 } ?? first
     let separator = declared ?? header.separator
-    let sample = MatrixSample(
+    let sample = MatrixFilePreview(
       lines.filter { $0.number >= header.number }, separator: separator, names)
     self.init(separator, header, sample.formWithoutHeader)
   }
@@ -100,7 +100,7 @@ struct MatrixLayout {
     case .unclear: return []
     case .list(let list): columns = [list.from, list.to]
     case .table(let column):
-      let row = (try? header.fields(separatedBy: separator, atMost: MatrixSample.width)) ?? []
+      let row = (try? header.fields(separatedBy: separator, atMost: MatrixFilePreview.width)) ?? []
       names = fieldsWithNameFirst(row).dropFirst().map(\.text).filter { !$0.isEmpty }
       (columns, heads) = ([column], Set(names.map(spelling.key)))
     }

@@ -36,9 +36,6 @@ struct SourceText: Sendable {
       excerpt: excerpt(of: lineStart..<lineEnd, around: first..<last))
   }
 
-  /// The number of the line that holds `offset`, from 1. O(log lines).
-  func line(of offset: Int) -> Int { lineIndex(of: pulledInside(offset)) + 1 }
-
   /// The offset of a line and column, both from 1; the nearest there is when they lie outside.
   func offset(line: Int, column: Int) -> Int {
     let index = max(0, min(line, lineStarts.count) - 1)

@@ -27,7 +27,8 @@ struct KeyTable<Root: ScenarioSection>: Sendable {
   /// replaces a stored key of the same name.
   let derived: @Sendable (Root, ResolvedPlan) -> JSONNode
 
-  /// Creates a table. The parameters up to `refusals` are those of its `SchemaObject`.
+  /// Creates the table of an object that the JSON Schema calls `name` ("link") and messages call
+  /// `phrase` ("a link"). `refusals` maps keys that users often try to advice on what to write.
   init(
     _ name: String, _ phrase: String, plural: String? = nil, _ summary: String,
     refusals: [String: String] = [:], variants: [Variant] = [], _ keys: [ScenarioKey<Root>],

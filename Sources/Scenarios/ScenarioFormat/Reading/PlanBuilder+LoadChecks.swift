@@ -150,7 +150,7 @@ extension PlanBuilder {
   }
 
   /// Warns if a load writes Secrets that no sharing rule allows to be replicated.
-  mutating func warnOfUnsharedSecrets(_ load: LoadPlan, _ view: ObjectView) {
+  mutating func warnIfSecretsAreNotReplicated(_ load: LoadPlan, _ view: ObjectView) {
     guard let federation, load.resource == .secret, load.mix.contains(where: \.operation.isWrite),
       !federation.shares.contains(where: {
         ($0.resource ?? .secret) == .secret && ($0.namespace ?? load.namespace) == load.namespace

@@ -26,7 +26,7 @@ extension PlanBuilder {
         }
         loads.append(load)
       }
-      if !regions.isEmpty { warnOfUnsharedSecrets(load, view) }
+      if !regions.isEmpty { warnIfSecretsAreNotReplicated(load, view) }
     }
   }
 

@@ -69,7 +69,9 @@ extension ClientContext {
       guard operations[id].requestsLeft > 0 else { return true }
       operations[id].requestsLeft -= 1
     }
-    send(id, to: member)
+    // The client has no connection to the member of another cluster that a request was forwarded
+    // to.
+    send(id, to: operations[id].forwarder ?? member)
     return false
   }
 

@@ -20,7 +20,7 @@ protocol ClientKind: Sendable {
 
   /// Starts the `count` clients of a closed-loop load that uses this kind. Returns true if the kind
   /// begins their operations itself, and false to leave that to the load's arrivals and mix.
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
 
   mutating func handle(_ event: Event, _ context: inout ClientContext)
 
@@ -80,7 +80,7 @@ extension ClientKind {
     handle(event, &context)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
   { false }
 
   mutating func intercept(

@@ -40,7 +40,7 @@ struct SimulatedSystem {
       if case .closed(let count, _) = plan.arrivals,
         let kind = kinds.firstIndex(where: { type(of: $0).isUsed(by: plan) })
       {
-        context.loads[load].isDrivenByKind = kinds[kind].startClients(
+        context.loads[load].isDrivenByKind = kinds[kind].claimClients(
           of: load, count: count, &context)
       }
       if !context.loads[load].isDrivenByKind { context.scheduleFirstOperations(of: load) }

@@ -70,7 +70,7 @@ struct Simulation {
   /// Ends the run and returns its result. An incomplete run ends at its last event.
   mutating func result(isComplete: Bool) -> SeedResult {
     let end = isComplete ? system.engine.end : system.engine.now
-    operators.finish(&system.engine)
+    operators.countUnfinishedStepsAsFailed(&system.engine)
     system.finish(at: end)
     finishEvent()
     return observers.result(of: system.context, at: end, isComplete: isComplete)

@@ -6,6 +6,7 @@ struct AppliedMutations: Sequence, IteratorProtocol {
   private let data: [UInt8]
   private var offset = Member.mutationOffset
 
+  init(data: [UInt8]) { self.data = data }
   init(_ entry: MemberOutput.AppliedEntry) { data = entry.changed ? entry.data : [] }
 
   mutating func next() -> Mutation? {

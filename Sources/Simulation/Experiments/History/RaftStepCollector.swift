@@ -58,12 +58,7 @@ extension GroupStep {
     if request.type == .readIndex { return "read" }
     if request.entries.first?.kind.isConfChange == true { return "change-members" }
     guard let data = request.entries.first?.data else { return "" }
-    var words: [String] = []
-    var offset = Member.mutationOffset
-    while let mutation = CommandCoding.mutation(in: data, at: offset) {
-      words.append(mutationLabel(of: mutation))
-      offset += CommandCoding.stride
-    }
+    let words = AppliedMutations(data: data).map(mutationLabel)
     if data.count == Member.mutationOffset { return "publish" }
     return words.isEmpty ? "command" : words.joined(separator: "+")
   }

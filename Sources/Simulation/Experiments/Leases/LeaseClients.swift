@@ -77,7 +77,7 @@ struct LeaseClients: ClientKind {
     lessors = Lessors(memberCount: context.engine.members.count)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
   {
     var draws = Draws(seed: context.engine.seed, .think, context.loads[load].salt, 1)
     for number in 0..<count {

@@ -16,11 +16,11 @@ struct Attributor {
   private let loads: IndexedTable<LoadIndex, Load>
   private let clients: ClientMetrics
   private let clusters: ClusterMetrics
-  private let watchRoutes: [(key: WatchRoute, value: Int64)]
+  private let watchRoutes: [(key: WriteToWatcherPath, value: Int64)]
 
   init(
     _ context: ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
-    watchRoutes: [WatchRoute: Int64]
+    watchRoutes: [WriteToWatcherPath: Int64]
   ) {
     (plan, groups, runtimes) = (context.engine.plan, context.engine.groups, context.engine.runtimes)
     (loads, self.clients, self.clusters) = (context.loads, clients, clusters)
@@ -44,7 +44,7 @@ struct Attributor {
   private func attribution(
     of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?
   ) -> Attribution? {
-    var sum = ClientMetrics.Breakdown()
+    var sum = ClientMetrics.LatencyBreakdown()
     for phase in phase.map({ [$0] }) ?? RunPhase.allCases {
       for part in own.map({ clients.loads[$0].phases[phase.index].breakdowns[operation.index] }) {
         sum.parts.merge(part.parts)
@@ -123,7 +123,7 @@ struct Attributor {
   /// Returns the lowest possible delay of a watch event. Its client round trip is the writer's way
   /// to its member plus the event's way to the watcher, and its leader round trip is the way from
   /// the writer's member through the leader to the watcher's member.
-  private func lowerBound(of route: WatchRoute) -> Attribution.Floor {
+  private func lowerBound(of route: WriteToWatcherPath) -> Attribution.Floor {
     let quorum = quorumPath(from: route.leader, needsDisk: true)
     let toMember = plan.delay(
       from: loads[route.writer].station, to: runtimes[route.writeMember].station)

@@ -22,7 +22,7 @@ struct ClientMetrics: Sendable {
   }
 
   /// The latency parts of some operations, and how often each member led or completed the quorum.
-  struct Breakdown: Sendable {
+  struct LatencyBreakdown: Sendable {
     var parts: PartHistogram = PartHistogram()
     var deciders: [MemberID: Int64] = [:]
     var leaders: [MemberID: Int64] = [:]
@@ -34,7 +34,7 @@ struct ClientMetrics: Sendable {
     /// The latencies of successful operations, by index in `latencyMetrics`.
     var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
     /// The breakdowns by index in `Attribution.Operation.allCases`.
-    var breakdowns: [Breakdown] = Attribution.Operation.allCases.map { _ in Breakdown() }
+    var breakdowns: [LatencyBreakdown] = Attribution.Operation.allCases.map { _ in LatencyBreakdown() }
   }
 
   /// The measurements of one load.
@@ -243,7 +243,7 @@ struct ClientMetrics: Sendable {
   }
 }
 
-extension ClientMetrics.Breakdown {
+extension ClientMetrics.LatencyBreakdown {
   fileprivate mutating func record(
     latencyParts parts: [Int64], total latency: SimDuration, leader: MemberID,
     quorumCompletedBy decider: MemberID

@@ -74,7 +74,7 @@ struct PhaseTracker: Sendable {
     history = Array(repeating: empty, count: Int(Self.historyLength))
   }
 
-  /// Records that an operation is due, and returns its phase unless a fault begins before it ends.
+  /// Records that an operation is due, and returns the current phase of the run.
   mutating func recordOffer(of load: LoadIndex, at now: SimTime) -> RunPhase {
     guard current == .fault, let firstCandidate else { return current }
     let second = now.nanoseconds / 1_000_000_000

@@ -90,8 +90,7 @@ struct Operators: Sendable {
     }
   }
 
-  /// Counts the steps that have not ended as failed.
-  func finish(_ engine: inout Engine) {
+  func countUnfinishedStepsAsFailed(_ engine: inout Engine) {
     for step in steps where step.phase != .ended {
       engine.emit(.count(.stepsFailed, plan.labels(of: step.plan), 1))
     }

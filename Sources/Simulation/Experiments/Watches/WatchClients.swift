@@ -52,7 +52,7 @@ struct WatchClients: ClientKind {
     servers = IndexedTable(repeating: WatchServerState(), count: context.engine.members.count)
   }
 
-  mutating func startClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
+  mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
   {
     var draws = Draws(seed: context.engine.seed, .think, context.loads[load].salt, 2)
     for number in 0..<count {

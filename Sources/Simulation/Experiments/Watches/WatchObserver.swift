@@ -27,7 +27,7 @@ enum WatchObservation: Sendable {
 }
 
 /// The loads and members that a change passed on its way from a writer to a watcher.
-struct WatchRoute: Hashable, Comparable, Sendable {
+struct WriteToWatcherPath: Hashable, Comparable, Sendable {
   var watcher: LoadIndex
   var writer: LoadIndex
   /// The member that served the write, the leader, and the member that served the watch.
@@ -35,7 +35,7 @@ struct WatchRoute: Hashable, Comparable, Sendable {
   var leader: MemberIndex
   var watchMember: MemberIndex
 
-  static func < (a: WatchRoute, b: WatchRoute) -> Bool {
+  static func < (a: WriteToWatcherPath, b: WriteToWatcherPath) -> Bool {
     (a.watcher, a.writer, a.writeMember, a.leader, a.watchMember)
       < (b.watcher, b.writer, b.writeMember, b.leader, b.watchMember)
   }
@@ -55,7 +55,7 @@ struct WatchObserver: Sendable {
   }
 
   /// The number of events that took each route.
-  private(set) var routes: [WatchRoute: Int64] = [:]
+  private(set) var routes: [WriteToWatcherPath: Int64] = [:]
   /// The watchers. The checker is nil until a watcher has started, and while it is lost.
   private var watchers: [(load: LoadIndex, range: KeyRange, tally: Int, checker: WatchChecker?)] =
     []
@@ -179,7 +179,7 @@ struct WatchObserver: Sendable {
       of: origin, applied: applied, sent: sent, server: engine.members[member].id, until: engine.now
     )
     clients.recordWatchEvent(of: load, parts, latency: engine.now - origin.intended, commit)
-    let route = WatchRoute(
+    let route = WriteToWatcherPath(
       watcher: load, writer: writer.load, writeMember: writer.member,
       leader: engine.groups[engine.cluster(of: member)].member(of: commit.leader),
       watchMember: member)

@@ -1,5 +1,5 @@
 /// The first lines of a matrix file, split at one separator, from which its layout is inferred.
-struct MatrixSample {
+struct MatrixFilePreview {
   /// The maximum number of fields read from a line. A wider header has too many regions anyway.
   static let width: Int = 2 * RoundTripMatrix.maximumRegions
 

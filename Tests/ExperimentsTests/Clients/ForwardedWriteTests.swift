@@ -1,0 +1,26 @@
+import Experiments
+import Plans
+import Results
+import ScenarioFormat
+import XCTest
+
+/// Operations of several requests, each of which the client's own cluster forwards to a hub.
+final class ForwardedWriteTests: XCTestCase {
+  func testEveryRequestOfAnOperationGoesThroughTheClientsOwnCluster() throws {
+    for operation in [#""operation": "update""#, #""operation": "put", "chain": 2"#] {
+      let text = """
+        { "duration": "10s", "regions": ["r0", "r1"],
+          "links": [{ "between": ["r0", "r1"], "rtt": "100ms", "jitter": "none" }],
+          "groups": [{ "name": "local", "perRegion": 1 }], "federation": { "strategy": "hubPull" },
+          "load": [{ "from": "r1", "arrivals": { "fixed": "1/s" }, \(operation) }] }
+        """
+      let read = ScenarioReader.read(bytes: Array(text.utf8), name: "forwarded")
+      let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
+      let outcome = plan.outcome(of: [try Experiment(plan: plan).run(seed: 1)])
+      XCTAssertEqual(outcome.value(.operationsFailed, .value).merged, 0, operation)
+      let metric: Metric = operation.contains("update") ? .updateLatency : .writeLatency
+      let median = try XCTUnwrap(outcome.value(metric, .p50).merged, operation)
+      XCTAssertEqual(Double(median), 210e6, accuracy: 10e6, "two round trips to the hub")
+    }
+  }
+}
