@@ -1,8 +1,9 @@
 import Calibration
-@testable import Plans
 import ScenarioFormat
 import SimKernel
 import XCTest
+
+@testable import Plans
 
 final class FitTests: XCTestCase {
   /// A sequential client beside its leader.

@@ -1,9 +1,9 @@
 import Foundation
-@testable import Reporting
 import Results
 import XCTest
 
 @testable import Commands
+@testable import Reporting
 
 final class CompareCommandTests: XCTestCase {
   private let calm = ["--set", "expect=[]"]

@@ -1,10 +1,11 @@
 import Experiments
 import Plans
-@testable import Reporting
 import Results
 import ScenarioFormat
 import TestSupport
 import XCTest
+
+@testable import Reporting
 
 /// The findings about a federation that a report includes by default.
 final class FederationAnswerTests: XCTestCase {

@@ -1,11 +1,11 @@
 import Controllers
 import Federation
 import JSON
-@testable import Plans
 import Results
 import SimKernel
 import XCTest
 
+@testable import Plans
 @testable import ScenarioFormat
 
 /// Checks that the resolved scenario and the digest cover every stored property of a plan.

@@ -92,9 +92,11 @@ final class SystemHabitTests: XCTestCase {
           at: .zero + .milliseconds(100 * tenth))
       }
       XCTAssertEqual(
-        clock.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(60)), .seconds(span))
+        clock.simulatedTimeNeeded(toAdvance: .seconds(15), until: .zero + .seconds(60)),
+        .seconds(span))
       XCTAssertEqual(
-        clock.elapsedTime(toAdvance: .seconds(15), until: .zero + .seconds(80)), .seconds(15))
+        clock.simulatedTimeNeeded(toAdvance: .seconds(15), until: .zero + .seconds(80)),
+        .seconds(15))
     }
   }
 

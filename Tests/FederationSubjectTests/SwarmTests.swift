@@ -1,8 +1,9 @@
 import ConsensusTesting
-import FederationSubject
 import HostileWorld
 import TestSupport
 import XCTest
+
+@testable import FederationSubject
 
 /// Clusters that exchange their objects, in hostile worlds.
 final class SwarmTests: XCTestCase {
@@ -12,7 +13,7 @@ final class SwarmTests: XCTestCase {
     let configuration = FederationCheck.configuration
     let runner = FederationCheck.runner(FederationOptions(strategy), configuration)
     return try seeds.map { seed in
-      let trial = FederationCheck.plainTrial(seed: seed)
+      let trial = FederationCheck.Source().plainTrial(seed: seed, FederationCheck.configuration)
       switch try runner.run(trial).verdict {
       case .pass, .unavailableByDesign: return nil
       case .violation(let finding): return "seed \(seed): \(finding.signature) \(finding.message)"
@@ -104,7 +105,7 @@ final class SwarmTests: XCTestCase {
     var (deletions, cursors, converged, withdrawn, agreed) = (0, 0, 0, 0, 0)
     let options = FederationOptions(.peerWatch)
     for seed: UInt64 in [1, 2, 3, 1_508_159_136_711_159] {
-      let trial = FederationCheck.plainTrial(seed: seed)
+      let trial = FederationCheck.Source().plainTrial(seed: seed, FederationCheck.configuration)
       var world = try World(
         FederatedCluster.self, trial, options: options,
         observer: BothObservers(

@@ -23,7 +23,7 @@ final class MirrorTimingTests: XCTestCase {
     XCTAssertEqual(deaths(harness), 0)
     harness.runTimers(until: .seconds(45))
     XCTAssertEqual(deaths(harness), 1)
-    XCTAssertFalse(harness.mirror.isWatching)
+    XCTAssertNotEqual(harness.mirror.reflector.phase, .watching)
 
     // Any message keeps a stream alive.
     harness = MirrorHarness()

@@ -28,7 +28,7 @@ final class PeerMirrorTests: XCTestCase {
       .open(
         .attempt(2), OpenRequest(start: .watch(after: Revision(9)), isNewConnection: false)))
     harness.receive(.opened(harness.stream, at: Revision(9)))
-    XCTAssertTrue(harness.mirror.isWatching)
+    XCTAssertEqual(harness.mirror.reflector.phase, .watching)
     XCTAssertEqual(
       harness.observed,
       [

@@ -1,5 +1,6 @@
-@testable import KeyValue
 import XCTest
+
+@testable import KeyValue
 
 /// Transactions with branches, in the cases where etcd's rules are easily taken for others.
 final class TxnTests: XCTestCase {

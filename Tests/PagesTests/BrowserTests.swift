@@ -1,7 +1,8 @@
 import Foundation
-@testable import Reporting
 import Results
 import XCTest
+
+@testable import Reporting
 
 /// Pages in a real browser: nothing goes wrong, nothing sticks out, and scrubbing shows the moment.
 final class BrowserTests: XCTestCase {

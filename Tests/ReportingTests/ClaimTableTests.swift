@@ -1,6 +1,7 @@
-@testable import Reporting
 import Results
 import XCTest
+
+@testable import Reporting
 
 /// A folder of scenarios that are held against published figures.
 final class ClaimTableTests: XCTestCase {

@@ -1,7 +1,8 @@
-@testable import Reporting
 import Results
 import Statistics
 import XCTest
+
+@testable import Reporting
 
 /// Rows and axes to the column as the specification of the terminal draws them.
 final class DrawnTests: XCTestCase {

@@ -1,8 +1,9 @@
-@testable import Reporting
 import Results
 import Statistics
 import TestSupport
 import XCTest
+
+@testable import Reporting
 
 /// Whatever an outcome holds, a report is text of the width asked for and controls no terminal.
 final class HostileTests: XCTestCase {

@@ -1,7 +1,8 @@
-@testable import Reporting
 import Results
 import Statistics
 import XCTest
+
+@testable import Reporting
 
 final class OutcomeValueTests: XCTestCase {
   func testARecordKeepsItsHistogramInAFewBytes() {

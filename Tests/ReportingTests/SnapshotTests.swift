@@ -1,6 +1,7 @@
-@testable import Reporting
 import Results
 import XCTest
+
+@testable import Reporting
 
 /// Whole reports against files in testdata/. `FEDSIM_UPDATE_GOLDEN=1` rewrites them; the difference
 /// is reviewed like code.

@@ -16,8 +16,8 @@ enum ObserverReportKey {
   static let stopped = -5
   /// The index of a peer to which a frame was not resent in time.
   static let overdue = -6
-  /// This key minus a cluster index: the time up to which all changes of that cluster are
-  /// replicated.
+  /// The key `reflects - i` holds the time up to which the reporting cluster has replicated all
+  /// changes of cluster `i`.
   static let reflects = -16
 }
 

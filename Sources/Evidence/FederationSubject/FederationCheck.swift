@@ -24,11 +24,6 @@ public enum FederationCheck {
 
   public static func trial(seed: UInt64) -> Trial { Source().trial(seed: seed, configuration) }
 
-  /// The trial of `seed` with the usual limits, a store that never says no, and no further crashes.
-  public static func plainTrial(seed: UInt64) -> Trial {
-    Source().plainTrial(seed: seed, configuration)
-  }
-
   public static func runner(
     _ options: FederationOptions, _ configuration: SimulationConfiguration = configuration
   ) -> TrialRunner {
@@ -39,7 +34,7 @@ public enum FederationCheck {
     }
   }
 
-  private struct Source: TrialSource {
+  struct Source: TrialSource {
     /// Of eight trials two are plain, one has light loss alone, and five are varied: one of them
     /// with all limits at their least, three with crashes within steps.
     func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
@@ -80,6 +75,7 @@ public enum FederationCheck {
       trial.faults = FaultPlan(faults)
     }
 
+    /// Returns the trial of `seed` without varied limits, store refusals or added crashes.
     func plainTrial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
       var trial = DefaultTrialSource().trial(seed: seed, configuration)
       trial.healing?.settling = FederationCheck.convergence

@@ -28,7 +28,7 @@ struct TrialVariation: Sendable {
     case lagMs
     /// Whether an agent starts with a current cache. Replayed changes could hide a crash's damage.
     case startsCurrent
-    /// One in this many messages is lost, but at most one per link within `lossPause`.
+    /// With the value n, one in n messages is lost, but at most one per link within `lossPause`.
     case lostMessages
     /// Every other write is a deletion, not one in five.
     case deletes

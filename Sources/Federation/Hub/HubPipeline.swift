@@ -334,12 +334,9 @@ struct BindingRecord: Hashable, Sendable {
   var template: Revision
   /// Whether members were chosen.
   var isScheduled: Bool
+}
 
-  init(template: Revision, isScheduled: Bool) {
-    self.template = template
-    self.isScheduled = isScheduled
-  }
-
+extension BindingRecord {
   init(identity: UInt64) {
     template = Revision(Int64(identity >> 1))
     isScheduled = identity & 1 == 1

@@ -92,9 +92,6 @@ public struct PeerMirror: Sendable {
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
 
-  /// Whether a watch runs, as far as the mirror knows.
-  public var isWatching: Bool { reflector.phase == .watching }
-
   /// Whether the origin said anything for as long as a stream may be silent. Between two streams it
   /// does not count as gone.
   func hears(at now: SimTime) -> Bool { now - reflector.lastContact <= settings.streamDeadAfter }

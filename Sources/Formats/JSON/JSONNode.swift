@@ -18,7 +18,7 @@ package enum JSONValue: Hashable, Sendable {
   case array([JSONNode])
   /// The members in source order, without duplicate keys.
   case object([JSONMember])
-  /// A placeholder for a malformed value whose syntax error was already reported.
+  /// Stands for a malformed value whose syntax error was already reported.
   case invalid
 }
 

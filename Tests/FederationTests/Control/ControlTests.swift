@@ -11,7 +11,7 @@ final class ControlTests: XCTestCase {
     forEverySeed(count: 100) { draws in
       let (rate, burst) = (Int64(draws.int(in: 1...50)), Int64(draws.int(in: 1...10)))
       var bucket = TokenBucket(
- interval: RateLimit(perSecond: Int(rate)).interval, burst: burst)
+        interval: RateLimit(perSecond: Int(rate)).interval, burst: burst)
       var (now, calls) = (SimTime.zero, [SimTime]())
       for _ in 0..<120 {
         now = now + .milliseconds(Int64(draws.below(60)))

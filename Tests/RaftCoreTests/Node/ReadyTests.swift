@@ -1,4 +1,4 @@
-@testable import RaftCore
+import RaftCore
 import RaftText
 import XCTest
 

@@ -29,7 +29,7 @@ extension RaftMutator {
     }
   }
 
-  /// Marks all peers as active if the mutant's quorum is, so that the next CheckQuorum passes.
+  /// Makes the next CheckQuorum pass if the active peers satisfy the mutant's faulty quorum rule.
   func fakeQuorumActivity(_ raft: inout Raft) {
     guard hasAny(.ofQuorums), raft.role == .leader else { return }
     let activity = RecentActivity(progress: raft.members.progress)

@@ -32,10 +32,14 @@ public enum Role: UInt8, Hashable, Sendable {
 @frozen
 public struct SoftState: Hashable, Sendable {
   /// The leader that this member follows, or itself; `none` if unknown.
-  public var lead: MemberID = .none
-  public var role: Role = .follower
+  public var lead: MemberID
+  public var role: Role
 
   @inlinable
+  public init(lead: MemberID = .none, role: Role = .follower) {
+    self.lead = lead
+    self.role = role
+  }
 }
 
 /// The answer to one linearizable read (thesis §6.4).

@@ -17,7 +17,7 @@ struct ObjectExplanation {
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let plan = try source.plan(overrides: overrides, in: context)
     let story: ObjectStory
-    do throws(Experiment.StoryProblem) {
+    do throws(Experiment.ObjectTraceError) {
       story = try Experiment(plan: plan).story(of: object, seed: seed)
     } catch {
       throw failure(error, plan)
@@ -27,7 +27,7 @@ struct ObjectExplanation {
     return .done
   }
 
-  private func failure(_ problem: Experiment.StoryProblem, _ plan: Plan) -> CommandFailure {
+  private func failure(_ problem: Experiment.ObjectTraceError, _ plan: Plan) -> CommandFailure {
     let all = plan.federation?.services ?? []
     let services = all.filter(\.hasStory).map { "'\($0.name)'" }.joined(separator: ", ")
     let isOther = all.contains { $0.name == object }

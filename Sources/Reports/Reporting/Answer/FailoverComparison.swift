@@ -113,7 +113,8 @@ struct FailoverComparison {
     let times = memberFaults.map { $0.failoverTime.map(PlainNumber.duration) }
     guard times.contains(where: { $0 != nil }) else { return start + "; no workload fails over." }
     return start + "; workloads fail over after \(times.listedByScenario)"
-      + (times.contains(nil) ? ", and never in \(times.scenarioLetters { $0 == nil }.listed)." : ".")
+      + (times.contains(nil)
+        ? ", and never in \(times.scenarioLetters { $0 == nil }.listed)." : ".")
   }
 
   /// The end of the sentence about the hub, which names the scenarios that evict healthy clusters.

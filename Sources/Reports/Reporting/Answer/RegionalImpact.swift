@@ -15,7 +15,9 @@ struct RegionalImpact {
   /// Returns the nanoseconds from the fault until `stage`; nil if it was never reached.
   func time(until stage: FailoverStage) -> Int64? { medianImpactStatistic(stage.rawValue, .p50) }
   /// Returns the shortest duration of `harm` in nanoseconds; nil if it never occurred.
-  func shortestDuration(of harm: FaultImpact) -> Int64? { medianImpactStatistic(harm.rawValue, .min) }
+  func shortestDuration(of harm: FaultImpact) -> Int64? {
+    medianImpactStatistic(harm.rawValue, .min)
+  }
   /// Returns the longest duration of `harm` in nanoseconds; nil if most runs do not have it.
   func longestDuration(of harm: FaultImpact) -> Int64? {
     count(harm) > 0 ? medianImpactStatistic(harm.rawValue, .max) : nil

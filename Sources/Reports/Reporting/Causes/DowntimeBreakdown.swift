@@ -115,8 +115,7 @@ extension DowntimeStage {
     case .noQuorum where settings["load.failover"] != nil:
       return RootCause(
         "the loss of quorum in the only cluster that these clients use", "load.failover")
-    case .noQuorum:
-      return RootCause("the loss of quorum: too few voters are left", "groups.members")
+    case .noQuorum: return RootCause("the loss of quorum: too few voters are left", "groups.members")
     case .startUp: return RootCause("a member opening its database", "load.keys.count")
     case .firstElection:
       return facts.hasClusterWithoutLeader

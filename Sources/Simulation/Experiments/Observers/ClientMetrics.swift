@@ -34,7 +34,9 @@ struct ClientMetrics: Sendable {
     /// The latencies of successful operations, by index in `latencyMetrics`.
     var latencies: [Histogram] = latencyMetrics.map { _ in Histogram() }
     /// The breakdowns by index in `Attribution.Operation.allCases`.
-    var breakdowns: [LatencyBreakdown] = Attribution.Operation.allCases.map { _ in LatencyBreakdown() }
+    var breakdowns: [LatencyBreakdown] = Attribution.Operation.allCases.map { _ in
+      LatencyBreakdown()
+    }
   }
 
   /// The measurements of one load.

@@ -6,7 +6,7 @@ import SimEngine
 
 extension Experiment {
   /// The reason why an object cannot be traced.
-  public enum StoryProblem: Error, Sendable {
+  public enum ObjectTraceError: Error, Sendable {
     /// Objects are traced only between the clusters of a federation.
     case noFederation
     /// No object has this name. Each region has `count` objects.
@@ -19,7 +19,7 @@ extension Experiment {
   /// highest staleness.
   public func story(
     of name: String?, seed: UInt64, control: RunControl = RunControl()
-  ) throws(StoryProblem) -> ObjectStory {
+  ) throws(ObjectTraceError) -> ObjectStory {
     guard let services = plan.federation?.services else { throw .noFederation }
     var search = try makeSimulation(tracing: nil, seed: seed)
     let keys = search.system.engine.keys
@@ -53,7 +53,8 @@ extension Experiment {
       entries: traced.observers.story?.entries ?? [])
   }
 
-  private func makeSimulation(tracing key: KeyID?, seed: UInt64) throws(StoryProblem) -> Simulation
+  private func makeSimulation(tracing key: KeyID?, seed: UInt64) throws(ObjectTraceError)
+    -> Simulation
   {
     do throws(ExperimentError) {
       var simulation = try Simulation(plan: plan, seed: seed)

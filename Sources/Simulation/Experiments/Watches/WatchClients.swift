@@ -30,7 +30,7 @@ struct WatchClients: ClientKind {
     }
 
     var kind: Kind
-    /// The index of the client, of the member for its loops, or the slot of the response.
+    /// The client, member or response slot that the event concerns, depending on `kind`.
     var index: Int32
     /// The number of the client's connection, or the member's incarnation, when it was scheduled.
     var generation: UInt32

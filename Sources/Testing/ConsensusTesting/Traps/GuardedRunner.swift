@@ -39,7 +39,7 @@ struct GuardedRunner {
     if let limit { attendance.isCalledOff = { clock.elapsed > limit } }
     let sequence = RunSequence(runner, attendance)
     func work() { sequence.run(seeds, draw) }
-    func keepWaiting() -> Bool {
+    func shouldWaitForWorker() -> Bool {
       if let limit { return clock.elapsed < limit + .milliseconds(500) }
       guard clock.elapsed >= .seconds(10) else { return true }
       let hint = TrapGuard.parked > 0 ? " (an earlier trap may hold a lock)" : ""
@@ -48,8 +48,10 @@ struct GuardedRunner {
     }
     if !catchesTraps {
       work()
-    } else if let trap = try TrapGuard.run(isQuiet: limit != nil, work, keepWaiting: keepWaiting) {
-      return sequence.runs + [try sequence.trappedRun(for: trap, tape ?? TraceBuffer())]
+    } else if let trap = try TrapGuard.run(
+      isQuiet: limit != nil, work, shouldWaitForWorker: shouldWaitForWorker)
+    {
+      return sequence.runs + [try sequence.resultAfterTrap(for: trap, tape ?? TraceBuffer())]
     }
     if let error = sequence.error { throw error }
     return sequence.runs
@@ -94,7 +96,7 @@ private final class RunSequence {
   }
 
   /// Returns the result of the run during which the thread trapped.
-  func trappedRun(for trap: Trap, _ tape: TraceBuffer) throws -> CheckedRun {
+  func resultAfterTrap(for trap: Trap, _ tape: TraceBuffer) throws -> CheckedRun {
     guard let trial else {
       throw InvalidTrial(problems: ["the trial source trapped on seed \(seed): \(trap.message)"]
       )

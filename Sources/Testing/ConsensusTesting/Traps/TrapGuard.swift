@@ -27,10 +27,10 @@ struct RunTimeout: Error {
     nonisolated(unsafe) private static let parkings = unsafe GuardedThreadJob.semaphore()
 
     /// Runs `work`, and returns its trap; nil if it finished. `isQuiet` hides its standard error.
-    /// `keepWaiting` is called every second, and returns false to abandon the work. Once `most`
-    /// threads are parked, `work` runs on the calling thread, where a trap ends the process.
+    /// `shouldWaitForWorker` is called every second, and returns false to abandon the work. Once
+    /// `most` threads are parked, `work` runs on the calling thread, where a trap ends the process.
     static func run(
-      isQuiet: Bool, most: Int = 600, _ work: @escaping () -> Void, keepWaiting: () -> Bool
+      isQuiet: Bool, most: Int = 600, _ work: @escaping () -> Void, shouldWaitForWorker: () -> Bool
     ) throws(RunTimeout) -> Trap? {
       installSignalHandlers()
       let job = unsafe GuardedThreadJob(work, log: isQuiet ? tmpfile() : nil)
@@ -39,7 +39,7 @@ struct RunTimeout: Error {
         return job.finishAndTakeTrap()
       }
       while !job.hasEnded(within: 1) {
-        if keepWaiting() { continue }
+        if shouldWaitForWorker() { continue }
         unsafe sem_post(parkings)
         throw RunTimeout(isStuck: true)
       }
@@ -279,7 +279,7 @@ struct RunTimeout: Error {
     static let parked = 0
 
     static func run(
-      isQuiet: Bool, _ work: @escaping () -> Void, keepWaiting: () -> Bool
+      isQuiet: Bool, _ work: @escaping () -> Void, shouldWaitForWorker: () -> Bool
     ) throws(RunTimeout) -> Trap? {
       work()
       return nil

@@ -175,7 +175,7 @@ struct FederationChecker: Sendable {
   /// Returns how long ago a change or fault must have been for all clusters to have converged:
   /// `unloadedConvergenceLimit`, plus the time in which a limit was saturated.
   func convergenceLimit(_ engine: Engine) -> SimDuration {
-    clock.elapsedTime(toAdvance: unloadedConvergenceLimit(engine), until: engine.now)
+    clock.simulatedTimeNeeded(toAdvance: unloadedConvergenceLimit(engine), until: engine.now)
   }
 
   /// Returns the longest time that convergence takes without a backlog: the sum of the polling

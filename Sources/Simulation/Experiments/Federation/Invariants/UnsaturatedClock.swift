@@ -66,7 +66,7 @@ struct UnsaturatedClock: Sendable {
   }
 
   /// Returns the simulated time before `now` in which this clock has advanced by `time`.
-  func elapsedTime(toAdvance time: SimDuration, until now: SimTime) -> SimDuration {
+  func simulatedTimeNeeded(toAdvance time: SimDuration, until now: SimTime) -> SimDuration {
     var elapsed = time
     for pause in pauses.reversed() {
       guard now - pause.to < elapsed else { break }
