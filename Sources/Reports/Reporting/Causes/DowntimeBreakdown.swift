@@ -115,7 +115,8 @@ extension DowntimeStage {
     case .noQuorum where settings["load.failover"] != nil:
       return RootCause(
         "the loss of quorum in the only cluster that these clients use", "load.failover")
-    case .noQuorum: return RootCause("the loss of quorum: too few voters are left", "groups.members")
+    case .noQuorum:
+      return RootCause("the loss of quorum: too few voters are left", "groups.members")
     case .startUp: return RootCause("a member opening its database", "load.keys.count")
     case .firstElection:
       return facts.hasClusterWithoutLeader
@@ -163,9 +164,8 @@ extension DowntimeStage {
           "a service without pods, which the hub has yet to move", "federation.evictAfter")
     case .deadEndpoints:
       let keys = ["endpointChoice", "staleEndpoints", "nameTTL", "streamDeadAfter"]
-      return RootCause(
-        "calls to dead endpoints that clients still know",
-        keys.map { "federation.\($0)" }.first { settings[$0] != nil })
+      let setting = keys.map { "federation.\($0)" }.first { settings[$0] != nil }
+      return RootCause("calls to dead endpoints that clients still know", setting)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
     case .clientPause:
       return RootCause(

@@ -39,7 +39,7 @@ struct ParsedQuantity {
   }
 
   /// Returns the indexes of the lowest of `cells` and of any within 10% or 1 ms of it. Returns none
-  /// if all are that close, or if a cell is not a number, an empty mark or a text in `worst`.
+  /// if all are that close, or if a cell is neither a number, nor "-" or similar, nor in `worst`.
   static func bestIndexes(of cells: [String], worst: [String] = ["overloaded", "most fail"])
     -> [Int]
   {
