@@ -74,6 +74,16 @@ final class PlanTests: XCTestCase {
     }
   }
 
+  func testAResultOfAnEarlierReleaseCanBeSavedAgainAndReopened() throws {
+    for release in ["a0fafcf", "0f295fa7"] {
+      for name in ["calm", "outage"] {
+        let path = "Tests/CommandLineTests/Releases/\(release)/saved/\(name).result.json"
+        let saved = ResultFile.encode(try ResultFile.decode(Array(Repository.text(of: path).utf8)))
+        XCTAssertEqual(ResultFile.encode(try ResultFile.decode(saved)), saved, path)
+      }
+    }
+  }
+
   func testTheDigestCoversWhatTheResolvedScenarioDoesNotShow() throws {
     func digest(_ federation: String, _ steps: String = "[]") throws -> String {
       let groups = #"[{ "name": "g", "perRegion": 3 }]"#
