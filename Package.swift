@@ -1,7 +1,8 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
-/// One list of settings for every target.
+/// The settings of every target. Packages with tools version 6.2 may use unsafe flags and still be
+/// dependencies.
 let settings: [SwiftSetting] = [
   .enableUpcomingFeature("ExistentialAny"),
   .enableUpcomingFeature("MemberImportVisibility"),
@@ -9,20 +10,19 @@ let settings: [SwiftSetting] = [
   .treatAllWarnings(as: .error),
 ]
 
-/// For what reads files and writes text, once a run: to optimise it takes most of the time of a
-/// first build, and gains none. Packages with tools version 6.2 may use such a flag and be depended
-/// upon.
+/// The settings of code that runs once per command, such as reading files and writing reports.
+/// Optimizing it would take most of the first build and gain nothing.
 let unoptimized = settings + [.unsafeFlags(["-Onone"], .when(configuration: .release))]
 
-/// `floor` is the folder below `Sources` that it shares with others; `isHot` is what simulates;
-/// files in the folders `embeds` become part of the code.
+/// Declares a library in the folder `layer` of `Sources`. Only a library that `isHot` is optimized.
+/// The files in the folders `embeds` become part of its code.
 func library(
-  _ name: String, on floor: String, isHot: Bool = true, embeds folders: [String] = [],
+  _ name: String, on layer: String, isHot: Bool = true, embeds folders: [String] = [],
   needs dependencies: [String] = []
 ) -> Target {
   .target(
     name: name, dependencies: dependencies.map { .byName(name: $0) },
-    path: floor.isEmpty ? "Sources/\(name)" : "Sources/\(floor)/\(name)",
+    path: layer.isEmpty ? "Sources/\(name)" : "Sources/\(layer)/\(name)",
     resources: folders.map { .embedInCode($0) },
     swiftSettings: isHot ? settings : unoptimized)
 }
@@ -50,7 +50,7 @@ let package = Package(
   targets: [
     // What everything stands on.
     library("SimKernel", on: "Kernel"),
-    library("Promises", on: "Kernel", isHot: false),
+    library("InvariantCatalogue", on: "Kernel", isHot: false),
     library("Statistics", on: "Kernel"),
 
     // etcd: the Raft core, the store, and the member around both.
@@ -60,15 +60,15 @@ let package = Package(
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
     // The building blocks of Kubernetes controllers.
-    library("Controllers", on: "Kubernetes", needs: ["SimKernel"]),
+    library("Objects", on: "Kubernetes", needs: ["KeyValue"]),
+    library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
 
     // Clusters that exchange their objects.
-    library("Federation", on: "", needs: ["SimKernel", "KeyValue", "Controllers"]),
+    library("Federation", on: "", needs: ["Objects", "SimKernel", "KeyValue", "Controllers"]),
 
     // Scenarios and reports.
     library("Text", on: "Formats", isHot: false),
     library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
-    library("Pages", on: "Reports", isHot: false, needs: ["Text", "JSON"]),
     library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", needs: ["SimKernel"]),
     library(
@@ -77,28 +77,36 @@ let package = Package(
     library(
       "ScenarioFormat", on: "Scenarios", isHot: false, embeds: ["Gallery"],
       needs: [
-        "Text", "JSON", "SimKernel", "Promises", "Federation", "Controllers", "Regions", "Results",
+        "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
+        "Results",
         "Plans",
       ]),
+    library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
     library(
-      "Topologies", on: "Scenarios",
+      "Topologies", on: "Scenarios", isHot: false,
       needs: [
-        "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results", "Plans",
+        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Federation", "Regions", "Results",
+        "Plans",
         "ScenarioFormat",
       ]),
     library(
       "Reporting", on: "Reports", isHot: false,
-      needs: [
-        "Text", "JSON", "Pages", "SimKernel", "Statistics", "Results", "Plans", "Topologies",
-      ]),
+      needs: ["Text", "JSON", "SimKernel", "Statistics", "Results", "Plans", "Topologies"]),
 
     // How long and how much: what `fedsim run` simulates.
     library("SimNetwork", on: "Simulation", needs: ["SimKernel"]),
     library("Workloads", on: "Simulation", needs: ["SimKernel", "Plans"]),
     library(
+      "SimEngine", on: "Simulation",
+      needs: [
+        "SimKernel", "RaftCore", "KeyValue", "RaftHost", "Objects", "Results", "Plans",
+        "SimNetwork",
+      ]),
+    library(
       "Experiments", on: "Simulation",
       needs: [
-        "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results", "Plans",
+        "SimEngine", "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results",
+        "Plans",
         "RaftHost", "Workloads", "Federation", "Controllers",
       ]),
 
@@ -106,7 +114,8 @@ let package = Package(
     library("Linearizability", on: "Testing"),
     library("HostileWorld", on: "Testing", needs: ["SimKernel"]),
     library(
-      "Invariants", on: "Testing", needs: ["SimKernel", "Promises", "KeyValue", "HostileWorld"]),
+      "Invariants", on: "Testing",
+      needs: ["SimKernel", "InvariantCatalogue", "KeyValue", "HostileWorld"]),
     library("Swarm", on: "Testing", needs: ["SimKernel", "HostileWorld"]),
     library(
       "ConsensusTesting", on: "Testing",
@@ -114,7 +123,8 @@ let package = Package(
 
     // What fedsim is held against.
     library(
-      "RaftConduct", on: "Evidence", needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost"]),
+      "RaftConduct", on: "Evidence",
+      needs: ["SimKernel", "RaftCore", "RaftText", "RaftHost", "HostileWorld"]),
     library(
       "RaftSubject", on: "Evidence",
       needs: [
@@ -132,14 +142,14 @@ let package = Package(
         "SimKernel", "KeyValue", "Federation", "Controllers", "Plans", "ScenarioFormat",
         "Statistics", "Results", "Experiments",
       ]),
-    library("Exploration", on: "Evidence", needs: ["Text", "RaftCore", "RaftText"]),
+    library("Exploration", on: "Evidence", needs: ["Text", "SimKernel", "RaftCore"]),
     library("Conformance", on: "Evidence", isHot: false, needs: ["RaftCore", "RaftText"]),
     library(
       "Elections", on: "Evidence",
       needs: ["Text", "SimKernel", "Regions", "RaftCore", "Plans", "Experiments"]),
     library(
       "Calibration", on: "Evidence",
-      needs: ["Text", "SimKernel", "Statistics", "Plans", "ScenarioFormat", "Experiments"]),
+      needs: ["Text", "SimKernel", "Plans", "ScenarioFormat", "Experiments"]),
 
     // The programs.
     library(
@@ -148,18 +158,20 @@ let package = Package(
     library(
       "Commands", on: "Programs", isHot: false,
       needs: [
-        "SimKernel", "RaftCore", "RaftText", "RaftHost", "Federation", "Controllers", "Regions",
-        "Statistics", "Results", "Plans", "ScenarioFormat", "Experiments", "Reporting", "Text",
-        "JSON", "Conformance", "Topologies", "Promises", "Runner",
+        "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
+        "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
+        "InvariantCatalogue", "Runner",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
       "fedsim-evidence",
       needs: [
-        "Commands", "Runner", "SimKernel", "Promises", "Regions", "Statistics", "Results", "Plans",
+        "Commands", "Runner", "SimKernel", "InvariantCatalogue", "Regions", "Statistics", "Results",
+        "Plans",
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",
+        "RaftText", "RaftHost",
       ]),
     .executableTarget(
       name: "bench",
@@ -189,10 +201,12 @@ let package = Package(
       "RaftConductTests",
       needs: [
         "RaftConduct", "RaftHost", "RaftCore", "RaftText", "KeyValue", "SimKernel", "TestSupport",
+        "HostileWorld",
       ]),
     tests("ExplorationTests", needs: ["Exploration", "RaftCore", "RaftText", "TestSupport"]),
     tests(
-      "ElectionsTests", needs: ["Elections", "SimKernel", "Statistics", "RaftCore", "TestSupport"]),
+      "ElectionsTests",
+      needs: ["Elections", "SimKernel", "Calibration", "RaftCore", "TestSupport"]),
     tests("ConsensusTestingTests", needs: ["ConsensusTesting", "TestSupport"]),
     tests("SimNetworkTests", needs: ["SimNetwork", "SimKernel", "TestSupport"]),
     tests("RegionsTests", needs: ["Regions", "SimKernel", "TestSupport"]),
@@ -212,7 +226,9 @@ let package = Package(
     tests(
       "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),
     tests("WorkloadsTests", needs: ["Workloads", "Plans", "SimKernel", "TestSupport"]),
-    tests("FederationTests", needs: ["Federation", "SimKernel", "KeyValue", "TestSupport"]),
+    tests(
+      "FederationTests",
+      needs: ["Federation", "Controllers", "SimKernel", "KeyValue", "TestSupport"]),
     tests(
       "FederationSubjectTests",
       needs: ["FederationSubject", "ConsensusTesting", "HostileWorld", "TestSupport"],
@@ -225,7 +241,7 @@ let package = Package(
       exclude: ["testdata"]),
     tests(
       "PagesTests",
-      needs: ["Pages", "Reporting", "Results", "ScenarioFormat", "Experiments", "TestSupport"]),
+      needs: ["Reporting", "Results", "ScenarioFormat", "Experiments", "TestSupport"]),
     tests(
       "ConformanceTests", needs: ["Conformance", "RaftCore", "RaftText", "TestSupport"],
       exclude: ["Scripts"]),
@@ -233,7 +249,8 @@ let package = Package(
       "ExperimentsTests",
       needs: [
         "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel",
-        "SimNetwork", "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue", "Workloads",
+        "SimEngine", "SimNetwork", "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue",
+        "Workloads",
       ], exclude: ["testdata"]),
     tests(
       "CalibrationTests",
@@ -246,7 +263,7 @@ let package = Package(
       needs: [
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
-        "Text", "Regions", "KeyValue", "RaftHost",
+        "Text", "Regions", "KeyValue", "RaftHost", "SimEngine",
       ], exclude: ["Releases"]),
     tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
   ]

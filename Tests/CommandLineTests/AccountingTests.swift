@@ -4,6 +4,7 @@ import Plans
 import RaftHost
 import Results
 import ScenarioFormat
+import SimEngine
 import SimKernel
 import TestSupport
 import XCTest
@@ -55,60 +56,64 @@ final class AccountingTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
       var world = try Simulation(plan: plan, seed: draws.next())
-      world.engine.probe = Probe(loadCount: plan.loads.count)
+      world.observers.probe = Probe(loadCount: plan.loads.count)
       world.start()
       var arrivals: Int64 = 0
-      while let event = world.engine.agenda.next(by: world.engine.end) {
-        if case .arrival = event { arrivals += 1 }
-        world.handle(event)
+      while let delivery = world.system.engine.advance(until: .zero + plan.duration) {
+        if case .owner(let event) = delivery, case .arrival? = event.payload(as: RequestEvent.self)
+        {
+          arrivals += 1
+        }
+        world.handle(delivery)
       }
-      let finished = try XCTUnwrap(world.engine.probe).finished
+      let finished = try XCTUnwrap(world.observers.probe).finished
       let answered = Int64(finished.count(where: \.succeeded))
-      let outdated = outdatedObjects(in: &world)
+      let outdated = outdatedObjects(in: world)
       let outcome = plan.outcome(of: [world.result(isComplete: true)])
-      let report = RunReport.text(
-        outcome, judgement: Judgement(outcome),
-        options: ReportOptions(width: 120, charts: [.answer]))
-      let first = RunReport.text(outcome, judgement: Judgement(outcome), options: ReportOptions())
+      let report = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions(width: 120, charts: [.answer]))
+      let first = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions())
       XCTAssertLessThanOrEqual(first.count { $0 == "\n" }, 40, first)
       XCTAssertEqual(first.contains("(log scale"), answered > 0 || plan.federation != nil, first)
-      let (screen, story) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
+      let (screen, context) = (report.replacing("\n", with: " "), "\(text)\n\(report)")
       func count(_ metric: Metric) -> Int64 { outcome.value(metric, .value).merged ?? 0 }
 
       let (failed, pending) = (count(.operationsFailed), count(.operationsPending))
-      XCTAssertEqual(count(.operationsOffered), arrivals, story)
-      XCTAssertEqual(count(.operationsSucceeded), answered, story)
-      XCTAssertEqual(answered + failed + pending, arrivals, story)
-      XCTAssertGreaterThanOrEqual(failed, Int64(finished.count) - answered, story)
+      XCTAssertEqual(count(.operationsOffered), arrivals, context)
+      XCTAssertEqual(count(.operationsSucceeded), answered, context)
+      XCTAssertEqual(answered + failed + pending, arrivals, context)
+      XCTAssertGreaterThanOrEqual(failed, Int64(finished.count) - answered, context)
       if failed > 0 || pending * 20 > arrivals {
         let sum = "\(arrivals) offered = \(answered) answered + \(failed) failed"
-        XCTAssertTrue(screen.contains(sum), story)
+        XCTAssertTrue(screen.contains(sum), context)
       }
-      XCTAssertEqual(screen.contains("is overloaded"), isOverloaded, story)
-      if plan.faults.isEmpty, !isOverloaded { XCTAssertEqual(count(.outage), 0, story) }
-      try checkStages(of: outcome, story)
+      XCTAssertEqual(screen.contains("is overloaded"), isOverloaded, context)
+      if plan.faults.isEmpty, !isOverloaded { XCTAssertEqual(count(.outage), 0, context) }
+      try checkStages(of: outcome, context)
 
       guard plan.federation != nil else { return }
       let (made, missing) = (count(.changesMade), count(.changesLost) + count(.changesPending))
-      XCTAssertEqual(count(.changesDelivered) + missing, made, story)
+      XCTAssertEqual(count(.changesDelivered) + missing, made, context)
       // A write that failed or is still in flight may have been committed.
-      XCTAssertTrue((answered...arrivals).contains(made), story)
+      XCTAssertTrue((answered...arrivals).contains(made), context)
       if let outdated {
-        XCTAssertGreaterThanOrEqual(missing, outdated, story)
-        XCTAssertEqual(missing == 0, outdated == 0, story)
+        XCTAssertGreaterThanOrEqual(missing, outdated, context)
+        XCTAssertEqual(missing == 0, outdated == 0, context)
       }
       if isOverloaded {
-        XCTAssertTrue(screen.contains("\(missing) of \(made) changes had not arrived"), story)
+        XCTAssertTrue(screen.contains("\(missing) of \(made) changes had not arrived"), context)
       }
     }
   }
 
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
-  private func outdatedObjects(in world: inout Simulation) -> Int64? {
-    let engine = world.engine
+  private func outdatedObjects(in world: Simulation) -> Int64? {
+    let engine = world.system.engine
     let members = engine.groups.indices.map { engine.groups[$0].members[0] }
-    guard world.federation != nil, members.allSatisfy({ engine.members[$0].isUp }) else {
+    guard world.system.context.federation != nil, members.allSatisfy({ engine.members[$0].isUp })
+    else {
       return nil
     }
     let objects = engine.groups.indices.flatMap { engine.keys.catalogue.keys(ownedBy: $0) }
@@ -118,11 +123,11 @@ final class AccountingTests: XCTestCase {
       })
   }
 
-  private func checkStages(of outcome: Outcome, _ story: String) throws {
-    let facts = ServiceFacts(outcome: outcome)
+  private func checkStages(of outcome: Outcome, _ context: String) throws {
+    let facts = ClientExperience(outcome: outcome)
     for gap in facts.gaps {
-      let split = try XCTUnwrap(DowntimeSplit(gap, of: facts), story)
-      XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, story)
+      let split = try XCTUnwrap(DowntimeBreakdown(gap, of: facts), context)
+      XCTAssertEqual(split.stages.reduce(0) { $0 + $1.time }, gap.time, context)
     }
   }
 }

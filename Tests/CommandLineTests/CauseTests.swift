@@ -20,7 +20,7 @@ final class CauseTests: XCTestCase {
   private func outcome(_ overrides: [String]) throws -> Outcome {
     let read = ScenarioReader.read(bytes: Array(Self.base.utf8), name: "a", overrides: overrides)
     let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 
   /// Checks that the scenario's summary names `setting`, and that `--set setting=value` at least
@@ -30,7 +30,7 @@ final class CauseTests: XCTestCase {
     _ statistic: Statistic = .value, line: UInt = #line
   ) throws {
     let (bad, cured) = (try outcome(overrides), try outcome(overrides + ["\(setting)=\(value)"]))
-    let summary = FirstScreen(bad, Judgement(bad)).paragraphs.joined(separator: " ")
+    let summary = ReportSummary(bad, Judgement(bad)).paragraphs.joined(separator: " ")
     XCTAssertTrue(summary.contains("(`\(setting)`"), summary, line: line)
     let before = try XCTUnwrap(bad.value(metric, statistic).merged, summary, line: line)
     let after = cured.value(metric, statistic).merged ?? 0
@@ -99,7 +99,7 @@ final class CauseTests: XCTestCase {
       .unserved)
   }
 
-  /// A learner keeps naming a dead leader, which must not draw clients away from the voters.
+  /// A learner keeps redirecting to a dead leader, which must not divert clients from the voters.
   func testALearnerDoesNotProlongAnElection() throws {
     let layout = [
       "regions.2=aws:eu-west-1", stretched.replacing("ap-southeast-1", with: "eu-west-1"),

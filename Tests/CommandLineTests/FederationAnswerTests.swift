@@ -1,12 +1,13 @@
 import Experiments
 import Plans
-import Reporting
 import Results
 import ScenarioFormat
 import TestSupport
 import XCTest
 
-/// What reports say of federations without being asked.
+@testable import Reporting
+
+/// The findings about a federation that a report includes by default.
 final class FederationAnswerTests: XCTestCase {
   private func outcome(_ keys: String = "") throws -> Outcome {
     let text = """
@@ -22,17 +23,17 @@ final class FederationAnswerTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "karmada-pull")
     let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.outcome(of: [try experiment.run(seed: 1)])
+    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
   }
 
   private func report(of outcome: Outcome) -> String {
-    RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(width: 80, charts: [.answer])
+    ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(width: 80, charts: [.answer])
     )
     .split(separator: "\n").joined(separator: " ")
   }
 
-  func testARunTellsOfItsPresetItsFailoverAndOfCallsThatFailOnAndOff() throws {
+  func testAReportShowsThePresetTheFailoverAndIntermittentCallFailures() throws {
     let moving = try outcome(#""evictAfter": "10s","#)
     let text = report(of: moving)
     for words in ["Preset karmada-pull with evictAfter 10s.", "evicted after", "with gaps of"] {
@@ -41,7 +42,7 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertFalse(text.contains("nobody is served"), text)
   }
 
-  func testTheGalleryAnswersWhatOperatorsAskOfReturnsAndRestarts() throws {
+  func testGalleryReportsCoverClusterRecoveryAndRestarts() throws {
     for (name, words) in [
       ("deleted-on-return", "it deletes one object that no other cluster runs"),
       ("restart-while-remote-is-away", "an unreachable cluster stay missing for"),
@@ -49,9 +50,9 @@ final class FederationAnswerTests: XCTestCase {
       let file = try Repository.text(of: "scenarios/\(name).json")
       let read = ScenarioReader.read(bytes: Array(file.utf8), name: name)
       let experiment = Experiment(plan: try XCTUnwrap(read.plan))
-      let text = report(of: experiment.outcome(of: [try experiment.run(seed: 1)]))
+      let text = report(of: experiment.plan.outcome(of: [try experiment.run(seed: 1)]))
       XCTAssertTrue(text.contains(words), text)
-      // Its calls go to two distances, of which the median may be either.
+      // The calls have two different latencies, and the median can be either.
       XCTAssertFalse(text.contains("from then on"), text)
     }
   }
@@ -69,7 +70,7 @@ final class FederationAnswerTests: XCTestCase {
     XCTAssertTrue(stage.complained.contains("no folder 'scenarios/same-outrage'"), stage.complained)
   }
 
-  func testCardsFitTheScreen() {
+  func testPresetListingsFitTheScreen() {
     for preset in FederationPreset.allCases {
       let stage = Stage()
       XCTAssertEqual(stage.run("list", "federations", preset.rawValue, "--width", "80"), .done)
@@ -77,12 +78,12 @@ final class FederationAnswerTests: XCTestCase {
     }
   }
 
-  func testOneTableTellsAMembersLossFromTheHubs() throws {
+  func testATableDistinguishesLosingAMemberClusterFromLosingTheHub() throws {
     let (staying, moving) = (try outcome(), try outcome(#""evictAfter": "10s","#))
     let all = [staying, moving, staying, try ResultFile.decode(ResultFile.encode(staying))]
     var options = ReportOptions(width: 120, charts: [.answer])
     options.pricePerGigabyte = 20_000
-    let text = CompareReport.text(all, judgements: Judgement.comparing(all), options: options)
+    let text = ScenarioReport(all, Judgement.comparing(all)).rendered(as: .terminal, options)
     let lines = text.split(separator: "\n").map { $0.split(separator: " ").joined(separator: " ") }
     for start in [
       "workloads evicted after failover off", "new pod ready after", "traffic cost per month $",

@@ -56,9 +56,9 @@ final class FirstScreenTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "random")
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
       let (result, probe) = try run(experiment.plan, seed: UInt64(number))
-      let outcome = experiment.outcome(of: [result])
-      let screen = RunReport.text(
-        outcome, judgement: Judgement(outcome), options: ReportOptions(width: 120))
+      let outcome = experiment.plan.outcome(of: [result])
+      let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+        as: .terminal, ReportOptions(width: 120))
       try check(screen, Self.met(probe, fault: Double(start)), "\(fault)\n\(topology)\n\(screen)")
     }
   }
@@ -66,10 +66,10 @@ final class FirstScreenTests: XCTestCase {
   /// The result of a run, and the list of all its requests.
   private func run(_ plan: Plan, seed: UInt64) throws -> (SeedResult, Probe) {
     var world = try Simulation(plan: plan, seed: seed)
-    world.engine.probe = Probe(loadCount: plan.loads.count)
+    world.observers.probe = Probe(loadCount: plan.loads.count)
     world.start()
-    while let event = world.engine.agenda.next(by: world.engine.end) { world.handle(event) }
-    let probe = try XCTUnwrap(world.engine.probe)
+    world.run()
+    let probe = try XCTUnwrap(world.observers.probe)
     return (world.result(isComplete: true), probe)
   }
 
@@ -84,11 +84,13 @@ final class FirstScreenTests: XCTestCase {
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: ["today", "stretched"][number])
       let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-      return experiment.outcome(of: [try experiment.run(seed: 1)])
+      return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     }
-    let answer = CompareAnswer(outcomes).sentences()
+    let answer = ComparisonSummary(outcomes).sentences()
     let story = answer.joined(separator: "\n")
-    let medians = outcomes.map { ServiceFacts(outcome: $0).usual(.write)?.median ?? 0 }
+    let medians = outcomes.map {
+      ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
+    }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
     XCTAssertTrue(answer[0].contains("ms in B (one cluster over three regions)"), story)
     XCTAssertTrue(answer[1].contains("In A, all clients are down for 31 s"), story)

@@ -18,11 +18,11 @@ final class ReferenceTests: XCTestCase {
       entry.name.hasPrefix("faults.") || entry.name.hasPrefix("steps.")
     }
     let pages: [(file: String, title: String, body: String)] = [
-      ("keys", "Scenario keys", Self.keysNote + keys(Reference.keys.filter { !isFault($0) })),
-      ("faults", "Faults and operator steps", keys(Reference.keys.filter(isFault))),
-      ("metrics", "Metrics", table(Reference.metrics, "Metric", ["Type", "Labels"])),
-      ("diagnostics", "Diagnostics", table(Reference.diagnostics, "Code", ["Severity"])),
-      ("invariants", "Invariants", table(Reference.invariants, "Name", ["Title", "Class"])),
+      ("keys", "Scenario keys", Self.keysNote + keys(ReferenceManual.keys.filter { !isFault($0) })),
+      ("faults", "Faults and operator steps", keys(ReferenceManual.keys.filter(isFault))),
+      ("metrics", "Metrics", table(ReferenceManual.metrics, "Metric", ["Type", "Labels"])),
+      ("diagnostics", "Diagnostics", table(ReferenceManual.diagnostics, "Code", ["Severity"])),
+      ("invariants", "Invariants", table(ReferenceManual.invariants, "Name", ["Title", "Class"])),
       ("commands", "Commands", commands), ("limits", "Input limits", limits),
     ]
     for (file, title, body) in pages {
@@ -36,10 +36,10 @@ final class ReferenceTests: XCTestCase {
   }
 
   func testEveryEntryIsFoundUnderEachOfItsNames() {
-    for entry in Reference.all {
+    for entry in ReferenceManual.all {
       XCTAssertFalse(entry.summary.isEmpty, entry.name)
       for name in [entry.name] + entry.aliases.filter({ $0.contains(".") }) {
-        XCTAssertTrue(Reference.entries(named: name).contains { $0.name == entry.name }, name)
+        XCTAssertTrue(ReferenceManual.entries(named: name).contains { $0.name == entry.name }, name)
       }
     }
   }
@@ -82,7 +82,7 @@ final class ReferenceTests: XCTestCase {
     }
     return names.map { name in
       let own = entries.filter { $0.kind == .key && $0.name != "scenario" && parent($0) == name }
-      let head = Reference.keys.last { $0.name == name }
+      let head = ReferenceManual.keys.last { $0.name == name }
       let summary = head.map {
         [$0[fact: "Use"].isEmpty ? "" : "`\($0[fact: "Use"])`:", $0.summary]
       }
@@ -117,7 +117,10 @@ final class ReferenceTests: XCTestCase {
   }
 
   private var commands: String {
-    let specs = (Invocation.commands + FedsimEvidence.commands).map { $0.spec }
+    let own = Invocation.commands.map { $0.spec }
+    // Both programs implement parts of some commands.
+    let others = FedsimEvidence.commands.map { $0.spec }
+    let specs = own + others.filter { other in !own.contains { $0.name == other.name } }
     let pages =
       [("fedsim", Invocation.rootHelp)] + specs.map { ($0.invocation, HelpText.page(for: $0)) }
       + [("Exit codes", HelpCommand.topics[0].text())]
@@ -140,10 +143,10 @@ final class ReferenceTests: XCTestCase {
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
       ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),
-      ("Runs of one sweep", SweepCommand.mostRuns.grouped),
-      ("User regions of a plan", "\(PlanningOptions.mostUsers)"),
-      ("Candidate regions of a plan", "\(PlanningOptions.mostCandidates)"),
-      ("Requests per second of a plan", PlanningOptions.mostRate.grouped),
+      ("Runs of one sweep", SweepCommand.maxRuns.grouped),
+      ("User regions of a plan", "\(PlanningOptions.maxUserRegions)"),
+      ("Candidate regions of a plan", "\(PlanningOptions.maxCandidates)"),
+      ("Requests per second of a plan", PlanningOptions.maxRate.grouped),
     ]
     return "An input beyond a limit is rejected with a message that names the limit. The range of\n"
       + "each scenario key is listed with [the key](keys.md), and that of an option with\n"
@@ -152,7 +155,7 @@ final class ReferenceTests: XCTestCase {
       + "\nThese limits apply to a scenario as a whole, after `--set` and `--vary`.\n\n"
       + Listing(
         ["Total of", "Counted as", "Limit"],
-        SizeLimit.allCases.map { [$0.noun, $0.formula, $0.most.grouped] }
+        SizeLimit.allCases.map { [$0.noun, $0.formula, $0.maximum.grouped] }
       ).rendered(as: .markdown, width: 0)
   }
 }

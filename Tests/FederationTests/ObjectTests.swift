@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class ObjectTests: XCTestCase {
   private func key(_ name: String, _ origin: Int, _ kind: ResourceKind = .configMap) -> ObjectKey {
@@ -33,16 +35,6 @@ final class ObjectTests: XCTestCase {
         XCTAssertNil(catalogue.object(cursor))
       }
       XCTAssertNil(catalogue.owner(of: KeyID(3)), "never given out")
-    }
-
-    catalogue = ObjectCatalogue(clusterCount: 2)
-    let number = catalogue.intern(key("a", 1))
-    XCTAssertNil(catalogue.refusal(ofWriteTo: number, by: ClusterID(1)))
-    XCTAssertEqual(
-      catalogue.refusal(ofWriteTo: number, by: ClusterID(0)), .notOwner(origin: ClusterID(1)))
-    for bookkeeping in [catalogue.cursorKey(of: ClusterID(0)), KeyID(99)] {
-      XCTAssertEqual(
-        catalogue.refusal(ofWriteTo: bookkeeping, by: ClusterID(0)), .notAnObject)
     }
   }
 

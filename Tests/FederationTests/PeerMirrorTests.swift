@@ -1,7 +1,9 @@
-import Federation
+import Controllers
 import KeyValue
 import SimKernel
 import XCTest
+
+@testable import Federation
 
 final class PeerMirrorTests: XCTestCase {
   private func copy(_ harness: MirrorHarness, _ key: KeyID) -> UInt64? {
@@ -26,7 +28,7 @@ final class PeerMirrorTests: XCTestCase {
       .open(
         .attempt(2), OpenRequest(start: .watch(after: Revision(9)), isNewConnection: false)))
     harness.receive(.opened(harness.stream, at: Revision(9)))
-    XCTAssertTrue(harness.mirror.isWatching)
+    XCTAssertEqual(harness.mirror.reflector.phase, .watching)
     XCTAssertEqual(
       harness.observed,
       [

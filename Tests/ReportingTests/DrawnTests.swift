@@ -1,7 +1,8 @@
-import Reporting
 import Results
 import Statistics
 import XCTest
+
+@testable import Reporting
 
 /// Rows and axes to the column as the specification of the terminal draws them.
 final class DrawnTests: XCTestCase {
@@ -17,9 +18,8 @@ final class DrawnTests: XCTestCase {
   }
 
   private func rows(_ outcomes: [Outcome], width: Int) -> [Substring] {
-    CompareReport.text(
-      outcomes, judgements: Judgement.comparing(outcomes),
-      options: ReportOptions(width: width, charset: .braille, charts: [.table])
+    ScenarioReport(outcomes, Judgement.comparing(outcomes)).rendered(
+      as: .terminal, ReportOptions(width: width, charset: .braille, charts: [.table])
     ).split(separator: "\n")
   }
 

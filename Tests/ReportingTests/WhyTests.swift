@@ -29,15 +29,15 @@ final class WhyTests: XCTestCase {
       var random = SplitMix(state: seed)
       let columns = (0..<(1 + random.below(4))).map { number in
         let limit = [2_000_000, 90_000_000, 3_000_000_000][random.below(3)]
-        return WhyTable.Column(
+        return LatencyComponentTable.Column(
           title: "c\(number)",
           parts: LatencyPart.allCases.map { _ in
             random.below(3) == 0 ? 0 : Int64(random.below(limit))
           })
       }
       for unit in [ReportOptions.TimeUnit.auto, .microseconds, .seconds] {
-        let frame = Frame(ReportOptions(width: 120, timeUnit: unit))
-        let lines = WhyTable(columns: columns, frame: frame).lines(caption: "WHY")
+        let frame = ReportFrame(ReportOptions(width: 120, timeUnit: unit))
+        let lines = LatencyComponentTable(columns: columns, frame: frame).lines(caption: "WHY")
         for index in columns.indices where columns[index].parts.contains(where: { $0 > 0 }) {
           let (parts, total) = shown(lines, column: index)
           XCTAssertEqual(parts.reduce(0, +), total, "seed \(seed), column \(index)")
@@ -52,28 +52,28 @@ final class WhyTests: XCTestCase {
       var random = SplitMix(state: seed)
       let parts = (0..<(1 + random.below(12))).map { _ in Int64(random.below(1_000_000)) }
       guard parts.contains(where: { $0 > 0 }) else { continue }
-      XCTAssertEqual(Apportion.percent(parts).reduce(0, +), 100, "seed \(seed)")
+      XCTAssertEqual(SumPreservingRounding.percentages(parts).reduce(0, +), 100, "seed \(seed)")
       let unit = Int64(1 + random.below(5_000))
-      let rounded = Apportion.rounded(parts, unit: unit)
+      let rounded = SumPreservingRounding.rounded(parts, unit: unit)
       let sum = parts.reduce(0, +)
       XCTAssertEqual(rounded.reduce(0, +), (sum + unit / 2) / unit, "seed \(seed)")
       for (part, shown) in zip(parts, rounded) {
         XCTAssertLessThan(abs(part - shown * unit), unit, "seed \(seed)")
       }
     }
-    XCTAssertEqual(Apportion.percent([0, 0]), [0, 0])
+    XCTAssertEqual(SumPreservingRounding.percentages([0, 0]), [0, 0])
   }
 
   func testRowsCountWhatTookTime() throws {
     // Parts that are zero everywhere have no row.
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
-    let text = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let text = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertFalse(text.contains("no leader known"))
     XCTAssertTrue(text.contains("forward to leader"))
     outcome.runs[0].attributions[0].meanParts[LatencyPart.noLeader.rawValue] = 5_000_000
-    let other = RunReport.text(
-      outcome, judgement: Judgement(outcome), options: ReportOptions(charts: [.why]))
+    let other = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
+      as: .terminal, ReportOptions(charts: [.why]))
     XCTAssertTrue(other.contains("no leader known"))
 
     // Seeds count by their operations.
@@ -89,8 +89,11 @@ final class WhyTests: XCTestCase {
 
     outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = []
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines(outcome), [])
-    XCTAssertEqual(WhyBlock(frame: Frame(ReportOptions())).lines([outcome, outcome]), [])
+    XCTAssertEqual(
+      TimeBreakdownChart(outcomes: [outcome], frame: ReportFrame(ReportOptions())).lines(), [])
+    XCTAssertEqual(
+      TimeBreakdownChart(outcomes: [outcome, outcome], frame: ReportFrame(ReportOptions())).lines(),
+      [])
   }
 
   func testTheSentenceNamesWhatDominatesAndWhatWouldChangeIt() throws {
@@ -126,7 +129,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, operation).first)
-      let sentence = split.sentence(operation, from: "eu-west")
+      let sentence = split.mainCauseSentence(operation)
       for phrase in says + [" eu-west is ", "To reduce it"] {
         XCTAssertTrue(sentence.contains(phrase), "\(part): \(sentence)")
       }
@@ -154,7 +157,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence, line: line)
     }
 
@@ -170,7 +173,7 @@ final class WhyTests: XCTestCase {
           value: .scalar(changes))
       ]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains(says), sentence)
     }
   }
@@ -187,7 +190,7 @@ final class WhyTests: XCTestCase {
       var outcome = SampleOutcome.stretched(seeds: 1..<2)
       outcome.runs[0].attributions = [found]
       let split = try XCTUnwrap(WhySplit.all(of: outcome, .write).first)
-      let sentence = split.sentence(.write, from: "eu-west")
+      let sentence = split.mainCauseSentence(.write)
       XCTAssertTrue(sentence.contains("busy CPUs or slow disks during \(way)"), sentence)
       XCTAssertFalse(sentence.contains("nearer"), sentence)
     }
@@ -199,7 +202,7 @@ final class WhyTests: XCTestCase {
     var outcome = SampleOutcome.stretched(seeds: 1..<2)
     outcome.runs[0].attributions = [found]
     let split = try XCTUnwrap(WhySplit.all(of: outcome, .read).first)
-    XCTAssertTrue(split.sentence(.read, from: "eu-west").contains("etcd runs one at a time"))
+    XCTAssertTrue(split.mainCauseSentence(.read).contains("etcd runs one at a time"))
   }
 
   /// An operation from a place that is 83 ms from its member, its leader and their quorum.

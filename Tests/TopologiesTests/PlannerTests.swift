@@ -42,7 +42,7 @@ final class PlannerTests: XCTestCase {
   private func simulate(_ plans: [Plan]) throws -> [Outcome] {
     try plans.map { plan in
       let experiment = Experiment(plan: plan)
-      return experiment.outcome(of: [try experiment.run(seed: 1)])
+      return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
     }
   }
 
@@ -83,7 +83,7 @@ final class PlannerTests: XCTestCase {
         + sets.flatMap { [Topology(.federated, sites: $0), Topology(.failover, sites: $0)] }
       let best = try planner.plan(simulate: simulate).recommended
       for topology in all {
-        let scenarios = try planner.scenarios(of: topology)
+        let scenarios = try planner.outageScenarios(of: topology)
         let other = Assessment(
           Array(zip(scenarios, try simulate(scenarios.map(\.plan)))), for: request)
         guard other.failures.isEmpty else { continue }
@@ -107,7 +107,7 @@ final class PlannerTests: XCTestCase {
         }
         guard let narrowed = latencies[1] else { continue }
         XCTAssertLessThanOrEqual(
-          latencies[0] ?? .max, narrowed + PlanningRequest.tie(at: narrowed), "\(kinds)")
+          latencies[0] ?? .max, narrowed + PlanningRequest.tieMargin(at: narrowed), "\(kinds)")
       }
     }
   }

@@ -1,6 +1,4 @@
-import Plans
 import ScenarioFormat
-import Statistics
 import Text
 
 /// Reports as text of 80 columns.

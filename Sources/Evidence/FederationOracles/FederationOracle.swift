@@ -1,4 +1,3 @@
-import Federation
 import SimKernel
 
 /// The figures that the parts of the federation are held against before any scenario is believed.
@@ -12,7 +11,7 @@ public enum FederationOracle {
       + membership(seed: seed, samples: samples)
       + gossip(seed: seed, samples: samples) + missedMembers(seed: seed, samples: samples)
       + lostUpdates(seed: seed, samples: samples)
-      + arithmetic(seed: seed, samples: samples) + presets(seed: seed, samples: samples)
+      + arithmetic(seed: seed, samples: samples) + presetRows(seed: seed, samples: samples)
   }
 
   /// The number of samples that the tolerances were chosen for.
@@ -32,4 +31,9 @@ public enum FederationOracle {
   static func draws(_ seed: UInt64, _ row: UInt64, _ n: Int) -> Draws {
     Draws(seed: seed, .federation, row, UInt64(n))
   }
+}
+
+/// Returns `duration` in seconds; infinity for nil.
+func seconds(_ duration: SimDuration?) -> Double {
+  duration.map { Double($0.nanoseconds) / 1e9 } ?? .infinity
 }

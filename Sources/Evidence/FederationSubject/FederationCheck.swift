@@ -24,11 +24,6 @@ public enum FederationCheck {
 
   public static func trial(seed: UInt64) -> Trial { Source().trial(seed: seed, configuration) }
 
-  /// The trial of `seed` with the usual limits, a store that never says no, and no further crashes.
-  public static func plainTrial(seed: UInt64) -> Trial {
-    Source().plainTrial(seed: seed, configuration)
-  }
-
   public static func runner(
     _ options: FederationOptions, _ configuration: SimulationConfiguration = configuration
   ) -> TrialRunner {
@@ -39,7 +34,7 @@ public enum FederationCheck {
     }
   }
 
-  private struct Source: TrialSource {
+  struct Source: TrialSource {
     /// Of eight trials two are plain, one has light loss alone, and five are varied: one of them
     /// with all limits at their least, three with crashes within steps.
     func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
@@ -48,17 +43,17 @@ public enum FederationCheck {
       let kind = draws.below(8)
       if kind == 2 {
         trial.faults = FaultPlan([])
-        trial.options = [OptionWord(Variation.Word.lostMessages.rawValue, 8)]
-        if draws.isOne(in: 2) { trial.options += Variation.narrowWindow }
+        trial.options = [OptionWord(TrialVariation.Option.lostMessages.rawValue, 8)]
+        if draws.isOne(in: 2) { trial.options += TrialVariation.narrowWindow }
       }
-      if kind > 2 { trial.options = Variation.words(&draws) }
-      if kind == 3 { Variation.tighten(&trial.options) }
+      if kind > 2 { trial.options = TrialVariation.randomOptions(&draws) }
+      if kind == 3 { TrialVariation.minimizeLimits(&trial.options) }
       if kind > 4, configuration.faultKinds.contains(.crashAtStep), configuration.maximumFaults > 0
       {
         addCrashes(to: &trial, &draws)
       }
-      for habit in Variation.habits where kind > 2 && draws.isOne(in: 2) {
-        trial.options.append(OptionWord(habit.rawValue, 1))
+      for option in TrialVariation.clientOptions where kind > 2 && draws.isOne(in: 2) {
+        trial.options.append(OptionWord(option.rawValue, 1))
       }
       return trial
     }
@@ -80,6 +75,7 @@ public enum FederationCheck {
       trial.faults = FaultPlan(faults)
     }
 
+    /// Returns the trial of `seed` without varied limits, store refusals or added crashes.
     func plainTrial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
       var trial = DefaultTrialSource().trial(seed: seed, configuration)
       trial.healing?.settling = FederationCheck.convergence

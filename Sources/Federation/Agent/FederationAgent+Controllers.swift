@@ -2,33 +2,32 @@ import KeyValue
 import SimKernel
 
 extension FederationAgent {
-  mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout Context) {
+  mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout AgentContext) {
     // What an earlier life was to be woken for never comes.
-    alarms = (Alarm(), Alarm())
+    alarms = (WakeTimer(), WakeTimer())
     writer.restart()
     fence?.start(epoch: epoch)
     hubCommits.removeAll()
     outbox.removeAll()
     hubCommitCount = UInt64(epoch) << 32
     seen = context.store.revision
-    hub?.start(context.store, context.catalogue, isSettled: isSettled, at: context.now)
+    hub?.start(isSettled: isSettled, context)
     calls = nil
     if hub?.settings.pushes == true {
       calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
     } else if setup.strategy == .hubPull, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
       reportLooks = setup.agents.reportEvery.map { period in
-        let phase = draws.below(UInt64(period.nanoseconds))
-        return PollSchedule(
+        PollSchedule(
           period: period, jitterPerMille: ControllerSettings.reportJitter,
-          first: context.now + SimDuration(nanoseconds: Int64(phase)))
+          first: context.now + draws.duration(below: period))
       }
     }
     if !isSettled { callForAll(&context) }
     startHealth(isSettled: isSettled, &context)
     startPeers(isSettled: isSettled, &context)
     startGossip(isSettled: isSettled, &context)
-    startDriftWatch(isSettled: isSettled, &context)
+    startDriftDetection(isSettled: isSettled, &context)
     for i in servers.indices { step(server: i, .restarted, &context) }
     for i in mirrors.indices {
       let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))
@@ -39,7 +38,7 @@ extension FederationAgent {
   }
 
   /// A process that starts does not know what others were told, and tells them all again.
-  private mutating func callForAll(_ context: inout Context) {
+  private mutating func callForAll(_ context: inout AgentContext) {
     guard calls != nil else { return }
     for (key, _) in context.store.all() {
       noticeForCalls(key, context.catalogue.meaning(of: key), context)
@@ -47,13 +46,13 @@ extension FederationAgent {
   }
 
   /// Looks at what is new in the own store, once for all who want to know.
-  mutating func readNews(_ context: inout Context) {
+  mutating func readNews(_ context: inout AgentContext) {
     let before = seen
     guard before < context.store.revision else { return }
     var told: ContiguousArray<Int> = []
     var tellsAll = setup.authority == nil || setup.sharesServices && hub == nil
     if case .events(let events, let through) = context.store.events(after: before) {
-      if drift != nil { watchDrift(events, &context) }
+      if drift != nil { scheduleDriftCorrections(events, &context) }
       for event in events {
         let meaning = context.catalogue.meaning(of: event.key)
         spread(event, &context)
@@ -74,10 +73,10 @@ extension FederationAgent {
       // The history between is gone: everything may have changed.
       hubCommits.removeAll()
       outbox.removeAll()
-      hub?.start(context.store, context.catalogue, isSettled: false, at: context.now)
+      hub?.start(isSettled: false, context)
       callForAll(&context)
       buryAll(&context)
-      forgetDrift(&context)
+      discardDriftAndRelist(&context)
       told = ContiguousArray(servers.indices)
     }
     if tellsAll { told = ContiguousArray(servers.indices) }
@@ -87,7 +86,7 @@ extension FederationAgent {
   }
 
   private mutating func noticeForHub(
-    _ meaning: (role: ObjectRole, object: KeyID), _ context: Context
+    _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
   ) {
     switch meaning.role {
     case .object, .report, .deletion: break
@@ -95,7 +94,7 @@ extension FederationAgent {
       // Its own hand, or one of its transactions that was given up and took effect after all.
       if hub?.isAtWork(on: meaning.object) == true { return }
     case .cluster, .policy:
-      hub?.followOrders(context.store, context.catalogue, at: context.now)
+      hub?.followOrders(context)
       return
     case .stamp, .lease: return
     }
@@ -103,7 +102,7 @@ extension FederationAgent {
   }
 
   private mutating func noticeForCalls(
-    _ key: KeyID, _ meaning: (role: ObjectRole, object: KeyID), _ context: Context
+    _ key: KeyID, _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
   ) {
     switch (calls?.purpose, meaning.role) {
     case (.copies, .work(let member)):
@@ -125,23 +124,23 @@ extension FederationAgent {
     return looks.next
   }
 
-  mutating func workAsHub(_ context: inout Context) {
+  mutating func workAsHub(_ context: inout AgentContext) {
     // Another member may be behind the one that it read before.
     guard hub != nil, seen <= context.store.revision else { return }
     let processing = hub?.settings.controllers.processing ?? .zero
     var commits: [(KeyID, [Mutation])] = []
-    hub?.begin(context.store, context.catalogue, at: context.now) { commits.append(($0, $1)) }
+    hub?.begin(context) { commits.append(($0, $1)) }
     for (object, mutations) in commits {
       hubCommitCount += 1
       hubCommits[hubCommitCount] = object
-      outbox.add(PlaneToken(part: .hub, number: hubCommitCount), mutations)
+      outbox.add(CommitToken(part: .hub, number: hubCommitCount), mutations)
     }
-    while let (token, mutations) = outbox.next(at: context.now) {
+    while let (token, mutations) = outbox.dequeueIfAllowed(at: context.now) {
       context.effects.append(.commit(token, mutations, after: processing))
     }
   }
 
-  mutating func workOnCalls(_ context: inout Context) {
+  mutating func workOnCalls(_ context: inout AgentContext) {
     guard let purpose = calls?.purpose else { return }
     let (store, catalogue, cluster) = (context.store, context.catalogue, cluster)
     let cause = purpose == .copies ? TrafficCause.change : .status
@@ -169,7 +168,7 @@ extension FederationAgent {
   }
 
   /// A write elsewhere holds. What a hub pushed counts as reported by its member.
-  mutating func answered(_ number: UInt64, _ context: inout Context) {
+  mutating func answered(_ number: UInt64, _ context: inout AgentContext) {
     guard let done = calls?.answered(number, at: context.now), calls?.purpose == .copies else {
       return
     }
@@ -178,35 +177,29 @@ extension FederationAgent {
       writer.receive(report, from: done.target, context.store, context.catalogue), &context)
   }
 
-  mutating func carryOut(_ step: RemoteWriter.Step?, _ context: inout Context) {
+  mutating func carryOut(_ step: RemoteWriter.Step?, _ context: inout AgentContext) {
     switch step {
     case .commit(let number, let mutations):
       context.effects.append(
-        .commit(PlaneToken(part: .writer, number: number), mutations, after: .zero))
+        .commit(CommitToken(part: .writer, number: number), mutations, after: .zero))
     case .answer(let caller, let number) where number != 0:
       context.effects.append(.send(.written(number), to: caller, .control))
+    case .superseded(let write, let caller):
+      context.effects.append(.ignoredWrite(write, from: caller))
+      carryOut(.answer(to: caller, number: write.number), &context)
     case .answer, nil: break
     }
   }
 
   /// Handles the outcome of a local transaction.
-  mutating func ended(_ token: PlaneToken, _ outcome: Outcome, _ context: inout Context) {
+  mutating func ended(_ token: CommitToken, _ outcome: Outcome, _ context: inout AgentContext) {
     switch token.part {
-    case .mirror(let origin):
-      guard let i = mirror(of: origin) else { return }
-      switch outcome {
-      case .committed(let revision): step(mirror: i, .committed(token, at: revision), &context)
-      case .rejected:
-        let cursor = context.store.record(of: context.catalogue.cursorKey(of: origin))
-        step(mirror: i, .rejected(token, cursor: cursor), &context)
-      case .unknown: step(mirror: i, .outcomeUnknown(token), &context)
-      }
     case .hub:
       guard let object = hubCommits.removeValue(forKey: token.number) else { return }
       var hasSucceeded = false
       if case .committed = outcome { hasSucceeded = true }
       hub?.ended(
-        object, succeeded: hasSucceeded, context.store, context.catalogue, at: context.now)
+        object, succeeded: hasSucceeded, context)
     case .writer:
       switch outcome {
       case .committed: carryOut(writer.committed(token.number), &context)
@@ -225,7 +218,7 @@ extension FederationAgent {
       guard case .committed = outcome else { return }
       let time = SimTime(nanoseconds: Int64(bitPattern: token.number))
       judge(member, .renewed(sentAt: time), &context)
-    case .server, .calls, .gossip, .fence, .drift, .peers, .peer: break
+    case .mirror, .server, .calls, .gossip, .fence, .drift, .peers, .peer: break
     }
   }
 }

@@ -3,7 +3,7 @@ import SimKernel
 
 extension FederationAgent {
   /// A hub begins to look after its members; a member to show that it lives, if it has to.
-  mutating func startHealth(isSettled: Bool, _ context: inout Context) {
+  mutating func startHealth(isSettled: Bool, _ context: inout AgentContext) {
     if health != nil {
       for member in hub?.settings.members ?? [] {
         var effects: [HealthEffect] = []
@@ -15,9 +15,8 @@ extension FederationAgent {
     } else if let hub = setup.authority, hub != cluster,
       let renewals = setup.placement?.health?.renewals
     {
-      let phase = draws.below(UInt64(renewals.period.nanoseconds))
-      context.effects.append(
-        .wake(.health(hub), at: context.now + SimDuration(nanoseconds: Int64(phase))))
+      let phase = draws.duration(below: renewals.period)
+      context.effects.append(.wake(.health(hub), at: context.now + phase))
       if isSettled {
         fence?.heardAt = context.now
         raiseFence(&context)
@@ -31,7 +30,7 @@ extension FederationAgent {
 
   /// The time of the last sign of life of `member` that the hub's store has, by the clock of the
   /// hub. Where it has none, the member renewed just now by its own clock.
-  private func lastRenewal(of member: ClusterID, _ context: Context) -> SimTime {
+  private func lastRenewal(of member: ClusterID, _ context: AgentContext) -> SimTime {
     let key = context.catalogue.key(.lease, of: context.catalogue.cursorKey(of: member))
     if let lease = context.store.record(of: key) {
       return SimTime(nanoseconds: Int64(bitPattern: lease.value.identity))
@@ -40,14 +39,14 @@ extension FederationAgent {
     return context.now + ahead - (setup.clockOffsets[cluster] ?? .zero)
   }
 
-  func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> PlaneMessage {
+  func answer(toProbe number: UInt32, of peer: ClusterID, _ store: Store) -> AgentMessage {
     guard isServing else { return .refused(number) }
     guard hub != nil, let i = server(for: peer) else { return .probed(number) }
     return .probedHub(number, ordersUpTo: servers[i].lastNews(in: store))
   }
 
   /// A member runs nothing again before it has fetched what its hub had for it when that answered.
-  mutating func resumeIfCaughtUp(_ context: inout Context) {
+  mutating func resumeIfCaughtUp(_ context: inout AgentContext) {
     guard let fence, context.now < fence.deadline, let orders = fence.ordersUpTo,
       let i = setup.authority.flatMap(mirror(of:)),
       let reached = mirrors[i].knownCursor.reflected, reached >= orders
@@ -55,14 +54,14 @@ extension FederationAgent {
     raiseFence(&context)
   }
 
-  private mutating func raiseFence(_ context: inout Context) {
+  private mutating func raiseFence(_ context: inout AgentContext) {
     guard let deadline = fence?.deadline else { return }
     if fence?.isDown == true { context.effects.append(.stopped(false)) }
     fence?.isDown = false
     context.effects.append(.wake(.fence, at: deadline))
   }
 
-  mutating func lookAtFence(_ context: inout Context) {
+  mutating func lookAtFence(_ context: inout AgentContext) {
     guard let fence, !fence.isDown else { return }
     guard fence.deadline <= context.now else {
       return context.effects.append(.wake(.fence, at: fence.deadline))
@@ -73,17 +72,17 @@ extension FederationAgent {
 
   /// A sign of life counts once the hub's store has it.
   mutating func renewLease(
-    of member: ClusterID, sentAt time: SimTime, _ context: inout Context
+    of member: ClusterID, sentAt time: SimTime, _ context: inout AgentContext
   ) {
     let number = UInt64(bitPattern: time.nanoseconds)
     let key = context.catalogue.key(.lease, of: context.catalogue.cursorKey(of: member))
     context.effects.append(
       .commit(
-        PlaneToken(part: .health(member), number: number),
+        CommitToken(part: .health(member), number: number),
         [.put(key, ClusterLease.value(renewedAt: number))], after: .zero))
   }
 
-  mutating func wakeHealth(_ peer: ClusterID, _ context: inout Context) {
+  mutating func wakeHealth(_ peer: ClusterID, _ context: inout AgentContext) {
     if health != nil {
       var effects: [HealthEffect] = []
       let renewal = lastRenewal(of: peer, context)
@@ -94,10 +93,10 @@ extension FederationAgent {
     }
     guard let renewals = setup.placement?.health?.renewals else { return }
     let clock = context.now + (setup.clockOffsets[cluster] ?? .zero)
-    ownStatus?.look(isServing: isServing, at: context.now)
-    let isReady = ownStatus?.isReady ?? isServing
-    if isReady || ownStatus != nil {
-      let sign: PlaneMessage = isReady ? .renewal(clock) : .unready(clock)
+    readiness?.recordProbe(isServing: isServing, at: context.now)
+    let isReady = readiness?.isReady ?? isServing
+    if isReady || readiness != nil {
+      let sign: AgentMessage = isReady ? .renewal(clock) : .unready(clock)
       context.effects.append(.send(sign, to: peer, .heartbeat))
     }
     // Who may have to stop wants an answer.
@@ -108,7 +107,7 @@ extension FederationAgent {
       .wake(.health(peer), at: context.now + renewals.wait(draws: &draws)))
   }
 
-  mutating func judge(_ member: ClusterID, _ input: HealthInput, _ context: inout Context) {
+  mutating func judge(_ member: ClusterID, _ input: HealthInput, _ context: inout AgentContext) {
     var effects: [HealthEffect] = []
     let turn = health?.step(member, input, at: context.now, into: &effects)
     carryOut(effects, for: member, &context)
@@ -123,7 +122,7 @@ extension FederationAgent {
   }
 
   private mutating func carryOut(
-    _ effects: [HealthEffect], for member: ClusterID, _ context: inout Context
+    _ effects: [HealthEffect], for member: ClusterID, _ context: inout AgentContext
   ) {
     for effect in effects {
       switch effect {

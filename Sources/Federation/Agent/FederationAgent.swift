@@ -12,16 +12,16 @@ public struct FederationAgent: Sendable {
     /// The process starts, at first or again; `epoch` must be larger than at every earlier start.
     /// `isSettled`: everything is known to be where it belongs.
     case started(epoch: UInt32, isSettled: Bool)
-    case message(PlaneMessage, from: ClusterID)
+    case message(AgentMessage, from: ClusterID)
     /// The transaction was applied at this revision of the own store.
-    case committed(PlaneToken, at: Revision)
+    case committed(CommitToken, at: Revision)
     /// Its comparison failed.
-    case rejected(PlaneToken)
+    case rejected(CommitToken)
     /// Nobody knows whether it was or will be applied.
-    case outcomeUnknown(PlaneToken)
+    case outcomeUnknown(CommitToken)
     /// The member it reads from has applied more, or it reads from another member now.
     case storeAdvanced
-    case wake(PlanePart)
+    case wake(AgentComponent)
   }
 
   public let cluster: ClusterID
@@ -40,22 +40,20 @@ public struct FederationAgent: Sendable {
   var peers: PeerRoster?
   /// Of a member of a hub.
   var fence: Fence?
-  var ownStatus: OwnStatus?
+  var readiness: ReadinessReporter?
   var drift: DriftWatch?
   var gossip: GossipAgent?
-  /// Deletions that will be forgotten, the oldest first.
-  var burials: ContiguousArray<(key: KeyID, at: SimTime)> = []
   /// Own deletions whose stamps the store does not show yet; looked up only.
   var unstamped: [KeyID: Revision] = [:]
   /// Deletions whose stamps may not have been written; they are, with the next round.
   var unburied: ContiguousArray<(key: KeyID, at: Revision)> = []
   /// Phases and jitter of its signs of life.
   var draws: Draws
-  var writer: RemoteWriter
+  var writer = RemoteWriter()
   /// The copies that its mirrors may still write; nil for any number.
   private var copies: TokenBucket?
   /// A hub's transactions that wait until it may write them, the first first.
-  var outbox = Outbox()
+  var outbox = RateLimitedWriteQueue()
   /// By number of a hub's transaction, its object; never iterated.
   var hubCommits: [UInt64: KeyID] = [:]
   var hubCommitCount: UInt64 = 0
@@ -63,9 +61,9 @@ public struct FederationAgent: Sendable {
   var seen = Revision(0)
   /// Servers that have been told of the news under way, by place.
   var toldAt: ContiguousArray<Revision>
-  var alarms: (hub: Alarm, calls: Alarm) = (Alarm(), Alarm())
+  var alarms: (hub: WakeTimer, calls: WakeTimer) = (WakeTimer(), WakeTimer())
 
-  /// The control plane of `cluster`; it does nothing before its first `started`.
+  /// Creates the agent of `cluster`; it does nothing before its first `started`.
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
     self.cluster = cluster
     self.setup = setup
@@ -74,7 +72,7 @@ public struct FederationAgent: Sendable {
         seed: seed, .federation, UInt64(cluster.index) << 16 | UInt64(other.index), isServer)
     }
     mirrors = ContiguousArray(
-      setup.sources(of: cluster).map { source in
+      setup.watchedClusters(of: cluster).map { source in
         var settings = setup.watches
         settings.fetchesLists = setup.strategy == .snapshotDiff
         settings.keepsOrphans = source.scope.hasWorks && setup.placement?.deletion == .orphan
@@ -95,15 +93,14 @@ public struct FederationAgent: Sendable {
     }
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
-    writer = RemoteWriter(isGullible: setup.isGullible)
     copies = setup.watches.writes.map { TokenBucket($0) }
     if let authority = setup.authority, authority != cluster {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
-      ownStatus = setup.placement?.health?.statusLasts.map { OwnStatus(lasting: $0) }
+      readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
     if let placement = setup.placement, setup.authority == cluster {
       hub = HubPipeline(cluster, placement)
-      outbox = Outbox(placement.controllers.ownWrites)
+      outbox = RateLimitedWriteQueue(placement.controllers.ownWrites)
       health = placement.health.map {
         HealthWatch(
           $0, clusterCount: setup.clusterCount,
@@ -115,23 +112,53 @@ public struct FederationAgent: Sendable {
   /// Meets `input`. `store` is that of the member it reads. O(what is new).
   public mutating func step(
     _ input: Input, store: Store, catalogue: ObjectCatalogue, now: SimTime,
-    into effects: inout [PlaneEffect]
+    into effects: inout [AgentEffect]
   ) {
-    var context = Context(store: store, catalogue: catalogue, now: now, effects: [])
+    var context = AgentContext(store: store, catalogue: catalogue, now: now)
     swap(&effects, &context.effects)
     defer { swap(&effects, &context.effects) }
+    handle(input, &context)
+    work(&context)
+  }
+
+  /// Returns the index of the mirror that `input` is for, and the input for that mirror; nil if
+  /// `input` is for another component.
+  func mirrorInput(for input: Input, _ context: AgentContext) -> (
+    index: Int, input: PeerMirror.Input
+  )? {
+    let (component, result): (AgentComponent, PeerMirror.Input)
+    switch input {
+    case .message(.stream(let message), let peer) where !message.isForServer:
+      (component, result) = (.mirror(peer), .message(message))
+    case .wake(let woken): (component, result) = (woken, .wake)
+    case .committed(let token, let at):
+      (component, result) = (token.part, .committed(token, at: at))
+    case .outcomeUnknown(let token): (component, result) = (token.part, .outcomeUnknown(token))
+    case .rejected(let token):
+      guard case .mirror(let origin) = token.part else { return nil }
+      let cursor = context.store.record(of: context.catalogue.cursorKey(of: origin))
+      (component, result) = (token.part, .rejected(token, cursor: cursor))
+    default: return nil
+    }
+    guard case .mirror(let origin) = component else { return nil }
+    return mirror(of: origin).map { ($0, result) }
+  }
+
+  /// Passes `input` to the component that it is for.
+  mutating func handle(_ input: Input, _ context: inout AgentContext) {
+    if let (i, input) = mirrorInput(for: input, context) {
+      return step(mirror: i, input, &context)
+    }
     switch input {
     case .started(let epoch, let isSettled): start(epoch, isSettled: isSettled, &context)
     case .message(.stream(let message), let peer):
-      if message.isForServer {
-        if let i = server(for: peer) { step(server: i, .message(message), &context) }
-      } else if let i = mirror(of: peer) {
-        step(mirror: i, .message(message), &context)
+      if message.isForServer, let i = server(for: peer) {
+        step(server: i, .message(message), &context)
       }
     case .message(.write(let write), let peer):
-      carryOut(writer.receive(write, from: peer, store, catalogue), &context)
+      carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
     case .message(.written(let number), _): answered(number, &context)
-    case .message(.unwritten(let number), _): calls?.refused(number, at: now)
+    case .message(.unwritten(let number), _): calls?.refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
       // The hub's own clock says how old that is.
       renewLease(of: peer, sentAt: time - (setup.clockOffsets[cluster] ?? .zero), &context)
@@ -155,20 +182,21 @@ public struct FederationAgent: Sendable {
       tellSwim(.acknowledged(target, round: round), &context)
     case .message(.hearsay(let rumour), _): tellSwim(.heard(rumour), &context)
     case .message(.rumours(let writes), let peer):
-      for write in writes where catalogue.owner(of: write.object) != cluster {
-        carryOut(writer.receive(write, from: peer, store, catalogue), &context)
+      for write in writes where context.catalogue.owner(of: write.object) != cluster {
+        carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
       }
     case .message(.summary(let known), let peer): compare(known, of: peer, &context)
     case .message(.wanted(let keys), let peer):
-      let refused = keys.count { !catalogue.isShared($0, with: peer) }
+      let refused = keys.count { !context.catalogue.isShared($0, with: peer) }
       if refused > 0 { context.effects.append(.refused(refused, to: peer)) }
       if calls?.purpose == .copies {
-        for key in keys { calls?.add(key, for: peer, at: now) }
+        for key in keys { calls?.add(key, for: peer, at: context.now) }
       } else {
         tell(peer, keys, .antiEntropy, &context)
       }
     case .message(.probe(let number), let peer):
-      context.effects.append(.send(answer(toProbe: number, of: peer, store), to: peer, .heartbeat))
+      context.effects.append(
+        .send(answer(toProbe: number, of: peer, context.store), to: peer, .heartbeat))
       remind(peer, &context)
     case .committed(let token, let revision): ended(token, .committed(at: revision), &context)
     case .rejected(let token): ended(token, .rejected, &context)
@@ -176,16 +204,6 @@ public struct FederationAgent: Sendable {
     case .storeAdvanced: readNews(&context)
     case .wake(let part): wake(part, &context)
     }
-    if fence?.isDown == true { resumeIfCaughtUp(&context) }
-    work(&context)
-  }
-
-  /// The context in which one input is handled.
-  struct Context {
-    let store: Store
-    let catalogue: ObjectCatalogue
-    let now: SimTime
-    var effects: [PlaneEffect]
   }
 
   enum Outcome {
@@ -205,60 +223,73 @@ public struct FederationAgent: Sendable {
 
   // MARK: Its parts
 
-  mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout Context) {
+  mutating func step(mirror i: Int, _ input: PeerMirror.Input, _ context: inout AgentContext) {
     mirrors[i].allowance = copies
     let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
-    if isDrifting { lendMissing(toMirror: i, context) }
+    if isDrifting { passDeletedCopies(toMirror: i, context) }
     defer { if isDrifting { mirrors[i].missing = [] } }
-    mirrors[i].step(
-      input, local: context.store, catalogue: context.catalogue, now: context.now,
-      into: &context.effects)
+    mirrors[i].step(input, &context)
     copies = mirrors[i].allowance
   }
 
-  mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout Context) {
+  mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout AgentContext) {
     servers[i].passOver(to: min(seen, context.store.revision))
-    servers[i].step(
-      input, store: context.store, catalogue: context.catalogue, now: context.now,
-      into: &context.effects)
+    servers[i].step(input, &context)
   }
 
-  private mutating func wake(_ part: PlanePart, _ context: inout Context) {
+  private mutating func wake(_ part: AgentComponent, _ context: inout AgentContext) {
     switch part {
-    case .mirror(let origin):
-      if let i = mirror(of: origin) { step(mirror: i, .wake, &context) }
     case .server(let importer):
       if let i = server(for: importer) { step(server: i, .wake, &context) }
-    case .hub: alarms.hub.rang(at: context.now)
+    case .hub: alarms.hub.recordWake(at: context.now)
     case .calls:
-      alarms.calls.rang(at: context.now)
+      alarms.calls.recordWake(at: context.now)
       calls?.meetDeadlines(at: context.now)
-    case .writer: break
+    case .mirror, .writer: break
     case .health(let peer): wakeHealth(peer, &context)
     case .fence: lookAtFence(&context)
     case .drift:
-      drift?.alarm.rang(at: context.now)
+      drift?.alarm.recordWake(at: context.now)
       correctDrift(&context)
     case .peers: wakePeers(&context)
     case .peer(let peer): probePeer(peer, .wake, &context)
     case .gossip:
       while let (key, revision) = unburied.popLast() { bury(key, at: revision, &context) }
-      forgetBurials(&context)
       tellGossip(.wake, &context)
     }
   }
 
   /// Lets the controllers begin what they can, and be woken for the rest.
-  private mutating func work(_ context: inout Context) {
+  mutating func work(_ context: inout AgentContext) {
+    if fence?.isDown == true { resumeIfCaughtUp(&context) }
     workAsHub(&context)
     workOnCalls(&context)
     // Where its store is behind what it has seen, it goes on once that has caught up.
     if seen <= context.store.revision, let time = hub?.nextStart() {
-      let next = min(time, outbox.nextTurn)
-      alarms.hub.plan(.hub, at: next, now: context.now, into: &context.effects)
+      let next = min(time, outbox.nextReleaseTime)
+      alarms.hub.scheduleWake(.hub, at: next, now: context.now, into: &context.effects)
     }
     if let time = calls?.nextDeadline() {
-      alarms.calls.plan(.calls, at: time, now: context.now, into: &context.effects)
+      alarms.calls.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
     }
+  }
+}
+
+/// What the components of an agent read while they handle one input, and the effects they produce.
+struct AgentContext {
+  /// The store of the etcd member that the agent reads, which may lag.
+  let store: Store
+  let catalogue: ObjectCatalogue
+  let now: SimTime
+  var effects: [AgentEffect] = []
+
+  /// Returns the stored record that has `role` for `object`; nil if there is none.
+  func record(_ role: ObjectRole, of object: KeyID) -> Store.KeyRecord? {
+    store.record(of: catalogue.key(role, of: object))
+  }
+
+  /// Sends a message of a watch stream to `peer`.
+  mutating func send(_ message: FederationMessage, to peer: ClusterID, _ cause: TrafficCause) {
+    effects.append(.send(.stream(message), to: peer, cause))
   }
 }

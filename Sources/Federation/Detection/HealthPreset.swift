@@ -1,24 +1,18 @@
+import Controllers
 import SimKernel
 
 /// The schedule of the renewals that a cluster sends to observers that listen.
 public struct RenewalRule: Hashable, Sendable {
   public var period: SimDuration
   /// Each period is longer by a uniform draw of up to this many parts in a thousand.
-  public var jitterPerMille: Int64
-
-  public init(period: SimDuration, jitterPerMille: Int64 = 0) {
-    self.period = period
-    self.jitterPerMille = jitterPerMille
-  }
+  public var jitterPerMille: Int64 = 0
 
   /// The longest wait until the next renewal.
   public var longest: SimDuration { period * (1_000 + jitterPerMille) / 1_000 }
 
   /// The wait until the next renewal.
   public func wait(draws: inout Draws) -> SimDuration {
-    let most = period.nanoseconds / 1_000 * jitterPerMille
-    guard most > 0 else { return period }
-    return period + SimDuration(nanoseconds: Int64(draws.below(UInt64(most) + 1)))
+    draws.jittered(period, perMille: jitterPerMille)
   }
 }
 

@@ -25,11 +25,6 @@ public struct ReplicaDivision: Hashable, Sendable {
   public var unplaced: Int
   public var total: Int { counts.reduce(unplaced, +) }
 
-  /// Everyone gets all of them.
-  public static func duplicated(_ replicas: Int, over count: Int) -> [Int] {
-    Array(repeating: replicas, count: count)
-  }
-
   /// By weight, after Webster: the next replica goes to the largest weight / (2 held + 1); ties to
   /// the one that holds fewer, then to the first name, or the last if it `prefersLast`. Leasts are
   /// filled first. O(replicas x log candidates).
@@ -97,15 +92,6 @@ public struct ReplicaDivision: Hashable, Sendable {
     let rest = weighted(replicas - running, over: rooms, prefersLast: prefersLast)
     return ReplicaDivision(
       counts: zip(current, rest.counts).map { $0 + $1 }, unplaced: rest.unplaced)
-  }
-
-  /// The ordinals of a StatefulSet that each candidate runs: disjoint ranges that cover all placed.
-  public var ordinals: [Range<Int>] {
-    var next = 0
-    return counts.map { count in
-      defer { next += count }
-      return next..<(next + count)
-    }
   }
 
   private struct Claim: Sendable {

@@ -5,7 +5,7 @@ import SimKernel
 /// The one local transaction of a mirror whose outcome is awaited.
 struct PendingCommit: Sendable {
   /// Nil until it is proposed; each try has its own.
-  var token: PlaneToken?
+  var token: CommitToken?
   var copies: [Mutation]
   /// The cursor once the transaction is applied.
   var cursor: MirrorCursor
@@ -18,65 +18,62 @@ struct PendingCommit: Sendable {
   var retryAt: SimTime?
   /// Tries whose outcome is unknown.
   var failures: UInt32 = 0
-
-  init(copies: [Mutation], cursor: MirrorCursor, asOf: SimTime?) {
-    self.copies = copies
-    self.cursor = cursor
-    self.asOf = asOf
-  }
 }
 
 extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
-  mutating func proposeNext(
-    _ local: Store, _ catalogue: ObjectCatalogue, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
-  ) {
-    guard pending == nil, phase != .stopped else { return }
-    let room = min(settings.batchLimit, allowance?.available(at: now) ?? .max)
+  mutating func proposeNext(_ context: inout AgentContext) {
+    guard pending == nil, reflector.phase != .stopped else { return }
+    let room = min(settings.batchLimit, allowance?.available(at: context.now) ?? .max)
     allowedAt = .distantFuture
     if room == 0, hasWork {
-      allowedAt = allowance?.nextToken ?? now
+      allowedAt = allowance?.nextToken ?? context.now
       return
     }
     let next =
-      listing.revision != nil
-      ? nextListingCommit(room, local, catalogue, now)
-      : nextRestoration(room, local, now, &effects) ?? nextWatchCommit(room, local, &effects)
-    guard var commit = next else { return }
+      if let revision = reflector.list.revision {
+        nextListingCommit(at: revision, room, context.store, context.catalogue, context.now)
+      } else {
+        nextRestoration(room, &context) ?? nextWatchCommit(room, &context)
+      }
+    if let next { submit(next, &context) }
+  }
+
+  /// Proposes the copies of `commit` and its cursor in one transaction.
+  mutating func submit(_ commit: PendingCommit, _ context: inout AgentContext) {
+    var commit = commit
     noteOrders(commit.copies)
-    allowance?.take(commit.copies.count, at: now)
-    let key = catalogue.cursorKey(of: origin)
+    allowance?.take(commit.copies.count, at: context.now)
+    let key = context.catalogue.cursorKey(of: origin)
     // The comparison fences: whoever read an older cursor changes nothing.
     commit.mutations =
       commit.copies + [
         .compareAndSwap(key, expected: cursorModRevision, commit.cursor.value)
       ]
     commit.copies = []
-    propose(commit, &effects)
+    propose(commit, &context)
   }
 
   /// Whether it has copies to write.
-  private var hasWork: Bool { listing.revision != nil || inbox.first != nil || !missing.isEmpty }
+  private var hasWork: Bool {
+    reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
+  }
 
-  private mutating func propose(_ commit: PendingCommit, _ effects: inout [PlaneEffect]) {
+  private mutating func propose(_ commit: PendingCommit, _ context: inout AgentContext) {
     nextToken += 1
-    let token = PlaneToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
-    effects.append(.commit(token, commit.mutations, after: .zero))
+    let token = CommitToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
+    context.effects.append(.commit(token, commit.mutations, after: .zero))
     pending = commit
     pending?.token = token
   }
 
   /// Whole frames up to `room` copies, or part of a larger one.
-  private mutating func nextWatchCommit(
-    _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
-  ) -> PendingCommit? {
+  private mutating func nextWatchCommit(_ room: Int, _ context: inout AgentContext)
+    -> PendingCommit?
+  {
     guard let first = inbox.first else { return nil }
-    if settings.habits.contains(.cursorRunsAhead), cursor.floor < inbox.received {
-      return PendingCommit(copies: [], cursor: .watching(inbox.received), asOf: nil)
-    }
     if inbox.takenOfFirst > 0 || first.events.count > room {
-      return nextPart(of: first, room, local, &effects)
+      return nextPart(of: first, room, &context)
     }
     var events: [WatchEvent] = []
     var through = first.through
@@ -91,21 +88,22 @@ extension PeerMirror {
       // Where the copies are to be compared, they stop for it.
       if through == comparison?.through { break }
     }
-    if settings.habits.contains(.cursorRunsAhead) { through = max(through, cursor.floor) }
+    // The cursor never moves backward.
     return PendingCommit(
-      copies: copies(of: events, local), cursor: .watching(through), asOf: seen)
+      copies: copies(of: events, context.store), cursor: .watching(max(through, cursor.floor)),
+      asOf: seen)
   }
 
-  private mutating func nextPart(
-    of frame: EventFrame, _ room: Int, _ local: Store, _ effects: inout [PlaneEffect]
-  ) -> PendingCommit {
+  private mutating func nextPart(of frame: EventFrame, _ room: Int, _ context: inout AgentContext)
+    -> PendingCommit
+  {
     let start = inbox.takenOfFirst
     if start == 0, frame.events.count > settings.batchLimit {
-      effects.append(
+      context.effects.append(
         .observe(.torn(revision: frame.through, operations: frame.events.count), of: origin))
     }
     let end = min(start + room, frame.events.count)
-    let copies = copies(of: frame.events[start..<end], local)
+    let copies = copies(of: frame.events[start..<end], context.store)
     let isLast = end == frame.events.count
     inbox.takenOfFirst = end
     tornUntil = frame.through
@@ -115,7 +113,7 @@ extension PeerMirror {
     }
     let last = frame.events[end - 1].revision
     let reached: MirrorCursor = last < frame.events[end].revision ? .watching(last) : .torn(last)
-    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached, asOf: nil)
+    return PendingCommit(copies: copies, cursor: last < cursor.floor ? cursor : reached)
   }
 
   /// The last change of each key, in the order of these; etcd refuses a key twice in one
@@ -139,27 +137,24 @@ extension PeerMirror {
   }
 
   mutating func commitSucceeded(
-    _ token: PlaneToken, _ revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ revision: Revision, _ context: inout AgentContext
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
     cursorModRevision = revision
-    finish(commit, at: revision, now, &effects)
+    finish(commit, at: revision, &context)
   }
 
   private mutating func finish(
-    _ commit: PendingCommit, at revision: Revision, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ commit: PendingCommit, at revision: Revision, _ context: inout AgentContext
   ) {
     cursor = commit.cursor
     if let seen = commit.asOf { asOf = max(seen, asOf ?? seen) }
     meetBookmark()
     switch commit.cursor {
     case .none, .watching, .torn: break
-    case .listing:
-      if listing.fence == nil { listing.fence = revision }
-    case .listed(let through): finishListing(at: through, now, &effects)
+    case .listing: listFence = listFence ?? revision
+    case .listed(let through): finishListing(at: through, &context)
     }
   }
 
@@ -174,8 +169,7 @@ extension PeerMirror {
 
   /// Either an earlier try of this very transaction was applied after all, or someone else wrote.
   mutating func commitRejected(
-    _ token: PlaneToken, _ record: Store.KeyRecord?, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ token: CommitToken, _ record: Store.KeyRecord?, _ context: inout AgentContext
   ) {
     guard let commit = pending, commit.token == token else { return }
     pending = nil
@@ -183,17 +177,17 @@ extension PeerMirror {
     if let record, present == commit.cursor, present.isExact, present.reflected != cursor.reflected
     {
       cursorModRevision = record.modRevision
-      return finish(commit, at: record.modRevision, now, &effects)
+      return finish(commit, at: record.modRevision, &context)
     }
-    effects.append(.observe(.commitRejected, of: origin))
+    context.effects.append(.observe(.commitRejected, of: origin))
     adopt(record)
     endStream()
-    connect(now, &effects)
+    connect(&context)
   }
 
-  mutating func commitUnknown(_ token: PlaneToken, _ now: SimTime) {
+  mutating func commitUnknown(_ token: CommitToken, _ now: SimTime) {
     guard let commit = pending, commit.token == token else { return }
-    guard let rule = settings.copyRetry, listing.revision == nil else {
+    guard let rule = settings.copyRetry, reflector.list.revision == nil else {
       pending?.retryAt = now + settings.commitRetryAfter
       return
     }
@@ -207,9 +201,9 @@ extension PeerMirror {
     pending?.retryAt = now + rule.wait(afterFailures: commit.failures)
   }
 
-  mutating func retryCommit(_ effects: inout [PlaneEffect]) {
+  mutating func retryCommit(_ context: inout AgentContext) {
     guard var commit = pending else { return }
     commit.retryAt = nil
-    propose(commit, &effects)
+    propose(commit, &context)
   }
 }

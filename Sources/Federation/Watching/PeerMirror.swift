@@ -19,52 +19,41 @@ public struct PeerMirror: Sendable {
     case started(cursor: Store.KeyRecord?, epoch: UInt32, isSettled: Bool = false)
     case message(FederationMessage)
     /// The transaction was applied at this revision of the importer's store.
-    case committed(PlaneToken, at: Revision)
+    case committed(CommitToken, at: Revision)
     /// Its comparison failed; the cursor's record as it was where it was applied.
-    case rejected(PlaneToken, cursor: Store.KeyRecord?)
+    case rejected(CommitToken, cursor: Store.KeyRecord?)
     /// Nobody knows whether it was or will be applied (no leader, no answer).
-    case outcomeUnknown(PlaneToken)
+    case outcomeUnknown(CommitToken)
     case wake
   }
 
   let view: WatchView
   let settings: PeerWatchSettings
-  var draws: Draws
-  var alarm = Alarm()
+  /// Decides when to list, watch and back off. The mirror sends the requests and stores the copies.
+  var reflector: Reflector
+  var alarm = WakeTimer()
   var epoch: UInt32 = 0
   var attempts: UInt32 = 0
   var stream = StreamID(epoch: 0, attempt: 0)
-  var phase = Phase.stopped
 
   /// The last known contents of the cursor key, and the revision that wrote it (0: never written).
   var cursor = MirrorCursor.none
   var cursorModRevision = Revision(0)
-  /// The reason why it lists though its cursor would do.
-  var mustList: MirrorObservation.ListingReason?
-  /// Listings begun since a watch ran last.
-  var listsSinceWatch = 0
-
-  /// The instant at which the origin last sent anything, on whichever stream.
-  private(set) var originHeard = SimTime.zero
-  /// The instant from which its silence costs a list, once a stream has been found dead.
-  var listsAt = SimTime.distantFuture
 
   // The stream.
-  var lastHeard = SimTime.zero
-  var patience: DoublingWait
+  var patience: DoublingBackoff
   /// The instant at which the request under way, or a ping, is sent again.
   var resendAt = SimTime.distantFuture
   /// The wait until the first ping, as if its streams had been open for long; nil once it is used.
   var firstPing: SimDuration?
-  var reconnect: DoublingWait
-  /// The end of its last wait.
-  var waitedUntil = SimTime.zero
   var hasConnection = false
   var acknowledged = Revision(0)
 
   // What waits to be committed.
   var inbox: FrameInbox
-  var listing = PagedList()
+  /// The local revision of the current list's first transaction; nil before that. From then on, no
+  /// earlier transaction can write copies.
+  var listFence: Revision?
   var pending: PendingCommit?
   /// The end of the last frame that takes several transactions: before the cursor is there, it says
   /// nothing about the copies of their first.
@@ -87,18 +76,6 @@ public struct PeerMirror: Sendable {
   /// others had deleted them. Nil until it has listed; looked up only.
   var withdrawn: Set<KeyID>?
 
-  enum Phase: Hashable, Sendable {
-    case stopped
-    case backingOff(until: SimTime)
-    /// A watch was asked for.
-    case opening
-    case watching
-    /// A page was asked for.
-    case fetching
-    /// The list is complete, and being committed.
-    case settling
-  }
-
   /// A mirror in `importer` of `origin`, whose backoff is drawn from `draws`. It does nothing
   /// before its first `started`.
   public init(
@@ -110,18 +87,14 @@ public struct PeerMirror: Sendable {
     self.importer = importer
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
-    self.draws = draws
-    patience = DoublingWait(settings.retransmit)
-    reconnect = DoublingWait(settings.backoff)
+    reflector = Reflector(settings.reflectorPolicy, draws: draws)
+    patience = DoublingBackoff(settings.retransmit)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
 
-  /// Whether a watch runs, as far as the mirror knows.
-  public var isWatching: Bool { phase == .watching }
-
   /// Whether the origin said anything for as long as a stream may be silent. Between two streams it
   /// does not count as gone.
-  func hears(at now: SimTime) -> Bool { now - originHeard <= settings.streamDeadAfter }
+  func hears(at now: SimTime) -> Bool { now - reflector.lastContact <= settings.streamDeadAfter }
 
   /// The cursor up to which the copies are known to reach.
   public var knownCursor: MirrorCursor { cursor }
@@ -133,49 +106,68 @@ public struct PeerMirror: Sendable {
   /// lag.
   public mutating func step(
     _ input: Input, local: Store, catalogue: ObjectCatalogue, now: SimTime,
-    into effects: inout [PlaneEffect]
+    into effects: inout [AgentEffect]
   ) {
-    switch input {
-    case .started(let record, let newEpoch, let isSettled):
-      start(record, newEpoch, isSettled: isSettled, now, &effects)
-    case .message(let message):
-      guard isListening, message.stream == stream else { return }
-      receive(message, now, &effects)
-    case .committed(let token, let revision): commitSucceeded(token, revision, now, &effects)
-    case .rejected(let token, let record): commitRejected(token, record, now, &effects)
-    case .outcomeUnknown(let token): commitUnknown(token, now)
-    case .wake:
-      alarm.rang(at: now)
-      meetDeadlines(now, &effects)
-    }
-    compareCopies(local, catalogue, now, &effects)
-    proposeNext(local, catalogue, now, &effects)
-    acknowledge(now, &effects)
-    alarm.plan(.mirror(origin), at: nextDeadline(), now: now, into: &effects)
+    var context = AgentContext(store: local, catalogue: catalogue, now: now)
+    step(input, &context)
+    effects += context.effects
   }
 
-  /// Its streams count as open for long: the first ping comes whenever it comes.
+  /// Handles `input` as a component of an agent.
+  mutating func step(_ input: Input, _ context: inout AgentContext) {
+    guard handle(input, &context) else { return }
+    compareCopies(&context)
+    advance(&context)
+  }
+
+  /// Updates the state for `input`. Returns false if it is a message of a stream that has ended.
+  mutating func handle(_ input: Input, _ context: inout AgentContext) -> Bool {
+    switch input {
+    case .started(let record, let newEpoch, let isSettled):
+      start(record, newEpoch, isSettled: isSettled, &context)
+    case .message(let message):
+      guard reflector.isListening, message.stream == stream else { return false }
+      receive(message, &context)
+    case .committed(let token, let revision): commitSucceeded(token, revision, &context)
+    case .rejected(let token, let record): commitRejected(token, record, &context)
+    case .outcomeUnknown(let token): commitUnknown(token, context.now)
+    case .wake:
+      alarm.recordWake(at: context.now)
+      meetDeadlines(&context)
+    }
+    return true
+  }
+
+  /// Proposes the next transaction, acknowledges received frames, and sets the timer.
+  mutating func advance(_ context: inout AgentContext) {
+    proposeNext(&context)
+    acknowledge(&context)
+    let resend = reflector.isListening ? resendAt : .distantFuture
+    let deadline = min(
+      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt)
+    alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
+  }
+
+  /// Gives the first ping a random phase, as if the stream had been open for a long time.
   mutating func beenRunning() {
-    var phase = draws
-    let most = UInt64(settings.keepaliveAfter.nanoseconds)
-    firstPing = SimDuration(nanoseconds: Int64(phase.below(most)))
+    var draws = reflector.draws
+    firstPing = draws.duration(below: settings.keepaliveAfter)
   }
 
   private mutating func start(
-    _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ now: SimTime,
-    _ effects: inout [PlaneEffect]
+    _ record: Store.KeyRecord?, _ newEpoch: UInt32, isSettled: Bool, _ context: inout AgentContext
   ) {
-    precondition(phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
-    alarm = Alarm()
+    precondition(
+      reflector.phase == .stopped || newEpoch > epoch, "epoch \(newEpoch) after \(epoch)")
+    alarm = WakeTimer()
     (epoch, attempts) = (newEpoch, 0)
-    (originHeard, listsAt) = (now, .distantFuture)
+    reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
     hasConnection = false
-    reconnect.reset()
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
-    if settings.habits.contains(.forgetsCursor), !isSettled { mustList = .restarted }
-    connect(now, &effects)
+    if settings.habits.contains(.forgetsCursor), !isSettled { reflector.relistReason = .restarted }
+    connect(&context)
   }
 
   /// The newest origin revision that some copy shows, or may show once what is under way is
@@ -186,45 +178,38 @@ public struct PeerMirror: Sendable {
   mutating func adopt(_ record: Store.KeyRecord?) {
     cursor = MirrorCursor(record)
     cursorModRevision = record?.modRevision ?? Revision(0)
-    (mustList, withdrawn) = (nil, nil)
-    tornUntil = Revision(0)
-    listing = PagedList()
-    inbox = FrameInbox(after: cursor.reflected ?? cursor.floor, limit: settings.windowFrames)
+    (reflector.relistReason, reflector.list) = (nil, PagedList())
+    (withdrawn, tornUntil) = (nil, Revision(0))
+    resetInbox(after: cursor.reflected ?? cursor.floor)
   }
 
-  private mutating func receive(
-    _ message: FederationMessage, _ now: SimTime, _ effects: inout [PlaneEffect]
-  ) {
-    lastHeard = now
-    // A refusal may come from anybody on the way.
-    if case .closed(_, .refused) = message {
-    } else {
-      (originHeard, listsAt) = (now, .distantFuture)
-    }
+  /// Discards the received frames and `listFence`, and expects the changes after `revision`.
+  mutating func resetInbox(after revision: Revision) {
+    listFence = nil
+    inbox = FrameInbox(after: revision, limit: settings.windowFrames)
+  }
+
+  private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {
+    reflector.recordMessage(fromServer: message != .closed(stream, .refused), at: context.now)
     switch message {
-    case .opened: watchRuns(now, &effects)
+    case .opened: watchRuns(&context)
     case .events(_, let frame), .bookmark(_, let frame):
-      watchRuns(now, &effects)
-      receiveFrame(frame, &effects)
-    case .page(_, let page): receivePage(page, now, &effects)
+      watchRuns(&context)
+      receiveFrame(frame, &context)
+    case .page(_, let page): receivePage(page, &context)
+    case .gone where settings.habits.contains(.stopsWhenGone):
+      endStream()
+      reflector.stop()
     case .gone:
-      if settings.habits.contains(.stopsWhenGone) {
-        endStream()
-        phase = .stopped
-        return
-      }
-      mustList = .compacted
-      // At once the first time; then with a wait, or a server that compacts faster than we list
-      // would be asked for lists without end.
-      if listsSinceWatch == 0 { connect(now, &effects) } else { backOff(now, &effects) }
-    case .pong: quiet(now)
+      if reflector.handleCompaction() { connect(&context) } else { backOff(&context) }
+    case .pong: quiet(context.now)
     case .closed(_, let reason):
-      effects.append(.observe(.streamClosed(reason), of: origin))
+      context.effects.append(.observe(.streamClosed(reason), of: origin))
       // An orderly end costs no wait and leaves the connection; anything else may meet a server
       // that cannot serve.
-      if reason == .expired { return connect(now, &effects) }
+      if reason == .expired { return connect(&context) }
       endStream()
-      backOff(now, &effects)
+      backOff(&context)
     case .open, .nextPage, .acknowledge, .ping: break
     }
   }

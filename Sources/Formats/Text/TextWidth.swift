@@ -5,7 +5,7 @@ extension String {
     utf8.allSatisfy { $0 < 0x80 } ? utf8.count : reduce(0) { $0 + $1.columns }
   }
 
-  /// This text if it fits, else its beginning and "~".
+  /// Returns this text truncated to `width` terminal columns, ending in "~" if it was truncated.
   package func cut(to width: Int) -> String {
     guard columns > width else { return self }
     guard width > 0 else { return "" }
@@ -49,18 +49,4 @@ extension Character {
     0xFF00...0xFF60, 0xFFE0...0xFFE6, 0x1F300...0x1F64F, 0x1F680...0x1F6FF, 0x1F900...0x1F9FF,
     0x20000...0x3FFFD,
   ]
-}
-
-extension [String] {
-  /// Each cut to `width`; where that makes some alike, their common beginning goes instead.
-  package func cutApart(to width: Int) -> [String] {
-    let cut = map { $0.cut(to: width) }
-    guard Set(cut).count < Set(self).count, let first, count > 1 else { return cut }
-    var common = first[...]
-    for name in self { while !name.hasPrefix(common) { common = common.dropLast() } }
-    // Names are cut at their words.
-    let start =
-      common.lastIndex(of: "-").map { common.distance(from: common.startIndex, to: $0) } ?? 0
-    return map { start > 0 ? ("~" + $0.dropFirst(start + 1)).cut(to: width) : $0.cut(to: width) }
-  }
 }

@@ -5,7 +5,7 @@ import ScenarioFormat
 import SimKernel
 import Synchronization
 
-/// Keeps each finished run under a name of its own, so that work can resume after an interruption.
+/// A cache with one file per finished run, so that work can resume after an interruption.
 package final class RunCache: Sendable {
   private let load: @Sendable (String) -> [UInt8]?
   private let save: @Sendable (String, [UInt8]) throws -> Void
@@ -22,7 +22,7 @@ package final class RunCache: Sendable {
   }
 
   /// Returns a digest of every input of a run's result except the seed: the simulator's version,
-  /// the resolved scenario, and the windows for which expectations make the run record metrics.
+  /// the resolved scenario, and the time windows in which metrics are recorded.
   package static func key(of plan: Plan) -> String {
     var inputs = plan
     // Reports take these from the scenario and not from the run.
@@ -38,7 +38,7 @@ package final class RunCache: Sendable {
   }
 
   /// Returns a simulator that reads runs from the cache, and adds those that it has to simulate.
-  package func around(_ simulator: Simulator) -> Simulator {
+  package func wrapping(_ simulator: Simulator) -> Simulator {
     Simulator(
       run: { [self] plan, seed, control throws(SimulatorBug) in
         let name = "\(Self.key(of: plan))-\(seed).result.json"
@@ -60,7 +60,7 @@ package final class RunCache: Sendable {
   /// Returns the run that is stored as `name` if this version made it from `plan` and `seed`.
   private func cachedRun(_ name: String, of plan: Plan, seed: UInt64) -> SeedResult? {
     guard let bytes = load(name), let outcome = try? ResultFile.decode(bytes),
-      outcome.savedByVersion == Release.version, outcome.scenarioDigest == plan.scenarioDigest
+      outcome.savedBy.version == Release.version, outcome.scenarioDigest == plan.scenarioDigest
     else { return nil }
     return outcome.runs.first { $0.isComplete && $0.seed == seed }
   }

@@ -97,8 +97,8 @@ public struct LoadPlan: Hashable, Sendable {
   public var ownership: Ownership
   public var resource: ResourceKind
   /// The namespace of the objects.
-  public var namespace = Self.usualNamespace
-  public static let usualNamespace = "default"
+  public var namespace = Self.defaultNamespace
+  public static let defaultNamespace = "default"
   /// Bytes of a written value.
   public var valueSize: Int
   /// Longest a client waits for one answer; nil for the member's own request timeout plus 2 s.
@@ -110,13 +110,14 @@ public struct LoadPlan: Hashable, Sendable {
   public var service: Int?
   /// Host and path of what a `call` asks an Ingress for.
   public var request: String?
+  public static let defaultRequest: String = "/"
   /// The group whose endpoints alone are meant, by the names of a headless service's pods.
   public var endpointsIn: Int?
   /// Client addresses that its calls come from; nil for one of each client, or, where operations
-  /// start whoever waits, for `usualAddresses`.
+  /// start whoever waits, for `defaultAddressCount`.
   public var addresses: Int?
   /// Assumed.
-  public static let usualAddresses = 100
+  public static let defaultAddressCount = 100
   /// Whether its clients change copies where they are, past the hub that ordered them.
   public var isByHand = false
   /// Whether its clients run in their region's data centres, and are lost with them.
@@ -124,7 +125,7 @@ public struct LoadPlan: Hashable, Sendable {
 
   /// People outlive a data centre. What holds leases and watches, or calls services by the names of
   /// a cluster, runs there.
-  static func isUsuallyLostWithRegion(_ mix: [Share]) -> Bool {
+  package static func isUsuallyLostWithRegion(_ mix: [Share]) -> Bool {
     mix.contains { $0.operation.isHeld || $0.operation.namesService }
   }
   /// nil when nobody looks.
@@ -141,11 +142,14 @@ public struct LoadPlan: Hashable, Sendable {
   /// The parameters of a `txn`, a range, a lease or a watch.
   public var shape = LoadShape()
 
+  /// The index of the group that receives the requests; nil for the nearest group.
+  public var group: Int? { if case .group(let index) = target { index } else { nil } }
+
   /// The number of client addresses that its calls come from, at least 1.
   public var addressCount: Int {
     if let addresses { return addresses }
     if case .closed(let clients, _) = arrivals { return clients }
-    return Self.usualAddresses
+    return Self.defaultAddressCount
   }
 
   public struct Stretch: Hashable, Sendable {

@@ -9,8 +9,7 @@ final class HubReturnTests: XCTestCase {
     let member = ClusterID(1)
     var settings = HubSettings(
       members: [
-        ClusterProfile(
-          id: member, name: "c1", zone: Symbol(0), region: Symbol(0), provider: Symbol(0))
+        ClusterProfile(id: member, name: "c1", region: 0)
       ], pushes: false)
     settings.health = HealthRule(preset)
     let catalogue = ObjectCatalogue(clusterCount: 2)
@@ -22,7 +21,7 @@ final class HubReturnTests: XCTestCase {
     ])
     var plane = FederationAgent(
       ClusterID(0), FederationSetup(.hubPull, clusterCount: 2, placement: settings), seed: 1)
-    var effects: [PlaneEffect] = []
+    var effects: [AgentEffect] = []
     for (input, time) in [
       (FederationAgent.Input.started(epoch: 2, isSettled: false), SimTime.seconds(1_010)),
       (.wake(.health(member)), .seconds(1_010)), (.wake(.health(member)), .seconds(1_030)),

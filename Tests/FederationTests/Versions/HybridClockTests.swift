@@ -1,7 +1,8 @@
-import Federation
 import SimKernel
 import TestSupport
 import XCTest
+
+@testable import Federation
 
 /// Hybrid logical clocks: the rules one by one, and what they are for.
 final class HybridClockTests: XCTestCase {
@@ -60,7 +61,7 @@ final class HybridClockTests: XCTestCase {
     forEverySeed(count: 300) { draws in
       func vector() -> [UInt32] { (0..<4).map { _ in UInt32(draws.below(3)) } }
       func sparse(_ dense: [UInt32]) -> VersionVector {
-        VersionVector(dense.indices.map { (ClusterID($0), dense[$0]) })
+        dense.indices.reduce(into: VersionVector()) { $0[ClusterID($1)] = dense[$1] }
       }
       let (a, b) = (vector(), vector())
       let covers = zip(a, b).allSatisfy { $0 >= $1 }

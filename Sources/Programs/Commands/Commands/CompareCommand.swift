@@ -2,7 +2,6 @@ import Plans
 import Reporting
 import Results
 import Runner
-import ScenarioFormat
 
 /// `fedsim compare`: scenarios or saved results side by side; the first is the baseline.
 struct CompareCommand: Subcommand {
@@ -46,9 +45,7 @@ struct CompareCommand: Subcommand {
     sources = try Self.sources(parsed, notes: &notes)
     own = try CompareOptions(parsed)
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
-    let output = try GlobalOptions(parsed).output
-    outputs = OutputPlan(paths: [output].compactMap { $0 } + shared.paths)
-    try outputs.check(against: sources.filter(\.isFile).map(\.argument), parsed)
+    outputs = try OutputPlan(parsed, paths: shared.paths, inputs: sources.flatMap(\.files))
   }
 
   private static func sources(_ parsed: ParsedArguments, notes: inout [String]) throws(UsageError)
@@ -87,7 +84,7 @@ struct CompareCommand: Subcommand {
       guard let folder = own.saveFolder else { break }
       let file = OutputFile("\(folder)/\(outcome.name).result.json")
       try file.write(
-        RunReport.json(outcome, exitCode: isInterrupted ? .interrupted : nil))
+        ScenarioReport.resultFile(outcome, exitCode: isInterrupted ? .interrupted : nil))
     }
     try report(comparison, in: context)
     return comparison.exitCode
@@ -178,9 +175,9 @@ struct CompareCommand: Subcommand {
     func render(_ format: GlobalOptions.Format, _ isFile: Bool) -> String {
       comparison.rendered(as: format, options(isFile))
     }
-    let measured = MeasuredRuns(comparison.outcomes, comparison.judgements)
+    let measured = EvaluatedOutcomes(comparison.outcomes, comparison.judgements)
     try context.write(shared.exports, measured) { render($0, true) }
-    if let path = shared.pagePath { try OutputFile(path).write(comparison.page(options(true))) }
+    try comparison.report.writePage(to: shared.pagePath, options(true))
     try context.publish(measured, render)
     let global = context.options
     if global.isQuiet || global.format != .text || global.toolFormat != nil {

@@ -28,13 +28,7 @@ package struct ExplainCommand: Subcommand {
     return time
   }
   package static let limit = ValueOption<Int>(
-    "--limit <n>", "The most steps to list, 1 to 100000. (default: 40)"
-  ) { text throws(BadValue) in
-    guard let count = Int(text), (1...100_000).contains(count) else {
-      throw BadValue("It must be a whole number from 1 to 100000.")
-    }
-    return count
-  }
+    "--limit <n>", "The most steps to list, 1 to 100000. (default: 40)", in: 1...100_000)
 
   package static let object = ValueOption<String>(
     "--object <name>",
@@ -85,7 +79,8 @@ package struct ExplainCommand: Subcommand {
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     let isFile =
       path == "-" || path.contains { "/:".contains($0) } || path.hasSuffix(".json")
-      || FileManager.default.fileExists(atPath: path) && Reference.entries(named: path).isEmpty
+      || FileManager.default.fileExists(atPath: path)
+        && ReferenceManual.entries(named: path).isEmpty
     guard isFile else { return try lookUp(in: context) }
     let source = ScenarioSource(path)
     var isTrial = path == "-" && object == nil
@@ -102,9 +97,9 @@ package struct ExplainCommand: Subcommand {
   }
 
   private func lookUp(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let entries = Reference.entries(named: path)
+    let entries = ReferenceManual.entries(named: path)
     guard !entries.isEmpty else {
-      let names = Reference.all.map(\.name)
+      let names = ReferenceManual.all.map(\.name)
       let lastParts = names.compactMap { $0.split(separator: ".").last.map(String.init) }
       let hint = nearestName(to: path, among: names + lastParts).map { "Did you mean '\($0)'?" }
       throw CommandFailure(

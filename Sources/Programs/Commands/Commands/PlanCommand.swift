@@ -44,18 +44,17 @@ struct PlanCommand: Subcommand {
     options = try PlanningOptions(parsed)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 4)
     folder = PlanFolder(
-      asked: try parsed.last(Self.save),
+      requestedPath: try parsed.last(Self.save),
       inputs: [options.currentPath, options.matrixPath].compactMap(\.self))
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = OutputPlan(paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: folder.inputs, parsed)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: folder.inputs)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    let request = try options.request(in: context)
-    if let path = folder.asked {
+    let request = try options.planningRequest(in: context)
+    if let path = folder.requestedPath {
       try OutputFolder(path).prepare()
       try OutputFolder(path).checkWritable()
     }
@@ -68,17 +67,10 @@ struct PlanCommand: Subcommand {
       throw CommandFailure(.badInput, (error as? PlanningError)?.message ?? "\(error)")
     }
     let report = TopologyReport(result)
-    if let pagePath {
-      try OutputFile(pagePath).write(report.page(context.reportOptions(isFile: true)))
-    }
-    let next = try save(result, comparing: report.rivals, in: context)
+    try report.writePage(to: pagePath, context.reportOptions(isFile: true))
+    let next = try saveScenarios(result, comparing: report.rivals, in: context)
     try context.publish { format, isFile in
-      switch format {
-      case .text: report.text(context.reportOptions(isFile: isFile)) + next
-      case .json: report.json
-      case .csv: report.csv
-      case .markdown: report.markdown(context.reportOptions(isFile: isFile))
-      }
+      report.document(format, context.reportOptions(isFile: isFile)) + (format == .text ? next : "")
     }
     return result.recommended == nil ? .expectationFailed : .done
   }
@@ -88,7 +80,7 @@ struct PlanCommand: Subcommand {
   {
     var estimate = RunEstimate()
     for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
-    if let time = estimate.text(threads: jobs) {
+    if let time = estimate.durationText(threads: jobs) {
       context.note("this will take \(time); lower --rate or use fewer --seeds to speed it up")
     }
     let runs = SimulationRuns(plans, seeds: seeds.seeds)
@@ -101,10 +93,12 @@ struct PlanCommand: Subcommand {
     return zip(plans, results).map(context.simulator.outcome)
   }
 
-  /// Saves each layout under the outage that all share, and under its worst outage if that is
-  /// another. Returns the text that says where the files are. A failure is only a warning unless
-  /// the user named the folder.
-  private func save(_ result: PlanResult, comparing rivals: [String], in context: CommandContext)
+  /// Saves a scenario of each layout with the outage that all layouts share, and a second one if
+  /// its worst outage is different. Returns the text that says where the files are. A failure is
+  /// only a warning unless the user named the folder.
+  private func saveScenarios(
+    _ result: PlanResult, comparing rivals: [String], in context: CommandContext
+  )
     throws(CommandFailure) -> String
   {
     let worst = result.layouts.filter { $0.worstImpact.outage != $0.impacts[0].outage }
@@ -121,7 +115,7 @@ struct PlanCommand: Subcommand {
         + "\(result.layouts[0].impacts[0].outage.title):\n"
         + "  \(shellCommand(chosen.count > 1 ? "fedsim compare" : "fedsim run", files: chosen))\n"
     } catch {
-      if folder.asked != nil { throw error }
+      if folder.requestedPath != nil { throw error }
       context.warn("the scenario files were not written: \(error.message)")
       return ""
     }

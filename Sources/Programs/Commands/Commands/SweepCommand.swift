@@ -1,10 +1,9 @@
-import Plans
 import Reporting
 import Results
 import Runner
-import ScenarioFormat
 
-/// `fedsim sweep`: one scenario with one or two of its values varied, or the search for a limit.
+/// `fedsim sweep`: simulates a scenario with several values of one or two settings, or searches for
+/// the value at which an expectation stops being met.
 struct SweepCommand: Subcommand {
   static let vary = ValueOption<SweepDimension>(
     "--vary <path=values>",
@@ -39,8 +38,8 @@ struct SweepCommand: Subcommand {
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
     ])
 
-  /// More would outlast anybody's patience.
-  static let mostRuns = 20_000
+  /// The maximum number of runs in a sweep: combinations of values times seeds.
+  static let maxRuns = 20_000
 
   static let toolFormats = ToolFormat.severalRuns
 
@@ -61,13 +60,10 @@ struct SweepCommand: Subcommand {
     rule = try parsed.last(Self.find)
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
     overrides = try parsed.all(SharedOptions.set)
-    let lists = try parsed.all(CompareOptions.metric)
-    metrics = lists.isEmpty ? nil : lists.flatMap { $0 }
+    metrics = try parsed.joined(CompareOptions.metric)
     folder = try parsed.last(Self.keep)
     pagePath = try parsed.last(SimulationOptions.html)
-    outputs = OutputPlan(
-      paths: [try GlobalOptions(parsed).output, pagePath].compactMap(\.self))
-    try outputs.check(against: source.isFile ? [source.argument] : [], parsed)
+    outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
     guard 1...2 ~= variations.count else {
       throw parsed.error(
@@ -87,9 +83,9 @@ struct SweepCommand: Subcommand {
       )
     }
     let runs = variations.reduce(seeds.seeds.count) { $0 * $1.points.count }
-    if runs > Self.mostRuns {
+    if runs > Self.maxRuns {
       throw parsed.error(
-        "This sweep needs \(runs) runs, but the limit is \(Self.mostRuns). Use fewer values or "
+        "This sweep needs \(runs) runs, but the limit is \(Self.maxRuns). Use fewer values or "
           + "seeds."
       )
     }
@@ -99,47 +95,32 @@ struct SweepCommand: Subcommand {
     var context = context
     try outputs.checkCreatable()
     if let folder {
-      context = context.with(
-        try RunCache(folder: folder, warn: { [context] in context.warn($0) }).around(
-          context.simulator))
+      let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
+      context.simulator = cache.wrapping(context.simulator)
     }
-    let reader = SweepReader(
+    let reader = SweepPlanBuilder(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
       variations: variations, rule: rule, context: context)
     let sweep = Sweep(
       variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
-    let (grid, searches) = try sweep.grid()
+    let (grid, searches) = try sweep.initialGrid()
     var estimate = RunEstimate()
     for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
-    if let time = estimate.text(threads: jobs) {
+    if let time = estimate.durationText(threads: jobs) {
       context.note(
         "these \(grid.count * seeds.seeds.count) runs will take \(time)"
           + (folder == nil ? "; --keep <folder> lets you resume after an interruption" : ""))
     }
     let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)
-    func options(_ isFile: Bool) -> ReportOptions {
+    func reportOptions(isFile: Bool) -> ReportOptions {
       var options = context.reportOptions(isFile: isFile)
       options.metrics = metrics
       return options
     }
-    if let pagePath { try OutputFile(pagePath).write(report.page(options(true))) }
-    try context.publish(report.measured) { format, isFile in
-      switch format {
-      case .text: report.text(options(isFile))
-      case .json: report.json(options(isFile))
-      case .csv: report.csv(options(isFile))
-      case .markdown: report.markdown(options(isFile))
-      }
-    }
+    try report.writePage(to: pagePath, reportOptions(isFile: true))
+    let outcomes = report.points.map(\.outcome)
+    let measured = EvaluatedOutcomes(outcomes, outcomes.map { Judgement($0) })
+    try context.publish(measured) { report.document($0, reportOptions(isFile: $1)) }
     return report.isInterrupted ? .interrupted : .done
-  }
-}
-
-extension CommandContext {
-  /// The same, with another simulator.
-  func with(_ simulator: Simulator) -> CommandContext {
-    CommandContext(
-      terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
-      words: words, evidence: evidence)
   }
 }

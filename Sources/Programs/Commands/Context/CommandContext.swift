@@ -7,7 +7,7 @@ import Text
 package struct CommandContext: Sendable {
   package let terminal: Terminal
   package let options: GlobalOptions
-  package let simulator: Simulator
+  package var simulator: Simulator
   package let interrupt: Interrupt
   /// The whole command line, without the program's name.
   package let words: [String]
@@ -75,6 +75,13 @@ package struct CommandContext: Sendable {
     if !options.isQuiet { try print(document(format, isFile: false, render)) }
   }
 
+  /// Publishes a table. Plain text has `footer` below it.
+  package func publish(_ listing: Listing, footer: String = "") throws(CommandFailure) {
+    try publish { format, isFile in
+      listing.rendered(as: format, width: width(isFile: isFile)) + (format == .text ? footer : "")
+    }
+  }
+
   /// Renders a document. Plain text can quote any input, so it keeps no control characters except
   /// line feeds, tabs and, if color is on, color codes.
   private func document(
@@ -94,7 +101,7 @@ package struct CommandContext: Sendable {
 
   /// Like `publish(_:)`, for what runs measured, which has forms for other tools too.
   package func publish(
-    _ measured: MeasuredRuns, _ render: (GlobalOptions.Format, _ isFile: Bool) -> String
+    _ measured: EvaluatedOutcomes, _ render: (GlobalOptions.Format, _ isFile: Bool) -> String
   ) throws(CommandFailure) {
     guard let format = options.toolFormat else { return try publish(render) }
     guard let path = options.output, path != "-" else {
@@ -117,7 +124,7 @@ package struct CommandContext: Sendable {
 
   /// Writes the files of `--export`.
   package func write(
-    _ exports: [Export], _ measured: MeasuredRuns, _ render: (GlobalOptions.Format) -> String
+    _ exports: [Export], _ measured: EvaluatedOutcomes, _ render: (GlobalOptions.Format) -> String
   ) throws(CommandFailure) {
     for export in exports {
       let text =

@@ -4,70 +4,78 @@ import Results
 import Runner
 import ScenarioFormat
 
-/// The runs of a sweep: a grid of values first, then those that narrow a limit.
+/// Runs a sweep: first a grid of values, and then the values that narrow down where an expectation
+/// stops being met.
 struct Sweep {
   let variations: [SweepDimension]
   let jobs: Int
-  /// The metrics to show; nil for the usual ones.
+  /// The metrics to show; nil for the default ones.
   let metrics: [Metric]?
-  let reader: SweepReader
+  let reader: SweepPlanBuilder
   let context: CommandContext
 
-  /// The position and the setting of the variation that `--find` searches; nil without `--find`.
+  /// The index and the setting of the dimension that `--find` searches; nil without `--find`.
   private var searched: (index: Int, setting: SearchedSetting)? {
     guard reader.rule != nil else { return nil }
     return variations.enumerated().lazy.compactMap { index, variation in
       guard case .range(let range) = variation.values else { return nil }
-      return (index, SearchedSetting(path: variation.path, asked: range))
+      return (index, SearchedSetting(path: variation.path, requestedRange: range))
     }.first
   }
 
-  /// A search under one value of the variation that is not searched.
-  struct Search {
-    /// That value; empty if only one setting is varied.
+  /// The search for a limit while the other dimension has one fixed value.
+  struct BisectionSearch {
+    /// The value of the other dimension; empty if only one setting is varied.
     let other: String
     var limit: LimitSearch
     /// Sentences on the values that etcd refuses and on its tuning advice.
     let notes: [String]
   }
 
-  /// Returns the first points to simulate, and the searches that begin with them.
-  func grid() throws(CommandFailure) -> (points: [SweepReader.Variant], searches: [Search]) {
+  /// Returns the combinations of values to simulate first and, with `--find`, the bisection
+  /// searches that start from their results.
+  func initialGrid() throws(CommandFailure) -> (
+    points: [SweepPlanBuilder.Variant], searches: [BisectionSearch]
+  ) {
     guard let (index, setting) = searched else {
       let values = variations.reduce([[String]()]) { found, variation in
         found.flatMap { start in variation.points.map { start + [$0] } }
       }
-      return (try reader.plans(at: values), [])
+      return (try reader.variants(at: values), [])
     }
-    var (searches, points): ([Search], [[String]]) = ([], [])
+    var (searches, points): ([BisectionSearch], [[String]]) = ([], [])
     for other in variations.count == 1 ? [""] : variations[1 - index].points {
-      let plan = try reader.plans(at: [values(setting.safestValue, other)], warns: false)[0].plan
+      let plan = try reader.variants(
+        at: [pointValues(searched: setting.safestValue, other: other)], warns: false)[0].plan
       guard let range = setting.acceptedRange(in: plan) else {
         throw CommandFailure(
           .badInput,
-          "\(condition(other))etcd would not start with any value of '\(setting.path)' in this "
-            + "range: \(setting.rule)."
+          "\(settingPrefix(other))etcd would not start with any value of '\(setting.path)' in this "
+            + "range: \(setting.restriction)."
         )
       }
-      let isCut = (range.first, range.last) != (setting.asked.first, setting.asked.last)
+      let isCut =
+        (range.first, range.last) != (setting.requestedRange.first, setting.requestedRange.last)
       let cut =
         "Only \(range.text(range.first)) to \(range.text(range.last)) was searched: "
-        + "\(setting.rule)."
-      let notes = (isCut ? [cut] : []) + [setting.advice(for: plan)].compactMap(\.self)
-      searches.append(Search(other: other, limit: LimitSearch(range), notes: notes))
-      points += range.points.map { values(range.text($0), other) }
+        + "\(setting.restriction)."
+      let notes = (isCut ? [cut] : []) + [setting.tuningAdvice(for: plan)].compactMap(\.self)
+      searches.append(BisectionSearch(other: other, limit: LimitSearch(range), notes: notes))
+      points += range.points.map { pointValues(searched: range.text($0), other: other) }
     }
     // The first variation changes slowest, as in a sweep without a search.
     if index == 0 {
-      points.sort { setting.asked.value(of: $0[0]) ?? 0 < setting.asked.value(of: $1[0]) ?? 0 }
+      points.sort {
+        setting.requestedRange.value(of: $0[0]) ?? 0 < setting.requestedRange.value(of: $1[0]) ?? 0
+      }
     }
-    return (try reader.plans(at: points), searches)
+    return (try reader.variants(at: points), searches)
   }
 
   /// Simulates the `grid` and narrows the `searches`. After an interruption, points that lack a
   /// seed are left out and no limit is reported.
   func simulate(
-    _ grid: [SweepReader.Variant], _ searches: [Search], seeds: [UInt64]
+    _ grid: [SweepPlanBuilder.Variant], _ searches: [BisectionSearch], seeds: [UInt64]
   ) throws(CommandFailure) -> SweepReport {
     var report = SweepReport(paths: variations.map(\.path), points: [], rule: grid.first?.rule)
     var searches = searches
@@ -84,7 +92,7 @@ struct Sweep {
           report.points.append(
             SweepPoint(values: variant.values, outcome: outcome, isRefusedByEtcd: isRefused))
         }
-        record(variant, complete, in: &searches)
+        recordVerdicts(variant, complete, in: &searches)
       }
       if unfinished > 0 {
         report.interrupt(leaving: unfinished, ofPoints: grid.count)
@@ -95,12 +103,14 @@ struct Sweep {
         return report
       }
       isGrid = false
-      wanted = try narrowing(searches)
+      wanted = try nextBisectionRuns(searches)
     }
     for search in searches {
       guard let rule = reader.rule, let path = searched?.setting.path else { continue }
-      let text = search.limit.text(of: path)
-      if !text.isEmpty { report.answer.append("\(condition(search.other))\(rule) \(text).") }
+      let text = search.limit.limitDescription(ofSetting: path)
+      if !text.isEmpty {
+        report.answer.append("\(settingPrefix(search.other))\(rule) \(text).")
+      }
       report.answer += search.notes.filter { !report.answer.contains($0) }
     }
     return report
@@ -108,40 +118,41 @@ struct Sweep {
 
   /// Returns the results of each variant, and the number of runs that an interruption prevented.
   private func simulate(
-    _ wanted: [(variant: SweepReader.Variant, seeds: [UInt64])], label: String
+    _ wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])], label: String
   ) throws(CommandFailure) -> (results: [[SeedResult]], unfinished: Int) {
     let seeds = Dictionary(
       wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
     let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
-    let finished = FinishedPoints(variants: wanted, sweep: self)
+    let finished = SweepProgressLog(variants: wanted, sweep: self)
     let (results, _) = try runs.simulate(
-      label: label, noun: "runs", threads: jobs, in: context, news: finished.news
+      label: label, noun: "runs", threads: jobs, in: context, pendingLines: finished.takeLines
     ) {
       plan, result in
-      finished.note(result, of: plan)
+      finished.record(result, of: plan)
       return false
     }
     return (results, runs.unfinishedCount(results))
   }
 
-  /// Returns the values of all variations, in their order.
-  private func values(_ searchedValue: String, _ other: String) -> [String] {
+  /// Returns one value for each dimension, in the order of `variations`.
+  private func pointValues(searched searchedValue: String, other: String) -> [String] {
     variations.indices.map { $0 == searched?.index ? searchedValue : other }
   }
 
-  /// "With heartbeat=50ms, "; empty if only one setting is varied.
-  private func condition(_ other: String) -> String {
+  /// Returns a sentence prefix such as "With heartbeat=50ms, "; empty if one setting is varied.
+  private func settingPrefix(_ other: String) -> String {
     guard let index = searched?.index, variations.count > 1 else { return "" }
-    return "With \(variations[1 - index].setting(other)), "
+    return "With \(variations[1 - index].overrideText(for: other)), "
   }
 
-  private func record(
-    _ variant: SweepReader.Variant, _ results: [SeedResult], in searches: inout [Search]
+  private func recordVerdicts(
+    _ variant: SweepPlanBuilder.Variant, _ results: [SeedResult],
+    in searches: inout [BisectionSearch]
   ) {
     guard let (index, setting) = searched,
-      let value = setting.asked.value(of: variant.values[index]),
+      let value = setting.requestedRange.value(of: variant.values[index]),
       let search = searches.firstIndex(where: {
-        values(variant.values[index], $0.other) == variant.values
+        pointValues(searched: variant.values[index], other: $0.other) == variant.values
       })
     else { return }
     for result in results {
@@ -149,19 +160,24 @@ struct Sweep {
       guard let item = judgement.items.first, item.verdict != .notJudged else { continue }
       // The latency of an overloaded cluster keeps growing, so an upper limit holds only by luck.
       let isLuck = item.rule.isLatencyLimit && result.records.contains(where: \.isRequestOverload)
-      searches[search].limit.note(value, seed: result.seed, holds: item.verdict == .met && !isLuck)
+      searches[search].limit.record(
+        value, seed: result.seed, holds: item.verdict == .met && !isLuck)
     }
   }
 
-  private func narrowing(
-    _ searches: [Search]
-  ) throws(CommandFailure) -> [(variant: SweepReader.Variant, seeds: [UInt64])] {
+  /// Returns the variants and seeds to simulate next; empty when all searches are finished.
+  private func nextBisectionRuns(
+    _ searches: [BisectionSearch]
+  ) throws(CommandFailure) -> [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])] {
     let wanted = searches.flatMap { search in
-      search.limit.wanted.map {
-        (values: values(search.limit.range.text($0.value), search.other), seeds: $0.seeds)
+      search.limit.nextProbes.map {
+        (
+          values: pointValues(searched: search.limit.range.text($0.value), other: search.other),
+          seeds: $0.seeds
+        )
       }
     }
-    return zip(try reader.plans(at: wanted.map(\.values), warns: false), wanted).map {
+    return zip(try reader.variants(at: wanted.map(\.values), warns: false), wanted).map {
       ($0, $1.seeds)
     }
   }

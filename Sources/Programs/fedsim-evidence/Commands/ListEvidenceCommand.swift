@@ -1,7 +1,6 @@
 import Commands
 import FederationSubject
-import HostileWorld
-import Promises
+import InvariantCatalogue
 import RaftSubject
 import Results
 
@@ -14,10 +13,7 @@ struct ListEvidenceCommand: Subcommand {
   init(_ arguments: ParsedArguments) throws(UsageError) { topic = try arguments.word(at: 0) }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let listing = Self.listing(of: topic)
-    try context.publish { format, isFile in
-      listing.rendered(as: format, width: context.width(isFile: isFile))
-    }
+    try context.publish(Self.listing(of: topic))
     return .done
   }
 
@@ -38,7 +34,7 @@ struct ListEvidenceCommand: Subcommand {
       Listing(
         ["name", "promise", "kept by"],
         "RSCQXPDWMLFK".flatMap { letter in
-          Promise.all.filter { $0.name.first == letter }
+          InvariantDescription.all.filter { $0.name.first == letter }
             .sorted { ($0.name.count, $0.name) < ($1.name.count, $1.name) }
             .map { [$0.name, "\($0.title). \($0.meaning)", $0.watcher.rawValue] }
         }, textColumns: [0, 1])

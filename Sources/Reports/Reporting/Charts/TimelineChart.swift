@@ -1,123 +1,124 @@
 import Results
-import Text
 
-/// Latency over time on shared axes, above lanes for throughput, failures, faults and leaders.
+/// Latency over time on shared axes, above one-line strips for throughput, failures, faults and
+/// leaders.
 struct TimelineChart {
   let metric: Metric
   let outcomes: [Outcome]
   /// The run that is shown for each outcome.
   let runs: [SeedResult]
-  let frame: Frame
+  let frame: ReportFrame
 
-  private typealias Trace = (series: SeriesRecord, pen: Pen, label: String)
-  /// The label on the left, the cells for a time axis, and the name on the right.
-  private typealias Lane = (
-    label: String, cells: (TimeAxis) -> [String], name: String, style: Style
+  private typealias CurveSource = ChartPanel.CurveSource
+  private typealias Curve = (series: SeriesRecord, pen: CurvePen, label: String)
+  /// A row below the plot: its left label, its lines for a given time axis, and its right label.
+  private typealias RowBelowPlot = (
+    left: String, cells: (TimeAxis) -> [String], right: String, style: Style
   )
 
   /// Returns the whole chart. With `rows`, returns only one plot of that height, the failures and
   /// the faults.
   func lines(rows: Int? = nil) -> [Line] {
     var panels = ChartPanel.panels(of: outcomes, metric, by: frame.options.by)
-    if !panels.flatMap(\.subjects).contains(where: { series(metric, .p50, of: $0) != nil }) {
-      panels = [ChartPanel.pooled(outcomes, metric)]
+    if !panels.flatMap(\.sources).contains(where: { series(metric, .p50, of: $0) != nil }) {
+      panels = [ChartPanel.curvePerScenario(outcomes, metric)]
     }
-    let subjects =
-      panels.count == 1 ? panels[0].subjects : ChartPanel.pooled(outcomes, metric).subjects
-    let plots = panels.map(narrowed).flatMap {
+    let sources =
+      panels.count == 1 ? panels[0].sources : ChartPanel.curvePerScenario(outcomes, metric).sources
+    let plots = panels.map(restrictedToSlowestRegion).flatMap {
       self.plots(of: $0, isBrief: rows != nil || panels.count > 1)
     }
     guard frame.draws else {
-      return joined(plots.map { frame.title($0.title + seeds) + table($0.curves) })
+      return joined(plots.map { frame.titleLines($0.title + seedSuffix) + maximaTable($0.curves) })
     }
-    let lanes = self.lanes(subjects, isBrief: rows != nil)
-    let plot = Plot(
-      frame, left: lanes.map(\.label),
-      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.name))
-    let time = TimeAxis(duration: outcomes.map(\.duration).max() ?? 0, columns: plot.columns)
+    let lanes = rowsBelowPlot(sources, isBrief: rows != nil)
+    let plot = TerminalPlot(
+      frame, left: lanes.map(\.left),
+      right: plots.flatMap(\.curves).map(\.label) + lanes.map(\.right))
+    let time = TimeAxis(duration: outcomes.longestDuration, columns: plot.columns)
     let values = plots.flatMap(\.curves).flatMap(\.series.values).compactMap(\.self)
-    let axis = LogAxis(covering: values, isTight: true)
+    let axis = LogAxis(covering: values)
     let below =
       lanes.flatMap { lane in
-        lane.cells(time).map { plot.lane(lane.label, $0, lane.name, style: lane.style) }
-      } + plot.axis(time.marks) + (rows == nil ? legend(subjects) : [])
-    let height = rows ?? frame.plotRows(panels: plots.count, beside: below.count + plots.count)
+        lane.cells(time).map { plot.labeledRow(lane.left, $0, lane.right, style: lane.style) }
+      } + plot.xAxisLines(time.ticks) + (rows == nil ? legend : [])
+    let height =
+      rows ?? frame.rowsPerPlot(plotCount: plots.count, otherLines: below.count + plots.count)
     let above = plots.flatMap { title, curves in
       let drawn = curves.map { series, pen, label in
-        Plot.Curve(heights: heights(series, time, axis, plot.dotColumns), pen: pen, label: label)
+        TerminalPlot.Curve(
+          heights: curveHeights(series, time, axis, dotColumns: plot.dotColumns), pen: pen,
+          label: label)
       }
-      return frame.title("\(title) (log scale\(seeds))")
-        + plot.lines(drawn, ticks: axis.marks, rows: height)
+      return frame.titleLines("\(title) (log scale\(seedSuffix))")
+        + plot.lines(drawn, ticks: axis.ticks, rows: height)
     }
     return above.isEmpty ? [] : above + below
   }
 
   /// Restricts a panel of all clients to the slowest region, if regions differ. A median over all
   /// of them would jump between their latencies.
-  private func narrowed(_ panel: ChartPanel) -> ChartPanel {
-    let facts = outcomes.map { ServiceFacts(outcome: $0) }
-    guard panel.subjects.allSatisfy({ $0.filter == .none }),
-      let kind = ServiceKind.allCases.first(where: { $0.metric == metric }),
-      facts.contains(where: { $0.range(of: kind).map(PlainNumber.differs) == true })
+  private func restrictedToSlowestRegion(_ panel: ChartPanel) -> ChartPanel {
+    let facts = outcomes.map { ClientExperience(outcome: $0) }
+    guard panel.sources.allSatisfy({ $0.filter == .none }),
+      let kind = RequestKind.allCases.first(where: { $0.metric == metric }),
+      facts.contains(where: { $0.baselineLatencyRange(of: kind).map(PlainNumber.differs) == true })
     else { return panel }
-    let medians = facts.flatMap { facts in
-      facts.users.compactMap { users in
-        facts.usual(kind, of: users).map { (users.region, $0.median) }
-      }
+    let slowest = facts.flatMap { $0.baselineLatencies(kind) }.max {
+      $0.latency.median < $1.latency.median
     }
-    guard let region = medians.max(by: { $0.1 < $1.1 })?.0 else { return panel }
-    var narrowed = ChartPanel(scope: " from \(facts[0].plain(region))", subjects: panel.subjects)
-    for index in narrowed.subjects.indices {
-      narrowed.subjects[index].filter = Labels([.init(.region, region)])
-    }
-    return narrowed.subjects.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
+    guard let region = slowest?.users.region else { return panel }
+    let narrowed = panel.restricted(
+      to: Labels(.region, region), titleSuffix: " from \(outcomes[0].withoutProvider(region))")
+    return narrowed.sources.allSatisfy { series(metric, .p50, of: $0) != nil } ? narrowed : panel
   }
 
-  /// Names the seeds if there are others that the chart does not show.
-  private var seeds: String {
+  /// The charted seeds for the title, such as ", seed 3"; empty if there are no other runs.
+  private var seedSuffix: String {
     let shown = Set(runs.map(\.seed)).sorted()
     return outcomes.contains { $0.runs.count > 1 } ? ", seed \(seedText(shown))" : ""
   }
 
-  private func series(_ metric: Metric, _ statistic: Statistic, of subject: ChartPanel.Subject)
+  private func series(_ metric: Metric, _ statistic: Statistic, of source: CurveSource)
     -> SeriesRecord?
   {
-    runs[subject.scenario].series.first {
-      $0.metric == metric && $0.statistic == statistic && $0.labels == subject.filter
+    runs[source.scenario].series.first {
+      $0.metric == metric && $0.statistic == statistic && $0.labels == source.filter
     }
   }
 
-  /// Returns the median and the p99 in one plot if `panel` has one subject, and else a plot each.
-  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Trace])] {
-    func curve(_ statistic: Statistic, _ subject: ChartPanel.Subject, _ name: String, _ pen: Pen)
-      -> Trace?
+  /// Returns one plot with both median and p99 if the panel has a single curve source. Otherwise
+  /// returns a plot of the medians and, unless `isBrief`, one of the p99s.
+  private func plots(of panel: ChartPanel, isBrief: Bool) -> [(title: String, curves: [Curve])] {
+    func curve(_ statistic: Statistic, _ source: CurveSource, _ name: String, _ pen: CurvePen)
+      -> Curve?
     {
-      series(metric, statistic, of: subject).map {
-        ($0, pen, frame.endLabel(name, pen: pen, of: 2))
+      series(metric, statistic, of: source).map {
+        ($0, pen, frame.curveEndLabel(name, pen: pen, curveCount: 2))
       }
     }
-    let title = "\(metric.entry.title)\(panel.scope) over time"
-    var plots: [(title: String, curves: [Trace?])] = [
-      ("median", Statistic.p50), ("tail (p99)", .p99),
-    ]
-    .prefix(isBrief ? 1 : 2).map { name, statistic in
-      ("\(name) \(title)", panel.subjects.map { curve(statistic, $0, $0.name, $0.pen) })
+    let title = "\(metric.entry.title)\(panel.titleSuffix) over time"
+    let statistics: [(String, Statistic)] = [("median", .p50), ("tail (p99)", .p99)]
+    var plots = statistics.prefix(isBrief ? 1 : 2).map { name, statistic in
+      ("\(name) \(title)", panel.sources.map { curve(statistic, $0, $0.name, $0.pen) })
     }
-    if let only = panel.subjects.first, panel.subjects.count == 1 {
+    if let only = panel.sources.first, panel.sources.count == 1 {
       plots = [(title, [curve(.p50, only, "median", only.pen), curve(.p99, only, "p99", .tail)])]
     }
     return plots.map { ($0, $1.compactMap(\.self)) }.filter { !$0.curves.isEmpty }
   }
 
-  /// Returns the height at each dot column, with straight lines between the middles of the steps.
-  private func heights(_ series: SeriesRecord, _ time: TimeAxis, _ axis: LogAxis, _ count: Int)
+  /// Returns the height at each dot column, interpolating linearly between the samples of `series`.
+  private func curveHeights(
+    _ series: SeriesRecord, _ time: TimeAxis, _ axis: LogAxis, dotColumns count: Int
+  )
     -> [Double?]
   {
     var heights = [Double?](repeating: nil, count: count)
     var previous: (x: Int, y: Double)?
     for (index, value) in series.values.enumerated() {
-      let x = time.place(
-        Int64(clamping: Int128(series.step) * Int128(2 * index + 1) / 2), of: count)
+      let x = time.position(
+        of: Int64(clamping: Int128(series.step) * Int128(2 * index + 1) / 2), dotCount: count)
       defer { previous = value.map { (x, axis.position($0)) } }
       guard let y = value.map(axis.position) else { continue }
       heights[x] = max(y, heights[x] ?? y)
@@ -132,79 +133,91 @@ struct TimelineChart {
 
   // MARK: Lanes
 
-  private func lanes(_ subjects: [ChartPanel.Subject], isBrief: Bool) -> [Lane] {
-    let scenarios = ChartPanel.pooled(outcomes, metric).subjects
-    let failures = subjects.compactMap { subject -> Lane? in
-      guard var series = series(.okRatio, .value, of: subject) else { return nil }
+  /// Returns the rows below the plot for throughput, failures, faults and leaders. With `isBrief`,
+  /// returns only failures and faults.
+  private func rowsBelowPlot(_ sources: [CurveSource], isBrief: Bool) -> [RowBelowPlot] {
+    let scenarios = ChartPanel.curvePerScenario(outcomes, metric).sources
+    let failures = sources.compactMap { source -> RowBelowPlot? in
+      guard var series = series(.okRatio, .value, of: source) else { return nil }
       series.values = series.values.map { $0.map { 1_000_000 - $0 } }
       guard series.values.contains(where: { $0 ?? 0 > 0 }) else { return nil }
-      return ("% failed", { bars(series, full: 1_000_000, $0) }, subject.name, subject.pen.style)
-    }
-    let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
-    let faults = scenarios.prefix(isShared ? 1 : 4).map { subject -> Lane in
-      let events = runs[subject.scenario].timeline
-      let most = !isBrief ? 4 : isShared ? 2 : 1
       return (
-        "faults", { FaultLanes(axis: $0, events: events).lanes(atMost: most) },
-        isShared ? "" : subject.name, .plain
+        "% failed", { sparkline(series, fullScale: 1_000_000, $0) }, source.name, source.pen.style
       )
     }
+    let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
+    let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> RowBelowPlot in
+      let (run, most) = (runs[source.scenario], !isBrief ? 4 : isShared ? 2 : 1)
+      let name = isShared ? "" : source.name
+      return ("faults", { FaultLanes(axis: $0, run: run).lanes(atMost: most) }, name, .plain)
+    }
     guard !isBrief else { return failures + faults }
-    let rates = scenarios.compactMap { subject -> Lane? in
-      series(.okRate, .value, of: subject).map { series in
-        let style = outcomes.count > 1 ? subject.pen.style : .plain
-        return ("ok/s", { bars(series, full: fullRate, $0) }, subject.name, style)
+    let rates = scenarios.compactMap { source -> RowBelowPlot? in
+      series(.okRate, .value, of: source).map { series in
+        let style = outcomes.count > 1 ? source.pen.style : .plain
+        return ("ok/s", { sparkline(series, fullScale: fullScaleRate, $0) }, source.name, style)
       }
     }
     return rates + failures + faults + scenarios.flatMap(leaderLanes)
   }
 
-  /// The throughput that fills a lane, in thousandths per second.
-  private var fullRate: Int64 {
+  /// The throughput at which a sparkline bar has full height, in thousandths per second.
+  private var fullScaleRate: Int64 {
     let rates = runs.flatMap(\.series).filter { $0.metric == .okRate }.flatMap(\.values)
-    return LogAxis(covering: [1_000] + rates.compactMap(\.self), isTight: true).high
+    return LogAxis(covering: [1_000] + rates.compactMap(\.self)).high
   }
 
-  private func bars(_ series: SeriesRecord, full: Int64, _ axis: TimeAxis) -> [String] {
-    let cells = axis.maxima(of: series).map { value in
-      frame.glyphs.bar(Int(clamping: (Int128(value ?? 0) * 8 + Int128(full) - 1) / Int128(full)))
+  /// Returns a line with a bar for each column of `axis`. The value `fullScale` fills a cell.
+  private func sparkline(_ series: SeriesRecord, fullScale: Int64, _ axis: TimeAxis) -> [String] {
+    let cells = axis.columnMaxima(of: series).map { value in
+      frame.charset.verticalBar(
+        eighths: Int(clamping: (Int128(value ?? 0) * 8 + Int128(fullScale) - 1) / Int128(fullScale))
+      )
     }
     return [String(cells)]
   }
 
-  /// Returns a lane for a single cluster, or for each of up to four whose leader changed.
-  private func leaderLanes(of subject: ChartPanel.Subject) -> [Lane] {
-    let (clusters, events) = (subject.outcome.clusters.map(\.name), runs[subject.scenario].timeline)
-    let changed = clusters.filter {
-      clusters.count == 1 || LeaderLane.reigns(events, cluster: $0).count > 2
+  /// Returns rows that show the leader over time: for the only cluster, or for up to four clusters
+  /// whose leader changed.
+  private func leaderLanes(of source: CurveSource) -> [RowBelowPlot] {
+    let all = source.outcome.clusters.map {
+      runs[source.scenario].leaders(of: $0.name, until: .max)
     }
-    return changed.prefix(4).map { cluster in
-      (
-        "leader", { [LeaderLane(axis: $0, events: events, cluster: cluster).line()] }, subject.name,
-        .plain
-      )
+    return all.filter { all.count == 1 || $0.count > 2 }.prefix(4).map { leaders in
+      ("leader", { [leaderLine(leaders, $0)] }, source.name, .plain)
     }
   }
 
-  private func legend(_ subjects: [ChartPanel.Subject]) -> [Line] {
-    let rate = ExpectTable.shortest(Quantity(.rate).text(fullRate))
+  /// Returns the leaders of a cluster on one line: "├ us-east-1a ────???├ eu-west-1a ────".
+  private func leaderLine(_ leaders: [LeaderInterval], _ axis: TimeAxis) -> String {
+    let ends = leaders.dropFirst().map { axis.column($0.start) } + [axis.columns]
+    return zip(leaders, ends).map { interval, end in
+      let count = max(0, end - axis.column(interval.start))
+      guard let leader = interval.leader else { return String(repeating: "?", count: count) }
+      let named = "├ \(leader.singleWidth) "
+      let text = (named.count <= count ? named : "├") + String(repeating: "─", count: count)
+      return String(text.prefix(count))
+    }.joined()
+  }
+
+  private var legend: [Line] {
+    let rate = Quantity.rate.shortText(fullScaleRate)
     let items = ["A full bar is \(rate) answered (ok/s) or 100% failed.", "? marks no leader."]
-    return frame.legend(outcomes) + folded(items, to: frame.options.width, gap: 1)
+    return frame.scenarioLegend(outcomes) + folded(items, to: frame.options.width, gap: 1)
   }
 
   /// Returns the highest value of each curve in each tenth of the run.
-  private func table(_ curves: [Trace]) -> [Line] {
-    let duration = outcomes.map(\.duration).max() ?? 0
-    let maxima = curves.map { TimeAxis(duration: duration, columns: 10).maxima(of: $0.series) }
-    let scale = Quantity.duration.scale(
-      for: maxima.joined().compactMap(\.self), unit: frame.options.timeUnit)
-    var table = ReportTable(columns: [.init(title: "maximum from", alignment: .left)], fills: false)
-    table.columns += curves.map {
-      .init(title: $0.label, preferred: 9, gap: 2, style: $0.pen.style)
+  private func maximaTable(_ curves: [Curve]) -> [Line] {
+    let duration = outcomes.longestDuration
+    let maxima = curves.map {
+      TimeAxis(duration: duration, columns: 10).columnMaxima(of: $0.series)
     }
-    table.rows = (0..<10).map { tenth in
-      [.init(PlainNumber.duration(duration / 10 * Int64(tenth)))]
-        + maxima.map { .init($0[tenth].map { scale.text($0) } ?? "-") }
+    let scale = frame.displayUnit(.duration, for: maxima.joined().compactMap(\.self))
+    var table = ReportTable(
+      "maximum from", labels: (0..<10).map { PlainNumber.duration(duration / 10 * $0) })
+    for (curve, values) in zip(curves, maxima) {
+      let texts = values.map { $0.map(scale.text) ?? "-" }
+      table.add(.init(title: curve.label, preferred: 9, gap: 2, style: curve.pen.style), texts)
     }
     return table.lines(in: frame.width)
   }

@@ -1,111 +1,52 @@
-import JSON
 import Plans
 import Results
-import Statistics
 import Text
 import Topologies
 
 extension TopologyReport {
-  public var json: String {
-    let document: JSONNode = [
-      "answer": .strings(answer), "format": .string(Self.format), "tool": ResultFile.tool,
-      "topologies": .array(layouts.map(encoded)),
-      "rule": .string(PlanResult.rule), "assumptions": .strings(assumptions),
-      "etcdFlags": .strings(etcdFlags),
-    ]
-    return document.text(.file) + "\n"
-  }
-
-  private func encoded(_ layout: Assessment) -> JSONNode {
-    let users = request.users.enumerated().map { index, users -> JSONNode in
-      [
-        "region": .string(users.site.name), "weight": .number(users.weight),
-        "write": .number(layout.writes[index]), "read": .number(layout.reads[index]),
-      ]
-    }
-    let requirements = layout.verdicts.map { verdict -> JSONNode in
-      [
-        "name": .string(verdict.requirement.rawValue), "met": .bool(verdict.isMet),
-        "limit": .number(verdict.limit), "value": .number(verdict.value),
-      ]
-    }
-    let outages = layout.impacts.map { impact -> JSONNode in
-      ["lost": .string(impact.outage.title), "survives": .bool(layout.downtime(in: impact) != nil)]
-        + encoded(impact)
-    }
-    let lag = layout.impacts[0].steadyLag
-    let figures: JSONNode = [
-      "name": .string(layout.name), "title": .string(layout.topology.title(for: request)),
-      "recommended": .bool(isRecommended(layout)), "survives": .bool(layout.survives()),
-      "meetsRequirements": .bool(layout.failures.isEmpty), "requirements": .array(requirements),
-      "users": .array(users), "writeP99": .number(layout.writeP99),
-      "downtime": .number(layout.downtime),
-      "outages": .array(outages), "writesAtRisk": .number(layout.dataLoss),
-      "lostUpdates": .number(layout.lostUpdates),
-      "syncLag": .number(lag.value(of: .p50)), "longestSyncLag": .number(lag.value(of: .max)),
-      "staleReads": .number(staleShare(of: layout) ?? 0),
-      "wanBytesPerMonth": .number(layout.traffic),
-      "usdPerMonth": .verbatim(layout.price.decimalMillionths),
-      "members": .number(layout.memberCount),
-      "clusters": .number(layout.plan.groups.count),
-    ]
-    return figures + encoded(layout.impacts[0])
-  }
-
-  private func encoded(_ impact: Assessment.Impact) -> JSONNode {
-    [
-      "lostRegions": .strings(
-        impact.scenario.plan.sites.filter(impact.outage.destroys).map(\.name)),
-      "unservedThere": .number(downtime(in: impact, ofLostUsers: true)),
-      "unservedElsewhere": .number(downtime(in: impact, ofLostUsers: false)),
-    ]
+  /// Returns the share of stale reads of other regions' objects in parts per million; 0 without a
+  /// federation.
+  func staleReadPartsPerMillion(of layout: Assessment) -> Int64 {
+    layout.plan.federation == nil ? 0 : StaleReadSummary(layout.impacts[0].outcome)?.share ?? 0
   }
 
   /// Returns the longest downtime inside or outside the lost regions; nil if no users are there.
-  private func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
+  func downtime(in impact: Assessment.Impact, ofLostUsers: Bool) -> Int64? {
     zip(request.users, impact.downtimes).filter { impact.outage.destroys($0.0.site) == ofLostUsers }
       .map(\.1).max()
   }
 
-  /// A line for each layout and region of users, with times in nanoseconds. The last columns
+  /// Returns a row for each layout and region of users, with times in nanoseconds. The last columns
   /// repeat the figures in units that suit a spreadsheet.
-  public var csv: String {
+  package func csv(_ options: ReportOptions) -> String {
     let head =
       "topology,region,weight,write,read,unserved_there,unserved_elsewhere,writes_at_risk,"
       + "stale_reads_ppm,wan_bytes_per_month,usd_per_month,members,lost,downtime,"
-      + "write_p99,survives,"
-      + "failed_requirements,recommended,write_ms,read_ms,unserved_there_ms,"
+      + "write_p99,survives,failed_requirements,recommended,write_ms,read_ms,unserved_there_ms,"
       + "unserved_elsewhere_ms,writes_at_risk_ms,downtime_ms,write_p99_ms,stale_reads_percent,"
       + "wan_gb_per_month\n"
     func text(_ number: Int64?) -> String { number.map { "\($0)" } ?? "" }
     let rows = layouts.flatMap { layout -> [String] in
       let impact = layout.impacts[0]
+      let outage = [true, false].map { downtime(in: impact, ofLostUsers: $0) } + [layout.dataLoss]
       let shared: [String] = [
-        text(downtime(in: impact, ofLostUsers: true)),
-        text(downtime(in: impact, ofLostUsers: false)), text(layout.dataLoss),
-        text(staleShare(of: layout) ?? 0), text(layout.traffic), layout.price.decimalMillionths,
-        "\(layout.memberCount)",
-        csvField(impact.outage.title), text(layout.downtime), text(layout.writeP99),
-        "\(layout.survives())",
+        text(staleReadPartsPerMillion(of: layout)), text(layout.traffic),
+        layout.price.decimalMillionths,
+        "\(layout.memberCount)", csvField(impact.outage.title), text(layout.downtime),
+        text(layout.writeP99), "\(layout.survives())",
         layout.failures.map(\.requirement.rawValue).joined(separator: " "),
         "\(isRecommended(layout))",
       ]
+      let volumes = [
+        Metric.Unit.ratio.textInDisplayUnit(staleReadPartsPerMillion(of: layout)),
+        decimal(layout.traffic, per: 1_000_000_000),
+      ]
       return request.users.enumerated().map { index, users in
-        let own = [
-          layout.name, csvField(users.site.name), "\(users.weight)",
-          text(layout.writes[index]), text(layout.reads[index]),
-        ]
-        let times = [
-          layout.writes[index], layout.reads[index], downtime(in: impact, ofLostUsers: true),
-          downtime(in: impact, ofLostUsers: false), layout.dataLoss, layout.downtime,
-          layout.writeP99,
-        ]
-        let displayed: [String] =
-          times.map(Metric.Unit.duration.displayed) + [
-            Metric.Unit.ratio.displayed(staleShare(of: layout) ?? 0),
-            decimal(layout.traffic, per: 1_000_000_000),
-          ]
-        return (own + shared + displayed).joined(separator: ",") + "\n"
+        let times = [layout.writes[index], layout.reads[index]] + outage
+        let own = [layout.name, csvField(users.site.name), "\(users.weight)"] + times.map(text)
+        let displayed = (times + [layout.downtime, layout.writeP99]).map(
+          Metric.Unit.duration.textInDisplayUnit)
+        return (own + shared + displayed + volumes).joined(separator: ",") + "\n"
       }
     }
     return head + rows.joined()
@@ -114,7 +55,7 @@ extension TopologyReport {
 
 extension Int64 {
   /// Millionths as a decimal number: "12.500000".
-  fileprivate var decimalMillionths: String {
+  var decimalMillionths: String {
     "\(self / 1_000_000).\(String(self % 1_000_000 + 1_000_000).dropFirst())"
   }
 }

@@ -5,12 +5,12 @@ import Results
 /// Turns one object of `expect`, or one `--expect` rule, into a rule.
 struct ExpectationDecoder {
   var findings: Findings
-  let context: ExpectContext
+  /// The scenario; nil when a rule is read before its scenario.
+  let context: ExpectContext?
 
   /// The rule that `view` writes; nil after a report. `line` and `column` say where it stands.
   mutating func rule(_ view: ObjectView, line: Int, column: Int) -> ExpectRule? {
     let before = findings.errorCount
-    let level: ExpectRule.Level = view.choice("level") ?? .error
     let hold = hold(view.node("acrossSeeds"))
     let rule: ExpectRule?
     if let invariant = view.node("invariant") {
@@ -19,7 +19,6 @@ struct ExpectationDecoder {
       rule = metricRule(view)
     }
     guard var rule, findings.errorCount == before else { return nil }
-    rule.level = level
     rule.hold = hold
     rule.line = line
     rule.column = column
@@ -59,7 +58,7 @@ struct ExpectationDecoder {
     }
     guard let found = metric(name, at: node.span) else { return nil }
     let statistic = statistic(view, found.metric, tied: found.statistic)
-    if let obstacle = context.obstacle(to: found.metric) {
+    if let obstacle = context?.obstacle(to: found.metric) {
       findings.add(
         .metricNotProduced, "the scenario does not produce \(quoted(found.metric.rawValue))",
         at: node.span, label: obstacle)
@@ -72,9 +71,9 @@ struct ExpectationDecoder {
     var rule = ExpectRule(
       subject: .metric(found.metric, statistic), filter: filter, comparison: comparison,
       limit: limit, window: window,
-      minSamples: view.grains("minSamples") ?? (statistic == .count ? 0 : 1),
+      minSamples: view.baseUnits("minSamples") ?? (statistic == .count ? 0 : 1),
       versus: view.text("versus"))
-    if let other = view.view("against", ScenarioSchema.operand) {
+    if let other = view.view("against") {
       rule.against = operand(other, besides: found.metric, statistic, rule)
       let isRatio = Self.ratios.contains { view.node[$0.0] != nil }
       rule.against?.relation = isRatio ? .ratio : .difference
@@ -121,18 +120,18 @@ struct ExpectationDecoder {
   private mutating func metric(
     _ name: String, at span: SourceSpan
   ) -> (metric: Metric, statistic: Statistic?)? {
-    if let found = MetricNames.find(name) { return found }
-    let near = nearestName(to: name, among: MetricNames.all)
+    if let found = Metric.parse(name) { return found }
+    let near = nearestName(to: name, among: Metric.allNames)
     findings.add(
       .unknownMetric, "unknown metric \(quoted(name))", at: span,
       help: near.map { "did you mean \(quoted($0))?" } ?? "see \"fedsim list metrics\"")
-    return near.flatMap(MetricNames.find)
+    return near.flatMap(Metric.parse)
   }
 
   private mutating func statistic(
     _ view: ObjectView, _ metric: Metric, tied: Statistic?
   ) -> Statistic? {
-    let names = MetricNames.statistics(of: metric)
+    let names = metric.statisticNames
     let written = view.node("stat")
     if let tied, let written, written.string != tied.rawValue {
       findings.add(
@@ -185,15 +184,7 @@ struct ExpectationDecoder {
     {
       return step.formerValues.first ?? value
     }
-    guard context.isKnown else { return value }
-    let known: [(name: String, full: String)]
-    switch label {
-    case .region: known = context.regions
-    case .cluster: known = context.groups.map { ($0, $0) }
-    case .load: known = context.loads.map { ($0, $0) }
-    case .from, .to: known = context.groups.map { ($0, $0) } + context.regions
-    case .operation, .kind: return value
-    }
+    guard let known = context?.knownValues(of: label) else { return value }
     if let found = known.first(where: { $0.name == value }) { return found.full }
     if let meant = regionMeant(by: value, among: known.map(\.full)) { return known[meant].full }
     let near = nearestName(to: value, among: known.map(\.name))
@@ -251,7 +242,7 @@ struct ExpectationDecoder {
       return nil
     }
     guard let node = view.node(written[0].0) else { return nil }
-    if versus != nil || isRatio { return view.grains(written[0].0).map { (written[0].1, $0) } }
+    if versus != nil || isRatio { return view.baseUnits(written[0].0).map { (written[0].1, $0) } }
     guard node.string != nil || node.number != nil else { return nil }
     // A text is a duration then, each nanosecond of which counts as one.
     let unit = statistic == .count && node.string == nil ? .count : metric.entry.unit
@@ -259,13 +250,15 @@ struct ExpectationDecoder {
     var checker = SchemaChecker(findings: findings, demandsKeys: false)
     checker.check(node, type, subject: "the limit of \(quoted(metric.rawValue))")
     findings = checker.findings
-    guard case .success(let grains)? = type.alternative(for: node)?.grains(node) else { return nil }
-    return (written[0].1, unit.limit(fromGrains: grains))
+    guard case .success(let baseUnits)? = type.alternative(for: node)?.baseUnits(node) else {
+      return nil
+    }
+    return (written[0].1, unit.limit(fromParsedValue: baseUnits))
   }
 
   private mutating func window(_ view: ObjectView, of metric: Metric) -> ExpectRule.Window? {
-    if view.node("during") != nil, !metric.hasWindows {
-      let some = Metric.allCases.filter(\.hasWindows).map(\.rawValue)
+    if view.node("during") != nil, !metric.entry.hasWindows {
+      let some = Metric.allCases.filter(\.entry.hasWindows).map(\.rawValue)
       findings.add(
         .withoutEffect, "\(quoted(metric.rawValue)) is measured only over the whole run",
         at: view.caret("during"), label: "the expectation will have no data",
@@ -275,14 +268,15 @@ struct ExpectationDecoder {
       return nil
     }
     let type = SchemaType.duration(DurationRange.instant)
-    guard let from = type.grainsAssumingUnit(values[0]), let to = type.grainsAssumingUnit(values[1])
+    guard let from = type.baseUnitsAssumingUnit(values[0]),
+      let to = type.baseUnitsAssumingUnit(values[1])
     else { return nil }
     guard from < to else {
       findings.add(
         .badExpectation, "the end of the interval must be after its start", at: values[1].span)
       return nil
     }
-    if let duration = context.duration, from >= duration {
+    if let duration = context?.duration, from >= duration {
       findings.add(
         .outsideDuration, "the interval begins after the end of the run", at: values[0].span,
         label: "the run ends at \(durationText(duration))")

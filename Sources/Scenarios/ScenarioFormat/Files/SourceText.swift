@@ -7,7 +7,9 @@ struct SourceText: Sendable {
   /// Characters of a line shown on each side of a place.
   private static let excerptReach = 160
 
-  init(name: String, bytes: [UInt8]) {
+  /// A text of more than `limit` bytes is refused at its first byte, so only its start is kept.
+  init(name: String, bytes: [UInt8], limit: Int = .max) {
+    let bytes = bytes.count > limit ? Array(bytes.prefix(1_000)) : bytes
     self.name = name
     self.bytes = bytes
     var starts = [0]
@@ -33,9 +35,6 @@ struct SourceText: Sendable {
       file: name, line: index + 1, column: column, length: length, offset: start,
       excerpt: excerpt(of: lineStart..<lineEnd, around: first..<last))
   }
-
-  /// The number of the line that holds `offset`, from 1. O(log lines).
-  func line(of offset: Int) -> Int { lineIndex(of: pulledInside(offset)) + 1 }
 
   /// The offset of a line and column, both from 1; the nearest there is when they lie outside.
   func offset(line: Int, column: Int) -> Int {

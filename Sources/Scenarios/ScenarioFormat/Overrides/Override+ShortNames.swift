@@ -1,10 +1,9 @@
 import JSON
-import Results
 
 // Lets `--set` and `--vary` take the last part of a path: `heartbeat` for `groups.*.heartbeat`.
 extension Override {
-  /// Returns the overrides with full paths that this one stands for in `root`; none after an error.
-  /// A name that the schema does not know is left for the schema check to report.
+  /// Expands a short `--set` name such as `heartbeat` into overrides with full paths in `root`.
+  /// Returns none if the name is ambiguous, and this override if the name is unknown.
   func expanded(in root: JSONNode, findings: inout Findings) -> [Override] {
     let names = path.map(\.text)
     if ScenarioSchema.root.field(names[0]) != nil || names[0].hasPrefix("x-") { return [self] }
@@ -13,12 +12,12 @@ extension Override {
         prefixed(["load", "arrivals"], $0)
       }.ifEmpty([self])
     }
-    if ScenarioSchema.network.field(names[0]) != nil {
+    if ScenarioSchema.networkKeys.object.field(names[0]) != nil {
       // A link that has its own value would override the network's default.
       let links = (root["links"]?.elements ?? []).enumerated().filter { $1[names[0]] != nil }
       return [prefixed(["network"])] + links.map { prefixed(["links", "\($0.offset)"]) }
     }
-    let parents = Self.parents(of: names[0], in: root)
+    let parents = Self.parentPaths(ofKey: names[0], in: root)
     guard parents.count <= 1 else {
       let paths = parents.map { ($0 + names).joined(separator: ".") }
       findings.add(
@@ -29,9 +28,9 @@ extension Override {
     return [parents.first.map { prefixed($0) } ?? self]
   }
 
-  /// Returns the shortest paths to the objects that have a key `name`, in the parts of the scenario
-  /// that `root` has. Faults and steps count only if nothing else has such a key.
-  private static func parents(of name: String, in root: JSONNode) -> [[String]] {
+  /// Returns the shortest paths to the objects that have a key `name`, in the sections that
+  /// `root` has. Faults and steps count only if nothing else has such a key.
+  private static func parentPaths(ofKey name: String, in root: JSONNode) -> [[String]] {
     for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
         ScenarioSchema.root.field(key)?.type.object.map { (path: [key], object: $0) }
@@ -47,7 +46,8 @@ extension Override {
     return []
   }
 
-  /// Returns this override below `parents`, with its first name replaced by `name` if there is one.
+  /// Returns this override with `parents` prepended to its path. `name`, if given, replaces the
+  /// first segment of the original path.
   private func prefixed(_ parents: [String], _ name: String? = nil) -> Override {
     let names = parents + [name ?? path[0].text]
     return Override(
@@ -117,24 +117,14 @@ extension SchemaObject {
   func field(_ key: String) -> SchemaField? { fields(variant: nil).first { $0.isNamed(key) } }
 }
 
-extension SchemaType {
-  /// The object that values of this type, or their elements, can be.
-  var object: SchemaObject? {
-    switch self {
-    case .object(let object): object
-    case .list(let element, _): element.object
-    case .either(let types): types.lazy.compactMap(\.object).first
-    default: nil
-    }
-  }
-}
-
 extension JSONNode {
+  /// Returns whether any load of this scenario has `kind` in its `arrivals`.
   fileprivate func hasArrivals(_ kind: String) -> Bool {
     self["load"]?.elements?.contains { $0["arrivals"]?[kind] != nil } == true
   }
 }
 
 extension Array {
+  /// Returns this array, or `fallback` if it is empty.
   fileprivate func ifEmpty(_ fallback: [Element]) -> [Element] { isEmpty ? fallback : self }
 }

@@ -1,5 +1,4 @@
 import JSON
-import Plans
 import Regions
 import Results
 
@@ -61,7 +60,7 @@ extension Override {
     case "null": return JSONNode(value: .null, span: span)
     default: break
     }
-    if case .success = JSONNumber.reading(text) {
+    if case .success = JSONNumber.parse(text) {
       return JSONNode(value: .number(text), span: span)
     }
     if let first = text.first, "{[\"".contains(first) {

@@ -1,12 +1,11 @@
 import JSON
 import Plans
 import Regions
-import SimKernel
 
 extension PlanBuilder {
   /// The disk of each region's members of one group.
   mutating func diskTable(_ view: ObjectView) -> [DistributionPlan] {
-    let standard = DistributionPlan.profile(DiskProfile.cloudSSDFleet)
+    let standard = MemberPlan.defaults.disk
     guard let node = view.node("disk") else {
       return Array(repeating: standard, count: regions.count)
     }
@@ -24,10 +23,8 @@ extension PlanBuilder {
 
   private mutating func disk(_ node: JSONNode) -> DistributionPlan? {
     if let name = node.string, let profile = DiskProfile.named(name) { return .profile(profile) }
-    let duration = SchemaType.duration(DurationRange.disk)
-    if node.elements != nil {
-      return points(node, duration).map { DistributionPlan(name: "own points", points: $0) }
-    }
-    return duration.grainsAssumingUnit(node).map { .constant($0, name: durationText($0)) }
+    let duration = SchemaType.duration(.disk)
+    if node.elements != nil { return distribution(node, of: duration) }
+    return duration.baseUnitsAssumingUnit(node).map { .constant($0, name: durationText($0)) }
   }
 }

@@ -1,8 +1,6 @@
 import JSON
-import Plans
 import Regions
 import Results
-import SimKernel
 
 extension PlanBuilder {
   mutating func readRegions() {
@@ -13,7 +11,7 @@ extension PlanBuilder {
       matrix: matrix.map(RoundTripMatrix.names) ?? [])
     var views: [ObjectView?] = []
     for node in nodes {
-      let view = node.members == nil ? nil : ObjectView(node, ScenarioSchema.regionObject)
+      let view = root.view("regions", of: node)
       guard let name = node.string ?? view?.text("name") else { continue }
       let span = view?.nameSpan ?? node.span
       let isDescribed = view?.node("near") ?? view?.node("latitude") ?? view?.node("rtt") != nil
@@ -100,15 +98,10 @@ extension PlanBuilder {
 
   private mutating func describe(_ index: Int, _ view: ObjectView) {
     if let zones = view.integer("zones") { regions[index].zones = zones }
-    if let inter = view.grains("interZone") {
-      regions[index].interZone = SimDuration(nanoseconds: inter)
-    }
-    if let intra = view.grains("intraZone") {
-      regions[index].intraZone = SimDuration(nanoseconds: intra)
-    }
+    regions[index].plan = read(ScenarioSchema.regionKeys, from: view, onto: regions[index].plan)
     rejectSecondPlaces(index, view)
     for (other, entry) in byRegion(view.entries("rtt")) {
-      guard let roundTrip = ScenarioSchema.roundTrip.grainsAssumingUnit(entry.value) else {
+      guard let roundTrip = SchemaType.roundTrip.baseUnitsAssumingUnit(entry.value) else {
         continue
       }
       guard other != index else {
@@ -120,7 +113,7 @@ extension PlanBuilder {
       regions[index].roundTrips.append((other, roundTrip, entry.value.span))
     }
     readNeighbour(index, view)
-    if let latitude = view.grains("latitude"), let longitude = view.grains("longitude") {
+    if let latitude = view.baseUnits("latitude"), let longitude = view.baseUnits("longitude") {
       regions[index].point = GeoPoint(
         latitudeMicrodegrees: latitude, longitudeMicrodegrees: longitude)
     } else if let only = view.node("latitude") ?? view.node("longitude") {
@@ -148,7 +141,7 @@ extension PlanBuilder {
 
   private mutating func readNeighbour(_ index: Int, _ view: ObjectView) {
     let roundTrip = view.node("rtt").flatMap { node in
-      node.members == nil ? view.grains("rtt") : nil
+      node.members == nil ? view.baseUnits("rtt") : nil
     }
     guard let node = view.node("near") else {
       if roundTrip != nil {

@@ -1,18 +1,20 @@
 import HostileWorld
 import SimKernel
 
-/// X3 by the time that the log carries, which holds whatever clocks do and however late entries
-/// come.
+/// Checks that no session expires early (X3). It uses the timestamps in the log, and is therefore
+/// independent of clock faults and message delays.
 struct SessionChecks: Sendable {
   private let timeout: SimDuration?
   private var (index, clock) = (UInt64(0), SimTime.zero)
-  /// By session, the time of the log at its last use; looked up only.
+  /// The log's timestamp at each session's last use. Never iterated, because the order is not
+  /// deterministic.
   private var uses: [Int64: SimTime] = [:]
 
   init(timeout: SimDuration?) { self.timeout = timeout }
 
-  /// The node that applies an entry first is judged; X2 holds the others to it.
-  mutating func used(
+  /// Records a use of `session`, or checks that it did not expire early. Only the first node to
+  /// apply the entry at `index` is checked; invariant X2 ensures that the others agree.
+  mutating func checkSessionUse(
     _ session: Int64, by node: NodeID, index: UInt64, stamp: SimTime, isOver: Bool,
     at time: SimTime, _ found: inout FirstFinding
   ) {

@@ -1,0 +1,143 @@
+import Results
+import Text
+
+/// Warnings and ranges that a reader needs in order to trust the numbers of the scenarios.
+struct ReportCaveats {
+  /// The number of samples below which a p99 is just their maximum.
+  private static let minSamples: Int64 = 100
+
+  let facts: [ClientExperience]
+
+  /// Returns the sentence that opens the report of an interrupted command; nil if all runs
+  /// finished.
+  static func interruptionNotice(of outcomes: [Outcome]) -> String? {
+    let isCutShort = outcomes.contains { $0.complete.runs.isEmpty }
+    let incomplete = outcomes.reduce(0) { $0 + $1.runs.count { !$0.isComplete } }
+    let count = max(outcomes.map(\.unfinishedRuns).max() ?? 0, incomplete)
+    guard count > 0 else { return nil }
+    return "Interrupted: \(counted(count, "run")) did not finish. "
+      + (isCutShort
+        ? "The numbers cover only the time that was simulated."
+        : "The numbers cover only the finished runs.")
+  }
+
+  var warnings: [String] {
+    let capacity = facts.lazy.compactMap { Self.capacityWarning(of: $0.outcome) }.first
+    return [firstElectionWarning, capacity, sampleWarning].compactMap(\.self)
+  }
+
+  /// A warning that the first election distorts the measurement; nil if it does not.
+  var firstElectionWarning: String? { combinedWarning(facts.map(firstElectionWarningText)) }
+
+  /// A warning that there are too few samples for a p99; nil if there are enough.
+  var sampleWarning: String? { combinedWarning(facts.map(fewSamplesWarningText)) }
+
+  /// Returns a warning if the capacity matters but depends on CPU times that were never measured.
+  /// It matters if the CPU is overloaded, or if a sweep `variesLoad`.
+  static func capacityWarning(of outcome: Outcome, variesLoad: Bool = false) -> String? {
+    let isCPUBound = Overload(ofRequestsIn: outcome)?.cause.setting == "groups.processing.request"
+    guard variesLoad || isCPUBound, let preset = outcome.settings["groups.preset"],
+      !["cloud", "etcd-3.5-small"].contains(preset)
+    else { return nil }
+    return "Warning: the capacity depends on assumed CPU times (`groups.processing`). The presets "
+      + "cloud and etcd-3.5-small have measured ones."
+  }
+
+  /// Returns the first warning in `texts`, which has an entry for each scenario. It names the
+  /// affected scenarios unless all are affected.
+  private func combinedWarning(_ texts: [String?]) -> String? {
+    let letters = texts.scenarioLetters { $0 != nil }
+    let scope = letters.count < facts.count ? " for \(letters.listed)" : ""
+    return texts.compactMap(\.self).first.map { "Warning\(scope): \($0)" }
+  }
+
+  /// A sentence with the lowest and highest value of each main number over the seeds; nil for one
+  /// seed.
+  var seedRange: String? {
+    guard let seeds = facts.map(\.outcome.runs.count).max(), seeds > 1 else { return nil }
+    func rangeClause(_ title: String, _ values: (ClientExperience) -> [Int64]) -> String? {
+      let texts = facts.map { facts -> String? in
+        let values = values(facts)
+        guard values.count > 1, let range = values.range, range.upperBound > 0 else { return nil }
+        return PlainNumber.range(range.lowerBound, range.upperBound)
+      }
+      guard texts.contains(where: { $0 != nil }) else { return nil }
+      return "\(title) \(facts.count == 1 ? texts[0] ?? "" : texts.listedByScenario)"
+    }
+    let region = facts.contains { $0.users.count > 1 } ? " in the slowest region" : ""
+    let median = facts.kinds.first.flatMap { kind in
+      rangeClause("median \(kind.noun)\(region)") { $0.slowestRegionMedians(kind) }
+    }
+    let slowdown = rangeClause("slowed-down median after the fault") { facts in
+      guard let change = facts.latencyChange, change.phase == .after else { return [] }
+      let filter = change.users.labels
+      return facts.outcome.value(change.kind.metric, .p50, filter: filter, phase: .after).present
+    }
+    let lag = rangeClause("p99 replication lag") {
+      ReplicationSummary($0.outcome)?.isDegraded == true
+        ? $0.outcome.value(.syncLag, .p99).present : []
+    }
+    let known = [median, slowdown, rangeClause("downtime") { $0.gaps.first?.bySeed ?? [] }, lag]
+      .compactMap(\.self)
+    return known.isEmpty ? nil : "Range over \(seeds) seeds: \(known.joined(separator: "; "))."
+  }
+
+  private func firstElectionWarningText(_ facts: ClientExperience) -> String? {
+    let outcome = facts.outcome
+    let elections = outcome.runs.compactMap { run -> (elected: Int64, start: Int64)? in
+      var clusters: Set<String> = []
+      let first = run.timeline.filter {
+        $0.kind == .leaderElected && clusters.insert($0.cluster).inserted
+      }.last
+      return first.map { ($0.time, outcome.measurementStart(of: run)) }
+    }
+    // Requests that queued up during a long election are still being served shortly after it.
+    guard
+      let (elected, start) = elections.max(by: { $0.elected - $0.start < $1.elected - $1.start }),
+      elected > start || outcome.warmup > 0 && elected > start / 4 * 3
+    else { return nil }
+    let position = elected > start ? "inside" : "just before"
+    let needed = elected / 1_000_000_000 + 3
+    return "the first election ends at \(PlainNumber.duration(elected)), \(position) the measured "
+      + "time, and distorts the results. Set `warmup` to \(needed)s or more."
+  }
+
+  private func fewSamplesWarningText(_ facts: ClientExperience) -> String? {
+    let counts = facts.kinds.prefix(2).flatMap { kind in
+      facts.baselineLatencies(kind).map { (kind, $0.users, count: $0.latency.count) }
+    }
+    guard let (kind, users, count) = counts.min(by: { $0.count < $1.count }),
+      count < Self.minSamples
+    else { return nil }
+    return "a p99 needs \(Self.minSamples) samples, but there \(count == 1 ? "is" : "are") only "
+      + "\(counted(count, kind.noun))\(facts.regionSuffix(users))"
+      + "\(facts.isBeforeFaults ? " before the fault" : ""). "
+      + "Use more seeds or a longer run."
+  }
+}
+
+extension ClientExperience {
+  /// Sentences that count all requests and changes by how they ended, over all runs.
+  var totalsByResult: [String] {
+    func totalsSentence(_ noun: String, _ parts: [(Metric, String)]) -> String? {
+      guard outcome.hasData(parts[3].0), count(parts[0].0) > 0 else { return nil }
+      let terms = parts.map { "\(count($0).grouped) \($1)" }
+      return "\(noun): \(terms[0]) = \(terms.dropFirst().joined(separator: " + ")) at the end."
+    }
+    let others = [
+      (Metric.deletionsPending, "deletion"), (.leasesPending, "expired lease"),
+      (.watchEventsPending, "watch event"),
+    ].filter { count($0.0) > 0 }.map { counted(count($0), $1) }
+    let requests: [(Metric, String)] = [
+      (.operationsOffered, "offered"), (.operationsSucceeded, "answered"),
+      (.operationsFailed, "failed"), (.operationsPending, "pending"),
+    ]
+    let changes: [(Metric, String)] = [
+      (.changesMade, "made"), (.changesDelivered, "delivered"), (.changesLost, "lost"),
+      (.changesPending, "pending"),
+    ]
+    let pending = others.isEmpty ? nil : "Also pending at the end: \(others.listed)."
+    return [totalsSentence("Requests", requests), totalsSentence("Changes", changes), pending]
+      .compactMap(\.self)
+  }
+}

@@ -1,0 +1,137 @@
+import Federation
+import Plans
+import Results
+import SimKernel
+
+extension Plan {
+  /// Returns `runs` together with the scenario's metadata that reports show.
+  public func outcome(of runs: [SeedResult]) -> Outcome {
+    var outcome = Outcome(name: name)
+    outcome.title = title
+    outcome.question = question
+    outcome.summary = summary
+    outcome.scenarioDigest = scenarioDigest
+    outcome.document = document
+    outcome.loadSignature = loadSignature
+    outcome.duration = duration.nanoseconds
+    outcome.warmup = warmup.nanoseconds
+    outcome.regions = regions.map(\.name)
+    outcome.clusters = groups.map { group in
+      Outcome.ClusterSummary(name: group.name, members: group.members.map(\.name))
+    }
+    outcome.roundTrips = roundTrips
+    outcome.estimatedLinks = estimatedLinks
+    outcome.sources = sources
+    outcome.hasFederation = federation != nil
+    outcome.faults = faults.map(summary)
+    outcome.rules = rules
+    outcome.warnings = warnings + lostClients
+    outcome.runs = runs.sorted { $0.seed < $1.seed }
+    outcome.topology = topologyText
+    outcome.clients = clientsText
+    outcome.steps = steps.map(summary)
+    outcome.published = published
+    outcome.system = federation.map(summary)
+    outcome.settings = settings
+    return outcome
+  }
+
+  private var summary: String {
+    let sizes = groups.map { $0.members.filter { !$0.isLearner && !$0.joinsLater }.count }
+    let regions = Set(groups.flatMap { $0.members.map(\.region) }).count
+    let over = regions == 1 ? "1 region" : "\(regions) regions"
+    guard let size = sizes.first else { return "no cluster" }
+    if groups.count == 1 {
+      let voters = size == 1 ? "1 voter" : "\(size) voters"
+      return regions == 1
+        ? "1 cluster, \(voters) in 1 region" : "1 cluster, \(voters) over \(over)"
+    }
+    let each =
+      sizes.allSatisfy { $0 == size }
+      ? "of \(size) voters" : "of \(sizes.map(String.init).joined(separator: ", ")) voters"
+    let sync = federation.map { ", \(presetDescription(for: $0))" } ?? ""
+    return "\(groups.count) clusters \(each), \(over)\(sync)"
+  }
+
+  /// Returns a phrase that names the federation's preset or strategy, and the overridden settings.
+  private func presetDescription(for federation: FederationPlan) -> String {
+    let changes = federation.system.changes
+    return "\(federation.system.name ?? federation.strategy.rawValue) federation"
+      + (changes.isEmpty ? "" : " with \(changes.joined(separator: ", "))")
+  }
+
+  private func summary(of federation: FederationPlan) -> FederationSummary {
+    let (strategy, health, changes) = (
+      federation.strategy, federation.health, federation.system.changes
+    )
+    let moves = health.preset != .none && health.evictAfter != nil
+    var notes =
+      changes.isEmpty ? " with default settings" : " with " + changes.joined(separator: ", ")
+    if strategy.hasHub, !moves, !faults.isEmpty {
+      notes += "; failover is off because evictAfter is not set"
+    }
+    if strategy.hasHub, !federation.services.isEmpty, !federation.relaysServices {
+      notes += "; service discovery is assumed to bypass the hub"
+    }
+    let center =
+      strategy.hasCenter ? federation.hub ?? 0 : strategy == .snapshotDiff ? federation.hub : nil
+    return FederationSummary(
+      preset: federation.system.name.map { "Preset \($0)\(notes)." } ?? "",
+      center: center.flatMap { groups[$0].members.first }.map { regions[$0.region].name } ?? "",
+      failover: !strategy.hasHub ? .noHub : moves ? .on : .off)
+  }
+
+  private var roundTrips: [[Int64]] {
+    regions.indices.map { a in regions.indices.map { roundTrip(a, $0).nanoseconds } }
+  }
+
+  private var estimatedLinks: [String] {
+    let n = regions.count
+    return (0..<n).flatMap { a in
+      (a + 1..<n).compactMap { b in
+        links[a * n + b].isEstimated || links[b * n + a].isEstimated
+          ? "\(regions[a].name) to \(regions[b].name)" : nil
+      }
+    }
+  }
+
+  /// The citations for the round trips between regions, each once, in order of first use.
+  private var sources: [String] {
+    let n = regions.count
+    var seen: Set<String> = []
+    return links.enumerated().compactMap { i, link in
+      i / n != i % n && !link.source.isEmpty && seen.insert(link.source).inserted
+        ? link.source : nil
+    }
+  }
+
+  /// Warnings that clients in a lost region send no requests, so none of theirs count as failed.
+  private var lostClients: [String] {
+    faults.compactMap { fault in
+      guard case .regionLoss(let region) = fault.kind,
+        loads.contains(where: { $0.region == region && $0.isLostWithRegion })
+      else { return nil }
+      return
+        "clients in \(regions[region].name) go down with their region: they send no requests "
+        + "during the outage, so none count as failed"
+    }
+  }
+
+  private func summary(of fault: ScenarioFault) -> Outcome.FaultSummary {
+    let clause = clause(of: fault.kind)
+    guard case .at(let start) = fault.start else {
+      return Outcome.FaultSummary(text: fault.text, start: nil, end: nil, clause: clause)
+    }
+    return Outcome.FaultSummary(
+      text: fault.text, start: start.nanoseconds,
+      end: fault.kind.isInstant
+        ? start.nanoseconds : fault.duration.map { (start + $0).nanoseconds }, clause: clause)
+  }
+
+  private func summary(of step: StepPlan) -> Outcome.FaultSummary {
+    var start: Int64?
+    if case .event(.at(let time)) = step.start { start = time.nanoseconds }
+    return Outcome.FaultSummary(
+      text: step.text, start: start, end: nil, clause: clause(of: step))
+  }
+}

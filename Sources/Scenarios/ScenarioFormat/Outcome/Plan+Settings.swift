@@ -1,0 +1,82 @@
+import Controllers
+import Federation
+import Plans
+import SimKernel
+
+extension Plan {
+  /// The settings that a report may name as a cause, by the path that `--set` accepts. A value is
+  /// empty if it differs between the clusters or loads.
+  var settings: [String: String] {
+    var settings: [String: String] = [:]
+    func recordSetting(_ key: String, _ values: [String]) {
+      guard let first = values.first else { return }
+      settings[key] = values.allSatisfy { $0 == first } ? first : ""
+    }
+    func recordSetting(_ key: String, _ times: [SimDuration]) {
+      recordSetting(key, times.map { durationText($0.nanoseconds) })
+    }
+    recordSetting("groups.electionTimeout", groups.map(\.electionTimeout))
+    recordSetting("groups.preset", groups.map(\.preset))
+    recordSetting("groups.processing.request", groups.map(\.machine.request))
+    recordSetting(
+      "load.timeout",
+      loads.flatMap { $0.timeout.map { [$0] } ?? groups.map(\.defaultClientTimeout) })
+    recordSetting("load.keepAlive", loads.compactMap(\.keepAlive))
+    recordSetting(
+      "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
+    )
+    for fault in faults {
+      switch fault.kind {
+      case .linkLoss, .memberLoss: settings["faults.loss"] = ""
+      case .linkDelay: settings["faults.rtt"] = ""
+      default: break
+      }
+    }
+    recordSetting("load.session", loads.compactMap(\.session?.rawValue).filter { $0 != "accept" })
+    for case .defragment(_, _, let takes) in steps.map(\.kind) {
+      settings["steps.takes"] = takes.map { durationText($0.nanoseconds) } ?? ""
+    }
+    guard let federation else { return settings }
+    let controllers = federation.controllers
+    recordSetting("federation.controllers.workers", ["\(controllers.workers)"])
+    recordSetting(
+      "federation.controllers.calls", controllers.limit.map { ["\($0.perSecondText)/s"] } ?? [])
+    recordSetting(
+      "federation.controllers.writes", controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
+    )
+    recordSetting("federation.controllers.retry.max", [controllers.retry.longest])
+    recordSetting("federation.batchLimit", ["\(federation.watches.batchLimit)"])
+    recordSetting("federation.backoff.max", [federation.watches.backoff.upperBound])
+    recordSetting("federation.streamDeadAfter", [federation.watches.streamDeadAfter])
+    recordSetting("federation.listEvery", [federation.watches.listEvery])
+    if federation.strategy.hasHub || federation.strategy == .snapshotDiff && federation.hub != nil {
+      recordSetting("federation.hub", [groups[federation.hub ?? 0].name])
+    }
+    if federation.strategy.mirrorsPeers, federation.hub == nil, !loads.contains(where: \.failsOver)
+    {
+      settings["load.failover"] = "off"
+    }
+    if federation.services.contains(where: { $0.replicas != nil }) {
+      let time = federation.health.evictAfter.map { durationText($0.nanoseconds) }
+      settings["federation.evictAfter"] = time ?? "never"
+    }
+    let (key, value) = Self.endpointSetting(of: federation)
+    recordSetting(key, [value])
+    return settings
+  }
+
+  /// Returns the setting that decides how long clients keep calling unreachable endpoints.
+  private static func endpointSetting(of federation: FederationPlan) -> (key: String, value: String)
+  {
+    let services = federation.services
+    if services.contains(where: { !$0.outside.isEmpty }) {
+      return ("federation.endpointChoice", federation.endpointChoice.rawValue)
+    }
+    if federation.staleEndpoints == .keep { return ("federation.staleEndpoints", "keep") }
+    // The slower of the name cache and the failure detector decides.
+    let detection = federation.peerHealth == nil ? federation.watches.streamDeadAfter : .zero
+    return federation.nameTTL > detection
+      ? ("federation.nameTTL", durationText(federation.nameTTL.nanoseconds))
+      : ("federation.streamDeadAfter", durationText(detection.nanoseconds))
+  }
+}
