@@ -8,6 +8,10 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
   .strictMemorySafety(),
   .treatAllWarnings(as: .error),
+  // With one LLVM module per file, shared generic code would be compiled again for every file.
+  .unsafeFlags(
+    ["-Xfrontend", "-enable-single-module-llvm-emission", "-Xfrontend", "-disable-llvm-verify"],
+    .when(configuration: .release)),
 ]
 
 /// The settings of code that runs once per command, such as reading files and writing reports.
