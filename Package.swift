@@ -63,9 +63,10 @@ let package = Package(
     library("KeyValue", on: "Etcd"),
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
-    // The building blocks of Kubernetes controllers.
+    // Kubernetes: the building blocks of controllers, and the processes of a cluster.
     library("Objects", on: "Kubernetes", needs: ["KeyValue"]),
     library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
+    library("ControlPlane", on: "Kubernetes", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
     // Clusters that exchange their objects.
     library("Federation", on: "", needs: ["Objects", "SimKernel", "KeyValue", "Controllers"]),
@@ -77,13 +78,12 @@ let package = Package(
     library("Regions", on: "Scenarios", needs: ["SimKernel"]),
     library(
       "Plans", on: "Scenarios", isHot: false,
-      needs: ["SimKernel", "Federation", "Controllers", "Results"]),
+      needs: ["SimKernel", "Federation", "Controllers", "ControlPlane", "Results"]),
     library(
       "ScenarioFormat", on: "Scenarios", isHot: false, embeds: ["Gallery"],
       needs: [
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
-        "Results",
-        "Plans",
+        "Results", "Plans", "ControlPlane",
       ]),
     library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
     library(
@@ -111,7 +111,7 @@ let package = Package(
       needs: [
         "SimEngine", "SimKernel", "Statistics", "RaftCore", "KeyValue", "SimNetwork", "Results",
         "Plans",
-        "RaftHost", "Workloads", "Federation", "Controllers",
+        "RaftHost", "Workloads", "Federation", "Controllers", "ControlPlane", "Objects",
       ]),
 
     // Whether it can go wrong: hostile worlds for any protocol.
@@ -153,7 +153,10 @@ let package = Package(
       needs: ["Text", "SimKernel", "Regions", "RaftCore", "Plans", "Experiments"]),
     library(
       "Calibration", on: "Evidence",
-      needs: ["Text", "SimKernel", "Plans", "ScenarioFormat", "Experiments"]),
+      needs: [
+        "Text", "SimKernel", "Plans", "ScenarioFormat", "Experiments", "ControlPlane", "Results",
+        "Statistics",
+      ]),
 
     // The programs.
     library(
@@ -218,6 +221,7 @@ let package = Package(
       "ScenarioFormatTests",
       needs: [
         "ScenarioFormat", "JSON", "Plans", "Federation", "SimKernel", "Regions", "Results",
+        "ControlPlane",
         "TestSupport",
       ],
       exclude: ["Fixtures"]),
@@ -230,6 +234,7 @@ let package = Package(
     tests(
       "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),
     tests("WorkloadsTests", needs: ["Workloads", "Plans", "SimKernel", "TestSupport"]),
+    tests("ControlPlaneTests", needs: ["ControlPlane", "Controllers", "SimKernel", "KeyValue"]),
     tests(
       "FederationTests",
       needs: ["Federation", "Controllers", "SimKernel", "KeyValue", "TestSupport"]),
@@ -254,7 +259,7 @@ let package = Package(
       needs: [
         "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel",
         "SimEngine", "SimNetwork", "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue",
-        "Workloads",
+        "Workloads", "ControlPlane",
       ], exclude: ["testdata"]),
     tests(
       "CalibrationTests",

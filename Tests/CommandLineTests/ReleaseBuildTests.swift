@@ -33,11 +33,13 @@ final class ReleaseBuildTests: XCTestCase {
 
   /// The command exits with 1 for a row outside its tolerance that is not a known deviation.
   func testTheCalibrationKeepsTheAccuracyThatTheManualStates() throws {
-    let result = try Programs.release().run("fedsim calibrate Benchmarks/measurements")
-    XCTAssertEqual(result.status, 0, result.output)
-    let last = String(try XCTUnwrap(result.output.split(separator: "\n").last))
-    XCTAssertTrue(
-      try Repository.text(of: "Sources/Documentation/validation.md").contains(last), last)
+    for folder in ["Benchmarks/measurements", "Benchmarks/measurements/kubernetes"] {
+      let result = try Programs.release().run("fedsim calibrate \(folder)")
+      XCTAssertEqual(result.status, 0, result.output)
+      let last = String(try XCTUnwrap(result.output.split(separator: "\n").last))
+      XCTAssertTrue(
+        try Repository.text(of: "Sources/Documentation/validation.md").contains(last), last)
+    }
   }
 
   func testTheFederationMeetsItsReferenceFiguresWithAnySeed() throws {

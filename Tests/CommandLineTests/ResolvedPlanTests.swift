@@ -168,7 +168,8 @@ final class ResolvedPlanTests: XCTestCase {
               window: nil, minSamples: 0, level: .error, hold: .everySeed, versus: nil, line: 0,
               column: 0)
           ]),
-      ], unseen: ["warnings", "document"])
+        to("kubernetes", \.kubernetes, [KubernetesPlan()]),
+      ], unseen: ["warnings", "document", "hasImpliedDuration"])
     check(
       \.regions[0],
       [
@@ -255,7 +256,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("failsOver", \.failsOver, true),
         to("during", \.during, .init(start: .zero, end: second)),
         to("shape", \.shape.puts, 2),
-      ])
+      ], unseen: ["apiServerZone"])
     check(
       \.loads[0].shape,
       [

@@ -122,12 +122,14 @@ final class StepRunTests: XCTestCase {
       kind: .partition(
         from: [.member(group: 0, member: 2)], to: [.region(0), .region(1)], bothWays: true),
       start: .at(.seconds(4)), duration: .seconds(20), text: "cut")
-    let result = try run([.removeMember(.member(group: 0, member: 2))], faults: [cut])
+    let result = try run([.removeMember(.member(group: 0, member: 2))], faults: [cut]) {
+      $0.duration = .seconds(45)
+    }
     XCTAssertEqual(ends(result), ["step 0"])
     let crash = try XCTUnwrap(result.timeline.first { $0.kind == .crash })
     XCTAssertEqual(crash.subject, "etcd-2")
     XCTAssertGreaterThan(crash.time, 24_000_000_000)
-    XCTAssertLessThan(crash.time, 28_000_000_000)
+    XCTAssertLessThan(crash.time, 40_000_000_000, "after TCP's next retransmission")
     XCTAssertEqual(scalar(result, .leaderChanges), 0)
   }
 

@@ -32,6 +32,14 @@ final class ScenarioSizeTests: XCTestCase {
       return "{ \"strategy\": \"peerWatch\", \"services\": [\(all.joined(separator: ","))] }"
     }
     return switch limit {
+    case .nodes, .pods:
+      [
+        "kubernetes": list(
+          5,
+          "{ \"controlPlane\": \"east\", \"nodes\": \(limit == .nodes ? 4_001 : 4_000), "
+            + "\"podsPerNode\": 31 }"
+        )
+      ]
     case .zipfKeys: ["load": load(skewed, times: 51)]
     case .serviceImports: ["groups": clusters(101), "federation": services(1_000, endpoints: 1)]
     case .endpoints: ["groups": clusters(1), "federation": services(101, endpoints: 100_000)]

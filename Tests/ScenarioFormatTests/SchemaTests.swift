@@ -224,9 +224,8 @@ private struct MiniSchema {
       found.append("\(path) fits no alternative")
     }
     for rule in schema["allOf"] as? [[String: Any]] ?? [] {
-      if problems(value, rule["if"] ?? true, path).isEmpty {
-        found += problems(value, rule["then"] ?? true, path)
-      }
+      let holds = problems(value, rule["if"] ?? true, path).isEmpty
+      found += problems(value, rule[holds ? "then" : "else"] ?? true, path)
     }
     return found + scalarProblems(value, schema, path) + objectProblems(value, schema, path)
       + arrayProblems(value, schema, path)

@@ -63,10 +63,7 @@ final class StepTests: XCTestCase {
         .defragment(group: 0, members: [], takes: nil), #line
       ),
       ("\"do\": \"disarmAlarm\"", .disarmAlarm(group: 0), #line),
-      (
-        "\"do\": \"saveSnapshot\", \"target\": \"leader\"", .saveSnapshot(group: 0, members: []),
-        #line
-      ),
+      (#""do": "saveSnapshot", "target": "leader""#, .saveSnapshot(group: 0, members: []), #line),
       ("\"do\": \"loseForever\", \"target\": \"west\"", .loseForever(.region(1)), #line),
       (
         "\"do\": \"restoreSnapshot\", \"members\": { \"west\": 2 }, \"savedEvery\": \"10s\"",
@@ -79,8 +76,9 @@ final class StepTests: XCTestCase {
       ),
     ]
     for row in rows { XCTAssertEqual(try kind(row.keys), row.expected, row.keys, line: row.line) }
-    let ofHubs = ["drainCluster", "uncordonCluster", "changePlacement"]
-    XCTAssertEqual(rows.count, (ScenarioSchema.step.variants?.cases.count ?? 0) - ofHubs.count + 2)
+    let elsewhere = /(drain|uncordon)Cluster|changePlacement|Deployment/
+    let kinds = ScenarioSchema.step.variants?.cases.count { !$0.value.contains(elsewhere) }
+    XCTAssertEqual(rows.count - 2, kinds)
   }
 
   func testStepsAtAHub() throws {

@@ -24,6 +24,7 @@ final class RandomStreamTests: XCTestCase {
     ("node.user", 0x1776_B91D_43D3_BAE6),
     ("plan", 0xA5E8_4C0D_B713_A4B2),
     ("swarm", 0xE8B1_66A2_71F8_90BF),
+    ("kubernetes.process", 0x3DC9_EB33_2964_5FB6),
   ]
 
   func testEveryStreamHasAPinnedKeyOfItsOwn() {

@@ -10,7 +10,7 @@ final class MetricCatalogueTests: XCTestCase {
       let text = try Repository.text(of: path)
       let list = text.firstMatch(of: /Metrics: \[Metric\] = \[([^\]]*)\]|Metrics \+ \[([^\]]*)\]/)
       let listed = (list?.1 ?? list?.2 ?? "").matches(of: /\w+/).map(\.output)
-      let declared = text.matches(of: /static let (\w+) = Metric\(/).map(\.1)
+      let declared = text.matches(of: /static let (\w+)(?: = Metric|: Metric = \w+)\(/).map(\.1)
       XCTAssertEqual(declared, listed, path)
       count += declared.count
     }

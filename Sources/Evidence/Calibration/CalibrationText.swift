@@ -125,7 +125,7 @@ public struct CalibrationText: Sendable {
   }
 
   /// A row outside of its floor ends with a star.
-  private func marked(_ line: String, _ isOutside: Bool) -> String {
+  public func marked(_ line: String, _ isOutside: Bool) -> String {
     guard isOutside else { return line }
     return isColored ? "\u{1B}[31m\(line) *\u{1B}[0m" : line + " *"
   }

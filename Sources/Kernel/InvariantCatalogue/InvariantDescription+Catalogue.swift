@@ -237,6 +237,14 @@ extension InvariantDescription {
       alias: "F19",
       by: .run),
     descriptions(
+      "kubernetes.bound-once", title: "A pod is bound once",
+      "A Kubernetes pod that has been bound to a node stays on that node until it is deleted.",
+      by: .run),
+    descriptions(
+      "kubernetes.toleration", title: "No early eviction",
+      "No Kubernetes pod is evicted before its node has been tainted for the pod's toleration.",
+      by: .run),
+    descriptions(
       "F17", title: "Name lookups terminate",
       "Every lookup of a service name terminates. A scenario whose names form a loop is rejected.",
       by: .reading),

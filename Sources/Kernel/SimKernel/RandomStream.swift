@@ -47,11 +47,13 @@ public struct RandomStream: Hashable, Sendable {
   public static let plan = RandomStream("plan")
   /// Choices of a swarm of trials, by seed and option.
   public static let swarm = RandomStream("swarm")
+  /// Jitter and choices of a Kubernetes process, by process and purpose.
+  public static let kubernetes = RandomStream("kubernetes.process")
 
   /// All streams, for the test that pins their keys.
   public static let all: [RandomStream] = [
     networkLatency, networkLoss, diskSync, election, tickPhase, arrivals, operations, keys, think,
     machineHop, federation, networkDuplicate, networkCorrupt, networkBurst, diskWrite, diskCrash,
-    nodeUser, plan, swarm,
+    nodeUser, plan, swarm, kubernetes,
   ]
 }

@@ -22,6 +22,9 @@ public struct Labels: Hashable, Sendable, Comparable {
   /// The value of `name`, if it is there.
   public subscript(name: LabelName) -> String? { pairs.first { $0.name == name }?.value }
 
+  /// Returns these labels, which must not have a `kind`, with that label added.
+  public func with(kind: String) -> Labels { Labels(pairs + [Pair(.kind, kind)]) }
+
   /// Whether every pair of `filter` is among these.
   public func matches(_ filter: Labels) -> Bool { filter.pairs.allSatisfy { pairs.contains($0) } }
 

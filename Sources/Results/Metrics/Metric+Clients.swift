@@ -43,8 +43,10 @@ extension Metric {
     .distribution, "client.update.latency", "update latency", .duration, .lower,
     [.cluster, .load, .region], aliases: ["update"], needs: [.updates], hasWindows: true,
     row: Row(rank: 60, title: "update"),
-    meaning: "Time that a read-modify-write update takes: the read, plus every compare-and-swap "
-      + "transaction until one succeeds.")
+    meaning:
+      "Time that a read-modify-write update takes: every compare-and-swap transaction until one "
+      + "succeeds."
+  )
   public static let keepAliveLatency = Metric(
     .distribution, "client.keepAlive.latency", "keepalive latency", .duration, .lower,
     [.cluster, .load, .region], aliases: ["keepAlive"], needs: [.leases], hasWindows: true,

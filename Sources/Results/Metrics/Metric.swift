@@ -1,6 +1,6 @@
 /// A quantity that a run measures.
 ///
-/// Each metric is declared once, in `Metric+Clients`, `Metric+Clusters` or `Metric+Federation`, and
+/// Each metric is declared once, in one of the `Metric+` files beside this one, and
 /// named in the list at the top of that file. Expectations, listings, reference pages, result
 /// files, exports and report tables all derive from that declaration.
 public struct Metric: RawRepresentable, CaseIterable, Hashable, Sendable, CustomStringConvertible {
@@ -44,7 +44,7 @@ public struct Metric: RawRepresentable, CaseIterable, Hashable, Sendable, Custom
 
   /// All metrics, in the order of listings, result files and exports.
   public static let allCases: [Metric] =
-    clientMetrics + clusterMetrics + federationMetrics + [.unfinishedRuns]
+    clientMetrics + clusterMetrics + federationMetrics + kubernetesMetrics + [.unfinishedRuns]
 
   /// The full names of all metrics, followed by their aliases.
   public static let allNames: [String] =
@@ -133,6 +133,7 @@ extension Metric {
   public enum Prerequisite: Sendable {
     case load, writes, linearizableReads, serializableReads, lookups, calls, updates, leases
     case watches, sessions, manualEdits, readsOrFederation, federation, faults, steps, recoveryStep
+    case kubernetes
   }
 
   /// The way in which a scalar's records, such as those of several regions, combine into one value.

@@ -22,9 +22,8 @@ public struct LoadPlan: Hashable, Sendable {
     case put, linearizableGet, serializableGet, delete, compareAndSwap, resolve
     /// One transaction that puts several keys (etcd's benchmark txn-put).
     case txn
-    /// A change of an object as an API server makes it: a linearizable read, and a transaction that
-    /// puts if nobody changed the key meanwhile and reads it otherwise, until one succeeds (etcd3
-    /// store, GuaranteedUpdate).
+    /// A change of an object as an API server makes it: transactions that put the key if it is as
+    /// last seen and read it otherwise, until one succeeds (etcd3 store, GuaranteedUpdate).
     case update
     case linearizableRange, serializableRange, deleteRange
     /// Clients that hold a lease with keys on it and keep it alive (clientv3 Lease.KeepAlive).
@@ -139,6 +138,8 @@ public struct LoadPlan: Hashable, Sendable {
   public var chain = 1
   /// The range in which its operations start, from the start of the run; nil for the whole run.
   public var during: Stretch?
+  /// The zone of the API server whose etcd client this load is; nil for an ordinary load.
+  public var apiServerZone: Int?
   /// The parameters of a `txn`, a range, a lease or a watch.
   public var shape = LoadShape()
 

@@ -10,6 +10,8 @@ public struct Plan: Sendable {
   public var title: String
   public var question: String
   public var duration: SimDuration
+  /// Whether `duration` follows from the faults and steps of a Kubernetes scenario.
+  public var hasImpliedDuration: Bool = false
   /// Operations intended to start before this instant are simulated and not measured.
   public var warmup: SimDuration
   /// Whether measuring begins when the clusters first serve; `warmup` is 0 then.
@@ -22,6 +24,7 @@ public struct Plan: Sendable {
   public var groups: [GroupPlan]
   public var loads: [LoadPlan]
   public var federation: FederationPlan?
+  public var kubernetes: [KubernetesPlan] = []
   /// In the file's order.
   public var faults: [ScenarioFault]
   /// The steps of operators, in the file's order.

@@ -42,13 +42,14 @@ public struct ScenarioFault: Hashable, Sendable {
     case endpoints(service: Int, group: Int, ready: Int)
     /// A group's control plane asks all others for what is not shared with it; instantaneous.
     case overreach(group: Int)
+    case kubernetes(KubernetesFault)
 
     /// Whether nothing of it is in force afterwards.
     public var isInstant: Bool {
       switch self {
       case .transferLeader, .overreach: true
       case .crash, .regionLoss, .partition, .linkDelay, .linkLoss, .memberLoss, .pause, .slowDisk,
-        .endpoints:
+        .endpoints, .kubernetes:
         false
       }
     }

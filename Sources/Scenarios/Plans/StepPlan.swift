@@ -1,3 +1,4 @@
+import ControlPlane
 import SimKernel
 
 /// One thing that an operator does to a group: when, and what. An operator stands beside the member
@@ -45,6 +46,8 @@ public struct StepPlan: Hashable, Sendable {
     case uncordonCluster(group: Int)
     /// A hub's objects go where this says from then on.
     case changePlacement(FederationPlan.Placement)
+    /// A user changes a Deployment of a Kubernetes cluster, and waits for the rollout.
+    case deployment(group: Int, name: String, DeploymentChange)
   }
 
   /// The member options that an upgrade changes; nil for what stays.
@@ -90,6 +93,7 @@ public struct StepPlan: Hashable, Sendable {
     case .drainCluster: "drainCluster"
     case .uncordonCluster: "uncordonCluster"
     case .changePlacement: "changePlacement"
+    case .deployment(_, _, let change): "\(change.action.rawValue)Deployment"
     }
   }
 
@@ -101,7 +105,7 @@ public struct StepPlan: Hashable, Sendable {
       .restart(let group, _, _, _), .defragment(let group, _, _), .disarmAlarm(let group),
       .saveSnapshot(let group, _), .restoreSnapshot(let group, _, _, _),
       .forceNewCluster(let group, _, _),
-      .drainCluster(let group), .uncordonCluster(let group):
+      .drainCluster(let group), .uncordonCluster(let group), .deployment(let group, _, _):
       group
     case .changePlacement: nil
     case .removeMember(let target), .loseForever(let target):
@@ -115,6 +119,11 @@ public struct StepPlan: Hashable, Sendable {
   /// Whether it happens to the operator rather than being done by one.
   public var isMishap: Bool {
     if case .loseForever = kind { true } else { false }
+  }
+
+  /// Whether it changes a Deployment, which is ordinary work and does not count as a disruption.
+  public var isRollout: Bool {
+    if case .deployment = kind { true } else { false }
   }
 
   /// Whether it begins a new cluster, which may lack what the old one acknowledged.

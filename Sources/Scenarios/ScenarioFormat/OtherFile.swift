@@ -11,7 +11,7 @@ enum OtherFile: Equatable {
   init?(_ bytes: [UInt8], _ document: JSONParser.Document, name: String) {
     let root = document.root
     let first = bytes.first { $0 > UInt8(ascii: " ") }
-    let isScenario = root?["regions"] != nil || root?["groups"] != nil
+    let isScenario = ["regions", "groups", "kubernetes"].contains { root?[$0] != nil }
     let format = root?["format"]?.string ?? ScenarioSchema.format
     let mistakes = document.mistakes.map(\.kind)
     if !isScenario || format != ScenarioSchema.format, let saved = SavedFile(bytes) {

@@ -23,7 +23,8 @@ extension Engine {
     var groups = IndexedTable<ClusterID, Group>()
     var members = IndexedTable<MemberIndex, Member>()
     var runtimes = IndexedTable<MemberIndex, MemberRuntime>()
-    let hasObjects = plan.federation != nil || plan.loads.contains(where: \.keysExist)
+    let hasObjects =
+      plan.federation != nil || !plan.kubernetes.isEmpty || plan.loads.contains(where: \.keysExist)
     for group in plan.groups {
       let stations = group.members.map {
         Station(

@@ -90,11 +90,11 @@ public struct Network: Sendable {
     congestion = Congestion(linkCount: links.count)
   }
 
-  /// Opens a one-way path from `source` to `target`. With `attempt`, the dial timeout, it is a
+  /// Opens a one-way path from `source` to `target`. With `redial`, it is a
   /// long-lived connection that must reconnect after a long partition. `isAlwaysOpen` disables TCP
   /// slow start.
   public mutating func open(
-    from source: Station, to target: Station, redialling attempt: SimDuration? = nil,
+    from source: Station, to target: Station, redial: Redial? = nil,
     isAlwaysOpen: Bool = false
   ) -> PathID {
     streams.append(
@@ -104,7 +104,7 @@ public struct Network: Sendable {
         drawing: streams.count,
         latency: Draws(seed: seed, .networkLatency, source.key, target.key),
         loss: Draws(seed: seed, .networkLoss, source.key, target.key),
-        redial: attempt.map { Redial(attempt: $0) }, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
+        redial: redial, window: TCPWindow(isAlwaysOpen: isAlwaysOpen))
     )
     return PathID(streams.count - 1)
   }
@@ -257,20 +257,33 @@ public struct Network: Sendable {
   /// Whether a fault cuts the stream now.
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
-  /// Cuts every path for which `affects` returns true, or undoes one such cut.
+  /// Cuts every path for which `affects` returns true, or undoes one such cut. `restartsHosts` says
+  /// that the cut ends with the start of a host, which dials its connections anew.
   public mutating func setCut(
-    _ isCut: Bool, at now: SimTime = .zero,
+    _ isCut: Bool, at now: SimTime = .zero, restartsHosts: Bool = false,
     where affects: (_ source: Station, _ target: Station) -> Bool
   ) {
     for i in streams.indices where affects(streams[i].source, streams[i].target) {
       streams[i].cuts += isCut ? 1 : -1
       if isCut, streams[i].cuts == 1 { streams[i].cutSince = now }
-      guard !isCut, streams[i].cuts == 0, let redial = streams[i].redial else { continue }
+      guard !isCut, streams[i].cuts == 0, var redial = streams[i].redial else { continue }
+      if restartsHosts { redial.patience = min(redial.patience, .seconds(5)) }
       let phase = SimDuration(nanoseconds: Int64(streams[i].loss.below(1_000_000_000)))
       streams[i].passesFrom =
         now
         + redial.delay(
           afterCut: now - streams[i].cutSince, roundTrip: roundTrip(ofStream: i), phase: phase)
+    }
+  }
+
+  /// Shortens the wait of the connections to and from `station` to one dial attempt, because a new
+  /// process there does not wait for a retransmission.
+  public mutating func redial(_ station: Station, at now: SimTime) {
+    for i in streams.indices where streams[i].passesFrom > now {
+      guard let redial = streams[i].redial,
+        [streams[i].source, streams[i].target].contains(station)
+      else { continue }
+      streams[i].passesFrom = min(streams[i].passesFrom, now + redial.attempt)
     }
   }
 

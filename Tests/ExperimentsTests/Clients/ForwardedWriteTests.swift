@@ -7,7 +7,7 @@ import XCTest
 /// Operations of several requests, each of which the client's own cluster forwards to a hub.
 final class ForwardedWriteTests: XCTestCase {
   func testEveryRequestOfAnOperationGoesThroughTheClientsOwnCluster() throws {
-    for operation in [#""operation": "update""#, #""operation": "put", "chain": 2"#] {
+    for (operation, requests) in [(#""operation": "update""#, 1.0), (#""chain": 2"#, 2)] {
       let text = """
         { "duration": "10s", "regions": ["r0", "r1"],
           "links": [{ "between": ["r0", "r1"], "rtt": "100ms", "jitter": "none" }],
@@ -20,7 +20,8 @@ final class ForwardedWriteTests: XCTestCase {
       XCTAssertEqual(outcome.value(.operationsFailed, .value).merged, 0, operation)
       let metric: Metric = operation.contains("update") ? .updateLatency : .writeLatency
       let median = try XCTUnwrap(outcome.value(metric, .p50).merged, operation)
-      XCTAssertEqual(Double(median), 210e6, accuracy: 10e6, "two round trips to the hub")
+      XCTAssertEqual(
+        Double(median), requests * 105e6, accuracy: 10e6, "a round trip to the hub each")
     }
   }
 }

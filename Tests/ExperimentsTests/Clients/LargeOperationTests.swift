@@ -33,12 +33,12 @@ final class LargeOperationTests: XCTestCase {
     return found
   }
 
-  func testAnUpdateIsAReadAndAWrite() throws {
+  func testAnUpdateFromACurrentCacheIsOneWrite() throws {
     let result = try Experiment(plan: builder(.update).plan).run(seed: 1)
     let found = result.histogram(.updateLatency)
     XCTAssertGreaterThan(found.count, 50)
-    // To the leader and back and its quorum's round trip, twice, and one fsync.
-    XCTAssertEqual([found.min, found.max], [161_000_000, 161_000_000])
+    // To the leader and back and its quorum's round trip, and one fsync.
+    XCTAssertEqual([found.min, found.max], [81_000_000, 81_000_000])
     let split = try XCTUnwrap(result.attributions.first { $0.operation == .update })
     XCTAssertEqual(split.meanParts.reduce(0, +), split.meanLatency)
     XCTAssertEqual(split.meanLatency, split.floor.total)
@@ -47,12 +47,12 @@ final class LargeOperationTests: XCTestCase {
   func testUpdatesOfOneKeyCollideAndAllSucceed() throws {
     var builder = builder(.update)
     builder.duration = .seconds(10)
-    builder.loads[0].arrivals = .closed(clients: 4, think: .zero)
+    builder.loads[0].arrivals = .closed(clients: 4, think: .milliseconds(200))
     builder.loads[0].keyCount = 1
     let result = try Experiment(plan: builder.plan).run(seed: 1)
     let conflicts = result.records.first { $0.metric == .conflicts && $0.window == nil }
     guard case .scalar(let count)? = conflicts?.value else { return XCTFail("no conflicts") }
-    XCTAssertGreaterThan(count, 50)
+    XCTAssertGreaterThan(count, 5)
     XCTAssertEqual(errors(result), [:])
     let split = try XCTUnwrap(result.attributions.first { $0.operation == .update })
     XCTAssertEqual(split.meanParts.reduce(0, +) / 1_000, split.meanLatency / 1_000, accuracy: 1)

@@ -88,13 +88,15 @@ final class MemberChoiceTests: XCTestCase {
     }
   }
 
-  /// A member that vanishes without a word is asked until its silence is noticed.
+  /// A member that vanishes without a word is asked until its silence is noticed, which takes at
+  /// most 10 s for a client that sends pings.
   func testASilentConnectionIsLeftWhenItsKeepaliveEnds() throws {
     let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
     )
     let rows: [(keepAlive: SimDuration?, outage: ClosedRange<Double>)] = [
-      (nil, 0.9...1.2), (.seconds(12), 12...13.2), (.seconds(40), 13.5...15),
+      (nil, 0.9...1.2), (.seconds(6), 6...7.2), (.seconds(40), 10...11.2),
+      (.seconds(900), 13.5...15),
     ]
     for row in rows {
       let result = try run(.serializableGet, cut) {

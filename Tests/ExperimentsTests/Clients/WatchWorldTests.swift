@@ -97,6 +97,8 @@ final class WatchWorldTests: XCTestCase {
     var builder = builder(watchers: 1, count: 1)
     builder.duration = .seconds(90)
     builder.groups[0].compactEvery = .seconds(5)
+    // In this release, peers reconnect as soon as the partition ends.
+    builder.groups[0].version = EtcdVersion(minor: 4, patch: 36)
     builder.loads[1].member = 0
     builder.faults = [
       ScenarioFault(

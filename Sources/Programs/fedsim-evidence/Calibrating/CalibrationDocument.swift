@@ -6,15 +6,18 @@ import Text
 
 /// A calibration as one JSON document.
 enum CalibrationDocument {
-  static func text(_ reports: [CalibrationReport], _ totals: CalibrationTotals) -> String {
+  static func text(
+    _ reports: [CalibrationReport], _ totals: CalibrationTotals, _ kubernetes: KubernetesCalibration
+  ) -> String {
     let tree: JSONNode = [
       "format": "fedsim.calibration/1", "tool": ResultFile.tool, "files": .array(reports.map(file)),
       "medianErrorPercent": totals.medianError.map { number($0 * 100, 3) } ?? .null,
       "p50": tally(totals.latency), "throughput": tally(totals.throughput),
       "failover": tally(totals.failover), "elections": tally(totals.elections),
-      "floorsHold": .bool(totals.holds && reports.allSatisfy(\.hasComparisons)),
+      "floorsHold": .bool(totals.holds && kubernetes.holds && reports.allSatisfy(\.hasComparisons)),
     ]
-    return tree.text(.fitted) + "\n"
+    return (tree + (kubernetes.files.isEmpty ? [:] : ["kubernetes": kubernetes.json])).text(.fitted)
+      + "\n"
   }
 
   private static func file(_ report: CalibrationReport) -> JSONNode {

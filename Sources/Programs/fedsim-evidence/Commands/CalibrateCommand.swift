@@ -50,7 +50,8 @@ struct CalibrateCommand: Subcommand {
     summary: EvidenceProgram.summary(of: "calibrate"),
     overview:
       "Simulate the etcd cluster that each measurement file describes, and print the measured and "
-      + "simulated latency, throughput, failover time and elections side by side. A row that is "
+      + "simulated latency, throughput, failover time and elections side by side. A file may also "
+      + "hold measurements of a Kubernetes control plane. A row that is "
       + "outside its tolerance ends with '*' and makes the exit code 1.",
     usage: "[<options>] <measurement> ...",
     arguments: [
@@ -86,6 +87,24 @@ struct CalibrateCommand: Subcommand {
           .init("split votes", "Within the 99% confidence interval of the measured rate."),
           .init("leaders elected", "Within a factor of 1.3, both while idle and at a cold start."),
           .init("leader transfer", "Within one heartbeat interval."),
+          .init(
+            "Kubernetes calls",
+            "Write and watch p50 within 10% or 10 ms, and the mean and p90 of reads within 25%. "
+              + "etcd requests per call and writes per pod are exact, and the idle write rate is "
+              + "within 5%."
+          ),
+          .init(
+            "Kubernetes rollouts",
+            "One pod within 15% of the fastest trial plus one read, 50 replicas within 40%, and "
+              + "others "
+              + "within 30%. A trial whose writes took 25% longer than the network needs is "
+              + "limited by CPU and not checked."
+          ),
+          .init(
+            "Kubernetes faults",
+            "Takeover within 5 s. NotReady and replacement within 8 s, or 12 s if the lost region "
+              + "led "
+              + "nothing. A quorum loss of 12 s or more must have the same outcome."),
         ])
     ],
     note:
@@ -119,9 +138,14 @@ struct CalibrateCommand: Subcommand {
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let models = try measurements(in: context).map { MeasuredCluster($0, machine: machine) }
+    let all = try measurements(in: context).map { MeasuredCluster($0, machine: machine) }
+    let models = all.filter { $0.measurement.kubernetes == nil }
     let work = CalibrationWork(seed: seed, jobs: jobs, context: context)
     if isFitting {
+      guard models.count == all.count else {
+        context.printError("fedsim: --fit needs measurements of etcd alone, not of Kubernetes.\n")
+        return .badInput
+      }
       var search = FitWork(work, limit: evaluations)
       let fit = try search.perform(models)
       try context.deliver(fit.text)
@@ -129,19 +153,23 @@ struct CalibrateCommand: Subcommand {
       return fit.isInterrupted ? .interrupted : .done
     }
     let (reports, isInterrupted) = try work.reports(models, trials: trialCount)
+    let kubernetes = try KubernetesCalibration(isInterrupted ? [] : all, work)
     let totals = CalibrationTotals(reports)
     try context.publish { format, isFile in
-      if format == .json { return CalibrationDocument.text(reports, totals) }
+      if format == .json { return CalibrationDocument.text(reports, totals, kubernetes) }
       let text = CalibrationText(isColored: context.reportOptions(isFile: isFile).color)
-      return reports.map { text.text($0) + "\n" }.joined() + text.closing(totals)
+      return kubernetes.text(isColored: text.isColored)
+        + reports.map { text.text($0) + "\n" }.joined()
+        + (models.isEmpty ? "" : text.closing(totals))
     }
-    if isInterrupted { return .interrupted }
-    let compared = Set(reports.filter(\.hasComparisons).map(\.name))
-    let empty = models.map(\.measurement.name).filter { !compared.contains($0) }
+    if isInterrupted || kubernetes.isInterrupted { return .interrupted }
+    let compared = Set(reports.filter(\.hasComparisons).map(\.name) + kubernetes.comparedNames)
+    let empty = all.map(\.measurement.name).filter { !compared.contains($0) }
     for name in empty {
       context.warn("\(name) has nothing to compare; add latency_ms, throughput or failover to it")
     }
-    return !totals.holds ? .expectationFailed : empty.isEmpty ? .done : .undecided
+    return !(totals.holds && kubernetes.holds)
+      ? .expectationFailed : empty.isEmpty ? .done : .undecided
   }
 
   private func measurements(

@@ -48,6 +48,8 @@ struct ComparisonSummaryTable {
   }
 
   private func rows() -> [Row] {
+    let clusters = [KubernetesFacts](facts.map(\.outcome))
+    if let clusters { return clusters.comparisonRows }
     guard let failover else { return generalRows() }
     let rest = generalRows().filter { row in row.cells.contains { $0 != "not measured" } }
     // The short form has room for the effects of the faults, or for the rest, but not for both.

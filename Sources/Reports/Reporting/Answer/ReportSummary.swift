@@ -6,6 +6,8 @@ struct ReportSummary {
   let interruption: String?
   private(set) var findings: [String]
   private(set) var causes: [String]
+  /// Further paragraphs, which follow the causes.
+  private var others: [String] = []
   /// The numbers of requests and changes by how they ended; empty in a comparison.
   private(set) var totals: [String] = []
   /// Whether so much work was pending or lost at the end that `totals` must not be left out.
@@ -19,6 +21,11 @@ struct ReportSummary {
   /// Summarizes one scenario. `isBrief` leaves out details that a table or `--chart why` shows.
   init(_ outcome: Outcome, _ judgement: Judgement, isBrief: Bool = false) {
     let facts = ClientExperience(outcome: outcome.completeOrAll)
+    if let kubernetes = KubernetesFacts(facts.outcome) {
+      let problems = RunFindings(facts: facts, judgement: judgement).problems
+      self.init([outcome], problems + kubernetes.findings, note: kubernetes.seedNote)
+      return
+    }
     let findings = RunFindings(facts: facts, judgement: judgement).sentences()
     self.init([outcome], [facts], findings, CauseSummary(facts: facts, isBrief: isBrief).sentences)
     totals = facts.totalsByResult
@@ -30,6 +37,16 @@ struct ReportSummary {
 
   /// Summarizes the differences between scenarios.
   init(comparing outcomes: [Outcome], isBrief: Bool = false) {
+    if let clusters = [KubernetesFacts](outcomes.map(\.completeOrAll)) {
+      let notes = [clusters.comparisonNote, clusters[0].seedNote].compactMap(\.self)
+      let findings = clusters.enumerated().map {
+        "\(letter($0)): \($1.findings.joined(separator: " "))"
+      }
+      self.init(
+        outcomes, [findings[0]], others: Array(findings.dropFirst()),
+        note: notes.joined(separator: " "))
+      return
+    }
     let answer = ComparisonSummary(outcomes.map(\.completeOrAll), isBrief: isBrief)
     self.init(outcomes, answer.facts, answer.sentences(), answer.causes)
   }
@@ -43,6 +60,14 @@ struct ReportSummary {
     interruption = ReportCaveats.interruptionNotice(of: outcomes)
   }
 
+  /// Creates the summary of Kubernetes scenarios, whose tables explain the causes. `others` are the
+  /// findings of further scenarios.
+  private init(_ outcomes: [Outcome], _ findings: [String], others: [String] = [], note: String?) {
+    (self.findings, causes, presets, self.others) = (findings, [], [], others)
+    (seedRange, warnings) = (note?.isEmpty == true ? nil : note, [])
+    interruption = ReportCaveats.interruptionNotice(of: outcomes)
+  }
+
   /// Keeps only the first `count` findings and the first `count - 1` causes.
   mutating func shorten(to count: Int) {
     (findings, causes) = (Array(findings.prefix(count)), Array(causes.prefix(count - 1)))
@@ -50,7 +75,7 @@ struct ReportSummary {
 
   /// The notice of an interruption, the findings and the causes, as one paragraph each.
   var paragraphs: [String] {
-    [interruption ?? "", findings.joined(separator: " "), causes.joined(separator: " ")]
+    ([interruption ?? "", findings.joined(separator: " "), causes.joined(separator: " ")] + others)
       .filter { !$0.isEmpty }
   }
 

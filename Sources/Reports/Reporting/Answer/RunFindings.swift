@@ -13,14 +13,20 @@ struct RunFindings {
     let overload = Overload(ofRequestsIn: outcome)
     // The few requests that an overloaded cluster answers say nothing about its usual latency.
     let isLatencyUsual = overload == nil || facts.hasFaults
-    var found = [
-      violationSentence, overload?.sentence, Overload(ofChangesIn: outcome)?.sentence,
-      isLatencyUsual ? latencySentence : nil, downtimeSentence,
-    ].compactMap(\.self)
+    var found =
+      problems + [isLatencyUsual ? latencySentence : nil, downtimeSentence].compactMap(\.self)
     for sentence in asked.sentences() where found.count < 3 || asked.events.contains(sentence) {
       found.append(sentence)
     }
     return found.isEmpty ? [noResponsesSentence] : found
+  }
+
+  /// The sentences about violated invariants and overload, which open every summary.
+  var problems: [String] {
+    [
+      violationSentence, Overload(ofRequestsIn: facts.outcome)?.sentence,
+      Overload(ofChangesIn: facts.outcome)?.sentence,
+    ].compactMap(\.self)
   }
 
   private var noResponsesSentence: String {

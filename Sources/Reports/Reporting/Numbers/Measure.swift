@@ -97,10 +97,13 @@ struct Measure {
 
   /// Returns the columns of a sweep that have data: those of `metrics`, or the default ones if nil.
   static func columns(_ metrics: [Metric]?, _ outcomes: [Outcome]) -> [Measure] {
+    // With Kubernetes, the requests of etcd's own clients are a detail.
+    let isKubernetes = outcomes.contains { $0.hasData(.nodesTotal) }
     let candidates =
       metrics?.flatMap(rows(of:))
       ?? standard.filter {
-        $0.metric.entry.row?.inSweeps == true && [.p50, .p99, .value].contains($0.statistic)
+        $0.metric.entry.row?.inSweeps == true && ![.p90, .p999].contains($0.statistic)
+          && isKubernetes == $0.metric.entry.prerequisites.contains(.kubernetes)
       }
     return candidates.filter { measure in outcomes.contains { $0.hasData(measure.metric) } }
   }

@@ -1,9 +1,12 @@
+import Results
+
 /// The three or four figures that open the page of a run or a comparison.
 struct KeyFigures {
   let facts: [ClientExperience]
 
   /// The first four figures that were measured, in a fixed order of preference.
   var tiles: [KeyFigureTile] {
+    if let clusters = [KubernetesFacts](facts.map(\.outcome)) { return tiles(of: clusters) }
     let kinds = facts.kinds
     let medians = kinds.prefix(2).map { latencyTile($0, isTail: false) }
     let isDisrupted = facts.contains { $0.hasFaults || $0.hasFailures }
@@ -13,6 +16,31 @@ struct KeyFigures {
     all += kinds.prefix(1).map { latencyTile($0, isTail: true) }
     all += isDisrupted ? [] : [failedRequests, downtime]
     return Array(all.compactMap(\.self).prefix(4))
+  }
+
+  private func tiles(of clusters: [KubernetesFacts]) -> [KeyFigureTile] {
+    let isDisturbed = clusters.contains(where: \.outcome.isDisturbed)
+    let all = [
+      tile(
+        "API write latency", clusters.map { $0.latencyText(.apiWrite, verb: "patch") },
+        note: "Median without faults, over the regions"),
+      tile(
+        "Rollout time",
+        clusters.map { $0.occurs(.rolloutsUnfinished) ? "never" : $0.longestText(.rolloutTime) },
+        note: "The longest change of a Deployment"),
+      isDisturbed
+        ? tile(
+          "Time without API writes", clusters.map { $0.timeText(.apiDowntime) },
+          note: "In the worst-hit region")
+        : tile(
+          "kubectl apply", clusters.map { $0.latencyText(.kubectlApply) },
+          note: "Median for one object"),
+      tile(
+        "Nodes NotReady",
+        clusters.map { $0.occurs(.nodesNotReady) ? $0.countText(.nodesNotReady) : "none" },
+        note: "Nodes that were marked at least once"),
+    ]
+    return all.compactMap(\.self)
   }
 
   /// Returns a tile with a value for each scenario; nil if none has one.

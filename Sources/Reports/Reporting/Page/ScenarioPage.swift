@@ -57,7 +57,7 @@ struct ScenarioPage {
   private var downtimeSentence: String? {
     let facts = ClientExperience(outcome: outcomes[0])
     guard facts.hasFailures, !facts.failsOnlyAfterwards, judgements.violationCount == 0,
-      !facts.isOverloaded
+      !facts.isOverloaded, !report.isKubernetes
     else { return nil }
     return DisruptionDescription(outcome: facts.outcome).condition.map {
       "\($0), \(DowntimeDescription(facts: facts).briefText)."

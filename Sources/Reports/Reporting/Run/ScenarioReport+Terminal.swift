@@ -13,6 +13,12 @@ extension ScenarioReport {
   /// Returns the default terminal report: the longest form of the text that leaves room for a
   /// chart, which then takes the remaining lines.
   func defaultTerminalReport(_ frame: ReportFrame) -> Report {
+    if isKubernetes {
+      // The tables and their causes fill the screen, so there is no chart.
+      let tables = overviewTables(frame, maxLines: 12)
+      return report(
+        summary(), tables, cut: .metExpectations, footer: footerText(.nothing), in: frame)
+    }
     let (full, brief) = (summary(), summary(isBrief: true))
     let tables = [
       overviewTables(frame, maxLines: 12), overviewTables(frame, isBrief: true, maxLines: 7),
@@ -46,7 +52,9 @@ extension ScenarioReport {
     guard cut < .wording else {
       return "\(text). This summary is shortened; see --chart answer,why or all."
     }
-    if let clients = shown.common(\.clients), !clients.isEmpty { text += "; \(clients)" }
+    if let clients = shown.common(\.clients), !clients.isEmpty, !isKubernetes {
+      text += "; \(clients)"
+    }
     return "\(text). For more, add \(count == 1 ? "--seeds 1..4, " : "")--chart why or --chart all."
   }
 

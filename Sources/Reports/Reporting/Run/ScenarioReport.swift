@@ -18,6 +18,9 @@ package struct ScenarioReport: Exportable {
 
   var isComparison: Bool { outcomes.count > 1 }
 
+  /// Whether every scenario has a Kubernetes cluster, so that the report is in Kubernetes' terms.
+  var isKubernetes: Bool { [KubernetesFacts](shown) != nil }
+
   var effectiveExitCode: ExitCode {
     let isInterrupted = ReportCaveats.interruptionNotice(of: outcomes) != nil
     return exitCode ?? (isInterrupted ? .interrupted : .combined(judgements.map(\.exitCode)))
@@ -40,8 +43,9 @@ package struct ScenarioReport: Exportable {
     switch frame.format {
     case .html: return report(summary(), overviewTables(frame, maxLines: 60), in: frame)
     case .markdown:
+      let body = isKubernetes ? overviewTables(frame, maxLines: 60) : []
       // Like the JSON of a comparison, its Markdown describes only the runs that it shows.
-      return report(isComparison ? ReportSummary(comparing: shown) : summary(), [], in: frame)
+      return report(isComparison ? ReportSummary(comparing: shown) : summary(), body, in: frame)
     case .terminal:
       // Asking for labels or metrics replaces the first screen with the table of all metrics.
       let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
@@ -98,7 +102,8 @@ package struct ScenarioReport: Exportable {
   func overviewTables(_ frame: ReportFrame, isBrief: Bool = false, maxLines: Int) -> [ReportBlock] {
     isComparison
       ? ComparisonSummaryTable(shown, frame, isBrief: isBrief).blocks
-      : ClientExperience(outcome: shown[0]).regionTable(maxLines: maxLines)
+      : KubernetesFacts(shown[0])?.blocks(maxUsers: maxLines - 3)
+        ?? ClientExperience(outcome: shown[0]).regionTable(maxLines: maxLines)
   }
 
   /// Returns the notes below the tables and charts, without those that `cut` leaves out.

@@ -22,6 +22,7 @@ struct ExpectContext {
     let regionNames = regions.map { ($0, $0) } + unique
     var loadNames: [String] = []
     for load in loads where !loadNames.contains(load.name) { loadNames.append(load.name) }
+    loadNames += steps.filter(\.isRollout).map(\.text)
     return switch label {
     case .region: regionNames
     case .cluster: clusters
@@ -59,6 +60,8 @@ struct ExpectContext {
         "no load has reads, and there is no federation"
       )
     case .federation: (hasFederation, "there is no federation")
+    case .kubernetes:
+      (loads.contains { $0.apiServerZone != nil }, "there is no Kubernetes cluster")
     case .faults: (hasFault, "there is no fault to recover from")
     case .steps: (!steps.isEmpty, "there are no steps")
     case .recoveryStep:

@@ -31,13 +31,14 @@ struct KeyTable<Root: ScenarioSection>: Sendable {
   /// `phrase` ("a link"). `refusals` maps keys that users often try to advice on what to write.
   init(
     _ name: String, _ phrase: String, plural: String? = nil, _ summary: String,
-    refusals: [String: String] = [:], variants: [Variant] = [], _ keys: [ScenarioKey<Root>],
+    impliedBy: String? = nil, refusals: [String: String] = [:], variants: [Variant] = [],
+    _ keys: [ScenarioKey<Root>],
     resolvedOrder: [String] = [],
     derived: @escaping @Sendable (Root, ResolvedPlan) -> JSONNode = { _, _ in [:] }
   ) {
     let cases = SchemaObject.Variants(key: keys[0].field.key, cases: variants.map(\.schema))
     object = SchemaObject(
-      name, phrase, plural: plural, summary, refusals: refusals,
+      name, phrase, plural: plural, summary, impliedBy: impliedBy, refusals: refusals,
       variants: variants.isEmpty ? nil : cases, keys.map(\.field))
     (self.keys, self.variants) = (keys, variants)
     storages = (keys + variants.flatMap(\.keys)).compactMap(\.storage)

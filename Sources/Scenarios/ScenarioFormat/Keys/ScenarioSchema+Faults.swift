@@ -93,13 +93,16 @@ extension ScenarioSchema {
         + "members.")
   }
 
-  private static let kindsOfFault: [KeyTable<ScenarioFault>.Variant] = [
+  private static let kindsOfFault: [KeyTable<ScenarioFault>.Variant] =
+    kindsOfEtcdFault + kindsOfKubernetesFault
+
+  private static let kindsOfEtcdFault: [KeyTable<ScenarioFault>.Variant] = [
     .init(
       "crash",
       "Kills a member's process, which loses unsynced writes. The member restarts when the fault "
         + "ends.",
       [
-        faultTargetKey("The member to crash"), groupOfTarget,
+        faultTargetKey("The member to crash"), groupOfTarget, processKey,
         Key.manual(
           "restartAfter", .duration(.wait), fallback: "the value of `for`",
           "The time until the crashed member restarts, as an alternative to `for`."),
@@ -159,7 +162,7 @@ extension ScenarioSchema {
       "pause",
       "Freezes a member's process, like SIGSTOP. The member handles its backlog when the fault "
         + "ends.",
-      [faultTargetKey("The member to pause"), groupOfTarget]),
+      [faultTargetKey("The member to pause"), groupOfTarget, processKey]),
     .init(
       "slowDisk", "Adds latency to each fsync of a member.",
       [

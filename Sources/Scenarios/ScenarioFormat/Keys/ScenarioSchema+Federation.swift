@@ -247,7 +247,7 @@ extension ScenarioSchema {
 }
 
 extension ValueFormat<RateLimit> {
-  fileprivate static let rate = Self(
+  static let rate = Self(
     type: .rate, read: { $2.rateLimit($0, $1) },
     write: { limit, _ in .verbatim(limit.perSecondText) },
     literal: { quoted("\($0.perSecondText)/s") })

@@ -82,8 +82,9 @@ extension ScenarioSchema {
       Key.manual(
         "operation", .choice(LoadPlan.Operation.allCases.map(\.rawValue)),
         fallback: quoted(LoadPlan.defaults.mix[0].operation.rawValue),
-        "The operation that clients perform. Most are single etcd requests. `update` reads a key "
-          + "and writes it with compare-and-swap until it succeeds, as an API server does. With "
+        "The operation that clients perform. Most are single etcd requests. `update` writes a key "
+          + "with compare-and-swap, from its cached version until it succeeds, as an API server "
+          + "does. With "
           + "`lease` and `watch`, each client keeps a lease or a watch open. `resolve` looks up a "
           + "service, and `call` also sends a request to one of its endpoints."),
       Key.manual(
@@ -125,7 +126,9 @@ extension ScenarioSchema {
         fallback: "the connection is closed when a request times out",
         flag: "etcd clientv3.Config DialKeepAliveTime plus DialKeepAliveTimeout",
         "The time after which clients close an unresponsive connection to a member. The Kubernetes "
-          + "API server uses 40 s."),
+          + "API server uses 40 s. With a value of up to a minute, they also close it 10 s after a "
+          + "request that the host does not acknowledge."
+      ),
       Key.nested(
         "txn", \.shape, txnKeys,
         fallback: countText(LoadShape.defaults.puts, "put") + " per transaction",

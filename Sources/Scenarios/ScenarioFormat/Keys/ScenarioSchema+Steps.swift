@@ -78,7 +78,10 @@ extension ScenarioSchema {
   static let stepTrigger: SchemaObject = SchemaObject(
     "stepTrigger", "a trigger", trigger.summary, trigger.fields)
 
-  private static let kindsOfStep: [KeyTable<StepPlan>.Variant] = [
+  private static let kindsOfStep: [KeyTable<StepPlan>.Variant] =
+    kindsOfOperatorStep + kindsOfDeploymentStep
+
+  private static let kindsOfOperatorStep: [KeyTable<StepPlan>.Variant] = [
     .init(
       "addLearner", "Adds a non-voting member, like etcdctl member add --learner.", newMember),
     .init(

@@ -43,8 +43,9 @@ public enum ScenarioSchema {
   static let rootKeys: KeyTable<Plan> = KeyTable(
     "scenario", "a scenario",
     "A simulation to run: its regions, etcd clusters, client load, faults and expected results.",
+    impliedBy: "kubernetes",
     refusals: [
-      "clusters": "clusters are declared in \"groups\"",
+      "clusters": "clusters are declared in \"groups\", or in \"kubernetes\"",
       "seeds": "set one seed with \"seed\", or several on the command line: --seeds 1..16",
     ],
     [
@@ -60,7 +61,8 @@ public enum ScenarioSchema {
         "A published result that the scenario tries to reproduce."),
       Key.stored(
         "duration", \.duration, .duration(.run), required: true,
-        "The length of a run in simulated time, including the warm-up."),
+        "The length of a run in simulated time, including the warm-up. With `kubernetes` it is "
+          + "optional, and the run ends two minutes after the last fault."),
       Key.stored(
         "warmup", \.warmup, .duration(.instant), fallback: "until every cluster can serve requests",
         "The time at the start of a run that is simulated but excluded from measurements."),
@@ -70,7 +72,8 @@ public enum ScenarioSchema {
       Key.manual(
         "regions", .list(.either([.name, .object(regionKeys.object)]), 1...256), required: true,
         "The regions in which clusters and clients run. Each entry is a name, such as "
-          + "\"aws:us-east-1\", or an object that describes the region."),
+          + "\"aws:us-east-1\", or an object that describes the region. The regions that "
+          + "`kubernetes` names need not be listed."),
       Key.manual(
         "matrix", .text,
         "The path of a CSV file of round-trip times, relative to the scenario file. The file is "
@@ -85,7 +88,12 @@ public enum ScenarioSchema {
           + "every other source of round-trip times."),
       Key.manual(
         "groups", .list(.object(groupKeys.object), 1...256), required: true,
-        "The etcd clusters to simulate."),
+        "The etcd clusters to simulate. It is optional with `kubernetes`, which adds its own."),
+      Key.manual(
+        "kubernetes",
+        .either([.object(kubernetesKeys.object), .list(.object(kubernetesKeys.object), 1...64)]),
+        "A Kubernetes cluster, or a list of independent ones. Each comes with its etcd, a kubectl "
+          + "user in each of its regions, and one rollout."),
       Key.manual(
         "load", .list(.object(loadKeys.object), 0...1_000),
         "The client workloads that send requests."),

@@ -122,6 +122,8 @@ public struct ClusterMeasurement: Hashable, Sendable {
   /// nil when they never did, or when not told.
   public var healthyAfterSeconds: Double?
   public var transferMilliseconds: Double?
+  /// What was measured of a Kubernetes control plane on this etcd; nil for etcd alone.
+  public var kubernetes: KubernetesMeasurement?
   /// Sections that the file lacks, for people.
   public var missing: [String] = []
 }

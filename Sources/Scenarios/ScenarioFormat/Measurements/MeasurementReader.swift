@@ -63,7 +63,8 @@ struct MeasurementReading {
       findings.add(.wrongType, "a measurement must be a JSON object", at: root.caret)
       return nil
     }
-    checkKeys(keys)
+    let hasKubernetes = root["kubernetes_version"] != nil
+    checkKeys(keys.filter { !hasKubernetes || !Self.kubernetesKeys.contains($0.key) })
     guard acceptsFormat(root["format"]) else { return nil }
     members = names(root)
     let leader = root["leader"].flatMap { member($0) }
@@ -87,6 +88,7 @@ struct MeasurementReading {
       valueSize: Int(milliseconds(root, "value_bytes", in: 0...1_500_000) ?? 256),
       disk: disk(root), inParallel: root["regions_measured_in_parallel"]?.value == .bool(true))
     readSections(root, into: &result)
+    result.kubernetes = kubernetes(root)
     return result
   }
 

@@ -8,11 +8,11 @@ extension Plan {
   /// equal, so the text leaves out the clusters and the network. It must not change between
   /// releases, because saved results contain it.
   public var loadSignature: String {
-    let lines = loads.map { load in
+    let lines = loads.filter { $0.apiServerZone == nil }.map { load in
       "load from \(regions[load.region].name): \(summary(of: load))\(nonDefaultKeysText(of: load))"
     }
     let times = [
-      "duration \(durationText(duration.nanoseconds))",
+      "duration \(hasImpliedDuration ? "as needed" : durationText(duration.nanoseconds))",
       "warmup \(durationText(warmup.nanoseconds))",
     ]
     return (times + lines.sorted()).joined(separator: "\n") + "\n"

@@ -109,7 +109,9 @@ extension Plan {
   private var lostClients: [String] {
     faults.compactMap { fault in
       guard case .regionLoss(let region) = fault.kind,
-        loads.contains(where: { $0.region == region && $0.isLostWithRegion })
+        loads.contains(where: {
+          $0.region == region && $0.isLostWithRegion && $0.apiServerZone == nil
+        })
       else { return nil }
       return
         "clients in \(regions[region].name) go down with their region: they send no requests "

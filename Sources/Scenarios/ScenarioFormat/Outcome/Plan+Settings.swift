@@ -1,3 +1,4 @@
+import ControlPlane
 import Controllers
 import Federation
 import Plans
@@ -36,6 +37,7 @@ extension Plan {
     for case .defragment(_, _, let takes) in steps.map(\.kind) {
       settings["steps.takes"] = takes.map { durationText($0.nanoseconds) } ?? ""
     }
+    for (key, values) in kubernetesSettings { recordSetting("kubernetes.\(key)", values) }
     guard let federation else { return settings }
     let controllers = federation.controllers
     recordSetting("federation.controllers.workers", ["\(controllers.workers)"])
@@ -63,6 +65,26 @@ extension Plan {
     let (key, value) = Self.endpointSetting(of: federation)
     recordSetting(key, [value])
     return settings
+  }
+
+  /// The values of each Kubernetes cluster for the keys that a report may name.
+  private var kubernetesSettings: KeyValuePairs<String, [String]> {
+    let all = kubernetes.map(\.settings)
+    func times(_ time: (KubernetesSettings) -> SimDuration) -> [String] {
+      all.map { durationText(time($0).nanoseconds) }
+    }
+    return [
+      "managed": all.map { "\($0.isManaged)" }, "podStart": times(\.podStart),
+      "nodeGrace": times(\.nodeGrace), "toleration": times(\.toleration),
+      "taintEvery": times(\.taintInterval), "calls": all.map { "\($0.callLimit.perSecondText)/s" },
+      "election.leaseDuration": times(\.election.leaseDuration),
+      "election.renewDeadline": times(\.election.renewDeadline),
+      "connectionTimeout": times(\.connectionTimeout), "balancer": all.map(\.balancing.rawValue),
+      "etcdServers": kubernetes.map(\.etcdServers.rawValue), "seats": all.map { "\($0.seats)" },
+      "etcd.electionTimeout": kubernetes.map {
+        durationText(groups[$0.group].electionTimeout.nanoseconds)
+      },
+    ]
   }
 
   /// Returns the setting that decides how long clients keep calling unreachable endpoints.

@@ -1,3 +1,4 @@
+import ControlPlane
 import Plans
 import SimKernel
 
@@ -75,6 +76,9 @@ extension Plan {
         + "\(name)"
     case .overreach(let group):
       return "\(groups[group].name) requests objects that are not shared with it"
+    case .kubernetes(let fault):
+      return fault.words(region: { regions[$0].name }, cluster: { groups[$0].name }, machine: name)
+        .clause
     }
   }
 
@@ -134,6 +138,8 @@ extension Plan {
     case .drainCluster(let group): "\(groups[group].name) is drained"
     case .uncordonCluster(let group): "\(groups[group].name) is uncordoned"
     case .changePlacement: "the placement policy changes"
+    case .deployment(_, let name, let change):
+      "the Deployment \(name) is \(change.action.rawValue)d"
     }
   }
 

@@ -31,7 +31,9 @@ extension Override {
   /// Returns the shortest paths to the objects that have a key `name`, in the sections that
   /// `root` has. Faults and steps count only if nothing else has such a key.
   private static func parentPaths(ofKey name: String, in root: JSONNode) -> [[String]] {
-    for sections in [["groups", "load", "federation"], ["faults", "steps", "regions"]] {
+    for sections in [
+      ["groups", "load", "federation", "kubernetes"], ["faults", "steps", "regions"],
+    ] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
         ScenarioSchema.root.field(key)?.type.object.map { (path: [key], object: $0) }
       }
@@ -65,7 +67,7 @@ extension Override {
   /// the catalogue, the matrix and a region's own `rtt`.
   func setAllRoundTrips(in root: inout JSONNode) {
     let span = path[0].span
-    let regions = (root["regions"]?.elements ?? []).map { $0["name"] ?? $0 }
+    let regions = (root.withKubernetesDefaults["regions"]?.elements ?? []).map { $0["name"] ?? $0 }
     // Existing links keep their other properties.
     var links = (root["links"]?.elements ?? []).map { $0.without("rtt").without("oneWay") }.filter {
       link in

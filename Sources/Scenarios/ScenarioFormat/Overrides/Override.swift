@@ -101,6 +101,13 @@ extension Override {
         isWildcard
         ? Array(members.indices)
         : [index(of: segment.text, field, among: members.map(\.key))].compactMap(\.self)
+      // A version such as 1.30 is text, although it looks like a number.
+      if path.count == 1, case .text? = field?.type, case .number(let text) = value.value {
+        node.value = .object(members)
+        let quoted = Override(
+          path: self.path, value: JSONNode(value: .string(text), span: value.span))
+        return quoted.put(at: path, in: &node, object, &findings)
+      }
       for index in indexes {
         put(at: path.dropFirst(), in: &members[index].value, inner, &findings)
       }

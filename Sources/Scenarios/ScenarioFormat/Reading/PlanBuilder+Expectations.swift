@@ -6,7 +6,7 @@ extension PlanBuilder {
     var context = ExpectContext(
       regions: regions.map(\.name), groups: groups.map(\.plan.name), loads: loads,
       hasFederation: federation != nil, hasFault: !faults.isEmpty, duration: duration)
-    context.steps = steps.map(\.plan)
+    context.steps = steps.map(\.plan) + defaultRollouts
     for view in root.views("expect") {
       let (line, column) = view.node.span.origin == .file ? locate(view.node.span) : (0, 0)
       var decoder = ExpectationDecoder(findings: findings, context: context)

@@ -4,7 +4,13 @@ import SimKernel
 
 extension PlanBuilder {
   mutating func faultKind(_ view: ObjectView) -> ScenarioFault.Kind? {
+    if view.has("process"), let component: KubernetesFault.Component = view.choice("process"),
+      component != .etcd
+    {
+      return componentFault(view, component).map { .kubernetes($0) }
+    }
     switch view.text("kind") {
+    case "zoneLoss", "nodeLoss", "nodePartition": return placeFault(view).map { .kubernetes($0) }
     case "crash": return target(view).map { .crash($0) }
     case "pause": return target(view).map { .pause($0) }
     case "slowDisk":

@@ -23,6 +23,10 @@ extension PlanBuilder {
     case .endpoints(let service, _, let ready):
       "\(ready) endpoints of \(federation?.services[service].name ?? "")"
     case .overreach(let group): "unauthorized requests from \(groups[group].plan.name)"
+    case .kubernetes(let fault):
+      fault.words(
+        region: { regions[$0].shortName }, cluster: { groups[$0].plan.name }, machine: text
+      ).name
     }
   }
 

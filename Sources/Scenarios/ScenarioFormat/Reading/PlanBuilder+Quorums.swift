@@ -52,7 +52,8 @@ extension PlanBuilder {
       }
     case .regionLoss(let region): return inside(region)
     case .partition: return Array(groups.indices)
-    case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach:
+    case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach,
+      .kubernetes:
       return []
     }
   }
@@ -60,7 +61,8 @@ extension PlanBuilder {
   private func touches(_ kind: ScenarioFault.Kind) -> Bool {
     switch kind {
     case .crash, .pause, .regionLoss, .partition: true
-    case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach:
+    case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .endpoints, .overreach,
+      .kubernetes:
       false
     }
   }

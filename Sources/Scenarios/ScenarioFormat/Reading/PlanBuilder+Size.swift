@@ -7,7 +7,7 @@ import Text
 /// Checks a scenario's total counts against `SizeLimit`, in `Int128` so that they cannot overflow.
 extension PlanBuilder {
   /// One scenario object's contribution to a limited total, and its position for the diagnostic.
-  private typealias CountContribution = (count: Int128, span: SourceSpan)
+  typealias CountContribution = (count: Int128, span: SourceSpan)
 
   /// The maximum number of occurrences of one fault.
   static let mostRepetitions: Int = 10_000
@@ -145,7 +145,7 @@ extension PlanBuilder {
 
   /// Returns whether the counts add up to at most `limit`. Reports an error if not, and a warning
   /// if the total is merely expensive to simulate.
-  private mutating func checkSizeLimit(_ shares: [CountContribution], _ limit: SizeLimit) -> Bool {
+  mutating func checkSizeLimit(_ shares: [CountContribution], _ limit: SizeLimit) -> Bool {
     let total = shares.reduce(0) { $0 + $1.count }
     guard total > limit.warningThreshold ?? limit.maximum,
       let largest = shares.max(by: { $0.count < $1.count })

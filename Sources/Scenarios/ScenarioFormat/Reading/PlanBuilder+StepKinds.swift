@@ -1,3 +1,4 @@
+import ControlPlane
 import JSON
 import Plans
 
@@ -81,7 +82,9 @@ extension PlanBuilder {
     case "drainCluster": return hubMember(view).map { .drainCluster(group: $0) }
     case "uncordonCluster": return hubMember(view).map { .uncordonCluster(group: $0) }
     case "changePlacement": return newPlacement(view).map { .changePlacement($0) }
-    default: return nil
+    default:
+      let action = DeploymentChange.Action.allCases.first { word == "\($0.rawValue)Deployment" }
+      return action.flatMap { deploymentStep(view, $0) }
     }
   }
 
@@ -192,6 +195,8 @@ extension PlanBuilder {
     case .drainCluster(let group): "drain \(groups[group].plan.name)"
     case .uncordonCluster(let group): "uncordon \(groups[group].plan.name)"
     case .changePlacement: "change placement"
+    case .deployment(let group, let name, let change):
+      "\(change.action.rawValue) \(groups.count == 1 ? "" : groups[group].plan.name + "/")\(name)"
     }
   }
 

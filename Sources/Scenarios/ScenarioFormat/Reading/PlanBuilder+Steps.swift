@@ -20,6 +20,12 @@ extension PlanBuilder {
       }
       rejectDuplicateID(view, among: steps)
       steps.append(EventDraft(plan, view, dependency: after?.isOnStep == true ? after : nil))
+      if plan.isRecovery, self.plan.kubernetes.contains(where: { $0.group == plan.group }) {
+        findings.add(
+          .conflictingKeys, "the etcd of a Kubernetes cluster cannot be restored or rebuilt",
+          at: view.caret("do"),
+          help: "API servers would see its revisions go backward, which fedsim does not model")
+      }
       if plan.isRecovery, root.node("federation") != nil {
         findings.add(
           .conflictingKeys, "restoreSnapshot and forceNewCluster cannot be used in a federation",

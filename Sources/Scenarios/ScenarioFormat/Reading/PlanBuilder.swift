@@ -47,10 +47,11 @@ struct PlanBuilder {
     _ root: JSONNode, findings: Findings, matrixFile: Result<[UInt8], FileProblem>,
     locate: @escaping (SourceSpan) -> (Int, Int)
   ) {
-    self.root = ObjectView(root, ScenarioSchema.root)
+    self.root = ObjectView(root.withKubernetesDefaults, ScenarioSchema.root)
     self.findings = findings
     self.matrixFile = matrixFile
     self.locate = locate
+    plan.hasImpliedDuration = root["duration"] == nil
   }
 
   /// Everything but the findings; nil parts of the file are left at their defaults. Returns nil
@@ -68,16 +69,18 @@ struct PlanBuilder {
     readFederation()
     readLoads()
     checkWorkloadSizeLimits()
+    readKubernetes()
     readNewMembers()
     readFaults()
     readSteps()
+    checkDeploymentSteps()
     readExpectations()
     warn()
     let accepted = root.node("suppressWarnings")?.elements?.compactMap(\.string) ?? []
     findings.accept(accepted.compactMap(DiagnosticCode.init))
     (plan.regions, plan.links, plan.groups) = (regions.map(\.plan), links, groups.map(\.plan))
     (plan.loads, plan.federation) = (loads, federation)
-    (plan.faults, plan.steps) = (faults.map(\.plan), steps.map(\.plan))
+    (plan.faults, plan.steps) = (faults.map(\.plan), steps.map(\.plan) + defaultRollouts)
     return plan
   }
 

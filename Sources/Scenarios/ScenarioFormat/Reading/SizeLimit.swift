@@ -3,6 +3,7 @@
 package enum SizeLimit: CaseIterable {
   case clusters, members, peerClusters, federatedClusters, faults, streams, routes
   case requestsInFlight, keys, existingCopies, zipfKeys, serviceImports, endpoints
+  case nodes, pods
 
   /// The largest count that is accepted.
   package var maximum: Int { definition.maximum }
@@ -43,6 +44,8 @@ package enum SizeLimit: CaseIterable {
         "keys x regions, over all loads that choose keys by Zipf's law"
       )
     case .serviceImports: (200_000, "service imports", "services x clusters")
+    case .nodes: (20_000, "Kubernetes nodes", "workers, over all regions and clusters")
+    case .pods: (600_000, "Kubernetes pods", "workers x pods per node, plus the replicas of steps")
     case .endpoints:
       (
         10_000_000, "service endpoints",

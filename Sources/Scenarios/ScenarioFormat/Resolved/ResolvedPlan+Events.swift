@@ -1,3 +1,4 @@
+import ControlPlane
 import JSON
 import Plans
 import SimKernel
@@ -48,6 +49,7 @@ extension ResolvedPlan {
         "kind": "endpoints", "service": service(index), "group": cluster(group),
         "ready": .number(ready),
       ]
+    case .kubernetes(let fault): write(fault.target) + ["effect": .string(fault.effect.rawValue)]
     }
   }
 
@@ -78,6 +80,25 @@ extension ResolvedPlan {
     case .drainCluster(let group), .uncordonCluster(let group), .disarmAlarm(let group):
       ["group": cluster(group)]
     case .changePlacement(let new): ["placement": write(ScenarioSchema.placementKeys, new)]
+    case .deployment(let group, let name, let change):
+      [
+        "group": cluster(group), "name": .string(name), "replicas": .number(change.replicas),
+        "region": change.region.map(region) ?? .null,
+      ]
+    }
+  }
+
+  private func write(_ target: KubernetesFault.Target) -> JSONNode {
+    switch target {
+    case .zone(let index, let zone):
+      ["kind": "zoneLoss", "region": region(index), "zone": .number(zone)]
+    case .component(let component, let target):
+      ["kind": "process", "process": .string(component.rawValue), "target": targetName(target)]
+    case .nodes(let group, let index, let zone, let count):
+      [
+        "kind": "nodes", "group": group.map(cluster) ?? .null, "region": index.map(region) ?? .null,
+        "zone": .number(zone), "count": .number(count),
+      ]
     }
   }
 

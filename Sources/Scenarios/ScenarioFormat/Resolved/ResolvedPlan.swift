@@ -28,7 +28,9 @@ public struct ResolvedPlan {
       "faults": .array(faults), "steps": list(ScenarioSchema.stepKeys, plan.steps),
       "expect": list(ScenarioSchema.expectationKeys, plan.rules),
     ]
-    return sections + (plan.measuresOnceServing ? ["warmup": "until the clusters serve"] : [:])
+    let clusters = list(ScenarioSchema.kubernetesKeys, plan.kubernetes)
+    return sections + (plan.kubernetes.isEmpty ? [:] : ["kubernetes": clusters])
+      + (plan.measuresOnceServing ? ["warmup": "until the clusters serve"] : [:])
   }
 
   /// The links between regions, with one entry for both directions if they are equal.

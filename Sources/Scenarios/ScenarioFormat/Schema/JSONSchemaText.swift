@@ -28,8 +28,12 @@ struct JSONSchemaText {
       "patternProperties": ["^x-": [:]], "additionalProperties": .bool(false),
     ]
     let required = all.filter(\.isRequired).map(\.key)
-    if !required.isEmpty { schema += ["required": .strings(required)] }
     var rules = all.flatMap(exclusions)
+    if let key = object.impliedBy {
+      rules.append(["if": ["required": .strings([key])], "else": ["required": .strings(required)]])
+    } else if !required.isEmpty {
+      schema += ["required": .strings(required)]
+    }
     if let variants = object.variants {
       rules += variants.cases.map { rule(for: $0, of: object, variants.key) }
     }

@@ -26,7 +26,7 @@ struct SchemaChecker {
           help: "keep only \(quoted(field.key))")
       }
     }
-    guard demandsKeys else { return }
+    guard demandsKeys, object.impliedBy.flatMap({ node[$0] }) == nil else { return }
     for field in fields
     where field.isRequired && !members.contains(where: { field.isNamed($0.key) }) {
       findings.add(

@@ -35,7 +35,10 @@ extension SchemaType {
     switch self {
     case .object(let object): [object]
     case .list(let element, _), .map(_, let element): element.objects
-    case .either(let types): types.flatMap(\.objects)
+    case .either(let types):
+      types.flatMap(\.objects).reduce(into: []) { all, object in
+        if !all.contains(where: { $0.name == object.name }) { all.append(object) }
+      }
     default: []
     }
   }

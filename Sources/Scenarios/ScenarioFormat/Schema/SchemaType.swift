@@ -171,6 +171,8 @@ public struct SchemaObject: Sendable {
   public let variants: Variants?
   /// Keys that people try and that need more than did-you-mean: what to write instead.
   let refusals: [String: String]
+  /// A key that makes the required keys optional, because their values follow from it.
+  let impliedBy: String?
 
   public struct Variants: Sendable {
     /// The deciding key, which is among `fields`.
@@ -187,12 +189,14 @@ public struct SchemaObject: Sendable {
 
   init(
     _ name: String, _ phrase: String, plural: String? = nil, _ summary: String,
-    refusals: [String: String] = [:], variants: Variants? = nil, _ fields: [SchemaField]
+    impliedBy: String? = nil, refusals: [String: String] = [:], variants: Variants? = nil,
+    _ fields: [SchemaField]
   ) {
     self.name = name
     self.phrase = phrase
     self.plural = plural ?? name + "s"
     self.summary = summary
+    self.impliedBy = impliedBy
     self.refusals = refusals
     self.variants = variants
     self.fields = fields

@@ -1,10 +1,11 @@
 import Text
 
 extension Templates {
-  /// The example below, followed by a comment for each declared key that it does not mention.
+  /// The example below, ending with a comment for each declared key that it does not mention.
   static var annotated: String {
     let mentioned = Set(example.split(separator: "\"").map(String.init))
-    return example + comments(on: ScenarioSchema.root, except: mentioned).joined()
+    let others = comments(on: ScenarioSchema.root, except: mentioned).map { "  " + $0 }
+    return example.dropLast("}\n".count) + others.joined() + "}\n"
   }
 
   /// Returns the comment lines that describe the keys of `object` and of the objects below it.
@@ -13,7 +14,7 @@ extension Templates {
       let nested = field.type.objects.flatMap { comments(on: $0, except: mentioned) }
       if mentioned.contains(field.key) { return nested }
       let text = "\"\(field.key)\" in \(object.phrase): \(field.documentation)"
-      return text.wrapped(to: 96).map { "// \($0)\n" } + nested
+      return text.wrapped(to: 94).map { "// \($0)\n" } + nested
     }
   }
 

@@ -1,3 +1,4 @@
+import KeyValue
 import Plans
 import RaftHost
 import SimEngine
@@ -12,6 +13,12 @@ extension ClientContext {
   private static let retryPause: SimDuration = .milliseconds(25)
   /// The pause before a client dials again after "connection refused" (gRPC's base backoff).
   private static let redialPause: SimDuration = .seconds(1)
+  /// The time after which a client with keepalives closes a connection whose host acknowledges no
+  /// data. gRPC makes the ping timeout, 10 s in an API server, the socket's TCP_USER_TIMEOUT
+  /// (grpc-go, internal/transport/http2_client.go).
+  private static let acknowledgmentTimeout: SimDuration = .seconds(10)
+  /// A longer `keepAlive` stands for TCP's own timeout in a client that sends no pings.
+  private static let longestKeepAlive: SimDuration = .seconds(60)
 
   /// Sends an attempt at the operation `id` to `member`, or to its load's next endpoint.
   mutating func send(_ id: OperationID, to member: MemberIndex? = nil) {
@@ -30,6 +37,11 @@ extension ClientContext {
       operations[id].failure = .tooLargeToSend
       return schedule(RequestEvent.failureArrived(id), for: load, at: now)
     }
+    if loads[load].plan.keepAlive ?? .seconds(3_600) <= Self.longestKeepAlive,
+      engine.isCut(loads[load].path(to: member))
+    {
+      closeConnection(of: load, to: member, within: Self.acknowledgmentTimeout)
+    }
     let path = loads[load].path(to: member).out
     guard let arrival = engine.send(bytes: Engine.requestBytes + payload, on: path, as: .client)
     else { return }
@@ -47,18 +59,15 @@ extension ClientContext {
     let load = operations[id].load
     let size = loads[load].plan.valueSize
     switch operations[id].kind {
-    case .put, .compareAndSwap: return size
+    case .put, .update: return size
+    case .compareAndSwap: return Int(operations[id].value.sizeInBytes)
     case .txn: return loads[load].isDrivenByKind ? size : size * loads[load].plan.shape.puts
-    case .update: return isReading(id) ? 0 : size
     default: return 0
     }
   }
 
   /// Returns whether the current request of the operation `id` is a read, which is safe to repeat.
-  func isReading(_ id: OperationID) -> Bool {
-    let kind = operations[id].kind
-    return kind.isRead || kind == .update && updates[id]?.hasRead == false
-  }
+  func isReading(_ id: OperationID) -> Bool { operations[id].kind.isRead }
 
   /// Handles a response at the client. Returns false if the operation continues with another
   /// request: the next of a chain, or the next step of a guarded update.
@@ -77,11 +86,11 @@ extension ClientContext {
 
   /// Prepares the next transaction of the guarded update `id`. Returns false if it has succeeded.
   private mutating func advanceUpdate(_ id: OperationID) -> Bool {
-    guard var update = updates[id], !update.hasRead || update.foundConflict else { return false }
+    guard var update = updates[id], update.foundConflict else { return false }
     let operation = operations[id]
     update.addLatency(of: operation.times, server: engine.members[operation.member].id, until: now)
-    if update.foundConflict { emit(.updateConflicted(operation)) }
-    (update.hasRead, update.foundConflict, update.since) = (true, false, now)
+    emit(.updateConflicted(operation))
+    (update.foundConflict, update.since) = (false, now)
     updates[id] = update
     return true
   }

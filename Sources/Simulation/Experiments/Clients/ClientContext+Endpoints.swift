@@ -48,7 +48,7 @@ extension ClientContext {
   }
 
   /// Returns whether `member` is unresponsive, or knows no leader while another endpoint does.
-  private func isUnusable(_ member: MemberIndex, for load: LoadIndex) -> Bool {
+  func isUnusable(_ member: MemberIndex, for load: LoadIndex) -> Bool {
     if !canConnect(load, to: member) || engine.runtimes[member].isPaused { return true }
     guard engine.members[member].knownLeader == .none else { return false }
     // A learner never campaigns, so it keeps naming a leader that is gone.
@@ -63,30 +63,34 @@ extension ClientContext {
     for load in loads.indices {
       guard let timeout = loads[load].plan.keepAlive else { continue }
       for member in loads[load].members {
-        if !engine.runtimes[member].isPaused, !engine.isCut(loads[load].path(to: member)) {
-          loads[load].unresponsiveSince[member] = nil
-        } else if loads[load].unresponsiveSince[member] == nil {
-          loads[load].unresponsiveSince[member] = now
-          schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
+        if engine.runtimes[member].isPaused || engine.isCut(loads[load].path(to: member)) {
+          closeConnection(of: load, to: member, within: timeout)
+        } else {
+          loads[load].connectionCloses[member] = nil
         }
       }
     }
   }
 
+  /// Closes the connection from `load` to `member` after `timeout`, unless it closes earlier or the
+  /// member responds again.
+  mutating func closeConnection(
+    of load: LoadIndex, to member: MemberIndex, within timeout: SimDuration
+  ) {
+    guard now + timeout < loads[load].connectionCloses[member] ?? .distantFuture else { return }
+    loads[load].connectionCloses[member] = now + timeout
+    schedule(RequestEvent.keepAliveTimeout(load, member), for: load, at: now + timeout)
+  }
+
   /// Returns whether `member` is unresponsive, but the keepalive of `load` has not yet timed out.
   private func isKeepAlivePending(_ load: LoadIndex, _ member: MemberIndex) -> Bool {
-    guard let timeout = loads[load].plan.keepAlive,
-      let since = loads[load].unresponsiveSince[member]
-    else { return false }
-    return now - since < timeout
+    loads[load].connectionCloses[member].map { now < $0 } ?? false
   }
 
   /// Closes the connection from `load` to `member` if its keepalive has timed out. Returns the
   /// operations that were waiting on it, oldest first.
   mutating func closeIfUnresponsive(_ load: LoadIndex, _ member: MemberIndex) -> [OperationID] {
-    guard loads[load].unresponsiveSince[member] != nil, !isKeepAlivePending(load, member) else {
-      return []
-    }
+    guard loads[load].connectionCloses[member] == now else { return [] }
     loads[load].endpoints.failed(member, at: engine.now)
     return loads[load].deadlines.all.filter {
       operations.member(serving: $0) == member && !operations[$0].kind.namesService

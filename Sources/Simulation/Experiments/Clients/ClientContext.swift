@@ -28,6 +28,8 @@ struct ClientContext {
   var pendingReads: [(id: OperationID, member: MemberIndex)] = []
   /// The operations that their owners have ended during this event, to be completed after it.
   var finishedOperations: [(id: OperationID, outcome: OperationOutcome)] = []
+  /// Whether each rollout that has ended succeeded, by the index of its step. Never iterated.
+  var rolloutResults: [Int: Bool] = [:]
   /// The observations of this event, in order. Those still in the engine come after them.
   private var observations: ContiguousArray<RunObservation> = []
 

@@ -61,6 +61,10 @@ enum SystemChange: Sendable {
   /// A fault has begun or ended.
   case faultChanged
   case regionChanged(Int, isLost: Bool)
+  /// The fault with this index begins or ends. `members` are the etcd members that it names.
+  case kubernetesFault(Int, KubernetesFault, members: [MemberIndex], begins: Bool)
+  /// The step with this index, which changes a Deployment, begins.
+  case rolloutDue(Int)
 }
 
 extension ClientKind {

@@ -2,13 +2,13 @@ import KeyValue
 import RaftCore
 import SimKernel
 
-/// A read-modify-write in flight: a read, and then transactions that put the key if it is unchanged
-/// and read it again otherwise (Kubernetes etcd3 store, GuaranteedUpdate).
+/// A read-modify-write in flight: transactions that put the key if it is unchanged, and read it
+/// otherwise. The first one expects the version in the client's watch cache (Kubernetes etcd3
+/// store, GuaranteedUpdate).
 struct GuardedUpdate: Sendable {
-  /// Whether the initial read is done, so that the next request is a transaction.
-  var hasRead: Bool = false
-  /// The key's `modRevision` as last read; 0 if the key did not exist.
-  var expected: Revision = Revision(0)
+  /// The key's `modRevision` that the next transaction expects, which is 0 if the key did not
+  /// exist; nil before the first.
+  var expected: Revision?
   /// Whether the latest transaction found that the key had changed.
   var foundConflict: Bool = false
   /// The time at which the current request was due.
@@ -20,7 +20,7 @@ struct GuardedUpdate: Sendable {
 
   /// Adds the latency of the current request, which `server` served and which ended at `end`.
   mutating func addLatency(of times: RequestTimes, server: MemberID, until end: SimTime) {
-    let parts = LatencySplit.parts(times, isRead: !hasRead, from: since, server: server, until: end)
+    let parts = LatencySplit.parts(times, isRead: false, from: since, server: server, until: end)
     latency = latency.isEmpty ? parts : zip(latency, parts).map(+)
   }
 }

@@ -38,8 +38,8 @@ struct Load: Sendable {
   /// The delays that hosts add to requests at a member and to responses at a client.
   var requestHop: Hop
   var responseHop: Hop
-  /// The time since which each member has not answered keepalive pings. Never iterated.
-  var unresponsiveSince: [MemberIndex: SimTime] = [:]
+  /// The time at which the connection to each unresponsive member is closed. Never iterated.
+  var connectionCloses: [MemberIndex: SimTime] = [:]
 
   var arrivals: ArrivalProcess
   var mix: WeightedChoice<LoadPlan.Operation>
@@ -58,7 +58,7 @@ struct Load: Sendable {
     let (seed, key) = (
       engine.seed, randomStreamKey("load", plan.name, engine.plan.regions[plan.region].name)
     )
-    let station = Station(region: plan.region, zone: 0, key: key)
+    let station = Station(region: plan.region, zone: plan.apiServerZone ?? 0, key: key)
     let (whole, groups, runtimes) = (engine.plan, engine.groups, engine.runtimes)
     func byDistance(_ members: [MemberIndex]) -> [MemberIndex] {
       members.map { (whole.delay(from: station, to: runtimes[$0].station), $0) }.sorted(by: <)
@@ -84,6 +84,13 @@ struct Load: Sendable {
     }
     if plan.memberChoice == .own, let own = candidates.first(where: { !joinsLater($0) }) {
       candidates = [own]
+    }
+    // An API server goes on with the member that replaces its local one.
+    for case .replaceMember(home.number, let old, let new) in whole.steps.map(\.kind)
+    where plan.apiServerZone != nil && plan.member != nil
+      && candidates.contains(groups[home].member(at: old))
+    {
+      candidates.append(groups[home].member(at: new))
     }
     (self.plan, self.station, cluster, salt) = (plan, station, home, mixed(seed ^ key))
     timeout = plan.timeout ?? groups[home].plan.defaultClientTimeout

@@ -46,8 +46,10 @@ struct Operation: Sendable {
   /// The size of a response that has not left the member yet; 0 if there is none.
   var unsentBytes: Int = 0
   var times: RequestTimes = RequestTimes()
-  /// The store's revision in the response to a range request.
+  /// The store's revision in the response.
   var revision: Revision = Revision(0)
+  /// Whether the response says that the comparison of a write failed.
+  var isRejected: Bool = false
   /// The service whose endpoint was called, and for how long that endpoint had been dead, if it
   /// was.
   var call: (service: ServiceID, deadFor: SimDuration?)?

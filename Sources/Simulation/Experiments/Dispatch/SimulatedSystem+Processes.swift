@@ -1,5 +1,6 @@
 import RaftHost
 import SimEngine
+import SimKernel
 import Workloads
 
 // Failures and restarts that affect the engine, the clients and the federation together.

@@ -7,7 +7,7 @@ import SimKernel
 struct SimulatedSystem {
   /// All kinds of client that need more than the plain reads and writes of a load.
   private static let clientKinds: [any ClientKind.Type] = [
-    LeaseClients.self, WatchClients.self, ServiceClients.self,
+    LeaseClients.self, WatchClients.self, ServiceClients.self, KubernetesClients.self,
   ]
 
   var context: ClientContext

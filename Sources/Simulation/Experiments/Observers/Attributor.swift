@@ -105,18 +105,17 @@ struct Attributor {
     case .leader: servers = [leader]
     case .nearest, .own: servers = [servers[0]]
     }
-    // An update is a read and a write, and a keepalive needs no quorum.
-    let requests: Int64 = operation == .update ? 2 : 1
     let quorum = quorumPath(from: leader, needsDisk: operation == .write || operation == .update)
     let toServer = servers.reduce(0) { sum, server in
       sum + plan.delay(from: load.station, to: runtimes[server].station)
         + plan.delay(from: runtimes[server].station, to: load.station)
     }
     let toLeader = servers.reduce(0) { $0 + delay($1, leader) + delay(leader, $1) }
+    // A keepalive needs no quorum.
     return Attribution.Floor(
-      clientRoundTrip: toServer / Int64(servers.count) * requests,
-      leaderRoundTrip: toLeader / Int64(servers.count) * requests,
-      quorumRoundTrip: operation == .keepAlive ? 0 : quorum.roundTrip * requests, disk: quorum.disk,
+      clientRoundTrip: toServer / Int64(servers.count),
+      leaderRoundTrip: toLeader / Int64(servers.count),
+      quorumRoundTrip: operation == .keepAlive ? 0 : quorum.roundTrip, disk: quorum.disk,
       leader: runtimes[leader].name, decider: runtimes[quorum.decider].name)
   }
 

@@ -72,7 +72,7 @@ extension ClientMetrics {
           ], phase: phase)
       }
     }
-    return records.sortedMetrics()
+    return records.sortedMetrics(ofPhases: true)
   }
 
   /// Adds the distribution that `histogram` returns for each load and index in `latencyMetrics`.

@@ -21,6 +21,7 @@ struct Observers: Sendable {
   private var leases: LeaseObserver
   private var watches: WatchObserver
   private var federation: FederationMetrics
+  private var kubernetes: [KubernetesObserver] = []
   private var queues: QueueMonitor
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
@@ -66,6 +67,10 @@ struct Observers: Sendable {
     case .revisionApplied(let member, let revision):
       watches.recordApplied(revision, by: member, context.engine)
     case .storeCompacted(let member): watches.recordCompaction(at: member, context.engine)
+    case .kubernetesBegan(let cluster, let objects):
+      let plan = context.engine.plan
+      kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))
+    case .kubernetes(let cluster, let report): kubernetes[cluster].consume(report, context.engine)
     }
   }
 
@@ -78,6 +83,7 @@ struct Observers: Sendable {
     case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
     case .disruptionBegan(let isTemporary):
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
+      for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
     case .disruptionEnded: clients.phases.endDisruption(at: engine.now)
     case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
     case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
@@ -131,6 +137,9 @@ struct Observers: Sendable {
     clusters.finish(at: end, context.engine, into: &records)
     leases.finish(at: end, context.engine, into: &records)
     watches.finish(at: end, context.engine, into: &records)
+    for index in kubernetes.indices {
+      records.merge(kubernetes[index].finish(at: end, context.engine))
+    }
     addTraffic(at: end, context.engine)
     reads.addMetrics(plan, to: &records)
     queues.addMetrics(plan, to: &records)
@@ -146,7 +155,7 @@ struct Observers: Sendable {
     if plan.measuresOnceServing { result.measuredFrom = context.engine.measuredFrom.nanoseconds }
     result.disturbances = clients.phases.disturbances
     guard !result.disturbances.isEmpty else { return result }
-    result.phased = clients.metricsByPhase()
+    result.phased = clients.metricsByPhase() + records.sortedMetrics(ofPhases: true)
     result.phasedAttributions = RunPhase.allCases.flatMap { attributor.attributions(in: $0) }
     return result
   }

@@ -1,3 +1,4 @@
+import ControlPlane
 import Federation
 import KeyValue
 import SimEngine
@@ -32,4 +33,8 @@ enum RunObservation: Sendable {
   case revisionCommitted(MemberIndex, ChangeLog.Origin)
   case revisionApplied(MemberIndex, Revision)
   case storeCompacted(MemberIndex)
+
+  /// A Kubernetes cluster, by its index in the plan, began with these objects or reports something.
+  indirect case kubernetesBegan(cluster: Int, ObjectCache)
+  indirect case kubernetes(cluster: Int, ClusterReport)
 }

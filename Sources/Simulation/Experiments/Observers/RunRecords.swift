@@ -8,6 +8,8 @@ struct RunRecords: Sendable {
   private struct MetricSeriesKey: Hashable {
     var metric: Metric
     var labels: Labels
+    var window: ExpectRule.Window?
+    var phase: RunPhase?
   }
 
   /// The finished records, which do not include the counters and distributions below.
@@ -18,14 +20,25 @@ struct RunRecords: Sendable {
   private var distributions: [MetricSeriesKey: Histogram] = [:]
 
   /// Adds `amount` to a counter, which starts at zero.
-  mutating func count(_ metric: Metric, _ labels: Labels, _ amount: Int64) {
-    counters[MetricSeriesKey(metric: metric, labels: labels), default: 0] += amount
+  mutating func count(
+    _ metric: Metric, _ labels: Labels, _ amount: Int64, window: ExpectRule.Window? = nil
+  ) {
+    counters[MetricSeriesKey(metric: metric, labels: labels, window: window), default: 0] += amount
   }
 
   /// Adds one value to a distribution.
-  mutating func sample(_ metric: Metric, _ labels: Labels, _ value: Int64) {
-    distributions[MetricSeriesKey(metric: metric, labels: labels), default: Histogram()].record(
-      value)
+  mutating func sample(
+    _ metric: Metric, _ labels: Labels, _ value: Int64, window: ExpectRule.Window? = nil,
+    phase: RunPhase? = nil
+  ) {
+    let key = MetricSeriesKey(metric: metric, labels: labels, window: window, phase: phase)
+    distributions[key, default: Histogram()].record(value)
+  }
+
+  /// Adds the metrics and violations of `other`, whose series must differ from these.
+  mutating func merge(_ other: RunRecords) {
+    metrics += other.sortedMetrics() + other.sortedMetrics(ofPhases: true)
+    for violation in other.violations { addViolation(violation) }
   }
 
   /// Adds one finished record for each of `values` that is not nil.
@@ -66,15 +79,19 @@ struct RunRecords: Sendable {
     addViolation(SafetyViolation(invariant: invariant, time: time.nanoseconds, text: text))
   }
 
-  /// Returns all metrics, ordered by name, labels and window.
-  func sortedMetrics() -> [MetricRecord] {
+  /// Returns the metrics of the whole run or those of its phases, ordered by name, labels, phase
+  /// and window.
+  func sortedMetrics(ofPhases: Bool = false) -> [MetricRecord] {
     // Each series occurs once, so the sort makes the order of the dictionaries irrelevant.
     var all = self
-    for (series, value) in counters { all.add(series.labels, [series.metric: value]) }
-    for (series, histogram) in distributions { all.add(series.metric, series.labels, histogram) }
-    return all.metrics.sorted { a, b in
+    for (key, value) in counters { all.add(key.labels, [key.metric: value], window: key.window) }
+    for (key, histogram) in distributions {
+      all.add(key.metric, key.labels, histogram, window: key.window, phase: key.phase)
+    }
+    return all.metrics.filter { ($0.phase != nil) == ofPhases }.sorted { a, b in
       if a.metric != b.metric { return a.metric.rawValue < b.metric.rawValue }
       if a.labels != b.labels { return a.labels < b.labels }
+      if a.phase != b.phase { return a.phase?.index ?? 0 < b.phase?.index ?? 0 }
       guard let first = a.window else { return b.window != nil }
       return b.window.map { first < $0 } ?? false
     }

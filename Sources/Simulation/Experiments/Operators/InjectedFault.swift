@@ -1,3 +1,4 @@
+import ControlPlane
 import Federation
 import Plans
 import RaftCore
@@ -66,6 +67,7 @@ struct InjectedFault: Sendable {
         system.context.federation?.requestUnsharedObjects(
           by: ClusterID(group), &system.context.engine)
       }
+    case .kubernetes(let fault): apply(fault, begins: begins, &system)
     case .endpoints(let service, let group, let ready):
       let backends = system.engine.plan.federation?.services[service].backends
       let (service, cluster) = (ServiceID(service), ClusterID(group))
@@ -75,6 +77,18 @@ struct InjectedFault: Sendable {
       system.context.federation?.setEndpoints(
         service, cluster, ready: begins ? ready : normal, &system.context.engine)
     }
+  }
+
+  private mutating func apply(
+    _ fault: KubernetesFault, begins: Bool, _ system: inout SimulatedSystem
+  ) {
+    if begins { members = system.engine.members(matching: fault.target) }
+    system.notifyClients(of: .kubernetesFault(index, fault, members: members, begins: begins))
+    for member in members where fault.effect == .powerLoss {
+      system.engine.setMachine(of: member, isLost: begins)
+      system.setDown(member, begins, hostSurvives: false)
+    }
+    for cluster in system.engine.groups.indices { system.engine.updateReachableLeader(of: cluster) }
   }
 
   private func apply(begins: Bool, to member: MemberIndex, _ system: inout SimulatedSystem) {
@@ -100,6 +114,8 @@ struct InjectedFault: Sendable {
     case .crash(let target), .pause(let target):
       engine.members(matching: target).map { engine.region(of: $0) }
     case .endpoints(_, let group, _): [engine.region(of: ClusterID(group))]
+    case .kubernetes(let fault):
+      fault.effect == .powerLoss ? engine.members(matching: fault.target).map(engine.region) : []
     case .linkDelay, .linkLoss, .memberLoss, .slowDisk, .transferLeader, .overreach: []
     }
   }

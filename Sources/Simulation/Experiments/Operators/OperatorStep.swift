@@ -40,8 +40,12 @@ struct OperatorStep: Sendable {
     let now = system.engine.now
     if phase == .waiting {
       (phase, began, stageBegan) = (.running, now, now)
-      system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
-      emit(.stepStarted, plan.text, &system.engine)
+      if plan.isRollout {
+        system.notifyClients(of: .rolloutDue(index))
+      } else {
+        system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
+        emit(.stepStarted, plan.text, &system.engine)
+      }
     }
     if isAwaitingResponse { (isAwaitingResponse, lastError) = (false, .timedOut) }
     if now - began >= plan.patience {
@@ -85,6 +89,11 @@ struct OperatorStep: Sendable {
     case .changePlacement:
       let number = system.engine.plan.steps[...index].count { $0.newPlacement != nil }
       writeHubRecordAndAwaitMoves(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
+    case .deployment:
+      guard let succeeded = system.context.rolloutResults[index] else {
+        return scheduleAdvance(.milliseconds(100), &system.engine)
+      }
+      end(failure: succeeded ? nil : "the rollout did not complete", &system.engine)
     }
   }
 
@@ -112,13 +121,14 @@ struct OperatorStep: Sendable {
 
   private mutating func end(failure: String?, _ engine: inout Engine) {
     phase = .ended
-    if !plan.isMishap { engine.endDisruption() }
+    if !plan.isMishap, !plan.isRollout { engine.endDisruption() }
     if let group = plan.group { engine.updateReachableLeader(of: ClusterID(group)) }
     let labels = engine.plan.labels(of: plan)
     engine.emit(.count(.stepsFailed, labels, failure == nil ? 0 : 1))
     if failure == nil, !plan.isMishap {
       engine.emit(.sample(.stepTime, labels, (engine.now - began).nanoseconds))
     }
+    guard !plan.isRollout else { return }
     emit(.stepEnded, failure.map { "\(plan.text): \($0)" } ?? plan.text, &engine)
   }
 

@@ -4,6 +4,7 @@ import RaftHost
 import Results
 import SimEngine
 import SimKernel
+import SimNetwork
 
 enum OperatorEvent: EventPayload {
   /// The fault with this index in the plan begins or ends.
@@ -38,7 +39,7 @@ struct Operators: Sendable {
   /// The latest snapshot of each cluster that a step will restore. Never iterated.
   private var backups: [ClusterID: StateSnapshot] = [:]
 
-  var isAnyStepRunning: Bool { steps.contains { $0.phase == .running } }
+  var isAnyStepRunning: Bool { steps.contains { $0.phase == .running && !$0.plan.isRollout } }
 
   init(plan: Plan) {
     self.plan = plan
@@ -159,6 +160,19 @@ extension Engine {
     case .member(let group, let position): [groups[ClusterID(group)].member(at: position)]
     case .leader(let group): groups[ClusterID(group)].leader.map { [$0] } ?? []
     case .region(let wanted): members.indices.filter { region(of: $0) == wanted }
+    }
+  }
+
+  /// Returns the members on the machines that `target` refers to at this moment.
+  func members(matching target: KubernetesFault.Target) -> [MemberIndex] {
+    switch target {
+    case .nodes: []
+    case .zone(let region, let zone):
+      members(matching: .region(region)).filter { runtimes[$0].station.zone == zone }
+    case .component(_, let target):
+      members(matching: target).filter { member in
+        plan.kubernetes.contains { $0.group == cluster(of: member).number }
+      }
     }
   }
 }

@@ -93,10 +93,12 @@ extension ClientContext {
     switch operations[id].kind {
     case .serializableGet, .serializableRange: respond(to: id, from: member)
     case .linearizableGet, .linearizableRange: engine.read(request: id.request, at: member)
-    case .update where isReading(id): engine.read(request: id.request, at: member)
     case .update:
+      // The member's store stands for the watch cache that it feeds.
+      let expected =
+        updates[id]?.expected ?? engine.members[member].store.record(of: key)?.modRevision
       let guarded = TxnRequest(
-        compares: [Compare(key, .equal, .modRevision(updates[id]?.expected ?? Revision(0)))],
+        compares: [Compare(key, .equal, .modRevision(expected ?? Revision(0)))],
         success: [.put(PutRequest(key, value))], failure: [.range(RangeRequest(key))])
       propose(.txn(guarded), for: id, at: member)
     case .put where mayExceedLimit(value, at: member):

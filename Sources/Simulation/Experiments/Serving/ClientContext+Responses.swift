@@ -34,6 +34,8 @@ extension ClientContext {
       }
       return fail(id, from: member, .etcd(error))
     }
+    operations[id].revision = write.result.revision
+    operations[id].isRejected = !write.result.succeeded
     if operations[id].kind == .update {
       updates[id]?.foundConflict = !write.result.succeeded
       if !write.result.succeeded, case .range(let found)? = write.result.answers.first {
@@ -79,12 +81,9 @@ extension ClientContext {
     let (key, load) = (operations[id].key, operations[id].load)
     switch operations[id].kind {
     case .linearizableGet, .serializableGet:
+      operations[id].revision = engine.members[member].store.revision
       if operations[id].isMeasured { measureStaleness(of: id, at: member) }
       return Int(engine.members[member].store.record(of: key)?.value.sizeInBytes ?? 0)
-    case .update where isReading(id):
-      let record = engine.members[member].store.record(of: key)
-      updates[id]?.expected = record?.modRevision ?? Revision(0)
-      return Int(record?.value.sizeInBytes ?? 0)
     case .linearizableRange, .serializableRange:
       let store = engine.members[member].store
       operations[id].revision = store.revision

@@ -90,7 +90,14 @@ extension Engine {
     func isAffected(_ station: Station) -> Bool {
       station.region == region && !survivors.contains(station.key)
     }
-    network.setCut(isLost, at: now) { isAffected($0) || isAffected($1) }
+    network.setCut(isLost, at: now, restartsHosts: true) { isAffected($0) || isAffected($1) }
+  }
+
+  /// Disconnects the machine of `member`, or connects it again. The caller stops or starts it.
+  public mutating func setMachine(of member: MemberIndex, isLost: Bool) {
+    let key = runtimes[member].station.key
+    if !isLost { disruptions.lastHeal = now }
+    network.setCut(isLost, at: now, restartsHosts: true) { $0.key == key || $1.key == key }
   }
 
   /// Begins or ends `plan.faults[index]`, which must be a partition or change delay or loss.

@@ -67,6 +67,7 @@ extension Engine {
     }
     (runtimes[member].nextOptions, runtimes[member].upSince) = (nil, now)
     runtimes[member].hasReadRetry = false
+    network.redial(runtimes[member].station, at: now)
     emitTimeline(.restart, member)
     updateReachableLeader(of: cluster)
     emitSample(.startUp, member, now - runtimes[member].launchedAt)

@@ -192,4 +192,11 @@ extension Engine {
 extension GroupPlan {
   /// The time for which etcd tries to connect to a peer (server/config/config.go, PeerDialTimeout).
   var peerDialTimeout: SimDuration { .seconds(1) + electionTimeout }
+
+  /// How the members reconnect. etcd 3.4 closes a peer connection after 5 s without data (rafthttp,
+  /// ConnReadTimeout). From 3.5 on, that timeout is set on a dialer that net/http ignores
+  /// (client/pkg/transport/timeout_transport.go), which leaves TCP's ten keepalive periods of 30 s.
+  var peerRedial: Redial {
+    Redial(attempt: peerDialTimeout, patience: .seconds(version.minor < 5 ? 5 : 300))
+  }
 }

@@ -2,6 +2,7 @@ import KeyValue
 import Plans
 import RaftCore
 import RaftHost
+import SimKernel
 
 /// The state of one etcd cluster that belongs to none of its members.
 public struct Group: Sendable {

@@ -77,7 +77,7 @@ public struct MemberRuntime: Sendable {
     name = group.members[position].name
     var phase = Draws(seed: seed, .tickPhase, own.key, 2)
     loopPhase = phase.duration(below: .milliseconds(500))
-    toPeer = stations.map { network.open(from: own, to: $0, redialling: group.peerDialTimeout) }
+    toPeer = stations.map { network.open(from: own, to: $0, redial: group.peerRedial) }
     appendsToPeer = toPeer.map { network.open(beside: $0) }
     toPeerHops = stations.map {
       let draws = Draws(seed: seed, .machineHop, own.key, $0.key)

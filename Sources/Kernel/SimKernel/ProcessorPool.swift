@@ -1,5 +1,3 @@
-import SimKernel
-
 /// A set of processors that serve one first-in, first-out queue of work.
 public struct ProcessorPool: Sendable {
   private var freeAt: [SimTime]

@@ -1,0 +1,130 @@
+import KeyValue
+import SimKernel
+
+/// An API server's copy of all objects, and the watches that it serves from that copy.
+struct WatchCache: Sendable {
+  /// The time for which the cache keeps changes for watches that resume (watch_cache.go).
+  private static let retention: SimDuration = .seconds(75)
+
+  private(set) var objects: ObjectCache
+  /// The revision of etcd up to which the cache has received all changes.
+  private(set) var revision: Revision
+  /// The position in `CommittedObjects.history` of the next change; nil if the cache is empty.
+  private var position: Int? = 0
+  /// The time before which the cache has no history; nil while it is being filled.
+  private var filledAt: SimTime? = .zero
+  private var kubelets: [APIMessage.Connection?]
+  private var managers: [APIMessage.Connection] = []
+
+  init(_ objects: ObjectCache, nodeCount: Int) {
+    (self.objects, revision) = (objects, objects.revision)
+    kubelets = Array(repeating: nil, count: nodeCount)
+  }
+
+  var isFilled: Bool { filledAt != nil }
+  /// The revision after which the cache still needs etcd's changes; nil if it needs none.
+  var neededRevision: Revision? { position == nil ? nil : revision }
+
+  /// Empties the cache, and returns the connections whose watches end with it.
+  mutating func discard() -> [APIMessage.Connection] {
+    let watchers = kubelets.compactMap(\.self) + managers
+    (position, filledAt, managers) = (nil, nil, [])
+    for node in kubelets.indices { kubelets[node] = nil }
+    return watchers
+  }
+
+  /// Takes the objects of a list of etcd, and returns their size in bytes.
+  mutating func beginFill(from etcd: CommittedObjects, _ context: ClusterContext) -> Int {
+    (objects, revision, position) = (etcd.latest, etcd.latest.revision, etcd.history.endPosition)
+    return totalSize(context)
+  }
+
+  mutating func finishFill(at now: SimTime) { filledAt = now }
+
+  /// Returns the bytes that `client` lists: for a kubelet its own objects and, as its kube-proxy
+  /// would, all endpoints; for a manager all nodes and pods.
+  func listSize(for client: ProcessID, _ context: ClusterContext) -> Int {
+    guard client.kind == .kubelet else { return totalSize(context) }
+    return context.settings.nodeSize + objects.pods(on: client.index).count * APIObject.podSize
+      + objects.podCount * APIObject.endpointSize
+  }
+
+  private func totalSize(_ context: ClusterContext) -> Int {
+    kubelets.count * context.settings.nodeSize + objects.podCount * APIObject.podSize
+  }
+
+  /// Opens a watch, unless the cache lacks the changes since `since`. The client gets the current
+  /// objects, which tell it as much as those changes would. Returns whether the watch is open.
+  mutating func open(
+    _ connection: APIMessage.Connection, since: SimTime, _ context: inout ClusterContext
+  ) -> Bool {
+    guard let filledAt, since >= filledAt, context.now - since <= Self.retention else {
+      return false
+    }
+    add(connection)
+    guard connection.client.kind == .kubelet else {
+      context.send(.snapshot(objects.versions), on: connection)
+      return true
+    }
+    let node = connection.client.index
+    let changes = ([context.layout.nodeID(node)] + objects.pods(on: node)).map {
+      ObjectChange(id: $0, version: objects.version(of: $0))
+    }
+    context.send(.changes(changes), on: connection)
+    return true
+  }
+
+  /// Registers a watch, which replaces any earlier one of the same client.
+  mutating func add(_ connection: APIMessage.Connection) {
+    if connection.client.kind == .kubelet {
+      kubelets[connection.client.index] = connection
+      return
+    }
+    managers.removeAll { $0.client == connection.client }
+    managers.append(connection)
+  }
+
+  mutating func close(_ connection: APIMessage.Connection) {
+    managers.removeAll { $0 == connection }
+    guard connection.client.kind == .kubelet, kubelets[connection.client.index] == connection
+    else { return }
+    kubelets[connection.client.index] = nil
+  }
+
+  /// Applies etcd's changes up to `newest` and passes them to their watchers. Returns false if the
+  /// cache has lagged for so long that the changes are gone.
+  mutating func advance(
+    to newest: Revision, server: Int, _ etcd: CommittedObjects, _ context: inout ClusterContext
+  ) -> Bool {
+    guard var next = position, newest > revision else { return true }
+    guard etcd.forgotten <= revision else { return false }
+    var forManagers: [ObjectChange] = []
+    while next < etcd.history.endPosition, etcd.history[next].version.revision <= newest {
+      let change = etcd.history[next]
+      next += 1
+      let old = objects[change.id]
+      objects.apply(change)
+      var node: Int?
+      switch change.version.object ?? old {
+      case .node: node = context.layout.node(of: change.id)
+      case .pod(let pod): node = pod.node
+      case .configMap where old == nil: context.report(.createObserved(server: server, change.id))
+      case .event, .serverRecord, .configMap, nil: continue
+      case .lease, .replicaSet, .deployment, .endpointSlice: break
+      }
+      if !managers.isEmpty { forManagers.append(change) }
+      guard let node, let connection = kubelets[node] else { continue }
+      context.send(
+        .changes([change]), on: connection, size: context.size(of: change.version.object))
+    }
+    (position, revision) = (next, newest)
+    for connection in managers {
+      let changes =
+        ManagerProcess.kind(of: connection.client) == .controllerManager
+        ? forManagers : forManagers.filter { $0.version.object?.kindIndex != 0 }
+      let size = changes.reduce(0) { $0 + context.size(of: $1.version.object) }
+      if !changes.isEmpty { context.send(.changes(changes), on: connection, size: size) }
+    }
+    return true
+  }
+}

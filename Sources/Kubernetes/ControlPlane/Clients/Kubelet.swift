@@ -1,0 +1,136 @@
+import Controllers
+import KeyValue
+import SimKernel
+
+/// The kubelet of one node: its heartbeats, its Node's status and the status of its pods.
+struct Kubelet: Sendable {
+  /// The time between heartbeats, and the timeout of each call for the Lease or the Node
+  /// (component-helpers, apimachinery/lease/controller.go).
+  private static let period: SimDuration = .seconds(10)
+
+  private let node: Int
+  var client: APIClient
+  private var informer: Informer
+  private var pods: PodStatusReporter
+  private var events: EventRecorder = EventRecorder()
+  private var draws: Draws
+
+  /// The revision of the Lease as last written or read; nil if it has to be read.
+  private var leaseRevision: Revision?
+  private var nextHeartbeat: SimTime
+  private var heartbeatSent: SimTime = .zero
+  private var failedUpdates: Int = 0
+  private var backoff: DoublingBackoff = DoublingBackoff(.milliseconds(200)...(.seconds(7)))
+
+  /// The time of the next write of the Node's status; the distant future while one is in flight.
+  private var nextStatus: SimTime
+  /// The newest known version of the Node.
+  private var knownNode: StoredObject = StoredObject()
+
+  /// Creates a kubelet that has been running since before the run, with its Lease at `revision`.
+  init(running node: Int, revision: Revision, _ context: inout ClusterContext) {
+    self.init(node, isWatching: true, context)
+    _ = client.connect(isEstablished: true, &context)
+    (leaseRevision, pods) = (revision, PodStatusReporter(startedAt: nil))
+    nextHeartbeat = .zero + draws.duration(below: Self.period)
+    nextStatus = .zero + draws.duration(below: context.settings.nodeStatusPeriod)
+  }
+
+  /// Creates the kubelet of a node that has just been switched on.
+  init(booting node: Int, _ context: inout ClusterContext) {
+    self.init(node, isWatching: false, context)
+    informer.start(&client, &context)
+  }
+
+  private init(_ node: Int, isWatching: Bool, _ context: ClusterContext) {
+    let process = ProcessID(.kubelet, node)
+    self.node = node
+    client = APIClient(process, at: context.layout.nodes[node], context.settings)
+    informer = Informer(isWatching: isWatching, draws: context.draws(for: process, .informer))
+    pods = PodStatusReporter(startedAt: context.now)
+    draws = context.draws(for: process, .heartbeat)
+    (nextHeartbeat, nextStatus) = (context.now, context.now)
+  }
+
+  var nextDeadline: SimTime {
+    min(
+      min(client.nextDeadline, informer.nextDeadline, pods.nextDeadline), nextHeartbeat, nextStatus)
+  }
+
+  mutating func advance(_ context: inout ClusterContext) {
+    client.advance(&context)
+    while let input = client.nextInput() { handle(input, &context) }
+    informer.advance(&client, &context)
+    if context.now >= nextHeartbeat {
+      (nextHeartbeat, heartbeatSent) = (.distantFuture, context.now)
+      let verb: APIRequest.Verb =
+        leaseRevision.map { .write(.renew(.lease(holder: nil)), expected: $0) } ?? .get
+      let id = context.layout.leaseID(ofNode: node)
+      client.send(APIRequest(verb, id, by: .heartbeat, timeout: Self.period), &context)
+    }
+    if context.now >= nextStatus {
+      nextStatus = .distantFuture
+      let (verb, id) = (
+        APIRequest.Verb.patch(.nodeStatus(isReady: true)), context.layout.nodeID(node)
+      )
+      client.send(APIRequest(verb, id, by: .nodeStatus, timeout: Self.period), &context)
+    }
+    pods.advance(&client, &context)
+    if let event = events.nextWrite(context.settings) { client.send(event, &context) }
+  }
+
+  private mutating func handle(_ input: APIClient.Input, _ context: inout ClusterContext) {
+    switch input {
+    case .watchEnded(let wasSilent): informer.handleEnd(wasSilent: wasSilent, at: context.now)
+    case .snapshot: preconditionFailure("a kubelet received all objects")
+    case .changes(let changes):
+      for change in changes {
+        if change.id == context.layout.nodeID(node) {
+          observeNode(change.version, at: context.now)
+        } else if pods.observe(change, context), !context.settings.hasFakeKubelets {
+          // A pod's start is recorded as Pulled, Created and Started.
+          events.record(3)
+        }
+      }
+    case .response(let request, let response):
+      switch request.caller {
+      case .heartbeat: completeHeartbeat(response, wasRead: !request.verb.isMutating, context)
+      case .nodeStatus:
+        nextStatus = context.now + (response.isOK ? context.settings.nodeStatusPeriod : Self.period)
+        observeNode(response.isOK ? response.version : knownNode, at: context.now)
+      case .podStatus: pods.complete(request, response, context)
+      case .events: events.completeWrite()
+      default: informer.complete(response, &client, &context)
+      }
+    }
+  }
+
+  /// Schedules a status for the kubelet's next check, if the controller has marked its Node.
+  private mutating func observeNode(_ version: StoredObject, at now: SimTime) {
+    if version.revision > knownNode.revision { knownNode = version }
+    guard knownNode.object?.node?.isReady == false, nextStatus != .distantFuture,
+      nextStatus > now + Self.period
+    else { return }
+    nextStatus = now + draws.duration(below: Self.period)
+  }
+
+  /// After a conflict or five failed updates, the kubelet reads the Lease until that succeeds.
+  private mutating func completeHeartbeat(
+    _ response: APIResponse, wasRead: Bool, _ context: ClusterContext
+  ) {
+    nextHeartbeat = context.now
+    if response.isOK {
+      (leaseRevision, failedUpdates) = (response.version.revision, 0)
+      backoff.reset()
+      if wasRead { return }
+      nextHeartbeat =
+        context.settings.hasFakeKubelets
+        ? heartbeatSent + Self.period : context.now + draws.jittered(Self.period, perMille: 40)
+    } else if wasRead {
+      nextHeartbeat = context.now + backoff.next()
+    } else {
+      failedUpdates += 1
+      if failedUpdates >= 5 || response.status == .conflict { leaseRevision = nil }
+    }
+  }
+}

@@ -1,0 +1,74 @@
+import SimKernel
+
+/// Something that a cluster asks its surroundings to do.
+public enum ClusterEffect: Sendable {
+  case send(APIMessage)
+  case etcd(EtcdRequest)
+  /// Call `KubernetesCluster.wake` at this time.
+  case wake(ProcessID, at: SimTime)
+  case report(ClusterReport)
+}
+
+/// Something that happened in a cluster, for those who measure it.
+public enum ClusterReport: Sendable {
+  /// etcd has committed a change.
+  case committed(ObjectChange)
+  case nodePower(node: Int, isOn: Bool)
+
+  /// A user has sent the request that creates a ConfigMap, and an API server has passed the event
+  /// to its watchers.
+  case createSent(user: Int, ObjectID)
+  case createObserved(server: Int, ObjectID)
+  case callEnded(user: Int, UserAction, began: SimTime, APIResponse)
+  case commandEnded(user: Int, isApply: Bool, began: SimTime, failure: CommandFailureKind?)
+
+  /// A server has answered 429, for lack of seats or because its watch cache is not filled.
+  case callRejected(lacksSeats: Bool)
+  case serverKilled
+  /// A consistent list waited this long for the watch cache, after it had read the revision.
+  case listWaited(SimDuration)
+  /// An informer has listed this many bytes, or watches again after an interruption.
+  case listServed(bytes: Int)
+  case watchRestored(after: SimDuration)
+
+  /// A manager has taken over its Lease, has renewed it, or has lost it and exits.
+  case leaseAcquired(ManagerKind)
+  case leaseRenewed(ManagerKind)
+  case leaseLost(ManagerKind)
+  /// A new leader has filled its cache, and its controllers begin to work.
+  case controllersStarted(ManagerKind, machine: Int)
+  /// The node controller now holds back taints for these reasons.
+  case taintsRestricted([TaintRestriction])
+  /// A controller's call has to wait for its client-side rate limit until this time.
+  case throttled(Caller, until: SimTime)
+
+  /// The rollout with the given number has begun, reached a stage, or ended.
+  case rolloutBegan(Int, DeploymentChange.Action, deployment: ObjectID, pods: Int)
+  case rolloutReached(Int, RolloutStage)
+  case rolloutEnded(Int, succeeded: Bool)
+}
+
+/// Why a user's command failed.
+public enum CommandFailureKind: String, CaseIterable, Sendable {
+  /// No connection could be opened, or it broke.
+  case unreachable
+  /// The API server got an error or no answer from etcd.
+  case etcd
+  case rejected
+}
+
+/// A rule of the node controller that slows or stops the NoExecute taints of a zone.
+public enum TaintRestriction: String, CaseIterable, Sendable {
+  /// No node of any zone is ready: no taints.
+  case allZonesDown
+  /// At least 55% of a zone are not ready: no taints in a zone of up to 50 nodes, and a tenth of
+  /// the usual rate in a larger one.
+  case smallZoneUnhealthy, largeZoneUnhealthy
+}
+
+/// The stages of a rollout, in their usual order. Each applies to all pods that the rollout adds.
+public enum RolloutStage: String, CaseIterable, Sendable {
+  case created, bound, ready, inService
+  /// The Deployment's status shows success or, after a deletion, its last pod is gone.
+  case complete
+}

@@ -1,0 +1,120 @@
+import Controllers
+import SimKernel
+
+/// What a fault does to a process.
+public enum ProcessFault: String, Hashable, Sendable {
+  /// The process is killed. Its machine refuses connections.
+  case crash
+  /// The machine loses power and answers nothing. The pods of a node stop.
+  case powerLoss
+  /// The process stays up, but none of its messages pass.
+  case silence
+}
+
+extension KubernetesCluster {
+  public func server(on machine: Int) -> ProcessID { ProcessID(.server, machine) }
+
+  public func kubelet(of node: Int) -> ProcessID { ProcessID(.kubelet, node) }
+
+  public func manager(_ kind: ManagerKind, on machine: Int) -> ProcessID {
+    ManagerProcess.id(of: kind, on: machine)
+  }
+
+  /// Returns the machine whose manager of `kind` leads; nil if none does.
+  public func leaderMachine(of kind: ManagerKind) -> Int? {
+    servers.indices.first {
+      let id = manager(kind, on: $0)
+      return self[id].isRunning && managers[id.index].isLeader
+    }
+  }
+
+  /// Returns whether a fault affects `process`.
+  public func isFaulty(_ process: ProcessID) -> Bool {
+    !self[process].isRunning || self[process].freezes > 0
+  }
+
+  /// Returns the servers, managers and kubelets at the locations for which `isIncluded` is true.
+  public func processes(at isIncluded: (_ location: Int) -> Bool) -> [ProcessID] {
+    servers.indices.filter(isIncluded).flatMap { machine in
+      [server(on: machine)] + ManagerKind.allCases.map { manager($0, on: machine) }
+    } + kubelets.indices.filter { isIncluded(context.layout.nodes[$0]) }.map(kubelet)
+  }
+
+  /// Begins `fault` at `process`, or ends one that has begun. Faults may overlap.
+  public mutating func inject(
+    _ fault: ProcessFault, into process: ProcessID, begins: Bool, at now: SimTime
+  ) {
+    context.now = now
+    let (before, change) = (self[process], begins ? 1 : -1)
+    switch fault {
+    case .crash: self[process].crashes += change
+    case .powerLoss: self[process].outages += change
+    case .silence: self[process].freezes += change
+    }
+    let after = self[process]
+    if before.isRunning, !after.isRunning {
+      stop(process)
+    } else if before.outages > 0, after.outages == 0, process.kind == .server {
+      resetConnections(to: process.index)
+    }
+    if !before.isRunning, after.isRunning {
+      start(process)
+    } else if before.freezes > 0, after.freezes == 0 {
+      // The connection has lost messages, which TCP would not allow.
+      disconnect(process)
+    }
+    run(process)
+  }
+
+  private mutating func disconnect(_ process: ProcessID) {
+    switch process.kind {
+    case .kubelet: kubelets[process.index].client.disconnect(wasSilent: true, &context)
+    case .manager: managers[process.index].client.disconnect(wasSilent: true, &context)
+    case .server, .user: break
+    }
+    forgetClosedConnections()
+  }
+
+  mutating func stop(_ process: ProcessID) {
+    disconnect(process)
+    if process.kind == .kubelet { context.report(.nodePower(node: process.index, isOn: false)) }
+    guard process.kind == .server else { return }
+    servers[process.index].stop(context)
+    if self[process].outages == 0 { resetConnections(to: process.index) }
+  }
+
+  private mutating func start(_ process: ProcessID) {
+    switch process.kind {
+    case .server: servers[process.index].start(at: context.now)
+    case .manager: startManager(process, after: .zero)
+    case .kubelet:
+      kubelets[process.index] = Kubelet(booting: process.index, &context)
+      context.report(.nodePower(node: process.index, isOn: true))
+    case .user: preconditionFailure("a user has no faults")
+    }
+  }
+
+  /// Starts a manager again that has lost its Lease, with the kubelet's backoff for a container.
+  mutating func restartAfterExit(_ process: ProcessID) {
+    disconnect(process)
+    if context.now - self[process].startedAt > .seconds(600) { self[process].restartDelay.reset() }
+    startManager(process, after: self[process].restartDelay.next())
+  }
+
+  private mutating func startManager(_ process: ProcessID, after delay: SimDuration) {
+    let time = context.now + delay
+    managers[process.index] = ManagerProcess(
+      process, identity: managerStarts, at: time, leadingWith: nil, &context)
+    (managerStarts, self[process].startedAt) = (managerStarts + 1, time)
+  }
+
+  /// Resets the connections to a server whose process is gone but whose machine is up.
+  private mutating func resetConnections(to server: Int) {
+    let open =
+      kubelets.compactMap(\.client.connection) + managers.compactMap(\.client.connection)
+      + users.flatMap(\.connections)
+    for connection in open where connection.server == server {
+      context.send(.reset, on: connection)
+    }
+  }
+}

@@ -1,0 +1,302 @@
+import Controllers
+import KeyValue
+import SimKernel
+
+/// All processes of one Kubernetes cluster, as a value without a clock, a network or an etcd.
+///
+/// Every function takes the current time and appends to a queue of effects, which the caller
+/// collects with `takeEffects` and carries out.
+public struct KubernetesCluster: Sendable {
+  /// The state of one process that does not belong to the process itself.
+  struct Host: Sendable {
+    /// The earliest wake-up that has been asked for.
+    var wakesAt: SimTime = .distantFuture
+    /// The number of faults that keep the process down, that have switched off its machine, and
+    /// that drop its messages.
+    var crashes: Int = 0
+    var outages: Int = 0
+    var freezes: Int = 0
+    /// The delay before a manager that has exited runs again, and the time of its last start.
+    var restartDelay: DoublingBackoff = DoublingBackoff(.seconds(10)...(.seconds(300)))
+    var startedAt: SimTime = .zero
+
+    var isRunning: Bool { crashes == 0 && outages == 0 }
+  }
+
+  var context: ClusterContext
+  var etcd: CommittedObjects
+  var servers: [APIServer] = []
+  var kubelets: [Kubelet] = []
+  var managers: [ManagerProcess] = []
+  var users: [KubectlUser] = []
+  /// The hosts of all processes, by `ProcessID.Kind` and index.
+  var hosts: [[Host]] = []
+  /// The number of manager processes that have been started, which gives each an identity.
+  var managerStarts: Int = 0
+  /// The time since which each server's etcd member has had no leader.
+  private var leaderlessSince: [SimTime?]
+  private var rollouts: Rollouts = Rollouts()
+  /// The changes of Deployments that have failed, and that are submitted again in a second.
+  private var unsubmitted: [APIRequest] = []
+
+  /// Creates a cluster in which all objects exist at `revision` and all pods are ready.
+  ///
+  /// - Parameters:
+  ///   - scripts: The commands of each user of `layout`.
+  ///   - leaderMachine: The machine on which both managers lead at first.
+  ///   - roundTrip: Returns the round trip between two regions.
+  public init(
+    _ settings: KubernetesSettings, _ layout: KubernetesLayout, scripts: [UserScript],
+    leaderMachine: Int, revision: Revision, seed: UInt64, roundTrip: (Int, Int) -> SimDuration
+  ) {
+    let machines = layout.locations.prefix(layout.machineCount)
+    let distances = layout.locations.map { from in
+      machines.map { from.region == $0.region ? .zero : roundTrip(from.region, $0.region) }
+    }
+    let balancer = LoadBalancer(
+      settings.balancing, distances: distances, draws: Draws(seed: seed, .kubernetes, .max))
+    context = ClusterContext(settings: settings, layout: layout, balancer: balancer, seed: seed)
+    etcd = CommittedObjects(ObjectCache(nodeCount: 0))
+    leaderlessSince = machines.map { _ in nil }
+    for (index, script) in scripts.enumerated() {
+      users.append(KubectlUser(index, script, &context))
+      users[index].revision = revision
+    }
+    let objects = initialObjects(leaderMachine: leaderMachine, at: revision)
+    etcd = CommittedObjects(objects)
+    servers = machines.indices.map { APIServer($0, objects: objects, context) }
+    for node in layout.nodes.indices {
+      kubelets.append(Kubelet(running: node, revision: revision, &context))
+    }
+    for index in 0..<2 * machines.count {
+      let cache = index / 2 == leaderMachine ? objects : nil
+      managers.append(
+        ManagerProcess(
+          ProcessID(.manager, index), identity: index, at: .zero, leadingWith: cache, &context))
+    }
+    managerStarts = managers.count
+    for connection in (kubelets.map(\.client) + managers.map(\.client)).compactMap(\.connection) {
+      servers[connection.server].cache.add(connection)
+    }
+    hosts = [servers.count, kubelets.count, managers.count, users.count].map {
+      Array(repeating: Host(), count: $0)
+    }
+    for kind in [ProcessID.Kind.server, .kubelet, .manager, .user] {
+      for index in hosts[Int(kind.rawValue)].indices { run(ProcessID(kind, index)) }
+    }
+  }
+
+  /// Returns the Leases, the Nodes, and Deployments whose pods are spread evenly over the workers.
+  private mutating func initialObjects(leaderMachine: Int, at revision: Revision) -> ObjectCache {
+    let (layout, settings) = (context.layout, context.settings)
+    var objects = ObjectCache(nodeCount: layout.nodes.count)
+    func add(_ id: ObjectID, _ object: APIObject) {
+      objects.apply(ObjectChange(id: id, version: StoredObject(object: object, revision: revision)))
+    }
+    for kind in ManagerKind.allCases {
+      let holder = ManagerProcess.id(of: kind, on: leaderMachine).index
+      add(KubernetesLayout.leaseID(of: kind), .lease(holder: holder))
+    }
+    for node in layout.nodes.indices {
+      add(layout.nodeID(node), .node(.init()))
+      add(layout.leaseID(ofNode: node), .lease(holder: nil))
+    }
+    for user in users { add(user.configMap, .configMap) }
+    let total = layout.workers.count * settings.podsPerNode
+    // A stride that is coprime to the number of workers visits each once per round, and mixes
+    // zones.
+    var stride = max(1, layout.workers.count * 618 / 1_000)
+    while (1...stride).dropFirst().contains(where: {
+      stride % $0 == 0 && layout.workers.count % $0 == 0
+    }) {
+      stride += 1
+    }
+    for (name, first) in Swift.stride(from: 0, to: total, by: settings.podsPerDeployment)
+      .enumerated()
+    {
+      let count = min(settings.podsPerDeployment, total - first)
+      let (id, spec) = (context.newDeploymentID(), APIObject.Deployment.Spec(replicas: count))
+      let setID = context.replicaSetID(of: id, template: 0)
+      rollouts.add(name, id: id, spec)
+      add(
+        id,
+        .deployment(
+          .init(
+            spec: spec, status: .init(observed: spec, replicas: count, updated: count, ready: count)
+          )))
+      add(id + 1, .endpointSlice(deployment: id, ready: count, asOf: revision))
+      let status = APIObject.ReplicaSet.Status(observed: count, replicas: count, ready: count)
+      add(setID, .replicaSet(.init(owner: id, template: 0, replicas: count, status: status)))
+      for pod in first..<first + count {
+        let node = layout.firstWorker + pod * stride % layout.workers.count
+        add(
+          context.newID(),
+          .pod(.init(owner: setID, deployment: id, node: node, hasRun: true, isReady: true)))
+      }
+    }
+    return objects
+  }
+
+  /// The objects that etcd has committed.
+  public var objects: ObjectCache { etcd.latest }
+
+  /// Moves the pending effects to the end of `effects`.
+  public mutating func takeEffects(into effects: inout [ClusterEffect]) {
+    effects += context.effects
+    context.effects.removeAll(keepingCapacity: true)
+  }
+
+  // MARK: Inputs
+
+  public mutating func wake(_ process: ProcessID, at now: SimTime) {
+    guard self[process].wakesAt == now else { return }
+    (context.now, self[process].wakesAt) = (now, .distantFuture)
+    run(process)
+  }
+
+  public mutating func deliver(_ message: APIMessage, at now: SimTime) {
+    context.now = now
+    let (client, server) = (message.connection.client, ProcessID(.server, message.server))
+    guard self[client].freezes == 0, self[client].isRunning else { return }
+    if case .request(let number, let request) = message.body {
+      guard self[server].freezes == 0, self[server].outages == 0 else { return }
+      guard servers[server.index].isServing(at: now) else {
+        return context.send(.reset, on: message.connection)
+      }
+      servers[server.index].accept(request, number: number, on: message.connection, &etcd, &context)
+      return run(server)
+    }
+    switch client.kind {
+    case .kubelet: kubelets[client.index].client.receive(message, &context)
+    case .manager: managers[client.index].client.receive(message, &context)
+    case .user: users[client.index].receive(message, &context)
+    case .server: preconditionFailure("a server is not a client")
+    }
+    run(client)
+  }
+
+  public mutating func complete(
+    _ request: EtcdRequest, _ outcome: EtcdRequest.Outcome, at now: SimTime
+  ) {
+    let server = ProcessID(.server, request.server)
+    guard self[server].freezes == 0 else { return }
+    context.now = now
+    servers[request.server].complete(request, outcome, &etcd, &context)
+    run(server)
+  }
+
+  /// Records that etcd has stored the value `identity` under `id`, or deleted it if that is nil.
+  public mutating func commit(
+    _ id: ObjectID, identity: UInt64?, revision: Revision, at now: SimTime
+  ) {
+    context.now = now
+    let old = etcd.latest[id]
+    let change = etcd.commit(id, identity: identity, at: revision)
+    context.report(.committed(change))
+    if case .lease = old { return }
+    rollouts.observe(change, old: old, etcd.latest, &context)
+  }
+
+  /// Delivers etcd's watch events up to `revision` to an API server.
+  public mutating func advanceCache(of server: Int, to revision: Revision, at now: SimTime) {
+    guard self[ProcessID(.server, server)].freezes == 0 else { return }
+    context.now = now
+    if servers[server].cache.advance(to: revision, server: server, etcd, &context) { return }
+    servers[server].refillCache(&context)
+    run(ProcessID(.server, server))
+  }
+
+  /// Begins a change of a Deployment as the first user. Reports refer to it by `number`.
+  public mutating func begin(_ change: DeploymentChange, number: Int, at now: SimTime) {
+    context.now = now
+    guard let request = rollouts.begin(change, number: number, &context) else { return }
+    users[0].submit(request, &context)
+    run(ProcessID(.user, 0))
+  }
+
+  /// Does the work that is due once a second: health checks, and the supervision of watch caches.
+  ///
+  /// - Parameters:
+  ///   - watchEndsAfter: The time without a leader after which an etcd member ends its watches.
+  ///   - isLeaderless: Returns whether the member that a server watches runs and has no leader.
+  ///   - isReachable: Returns whether packets pass between a location and a server.
+  public mutating func tick(
+    at now: SimTime, watchEndsAfter: SimDuration, isLeaderless: (_ server: Int) -> Bool,
+    isReachable: (_ location: Int, _ server: Int) -> Bool
+  ) {
+    context.now = now
+    for server in servers.indices {
+      let isFrozen = self[ProcessID(.server, server)].freezes > 0
+      let isReady = servers[server].isReady(at: now) && !isFrozen
+      for location in context.layout.locations.indices {
+        let passed = isReady && isReachable(location, server)
+        context.balancer.recordCheck(from: location, of: server, passed: passed)
+      }
+      leaderlessSince[server] = isLeaderless(server) ? leaderlessSince[server] ?? now : nil
+      guard !isFrozen, let since = leaderlessSince[server],
+        now - since >= watchEndsAfter + context.settings.version.watchRetryPeriod
+      else { continue }
+      servers[server].refillCache(&context)
+      run(ProcessID(.server, server))
+    }
+    etcd.forget(through: servers.compactMap(\.cache.neededRevision).min() ?? etcd.latest.revision)
+    let requests = unsubmitted.filter { rollouts.isActive($0.key) }
+    unsubmitted = []
+    for request in requests { users[0].submit(request, &context) }
+    run(ProcessID(.user, 0))
+  }
+
+  // MARK: Running a process
+
+  subscript(process: ProcessID) -> Host {
+    get { hosts[Int(process.kind.rawValue)][process.index] }
+    _modify { yield &hosts[Int(process.kind.rawValue)][process.index] }
+  }
+
+  /// Lets `process` handle its inputs and timers, and asks for its next wake-up.
+  mutating func run(_ process: ProcessID) {
+    guard self[process].isRunning else { return }
+    let (index, next): (Int, SimTime)
+    index = process.index
+    switch process.kind {
+    case .server:
+      guard self[process].freezes == 0 else { return }
+      servers[index].advance(&etcd, &context)
+      if servers[index].failsLiveness {
+        context.report(.serverKilled)
+        stop(process)
+        servers[index].start(at: context.now)
+      }
+      next = servers[index].nextDeadline
+    case .kubelet:
+      kubelets[index].advance(&context)
+      next = kubelets[index].nextDeadline
+    case .manager:
+      managers[index].advance(&context)
+      if managers[index].hasExited { restartAfterExit(process) }
+      next = managers[index].nextDeadline
+    case .user:
+      users[index].advance(&context)
+      collectSubmissions(of: index)
+      next = users[index].nextDeadline
+    }
+    forgetClosedConnections()
+    guard next < self[process].wakesAt else { return }
+    self[process].wakesAt = max(next, context.now)
+    context.effects.append(.wake(process, at: max(next, context.now)))
+  }
+
+  mutating func forgetClosedConnections() {
+    while let closed = context.closedConnections.popLast() {
+      servers[closed.server].cache.close(closed)
+    }
+  }
+
+  private mutating func collectSubmissions(of user: Int) {
+    while let (request, status) = users[user].endedSubmissions.popLast() {
+      // A change may arrive before the one that creates its Deployment.
+      if !status.isAnswer || status == .notFound { unsubmitted.append(request) }
+      rollouts.checkCompletion(etcd.latest, &context)
+    }
+  }
+}

@@ -1,0 +1,176 @@
+import KeyValue
+import SimKernel
+
+/// Marks silent nodes and their pods as not ready, and taints the nodes at the rate that their
+/// zone's state allows (pkg/controller/nodelifecycle/node_lifecycle_controller.go).
+struct NodeLifecycleController: Controller {
+  private struct Health: Sendable {
+    let zone: Int
+    /// The revision of the node's Lease in the last pass; nil before the first.
+    var leaseRevision: Revision?
+    var heardAt: SimTime
+    var isReady: Bool = true
+    /// Whether the node waits for its taint, or a change of the taint is in flight.
+    var isTaintPending: Bool = false
+  }
+
+  private struct Zone: Sendable {
+    var waiting: FIFOQueue<Int> = FIFOQueue()
+    /// The time between two taints; nil while the zone gets none.
+    var interval: SimDuration?
+    var nextTaint: SimTime = .zero
+  }
+
+  /// The pause between two passes over all nodes (--node-monitor-period), and the least time that a
+  /// pass takes.
+  private static let pause: SimDuration = .seconds(5) + .milliseconds(1)
+
+  let caller: Caller = .nodeLifecycle
+  private var nodes: [Health]
+  private var zones: [Zone]
+  private var restrictions: [TaintRestriction]?
+  private var nextPass: SimTime
+  /// The next node of the pass in progress; nil between passes.
+  private var cursor: Int?
+  /// The pods that each busy worker has yet to mark, by the worker's node. Never iterated.
+  private var podsToMark: [Int: ArraySlice<ObjectID>] = [:]
+
+  /// Creates a controller that counts every node as heard now. Its first pass is after `delay`.
+  init(_ io: ControllerIO, delay: SimDuration) {
+    var labels: [KubernetesLayout.Location] = []
+    nodes = io.layout.nodes.indices.map { node in
+      let label = io.layout.location(ofNode: io.settings.hasZoneLabels ? node : 0)
+      if !labels.contains(label) { labels.append(label) }
+      return Health(zone: labels.firstIndex(of: label) ?? 0, heardAt: io.now)
+    }
+    zones = labels.map { _ in Zone(interval: io.settings.taintInterval) }
+    nextPass = io.now + delay
+  }
+
+  var nextDeadline: SimTime {
+    zones.reduce(nextPass) { $1.waiting.isEmpty || $1.interval == nil ? $0 : min($0, $1.nextTaint) }
+  }
+
+  func observe(_ id: ObjectID, old: APIObject?, new: APIObject?, _ io: inout ControllerIO) {}
+
+  mutating func advance(_ io: inout ControllerIO, _ context: inout ClusterContext) {
+    if io.now >= nextPass { (cursor, nextPass) = (0, .distantFuture) }
+    while let node = cursor, node < nodes.count,
+      podsToMark.count < io.settings.version.nodeWorkers
+    {
+      cursor = node + 1
+      examine(node, &io)
+    }
+    if cursor == nodes.count, podsToMark.isEmpty {
+      (cursor, nextPass) = (nil, io.now + Self.pause)
+      updateZones(&io, &context)
+    }
+    for zone in zones.indices {
+      while let interval = zones[zone].interval, zones[zone].nextTaint <= io.now,
+        let node = zones[zone].waiting.popFirst()
+      {
+        nodes[node].isTaintPending = !nodes[node].isReady
+        if nodes[node].isReady { continue }
+        zones[zone].nextTaint = io.now + interval
+        io.call(.patch(.taint(true)), io.layout.nodeID(node), by: caller, key: node)
+      }
+    }
+  }
+
+  private mutating func examine(_ node: Int, _ io: inout ControllerIO) {
+    let (id, lease) = (
+      io.layout.nodeID(node), io.cache.version(of: io.layout.leaseID(ofNode: node))
+    )
+    guard let object = io.cache[id]?.node else { preconditionFailure("a Node is missing") }
+    let isFirstPass = nodes[node].leaseRevision == nil
+    // A kubelet that has reported its Node as ready again has been heard too.
+    if lease.revision != nodes[node].leaseRevision || object.isReady && !nodes[node].isReady {
+      (nodes[node].leaseRevision, nodes[node].heardAt) = (lease.revision, io.now)
+    }
+    let isSilent = io.now - nodes[node].heardAt > io.settings.nodeGrace
+    nodes[node].isReady = object.isReady
+    if !object.isReady {
+      queueTaint(of: node, io)
+      if isSilent || isFirstPass { markPods(on: node, &io) }
+    } else if isSilent {
+      podsToMark[node] = []
+      let expected = io.cache.version(of: id).revision
+      io.call(.write(.nodeStatus(isReady: false), expected: expected), id, by: caller, key: node)
+    } else if object.isTainted {
+      removeTaint(of: node, &io)
+    }
+  }
+
+  private mutating func queueTaint(of node: Int, _ io: ControllerIO) {
+    guard !nodes[node].isTaintPending, io.cache[io.layout.nodeID(node)]?.node?.isTainted == false
+    else { return }
+    nodes[node].isTaintPending = true
+    zones[nodes[node].zone].waiting.append(node)
+  }
+
+  private mutating func removeTaint(of node: Int, _ io: inout ControllerIO) {
+    guard !nodes[node].isTaintPending else { return }
+    nodes[node].isTaintPending = true
+    io.call(.patch(.taint(false)), io.layout.nodeID(node), by: caller, key: node)
+  }
+
+  private mutating func markPods(on node: Int, _ io: inout ControllerIO) {
+    podsToMark[node] = io.cache.pods(on: node).filter { io.cache[$0]?.pod?.isReady == true }[...]
+    markNextPod(on: node, &io)
+  }
+
+  private mutating func markNextPod(on node: Int, _ io: inout ControllerIO) {
+    guard let pod = podsToMark[node]?.popFirst() else {
+      podsToMark[node] = nil
+      return
+    }
+    let expected = io.cache.version(of: pod).revision
+    io.call(.write(.podStatus(isReady: false), expected: expected), pod, by: caller, key: node)
+  }
+
+  /// Continues a worker's node. What has failed is tried again in the next pass.
+  mutating func complete(_ request: APIRequest, _ response: APIResponse, _ io: inout ControllerIO) {
+    let node = request.key
+    switch request.verb {
+    case .write(.taint, _): nodes[node].isTaintPending = false
+    case .write(.nodeStatus, _) where response.isOK:
+      nodes[node].isReady = false
+      io.newEvents += 1
+      if io.settings.version.taintsInSamePass { queueTaint(of: node, io) }
+      markPods(on: node, &io)
+    default: markNextPod(on: node, &io)
+    }
+  }
+
+  /// Gives each zone the rate of taints that its share of ready nodes allows.
+  private mutating func updateZones(_ io: inout ControllerIO, _ context: inout ClusterContext) {
+    var counts = zones.map { _ in (all: 0, down: 0) }
+    for node in nodes {
+      counts[node.zone].all += 1
+      if !node.isReady { counts[node.zone].down += 1 }
+    }
+    let isAllDown = counts.allSatisfy { $0.down == $0.all }
+    var found: Set<TaintRestriction> = isAllDown ? [.allZonesDown] : []
+    for (zone, (all, down)) in counts.enumerated() {
+      var interval = isAllDown ? nil : Optional(io.settings.taintInterval)
+      if down < all, down > 2, down * 100 >= all * 55 {
+        found.insert(all > 50 ? .largeZoneUnhealthy : .smallZoneUnhealthy)
+        interval = all > 50 ? .seconds(100) : nil
+      }
+      guard interval != zones[zone].interval else { continue }
+      // A new limiter starts empty if the old one had no token.
+      let hadToken = zones[zone].interval != nil && zones[zone].nextTaint <= io.now
+      zones[zone].nextTaint = hadToken ? io.now : io.now + (interval ?? .zero)
+      zones[zone].interval = interval
+    }
+    for node in nodes.indices {
+      if isAllDown, io.cache[io.layout.nodeID(node)]?.node?.isTainted == true {
+        removeTaint(of: node, &io)
+      }
+      if !isAllDown, restrictions == [.allZonesDown] { nodes[node].heardAt = io.now }
+    }
+    let current = TaintRestriction.allCases.filter(found.contains)
+    if current != restrictions { context.report(.taintsRestricted(current)) }
+    restrictions = current
+  }
+}

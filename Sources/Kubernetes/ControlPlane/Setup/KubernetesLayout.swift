@@ -1,0 +1,136 @@
+import SimKernel
+
+/// Where the machines, nodes and users of one cluster are.
+public struct KubernetesLayout: Hashable, Sendable {
+  /// A place in the network, shared by all processes that run there.
+  public struct Location: Hashable, Sendable {
+    public var region: Int
+    public var zone: Int
+
+    public init(region: Int, zone: Int) { (self.region, self.zone) = (region, zone) }
+
+    /// Returns whether the location is in `region` and `zone`, where those are given.
+    public func matches(region: Int?, zone: Int?) -> Bool {
+      region ?? self.region == self.region && zone ?? self.zone == self.zone
+    }
+  }
+
+  /// The worker nodes of one region, which are spread over its zones in turn.
+  public struct NodePool: Hashable, Sendable {
+    public var region: Int
+    public var count: Int
+    public var zones: Int
+
+    public init(region: Int, count: Int, zones: Int) {
+      (self.region, self.count, self.zones) = (region, count, zones)
+    }
+  }
+
+  /// All locations: one for each control-plane machine, then those of workers, then of users.
+  public private(set) var locations: [Location]
+  /// The number of control-plane machines. Each runs an API server and a candidate of each manager.
+  public let machineCount: Int
+  /// The location of each node. Control-plane machines that are nodes come first.
+  public private(set) var nodes: [Int]
+  public let firstWorker: Int
+  public let firstUserLocation: Int
+
+  public init(machines: [Location], areNodes: Bool, pools: [NodePool], userRegions: [Int]) {
+    (locations, machineCount) = (machines, machines.count)
+    nodes = areNodes ? Array(machines.indices) : []
+    firstWorker = nodes.count
+    for pool in pools {
+      let first = locations.count
+      locations += (0..<min(pool.zones, pool.count)).map { Location(region: pool.region, zone: $0) }
+      nodes += (0..<pool.count).map { first + $0 % pool.zones }
+    }
+    firstUserLocation = locations.count
+    locations += userRegions.map { Location(region: $0, zone: 0) }
+  }
+
+  /// The nodes that run pods.
+  public var workers: Range<Int> { firstWorker..<nodes.count }
+
+  public func location(ofNode node: Int) -> Location { locations[nodes[node]] }
+
+  // The IDs of the objects that every cluster has. Deployments and their objects follow them.
+
+  /// The one key that stands for all Events, and for the API servers' records of themselves.
+  static let eventID: ObjectID = 0
+  static let serverRecordID: ObjectID = 1
+
+  public static func leaseID(of manager: ManagerKind) -> ObjectID {
+    manager == .controllerManager ? 2 : 3
+  }
+
+  public func nodeID(_ node: Int) -> ObjectID { 4 + node }
+  public func leaseID(ofNode node: Int) -> ObjectID { 4 + nodes.count + node }
+  var firstFreeID: ObjectID { 4 + 2 * nodes.count }
+
+  /// Returns the node whose Node object or Lease has `id`; nil for any other object.
+  public func node(of id: ObjectID) -> Int? {
+    guard (4..<firstFreeID).contains(id) else { return nil }
+    return (id - 4) % nodes.count
+  }
+}
+
+/// The two processes that elect a leader.
+public enum ManagerKind: String, CaseIterable, Hashable, Sendable {
+  case controllerManager, scheduler
+}
+
+/// A change of a Deployment that a user asks for.
+public struct DeploymentChange: Hashable, Sendable {
+  public enum Action: String, CaseIterable, Hashable, Sendable {
+    case create, scale, update, delete
+  }
+
+  public var action: Action
+  /// The number of the Deployment's name. Those that exist at the start have the lowest numbers.
+  public var deployment: Int
+  /// The number of pods after `create` or `scale`.
+  public var replicas: Int
+  /// The only region in which the pods of a new Deployment may run; nil for any.
+  public var region: Int?
+
+  public init(_ action: Action, deployment: Int, replicas: Int = 0, region: Int? = nil) {
+    (self.action, self.deployment) = (action, deployment)
+    (self.replicas, self.region) = (replicas, region)
+  }
+}
+
+/// A call that a user makes on a ConfigMap.
+public enum UserAction: String, CaseIterable, Hashable, Sendable {
+  case create, update, patch, delete, get, list
+  /// A get or a list with resourceVersion=0, which the watch cache answers alone.
+  case cachedGet, cachedList
+  /// An update that names an outdated resource version, and a patch that changes nothing.
+  case staleUpdate, emptyPatch
+
+  /// Whether the call changes an object.
+  public var isWrite: Bool { [.create, .update, .patch, .delete].contains(self) }
+}
+
+/// The commands that one user runs in turn. Each command opens a connection and makes its calls one
+/// after the other, as kubectl does.
+public struct UserScript: Hashable, Sendable {
+  public enum Pace: Hashable, Sendable {
+    /// Commands start at this interval, whether or not the earlier ones have ended.
+    case every(SimDuration)
+    /// A command starts after a random pause that follows the end of the previous one.
+    case pause(ClosedRange<SimDuration>)
+  }
+
+  public var commands: [[UserAction]]
+  public var pace: Pace
+
+  /// The calls of `kubectl apply` for one object.
+  public static let apply: [UserAction] = [.get, .patch]
+  /// The script of each region's user, which writes at least once a second.
+  public static let kubectl: UserScript = UserScript(
+    [apply, [.create, .delete], apply, [.list]], pace: .every(.milliseconds(500)))
+
+  public init(_ commands: [[UserAction]], pace: Pace) {
+    (self.commands, self.pace) = (commands, pace)
+  }
+}

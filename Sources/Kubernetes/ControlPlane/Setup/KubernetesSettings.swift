@@ -1,0 +1,87 @@
+import Controllers
+import SimKernel
+
+/// The flags and assumptions of one Kubernetes cluster. The defaults are those of kubeadm.
+public struct KubernetesSettings: Hashable, Sendable {
+  /// How a new connection finds an API server.
+  public enum Balancing: String, CaseIterable, Hashable, Sendable {
+    /// The nearest server that passes its health checks.
+    case nearest
+    /// A random server among those that pass their health checks.
+    case any
+    /// A random server, without health checks, as with round-robin DNS.
+    case dns
+  }
+
+  /// The timers of leader election (client-go, tools/leaderelection).
+  public struct Election: Hashable, Sendable {
+    public var leaseDuration: SimDuration = .seconds(15)
+    public var renewDeadline: SimDuration = .seconds(10)
+    public var retryPeriod: SimDuration = .seconds(2)
+
+    public init() {}
+  }
+
+  public var version: KubernetesVersion
+  /// Whether a provider runs the control plane, on machines that are not nodes of the cluster.
+  public var isManaged: Bool = false
+  public var podsPerNode: Int = 30
+  /// The replicas of each Deployment that exists when the run begins.
+  public var podsPerDeployment: Int = 100
+  /// The time from a kubelet's first sight of a pod until the pod is ready.
+  public var podStart: SimDuration = .seconds(2)
+  public var hasZoneLabels: Bool = true
+  public var balancing: Balancing = .nearest
+  public var nodeGrace: SimDuration
+  /// The time for which a pod tolerates the NoExecute taint of its node.
+  public var toleration: SimDuration = .seconds(300)
+  /// The time between two taints in a healthy zone.
+  public var taintInterval: SimDuration = .seconds(10)
+  public var election: Election = Election()
+  /// The client-side limit of each controller of the controller manager.
+  public var callLimit: RateLimit = RateLimit(perSecond: 20)
+  public var connectionTimeout: SimDuration
+  /// The number of requests that one API server executes at once, over all priority levels.
+  public var seats: Int = 600
+  public var writesEvents: Bool = true
+  /// Whether each API server has a readiness and a liveness probe that read from etcd.
+  public var hasProbes: Bool = true
+  /// Whether each controller fetches a service account of its own when its manager starts.
+  public var usesServiceAccounts: Bool = true
+  /// Whether kubelets are fakes, which report each pod ready with one patch and in parallel, and
+  /// send heartbeats without jitter.
+  public var hasFakeKubelets: Bool = false
+  /// The measured mean time between an idle API server's reads of etcd, most of which count
+  /// objects.
+  public var idleReadInterval: SimDuration = .milliseconds(700)
+  public var nodeStatusPeriod: SimDuration = .seconds(300)
+  /// The size of a Node object in bytes, with its managed fields (KEP-589).
+  public var nodeSize: Int = 30_000
+
+  /// The number of pods that fit on a node (kubelet --max-pods).
+  public static let maxPodsPerNode: Int = 110
+
+  public init(version: KubernetesVersion = .measured) {
+    (self.version, nodeGrace) = (version, version.nodeGrace)
+    connectionTimeout = version.connectionTimeout
+  }
+}
+
+/// The processing times of an API server. `Benchmarks/README.md` describes their measurement.
+enum APIServerCosts {
+  /// The time to authenticate and decode a request.
+  static let request: SimDuration = .microseconds(2_000)
+  /// The additional time of a change before it goes to etcd, and the mean time before it is
+  /// answered.
+  static let admission: SimDuration = .microseconds(2_000)
+  static let writeResponse: SimDuration = .microseconds(3_000)
+  /// The time to encode a watch event and to deliver it to its handler.
+  static let watchEvent: SimDuration = .microseconds(1_500)
+  /// The time from the start of the process until it accepts connections.
+  static let start: SimDuration = .seconds(2)
+  /// The CPU time per megabyte to fill the watch cache, and to serve a list from it.
+  static let fillPerMegabyte: SimDuration = .milliseconds(34)
+  static let listPerMegabyte: SimDuration = .milliseconds(12)
+  /// The CPU cores that serve lists (assumed).
+  static let processors: Int = 8
+}

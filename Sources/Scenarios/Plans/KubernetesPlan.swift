@@ -1,0 +1,87 @@
+import ControlPlane
+import SimKernel
+
+/// One Kubernetes cluster. Each initial member of its etcd cluster shares a control-plane machine
+/// with an API server and a candidate of each manager.
+public struct KubernetesPlan: Hashable, Sendable {
+  /// Which etcd members an API server knows.
+  public enum EtcdServers: String, CaseIterable, Hashable, Sendable { case local, all }
+
+  /// The index of the etcd cluster, whose name is also that of the Kubernetes cluster.
+  public var group: Int = 0
+  public var settings: KubernetesSettings = KubernetesSettings()
+  public var pools: [KubernetesLayout.NodePool] = []
+  /// The region and the commands of each user. The first user also starts the rollouts.
+  public var userRegions: [Int] = []
+  public var scripts: [UserScript] = []
+  /// The machine on which both managers lead at first.
+  public var leaderMachine: Int = 0
+  public var etcdServers: EtcdServers = .local
+  /// Whether a rolling update is added to a scenario that changes no Deployment itself.
+  public var hasDefaultRollout: Bool = true
+
+  public init() {}
+
+  public var workerCount: Int { pools.reduce(0) { $0 + $1.count } }
+
+  /// The number of Deployments that exist when the run begins.
+  public var initialDeployments: Int {
+    let pods = workerCount * settings.podsPerNode
+    return (pods + settings.podsPerDeployment - 1) / settings.podsPerDeployment
+  }
+
+  public func layout(of etcd: GroupPlan) -> KubernetesLayout {
+    KubernetesLayout(
+      machines: etcd.members.filter { !$0.joinsLater }.map {
+        .init(region: $0.region, zone: $0.zone)
+      },
+      areNodes: !settings.isManaged, pools: pools, userRegions: userRegions)
+  }
+
+  /// Returns the etcd clients of the API servers, one load for each machine in order.
+  public func serverLoads(of etcd: GroupPlan) -> [LoadPlan] {
+    etcd.members.enumerated().filter { !$1.joinsLater }.map { position, member in
+      var load = LoadPlan(
+        name: "\(etcd.name)/apiserver-\(member.name)", region: member.region, target: .group(group),
+        arrivals: .closed(clients: 1, think: .zero),
+        mix: [
+          .init(operation: .compareAndSwap, weight: 1),
+          .init(operation: .linearizableGet, weight: 1),
+        ],
+        keyCount: 1, keyChoice: .uniform, ownership: .own, valueSize: 0, timeout: .seconds(60),
+        service: nil, member: etcdServers == .local ? position : nil)
+      if etcdServers == .all { load.memberChoice = .inTurn }
+      // The keepalive of kube-apiserver's etcd client (storagebackend/factory/etcd3.go).
+      (load.keepAlive, load.isLostWithRegion) = (.seconds(40), true)
+      load.apiServerZone = member.zone
+      return load
+    }
+  }
+}
+
+/// A fault that hits Kubernetes processes.
+public struct KubernetesFault: Hashable, Sendable {
+  /// What runs on a control-plane machine, or the whole machine.
+  public enum Component: String, CaseIterable, Hashable, Sendable {
+    case etcd, apiServer, controllerManager, scheduler, machine
+
+    public var manager: ManagerKind? { ManagerKind(rawValue: rawValue) }
+  }
+
+  public enum Target: Hashable, Sendable {
+    /// The nodes that match all given filters. With a `count`, only so many workers among them.
+    case nodes(group: Int?, region: Int?, zone: Int?, count: Int?)
+    /// A component on the machines of these etcd members. For a manager, `leader` is the active
+    /// one.
+    case component(Component, on: ScenarioFault.MemberTarget)
+    /// All machines in a zone, including the members of etcd clusters without Kubernetes.
+    case zone(region: Int, zone: Int)
+  }
+
+  public var target: Target
+  public var effect: ProcessFault
+
+  public init(_ target: Target, _ effect: ProcessFault) {
+    (self.target, self.effect) = (target, effect)
+  }
+}

@@ -1,0 +1,259 @@
+import ControlPlane
+import Controllers
+import JSON
+import Plans
+import SimKernel
+
+extension KubernetesPlan: ScenarioSection {
+  static let defaults: KubernetesPlan = KubernetesPlan()
+}
+
+extension KubernetesSettings.Election: ScenarioSection {
+  static let defaults: KubernetesSettings.Election = KubernetesSettings.Election()
+}
+
+extension ScenarioSchema {
+  static let nodeCount: SchemaType = .integer(0...20_000)
+
+  static let kubernetesKeys: KeyTable<KubernetesPlan> = KeyTable(
+    "kubernetes", "a Kubernetes cluster", plural: "Kubernetes clusters",
+    "A Kubernetes cluster with its etcd, API servers, managers, nodes and pods.",
+    refusals: [
+      "workers": "set the worker nodes with \"nodes\"",
+      "masters": "set the control-plane machines with \"controlPlane\"",
+      "members": "set the control-plane machines, which run etcd, with \"controlPlane\"",
+      "electionTimeout": "set etcd's timers in \"etcd\"",
+      "heartbeat": "set etcd's timers in \"etcd\"",
+    ],
+    placeKeys + podKeys + managerKeys + serverKeys,
+    resolvedOrder: ["name", "version", "managed", "nodes", "managers"],
+    derived: { cluster, resolved in
+      [
+        "name": resolved.cluster(cluster.group), "version": .string("\(cluster.settings.version)"),
+        "managed": .bool(cluster.settings.isManaged),
+        "nodes": .array(
+          cluster.pools.map {
+            [
+              "region": resolved.region($0.region), "count": .number($0.count),
+              "zones": .number($0.zones),
+            ]
+          }),
+        "managers": resolved.member(cluster.group, cluster.leaderMachine),
+        "users": .array(cluster.userRegions.map(resolved.region)),
+      ]
+    })
+
+  private static let placeKeys: [Key<KubernetesPlan>] = [
+    Key.manual(
+      "name", .name, fallback: "\"cluster\", or \"cluster-1\" and so on in a list",
+      "The name of the cluster and of its etcd, by which faults, steps and expectations refer to "
+        + "it."
+    ),
+    Key.manual(
+      "controlPlane", .either([.map(keys: "regions", .memberCount), .text]), required: true,
+      "The control-plane machines, each with an etcd member, an API server and a candidate of both "
+        + "managers: an object that maps regions to counts, or a region for three machines there. "
+        + "With \"managed:REGION\", a provider runs three machines that are not nodes."),
+    Key.manual(
+      "nodes", .either([.map(keys: "regions", nodeCount), nodeCount]), required: true,
+      "The worker nodes, which are spread over each region's zones: an object that maps regions to "
+        + "counts, or a count that is spread evenly over the regions of the control plane."),
+    Key.manual(
+      "users", .list(.region, 1...256), fallback: "each region with machines or nodes",
+      "The regions from which a user runs kubectl."),
+    Key.manual(
+      "version", .text, fallback: quoted("\(KubernetesVersion.measured)"),
+      "The Kubernetes release, from 1.\(KubernetesVersion.knownMinors.lowerBound) on. It "
+        + "determines "
+        + "some defaults and mechanisms, which the manual's page on Kubernetes lists with their "
+        + "sources."
+    ),
+    Key.manual(
+      "etcd", .object(etcdOfKubernetes),
+      "The settings of the cluster's etcd. Unless `leader` is set, its first leader is in the "
+        + "region with the most control-plane machines, then with the most nodes, and then with "
+        + "the first name in the alphabet."
+    ),
+    Key.manual(
+      "managers", .region, fallback: "the region of etcd's first leader",
+      "The region in which the controller manager and the scheduler lead at first."),
+    Key.stored(
+      "zoneLabels", \.settings.hasZoneLabels, .boolean,
+      "Whether nodes have region and zone labels. Without them, the node controller treats the "
+        + "cluster as one zone."),
+  ]
+
+  private static let podKeys: [Key<KubernetesPlan>] = [
+    Key.stored(
+      "podsPerNode", \.settings.podsPerNode, .integer(0...Int64(KubernetesSettings.maxPodsPerNode)),
+      "The number of pods on each worker at the start. A node has room for "
+        + "\(KubernetesSettings.maxPodsPerNode)."
+    ),
+    Key.stored(
+      "podsPerDeployment", \.settings.podsPerDeployment, .integer(1...10_000),
+      "The replicas of each Deployment that those pods belong to. The Deployments are named app-1, "
+        + "app-2 and so on."),
+    Key.stored(
+      "podStart", \.settings.podStart, .duration(.between("0s", "1h")),
+      "The time from a kubelet's first sight of a pod until the pod is ready, which stands for "
+        + "image pulls, volumes and probes."),
+    Key.stored(
+      "rollout", \.hasDefaultRollout, .boolean,
+      "Whether a rolling update of app-1 starts at 5 s. It is left out if a step changes one of "
+        + "the "
+        + "cluster's Deployments."),
+    Key.stored(
+      "toleration", \.settings.toleration, .duration(.instant),
+      flag: "kube-apiserver --default-unreachable-toleration-seconds",
+      "The time for which pods stay on a node that has been tainted as unreachable."),
+    Key.stored(
+      "nodeStatusEvery", \.settings.nodeStatusPeriod, .duration(.between("1s", "24h")),
+      flag: "kubelet nodeStatusReportFrequency",
+      "The interval at which a kubelet writes its Node although nothing has changed."),
+    Key.stored(
+      "nodeSize", \.settings.nodeSize, .size(100...1_000_000),
+      "The size of a Node object in "
+        + "etcd."),
+    Key.stored(
+      "events", \.settings.writesEvents, .boolean,
+      "Whether Events are written to the cluster's etcd. Use false for a separate etcd for "
+        + "Events."),
+  ]
+
+  private static let managerKeys: [Key<KubernetesPlan>] = [
+    Key.stored(
+      "nodeGrace", \.settings.nodeGrace, .duration(.between("1s", "24h")),
+      fallback: "{default}, or \"40s\" before 1.32",
+      flag: "kube-controller-manager --node-monitor-grace-period",
+      "The time without a heartbeat after which a node and its pods are marked as not ready."),
+    Key.stored(
+      "taintEvery", \.settings.taintInterval, .duration(.wait),
+      flag: "the inverse of kube-controller-manager --node-eviction-rate",
+      "The time between two nodes of one zone being tainted for eviction."),
+    Key.stored(
+      "calls", \.settings.callLimit, .rate, fallback: "\"20/s\"",
+      flag: "kube-controller-manager --kube-api-qps",
+      "The rate limit of each controller. Its burst is 1.5 times the calls per second."),
+    Key.nested(
+      "election", \.settings.election, electionKeys,
+      "The timers with which the controller manager and the scheduler elect their leaders."),
+    Key.stored(
+      "serviceAccounts", \.settings.usesServiceAccounts, .boolean,
+      flag: "kube-controller-manager --use-service-account-credentials",
+      "Whether a new controller manager first reads a service account for each of its "
+        + "controllers."),
+  ]
+
+  private static let serverKeys: [Key<KubernetesPlan>] = [
+    Key.stored(
+      "balancer", \.settings.balancing, .choice(),
+      "How a new connection finds an API server: the `nearest` healthy one, `any` healthy one, or "
+        + "with `dns` any one without a health check. Open connections never move."),
+    Key.stored(
+      "etcdServers", \.etcdServers, .choice(), flag: "kube-apiserver --etcd-servers",
+      "Whether an API server uses only its `local` etcd member, as under kubeadm, or `all` members "
+        + "in turn."
+    ),
+    Key.stored(
+      "connectionTimeout", \.settings.connectionTimeout, .duration(.between("5s", "24h")),
+      fallback: "{default}, or \"930s\" before 1.20",
+      flag: "HTTP2_READ_IDLE_TIMEOUT_SECONDS plus HTTP2_PING_TIMEOUT_SECONDS",
+      "The time after which a kubelet or manager leaves an API server that sends nothing."),
+    Key.stored(
+      "seats", \.settings.seats, .integer(1...1_000_000),
+      flag: "kube-apiserver --max-requests-inflight plus --max-mutating-requests-inflight",
+      "The number of requests that each API server executes at once, which its priority levels "
+        + "share."
+    ),
+    Key.stored(
+      "probes", \.settings.hasProbes, .boolean,
+      "Whether API servers have kubeadm's probes, which read from etcd. A server that fails them "
+        + "gets no new connections, and is killed after 80 s."),
+  ]
+
+  static let electionKeys: KeyTable<KubernetesSettings.Election> = KeyTable(
+    "election", "the election timers", plural: "election timers",
+    "The timers of leader election. Managed OpenShift uses 137 s, 107 s and 26 s.",
+    [
+      Key.stored(
+        "leaseDuration", \.leaseDuration, .duration(.between("100ms", "24h")),
+        flag: "--leader-elect-lease-duration",
+        "The time for which a candidate waits after it has seen the last renewal."),
+      Key.stored(
+        "renewDeadline", \.renewDeadline, .duration(.between("100ms", "24h")),
+        flag: "--leader-elect-renew-deadline",
+        "The time for which a leader tries to renew its Lease before it exits."),
+      Key.stored(
+        "retryPeriod", \.retryPeriod, .duration(.between("10ms", "24h")),
+        flag: "--leader-elect-retry-period", "The pause between two renewals, or two attempts."),
+    ])
+
+  /// The keys of a group, without those that `controlPlane` determines.
+  private static let etcdOfKubernetes: SchemaObject = SchemaObject(
+    "kubernetesEtcd", "the etcd settings", plural: "etcd settings",
+    "The settings of a Kubernetes cluster's etcd, which are those of a group.",
+    refusals: ["members": "set the machines in \"controlPlane\""],
+    groupKeys.object.fields.filter {
+      !["name", "members", "perRegion", "clusters", "regions", "labels", "learners"].contains(
+        $0.key)
+    })
+
+  // MARK: Faults and steps
+
+  /// The key with which `crash` and `pause` hit something other than etcd.
+  static let processKey: Key<ScenarioFault> = .manual(
+    "process", .choice(KubernetesFault.Component.allCases.map(\.rawValue)), fallback: "\"etcd\"",
+    "What the fault hits on the Kubernetes control-plane machine of `target`. For a manager, "
+      + "\"leader\" means the active one. A `machine` that crashes loses power, and answers "
+      + "nothing."
+  )
+
+  static let kindsOfKubernetesFault: [KeyTable<ScenarioFault>.Variant] = [
+    .init(
+      "zoneLoss", "Takes down all members, control-plane machines and nodes in one zone.",
+      [
+        Key.manual("region", .region, required: true, "The region of the zone."),
+        Key.manual("zone", .integer(0...25), required: true, "The zone, numbered from 0."),
+      ]),
+    .init("nodeLoss", "Switches off Kubernetes nodes, which stops their pods.", nodeSelection),
+    .init(
+      "nodePartition", "Cuts kubelets off from all API servers, while their pods keep running.",
+      nodeSelection),
+  ]
+
+  private static let nodeSelection: [Key<ScenarioFault>] = [
+    Key.manual(
+      "count", .integer(1...20_000), fallback: "all, including control-plane nodes",
+      "The number of workers to hit in each cluster, among those that no other fault affects."),
+    Key.manual("region", .region, fallback: "all regions", "The region of the nodes."),
+    Key.manual("zone", .integer(0...25), fallback: "all zones", "The zone of the nodes, from 0."),
+    Key.manual("group", .cluster, fallback: "all clusters", "The cluster of the nodes."),
+  ]
+
+  static let kindsOfDeploymentStep: [KeyTable<StepPlan>.Variant] = {
+    let group: Key<StepPlan> = .manual(
+      "group", .cluster, fallback: "the only Kubernetes cluster", "The cluster of the Deployment.")
+    let name: Key<StepPlan> = .manual(
+      "name", .name, fallback: "\"app-1\"", "The name of the Deployment.")
+    let replicas: Key<StepPlan> = .manual(
+      "replicas", .integer(0...10_000), required: true, "The number of pods that it is to have.")
+    return [
+      .init(
+        "createDeployment", "Creates a Deployment, and waits until its pods are available.",
+        [
+          Key.manual("name", .name, required: true, "The name of the new Deployment."), replicas,
+          Key.manual(
+            "region", .region, fallback: "any", "The only region in which its pods may run."),
+          group,
+        ]),
+      .init(
+        "scaleDeployment", "Changes the number of a Deployment's replicas.",
+        [name, replicas, group]),
+      .init(
+        "updateDeployment", "Replaces a Deployment's pods in a rolling update.", [name, group]),
+      .init(
+        "deleteDeployment", "Deletes a Deployment, and waits until its pods are gone.",
+        [name, group]),
+    ]
+  }()
+}

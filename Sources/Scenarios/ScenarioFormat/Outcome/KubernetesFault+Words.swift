@@ -1,0 +1,44 @@
+import ControlPlane
+import Plans
+import Text
+
+extension KubernetesFault {
+  /// Returns a short name for charts, such as "lose 5 nodes", and a clause for reports, such as
+  /// "5 nodes lose power". The closures name a region, a cluster and a machine.
+  func words(
+    region: (Int) -> String, cluster: (Int) -> String,
+    machine: (ScenarioFault.MemberTarget) -> String
+  ) -> (name: String, clause: String) {
+    switch target {
+    case .zone(let index, let zone):
+      return ("lose \(region(index)) zone \(zone)", "zone \(zone) of \(region(index)) is lost")
+    case .nodes(let group, let index, let zone, let count):
+      let nodes =
+        (count.map { counted($0, "node") } ?? "all nodes")
+        + (group.map { " of \(cluster($0))" } ?? "")
+        + (index.map { " in \(region($0))" } ?? "") + (zone.map { " in zone \($0)" } ?? "")
+      return effect == .powerLoss
+        ? ("lose \(nodes)", "\(nodes) \(count == 1 ? "loses" : "lose") power")
+        : ("cut \(nodes)", "\(nodes) cannot reach an API server")
+    case .component(let component, let target):
+      let noun =
+        switch component {
+        case .apiServer: "API server"
+        case .controllerManager: "controller manager"
+        case .etcd, .scheduler, .machine: component.rawValue
+        }
+      let subject =
+        switch target {
+        case .leader where component.manager != nil: "the active \(noun)"
+        case .leader: "the \(noun) of etcd's leader"
+        case .member: "the \(noun) \(component == .machine ? "" : "on ")\(machine(target))"
+        case .region:
+          "each \(component == .machine ? "control-plane " : "")\(noun) in \(machine(target))"
+        }
+      let verb = effect == .silence ? "hangs" : effect == .crash ? "crashes" : "loses power"
+      return (
+        "\(effect == .silence ? "pause" : "crash") \(noun) \(machine(target))", "\(subject) \(verb)"
+      )
+    }
+  }
+}

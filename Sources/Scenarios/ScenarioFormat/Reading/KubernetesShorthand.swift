@@ -1,0 +1,117 @@
+import JSON
+import Plans
+import Regions
+import SimKernel
+
+extension JSONNode {
+  /// The objects under `kubernetes`, which may be one object or a list.
+  var kubernetesClusters: [JSONNode] {
+    (self["kubernetes"].map { $0.elements ?? [$0] } ?? []).filter { $0.members != nil }
+  }
+
+  /// This scenario with the regions, etcd clusters and duration that its `kubernetes` key implies.
+  /// The added values keep the source positions of what they derive from.
+  var withKubernetesDefaults: JSONNode {
+    let clusters = kubernetesClusters
+    guard let span = self["kubernetes"]?.span, !clusters.isEmpty else { return self }
+    var regions = self["regions"]?.elements ?? []
+    var groups = self["groups"]?.elements ?? []
+    for (index, cluster) in clusters.enumerated() {
+      let machines = cluster.controlPlaneMachines
+      let workers = (cluster["nodes"]?.members ?? []).sorted { $0.key < $1.key }
+      let users = (cluster["users"]?.elements ?? []).compactMap { region in
+        region.string.map { JSONMember(key: $0, keySpan: region.span, value: region) }
+      }
+      for entry in machines + workers + users where !entry.key.hasPrefix("x-") {
+        let names = regions.compactMap { ($0["name"] ?? $0).string }
+        let meaning = RegionCatalogue.builtIn.meaning(of: entry.key)
+        let isDeclared = names.contains { name in
+          if case .region = meaning {
+            RegionCatalogue.builtIn.meaning(of: name) == meaning
+          } else {
+            name == entry.key
+          }
+        }
+        if isDeclared { continue }
+        regions.append(JSONNode(value: .string(entry.key), span: entry.keySpan))
+      }
+      guard let place = cluster["controlPlane"] else { continue }
+      var group = JSONNode(value: .object(cluster["etcd"]?.members ?? []), span: cluster.span)
+      let name = JSONNode(value: .string(defaultKubernetesName(index)), span: cluster.span.opening)
+      group.set("name", cluster["name"] ?? name)
+      group.set("members", JSONNode(value: .object(machines), span: place.span))
+      if group["leader"] == nil, let first = machines.first(where: { !$0.key.hasPrefix("x-") }) {
+        group.set("leader", JSONNode(value: .string(first.key), span: first.keySpan))
+      }
+      groups.append(group)
+    }
+    var scenario = self
+    scenario.set("regions", JSONNode(value: .array(regions), span: self["regions"]?.span ?? span))
+    scenario.set("groups", JSONNode(value: .array(groups), span: self["groups"]?.span ?? span))
+    if self["duration"] == nil {
+      scenario.set("duration", JSONNode(value: .string("\(impliedSeconds)s"), span: span.opening))
+    }
+    return scenario
+  }
+
+  /// Returns the name of this scenario's Kubernetes cluster at `index`, if it has none of its own.
+  func defaultKubernetesName(_ index: Int) -> String {
+    self["kubernetes"]?.elements == nil ? "cluster" : "cluster-\(index + 1)"
+  }
+
+  /// The prefix of a `controlPlane` that a provider runs.
+  static let managedPrefix: String = "managed:"
+
+  /// The number of control-plane machines of this cluster in each region. The order of keys must
+  /// not matter, so the regions are sorted by machines, then by nodes, and then by name.
+  private var controlPlaneMachines: [JSONMember] {
+    guard let place = self["controlPlane"], let text = place.string else {
+      func rank(_ entry: JSONMember) -> (Int64, Int64, String) {
+        let counts = [entry.value, self["nodes"]?[entry.key]].map { $0?.number?.integer ?? 0 }
+        return (~counts[0], ~counts[1], entry.key)
+      }
+      return (self["controlPlane"]?.members ?? []).sorted { rank($0) < rank($1) }
+    }
+    let three = JSONNode(value: .number("3"), span: place.span)
+    return [
+      JSONMember(
+        key: String(text.trimmingPrefix(Self.managedPrefix)), keySpan: place.span, value: three)
+    ]
+  }
+
+  /// The length of a run in which every fault and step ends, followed by two minutes of recovery. A
+  /// rollout gets six pod starts, a loss without an end ten minutes beyond the grace period and the
+  /// toleration, and a fault that repeats without a limit three rounds.
+  private var impliedSeconds: Int64 {
+    func seconds(_ node: JSONNode?) -> Int64? {
+      node.flatMap(SchemaType.duration(.instant).baseUnitsAssumingUnit).map { $0 / 1_000_000_000 }
+    }
+    func longest(_ key: String, _ fallback: Int64) -> Int64 {
+      kubernetesClusters.map { seconds($0[key]) ?? fallback }.max() ?? fallback
+    }
+    let rollout = 6 * max(0, longest("podStart", 0) - 10)
+    let loss = longest("nodeGrace", 0) + longest("toleration", 300) + 600
+    var (end, triggered): (Int64, Int64) = (rollout, 0)
+    for event in (self["faults"]?.elements ?? []) + (self["steps"]?.elements ?? []) {
+      let times = event["times"].flatMap(SchemaType.integer(2...10_000).baseUnitsAssumingUnit) ?? 3
+      let isLoss = event["kind"] != nil || ["destroy", "loseForever"].contains(event["do"]?.string)
+      let replicas =
+        event["replicas"].flatMap(SchemaType.integer(0...10_000).baseUnitsAssumingUnit) ?? 0
+      let length =
+        (seconds(event["for"] ?? event["restartAfter"])
+          ?? (isLoss ? loss : 60 + rollout + replicas / 10))
+        + (seconds(event["every"]) ?? 0) * (times - 1)
+      if let start = seconds(event["at"]) {
+        end = max(end, start + length)
+      } else {
+        triggered += (seconds(event["when"]?["delay"]) ?? 0) + length
+      }
+    }
+    return min(end + triggered + 120, DurationRange.run.upperBound / 1_000_000_000)
+  }
+
+  private mutating func set(_ key: String, _ node: JSONNode) {
+    let others = (members ?? []).filter { $0.key != key }
+    value = .object(others + [JSONMember(key: key, keySpan: node.span, value: node)])
+  }
+}

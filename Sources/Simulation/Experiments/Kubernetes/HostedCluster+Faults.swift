@@ -1,0 +1,54 @@
+import ControlPlane
+import Plans
+import SimEngine
+
+extension HostedCluster {
+  mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
+    switch change {
+    case .memberStepped(let member) where context.engine.cluster(of: member) == group:
+      handleAppliedEntries(at: member, &context)
+    case .regionChanged(let region, let isLost):
+      let locations = layout.locations
+      for process in model.processes(at: { locations[$0].region == region }) {
+        model.inject(.powerLoss, into: process, begins: isLost, at: context.now)
+      }
+    case .kubernetesFault(let index, let fault, let members, let begins):
+      if begins {
+        let machines = members.filter { context.engine.cluster(of: $0) == group }
+          .map(context.engine.position).filter { $0 < layout.machineCount }
+        victims[index] = processes(hitBy: fault.target, machines: machines)
+      }
+      for process in victims[index] ?? [] {
+        model.inject(fault.effect, into: process, begins: begins, at: context.now)
+      }
+      if !begins { victims[index] = nil }
+    case .rolloutDue(let step):
+      guard case .deployment(group.number, _, let change) = context.engine.plan.steps[step].kind
+      else { return }
+      model.begin(change, number: step, at: context.now)
+    default: break
+    }
+  }
+
+  /// Returns the processes that `target` refers to now. `machines` are those of the etcd members
+  /// that it names.
+  private func processes(hitBy target: KubernetesFault.Target, machines: [Int]) -> [ProcessID] {
+    switch target {
+    case .zone(let region, let zone):
+      return model.processes { layout.locations[$0].matches(region: region, zone: zone) }
+    case .nodes(let wanted, let region, let zone, let count):
+      guard wanted == nil || wanted == group.number else { return [] }
+      let kubelets = (count == nil ? layout.nodes.indices : layout.workers)
+        .filter { layout.location(ofNode: $0).matches(region: region, zone: zone) }.map(
+          model.kubelet)
+      return count.map { Array(kubelets.filter { !model.isFaulty($0) }.prefix($0)) } ?? kubelets
+    case .component(.machine, _): return model.processes(at: machines.contains)
+    case .component(let component, let target):
+      guard let kind = component.manager else { return machines.map(model.server) }
+      let active = model.leaderMachine(of: kind).map { [$0] } ?? []
+      return (target == .leader(group: group.number) ? active : machines).map {
+        model.manager(kind, on: $0)
+      }
+    }
+  }
+}

@@ -1,0 +1,265 @@
+import ControlPlane
+import KeyValue
+import Objects
+import Plans
+import RaftCore
+import RaftHost
+import SimEngine
+import SimKernel
+import SimNetwork
+import Workloads
+
+/// Connects one Kubernetes cluster to the engine's clock, network and etcd members.
+struct HostedCluster: Sendable {
+  /// The messages that wait on a path that drops packets. Later messages queue behind them.
+  private struct Backlog: Sendable {
+    var messages: [(message: APIMessage, sent: SimTime)] = []
+    var retryAfter: SimDuration = .milliseconds(200)
+  }
+
+  /// The watch with which an API server fills its cache.
+  struct EtcdWatch: Sendable {
+    var member: MemberIndex
+    /// The revision up to which events have been sent.
+    var sentRevision: Revision
+    /// The time since which the member has been of no use; nil while it serves.
+    var unusableSince: SimTime?
+  }
+
+  /// The longest pause between two retransmissions. A path stands for many connections, and new
+  /// ones would not inherit a longer pause.
+  private static let longestRetry: SimDuration = .seconds(2)
+  /// The size in bytes above which a response does not delay later messages.
+  private static let bulkSize: Int = 1 << 20
+
+  let index: Int
+  let group: ClusterID
+  let layout: KubernetesLayout
+  var model: KubernetesCluster
+  /// The etcd client of each API server.
+  let loads: [LoadIndex]
+  var watches: [EtcdWatch]
+  /// The processes that each fault in force has hit, by the fault's index. Never iterated.
+  var victims: [Int: [ProcessID]] = [:]
+  /// The key of the object with ID 0. Lower keys belong to loads.
+  private let firstKey: Int
+  /// For each location and server, the path to the server and the path back.
+  private var paths: [PathID] = []
+  /// The backlog of each entry of `paths` that has one. Never iterated.
+  private var backlogs: [Int: Backlog] = [:]
+  private let backlogLifetime: SimDuration
+  private var messages: Slab<APIMessage> = Slab()
+  private var effects: [ClusterEffect] = []
+  private var processingDraws: Draws
+
+  /// Creates the cluster `index` of the plan, opens its paths and stores its objects in etcd.
+  init(_ index: Int, _ context: inout ClientContext) {
+    let (whole, plan) = (context.engine.plan, context.engine.plan.kubernetes[index])
+    let etcd = context.engine.groups[ClusterID(plan.group)]
+    (self.index, group, layout) = (index, ClusterID(plan.group), plan.layout(of: etcd.plan))
+    loads = context.loads.indices.filter {
+      whole.loads[$0].apiServerZone != nil && whole.loads[$0].group == plan.group
+    }
+    firstKey = context.engine.keys.catalogue.keyCount
+    // A client has closed its connection by the time that a message is given up.
+    backlogLifetime = plan.settings.connectionTimeout + .seconds(5)
+    var store = context.engine.members[etcd.firstMember].store
+    let revision = store.revision.next
+    let seed = mixed(context.engine.seed ^ randomStreamKey(etcd.plan.name))
+    processingDraws = Draws(seed: seed, .kubernetes, randomStreamKey("processing"))
+    model = KubernetesCluster(
+      plan.settings, layout, scripts: plan.scripts, leaderMachine: plan.leaderMachine,
+      revision: revision, seed: seed,
+      roundTrip: whole.roundTrip)
+    watches = loads.indices.map { EtcdWatch(member: etcd.member(at: $0), sentRevision: revision) }
+    let objects = model.objects
+    _ = store.apply(
+      (0..<objects.idLimit).compactMap { id in
+        objects[id].map { UInt32($0.size(nodeSize: plan.settings.nodeSize)) }
+          .map { Mutation.put(KeyID(UInt32(firstKey + id)), Value(identity: 1, sizeInBytes: $0)) }
+      })
+    let settled = store.withoutHistory()
+    for member in etcd.members where !etcd.joinsLater(member) {
+      context.engine.withMember(member) { $0.begin(with: settled) }
+    }
+    let servers = loads.map { context.loads[$0].station }
+    for (number, place) in layout.locations.enumerated() {
+      let key = randomStreamKey("kubernetes", etcd.plan.name, "\(number)")
+      let station =
+        number < servers.count
+        ? servers[number] : Station(region: place.region, zone: place.zone, key: key)
+      if number >= layout.firstUserLocation { context.survivingStations.insert(key) }
+      for server in servers {
+        paths.append(context.engine.openPath(from: station, to: server, isAlwaysOpen: true))
+        paths.append(context.engine.openPath(from: server, to: station, isAlwaysOpen: true))
+      }
+    }
+    context.emit(.kubernetesBegan(cluster: index, objects))
+  }
+
+  /// Schedules an event of this cluster. It is mutating only to avoid a copy of `self`.
+  mutating func schedule(
+    _ kind: KubernetesClients.Event.Kind, at time: SimTime, _ context: inout ClientContext
+  ) {
+    context.schedule(
+      KubernetesClients.Event(kind: kind, cluster: Int16(index)), for: loads[0], at: time)
+  }
+
+  mutating func handle(_ event: KubernetesClients.Event.Kind, _ context: inout ClientContext) {
+    switch event {
+    case .wake(let process): model.wake(process, at: context.now)
+    case .deliver(let slot):
+      guard let message = messages.remove(slot) else {
+        preconditionFailure("a message arrived twice")
+      }
+      model.deliver(message, at: context.now)
+    case .retransmit(let path): retransmit(on: Int(path), &context)
+    case .cacheUpdate(let server, let revision):
+      model.advanceCache(of: Int(server), to: Revision(revision), at: context.now)
+    case .tick:
+      schedule(.tick, at: context.now + .seconds(1), &context)
+      tick(&context)
+    }
+  }
+
+  /// Carries out the model's effects, and passes each etcd operation that it begins to `register`.
+  mutating func carryOutEffects(
+    _ context: inout ClientContext, register: (OperationID, EtcdRequest) -> Void
+  ) {
+    model.takeEffects(into: &effects)
+    for position in effects.indices {
+      switch effects[position] {
+      case .wake(let process, let time): schedule(.wake(process), at: time, &context)
+      case .send(let message): send(message, &context)
+      case .etcd(let request): register(begin(request, &context), request)
+      case .report(let report):
+        if case .rolloutEnded(let step, let succeeded) = report {
+          context.rolloutResults[step] = succeeded
+        }
+        context.emit(.kubernetes(cluster: index, report))
+      }
+    }
+    effects.removeAll(keepingCapacity: true)
+  }
+
+  // MARK: The network
+
+  private func pathIndex(location: Int, server: Int) -> Int {
+    2 * (location * loads.count + server)
+  }
+
+  private mutating func send(_ message: APIMessage, _ context: inout ClientContext) {
+    let path =
+      pathIndex(location: message.location, server: message.server) + (message.isToServer ? 0 : 1)
+    if backlogs.isEmpty || backlogs[path] == nil {
+      if transmit(message, on: path, &context) { return }
+      schedule(.retransmit(Int32(path)), at: context.now + Backlog().retryAfter, &context)
+    }
+    backlogs[path, default: Backlog()].messages.append((message, context.now))
+  }
+
+  /// Sends `message` once, and returns whether it will arrive.
+  private mutating func transmit(
+    _ message: APIMessage, on path: Int, _ context: inout ClientContext
+  ) -> Bool {
+    guard
+      let arrival = context.engine.send(
+        bytes: Engine.requestBytes + message.size, on: paths[path], as: .client,
+        isBulk: message.isResponse && message.size > Self.bulkSize)
+    else { return false }
+    let slot = messages.insert(message)
+    schedule(.deliver(slot), at: arrival + message.processingTime(&processingDraws), &context)
+    return true
+  }
+
+  private mutating func retransmit(on path: Int, _ context: inout ClientContext) {
+    guard var backlog = backlogs.removeValue(forKey: path) else {
+      preconditionFailure("no backlog")
+    }
+    let done = backlog.messages.prefix {
+      context.now - $0.sent > backlogLifetime || transmit($0.message, on: path, &context)
+    }.count
+    backlog.messages.removeFirst(done)
+    guard !backlog.messages.isEmpty else { return }
+    backlog.retryAfter = min(backlog.retryAfter * 2, Self.longestRetry)
+    schedule(.retransmit(Int32(path)), at: context.now + backlog.retryAfter, &context)
+    backlogs[path] = backlog
+  }
+
+  // MARK: etcd
+
+  private mutating func begin(_ request: EtcdRequest, _ context: inout ClientContext) -> OperationID
+  {
+    var (kind, value) = (LoadPlan.Operation.linearizableGet, Value(identity: 0, sizeInBytes: 0))
+    if case .put(let written, _) = request.operation { (kind, value) = (.compareAndSwap, written) }
+    if case .delete = request.operation { kind = .delete }
+    let id = context.begin(
+      kind, of: loads[request.server], key: KeyID(UInt32(firstKey + request.id)), value: value,
+      owner: OwnerID(KubernetesClients.Event.self))
+    context.send(id)
+    return id
+  }
+
+  /// Tells the model what `member` is the first to apply, and feeds the caches that watch it.
+  mutating func handleAppliedEntries(at member: MemberIndex, _ context: inout ClientContext) {
+    var bytes = 0
+    for entry in context.engine.output.applied {
+      for mutation in AppliedMutations(entry) where Int(mutation.key.index) >= firstKey {
+        bytes += Int(mutation.valueSize)
+        guard context.engine.isFirstToApply(entry.index) else { continue }
+        model.commit(
+          Int(mutation.key.index) - firstKey, identity: mutation.identity, revision: entry.revision,
+          at: context.now)
+      }
+    }
+    for server in watches.indices where watches[server].member == member {
+      sendWatchEvents(to: server, bytes: bytes, &context)
+    }
+  }
+
+  private mutating func sendWatchEvents(to server: Int, bytes: Int, _ context: inout ClientContext)
+  {
+    let member = watches[server].member
+    let revision = context.engine.members[member].store.revision
+    guard revision > watches[server].sentRevision,
+      let arrival = context.engine.send(
+        bytes: Engine.frameBytes + bytes, on: context.loads[loads[server]].path(to: member).back,
+        as: .client)
+    else { return }
+    watches[server].sentRevision = revision
+    schedule(
+      .cacheUpdate(server: Int16(server), revision: revision.rawValue), at: arrival, &context)
+  }
+
+  /// Moves watches away from members that are of no use, and lets the model run its health checks.
+  private mutating func tick(_ context: inout ClientContext) {
+    let now = context.now
+    for (server, load) in loads.enumerated() {
+      let member = watches[server].member
+      let isUsable = !context.isUnusable(member, for: load)
+      watches[server].unusableSince = isUsable ? nil : watches[server].unusableSince ?? now
+      if isUsable { sendWatchEvents(to: server, bytes: 0, &context) }
+      // A refused connection is noticed at once, and silence after gRPC's timeout.
+      let isRefused =
+        !context.engine.isServing(member)
+        && !context.engine.isCut(context.loads[load].path(to: member))
+      guard let since = watches[server].unusableSince, isRefused || now - since >= .seconds(10),
+        let other = context.loads[load].endpoints.members.first(where: {
+          !context.isUnusable($0, for: load)
+        })
+      else { continue }
+      (watches[server].member, watches[server].unusableSince) = (other, nil)
+    }
+    let leaderless = watches.map {
+      context.engine.isRunning($0.member) && context.engine.members[$0.member].knownLeader == .none
+    }
+    let isCut = paths.map(context.engine.network.isCut)
+    let serverCount = loads.count
+    model.tick(
+      at: now, watchEndsAfter: context.engine.groups[group].plan.electionTimeout * 2,
+      isLeaderless: { leaderless[$0] },
+      isReachable: {
+        !isCut[2 * ($0 * serverCount + $1)] && !isCut[2 * ($0 * serverCount + $1) + 1]
+      })
+  }
+}

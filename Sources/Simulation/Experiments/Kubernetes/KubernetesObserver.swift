@@ -1,0 +1,178 @@
+import ControlPlane
+import Plans
+import Results
+import SimEngine
+import SimKernel
+
+/// Measures the API, the managers and the rollouts of one Kubernetes cluster.
+struct KubernetesObserver: Sendable {
+  /// The gap between two successful writes from which a user counts as unable to write.
+  private static let downtimeThreshold: SimDuration = .seconds(5)
+
+  private let plan: KubernetesPlan
+  private let layout: KubernetesLayout
+  private var recorder: KubernetesRecorder
+  private var pods: PodObserver
+  /// The time of each user's last successful write; nil before the measured period.
+  private var lastWrites: [SimTime?]
+  /// The user and the start of the latest create of each ConfigMap. Never iterated.
+  private var creates: [ObjectID: (user: Int, time: SimTime)] = [:]
+  /// The time at which each manager last renewed its Lease. Never iterated.
+  private var lastRenewals: [ManagerKind: SimTime] = [:]
+  private var rollouts: RolloutObserver
+  /// The measured writes and their bytes, by `APIObject.kindIndex`.
+  private var writes: [(count: Int64, bytes: Int64)] = APIObject.kindNames.map { _ in (0, 0) }
+
+  init(_ plan: KubernetesPlan, objects: ObjectCache, in whole: Plan) {
+    (self.plan, layout) = (plan, plan.layout(of: whole.groups[plan.group]))
+    recorder = KubernetesRecorder(whole, group: plan.group)
+    pods = PodObserver(objects, layout, plan.settings, &recorder)
+    rollouts = RolloutObserver(stepNames: whole.steps.map(\.text))
+    lastWrites = plan.userRegions.map { _ in nil }
+    for metric in [Metric.apiRestarts, .informerLists, .informerListBytes] {
+      recorder.count(metric, recorder.labels(), 0)
+    }
+    for kind in ["seats", "cache"] {
+      recorder.count(.apiRejected, recorder.labels([.kind: kind]), 0)
+    }
+    for labels in plan.userRegions.map({ recorder.labels(region: $0) }) {
+      recorder.count(.apiDowntime, labels, 0)
+      for kind in CommandFailureKind.allCases {
+        recorder.count(.apiFailed, labels.with(kind: kind.rawValue), 0)
+      }
+    }
+    for kind in ManagerKind.allCases {
+      for machine in layout.locations.prefix(layout.machineCount) {
+        recorder.count(
+          .managerTakeovers, recorder.labels(region: machine.region, [.kind: kind.rawValue]), 0)
+      }
+      for metric in [Metric.managerLeaderless, .managerExits] {
+        recorder.count(metric, recorder.labels([.kind: kind.rawValue]), 0)
+      }
+    }
+  }
+
+  mutating func recordDisruption(at now: SimTime) {
+    recorder.disruptions.append(now)
+    rollouts.recordDisruption()
+  }
+
+  mutating func consume(_ report: ClusterReport, _ engine: Engine) {
+    let now = engine.now
+    recorder.now = now
+    switch report {
+    case .committed(let change):
+      if engine.isMeasuring, let object = change.version.object ?? pods.objects[change.id] {
+        writes[object.kindIndex].count += 1
+        writes[object.kindIndex].bytes += Int64(
+          change.version.object?.size(nodeSize: plan.settings.nodeSize) ?? 0)
+      }
+      if let pod = change.version.object?.pod, pod.isDisrupted {
+        rollouts.recordEviction(in: pod.deployment)
+      }
+      pods.observe(change, &recorder)
+    case .nodePower(let node, let isOn): pods.setPower(of: node, isOn: isOn, &recorder)
+    case .taintsRestricted(let reasons): pods.setRestrictions(reasons, &recorder)
+    case .createSent(let user, let id): creates[id] = now < engine.measuredFrom ? nil : (user, now)
+    case .createObserved(let server, let id):
+      guard let (user, time) = creates[id] else { return }
+      let (from, to) = (plan.userRegions[user], layout.locations[server].region)
+      let labels = recorder.labels([
+        .from: recorder.name(ofRegion: from), .to: recorder.name(ofRegion: to),
+      ])
+      recorder.sample(.apiWatch, labels, since: time)
+    case .callEnded(let user, let action, let began, let response):
+      if response.status.isAnswer { recordCall(action, by: user, began: began, response, engine) }
+    case .commandEnded(let user, let isApply, let began, let failure):
+      let labels = recorder.labels(region: plan.userRegions[user])
+      guard began >= engine.measuredFrom else { return }
+      if let failure { recorder.count(.apiFailed, labels.with(kind: failure.rawValue)) }
+      if failure == nil, isApply { recordLatency(.kubectlApply, labels, began: began, engine) }
+    case .callRejected(let lacksSeats):
+      recorder.count(.apiRejected, recorder.labels([.kind: lacksSeats ? "seats" : "cache"]))
+    case .serverKilled: recorder.count(.apiRestarts, recorder.labels())
+    case .listWaited(let time): recorder.sample(.apiListWait, recorder.labels(), time.nanoseconds)
+    case .listServed(let bytes):
+      recorder.count(.informerLists, recorder.labels())
+      recorder.count(.informerListBytes, recorder.labels(), Int64(bytes))
+    case .watchRestored(let time):
+      recorder.sample(.informerCatchUp, recorder.labels(), time.nanoseconds)
+    case .leaseRenewed(let kind): lastRenewals[kind] = now
+    case .leaseLost(let kind):
+      recorder.count(.managerExits, recorder.labels([.kind: kind.rawValue]))
+    case .leaseAcquired(let kind): recordTimeWithoutManager(kind)
+    case .controllersStarted(let kind, let machine):
+      let region = layout.locations[machine].region
+      recorder.count(.managerTakeovers, recorder.labels(region: region, [.kind: kind.rawValue]))
+      if kind == .controllerManager { pods.lastTakeover = now }
+    case .throttled, .rolloutBegan, .rolloutReached, .rolloutEnded:
+      rollouts.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &recorder)
+    }
+  }
+
+  private mutating func recordCall(
+    _ action: UserAction, by user: Int, began: SimTime, _ response: APIResponse, _ engine: Engine
+  ) {
+    if action.isWrite { recordWrite(by: user, engine) }
+    guard began >= engine.measuredFrom else { return }
+    let labels = recorder.labels(region: plan.userRegions[user], [.operation: action.rawValue])
+    recordLatency(action.isWrite ? .apiWrite : .apiRead, labels, began: began, engine)
+    for (kind, count) in [("read", response.etcdReads), ("write", response.etcdWrites)] {
+      recorder.sample(
+        .apiEtcdRequests, recorder.labels([.operation: action.rawValue, .kind: kind]), Int64(count))
+    }
+  }
+
+  private mutating func recordLatency(
+    _ metric: Metric, _ labels: Labels, began: SimTime, _ engine: Engine
+  ) {
+    recorder.sample(metric, labels, since: began)
+    let disruptions = engine.disruptions
+    let phase: RunPhase =
+      !disruptions.hasOccurred
+      ? .normal : disruptions.activeCount > 0 || began < disruptions.lastEnded ? .fault : .after
+    recorder.records.sample(metric, labels, (recorder.now - began).nanoseconds, phase: phase)
+  }
+
+  private mutating func recordWrite(by user: Int, _ engine: Engine) {
+    guard engine.isMeasuring else { return }
+    // Slow writes still end at their usual intervals, except for the first.
+    if let last = lastWrites[user], recorder.now - last > Self.downtimeThreshold {
+      recorder.count(
+        .apiDowntime, recorder.labels(region: plan.userRegions[user]),
+        (recorder.now - last).nanoseconds)
+    }
+    lastWrites[user] = recorder.now
+  }
+
+  private mutating func recordTimeWithoutManager(_ kind: ManagerKind) {
+    let start = recorder.troubleStart(after: lastRenewals[kind] ?? .zero)
+    recorder.count(
+      .managerLeaderless, recorder.labels([.kind: kind.rawValue]),
+      (recorder.now - start).nanoseconds)
+    lastRenewals[kind] = recorder.now
+  }
+
+  /// Closes the measurements that are in progress at `end`, and returns all records.
+  mutating func finish(at end: SimTime, _ engine: Engine) -> RunRecords {
+    recorder.now = end
+    rollouts.finish(pods, &recorder)
+    pods.finish(&recorder)
+    for user in lastWrites.indices {
+      lastWrites[user] = lastWrites[user] ?? min(engine.measuredFrom, end)
+      recordWrite(by: user, engine)
+    }
+    for kind in ManagerKind.allCases
+    where end - (lastRenewals[kind] ?? .zero) > plan.settings.election.leaseDuration {
+      recordTimeWithoutManager(kind)
+    }
+    let milliseconds = max(1, (end - min(engine.measuredFrom, end)).nanoseconds / 1_000_000)
+    for (kind, (count, bytes)) in zip(APIObject.kindNames, writes) {
+      let labels = recorder.labels([.kind: kind])
+      recorder.count(.objectWriteRate, labels, count * 1_000_000 / milliseconds)
+      recorder.count(.objectWrites, labels, count)
+      recorder.count(.objectBytes, labels, bytes)
+    }
+    return recorder.records
+  }
+}

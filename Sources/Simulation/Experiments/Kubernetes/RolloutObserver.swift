@@ -1,0 +1,103 @@
+import ControlPlane
+import Results
+import SimKernel
+
+/// Measures the rollouts of one Kubernetes cluster, and finds out what held each of them up.
+struct RolloutObserver: Sendable {
+  private struct Timing: Sendable {
+    let step: Int
+    let deployment: ObjectID
+    let labels: Labels
+    let began: SimTime
+    var throttled: SimDuration = .zero
+    var isOpen: Bool = true
+    /// Why the rollout was given up; nil if it was not.
+    var failure: String?
+    /// Whether a fault was in force, or a pod of the Deployment was on a lost node.
+    var metFault: Bool
+    var metLostNode: Bool = false
+  }
+
+  /// The time after which Kubernetes counts a rollout as failed (progressDeadlineSeconds).
+  private static let progressDeadline: SimDuration = .seconds(600)
+
+  /// The name of each step of the plan.
+  private let names: [String]
+  private var rollouts: [Timing] = []
+  /// The end of the latest wait for a rate limit that concerns rollouts.
+  private var throttledUntil: SimTime = .zero
+
+  init(stepNames: [String]) { names = stepNames }
+
+  mutating func recordDisruption() {
+    for index in rollouts.indices where rollouts[index].isOpen { rollouts[index].metFault = true }
+  }
+
+  /// Records that a pod of `deployment` has been evicted.
+  mutating func recordEviction(in deployment: ObjectID) {
+    for index in rollouts.indices where rollouts[index].deployment == deployment {
+      if rollouts[index].isOpen { rollouts[index].metLostNode = true }
+    }
+  }
+
+  mutating func consume(
+    _ report: ClusterReport, isDisrupted: Bool, _ recorder: inout KubernetesRecorder
+  ) {
+    switch report {
+    case .throttled(let caller, let until):
+      guard [.deployment, .replicaSet, .scheduler, .garbageCollector].contains(caller),
+        until > throttledUntil
+      else { return }
+      for index in rollouts.indices where rollouts[index].isOpen {
+        rollouts[index].throttled += until - max(recorder.now, throttledUntil)
+      }
+      throttledUntil = until
+    case .rolloutBegan(let step, let action, let deployment, let pods):
+      let labels = recorder.labels([.operation: action.rawValue, .load: names[step]])
+      recorder.sample(.rolloutPods, labels, Int64(pods))
+      rollouts.append(
+        Timing(
+          step: step, deployment: deployment, labels: labels, began: recorder.now,
+          metFault: isDisrupted))
+    case .rolloutReached(let step, let stage):
+      guard let index = rollouts.firstIndex(where: { $0.step == step }) else { return }
+      let (rollout, elapsed) = (rollouts[index], recorder.now - rollouts[index].began)
+      guard stage == .complete else {
+        return recorder.sample(
+          .rolloutStage, rollout.labels.with(kind: stage.rawValue), elapsed.nanoseconds)
+      }
+      rollouts[index].isOpen = false
+      recorder.sample(.rolloutTime, rollout.labels, elapsed.nanoseconds)
+      recorder.sample(
+        .rolloutThrottled, rollout.labels, min(rollout.throttled, elapsed).nanoseconds)
+      if rollout.metFault {
+        recorder.count(
+          .rolloutsDisturbed, rollout.labels.with(kind: rollout.metLostNode ? "lostNodes" : "fault")
+        )
+      }
+    case .rolloutEnded(let step, succeeded: false):
+      guard let index = rollouts.firstIndex(where: { $0.step == step }) else { return }
+      rollouts[index].failure = rollouts[index].began == recorder.now ? "refused" : "superseded"
+    default: break
+    }
+  }
+
+  /// Records the rollouts that have not completed, and why.
+  func finish(_ pods: PodObserver, _ recorder: inout KubernetesRecorder) {
+    for rollout in rollouts {
+      for metric in [Metric.rolloutsUnfinished, .rolloutsDisturbed] {
+        recorder.count(metric, rollout.labels.with(kind: "fault"), 0)
+      }
+    }
+    for rollout in rollouts where rollout.isOpen {
+      let reason =
+        rollout.failure ?? pods.obstacle(to: rollout.deployment, at: recorder.now)
+        ?? (rollout.metFault ? "fault" : "runEnded")
+      recorder.count(.rolloutsUnfinished, rollout.labels.with(kind: reason))
+      guard rollout.failure == nil else { continue }
+      recorder.sample(
+        .rolloutTime, rollout.labels,
+        max(recorder.now - rollout.began, Self.progressDeadline).nanoseconds)
+    }
+  }
+}

@@ -1,0 +1,60 @@
+import Results
+import Runner
+import XCTest
+
+/// The report of a Kubernetes scenario names what happened, and a cause that is true of the run.
+final class KubernetesReportTests: XCTestCase {
+  /// Returns the report of three nodes with the given further `keys` and `events`, on one line.
+  private func report(_ events: String, keys: String = "", _ options: String...) throws -> String {
+    let text = """
+      { "duration": "50s", \(events), "kubernetes": { \(keys) "controlPlane": "aws:us-east-1",
+        "nodes": 3, "podsPerNode": 2, "etcd": { "heartbeat": "200ms" } } }
+      """
+    let stage = Stage(simulator: .experiments)
+    try withFolder { folder in
+      try text.write(toFile: "\(folder)/k.json", atomically: true, encoding: .utf8)
+      XCTAssertEqual(stage.run(["run", "\(folder)/k.json"] + options), .done, stage.complained)
+    }
+    return stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
+  }
+
+  private func fault(_ keys: String) -> String { #""faults": [{ "at": "20s", \#(keys) }]"# }
+
+  func testEachOutcomeHasItsOwnCause() throws {
+    let cases: [(events: String, phrases: [String])] = [
+      (
+        fault(#""kind": "nodeLoss", "count": 1, "for": "10s""#),
+        ["no node goes NotReady", "within the grace period"]
+      ),
+      (
+        fault(#""kind": "crash", "process": "apiServer", "target": "us-east-1""#),
+        ["nothing can be changed for 3", "no running API server"]
+      ),
+      (
+        fault(#""kind": "slowDisk", "target": "us-east-1", "extra": "100ms""#),
+        ["a write takes up to", "the slowed-down disk"]
+      ),
+      (
+        #""steps": [{ "at": "1s", "do": "createDeployment", "name": "a", "replicas": 400 }]"#,
+        ["creation of 400 pods does not finish", "no ready node has room"]
+      ),
+    ]
+    for (events, phrases) in cases {
+      let text = try report(events)
+      for phrase in phrases { XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)") }
+    }
+  }
+
+  func testEveryFormatFollowsALostNodeToItsReplacement() throws {
+    let keys = #""nodeGrace": "12s", "toleration": "2s", "rollout": false,"#
+    for format in ["text", "markdown"] {
+      let text = try report(
+        fault(#""kind": "nodeLoss", "count": 1"#), keys: keys, "--format", format)
+      for phrase in [
+        "one node goes NotReady", "2 pods are evicted", "2 s of toleration", "Median API latency",
+      ] {
+        XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)")
+      }
+    }
+  }
+}

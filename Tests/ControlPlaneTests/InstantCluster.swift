@@ -1,0 +1,108 @@
+import KeyValue
+import SimKernel
+
+@testable import ControlPlane
+
+/// Runs a cluster of one zone on a network and an etcd that take no time, and keeps a log.
+struct InstantCluster {
+  var model: KubernetesCluster
+  private(set) var now: SimTime = .zero
+  private(set) var reports: [(time: SimTime, report: ClusterReport)] = []
+  private(set) var requests: [(time: SimTime, client: ProcessID, request: APIRequest)] = []
+  private var pending: [(time: SimTime, effect: ClusterEffect)] = []
+  private var revision: Revision = Revision(2)
+  private let machineCount: Int
+  private var draws: Draws = Draws(seed: 1, .kubernetes, 0)
+
+  init(machines: Int = 1, workers: Int, configure: (inout KubernetesSettings) -> Void = { _ in }) {
+    var settings = KubernetesSettings()
+    (settings.hasProbes, settings.writesEvents, settings.podsPerNode) = (false, false, 0)
+    configure(&settings)
+    let layout = KubernetesLayout(
+      machines: Array(repeating: .init(region: 0, zone: 0), count: machines),
+      areNodes: !settings.isManaged, pools: [.init(region: 0, count: workers, zones: 1)],
+      userRegions: [0])
+    machineCount = machines
+    model = KubernetesCluster(
+      settings, layout, scripts: [UserScript([], pace: .every(.seconds(1)))], leaderMachine: 0,
+      revision: revision, seed: 1, roundTrip: { _, _ in .zero })
+  }
+
+  /// The pods that are not terminating.
+  var pods: [APIObject.Pod] {
+    (0..<model.objects.idLimit).compactMap { model.objects[$0]?.pod }.filter { !$0.isTerminating }
+  }
+
+  mutating func inject(_ fault: ProcessFault, into process: ProcessID, begins: Bool = true) {
+    model.inject(fault, into: process, begins: begins, at: now)
+  }
+
+  /// Runs for `length`, and calls `check` after each commit.
+  mutating func run(for length: SimDuration, check: (InstantCluster) -> Void = { _ in }) {
+    let end = now + length
+    while true {
+      var effects: [ClusterEffect] = []
+      model.takeEffects(into: &effects)
+      for effect in effects {
+        var time = now
+        if case .wake(_, let due) = effect { time = due }
+        if case .send(let message) = effect { time = now + message.processingTime(&draws) }
+        // The earliest effect is last, and simultaneous ones keep their order.
+        pending.insert((time, effect), at: pending.firstIndex { $0.time <= time } ?? pending.count)
+      }
+      guard let (time, effect) = pending.last, time <= end else {
+        now = end
+        return
+      }
+      pending.removeLast()
+      now = time
+      carryOut(effect)
+      if case .report(.committed) = effect { check(self) }
+    }
+  }
+
+  private mutating func carryOut(_ effect: ClusterEffect) {
+    switch effect {
+    case .wake(let process, _): model.wake(process, at: now)
+    case .report(let report): reports.append((now, report))
+    case .etcd(let request): model.complete(request, execute(request), at: now)
+    case .send(let message):
+      if case .request(_, let request) = message.body {
+        requests.append((now, message.connection.client, request))
+      }
+      model.deliver(message, at: now)
+    }
+  }
+
+  private mutating func execute(_ request: EtcdRequest) -> EtcdRequest.Outcome {
+    let current = model.objects.version(of: request.id)
+    var identity: UInt64?
+    switch request.operation {
+    case .read: return .done(revision)
+    case .delete: break
+    case .put(let value, let expected):
+      let actual = current.object == nil ? Revision(0) : current.revision
+      guard expected ?? actual == actual else { return .comparisonFailed }
+      identity = value.identity
+    }
+    revision = revision.next
+    model.commit(request.id, identity: identity, revision: revision, at: now)
+    for server in 0..<machineCount { model.advanceCache(of: server, to: revision, at: now) }
+    return .done(revision)
+  }
+
+  /// Returns the times of the reports that `matches` accepts, in seconds.
+  func times(_ matches: (ClusterReport) -> Bool) -> [Double] {
+    reports.filter { matches($0.report) }.map(\.time.inSeconds)
+  }
+
+  /// The times at which nodes were tainted, in seconds.
+  var taintTimes: [Double] {
+    requests.filter { if case .write(.taint(true), _) = $0.request.verb { true } else { false } }
+      .map(\.time.inSeconds)
+  }
+}
+
+extension SimTime {
+  var inSeconds: Double { Double(nanoseconds) / 1e9 }
+}
