@@ -74,6 +74,7 @@ let package = Package(
     // Scenarios and reports.
     library("Text", on: "Formats", isHot: false),
     library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
+    library("YAML", on: "Formats", needs: ["JSON"]),
     library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
     library("Regions", on: "Scenarios", needs: ["SimKernel"]),
     library(
@@ -83,7 +84,12 @@ let package = Package(
       "ScenarioFormat", on: "Scenarios", isHot: false, embeds: ["Gallery"],
       needs: [
         "Text", "JSON", "SimKernel", "InvariantCatalogue", "Federation", "Controllers", "Regions",
-        "Results", "Plans", "ControlPlane",
+        "Results", "Plans", "ControlPlane", "YAML",
+      ]),
+    library(
+      "ClusterImport", on: "Scenarios", isHot: false,
+      needs: [
+        "Text", "JSON", "YAML", "SimKernel", "Regions", "ControlPlane", "Plans", "ScenarioFormat",
       ]),
     library("LayoutSearch", on: "Scenarios", needs: ["SimKernel", "Regions", "Plans"]),
     library(
@@ -167,7 +173,7 @@ let package = Package(
       needs: [
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
-        "InvariantCatalogue", "Runner",
+        "InvariantCatalogue", "Runner", "ClusterImport",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(
@@ -225,6 +231,11 @@ let package = Package(
         "TestSupport",
       ],
       exclude: ["Fixtures"]),
+    tests(
+      "ImportTests",
+      needs: [
+        "ClusterImport", "YAML", "JSON", "Plans", "ScenarioFormat", "SimKernel", "TestSupport",
+      ]),
     tests(
       "TopologiesTests",
       needs: [

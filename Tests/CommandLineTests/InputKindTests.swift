@@ -89,21 +89,6 @@ final class InputKindTests: XCTestCase {
     }
   }
 
-  func testYAMLFilesInAFolderAreReportedAsSkipped() throws {
-    try withFolder { folder in
-      try write("duration: 9s\n", to: folder + "/a.yaml")
-      try write("duration: 9s\n", to: folder + "/b.yml")
-      for isAlone in [true, false] {
-        if !isAlone { Stage().run("new", "three-regions", "-o", folder + "/c.json") }
-        for command in ["validate", "run", "compare"] {
-          let stage = Stage()
-          XCTAssertEqual(stage.run(command, folder) == .noInput, isAlone && command != "compare")
-          XCTAssertTrue(stage.complained.contains("a.yaml' and 1 more in YAML"), stage.complained)
-        }
-      }
-    }
-  }
-
   func testOnlyTheBeginningOfAnOversizedInputIsRead() throws {
     try withFolder { folder in
       let path = folder + "/large.json"

@@ -23,7 +23,11 @@ final class MistakeTests: XCTestCase {
         "", #line
       ),
       ("run", "Missing expected argument '<scenario>'.", "run", #line),
-      ("compare a.json", "Missing expected argument '<other>'.", "compare", #line),
+      (
+        "compare a.json",
+        "Missing expected argument '<other>'. To compare settings of one scenario, use --vary.",
+        "compare", #line
+      ),
       ("compare a b c d e", "Unexpected argument 'e'.", "compare", #line),
       (
         "run --sedes 1..3 x.json", "Unknown option '--sedes'. Did you mean '--seeds'?", "run", #line
@@ -136,7 +140,7 @@ final class MistakeTests: XCTestCase {
       let table: [([String], part: String, line: Int)] = [
         (["run", folder + "/none.json"], "there is no such file", #line),
         (["run", folder + "/eurpoe.json"], "Did you mean '\(folder)/europe.json'?", #line),
-        (["run", folder + "/empty"], "contains no .json or .jsonc file", #line),
+        (["run", folder + "/empty"], "contains no .json, .jsonc, .yaml or .yml file", #line),
         (["run", "builtin:nosuch"], "There is no template named 'nosuch'", #line),
         (["conformance", folder], "contains no .txt file", #line),
         (["validate", folder + "/none.json"], "there is no such file", #line),

@@ -64,7 +64,7 @@ final class ReferenceTests: XCTestCase {
   // MARK: Pages
 
   private static let keysNote: String = """
-    A scenario is a JSON file that may contain comments. `fedsim explain <key>` prints any of these
+    A scenario is a YAML file, or JSON with comments. `fedsim explain <key>` prints any of these
     entries. The keys of faults and operator steps have [their own page](faults.md).
 
 
@@ -130,12 +130,13 @@ final class ReferenceTests: XCTestCase {
   private var limits: String {
     let rows: [(input: String, limit: String)] = [
       ("Size of a scenario or measurement file", "\(JSONParser.sizeLimit >> 20) MiB"),
-      ("Nesting of a JSON file", "\(JSONParser.depthLimit) levels"),
+      ("Nesting of a JSON or YAML file", "\(JSONParser.depthLimit) levels"),
       ("Values in a scenario file", JSONParser.valueLimit.grouped),
       (
         "Size of a saved result or other file that fedsim wrote",
         "\(InputLimit.savedBytes >> 30) GiB"
       ),
+      ("Size of a file to import", "\(InputLimit.clusterOutput.bytes >> 20) MiB"),
       ("Size of any other input file", "\(InputLimit.other.bytes >> 20) MiB"),
       ("Size of a matrix file", "\(CSVText.maximumSize >> 20) MiB"),
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),

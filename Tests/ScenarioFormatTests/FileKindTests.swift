@@ -112,8 +112,8 @@ final class FileKindTests: XCTestCase {
       XCTAssertEqual(found.first?.message, row.message, line: row.line)
       XCTAssertEqual(found.first?.help, row.help, line: row.line)
     }
-    let yaml = read("duration: 60s\nregions: [a, b]\n", name: "f.yaml").diagnostics
-    XCTAssertEqual(yaml.map(\.message), ["this looks like YAML, but scenarios must be JSON"])
+    let yaml = read("apiVersion: v1\nkind: Pod\n", name: "f.yaml").diagnostics
+    XCTAssertEqual(yaml.map(\.help), ["fedsim import f.yaml -o mine.json"])
     let other = MeasurementReader.read(bytes: Array(scenario().utf8), name: "s.json")
     XCTAssertEqual(
       other.diagnostics.map(\.message), ["this is a scenario, not a measurement of a cluster"])

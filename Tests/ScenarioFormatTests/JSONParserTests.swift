@@ -66,7 +66,7 @@ final class JSONParserTests: XCTestCase {
   }
 
   func testEveryStructuralMistakeHasItsCodeAndPlace() {
-    let yaml = "E101 1:1 this looks like YAML, but scenarios must be JSON"
+    let yaml = "E101 1:1 this looks like YAML, but this file must be JSON"
     let rows: [(text: String, expected: [String], line: UInt)] = [
       ("", ["E101 1:1 the file is empty"], #line),
       (" \n ", ["E101 2:1 the file contains no JSON value"], #line),
@@ -105,7 +105,10 @@ final class JSONParserTests: XCTestCase {
       ),
       ("duration: 90s\nregions:\n  - a\n", [yaml], #line), ("---\na: 1\n", [yaml], #line),
       ("# etcd\na: 1\n", [yaml], #line), ("- a\n- b\n", [yaml], #line),
-      ("duration = \"90s\"", ["E101 1:1 this looks like TOML, but scenarios must be JSON"], #line),
+      (
+        "duration = \"90s\"", ["E101 1:1 this looks like TOML, but scenarios must be JSON or YAML"],
+        #line
+      ),
       ("[\"漢字é\", tru]", ["E101 1:9 expected a value, found \"tru\" without quotes"], #line),
     ]
     for row in rows { XCTAssertEqual(findings(row.text), row.expected, line: row.line) }

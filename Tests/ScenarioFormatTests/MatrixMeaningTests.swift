@@ -62,9 +62,7 @@ final class MatrixMeaningTests: XCTestCase {
       ("s.YAML", "{duration: 9s, regions: [a, b]}"),
     ]
     for (name, text) in files {
-      XCTAssertEqual(
-        read(text, name: name).diagnostics.map(\.message),
-        ["this looks like YAML, but scenarios must be JSON"], text)
+      XCTAssertTrue(read(text, name: name).diagnostics.contains { $0.code == .missingKey }, text)
     }
     XCTAssertNotNil(read(scenario(), name: "s.yaml").plan, "JSON is read under any name")
   }

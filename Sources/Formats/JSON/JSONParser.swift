@@ -20,6 +20,10 @@ package struct JSONParser {
     /// from it is also absent from the text.
     package var isReliable: Bool
     package var mistakes: [JSONSyntaxError]
+
+    package init(root: JSONNode?, isReliable: Bool, mistakes: [JSONSyntaxError]) {
+      (self.root, self.isReliable, self.mistakes) = (root, isReliable, mistakes)
+    }
   }
 
   /// Thrown when parsing cannot continue; the cause is recorded in `mistakes`.
@@ -74,6 +78,12 @@ package struct JSONParser {
     return root ?? JSONNode(value: .invalid)
   }
 
+  /// Returns the error of a text that is too large or not UTF-8.
+  package static func sizeOrEncodingError(in bytes: [UInt8]) -> JSONSyntaxError? {
+    var parser = JSONParser(bytes, from: 0, origin: .file, isStrict: false, mistakeLimit: 1)
+    return parser.validateSizeAndEncoding() ? nil : parser.mistakes.first
+  }
+
   private mutating func validateSizeAndEncoding() -> Bool {
     if bytes.count > Self.sizeLimit {
       report(
@@ -112,7 +122,7 @@ package struct JSONParser {
       if language == "Markdown" {
         report(.noValue, "this looks like Markdown, not a scenario", at: byteRange)
       } else {
-        report(.otherLanguage, "this looks like \(language)", at: byteRange)
+        report(language == "YAML" ? .yaml : .toml, "this looks like \(language)", at: byteRange)
       }
       throw ParsingAborted()
     }
@@ -141,7 +151,8 @@ package struct JSONParser {
     switch next {
     case ":": return "YAML"
     case "=": return "TOML"
-    default: return lines[0].hasPrefix("#") ? "Markdown" : nil
+    case _ where !lines[0].hasPrefix("#"): return nil
+    default: return line.hasPrefix("\"") && line.contains("\":") ? "YAML" : "Markdown"
     }
   }
 

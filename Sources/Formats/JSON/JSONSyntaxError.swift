@@ -5,8 +5,8 @@ package struct JSONSyntaxError: Error, Sendable {
     case inputTooLarge
     /// The text is empty, only white space, or prose such as Markdown.
     case noValue
-    /// The text is in another format, such as YAML or TOML.
-    case otherLanguage
+    /// The text is in another format.
+    case yaml, toml
   }
   package var kind: Kind
   /// The message of a diagnostic that underlines `span`.
@@ -23,4 +23,16 @@ package struct JSONSyntaxError: Error, Sendable {
   package var brief: String
   /// The byte offset to which `brief` refers.
   package var offset: Int
+}
+
+extension JSONSyntaxError {
+  /// Creates an error of another notation, which has no strict mode.
+  package init(
+    _ kind: Kind, _ message: String, at span: SourceSpan,
+    related: [(span: SourceSpan, label: String)], help: String
+  ) {
+    self.init(
+      kind: kind, message: message, span: span, label: "", related: related, help: help,
+      brief: message, offset: span.start)
+  }
 }

@@ -19,6 +19,9 @@ package struct JSONLayout: Sendable {
   /// Everything on one line, without spaces.
   package static let compact = JSONLayout(spacing: .none)
 
+  /// Everything on one line, with spaces.
+  package static let line = JSONLayout()
+
   /// Sorted keys, and one line per value in the top two levels, so that files are easy to diff.
   package static let file = JSONLayout(spacing: .narrow, sortsKeys: true, breaks: { $1 < 2 })
 

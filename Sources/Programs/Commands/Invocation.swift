@@ -8,7 +8,8 @@ import Text
 package struct Invocation: Sendable {
   /// The commands that `fedsim` executes itself; `EvidenceProgram.commands` are the others.
   package static let commands: [any Subcommand.Type] = [
-    PlanCommand.self, NewCommand.self, RunCommand.self, CompareCommand.self, SweepCommand.self,
+    PlanCommand.self, NewCommand.self, ImportCommand.self, RunCommand.self, CompareCommand.self,
+    SweepCommand.self,
     ReportCommand.self, ExplainCommand.self, ValidateCommand.self, ListCommand.self,
     TraceCommand.self, SchemaCommand.self, HelpCommand.self, VersionCommand.self,
     CompletionsCommand.self,
@@ -126,7 +127,7 @@ package struct Invocation: Sendable {
     var hint = ""
     if let guess = nearestName(to: name, among: specs.map(\.name)) {
       hint = " Did you mean '\(guess)'?"
-    } else if name.hasSuffix(".json") || name.hasSuffix(".jsonc") {
+    } else if [".json", ".jsonc", ".yaml", ".yml"].contains(where: name.hasSuffix) {
       hint = " To simulate it, use: " + shellCommand("fedsim run", files: [name])
     }
     return UsageError(message: "Unknown subcommand '\(name)'.\(hint)", spec: root)

@@ -4,11 +4,11 @@ import Text
 
 /// A file of ours that was given in place of another kind.
 enum OtherFile: Equatable {
-  case scenario, measurement, matrix, yaml
+  case scenario, measurement, matrix, clusterOutput
   case saved(SavedFile)
 
-  /// Recognizes the file called `name` by what it contains; nil for what is none of these.
-  init?(_ bytes: [UInt8], _ document: JSONParser.Document, name: String) {
+  /// Recognizes a file by what it contains; nil for what is none of these.
+  init?(_ bytes: [UInt8], _ document: JSONParser.Document, syntax: ScenarioSyntax = .json) {
     let root = document.root
     let first = bytes.first { $0 > UInt8(ascii: " ") }
     let isScenario = ["regions", "groups", "kubernetes"].contains { root?[$0] != nil }
@@ -16,15 +16,13 @@ enum OtherFile: Equatable {
     let mistakes = document.mistakes.map(\.kind)
     if !isScenario || format != ScenarioSchema.format, let saved = SavedFile(bytes) {
       self = .saved(saved)
-    } else if mistakes.contains(.inputTooLarge) || mistakes.contains(.otherLanguage) {
-      // The parser has named the problem. Lines of YAML with commas can look like a matrix.
-      return nil
-    } else if mistakes.contains(.syntax),
-      [".yaml", ".yml"].contains(where: name.lowercased().hasSuffix)
-    {
-      self = .yaml
     } else if isScenario {
       self = .scenario
+    } else if Self.isClusterOutput(bytes) {
+      self = .clusterOutput
+    } else if syntax == .yaml || !Set(mistakes).isDisjoint(with: [.inputTooLarge, .toml]) {
+      // Lines of YAML with commas can look like a matrix.
+      return nil
     } else if root?["rtt_ms"] != nil {
       self = .measurement
     } else if first != UInt8(ascii: "{"), first != UInt8(ascii: "["),
@@ -34,6 +32,12 @@ enum OtherFile: Equatable {
     } else {
       return nil
     }
+  }
+
+  /// Returns whether the file starts like a Kubernetes object, etcdctl's JSON or a scrape.
+  private static func isClusterOutput(_ bytes: [UInt8]) -> Bool {
+    let start = String(decoding: bytes.prefix(200), as: UTF8.self)
+    return ["apiVersion", "\"cluster_id\"", "# HELP "].contains { start.contains($0) }
   }
 
   /// Returns a finding that says what the file is, and who reads it. `wanted` is the kind of file
@@ -53,8 +57,11 @@ enum OtherFile: Equatable {
           shellCommand("fedsim calibrate", files: [file])
         )
       case .saved(let kind): ("this is \(kind.phrase), not \(wanted)", kind.advice(for: file))
-      case .yaml:
-        ("this looks like YAML, but scenarios must be JSON", "convert it with: yq -o json FILE")
+      case .clusterOutput:
+        (
+          "this comes from Kubernetes or etcd, and is not \(wanted)",
+          shellCommand("fedsim import", files: [file]) + " -o mine.json"
+        )
       case .matrix:
         (
           "this is a matrix of round-trip times, not \(wanted)",
@@ -62,7 +69,7 @@ enum OtherFile: Equatable {
         )
       }
     return UnlocatedDiagnostic(
-      code: self == .yaml ? .syntax : .unknownFormat, message: message,
+      code: .unknownFormat, message: message,
       span: span ?? SourceSpan(0..<1, in: .file),
       help: help)
   }

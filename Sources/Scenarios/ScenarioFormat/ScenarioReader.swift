@@ -23,7 +23,7 @@ public enum ScenarioReader {
   /// Reads one scenario.
   ///
   /// - Parameters:
-  ///   - bytes: the file's bytes: JSON in UTF-8 or UTF-16, with comments if it likes.
+  ///   - bytes: the file's bytes: JSON with optional comments, or YAML, in UTF-8 or UTF-16.
   ///   - name: the file's name as the user gave it.
   ///   - overrides: `--set` arguments, `path=value`, applied in order before checking.
   ///   - loadFile: gives the bytes of a file that the scenario names, relative to the scenario's.
@@ -71,9 +71,11 @@ private struct Reading {
 
   /// The tree after overrides, when it can be trusted.
   mutating func document() -> JSONNode? {
-    let parsed = JSONParser.parse(bytes, findings: &findings)
+    let (parsed, syntax) = ScenarioSyntax.parse(
+      bytes, name: name, mistakeLimit: Findings.errorLimit)
+    for mistake in parsed.mistakes { findings.add(UnlocatedDiagnostic(mistake)) }
     isWellFormed = findings.errorCount == 0
-    if let other = OtherFile(bytes, parsed, name: name), other != .scenario {
+    if let other = OtherFile(bytes, parsed, syntax: syntax), other != .scenario {
       findings = Findings()
       findings.add(other.finding(of: name, at: parsed.root?.span.opening, wanted: "a scenario"))
       return nil

@@ -30,7 +30,7 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--vary", "--preset", "--trials", "--elections", "--custom",
         "--samples", "--federation", "--runs", "--campaign", "--budget", "--mutant", "--mutants",
         "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
-        "--in-flight",
+        "--in-flight", "--nodes", "--lose", "--for", "--interval",
       ]
     case .thresholds:
       [
@@ -43,7 +43,11 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--price-per-member", "--price-per-cluster", "--to", "--group",
         "--until", "--node", "--around", "--limit", "--object", "--diagnostics", "--print-resolved",
       ]
-    case .files: ["--save", "--html", "--export", "--keep", "--rewrite", "--force"]
+    case .files:
+      [
+        "--save", "--html", "--export", "--keep", "--rewrite", "--force", "--save-scenario",
+        "--yaml",
+      ]
     case .execution:
       ["--jobs", "--threads", "--fail-fast", "--shrink", "--evaluations", "--states"]
     case .other: []

@@ -8,17 +8,19 @@ struct CompareCommand: Subcommand {
   static let spec = CommandSpec(
     name: "compare",
     summary: "Compare scenarios or saved results.",
-    overview: "Compare two to four scenarios or saved results. The first one is the baseline.",
+    overview:
+      "Compare two to four scenarios or saved results, or one scenario with several values of a "
+      + "setting. The first one is the baseline.",
     usage: "[<options>] <baseline> <other> ...",
     arguments: [
       .init(
         "<baseline> <other>",
         "Two to four scenario files, 'builtin:<name>' templates or saved results, or one folder "
-          + "that contains the scenarios."
+          + "that contains the scenarios. With --vary, one scenario."
       )
     ],
-    count: 1...4,
-    options: [
+    count: 0...4,
+    options: [CompareOptions.vary.spec] + WhatIfOptions.specs + [
       CompareOptions.baseline.spec, CompareOptions.seeds.spec, SharedOptions.set.spec,
       CompareOptions.metric.spec, CompareOptions.chart.spec, SimulationOptions.by.spec,
       CompareOptions.noise.spec, CompareOptions.price.spec, CompareOptions.failOn.spec,
@@ -30,6 +32,7 @@ struct CompareCommand: Subcommand {
       "fedsim new region-outage-stretched -o stretched.json",
       "fedsim new region-outage-federated -o federated.json",
       "fedsim compare stretched.json federated.json --seeds 1..2",
+      "fedsim compare stretched.json --vary leader=us-east-1,eu-west-1 --seeds 1..2",
     ])
 
   static let toolFormats = ToolFormat.severalRuns
@@ -38,12 +41,23 @@ struct CompareCommand: Subcommand {
   /// Remarks about the files of a folder that were skipped.
   private var notes: [String] = []
   private let own: CompareOptions
+  private let whatIf: WhatIfOptions
   private let shared: SimulationOptions
   private let outputs: OutputPlan
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
-    sources = try Self.sources(parsed, notes: &notes)
     own = try CompareOptions(parsed)
+    whatIf = try WhatIfOptions(parsed)
+    let given = whatIf.source.map { [$0] } ?? parsed.positional.map { ScenarioSource($0) }
+    if own.variants.isEmpty {
+      if whatIf.source != nil {
+        throw parsed.error("With '--members', '--vary' must say what to compare.")
+      }
+      sources = try Self.sources(parsed, notes: &notes)
+    } else {
+      guard given.count == 1 else { throw parsed.error("'--vary' works with only one scenario.") }
+      sources = given
+    }
     shared = try SimulationOptions(parsed, chart: CompareOptions.chart)
     outputs = try OutputPlan(parsed, paths: shared.paths, inputs: sources.flatMap(\.files))
   }
@@ -52,11 +66,14 @@ struct CompareCommand: Subcommand {
     -> [ScenarioSource]
   {
     let given = parsed.positional
-    guard given.count == 1 else { return given.map(ScenarioSource.init) }
+    guard given.count == 1 else { return given.map { ScenarioSource($0) } }
     guard InputFile.isFolder(given[0]) else {
-      let isMistyped = !given[0].hasSuffix(".json") && given[0].contains("/")
+      let isMistyped =
+        ![".json", ".yaml", ".yml"].contains(where: given[0].hasSuffix) && given[0].contains("/")
       throw parsed.error(
-        isMistyped ? "There is no folder '\(given[0])'." : "Missing expected argument '<other>'.")
+        isMistyped
+          ? "There is no folder '\(given[0])'."
+          : "Missing expected argument '<other>'. To compare settings of one scenario, use --vary.")
     }
     let found = (try? ScenarioSource.all(given) { notes.append($0) }) ?? []
     guard (2...4).contains(found.count) else {
@@ -70,12 +87,16 @@ struct CompareCommand: Subcommand {
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
-    try context.checkFormats(shared.exports, scenarios: sources.count)
+    try context.checkFormats(shared.exports, scenarios: max(sources.count, own.variants.count))
     for note in notes { context.note(note) }
     if let folder = own.saveFolder { try OutputFolder(folder).prepare() }
-    let loader = ScenarioLoader(context: context, overrides: shared.overrides)
-    let contenders = try baselineFirst(Contender.load(sources, loader))
-    try checkLoads(contenders, in: context)
+    let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
+    let contenders = try baselineFirst(
+      own.variants.isEmpty
+        ? Contender.load(sources, loader)
+        : Contender.load(sources[0], variants: own.variants, loader))
+    // Loads that differ between variants are what the user asked for.
+    if own.variants.isEmpty { try checkLoads(contenders, in: context) }
     SeedRange.explainSingle(own.seeds, in: context)
     let (outcomes, isInterrupted) = try simulate(contenders, in: context)
     let comparison = ComparedRuns(

@@ -7,6 +7,11 @@ struct CompareOptions: Sendable {
   /// few enough to be waited for.
   static let defaultSeeds = SeedRange(1, 8)
 
+  static let vary = ValueOption<SweepDimension>(
+    "--vary <path=values>",
+    "Compare one scenario with each value of a setting, such as 'groups.0.leader=a,b'. Several of "
+      + "these give all combinations, of which there may be four. (repeatable)",
+    read: SweepDimension.read)
   static let baseline = ValueOption<String>(
     "--baseline <name>", "Name of the scenario to use as the baseline. (default: the first)")
   static let seeds = ValueOption<SeedRange>(
@@ -51,6 +56,8 @@ struct CompareOptions: Sendable {
   static let save = ValueOption<String>(
     "--save <folder>", "Save each simulated result as <folder>/<name>.result.json.")
 
+  /// The settings of each variant of `--vary`; empty without that option.
+  var variants: [[(path: String, value: String)]] = []
   var baseline: String?
   var seeds: SeedRange?
   var metrics: [Metric]?
@@ -61,6 +68,16 @@ struct CompareOptions: Sendable {
   var saveFolder: String?
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
+    for dimension in try parsed.all(Self.vary) {
+      var values = dimension.points
+      if case .range = dimension.values { values = [values[0], values[values.count - 1]] }
+      variants = (variants.isEmpty ? [[]] : variants).flatMap { settings in
+        values.map { settings + [(dimension.path, $0)] }
+      }
+      guard variants.count <= 4 else {
+        throw parsed.error("A comparison has at most four variants. For more, use 'fedsim sweep'.")
+      }
+    }
     baseline = try parsed.last(Self.baseline)
     seeds = try parsed.last(Self.seeds)
     metrics = try parsed.joined(Self.metric)

@@ -4,8 +4,6 @@ import Text
 
 /// `fedsim new`: a starter scenario, on standard output or in a new file.
 struct NewCommand: Subcommand {
-  static let force = Flag("--force", "Overwrite the --output file if it exists.")
-
   static let spec = CommandSpec(
     name: "new",
     summary: "Create a scenario from a template.",
@@ -19,15 +17,15 @@ struct NewCommand: Subcommand {
         words: Templates.all.map(\.name))
     ],
     count: 1...1,
-    options: [force.spec],
+    options: [ScenarioOutput.yaml.spec, ScenarioOutput.force.spec],
     examples: [
       "fedsim new three-regions > stretched.json",
-      "fedsim new federation -o federated.json",
+      "fedsim new karmada -o karmada.yaml",
     ])
   static let formats: [GlobalOptions.Format] = [.text, .json]
 
   private let template: Templates.Template
-  private let mayOverwrite: Bool
+  private let output: ScenarioOutput
 
   init(_ arguments: ParsedArguments) throws(UsageError) {
     let name = arguments.positional[0]
@@ -37,15 +35,13 @@ struct NewCommand: Subcommand {
       throw arguments.error("There is no template named '\(name)'. \(hint)")
     }
     self.template = template
-    mayOverwrite = arguments.isOn(Self.force)
+    output = ScenarioOutput(arguments)
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    if let path = context.options.output, path != "-", !mayOverwrite {
-      try OutputFile(path).checkAbsent()
-    }
-    try context.deliver(template.text)
-    if let path = context.options.output, path != "-" {
+    try output.check(in: context)
+    try output.deliver(template.text, in: context)
+    if let path = context.options.outputPath {
       context.note("wrote '\(path)'; try: " + shellCommand("fedsim run", files: [path]))
     }
     return .done

@@ -34,8 +34,9 @@ package struct RunCommand: Subcommand {
         "<scenario>",
         "A scenario file, a folder of scenario files, '-' for stdin, or 'builtin:<name>'.")
     ],
-    count: 1...1_000,
-    options: [
+    count: 0...1_000,
+    options: WhatIfOptions.specs + [
+      WhatIfOptions.save.spec,
       seed.spec, seeds.spec, SharedOptions.set.spec, expect.spec, chart.spec,
       SimulationOptions.by.spec, save.spec, SimulationOptions.html.spec,
       SimulationOptions.export.spec, SimulationOptions.jobs.spec, failFast.spec,
@@ -43,6 +44,7 @@ package struct RunCommand: Subcommand {
     examples: [
       "fedsim run builtin:three-regions",
       "fedsim run builtin:region-outage --seeds 1..2 --html report.html",
+      "fedsim run --members us-east-1,us-west-2,eu-west-1 --lose us-east-1 --for 1m",
     ])
 
   package static let toolFormats = ToolFormat.allCases
@@ -50,6 +52,8 @@ package struct RunCommand: Subcommand {
   static let mostRuns: Int = 1_000_000
 
   private let arguments: [String]
+  private let whatIf: WhatIfOptions
+  private let scenarioPath: String?
   private let seeds: SeedRange?
   /// As `--seeds` gave them.
   private let severalSeeds: SeedRange?
@@ -61,6 +65,8 @@ package struct RunCommand: Subcommand {
 
   package init(_ parsed: ParsedArguments) throws(UsageError) {
     arguments = parsed.positional
+    whatIf = try WhatIfOptions(parsed)
+    scenarioPath = try parsed.last(WhatIfOptions.save)
     let single = try parsed.last(Self.seed)
     let several = try parsed.last(Self.seeds)
     if single != nil, several != nil {
@@ -73,7 +79,7 @@ package struct RunCommand: Subcommand {
     savePath = try parsed.last(Self.save)
     isFailFast = parsed.isOn(Self.failFast)
     let files = arguments.flatMap { ScenarioSource($0).files }
-    outputs = try OutputPlan(parsed, paths: [savePath] + shared.paths, inputs: files)
+    outputs = try OutputPlan(parsed, paths: [savePath, scenarioPath] + shared.paths, inputs: files)
     if arguments.count > 1, savePath != nil { throw parsed.error(Self.savesOne) }
   }
 
@@ -83,8 +89,9 @@ package struct RunCommand: Subcommand {
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
     if let savePath { try SavedResult.checkReplaceable(savePath) }
-    let loader = ScenarioLoader(context: context, overrides: shared.overrides)
-    let sources = try ScenarioSource.all(arguments, note: context.note)
+    let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
+    let sources =
+      try ScenarioSource.all(arguments, note: context.note) + [whatIf.source].compactMap(\.self)
     let runs = sources.count * (seeds?.seeds.count ?? 1)
     guard runs <= Self.mostRuns else {
       throw CommandFailure(
@@ -94,6 +101,7 @@ package struct RunCommand: Subcommand {
     }
     let plans = try withExpectations(loader.load(sources), in: context)
     if plans.count > 1, savePath != nil { throw CommandFailure(.usage, Self.savesOne) }
+    if let scenarioPath { try Self.save(plans, to: scenarioPath) }
     try context.checkFormats(shared.exports, scenarios: plans.count)
     SeedRange.explainSingle(severalSeeds, in: context)
     let (outcomes, isInterrupted) = try simulate(plans, in: context)
@@ -106,6 +114,13 @@ package struct RunCommand: Subcommand {
     }
     try report.publish(in: context)
     return report.exitCode
+  }
+
+  private static func save(_ plans: [Plan], to path: String) throws(CommandFailure) {
+    guard plans.count == 1 else {
+      throw CommandFailure(.usage, "--save-scenario works with only one scenario.")
+    }
+    try OutputFile(path).write(ScenarioSyntax(fileName: path).text(ofJSON: plans[0].document))
   }
 
   /// The plans with the expectations of the command line.

@@ -38,7 +38,7 @@ struct ValueCompleter {
       }
     case "<path=value>", "<path=values>":
       let document = arguments.lazy.compactMap(read).compactMap {
-        JSONParser.parse($0, from: 0, origin: .file, mistakeLimit: 10).root
+        ScenarioSyntax.parse($0, name: "").document.root
       }.first
       return SettingCompleter(document: document).completions(of: typed)
     case "<name=time>":

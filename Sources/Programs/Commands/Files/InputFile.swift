@@ -1,5 +1,6 @@
 import Foundation
 import Results
+import Text
 
 /// Reading what the user named.
 package enum InputFile {
@@ -92,7 +93,7 @@ package enum InputFile {
     let found = all.filter { extensions.contains(($0 as NSString).pathExtension) }
       .map { root + $0 }.filter { !isFolder($0) }
     guard !found.isEmpty else {
-      let kinds = extensions.map { ".\($0)" }.joined(separator: " or ")
+      let kinds = extensions.map { ".\($0)" }.listed.replacing(" and ", with: " or ")
       throw CommandFailure(.noInput, "The folder '\(folder)' contains no \(kinds) file.")
     }
     return found.sorted()

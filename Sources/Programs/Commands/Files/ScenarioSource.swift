@@ -2,22 +2,30 @@ import Foundation
 import Results
 import ScenarioFormat
 
-/// The source of a scenario: a file, standard input ('-'), or a template ('builtin:<name>').
+/// The source of a scenario: a file, standard input ('-'), a template ('builtin:<name>'), or text
+/// that options have generated.
 package struct ScenarioSource: Sendable, Hashable {
   /// As the user gave it.
   package let argument: String
 
   package static let builtinPrefix = "builtin:"
 
+  private var text: String?
+
   package init(_ argument: String) { self.argument = argument }
 
-  package var isFile: Bool { argument != "-" && !argument.hasPrefix(Self.builtinPrefix) }
+  init(named name: String, text: String) { (argument, self.text) = (name, text) }
+
+  package var isFile: Bool {
+    text == nil && argument != "-" && !argument.hasPrefix(Self.builtinPrefix)
+  }
 
   /// The path of the scenario's file as a list, which is empty for a template or standard input.
   var files: [String] { isFile ? [argument] : [] }
 
   /// The scenarios that `arguments` name, with those in a folder in its place, by name. `note`
-  /// is told of the YAML files in a folder, which are skipped.
+  /// is told of the YAML files in a folder that are skipped, because they are meant for other tools
+  /// or have been converted to a JSON file of the same name.
   package static func all(_ arguments: [String], note: (String) -> Void = { _ in })
     throws(CommandFailure) -> [ScenarioSource]
   {
@@ -27,16 +35,26 @@ package struct ScenarioSource: Sendable, Hashable {
         sources.append(ScenarioSource(argument))
         continue
       }
-      if let yaml = try? InputFile.files(in: argument, extensions: ["yaml", "yml"]) {
-        let others = yaml.count > 1 ? " and \(yaml.count - 1) more in YAML" : ""
-        note(
-          "skipped '\(yaml[0])'\(others), because scenarios must be JSON; convert YAML with "
-            + "'yq -o json FILE'")
+      let files = try InputFile.files(in: argument, extensions: ["json", "jsonc", "yaml", "yml"])
+      let skipped = files.filter { file in
+        ScenarioSyntax(fileName: file) == .yaml
+          && (files.contains((file as NSString).deletingPathExtension + ".json")
+            || (try? InputFile.bytes(of: file, limit: .json).get())
+              .map { ScenarioSyntax.isScenario(yaml: $0) } == false)
       }
-      let files = try InputFile.files(in: argument, extensions: ["json", "jsonc"])
+      if let first = skipped.first {
+        let others = skipped.count > 1 ? " and \(skipped.count - 1) more" : ""
+        note(
+          "skipped '\(first)'\(others): YAML that is not a scenario, or has a JSON file of the "
+            + "same name"
+        )
+      }
+      guard skipped.count < files.count else {
+        throw CommandFailure(.noInput, "The folder '\(argument)' contains no scenario.")
+      }
       let others = [".schema.json", ".result.json"]
-      sources += files.filter { file in !others.contains(where: file.hasSuffix) }
-        .map(ScenarioSource.init)
+      sources += files.filter { !others.contains(where: $0.hasSuffix) && !skipped.contains($0) }
+        .map { ScenarioSource($0) }
     }
     return sources
   }
@@ -45,6 +63,7 @@ package struct ScenarioSource: Sendable, Hashable {
   package func bytes(in terminal: Terminal, limit: InputLimit = .json) throws(CommandFailure)
     -> [UInt8]
   {
+    if let text { return Array(text.utf8) }
     guard argument.hasPrefix(Self.builtinPrefix) else {
       do throws(CommandFailure) {
         return try InputFile.read(argument, limit: limit, in: terminal)

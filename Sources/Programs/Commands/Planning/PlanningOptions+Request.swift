@@ -101,7 +101,8 @@ extension PlanningOptions {
     var sites: [Site] = []
     for name in names {
       do throws(BadValue) {
-        let site = try Self.site(named: name, in: map)
+        let site = try Self.site(
+          named: name, in: map, ownSites: "give their round-trip times with --matrix <file>")
         if sites.contains(site) { throw BadValue("This region is listed twice.") }
         sites.append(site)
       } catch {
@@ -111,8 +112,9 @@ extension PlanningOptions {
     return sites
   }
 
-  /// Returns the user's own site called `name`, or else the cloud region of that name.
-  private static func site(named name: String, in map: SiteMap) throws(BadValue) -> Site {
+  /// Returns the user's own site called `name`, or else the cloud region of that name. `ownSites`
+  /// says how the command takes sites that are not cloud regions.
+  static func site(named name: String, in map: SiteMap, ownSites: String) throws(BadValue) -> Site {
     if let site = map.site(named: name) { return site }
     let own = map.sites
     let catalogue = RegionCatalogue.builtIn
@@ -130,11 +132,10 @@ extension PlanningOptions {
           + (prefixed.map { " Add the provider, as in '\($0)'." } ?? ""))
     case .unknown:
       let guess = nearestName(
-        to: name, among: own.map(\.name) + catalogue.regions.map(\.description))
+        to: name, among: own.map(\.name) + catalogue.regions.flatMap { [$0.description, $0.name] })
       throw BadValue(
         (guess.map { "Did you mean '\($0)'? " } ?? "")
-          + "See 'fedsim list regions' for the cloud regions. For your own sites, give their "
-          + "round-trip times with --matrix <file>."
+          + "See 'fedsim list regions' for the cloud regions. For your own sites, \(ownSites)."
       )
     }
   }

@@ -117,7 +117,7 @@ struct PlanningOptions: Sendable {
     requirements = request
   }
 
-  private static func durationOption(
+  static func durationOption(
     _ label: String, _ help: String, _ range: ClosedRange<SimDuration> = .zero...(.seconds(86_400))
   ) -> ValueOption<SimDuration> {
     ValueOption(label, help) { text throws(BadValue) in

@@ -1,6 +1,7 @@
 import Plans
 import Results
 import Runner
+import ScenarioFormat
 import Text
 
 /// One side of a comparison: a scenario still to be simulated, or a result that was saved.
@@ -69,6 +70,26 @@ struct Contender: Sendable {
       }
     }
     guard found.count == sources.count else { throw CommandFailure(.badInput) }
+    return found.withDistinctNames(\.name)
+  }
+
+  /// Reads `source` once for each of the `variants`, and names each after its settings.
+  static func load(
+    _ source: ScenarioSource, variants: [[(path: String, value: String)]], _ loader: ScenarioLoader
+  ) throws(CommandFailure) -> [Contender] {
+    let bytes = try source.bytes(in: loader.context.terminal)
+    var (found, shown): ([Contender], [Diagnostic]) = ([], [])
+    for settings in variants {
+      var result = source.read(
+        bytes, overrides: loader.overrides + settings.map { "\($0.path)=\($0.value)" })
+      if result.plan != nil { result.diagnostics.removeAll(where: shown.contains) }
+      shown += result.diagnostics
+      guard var plan = loader.show(result, of: source) else { throw CommandFailure(.badInput) }
+      // The name is also that of a file for --save.
+      plan.name = settings.map { "\($0.path.split(separator: ".").last ?? "")=\($0.value)" }
+        .joined(separator: ",").replacing("/", with: "-per-").filter { $0 != "\"" }
+      found.append(Contender(argument: plan.name, origin: .scenario(plan)))
+    }
     return found.withDistinctNames(\.name)
   }
 

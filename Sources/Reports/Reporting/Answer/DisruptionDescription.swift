@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// Describes the faults and operator steps of a scenario as parts of a sentence.
 struct DisruptionDescription {

@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// Describes which clients were down or slowed down, as parts of a sentence.
 struct DowntimeDescription {

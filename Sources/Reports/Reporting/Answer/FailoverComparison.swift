@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// A comparison of how federations handle a fault at a member cluster and a fault at the hub.
 struct FailoverComparison {

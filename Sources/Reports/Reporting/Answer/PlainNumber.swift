@@ -1,9 +1,9 @@
 import Text
 
 /// Numbers as people say them: two digits where they are small, whole ones where they are not.
-enum PlainNumber {
+package enum PlainNumber {
   /// "0.22 ms", "2.8 ms", "145 ms", "121 s", "2 min".
-  static func duration(_ nanoseconds: Int64) -> String {
+  package static func duration(_ nanoseconds: Int64) -> String {
     let minute: Int64 = 60_000_000_000
     if nanoseconds >= 10 * minute || nanoseconds >= minute && nanoseconds % minute == 0 {
       return "\(number(nanoseconds, per: minute)) min"
@@ -29,7 +29,7 @@ enum PlainNumber {
   }
 
   /// "74 to 231 ms".
-  static func range(_ low: Int64, _ high: Int64) -> String {
+  package static func range(_ low: Int64, _ high: Int64) -> String {
     if duration(low) == duration(high) { return duration(high) }
     let scale = scale(for: high)
     if low * 20 < scale.size { return "\(duration(low)) to \(duration(high))" }

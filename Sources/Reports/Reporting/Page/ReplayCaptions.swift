@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// The sentences that a replay shows about the events and the state of a run.
 struct ReplayCaptions {

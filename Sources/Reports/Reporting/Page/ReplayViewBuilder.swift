@@ -1,4 +1,5 @@
 import Results
+import Text
 
 /// Builds the `ReplayView` of one run from its timeline and its time series.
 struct ReplayViewBuilder {

@@ -1,5 +1,6 @@
 import Results
 import SimKernel
+import Text
 
 /// The parts of a scenario report that only its HTML page shows.
 struct ScenarioPage {

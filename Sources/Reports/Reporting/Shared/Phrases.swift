@@ -17,12 +17,6 @@ extension [String] {
   /// The width of the widest text, in terminal columns.
   var width: Int { map(\.columns).max() ?? 0 }
 
-  /// The texts as an English list: "a, b and c".
-  var listed: String {
-    guard let last, count > 1 else { return joined() }
-    return dropLast().joined(separator: ", ") + " and " + last
-  }
-
   /// These paragraphs with the first sentence as a paragraph of its own.
   var withLeadSentence: [String] {
     guard let first, let stop = first.firstRange(of: ". ") else { return self }

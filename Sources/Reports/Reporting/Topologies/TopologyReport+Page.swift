@@ -1,5 +1,6 @@
 import Plans
 import SimKernel
+import Text
 import Topologies
 
 extension TopologyReport {

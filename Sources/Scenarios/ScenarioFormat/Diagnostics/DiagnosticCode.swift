@@ -58,7 +58,8 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
   public var explanation: String {
     switch self {
     case .notUTF8: "The file is neither UTF-8 nor UTF-16 text."
-    case .syntax: "The file has a JSON syntax error."
+    case .syntax:
+      "The file has a JSON or YAML syntax error, or uses a part of YAML that is not supported."
     case .unknownKey:
       "The key is not valid in this object. Custom keys must start with x-."
     case .duplicateKey: "An object contains the same key twice."
@@ -76,7 +77,7 @@ public enum DiagnosticCode: String, CaseIterable, Hashable, Sendable {
     case .bareLatency: "A latency must say whether it is a round trip (rtt) or one way (oneWay)."
     case .badQuantity:
       "A duration, rate, size or other quantity is malformed or has an unknown unit."
-    case .wrongType: "The value has the wrong JSON type for its key."
+    case .wrongType: "The value has the wrong type for its key."
     case .outOfRange: "The value is outside the range that the key allows."
     case .missingKey: "A required key is missing."
     case .conflictingKeys: "Two keys or values cannot be used together."

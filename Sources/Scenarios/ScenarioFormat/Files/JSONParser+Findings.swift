@@ -20,15 +20,14 @@ extension JSONParser {
 }
 
 extension UnlocatedDiagnostic {
-  fileprivate init(_ mistake: JSONSyntaxError) {
+  init(_ mistake: JSONSyntaxError) {
     self.init(
       code: DiagnosticCode(mistake.kind), message: mistake.message, span: mistake.span,
       label: mistake.label, related: mistake.related, help: mistake.help)
     switch mistake.kind {
     case .noValue: help = "run \"fedsim new three-regions\" to get a starter scenario"
-    case .otherLanguage:
-      message += ", but scenarios must be JSON"
-      help = "convert it with: yq -o json FILE"
+    case .yaml: message += ", but this file must be JSON"
+    case .toml: message += ", but scenarios must be JSON or YAML"
     default: break
     }
   }
@@ -39,7 +38,7 @@ extension DiagnosticCode {
     self =
       switch kind {
       case .notUTF8: .notUTF8
-      case .syntax, .noValue, .otherLanguage: .syntax
+      case .syntax, .noValue, .yaml, .toml: .syntax
       case .duplicateKey: .duplicateKey
       case .unterminated: .unterminated
       case .badString: .badString

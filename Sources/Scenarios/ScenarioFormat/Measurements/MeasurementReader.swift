@@ -20,7 +20,7 @@ public enum MeasurementReader {
     var findings = Findings()
     let document = JSONParser.parse(bytes, findings: &findings)
     var measurement: ClusterMeasurement?
-    if let other = OtherFile(bytes, document, name: name), other != .measurement {
+    if let other = OtherFile(bytes, document), other != .measurement {
       findings = Findings()
       findings.add(
         other.finding(of: name, at: document.root?.span.opening, wanted: "a measurement"))

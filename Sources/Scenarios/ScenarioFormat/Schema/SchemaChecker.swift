@@ -160,7 +160,9 @@ struct SchemaChecker {
 
   private mutating func refuse(_ node: JSONNode, _ type: SchemaType, subject: String) {
     if node.isInvalid { return }
-    let form = (type.form(around: node) ?? type.number(in: node)).map { "write \($0)" } ?? ""
+    var form = (type.form(around: node) ?? type.number(in: node)).map { "write \($0)" } ?? ""
+    // YAML reads a version such as 1.30 as a number.
+    if case .text = type, case .number(let text) = node.value { form = "write \(quoted(text))" }
     findings.add(
       .wrongType, "\(subject) must be \(type.described), not \(node.kindName)", at: node.caret,
       help: node.value == .null ? "remove the key to use its default" : form)

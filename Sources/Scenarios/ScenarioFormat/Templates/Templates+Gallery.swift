@@ -30,9 +30,6 @@ extension Templates {
     galleryTemplate(
       "ocm", "Open Cluster Management during a member cluster outage, then a hub outage.",
       PackageResources.ocm_json),
-    galleryTemplate(
-      "kubernetes", "A Kubernetes cluster over three regions, of which one is lost.",
-      PackageResources.region_lost_json),
   ]
 
   private static func galleryTemplate(_ name: String, _ summary: String, _ bytes: [UInt8])

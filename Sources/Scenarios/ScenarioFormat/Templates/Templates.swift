@@ -33,6 +33,15 @@ public enum Templates {
       summary: "Custom regions and round-trip times, with a link that slows down.",
       fileExtension: "json", text: ownNetwork),
     Template(
+      name: "kubernetes", summary: "A Kubernetes cluster over three regions, of which one is lost.",
+      fileExtension: "jsonc", text: kubernetes),
+    Template(
+      name: "karmada", summary: "A Karmada hub with three member clusters, of which one is lost.",
+      fileExtension: "jsonc", text: karmada),
+    Template(
+      name: "open-cluster-management", summary: "The same with Open Cluster Management.",
+      fileExtension: "jsonc", text: openClusterManagement),
+    Template(
       name: "annotated", summary: "An example of every scenario key, with comments.",
       fileExtension: "jsonc", text: annotated),
   ]

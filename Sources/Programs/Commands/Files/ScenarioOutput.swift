@@ -1,0 +1,31 @@
+import ScenarioFormat
+
+/// Where `new` and `import` write their scenario, and in which notation.
+struct ScenarioOutput: Sendable {
+  static let force = Flag("--force", "Overwrite the --output file if it exists.")
+  static let yaml = Flag(
+    "--yaml", "Write YAML. (default: if the --output name ends in .yaml or .yml)")
+
+  private let mayOverwrite: Bool
+  private let isYAML: Bool
+
+  init(_ parsed: ParsedArguments) {
+    (mayOverwrite, isYAML) = (parsed.isOn(Self.force), parsed.isOn(Self.yaml))
+  }
+
+  /// Fails if the file exists and may not be replaced.
+  func check(in context: CommandContext) throws(CommandFailure) {
+    if let path = context.options.outputPath, !mayOverwrite { try OutputFile(path).checkAbsent() }
+  }
+
+  /// Writes the scenario `json` to the file of `--output`, or to standard output.
+  func deliver(_ json: String, in context: CommandContext) throws(CommandFailure) {
+    let syntax = isYAML ? .yaml : ScenarioSyntax(fileName: context.options.outputPath ?? "")
+    try context.deliver(syntax.text(ofJSON: json))
+  }
+}
+
+extension GlobalOptions {
+  /// The file of `--output`; nil for standard output.
+  var outputPath: String? { output == "-" ? nil : output }
+}

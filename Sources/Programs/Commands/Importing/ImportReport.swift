@@ -1,0 +1,115 @@
+import ClusterImport
+import Plans
+import Reporting
+import Results
+import Runner
+import ScenarioFormat
+import Statistics
+import Text
+
+/// What `fedsim import` says about its result: the simulated latency beside the observed one, and
+/// what to do next.
+struct ImportReport {
+  /// The model's own error in percent, and in nanoseconds the time that a busy machine may add.
+  /// Both widen the range that the uncertain round trips give.
+  private static let tolerance: (percent: Int64, time: Int64) = (15, 2_000_000)
+
+  private let cluster: ImportedCluster
+  /// The results of the estimated round trips and, if they are uncertain, of their two bounds.
+  private var outcomes: [Outcome] = []
+
+  init(_ cluster: ImportedCluster, in context: CommandContext) throws(CommandFailure) {
+    self.cluster = cluster
+    guard !cluster.isManaged else { return }
+    let bounds = cluster.hasUncertainRoundTrips ? ImportedCluster.Bound.allCases : [.estimate]
+    let plans = bounds.compactMap {
+      ScenarioReader.read(bytes: Array(cluster.probeScenario($0).utf8), name: "import.json").plan
+    }
+    guard plans.count == bounds.count else { return }
+    let (results, isInterrupted) = try SimulationRuns(plans, seeds: [1]).simulate(
+      label: "import", noun: "runs", threads: SimulationOptions.defaultJobs, in: context)
+    if isInterrupted { throw CommandFailure(.interrupted) }
+    outcomes = zip(plans, results).map(context.simulator.outcome)
+  }
+
+  func text(in context: CommandContext) -> String {
+    let width = context.width(isFile: false)
+    func paragraph(_ text: String) -> String {
+      text.wrapped(to: width).joined(separator: "\n") + "\n"
+    }
+    let kinds = cluster.origins.map(\.words.kind)
+    let counts = ["read", "estimated", "assumed"].map { kind in
+      "\(kinds.count { $0 == kind }) \(kind)"
+    }
+    var parts = [
+      paragraph("\(cluster.summary) The scenario's comments mark its values: \(counts.listed).")
+    ]
+    let rows = rows
+    if rows.count > 1 {
+      let note =
+        cluster.hasUncertainRoundTrips
+        ? "The round trips are uncertain, so expect the real median anywhere in the range. " : ""
+      let source =
+        rows[0].last == Self.observedMean
+        ? "The observed latency is measured inside etcd."
+        : "With --metrics=extensive, etcd's scrapes also hold its real latency to compare with."
+      parts.append(
+        "Simulated median latency of etcd for clients next to its members:\n"
+          + Listing(rows[0], Array(rows.dropFirst())).rendered(as: .text, width: width)
+          + paragraph(note + source))
+    }
+    if let (reason, command) = cluster.advice {
+      parts.append(paragraph("To improve it most, \(reason):") + "  \(command)\n")
+    }
+    if let path = context.options.outputPath {
+      parts.append("Next:\n" + nextCommands(path).map { "  \($0)\n" }.joined())
+    }
+    return parts.joined(separator: "\n")
+  }
+
+  private func nextCommands(_ path: String) -> [String] {
+    let (run, regions) = (shellCommand("fedsim run", files: [path]), cluster.memberRegions)
+    let lose = cluster.regionCount > 1 ? ["\(run) --lose \(regions[0])"] : []
+    let variation =
+      regions.count > 1
+      ? "\(cluster.leaderPath)=\(regions.prefix(4).joined(separator: ","))"
+      : cluster.isManaged ? "podsPerNode=30,60" : "disk=local-nvme,aws-gp3"
+    return [run] + lose + [shellCommand("fedsim compare", files: [path]) + " --vary \(variation)"]
+  }
+
+  private static let observedMean: String = "its mean"
+
+  /// The table with its heading, without the columns that have no values.
+  private var rows: [[String]] {
+    let regions: [String?] = cluster.memberRegions + (cluster.memberRegions.count > 1 ? [nil] : [])
+    let body = RequestType.allCases.flatMap { type in regions.compactMap { row(type, in: $0) } }
+    let head = ["request", "median", "range", "mean", "observed median", Self.observedMean]
+    var shown = head.indices.filter { column in body.contains { !$0[column].isEmpty } }
+    if !shown.contains(4) { shown.removeAll { $0 == 3 } }
+    return ([head] + body).map { row in shown.map { row[$0] } }
+  }
+
+  private func row(_ type: RequestType, in region: String?) -> [String]? {
+    let labels = region.map { Labels([.init(.region, $0)]) } ?? .none
+    let histograms = outcomes.map {
+      $0.histogram(type == .write ? .writeLatency : .readLatency, filter: labels)
+    }
+    guard let own = histograms.first, own.count > 0 else { return nil }
+    let medians = histograms.compactMap { $0.value(of: .p50) }
+    let (percent, time) = Self.tolerance
+    let range = PlainNumber.range(
+      (medians.min() ?? 0) * (100 - percent) / 100,
+      (medians.max() ?? 0) * (100 + percent) / 100 + time)
+    let observed = cluster.observation(of: type, in: region)
+    return [
+      "\(type.rawValue), \(region ?? "all")", PlainNumber.duration(medians[0]),
+      cluster.hasUncertainRoundTrips ? range : "", PlainNumber.duration(own.mean),
+      observed.map {
+        $0.median.lowerBound == 0
+          ? "under " + PlainNumber.duration($0.median.upperBound)
+          : PlainNumber.range($0.median.lowerBound, $0.median.upperBound)
+      } ?? "",
+      observed?.mean.map(PlainNumber.duration) ?? "",
+    ]
+  }
+}

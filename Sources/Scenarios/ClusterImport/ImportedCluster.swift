@@ -1,0 +1,165 @@
+import Plans
+import Text
+
+/// A cluster as the importer understands it, from which it writes a scenario.
+package struct ImportedCluster {
+  /// The latencies that the members of one region have observed, in nanoseconds.
+  package struct Observation: Sendable {
+    /// The bucket of the median, which starts at zero if it is the first.
+    package let median: ClosedRange<Int64>
+    package let mean: Int64?
+  }
+
+  let inventory: ClusterInventory
+  let members: MemberList
+  let layout: SiteLayout
+  let links: [LinkEstimate]
+  let load: LoadEstimate
+  let settings: EtcdSettings
+
+  /// - Parameters:
+  ///   - assignments: The regions that the user has named.
+  ///   - interval: The nanoseconds between two scrapes of a member, if the user has given them.
+  package init(_ inventory: ClusterInventory, assignments: [RegionAssignment], interval: Int64?)
+    throws(ImportError)
+  {
+    self.inventory = inventory
+    members = MemberList(inventory)
+    guard members.members.count <= 51 else {
+      throw ImportError(
+        message: "The files describe \(members.members.count) etcd members, but the limit is 51. "
+          + "Import one cluster at a time.")
+    }
+    layout = try SiteLayout(inventory, members, assignments: assignments)
+    guard layout.regions.count <= 40 else {
+      throw ImportError(
+        message: "The nodes are in \(layout.regions.count) regions, but an import is limited to 40."
+      )
+    }
+    links = LinkEstimate.all(in: layout, members)
+    load = LoadEstimate(members, interval: interval.map { Double($0) / 1e9 })
+    settings = EtcdSettings(inventory, members, layout)
+  }
+
+  /// Whether a provider runs the control plane: there are nodes, and no sign of it or of etcd.
+  package var isManaged: Bool {
+    !inventory.nodes.isEmpty && members.origin.isAssumed && inventory.scrapes.isEmpty
+      && !inventory.flags.isPresent && !inventory.membership.hasStatus
+  }
+
+  /// The names of the regions that have members, the leader's first.
+  package var memberRegions: [String] {
+    let leader = members.leader.map { [layout.memberRegions[$0]] } ?? []
+    let others = Set(layout.memberRegions).subtracting(leader).sorted()
+    return (leader + others).map { layout.regions[$0].name }
+  }
+
+  package var regionCount: Int { layout.regions.count }
+
+  /// The scenario path of the etcd leader's region.
+  package var leaderPath: String {
+    inventory.nodes.isEmpty ? "groups.0.leader" : "kubernetes.etcd.leader"
+  }
+
+  /// Whether a round trip between members is known only within a range.
+  package var hasUncertainRoundTrips: Bool {
+    links.contains { !$0.isDefault && joinsMembers($0) }
+  }
+
+  private func joinsMembers(_ link: LinkEstimate) -> Bool {
+    [link.regions.0, link.regions.1].allSatisfy(layout.memberRegions.contains)
+  }
+
+  /// A sentence about what was found.
+  package var summary: String {
+    func counted(_ count: Int, _ noun: String) -> String {
+      "\(count.grouped) \(noun)\(count == 1 ? "" : "s")"
+    }
+    let nodes = inventory.nodes.isEmpty ? "" : counted(inventory.nodes.count, "node") + " and "
+    let etcd =
+      isManaged ? "a managed control plane" : counted(members.members.count, "etcd member")
+    return "Imported \(nodes)\(etcd) in \(layout.regions.map(\.name).listed)."
+  }
+
+  /// Everything that the user should check.
+  package var warnings: [String] {
+    let contradictions = links.compactMap { link in
+      link.contradicted.map { published in
+        let (a, b) = (layout.regions[link.regions.0].name, layout.regions[link.regions.1].name)
+        return "the scrapes put the round trip \(a == b ? "within \(a)" : "between \(a) and \(b)") "
+          + "at \(link.roundTrip.range.secondsText), but the catalog has \(published.secondsText); "
+          + "the scenario follows the scrapes, so check the region of each member"
+      }
+    }
+    let isForeign = members.anonymousScrapes.contains { $0.id != nil }
+    return inventory.warnings + settings.warnings + contradictions
+      + (isForeign ? ["a scrape is from a member that is not in the member list"] : [])
+  }
+
+  /// Returns what the members in `region` have observed, or all members if it is nil.
+  package func observation(of type: RequestType, in region: String?) -> Observation? {
+    let histograms = zip(load.windows, layout.memberRegions)
+      .filter { region == nil || layout.regions[$1].name == region }
+      .compactMap { window, _ in window?.counters.latency(type) }
+    guard let histogram = BucketHistogram(merging: histograms),
+      region != nil || histograms.count == members.members.count
+    else { return nil }
+    let bucket = histogram.quantile(0.5).range
+    return Observation(
+      median: Int64(bucket.lowerBound * 1e9)...Int64(bucket.upperBound * 1e9),
+      mean: histogram.mean?.roundedNanoseconds)
+  }
+
+  /// The further input that would improve the scenario most, and the command that produces it.
+  package var advice: (reason: String, command: String)? {
+    let scraped = members.scrapes.count { !$0.isEmpty }
+    let scrape = "curl -s http://127.0.0.1:2381/metrics > metrics-1.txt"
+    let named =
+      "fedsim import FILES --regions "
+      + members.members.map { _ in "REGION" }.joined(separator: ",")
+    let foreign = layout.regions.first { $0.cloud == nil && $0.workers > 0 }?.name ?? "LABEL"
+    let options: [(Bool, String, String)] = [
+      (
+        links.contains { $0.origin.isAssumed && !joinsMembers($0) },
+        "name a cloud region near each region that fedsim does not know, or edit \"links\"",
+        "fedsim import FILES --regions \(foreign)=REGION"
+      ),
+      (isManaged, "", ""),
+      (
+        scraped == 0 && members.anonymousScrapes.isEmpty,
+        "scrape each etcd member for its round trips, disk and load (kubeadm serves port 2381)",
+        scrape
+      ),
+      (
+        layout.hasUnplacedMembers && Set(layout.memberRegions).count > 1,
+        "name the cloud region of each member, in the order of their names, or add a node list",
+        named
+      ),
+      (
+        !inventory.membership.isComplete && !inventory.membership.hasStatus,
+        "add the members, their version and the leader",
+        "etcdctl endpoint status --cluster -w json > status.json"
+      ),
+      (
+        !inventory.membership.isComplete && inventory.membership.members.count < 3,
+        "add the member list, because a status lacks the members that were not asked or are down",
+        "etcdctl member list -w json > members.json"
+      ),
+      (scraped < members.members.count, "scrape the other etcd members too", scrape),
+      (
+        !inventory.flags.isPresent, "add etcd's manifest for its heartbeat and election timeout",
+        "cp /etc/kubernetes/manifests/etcd.yaml ."
+      ),
+      (
+        !load.isRecent,
+        "scrape each member again after a minute, for today's load instead of the average",
+        "fedsim import FILES --interval 60s"
+      ),
+      (
+        inventory.nodes.isEmpty, "add the nodes, if this etcd serves Kubernetes",
+        "kubectl get nodes -o json > nodes.json"
+      ),
+    ]
+    return options.first(where: \.0).flatMap { $0.1.isEmpty ? nil : ($0.1, $0.2) }
+  }
+}

@@ -1,0 +1,117 @@
+import Foundation
+import Results
+import Runner
+import TestSupport
+import XCTest
+
+/// The ways to start without writing JSON: `import`, YAML, and the options of a what-if.
+final class StartingPointTests: XCTestCase {
+  private struct Measured: Decodable {
+    var regions: [String]?
+    /// The median write latency in milliseconds of the clients at each member, and of all.
+    var writeMedians: [Double]
+  }
+
+  /// The files are the output of real clusters, whose clients measured the medians.
+  func testImportedClustersHaveTheLatencyThatWasMeasured() throws {
+    let measured = try JSONDecoder().decode(
+      [String: Measured].self,
+      from: Data(Repository.text(of: "Benchmarks/import/measured.json").utf8))
+    for (name, truth) in measured {
+      func rows(_ options: String) throws -> [(name: Substring, numbers: [Double])] {
+        let result = try Programs.fastest().run(
+          "fedsim import Benchmarks/import/\(name)/* \(options) 2>&1 >/dev/null")
+        return result.output.matches(of: /(?m)^write, (\S+)(.*)$/).map { match in
+          (match.1, match.2.split(separator: " ").compactMap { Double($0) })
+        }
+      }
+      let all = try XCTUnwrap(rows("").last).numbers
+      XCTAssertTrue(all[1]...all[2] ~= truth.writeMedians[3], "\(name): \(all)")
+      guard let regions = truth.regions else { continue }
+      let named = try rows("--regions " + regions.joined(separator: ","))
+      for (region, median) in zip(regions + ["all"], truth.writeMedians) {
+        let row = try XCTUnwrap(named.first { $0.name == region })
+        XCTAssertEqual(row.numbers[0], median, accuracy: median * 0.1, "\(name), \(region)")
+      }
+    }
+  }
+
+  func testTheCommandsThatAnImportSuggestsWork() throws {
+    try withFolder { folder in
+      let (programs, files) = (
+        try Programs.fastest(), Repository.root.path + "/Benchmarks/import/own"
+      )
+      let result = try programs.run("cat \(files)/* | fedsim import - -o mine.yaml", in: folder)
+      XCTAssertTrue(result.output.contains("observed median"), result.output)
+      XCTAssertTrue(try read(folder + "/mine.yaml").hasPrefix("# Written by"))
+      let commands = result.output.components(separatedBy: "Next:\n").dropFirst().joined()
+        .split(separator: "\n")
+      XCTAssertEqual(commands.count, 3)
+      for command in commands {
+        let words = command.split(separator: " ").dropFirst()
+          .map { $0.replacing("mine", with: folder + "/mine") }.map(String.init)
+        XCTAssertEqual(Stage().run(words), .done, String(command))
+      }
+      XCTAssertEqual(
+        Stage().run("import", files + "/m0.txt", "-o", folder + "/mine.yaml"), .cannotCreateOutput)
+    }
+  }
+
+  func testASavedWhatIfIsTheSameScenario() throws {
+    let members = ["run", "--members", "us-east-1=2,eu-west-1", "--set", "heartbeat=50ms"]
+    let options: [[String]] = [
+      [], ["--users", "us-west-2=3", "--lose", "us-east-1", "--for", "20s"],
+      ["--nodes", "5", "--users", "eu-central-1", "--lose", "eu-west-1"],
+      ["--nodes", "us-west-2=4"],
+    ]
+    for (extra, suffix) in zip(options, ["json", "yaml", "yaml", "json"]) {
+      try withFolder { folder in
+        let (first, second, path) = (Stage(), Stage(), "\(folder)/what-if.\(suffix)")
+        XCTAssertEqual(
+          first.run(members + extra + ["--format", "json", "--save-scenario", path]), .done,
+          first.complained)
+        second.run("run", path, "--format", "json")
+        XCTAssertEqual(first.printed, second.printed)
+      }
+    }
+  }
+
+  func testCompareVariesOneScenario() {
+    let stage = Stage()
+    let vary = ["--vary", "groups.0.leader=us-east-1,eu-west-1", "--vary", "rate=10/s,20/s"]
+    XCTAssertEqual(
+      stage.run(["compare", "--members", "us-east-1=2,eu-west-1", "--format", "csv"] + vary), .done)
+    XCTAssertEqual(
+      Set(stage.printed.matches(of: /leader=[a-z0-9-]+,rate=\d+/).map(\.output)).count, 4)
+  }
+
+  func testOptionsThatDoNotFitTogetherAreExplained() {
+    let rows: KeyValuePairs<String, String> = [
+      "run --users us-east-1": "needs '--members'",
+      "run --members us-east-1 --for 1m": "needs '--lose'",
+      "run x.json --members us-east-1": "not both", "run --members us-eest-1": "mean 'us-east-1'",
+      "run --members us-east-1 --lose eu-west-1": "Valid values: aws:us-east-1",
+      "compare --members us-east-1": "'--vary' must say", "compare a b --vary seed=1,2": "only one",
+      "compare a --vary seed=1,2,3 --vary rtt=1ms,2ms": "fedsim sweep",
+    ]
+    for (command, phrase) in rows {
+      let stage = Stage()
+      XCTAssertEqual(stage.run(command.split(separator: " ").map(String.init)), .usage, command)
+      XCTAssertTrue(stage.complained.replacing("\n", with: " ").contains(phrase), stage.complained)
+    }
+  }
+
+  func testAFolderContributesItsYAMLScenariosAndSkipsOtherYAML() throws {
+    try withFolder { folder in
+      try write("groups:\n- name: alerts\n", to: folder + "/a.yaml")
+      XCTAssertEqual(Stage().run("run", folder), .noInput)
+      for name in ["b.yml", "c.yaml", "c.json"] {
+        Stage().run("new", "three-zones", "-o", "\(folder)/\(name)")
+      }
+      let stage = Stage()
+      XCTAssertEqual(stage.run("validate", folder), .done)
+      XCTAssertTrue(stage.complained.contains("a.yaml' and 1 more"), stage.complained)
+      XCTAssertTrue((stage.printed + stage.complained).contains("b.yml"), stage.printed)
+    }
+  }
+}
