@@ -44,10 +44,10 @@ final class StartingPointTests: XCTestCase {
       let result = try programs.run("cat \(files)/* | fedsim import - -o mine.yaml", in: folder)
       XCTAssertTrue(result.output.contains("observed median"), result.output)
       XCTAssertTrue(try read(folder + "/mine.yaml").hasPrefix("# Written by"))
-      let commands = result.output.components(separatedBy: "Next:\n").dropFirst().joined()
+      let commands = result.output.components(separatedBy: "other layouts:\n").dropFirst().joined()
         .split(separator: "\n")
-      XCTAssertEqual(commands.count, 3)
-      for command in commands {
+      XCTAssertEqual(commands.count, 4)
+      for command in commands.dropLast() {
         let words = command.split(separator: " ").dropFirst()
           .map { $0.replacing("mine", with: folder + "/mine") }.map(String.init)
         XCTAssertEqual(Stage().run(words), .done, String(command))
@@ -70,10 +70,18 @@ final class StartingPointTests: XCTestCase {
         XCTAssertEqual(
           first.run(members + extra + ["--format", "json", "--save-scenario", path]), .done,
           first.complained)
+        XCTAssertEqual(Stage().run(members + ["--save-scenario", path]), .cannotCreateOutput)
         second.run("run", path, "--format", "json")
         XCTAssertEqual(first.printed, second.printed)
       }
     }
+  }
+
+  func testPlanTakesAKubernetesClusterAsTheCurrentLayout() {
+    let stage = Stage()
+    stage.run(
+      "plan", "--current", "builtin:kubernetes", "--regions", "us-east-1,us-west-2,eu-west-1")
+    XCTAssertTrue(stage.printed.contains("today's layout"), stage.complained + stage.printed)
   }
 
   func testCompareVariesOneScenario() {

@@ -91,6 +91,32 @@ final class ClusterImportTests: XCTestCase {
     XCTAssertEqual(cluster.warnings.count, 1)
   }
 
+  func testAPartialStatusDoesNotShrinkTheControlPlane() throws {
+    let status = String(Files.status.prefix { $0 != "}" }) + #"},"version":"3.5.12"}}]"#
+    for partial in [status, String(Files.members.dropLast(30))] {
+      let cluster = try imported(Files.nodes, partial)
+      XCTAssertEqual(try tree(cluster.scenario)["kubernetes"]?["controlPlane"]?.members?.count, 3)
+      XCTAssertEqual(cluster.advice?.command.contains("member list"), true)
+    }
+  }
+
+  func testAGuessedRegionIsMarkedAsAssumed() throws {
+    let elsewhere = Files.status.replacing("10.9.0.", with: "10.9.1.")
+    let cluster = try imported(Files.nodes, elsewhere)
+    XCTAssertTrue(cluster.warnings.joined().contains("3 of 3 members is a guess"))
+    XCTAssertTrue(cluster.scenario.contains("assumed: the leader matches no node"))
+  }
+
+  func testScrapesOfOneFileAreToldApartByTheirOrder() throws {
+    let scrapes = (0..<3).map { member in
+      Files.scrape(of: member).split(separator: "\n").filter { $0.contains(/To=|_id/) }
+        .map { $0 + "\n" }.joined()
+    }
+    XCTAssertEqual(
+      try imported(scrapes.joined()).scenario,
+      try imported(scrapes[0], scrapes[1], scrapes[2]).scenario)
+  }
+
   func testRatesComeFromTheAgeOrFromTwoScrapes() throws {
     func rates(_ cluster: ImportedCluster) throws -> [String?] {
       (try tree(cluster.scenario)["load"]?.elements ?? []).filter {
@@ -150,6 +176,7 @@ final class ClusterImportTests: XCTestCase {
       "apiVersion: v1\nkind: Service\n": "a Kubernetes Service", #"{"groups": []}"#: "a scenario",
       "{\"items\": [\n{\"kind\": ": "file:2:10: the file ends",
       Files.status + Files.members.replacing(":17,", with: ":18,"): "different etcd clusters",
+      Files.members + #"etcd_server_id{server_id="abc"} 1"#: "another etcd cluster",
     ]
     for (text, cause) in rows {
       XCTAssertThrowsError(try imported(text), text) { error in

@@ -164,6 +164,11 @@ extension YAMLParser {
         at: key.span.start)
       return
     }
+    if name.utf8.starts(with: [0xC2, 0xA0]), bytes[key.span.start] == 0xC2 {
+      fail(
+        .syntax, "this line is indented with non-breaking spaces", at: key.span.start,
+        help: "replace them with ordinary spaces")
+    }
     if name == "<<", bytes[key.span.start] == UInt8(ascii: "<") {
       fail(
         .syntax, "merge keys (<<) are not part of YAML 1.2", at: key.span.start,

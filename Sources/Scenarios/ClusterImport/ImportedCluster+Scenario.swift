@@ -96,11 +96,9 @@ extension ImportedCluster {
     let counts = Set(regions).sorted().map { region in
       (layout.regions[region].name, JSONNode.number(regions.count { $0 == region }))
     }
-    let isGuessed =
-      layout.hasUnplacedMembers && links.allSatisfy { $0.isDefault || $0.origin.isAssumed }
-      && layout.regions.count > 1
     let origin: Origin =
-      isGuessed ? .assumed("no node has the members' addresses; see --regions") : members.origin
+      layout.guessedMembers.isEmpty
+      ? members.origin : .assumed("the regions of members that match no node; see --regions")
     return counts.isEmpty ? nil : CommentedValue(key, .object(counts), origin)
   }
 
@@ -119,13 +117,14 @@ extension ImportedCluster {
     }
     let unlabeled = layout.unlabeledWorkers
     let workerOrigin: Origin =
-      unlabeled == 0 || layout.regions.count == 1 && unlabeled == nodes.count(where: \.isWorker)
-      ? .read("node list, without control-plane nodes")
-      : .estimated(
-        "node list; \(unlabeled.grouped) without a region label count in the largest region")
+      inventory.lacksNodes
+      ? .estimated("a node list that is cut off")
+      : unlabeled == 0 || layout.regions.count == 1 && unlabeled == nodes.count(where: \.isWorker)
+        ? .read("node list, without control-plane nodes")
+        : .estimated(
+          "node list; \(unlabeled.grouped) without a region label count in the largest region")
     let minor = nodes.compactMap(\.version?.minor).max()
     let home = layout.regions[layout.memberRegions[0]].name
-    let learners = members.members.count(where: \.isLearner)
     return CommentedValue(
       "kubernetes",
       object: [
@@ -133,8 +132,6 @@ extension ImportedCluster {
           ? CommentedValue(
             "controlPlane", .string("managed:" + home),
             .assumed("no node has a control-plane role")) : memberCounts("controlPlane"),
-        learners == 0
-          ? nil : CommentedValue(remark: "Learners are left out: \(learners)", members.origin),
         CommentedValue("nodes", workers.isEmpty ? .number(0) : .object(workers), workerOrigin),
         CommentedValue(
           "version",

@@ -16,6 +16,7 @@ package struct ImportedCluster {
   let links: [LinkEstimate]
   let load: LoadEstimate
   let settings: EtcdSettings
+  let hasInterval: Bool
 
   /// - Parameters:
   ///   - assignments: The regions that the user has named.
@@ -24,7 +25,7 @@ package struct ImportedCluster {
     throws(ImportError)
   {
     self.inventory = inventory
-    members = MemberList(inventory)
+    members = try MemberList(inventory)
     guard members.members.count <= 51 else {
       throw ImportError(
         message: "The files describe \(members.members.count) etcd members, but the limit is 51. "
@@ -38,6 +39,7 @@ package struct ImportedCluster {
     }
     links = LinkEstimate.all(in: layout, members)
     load = LoadEstimate(members, interval: interval.map { Double($0) / 1e9 })
+    hasInterval = interval != nil
     settings = EtcdSettings(inventory, members, layout)
   }
 
@@ -75,10 +77,12 @@ package struct ImportedCluster {
     func counted(_ count: Int, _ noun: String) -> String {
       "\(count.grouped) \(noun)\(count == 1 ? "" : "s")"
     }
-    let nodes = inventory.nodes.isEmpty ? "" : counted(inventory.nodes.count, "node") + " and "
-    let etcd =
-      isManaged ? "a managed control plane" : counted(members.members.count, "etcd member")
-    return "Imported \(nodes)\(etcd) in \(layout.regions.map(\.name).listed)."
+    let regions = layout.regions.map(\.name).listed
+    let nodes = "\(counted(inventory.nodes.count, "node")) in \(regions), with "
+    let etcd = isManaged ? "a managed control plane" : counted(members.members.count, "etcd member")
+    let homes = layout.regions.map(\.name).filter(memberRegions.contains).listed
+    let place = homes == regions && !inventory.nodes.isEmpty ? "" : " in \(homes)"
+    return "Imported \(inventory.nodes.isEmpty ? "" : nodes)\(etcd)\(place)."
   }
 
   /// Everything that the user should check.
@@ -91,9 +95,34 @@ package struct ImportedCluster {
           + "the scenario follows the scrapes, so check the region of each member"
       }
     }
-    let isForeign = members.anonymousScrapes.contains { $0.id != nil }
-    return inventory.warnings + settings.warnings + contradictions
-      + (isForeign ? ["a scrape is from a member that is not in the member list"] : [])
+    let all = members.members
+    let answered = all.count(where: \.hasAnswered)
+    let doubts: [(Bool, String)] = [
+      (
+        !layout.guessedMembers.isEmpty,
+        "the region of \(layout.guessedMembers.count) of \(all.count) members is a guess, because "
+          + "they match no node; name it with --regions"
+      ),
+      (
+        answered > 0 && answered < all.count,
+        "the status has only \(answered) of \(all.count) members; the others are down or were not "
+          + "asked, and are simulated as healthy"
+      ),
+      (
+        !inventory.nodes.isEmpty && all.contains(where: \.isLearner),
+        "learners are left out, because a Kubernetes scenario has only voters"
+      ),
+      (
+        layout.hasCrowdedZone,
+        "several control-plane nodes share a zone, but the scenario spreads them evenly, so the "
+          + "loss of that zone is worse than simulated"
+      ),
+      (
+        hasInterval && !load.isRecent,
+        "--interval has no effect without two scrapes of the same running member"
+      ),
+    ]
+    return inventory.warnings + settings.warnings + contradictions + doubts.filter(\.0).map(\.1)
   }
 
   /// Returns what the members in `region` have observed, or all members if it is nil.
@@ -113,7 +142,7 @@ package struct ImportedCluster {
   /// The further input that would improve the scenario most, and the command that produces it.
   package var advice: (reason: String, command: String)? {
     let scraped = members.scrapes.count { !$0.isEmpty }
-    let scrape = "curl -s http://127.0.0.1:2381/metrics > metrics-1.txt"
+    let scrape = "curl -s http://127.0.0.1:2381/metrics > metrics-$(hostname).txt"
     let named =
       "fedsim import FILES --regions "
       + members.members.map { _ in "REGION" }.joined(separator: ",")
@@ -126,24 +155,26 @@ package struct ImportedCluster {
       ),
       (isManaged, "", ""),
       (
+        !inventory.membership.isComplete && !inventory.membership.members.isEmpty
+          && (inventory.membership.members.count < max(3, members.members.count)),
+        "add the member list, because a status lacks the members that were not asked or are down",
+        "etcdctl member list -w json > members.json"
+      ),
+      (
         scraped == 0 && members.anonymousScrapes.isEmpty,
         "scrape each etcd member for its round trips, disk and load (kubeadm serves port 2381)",
         scrape
       ),
       (
         layout.hasUnplacedMembers && Set(layout.memberRegions).count > 1,
-        "name the cloud region of each member, in the order of their names, or add a node list",
+        "name the region of each member in the order of their names; for your own sites, put the "
+          + "result of a ping in \"links\" instead",
         named
       ),
       (
         !inventory.membership.isComplete && !inventory.membership.hasStatus,
         "add the members, their version and the leader",
         "etcdctl endpoint status --cluster -w json > status.json"
-      ),
-      (
-        !inventory.membership.isComplete && inventory.membership.members.count < 3,
-        "add the member list, because a status lacks the members that were not asked or are down",
-        "etcdctl member list -w json > members.json"
       ),
       (scraped < members.members.count, "scrape the other etcd members too", scrape),
       (

@@ -1,6 +1,7 @@
 import JSON
 import Plans
 import Regions
+import ScenarioFormat
 import SimKernel
 
 /// Writes the regions, links, clusters and load of a layout as the keys of a scenario. The result
@@ -13,8 +14,11 @@ struct LayoutScenarioWriter {
 
   init(topology: Topology, request: PlanningRequest) {
     (self.topology, self.request) = (topology, request)
-    current =
-      request.current.flatMap { try? JSONParser.parseStrictly(Array($0.document.utf8)) } ?? [:]
+    let document = request.current.flatMap {
+      try? JSONParser.parseStrictly(Array($0.document.utf8))
+    }
+    // Of a Kubernetes cluster, the planner simulates only its etcd.
+    current = document?.withKubernetesDefaults ?? [:]
   }
 
   /// Returns the layout as a scenario object, which declares the `extra` sites even if unused.

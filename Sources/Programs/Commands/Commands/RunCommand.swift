@@ -22,6 +22,7 @@ package struct RunCommand: Subcommand {
     ChartKind.allCases.filter { $0 != .table })
   package static let save = ValueOption<String>(
     "--save <file>", "Save the full result, for 'fedsim report' and 'fedsim compare'.")
+  static let force = Flag("--force", "Overwrite the --save-scenario file if it exists.")
   package static let failFast = Flag("--fail-fast", "Stop at the first seed that fails.")
 
   package static let spec = CommandSpec(
@@ -36,7 +37,7 @@ package struct RunCommand: Subcommand {
     ],
     count: 0...1_000,
     options: WhatIfOptions.specs + [
-      WhatIfOptions.save.spec,
+      WhatIfOptions.save.spec, Self.force.spec,
       seed.spec, seeds.spec, SharedOptions.set.spec, expect.spec, chart.spec,
       SimulationOptions.by.spec, save.spec, SimulationOptions.html.spec,
       SimulationOptions.export.spec, SimulationOptions.jobs.spec, failFast.spec,
@@ -54,6 +55,7 @@ package struct RunCommand: Subcommand {
   private let arguments: [String]
   private let whatIf: WhatIfOptions
   private let scenarioPath: String?
+  private let mayOverwrite: Bool
   private let seeds: SeedRange?
   /// As `--seeds` gave them.
   private let severalSeeds: SeedRange?
@@ -66,7 +68,7 @@ package struct RunCommand: Subcommand {
   package init(_ parsed: ParsedArguments) throws(UsageError) {
     arguments = parsed.positional
     whatIf = try WhatIfOptions(parsed)
-    scenarioPath = try parsed.last(WhatIfOptions.save)
+    (scenarioPath, mayOverwrite) = (try parsed.last(WhatIfOptions.save), parsed.isOn(Self.force))
     let single = try parsed.last(Self.seed)
     let several = try parsed.last(Self.seeds)
     if single != nil, several != nil {
@@ -88,6 +90,7 @@ package struct RunCommand: Subcommand {
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
     try outputs.checkCreatable()
+    if let scenarioPath, !mayOverwrite { try OutputFile(scenarioPath).checkAbsent() }
     if let savePath { try SavedResult.checkReplaceable(savePath) }
     let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
     let sources =

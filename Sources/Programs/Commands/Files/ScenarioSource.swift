@@ -16,6 +16,7 @@ package struct ScenarioSource: Sendable, Hashable {
 
   init(named name: String, text: String) { (argument, self.text) = (name, text) }
 
+  var isGenerated: Bool { text != nil }
   package var isFile: Bool {
     text == nil && argument != "-" && !argument.hasPrefix(Self.builtinPrefix)
   }

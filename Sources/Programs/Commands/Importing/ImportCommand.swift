@@ -118,7 +118,8 @@ struct ImportCommand: Subcommand {
       return RegionAssignment(key: key, region: name)
     }
     let site = try PlanningOptions.site(
-      named: name, in: .init(scenario: nil, matrix: nil), ownSites: "use names such as 'site-a'")
+      named: name, in: .init(scenario: nil, matrix: nil),
+      ownSites: "use names that start with 'site-'")
     return RegionAssignment(key: key, region: site.name)
   }
 }

@@ -62,7 +62,9 @@ struct ImportReport {
       parts.append(paragraph("To improve it most, \(reason):") + "  \(command)\n")
     }
     if let path = context.options.outputPath {
-      parts.append("Next:\n" + nextCommands(path).map { "  \($0)\n" }.joined())
+      parts.append(
+        "Next, run it, compare variants, or compare it with other layouts:\n"
+          + nextCommands(path).map { "  \($0)\n" }.joined())
     }
     return parts.joined(separator: "\n")
   }
@@ -74,7 +76,10 @@ struct ImportReport {
       regions.count > 1
       ? "\(cluster.leaderPath)=\(regions.prefix(4).joined(separator: ","))"
       : cluster.isManaged ? "podsPerNode=30,60" : "disk=local-nvme,aws-gp3"
-    return [run] + lose + [shellCommand("fedsim compare", files: [path]) + " --vary \(variation)"]
+    let plan = shellCommand("fedsim plan --current", files: [path])
+    return [run] + lose + [
+      shellCommand("fedsim compare", files: [path]) + " --vary \(variation)", plan,
+    ]
   }
 
   private static let observedMean: String = "its mean"

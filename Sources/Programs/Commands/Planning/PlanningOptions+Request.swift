@@ -144,8 +144,10 @@ extension PlanningOptions {
 extension PlanningRequest {
   /// Takes the users, the request rate, the read consistency and the client timeout from `plan`.
   fileprivate mutating func adoptLoad(of plan: Plan) {
+    // The requests of API servers have no rate of their own.
+    let loads = plan.loads.filter { $0.apiServerZone == nil }
     let rates = plan.regions.indices.map { region in
-      plan.loads.filter { $0.region == region }.reduce(0.0) {
+      loads.filter { $0.region == region }.reduce(0.0) {
         $0 + RunEstimate.operationsPerSecond(of: $1.arrivals)
       }
     }
@@ -153,11 +155,16 @@ extension PlanningRequest {
     users = zip(plan.sites, rates).filter { $1 > 0 }.map {
       Users(site: $0, weight: max(1, Int(($1 / total * 100).rounded())))
     }
+    if users.isEmpty {
+      users = Set(plan.kubernetes.flatMap(\.userRegions)).sorted().map {
+        Users(site: plan.sites[$0], weight: 1)
+      }
+    }
     if total > 0 { rate = max(1, Int(min(total.rounded(), Double(PlanningOptions.maxRate)))) }
     needsLinearizableReads = plan.loads.contains {
       $0.mix.contains(where: \.operation.isLinearizableRead)
     }
     clientTimeout =
-      plan.loads.compactMap(\.timeout).max().map { min($0, .seconds(600)) } ?? clientTimeout
+      loads.compactMap(\.timeout).max().map { min($0, .seconds(600)) } ?? clientTimeout
   }
 }

@@ -87,7 +87,9 @@ struct Contender: Sendable {
       guard var plan = loader.show(result, of: source) else { throw CommandFailure(.badInput) }
       // The name is also that of a file for --save.
       plan.name = settings.map { "\($0.path.split(separator: ".").last ?? "")=\($0.value)" }
-        .joined(separator: ",").replacing("/", with: "-per-").filter { $0 != "\"" }
+        .joined(separator: ",").replacing("/", with: "-per-").replacing(
+          /\b(aws|gcp|azure|ibm):/, with: ""
+        ).filter { $0 != "\"" }
       found.append(Contender(argument: plan.name, origin: .scenario(plan)))
     }
     return found.withDistinctNames(\.name)

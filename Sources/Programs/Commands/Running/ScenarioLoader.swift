@@ -30,10 +30,14 @@ struct ScenarioLoader {
   }
 
   /// A warning with all that it has to say.
-  private static func line(_ found: Diagnostic) -> String {
+  /// It has no position if options have generated the text.
+  private func line(_ found: Diagnostic, of source: ScenarioSource) -> String {
+    let isGenerated =
+      source.isGenerated
+      || found.place.file == "--set" && overrides.contains { $0.hasPrefix("faults=[") }
     let more = [found.label, found.note, found.help].filter { !$0.isEmpty }.joined(separator: "; ")
     let line =
-      "\(found.place.file):\(found.place.line): warning: \(found.message)"
+      (isGenerated ? "" : "\(found.place.file):\(found.place.line): ") + "warning: \(found.message)"
       + (more.isEmpty ? "" : " (\(more))") + " [\(found.code.rawValue)]"
     return terminalSafe(line) + "\n"
   }
@@ -43,7 +47,7 @@ struct ScenarioLoader {
     let isValid = result.plan != nil
     if isValid, !context.options.isVerbose {
       if !context.options.isQuiet {
-        context.printError(result.diagnostics.map(Self.line).joined())
+        context.printError(result.diagnostics.map { line($0, of: source) }.joined())
       }
     } else if !result.diagnostics.isEmpty {
       context.printError(

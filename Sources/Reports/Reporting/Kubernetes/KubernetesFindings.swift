@@ -92,8 +92,8 @@ extension KubernetesFacts {
     if occurs(.podsDeadInService) {
       effects.append(
         counted(
-          .podsDeadInService, "stopped pod never leaves its Service",
-          "stopped pods never leave their Services"))
+          .podsDeadInService, "stopped pod is not removed from its Service",
+          "stopped pods are not removed from their Services"))
     }
     if occurs(.podsEvicted) {
       let some =

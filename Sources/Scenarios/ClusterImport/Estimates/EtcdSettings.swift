@@ -1,3 +1,4 @@
+import ControlPlane
 import JSON
 import Plans
 import Text
@@ -17,7 +18,10 @@ struct EtcdSettings {
     if Set(layout.memberRegions).count > 1 {
       add(
         "leader", .string(layout.regions[layout.memberRegions[list.leader ?? voter]].name),
-        list.leader == nil ? .assumed("any member can lead") : .read(source))
+        list.leader.map {
+          layout.guessedMembers.contains($0)
+            ? .assumed("the leader matches no node") : .read(source)
+        } ?? .assumed("any member can lead"))
     }
     add("preset", "cloud", .assumed("the processing times of a machine with 8 vCPUs"))
     addVersion(inventory, scrapes)
@@ -67,7 +71,11 @@ struct EtcdSettings {
     }
     // A cluster behaves like its oldest member.
     guard let oldest = found.min(by: { $0.lexicographicallyPrecedes($1) }) else {
-      return add("version", .string(EtcdVersion.newest.description), .assumed("the newest release"))
+      let kubernetes = inventory.nodes.compactMap(\.version?.minor).max() ?? .max
+      let minor = kubernetes < 22 ? "3.4" : kubernetes < 34 ? "3.5" : "3.6"
+      return add(
+        "version", .string(minor),
+        .assumed(kubernetes == .max ? "a current release" : "the one that kubeadm installs"))
     }
     let text = oldest.map(String.init).joined(separator: ".")
     if EtcdVersion(text) != nil {

@@ -10,10 +10,14 @@ struct MemberList {
   /// The scrapes that name neither their member nor its peers.
   private(set) var anonymousScrapes: [MetricsScrape] = []
 
-  init(_ inventory: ClusterInventory) {
+  init(_ inventory: ClusterInventory) throws(ImportError) {
+    try Self.checkSingleCluster(inventory)
     var known = inventory.membership
-    origin = .read(
-      known.isComplete ? "member list" : known.hasStatus ? "endpoint status" : "scrapes")
+    let source = known.hasStatus ? "endpoint status" : "scrapes"
+    let isCut = !known.hasStatus && !known.members.isEmpty
+    origin =
+      known.isComplete
+      ? .read("member list") : isCut ? .estimated("a member list that is cut off") : .read(source)
     if !known.isComplete {
       let ids = inventory.scrapes.compactMap(\.id) + inventory.scrapes.flatMap(\.peers).map(\.id)
       for id in ids + [known.leader].compactMap(\.self) { _ = known.index(of: id) }
@@ -22,12 +26,7 @@ struct MemberList {
       ($0.element.sortKey, $0.offset) < ($1.element.sortKey, $1.offset)
     }.map(\.element)
     if members.isEmpty { guessMembers(inventory) }
-    if members.count == 2, known.hasStatus, !known.isComplete,
-      inventory.scrapes.allSatisfy(\.peers.isEmpty)
-    {
-      members.append(EtcdMember())
-      origin = .assumed("the status names only two members")
-    }
+    if !known.isComplete, !known.members.isEmpty { addUnnamedMembers(inventory) }
     scrapes = members.map { _ in [] }
     for scrape in inventory.scrapes {
       if let index = owner(of: scrape, mayAdd: !known.isComplete) {
@@ -48,12 +47,43 @@ struct MemberList {
   /// The latest scrape of each member, and all anonymous ones.
   var latestScrapes: [MetricsScrape] { scrapes.compactMap(\.last) + anonymousScrapes }
 
+  /// Fails for a scrape that shares no member with the other inputs.
+  private static func checkSingleCluster(_ inventory: ClusterInventory) throws(ImportError) {
+    var ids = inventory.membership.members.compactMap(\.id)
+    for scrape in inventory.scrapes {
+      let own = scrape.peers.map(\.id) + [scrape.id].compactMap(\.self)
+      let isWholeCluster = own.count > 1 || inventory.membership.isComplete && !own.isEmpty
+      if isWholeCluster, !ids.isEmpty, !own.contains(where: ids.contains) {
+        throw ImportError(
+          message:
+            "The scrape in '\(scrape.file)' is from another etcd cluster than the other files. "
+            + "Import one cluster at a time."
+        )
+      }
+      if isWholeCluster { ids += own.filter { !ids.contains($0) } }
+    }
+  }
+
+  /// Adds the members that a status or a truncated list lacks, as far as the nodes show them.
+  private mutating func addUnnamedMembers(_ inventory: ClusterInventory) {
+    let machines = inventory.etcdNodes
+    let idle = machines.filter { node in !members.contains(where: node.runs) }
+    let named = members.count { !$0.hosts.isEmpty || $0.name != nil }
+    if machines.count > members.count, named > 0, machines.count - idle.count == named {
+      // Members that are known only by their ids are on some of these nodes.
+      let unnamed = members.count - named
+      members += idle.dropFirst(unnamed).map { EtcdMember(name: $0.name, hosts: $0.hosts) }
+      origin = .estimated("one on each control-plane node, although etcd's output names fewer")
+    } else if members.count == 2, inventory.scrapes.allSatisfy(\.peers.isEmpty) {
+      members.append(EtcdMember())
+      origin = .assumed("the usual three, of which etcd's output names two")
+    }
+  }
+
   /// Takes the members from the roles of nodes or from etcd's flags, when etcd has not named them.
   private mutating func guessMembers(_ inventory: ClusterInventory) {
-    let etcd = inventory.nodes.filter(\.hasEtcdRole)
-    let machines = etcd.isEmpty ? inventory.nodes.filter(\.isControlPlane) : etcd
-    members = machines.map { EtcdMember(name: $0.name, hosts: $0.hosts) }
-    origin = .estimated("one on each \(etcd.isEmpty ? "control-plane" : "etcd") node")
+    members = inventory.etcdNodes.map { EtcdMember(name: $0.name, hosts: $0.hosts) }
+    origin = .estimated("one on each node with the role etcd, or else control-plane")
     if members.isEmpty {
       for entry in inventory.flags["initial-cluster"]?.split(separator: ",") ?? [] {
         let parts = entry.split(separator: "=", maxSplits: 1).map(String.init)
@@ -84,6 +114,7 @@ struct MemberList {
 
   /// Returns the round trip between two members, if one of them has measured it.
   func roundTrip(_ a: Int, _ b: Int) -> RoundTripEstimate? {
+    guard a != b else { return nil }
     let histograms = [(a, b), (b, a)].compactMap { from, to in
       scrapes[from].last?.peers.first { $0.id == members[to].id }?.roundTrips
     }

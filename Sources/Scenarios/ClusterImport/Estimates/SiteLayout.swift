@@ -28,8 +28,12 @@ struct SiteLayout {
   private(set) var memberRegions: [Int] = []
   /// The number of workers that have no region label.
   private(set) var unlabeledWorkers: Int = 0
-  /// Whether some member's region is only a guess.
+  /// Whether some member has a region neither from its node nor from the user.
   private(set) var hasUnplacedMembers: Bool = false
+  /// The members whose region is a guess that no round trip supports.
+  private(set) var guessedMembers: [Int] = []
+  /// Whether more control-plane nodes share a zone than an even spread would give.
+  private(set) var hasCrowdedZone: Bool = false
   private let assignments: [RegionAssignment]
   private var regionOfLabel: [[String?]: Int] = [:]
 
@@ -46,6 +50,8 @@ struct SiteLayout {
     hasUnplacedMembers = placed.contains(nil)
     // Members that match no node are probably where the control plane is.
     let machines = zip(inventory.nodes, nodeRegions).filter { !$0.0.isWorker }.compactMap(\.1)
+      .sorted()
+    let sites = Set(machines).sorted()
     var fallback = regions.indices.max { regions[$0].workers < regions[$1].workers }
     for index in placed.indices where placed[index] == nil {
       let trips = placed.indices.compactMap { other in
@@ -53,17 +59,30 @@ struct SiteLayout {
       }
       if let near = trips.first(where: { $0.isNear && $0.region != nil }) {
         placed[index] = near.region
-      } else if machines.count == placed.count, trips.isEmpty || Set(machines).count > 1 {
-        placed[index] = machines[index]
+      } else if sites.count > 1 || machines.count == placed.count && trips.isEmpty {
+        // The region with the most machines that have no member yet.
+        placed[index] = sites.min { a, b in
+          let (x, y) = (placed.count { $0 == a }, placed.count { $0 == b })
+          return x * machines.count { $0 == b } < y * machines.count { $0 == a }
+        }
+        if sites.count > 1 { guessedMembers.append(index) }
       } else if trips.contains(where: { !$0.isNear && (fallback == nil || $0.region == fallback) })
       {
         placed[index] = addSite(.estimated("the round trips between members"))
       } else {
         fallback = fallback ?? addSite(.assumed("nothing names a region"))
         placed[index] = machines.first ?? fallback
+        let hasChoice = !assignments.isEmpty || regions.count > 1 && !inventory.nodes.isEmpty
+        if hasChoice, trips.isEmpty, !list.origin.isAssumed {
+          guessedMembers.append(index)
+        }
       }
     }
     memberRegions = placed.compactMap(\.self)
+    hasCrowdedZone = regions.indices.contains { region in
+      let zones = zip(inventory.nodes, nodeRegions).filter { $0.isControlPlane && $1 == region }
+      return Set(zones.map(\.0.zone)).count < min(zones.count, regions[region].zones.count)
+    }
     let largest = regions.indices.filter { regions[$0].workers > 0 }
       .max { regions[$0].workers < regions[$1].workers }
     regions[largest ?? memberRegions[0]].workers += unlabeledWorkers
@@ -164,7 +183,7 @@ struct SiteLayout {
 
 extension ClusterNode {
   /// Returns whether `member` has this node's address or name. RKE2 adds a suffix to the name.
-  fileprivate func runs(_ member: EtcdMember) -> Bool {
+  func runs(_ member: EtcdMember) -> Bool {
     hosts.contains(where: member.hosts.contains)
       || member.name.map { $0 == name || $0.dropLast(9) == name || $0 == "etcd-" + name } == true
   }

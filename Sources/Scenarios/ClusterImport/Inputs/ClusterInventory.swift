@@ -16,6 +16,8 @@ package struct ClusterInventory {
   var flags: EtcdFlags = EtcdFlags()
   /// What was unusable or doubtful in the files.
   package internal(set) var warnings: [String] = []
+  /// Whether a node list was cut off.
+  private(set) var lacksNodes: Bool = false
   /// The number of usable pieces that have been read.
   private var pieces: Int = 0
   private var nodeNames: Set<String> = []
@@ -26,6 +28,12 @@ package struct ClusterInventory {
   ]
 
   package init() {}
+
+  /// The nodes that probably run etcd.
+  var etcdNodes: [ClusterNode] {
+    nodes.contains(where: \.hasEtcdRole)
+      ? nodes.filter(\.hasEtcdRole) : nodes.filter(\.isControlPlane)
+  }
 
   /// Adds everything that `file` holds. Pasted text may mix several kinds of output with prompts.
   package mutating func read(_ file: [UInt8], name: String) throws(ImportError) {
@@ -39,17 +47,19 @@ package struct ClusterInventory {
       if let start = Self.documentStart(in: line) {
         let (value, next, mistake) = YAMLParser.parseValue(
           in: bytes, from: offset + start, ignoring: Self.ignoredKeys)
-        let known = pieces
+        let (known, knownNodes, wasComplete) = (pieces, nodes.count, membership.isComplete)
         try add(value, from: name, unused: &unused)
+        // kubectl writes the kind of a list after its items.
+        let isCut = bytes[offset + start] != 0x7B && value["items"] != nil && value["kind"] == nil
+        if nodes.count > knownNodes, isCut || mistake != nil { lacksNodes = true }
         if let mistake {
+          membership.isComplete = wasComplete
           let problem = "\(name):\(bytes.position(of: mistake.offset)): \(mistake.message)"
           unused.syntaxError = unused.syntaxError ?? problem
           if pieces > known, warnings.count < 20 {
             warnings.append("\(problem); what is cut off or damaged there is left out")
           }
-        } else if pieces > known, bytes[offset + start] != 0x7B, value["items"] != nil,
-          value["kind"] == nil
-        {
+        } else if pieces > known, isCut {
           warnings.append("\(name): the list seems to be cut off, so items may be missing")
         }
         offset = max(next, offset + start + 1)
@@ -58,7 +68,7 @@ package struct ClusterInventory {
       if metrics.read(line) || flags.read(line: line) { pieces += 1 } else { unused.note(line) }
       offset = end + 1
     }
-    scrapes += metrics.scrapes
+    scrapes += metrics.scrapes.map { MetricsScrape(samples: $0.samples, file: name) }
     if pieces == before { throw unused.error(for: name, isEmpty: bytes.count == 0) }
   }
 

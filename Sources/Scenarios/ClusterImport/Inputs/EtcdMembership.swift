@@ -29,6 +29,8 @@ struct EtcdMember {
   /// The hosts of the member's URLs.
   var hosts: [String] = []
   var isLearner: Bool = false
+  /// Whether an endpoint status has an entry of the member.
+  var hasAnswered: Bool = false
 
   /// Adds the host of `url`, unless it is a loopback address, which identifies no machine.
   mutating func addHost(of url: String) {
@@ -46,7 +48,7 @@ struct EtcdMember {
 struct EtcdMembership {
   var members: [EtcdMember] = []
   /// Whether `members` comes from a member list, and so includes members that are down.
-  private(set) var isComplete: Bool = false
+  var isComplete: Bool = false
   private(set) var hasStatus: Bool = false
   private(set) var leader: EtcdID?
   private(set) var versions: [String] = []
@@ -73,6 +75,7 @@ struct EtcdMembership {
       let index = index(of: id)
       members[index].addHost(of: value["Endpoint"]?.string ?? "")
       members[index].isLearner = status["isLearner"]?.value == .bool(true)
+      members[index].hasAnswered = true
       versions.append(version)
       hasStatus = true
       quota = status["dbSizeQuota"]?.text.flatMap(Double.init) ?? quota

@@ -5,8 +5,9 @@ struct MetricsReader {
   private static let mostSamples: Int = 2_000
 
   private var all: [MetricsScrape] = []
-  /// The index of each instance's current scrape, and the series that it has.
-  private var current: [String: (index: Int, series: Set<String>)] = [:]
+  /// The index of each instance's current scrape, the series and metrics that it has, and its
+  /// latest metric.
+  private var current: [String: (index: Int, series: Set<String>, metric: String)] = [:]
 
   /// The scrapes that come from etcd.
   var scrapes: [MetricsScrape] {
@@ -23,15 +24,19 @@ struct MetricsReader {
       let (sample, identity) = Self.sample(in: series)
     else { return false }
     let instance = sample.labels["instance"] ?? ""
-    if current[instance]?.series.contains(identity) ?? true {
+    // Within one scrape, all series of a metric follow each other.
+    let metric = sample.name.replacing(/_(bucket|sum|count)$/, with: "")
+    let returns = current[instance].map { $0.metric != metric && $0.series.contains(metric) }
+    if returns == true || current[instance]?.series.contains(identity + "{") ?? true {
       guard all.count < 1_000 else { return false }
-      current[instance] = (all.count, [])
+      current[instance] = (all.count, [], metric)
       all.append(MetricsScrape())
     }
     guard let index = current[instance]?.index, all[index].samples.count < Self.mostSamples else {
       return false
     }
-    current[instance]?.series.insert(identity)
+    current[instance]?.series.formUnion([identity + "{", metric])
+    current[instance]?.metric = metric
     // etcd exports every method of every service, and most are never called.
     if !sample.name.hasPrefix("grpc_") || Self.isFromEtcd(sample) {
       all[index].samples.append(sample)

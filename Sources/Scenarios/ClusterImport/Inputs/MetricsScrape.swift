@@ -7,6 +7,8 @@ struct MetricsScrape {
   }
 
   var samples: [Sample] = []
+  /// The name of the file that holds it, for messages.
+  var file: String = ""
 
   /// Returns the sum of the series called `name` that `filter` accepts; nil if there are none.
   func total(_ name: String, where filter: ([String: String]) -> Bool = { _ in true }) -> Double? {

@@ -49,6 +49,11 @@ struct UnusedInput {
     guard kind == nil else { return }
     if ["regions", "groups", "kubernetes"].contains(where: { value[$0] != nil }) {
       (kind, advice) = ("a scenario", "Use 'fedsim run' for it.")
+    } else if value["metadata"]?["name"]?.string?.hasPrefix("etcd-manager") == true {
+      (kind, advice) = (
+        "kops' etcd-manager, which has no flags of etcd",
+        "Import etcd's command line instead, from 'ps -ww'."
+      )
     } else if value["kind"]?.string == "Status" {
       (kind, advice) = ("an error of the Kubernetes API", "Run the command that wrote it again.")
     } else if let name = value["kind"]?.string, name != "List", name.count < 40 {

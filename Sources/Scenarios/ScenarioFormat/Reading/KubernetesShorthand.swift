@@ -11,7 +11,7 @@ extension JSONNode {
 
   /// This scenario with the regions, etcd clusters and duration that its `kubernetes` key implies.
   /// The added values keep the source positions of what they derive from.
-  var withKubernetesDefaults: JSONNode {
+  package var withKubernetesDefaults: JSONNode {
     let clusters = kubernetesClusters
     guard let span = self["kubernetes"]?.span, !clusters.isEmpty else { return self }
     var regions = self["regions"]?.elements ?? []

@@ -59,9 +59,17 @@ extension Templates {
         {
           "name": "releases",  // changes of Deployments at the hub
           "from": "aws:us-east-1",
-          "arrivals": { "poisson": "0.5/s" },
+          "arrivals": { "poisson": "2/s" },
           "resource": "Deployment",
           "keys": { "count": 40, "exist": true }
+        },
+        {
+          "name": "shoppers",  // calls of the service from another member cluster
+          "from": "aws:us-west-2",
+          "arrivals": { "poisson": "2/s" },
+          "operation": "call",
+          "service": "shop",
+          "timeout": "1s"
         }
       ],
       "faults": [
