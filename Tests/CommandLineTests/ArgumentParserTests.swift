@@ -95,7 +95,7 @@ final class ArgumentParserTests: XCTestCase {
       "--to": "datadriven", "--until": "3.2s", "--preset": "etcd-3.6",
       "--mutant": "ignoreEarlierVote", "--around": "4.1s", "--budget": "beyond",
       "--survive": "zone", "--reads": "fresh", "--users": "aws:us-east-1=3",
-      "--regions": "aws:us-east-1",
+      "--regions": "aws:us-east-1", "--members <list>": "us-east-1=3", "--nodes": "30",
     ]
     for command in Invocation.commands + FedsimEvidence.commands {
       let spec = command.spec
@@ -106,7 +106,8 @@ final class ArgumentParserTests: XCTestCase {
         for name in option.names {
           let value = option.valueName.map { kind in
             // What a campaign may do is no sum.
-            kind == "<usd>" ? "0.02" : special[option.name] ?? samples[kind] ?? "x"
+            kind == "<usd>"
+              ? "0.02" : special[option.label] ?? special[option.name] ?? samples[kind] ?? "x"
           }
           let arguments = Array(repeating: "x", count: spec.count.lowerBound)
           var parser = ArgumentParser(

@@ -63,8 +63,9 @@ final class KubernetesRunTests: XCTestCase {
 
   func testTheStagesOfAReplacementAddUpAndFollowTheirSettings() throws {
     let outcome = try run(
-      #""nodeGrace": "20s", "toleration": "15s", "rollout": false, "probes": false"#,
-      #""duration": "90s", "faults": [{ "at": "5s", "kind": "regionLoss", "region": "us-east-1" }]"#
+      #""nodeGrace": "20s", "toleration": "15s", "rollout": false, "probes": false, "#
+        + #""managers": "us-east-1""#,
+      #""duration": "2m", "faults": [{ "at": "5s", "kind": "regionLoss", "region": "us-east-1" }]"#
     )
     func stage(_ kind: String) -> Int64 {
       outcome.value(.replacementStage, .value, filter: Labels([.init(.kind, kind)])).merged ?? -1
@@ -73,7 +74,8 @@ final class KubernetesRunTests: XCTestCase {
     XCTAssertEqual(
       outcome.value(.replacementStage, .value).merged, outcome.histogram(.podsReplacedAfter).max)
     XCTAssertGreaterThan(stage("takeover"), 15_000_000_000)
-    XCTAssertEqual(Double(stage("grace")) / 1e9, 20.5, accuracy: 0.5)
+    // The stage is longer than `nodeGrace` if the new manager's watch was on the lost etcd member.
+    XCTAssertGreaterThan(stage("grace"), 20_000_000_000)
     XCTAssertEqual(stage("toleration"), 15_000_000_000)
     XCTAssertEqual(outcome.value(.nodesHealthyNotReady, .value).merged, 0)
   }
