@@ -208,6 +208,7 @@ final class ResolvedPlanTests: XCTestCase {
       [
         to("name", \.name, "c"), to("members", \.members[0].name, "c1"),
         to("preferredLeaderRegion", \.preferredLeaderRegion, 1),
+        to("preferredLeader", \.preferredLeader, 1),
         to("heartbeat", \.heartbeat, second), to("electionTicks", \.electionTicks, 11),
         to("preVote", \.preVote, false), to("checkQuorum", \.checkQuorum, false),
         to("snapshotEvery", \.snapshotEvery, 1), to("snapshotKeep", \.snapshotKeep, 1),
@@ -294,7 +295,7 @@ final class ResolvedPlanTests: XCTestCase {
       unseen: [
         "retransmit", "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
         "fetchesLists", "keepsOrphans", "habits",
-        "backoffLasts", "listsAfter", "copyRetry", "keepalive", "waitsEvenly",
+        "backoffLasts", "listsAfter", "copyRetry", "keepalive", "waitsEvenly", "costs",
       ])
     check(
       \.federation!.health,

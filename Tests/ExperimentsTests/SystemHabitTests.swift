@@ -73,7 +73,7 @@ final class SystemHabitTests: XCTestCase {
   /// Whether the run ends within the backlog or long after it.
   func testABacklogBehindALimitBreaksNoPromise() throws {
     for preset in ["karmada-pull", "karmada-push", "ocm", "consul-wan"] {
-      for duration in ["25s", "200s"] {
+      for duration in ["25s", "320s"] {
         let result = try run(
           #""preset": "\#(preset)", "controllers": { "writes": "1/s" }"#, for: duration,
           load: #""arrivals": { "fixed": "25/s" }, "during": ["3s", "4s"]"#)

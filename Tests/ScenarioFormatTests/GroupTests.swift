@@ -174,8 +174,10 @@ final class GroupTests: XCTestCase {
       XCTAssertEqual(version.countsPromotedLearnerAsStarted, row.promotes, row.version)
       XCTAssertEqual(version.pausesAfterSlowBatches, row.pauses, row.version)
     }
-    for text in ["3.7", "3", "2.3.8", "3.5.x", "3.5.1.2", ""] {
+    for text in ["3.3", "3", "2.3.8", "3.5.x", "3.5.1.2", ""] {
       XCTAssertNil(EtcdVersion(text), text)
     }
+    let known = ["3.4", "3.7.1", "3.6.99", "3.9"].map { EtcdVersion($0)?.nearestKnown.description }
+    XCTAssertEqual(known, ["3.4.45", "3.7.1", "3.6.14", "3.7.1"])
   }
 }

@@ -31,6 +31,9 @@ public struct Store: Sendable {
   /// Versions of keys that it holds, at most: one that is the newest and in the log counts twice.
   public var versionCount: Int { keyCount + log.end - log.start + log.kept.count }
 
+  /// A count that grows by one with each put or deletion of a key.
+  public var changeCount: Int { log.end }
+
   /// The size that the backend had grown to when `bytesInUse` last fell.
   var grownTo: Int64 = 0
 
@@ -127,7 +130,7 @@ public struct Store: Sendable {
   }
 
   /// The same state without its history, in which nothing before the present can be read or
-  /// watched. O(1).
+  /// watched. O(keys).
   ///
   /// Not what a snapshot carries: etcd's is the whole backend, history too, which is a plain copy
   /// of the store here. A transaction that reads a revision this store lost finds nothing there.
@@ -137,7 +140,9 @@ public struct Store: Sendable {
     copy.compactedRevision = revision
     copy.watchableFrom = revision.next
     copy.grownTo = backendSize
-    copy.bytesInUse = sizeInBytes + Int64(keyCount) * options.size(of: .nothing)
+    copy.bytesInUse = slots.places(in: .all).reduce(0) { sum, index in
+      sum + (record(in: slots[index]).map { options.size(of: $0.value) } ?? 0)
+    }
     return copy
   }
 }

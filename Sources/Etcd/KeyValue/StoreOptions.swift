@@ -12,6 +12,8 @@ public struct StoreOptions: Hashable, Sendable {
   public var keySizeInBytes: Int64 = 64
   /// The history is kept in pieces of 2 to this power changes, 1 to 20.
   public var historyPiecePower = 11
+  /// Whether versions take the space of bbolt's pages, and not only their own bytes.
+  public var usesPages: Bool = false
   /// Faults planted to try tests with.
   public var mutations = StoreMutations()
 
@@ -30,6 +32,12 @@ public struct StoreOptions: Hashable, Sendable {
 
   /// Bytes a stored version of `value` takes.
   public func size(of value: Value) -> Int64 {
-    Self.versionOverhead + keySizeInBytes + Int64(value.sizeInBytes)
+    let payload = keySizeInBytes + Int64(value.sizeInBytes)
+    guard usesPages else { return Self.versionOverhead + payload }
+    // A leaf has a header of 16 bytes, is filled to 90%, holds at least two versions, and takes
+    // whole pages of 4 KiB and 37 bytes of a branch (bbolt node.go; etcd backend/batch_tx.go).
+    let element = payload + 46
+    let count = max(2, 3_670 / element)
+    return ((16 + count * element + 4_095) / 4_096 * 4_096 + 37) / count
   }
 }

@@ -10,6 +10,8 @@ extension Member {
   /// v3_server.go, maxGapBetweenApplyAndCommitIndex).
   public static let applyGapLimit: UInt64 = 5_000
 
+  private static let keysIncluded: Int = 8
+
   /// The last entry that it knows to be committed.
   public var committedIndex: LogIndex { handedOut }
 
@@ -72,14 +74,18 @@ extension Member {
     }
   }
 
-  /// The store, which had so many `versions`, was compacted: they are looked through in batches.
-  private mutating func deleteVersions(of versions: Int, at now: SimTime) {
+  /// Schedules the batches of a compaction of a store that had `versions` and `bytes` before it.
+  private mutating func deleteVersions(of versions: Int, bytes: Int64, at now: SimTime) {
     let deleted = versions - store.versionCount
     guard deleted > 0 else { return }
     let batches = min(
       deleted, (versions + CompactionBatchSchedule.batch - 1) / CompactionBatchSchedule.batch)
+    let work =
+      options.server.compactingVersion * Int64(versions)
+      + options.server.compactingMegabyte * ((bytes - store.bytesInUse) / 1_000) / 1_000
     compaction = CompactionBatchSchedule(
-      began: now, batches: Int64(batches), commit: options.server.forcedCommit,
+      began: now, batches: Int64(batches),
+      commit: options.server.forcedCommit + work / Int64(batches),
       pausesAfterSlowBatches: options.server.pausesAfterSlowBatches)
   }
 
@@ -155,11 +161,18 @@ extension Member {
     let before = store.revision
     let keys = store.keyCount
     let versions = options.server.forcedCommit > .zero ? store.versionCount : 0
+    let (bytes, changes) = (store.bytesInUse, store.changeCount)
     let result = store.apply(encoded: entry.data, from: EntryHead.size)
+    // The time of an ordinary request includes its first keys.
+    if store.changeCount - changes > Self.keysIncluded, options.server.keyWrite > .zero {
+      commitsUntil =
+        max(commitsUntil, now) + options.server.keyWrite * Int64(store.changeCount - changes)
+      changesDoneAt = commitsUntil
+    }
     if result.effect != .none {
       noteLeases(result.effect, keys: keys - store.keyCount, at: now, output: &output)
       switch result.effect {
-      case .compacted: deleteVersions(of: versions, at: now)
+      case .compacted: deleteVersions(of: versions, bytes: bytes, at: now)
       case .revoked: if options.server.commitsOnLeaseRevocation { forceCommit(at: now) }
       default: break
       }
@@ -197,6 +210,7 @@ extension Member {
   /// The time that opening the database takes: every version that it holds goes into the index.
   public var openingTime: SimDuration {
     options.server.indexing * Int64(store.versionCount)
+      + options.server.openingMegabyte * (store.bytesInUse / 1_000_000)
   }
 
   /// The state of a snapshot is in place, and must be opened.

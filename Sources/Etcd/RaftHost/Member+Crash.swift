@@ -21,7 +21,7 @@ extension Member {
     applyQueue.removeAll()
     slowCommits = SlowBackendCommits()
     unwritten = UnwrittenValues()
-    (backendHeldUntil, commitsUntil, compaction) = (.zero, .zero, nil)
+    (backendHeldUntil, commitsUntil, changesDoneAt, compaction) = (.zero, .zero, .zero, nil)
     heldProposals.removeAll()
     handedConfChange = 0
     snapshotsWanted.removeAll()

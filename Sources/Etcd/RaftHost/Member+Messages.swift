@@ -17,6 +17,7 @@ extension Member {
       if heldProposals.count < Self.heldLimit { heldProposals.append(message) }
       return
     }
+    if message.type == .readIndex, dropsReadIndex { return }
     let commit = node.commit
     switch message.type {
     case .append where !message.entries.isEmpty:

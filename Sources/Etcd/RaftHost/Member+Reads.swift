@@ -9,7 +9,9 @@ extension Member {
     if options.holdsReadsOfSingleVoter, isSingleVoterBeforeItsFirstCommit { return }
     guard
       reads.begin(
-        at: now, retryAfter: options.readRetryAfter, timeout: options.requestTimeout)
+        at: now,
+        retryAfter: options.server.retriesReads ? options.readRetryAfter : options.requestTimeout,
+        timeout: options.requestTimeout)
     else { return }
     askReadIndex(at: now, books: &books)
   }
@@ -19,6 +21,12 @@ extension Member {
       && node.configuration.confState.voters == [id]
   }
 
+  /// Whether this member is a new leader that drops ReadIndex requests, as old releases did.
+  var dropsReadIndex: Bool {
+    !options.server.retriesReads && node.isLeader && node.term(at: node.commit) != node.term
+      && node.configuration.confState.voters != [id]
+  }
+
   /// Asks again when the round under way has been silent for etcd's 500 ms; gives up after the
   /// request timeout.
   mutating func retryReadIfDue(
@@ -26,7 +34,7 @@ extension Member {
   ) {
     guard reads.phase == .asking else { return }
     if now >= reads.deadline { return failReadRound(.timedOut, output: &output) }
-    if now >= reads.retryAt { askAgain(at: now, books: &books) }
+    if now >= reads.retryAt, options.server.retriesReads { askAgain(at: now, books: &books) }
   }
 
   /// The instant asked for by `readRetry` came.
@@ -42,7 +50,7 @@ extension Member {
   mutating func askAgainAfterFirstCommit(at now: SimTime, books: inout GroupBooks) {
     guard reads.isFirstCommitNews else { return }
     reads.isFirstCommitNews = false
-    if reads.phase == .asking { askAgain(at: now, books: &books) }
+    if reads.phase == .asking, options.server.retriesReads { askAgain(at: now, books: &books) }
   }
 
   private mutating func askAgain(at now: SimTime, books: inout GroupBooks) {
@@ -52,6 +60,7 @@ extension Member {
   }
 
   private mutating func askReadIndex(at now: SimTime, books: inout GroupBooks) {
+    if dropsReadIndex { return }
     let context = context(of: reads.question)
     if node.isLeader { books.reads.reachedLeader(context, at: now) }
     let holdsLease = leaseEnd(at: now) != nil

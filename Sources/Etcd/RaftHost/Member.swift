@@ -58,6 +58,8 @@ public struct Member: Sendable {
   var unwritten = UnwrittenValues()
   /// The end of the backend's commits that take time of their own; nothing is applied before it.
   var commitsUntil = SimTime.zero
+  /// The time at which the latest entry with many keys has been applied. Its results wait for that.
+  public internal(set) var changesDoneAt: SimTime = .zero
   var compaction: CompactionBatchSchedule?
   /// The end of a copy of the backend, which holds its locks: nothing is applied or read before it.
   public internal(set) var backendHeldUntil = SimTime.zero

@@ -33,6 +33,16 @@ public struct ServerRules: Hashable, Sendable {
   public var snapshotSaving = SimDuration.zero
   /// The time to add one key version to the in-memory index when the database is opened.
   public var indexing = SimDuration.zero
+  /// The time to read a megabyte of the database when it is opened.
+  public var openingMegabyte: SimDuration = .zero
+  /// The time for which each changed key blocks the apply loop, in an entry that changes many.
+  public var keyWrite: SimDuration = .zero
+  /// The processor time of a compaction for each version, and for a megabyte that it removes.
+  public var compactingVersion: SimDuration = .zero
+  public var compactingMegabyte: SimDuration = .zero
+  /// Whether a ReadIndex request without a response is sent again. If not, a leader also drops
+  /// those that come before its first commit (raft.go, stepLeader in etcd 3.4.19).
+  public var retriesReads: Bool = true
 
   public init() {}
 }

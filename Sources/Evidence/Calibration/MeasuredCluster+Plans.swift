@@ -25,7 +25,7 @@ extension MeasuredCluster {
       snapshotEvery: 100_000, snapshotKeep: 5_000, compactEvery: nil, machine: machine,
       requestTimeout: .seconds(5)
         + measurement.heartbeat * Int64(2 * measurement.electionTicks), preset: "")
-    group.version = EtcdVersion(measurement.version) ?? .newest
+    group.version = EtcdVersion(measurement.version) ?? .standard
     group.sharedProcessors = Self.processors
     return Plan(
       name: "calibration", title: "", question: "", duration: duration, warmup: .zero, seed: 1,

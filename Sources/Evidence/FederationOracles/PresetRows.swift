@@ -11,7 +11,7 @@ extension FederationOracle {
     let text = """
       { "format": "fedsim.scenario/1", "duration": "1s", "regions": ["a", "b"], "links": [
           { "between": ["a", "b"], "rtt": "1ms" }],
-        "groups": [{ "name": "c", "perRegion": 1 }], "federation": { "preset": "\(preset)" },
+        "groups": [{ "name": "c", "perRegion": 3 }], "federation": { "preset": "\(preset)" },
         "load": [{ "from": "a", "arrivals": { "fixed": "1/s" } }] }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: preset)

@@ -84,16 +84,16 @@ extension ScenarioCheck {
 
   /// Checks how long a reconnected agent needs for 300 Works that were created within one second.
   private static func backlogDrainCheck(
-    _ preset: String, rate: Double, burst most: Double, source: String
+    _ preset: String, callsEach: Int, rate: Double, burst most: Double, source: String
   ) -> Self {
-    let time = (300 - most) / rate
+    let time = (Double(300 * callsEach) - most) / rate
     return Self(
       "time for an agent to apply a backlog of 300 objects: " + preset, time...time + 1.1,
       mean: time + 0.8,
       "s",
       rule:
-        "(300 - \(Int(most))) / \(Int(rate)) s, plus most of the second over which the Work "
-        + "objects were created",
+        "(300 x \(callsEach) calls - \(Int(most))) / \(Int(rate)) s, plus most of the second over "
+        + "which the Work objects were created",
       source: source,
       .init(
         preset: preset, keys: [onlyInA], load: writeBurstJSON(300) + manyKeys,
@@ -199,27 +199,27 @@ extension ScenarioCheck {
         rule: "every heartbeat reaches the two-minute timeout, which a check detects within 30 s",
         source: "Cilium pkg/kvstore/etcd.go, remote_cluster.go"),
       backlogDrainCheck(
-        "karmada-pull", rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
-      backlogDrainCheck("ocm", rate: 50, burst: 100, source: "OCM pkg/common/options"),
+        "karmada-pull", callsEach: 1, rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
+      backlogDrainCheck("ocm", callsEach: 2, rate: 50, burst: 100, source: "OCM pkg/common/options"),
       Self(
-        "maximum lag for 100 objects created in 1 s: karmada-push", 5...8.6, "s",
+        "maximum lag for 100 objects created in 1 s: karmada-push", 7.5...16, "s",
         rule:
-          "each object needs 3 or 4 writes (binding, scheduling result, Work, status): (300 to 400 "
-          + "- 60) / 40 s, minus up to 1 s",
+          "each object needs 4 writes before its copy (claim, binding, scheduling result, Work) "
+          + "and 3 for its status: (400 to 700 - 60) / 40 s, minus up to 1 s",
         source: "Karmada controllermanager.go",
         .init(preset: "karmada-push", keys: [onlyInA], load: writeBurstJSON(100) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
       Self(
-        "maximum lag for 400 updates in 1 s: clustermesh", 1.7...2.3, "s",
-        rule: "(400 - 100) / 100 s, minus the 1 s over which the updates arrive",
+        "maximum lag for 400 updates in 1 s: clustermesh", 17.6...18.3, "s",
+        rule: "(400 - 20) / 20 s, minus the 1 s over which the updates arrive",
         source: "Cilium etcd.qps",
-        .init(preset: "clustermesh", load: writeBurstJSON(400))
+        .init(preset: "clustermesh", load: writeBurstJSON(400) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
       Self(
-        "maximum lag for 60 updates in 1 s: lighthouse", 8.6...9.4, "s",
-        rule: "(60 - 10) / 5 s, minus the 1 s over which the updates arrive",
+        "maximum lag for 20 updates in 1 s: lighthouse", 12.2...13.2, "s",
+        rule: "(20 x 4 calls - 10) / 5 s, minus the 1 s over which the updates arrive",
         source: "client-go rest/config.go",
-        .init(preset: "lighthouse", load: writeBurstJSON(60))
+        .init(preset: "lighthouse", load: writeBurstJSON(20) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
       deadEndpointsCheck("karmada-pull", source: "Karmada endpointslice_collect_controller.go"),
       deadEndpointsCheck("clusternet", source: "Clusternet serviceexport_controller.go"),

@@ -127,17 +127,34 @@ extension FederationAgent {
   mutating func workAsHub(_ context: inout AgentContext) {
     // Another member may be behind the one that it read before.
     guard hub != nil, seen <= context.store.revision else { return }
-    let processing = hub?.settings.controllers.processing ?? .zero
+    let processing = max(
+      hub?.settings.controllers.processing ?? .zero, setup.watches.costs.writeTime)
     var commits: [(KeyID, [Mutation])] = []
     hub?.begin(context) { commits.append(($0, $1)) }
     for (object, mutations) in commits {
       hubCommitCount += 1
       hubCommits[hubCommitCount] = object
-      outbox.add(CommitToken(part: .hub, number: hubCommitCount), mutations)
+      outbox.add(
+        CommitToken(part: .hub, number: hubCommitCount), mutations,
+        extraCalls: mutations.first.map { extraCalls(of: $0, for: object, context) } ?? 0)
     }
     while let (token, mutations) = outbox.dequeueIfAllowed(at: context.now) {
       context.effects.append(.commit(token, mutations, after: processing))
     }
+  }
+
+  /// Returns the calls that the real hub makes beside `write`, which fedsim does not simulate.
+  private func extraCalls(of write: Mutation, for object: KeyID, _ context: AgentContext) -> Int {
+    let costs = setup.watches.costs
+    guard costs.newObjectCalls + costs.aggregationCalls > 0, case .put(let key, _) = write else {
+      return 0
+    }
+    if key == context.catalogue.key(.binding, of: object) {
+      return context.store.record(of: key) == nil ? costs.newObjectCalls : 0
+    }
+    let isWorkload = context.catalogue.object(object)?.kind.isWorkload == true
+    return isWorkload && key == context.catalogue.key(.status, of: object)
+      ? costs.aggregationCalls : 0
   }
 
   mutating func workOnCalls(_ context: inout AgentContext) {
@@ -172,6 +189,12 @@ extension FederationAgent {
     guard let done = calls?.answered(number, at: context.now), calls?.purpose == .copies else {
       return
     }
+    if context.record(.report(done.target), of: done.object) == nil {
+      outbox.spend(setup.watches.costs.newWorkWrites, at: context.now)
+    }
+    if context.catalogue.object(done.object)?.kind.isWorkload == true {
+      outbox.spend(setup.watches.costs.workStatusWrites, at: context.now)
+    }
     let report = RemoteWrite(number: 0, content: .report(done.object), stamp: done.stamp)
     carryOut(
       writer.receive(report, from: done.target, context.store, context.catalogue), &context)
@@ -181,7 +204,9 @@ extension FederationAgent {
     switch step {
     case .commit(let number, let mutations):
       context.effects.append(
-        .commit(CommitToken(part: .writer, number: number), mutations, after: .zero))
+        .commit(
+          CommitToken(part: .writer, number: number), mutations,
+          after: setup.watches.costs.writeTime))
     case .answer(let caller, let number) where number != 0:
       context.effects.append(.send(.written(number), to: caller, .control))
     case .superseded(let write, let caller):

@@ -5,6 +5,8 @@ import SimKernel
 /// The reason why a controller or an agent is not making progress on the work that it has.
 public enum ProgressBlocker: Sendable {
   case writeLimit, callLimit, workers, retryBackoff, batchLimit, reconnectBackoff, listing, stopped
+  /// The limit of the link from the source, and the few copies that are written at once.
+  case exportLimit, copyWorkers
   /// The watch stream has delivered nothing since this time.
   case silence(since: SimTime)
 }
@@ -35,7 +37,10 @@ extension FederationAgent {
   /// Returns what holds up the mirror of `source`; nil if nothing does, or if there is no mirror.
   public func mirrorBlocker(of source: ClusterID) -> ProgressBlocker? {
     guard let i = mirror(of: source) else { return nil }
-    if mirrors[i].allowedAt < .distantFuture { return .writeLimit }
+    if mirrors[i].allowedAt < .distantFuture {
+      return mirrors[i].linkAllowance?.nextToken == mirrors[i].allowedAt
+        ? .exportLimit : .writeLimit
+    }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff
@@ -44,6 +49,7 @@ extension FederationAgent {
       guard mirrors[i].inbox.first != nil else {
         return .silence(since: mirrors[i].reflector.lastActivity)
       }
+      if mirrors[i].settings.costs.workers != nil, mirrors[i].pending != nil { return .copyWorkers }
       // A transaction holds the copies and the cursor.
       let copies = (mirrors[i].pending?.mutations.count ?? 0) - 1
       return copies * 2 > mirrors[i].settings.batchLimit ? .batchLimit : nil

@@ -52,6 +52,8 @@ public struct FederationAgent: Sendable {
   var writer = RemoteWriter()
   /// The copies that its mirrors may still write; nil for any number.
   private var copies: TokenBucket?
+  /// The time until which a periodic pass over all copies uses up a rate limit.
+  public private(set) var periodicWorkEnd: SimTime = .zero
   /// A hub's transactions that wait until it may write them, the first first.
   var outbox = RateLimitedWriteQueue()
   /// By number of a hub's transaction, its object; never iterated.
@@ -76,6 +78,13 @@ public struct FederationAgent: Sendable {
         var settings = setup.watches
         settings.fetchesLists = setup.strategy == .snapshotDiff
         settings.keepsOrphans = source.scope.hasWorks && setup.placement?.deletion == .orphan
+        if setup.strategy == .broker {
+          // An exporter writes to the broker under its own limit, and an importer reads from it.
+          if cluster == setup.center {
+            (settings.costs.changed, settings.costs.unchanged) =
+              settings.costs.linkCalls == nil ? (1, 1) : (0, 0)
+          }
+        }
         return PeerMirror(
           origin: source.cluster, importer: cluster, scope: source.scope, settings: settings,
           draws: draws(source.cluster, 0))
@@ -93,13 +102,13 @@ public struct FederationAgent: Sendable {
     }
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
-    copies = setup.watches.writes.map { TokenBucket($0) }
+    copies = setup.watches.costs.isLimited ? setup.watches.writes.map { TokenBucket($0) } : nil
     if let authority = setup.authority, authority != cluster {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
       readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
     if let placement = setup.placement, setup.authority == cluster {
-      hub = HubPipeline(cluster, placement)
+      hub = HubPipeline(cluster, placement, inSequence: setup.watches.costs.writesWorksInSequence)
       outbox = RateLimitedWriteQueue(placement.controllers.ownWrites)
       health = placement.health.map {
         HealthWatch(
@@ -230,6 +239,7 @@ public struct FederationAgent: Sendable {
     defer { if isDrifting { mirrors[i].missing = [] } }
     mirrors[i].step(input, &context)
     copies = mirrors[i].allowance
+    periodicWorkEnd = max(periodicWorkEnd, mirrors[i].periodicWorkEnd)
   }
 
   mutating func step(server i: Int, _ input: WatchServer.Input, _ context: inout AgentContext) {

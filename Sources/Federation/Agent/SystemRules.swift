@@ -49,6 +49,9 @@ public struct SystemRules: Hashable, Sendable {
   /// Whether ties between clusters are broken by name instead of randomly for each object.
   public var choosesByName = false
 
+  /// How the callers' proxy retries a call; nil if there is none.
+  public var proxy: ProxyRetries?
+
   public init(name: String? = nil) { self.name = name }
 
   /// Returns a random delay from a manual edit to its correction. With polling, a longer interval
@@ -79,4 +82,15 @@ public struct EvictionPace: Hashable, Sendable {
 
   /// Returns the delay from the eviction of a cluster until its object `number`, from 0, is moved.
   public func wait(of number: Int) -> SimDuration { pause * Int64(number / workers) }
+}
+
+/// The retries of a proxy, each at an endpoint that it has not tried if there is one.
+public struct ProxyRetries: Hashable, Sendable {
+  /// The time for which it waits for an endpoint that does not answer.
+  public var connectTimeout: SimDuration
+  public var retries: Int
+
+  public init(connectTimeout: SimDuration, retries: Int) {
+    (self.connectTimeout, self.retries) = (connectTimeout, retries)
+  }
 }

@@ -14,6 +14,8 @@ public struct ControllerSettings: Hashable, Sendable {
   public var limit: RateLimit?
   /// What all controllers of a hub together write into its own store; nil for no limit.
   public var ownWrites: RateLimit?
+  /// The limit on the calls that take changes from one cluster to another without a hub.
+  public var exports: RateLimit?
   public var retry: RetryPolicy
   /// Silence after which a call counts as failed (KubeFed: operation timeout 30 s).
   public var callTimeout: SimDuration

@@ -9,6 +9,10 @@ extension RateLimit {
   /// server: 100/s, burst 200 (--rest-config-qps, -burst).
   public static let kubefed = RateLimit(perSecond: 20)
   public static let kubefedHost = RateLimit(perSecond: 100, burst: 200)
+  /// client-go without settings (rest/config.go).
+  public static let clientDefault = RateLimit(perSecond: 5, burst: 10)
+  /// Clusternet, in the hub and in a member (pkg/utils/options.go).
+  public static let clusternet = RateLimit(perSecond: 50, burst: 100)
   /// Open Cluster Management, agent to hub: 50/s, burst 100.
   public static let ocm = RateLimit(perSecond: 50, burst: 100)
 }

@@ -24,6 +24,12 @@ struct HubPipeline: Sendable {
   private(set) var isCurrent = false
   /// Transactions under way, by object; looked up only.
   private var open: [KeyID: (count: Int, failed: Bool)] = [:]
+  /// Whether the transactions for one object go one after the other.
+  private let isSequential: Bool
+  /// The transactions that wait for the one before them, by object. Never iterated.
+  private var queued: [KeyID: ArraySlice<[Mutation]>] = [:]
+  /// The objects whose next queued transaction can begin.
+  private var resumable: [KeyID] = []
   /// Objects whose last transactions failed, and may yet be committed; looked up only.
   private var unsure: Set<KeyID> = []
   /// Objects whose binding was written last. Their works come next, or an object that changes
@@ -50,8 +56,8 @@ struct HubPipeline: Sendable {
   /// The instant at which these are taken off whoever has taken over; looked up only.
   var evictionEnds: [KeyID: SimTime] = [:]
 
-  init(_ hub: ClusterID, _ settings: HubSettings) {
-    self.hub = hub
+  init(_ hub: ClusterID, _ settings: HubSettings, inSequence: Bool = false) {
+    (self.hub, isSequential) = (hub, inSequence)
     self.settings = settings
     policy = settings.policy(0)
     scheduler = ClusterScheduler(policy.placement, among: settings.members)
@@ -78,6 +84,7 @@ struct HubPipeline: Sendable {
     worklist = ControllerQueue(
       workers: settings.controllers.workers, retry: settings.controllers.retry)
     open.removeAll()
+    (queued, resumable) = ([:], [])
     unsure.removeAll()
     isCurrent = isSettled
     if isCurrent {
@@ -121,6 +128,8 @@ struct HubPipeline: Sendable {
   mutating func begin(
     _ context: AgentContext, commit: (KeyID, [Mutation]) -> Void
   ) {
+    for object in resumable { queued[object]?.popFirst().map { commit(object, $0) } }
+    resumable.removeAll()
     while let number = worklist.take(at: context.now) {
       let object = KeyID(UInt32(number))
       let transactions = next(for: object, context)
@@ -135,7 +144,9 @@ struct HubPipeline: Sendable {
         continue
       }
       open[object] = (transactions.count, false)
-      for transaction in transactions { commit(object, transaction) }
+      let count = isSequential ? 1 : transactions.count
+      if count < transactions.count { queued[object] = transactions[count...] }
+      for transaction in transactions[..<count] { commit(object, transaction) }
     }
   }
 
@@ -147,11 +158,13 @@ struct HubPipeline: Sendable {
     guard var state = open[object] else { return }
     state.count -= 1
     state.failed = state.failed || !succeeded
-    guard state.count == 0 else {
+    // A sequence stops at its first failure.
+    guard state.count == 0 || isSequential && state.failed else {
       open[object] = state
+      if isSequential { resumable.append(object) }
       return
     }
-    open[object] = nil
+    (open[object], queued[object]) = (nil, nil)
     if state.failed {
       unsure.insert(object)
       worklist.fail(Int(object.index), at: context.now)

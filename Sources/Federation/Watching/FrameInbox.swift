@@ -21,6 +21,10 @@ struct FrameInbox: Sendable {
 
   /// The first frame that waits for its commit.
   var first: EventFrame? { head < ready.count ? ready[head] : nil }
+  /// The events that wait for their commit, in order.
+  var waitingEvents: some Collection<WatchEvent> {
+    ready[head...].lazy.flatMap(\.events).dropFirst(takenOfFirst)
+  }
   /// Whether frames wait for one that is missing.
   var hasGap: Bool { !early.isEmpty }
 

@@ -24,12 +24,8 @@ extension PeerMirror {
   /// Proposes what is ready, if nothing is under way.
   mutating func proposeNext(_ context: inout AgentContext) {
     guard pending == nil, reflector.phase != .stopped else { return }
-    let room = min(settings.batchLimit, allowance?.available(at: context.now) ?? .max)
-    allowedAt = .distantFuture
-    if room == 0, hasWork {
-      allowedAt = allowance?.nextToken ?? context.now
-      return
-    }
+    let room = budget(context)
+    if room == 0, hasWork { return }
     let next =
       if let revision = reflector.list.revision {
         nextListingCommit(at: revision, room, context.store, context.catalogue, context.now)
@@ -43,7 +39,7 @@ extension PeerMirror {
   mutating func submit(_ commit: PendingCommit, _ context: inout AgentContext) {
     var commit = commit
     noteOrders(commit.copies)
-    allowance?.take(commit.copies.count, at: context.now)
+    let time = charge(commit, context)
     let key = context.catalogue.cursorKey(of: origin)
     // The comparison fences: whoever read an older cursor changes nothing.
     commit.mutations =
@@ -51,18 +47,20 @@ extension PeerMirror {
         .compareAndSwap(key, expected: cursorModRevision, commit.cursor.value)
       ]
     commit.copies = []
-    propose(commit, &context)
+    propose(commit, after: time, &context)
   }
 
   /// Whether it has copies to write.
-  private var hasWork: Bool {
+  var hasWork: Bool {
     reflector.list.revision != nil || inbox.first != nil || !missing.isEmpty
   }
 
-  private mutating func propose(_ commit: PendingCommit, _ context: inout AgentContext) {
+  private mutating func propose(
+    _ commit: PendingCommit, after time: SimDuration = .zero, _ context: inout AgentContext
+  ) {
     nextToken += 1
     let token = CommitToken(part: .mirror(origin), number: UInt64(epoch) << 32 | nextToken)
-    context.effects.append(.commit(token, commit.mutations, after: .zero))
+    context.effects.append(.commit(token, commit.mutations, after: time))
     pending = commit
     pending?.token = token
   }

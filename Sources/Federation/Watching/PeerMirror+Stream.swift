@@ -74,8 +74,13 @@ extension PeerMirror {
     guard reflector.phase == .watching else { return }
     if frame.events.isEmpty {
       bookmark = frame
-      if frame.digest != nil { comparison = frame }
+      if frame.digest != nil {
+        comparison = frame
+        chargeResync(context)
+      }
       meetBookmark()
+    } else if settings.costs.debounce != nil {
+      waitingEvents = (waitingEvents?.first ?? context.now, context.now)
     }
     let before = inbox.received
     inbox.accept(frame)

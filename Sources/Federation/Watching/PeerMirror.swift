@@ -64,6 +64,16 @@ public struct PeerMirror: Sendable {
   /// more, for a mirror that waits.
   var allowance: TokenBucket?
   var allowedAt = SimTime.distantFuture
+  /// The tokens of this link's own limit.
+  var linkAllowance: TokenBucket?
+  /// The revision up to which the changes of each key have merged into a write. Never iterated.
+  var mergedUpTo: [KeyID: Revision] = [:]
+  /// The arrival of the first and the latest waiting event, and the end of their debounce.
+  var waitingEvents: (first: SimTime, last: SimTime)?
+  var debouncedUntil: SimTime = .distantFuture
+  /// The start of the next repair of all endpoints, and the end of the latest periodic pass.
+  var nextRepair: SimTime?
+  var periodicWorkEnd: SimTime = .zero
   /// The instant that the copies reflect: what they show is no older.
   var asOf: SimTime?
   /// A bookmark that says so once the copies reach its end.
@@ -88,6 +98,7 @@ public struct PeerMirror: Sendable {
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
     reflector = Reflector(settings.reflectorPolicy, draws: draws)
+    linkAllowance = settings.costs.linkLimit.map { TokenBucket($0) }
     patience = DoublingBackoff(settings.retransmit)
     inbox = FrameInbox(after: Revision(0), limit: settings.windowFrames)
   }
@@ -144,7 +155,8 @@ public struct PeerMirror: Sendable {
     acknowledge(&context)
     let resend = reflector.isListening ? resendAt : .distantFuture
     let deadline = min(
-      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt)
+      reflector.nextDeadline, resend, pending?.retryAt ?? resend, sweepAt, allowedAt, debouncedUntil
+    )
     alarm.scheduleWake(.mirror(origin), at: deadline, now: context.now, into: &context.effects)
   }
 
@@ -185,7 +197,8 @@ public struct PeerMirror: Sendable {
 
   /// Discards the received frames and `listFence`, and expects the changes after `revision`.
   mutating func resetInbox(after revision: Revision) {
-    listFence = nil
+    (listFence, mergedUpTo, waitingEvents) = (nil, [:], nil)
+    debouncedUntil = .distantFuture
     inbox = FrameInbox(after: revision, limit: settings.windowFrames)
   }
 

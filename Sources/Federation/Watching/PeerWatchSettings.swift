@@ -41,6 +41,7 @@ public struct PeerWatchSettings: Hashable, Sendable {
   /// The waits after which a transaction of unknown outcome is tried again, until it is given up
   /// with all that was to be copied; nil for one each `commitRetryAfter`, for ever.
   public var copyRetry: RetryPolicy?
+  public var costs: CopyCosts = CopyCosts()
   /// The steps that the importer leaves out; none except for `naiveMirror`.
   public var habits = MirrorHabits()
 

@@ -23,6 +23,9 @@ public enum ResourceKind: String, CaseIterable, Hashable, Sendable {
     }
   }
 
+  /// Whether objects of this kind run pods, so that every change of them changes their status.
+  public var isWorkload: Bool { self == .deployment || self == .statefulSet }
+
   /// Bytes an endpoint with two ports adds to its slice (Cilium CFP-41953 measured 161).
   public static let bytesPerEndpoint: UInt32 = 160
   /// Endpoints in one slice at most (Kubernetes --max-endpoints-per-slice).

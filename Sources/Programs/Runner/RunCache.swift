@@ -32,6 +32,7 @@ package final class RunCache: Sendable {
     var digest = RunDigest()
     digest.combine(bytes: "\(Release.version) \(Experiment.traceFormat)".utf8)
     digest.combine(bytes: windows.map { "\($0.from)-\($0.to)" }.joined(separator: " ").utf8)
+    digest.combine(plan.needsMetricsByLoad ? 1 : 0 as Int64)
     digest.combine(bytes: ResolvedPlan(plan: inputs).text.utf8)
     digest.combine(bytes: plan.digestText.utf8)
     return digest.description

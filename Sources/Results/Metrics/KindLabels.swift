@@ -92,11 +92,16 @@ public enum LagCause: String, CaseIterable, Sendable {
   case mirrorStopped
   /// Nothing holds the change up; it is travelling or being committed.
   case transit
+  /// The rate limit on the calls that take a change from one cluster to another.
+  case exportLimit
+  /// An agent writes only a few copies at once, and waits for their commit.
+  case copyWorkers
 
   /// Whether the cause limits throughput, so that too many changes overload it.
   public var limitsThroughput: Bool {
     switch self {
     case .hubWriteLimit, .callLimit, .copyWriteLimit, .workers, .batchLimit, .link, .gossip: true
+    case .exportLimit, .copyWorkers: true
     default: false
     }
   }

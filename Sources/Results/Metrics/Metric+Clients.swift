@@ -54,17 +54,22 @@ extension Metric {
     meaning: "Time from the scheduled start of a lease keepalive until the client receives the "
       + "response.")
   public static let watchDelay = Metric(
-    .distribution, "client.watch.delay", "watch delay", .duration, .lower, [.cluster, .from, .to],
+    .distribution, "client.watch.delay", "watch delay", .duration, .lower,
+    [.cluster, .from, .to, .load],
     aliases: ["watch"], needs: [.watches], hasWindows: true, row: Row(rank: 80),
     mention: (rank: 20, if: .slow),
     meaning: "Time from the scheduled start of a write until a watcher receives its event. The "
-      + "label `from` is the writer's region, and `to` is the watcher's.")
+      + "label `from` is the writer's region, and `to` is the watcher's. The label `load`, the "
+      + "watcher's, is recorded if an expectation uses it."
+  )
   public static let watchCommitDelay = Metric(
     .distribution, "client.watch.commitDelay", "watch delay after commit", .duration, .lower,
-    [.cluster, .from, .to], aliases: ["watchCommit"], needs: [.watches], hasWindows: true,
+    [.cluster, .from, .to, .load], aliases: ["watchCommit"], needs: [.watches], hasWindows: true,
     sentence: .same(as: .watchDelay),
     meaning: "Time from the commit of a write at the leader until a watcher receives its event. "
-      + "The label `from` is the writer's region, and `to` is the watcher's.")
+      + "The label `from` is the writer's region, and `to` is the watcher's. The label `load`, the "
+      + "watcher's, is recorded if an expectation uses it."
+  )
   public static let watchRelistTime = Metric(
     .distribution, "client.watch.relistTime", "watch relist time", .duration, .lower,
     [.cluster, .region], aliases: ["relistTime"], needs: [.watches],
@@ -72,23 +77,24 @@ extension Metric {
     meaning: "Time from the cancellation of a watch whose revision was compacted until the watcher "
       + "has finished relisting.")
   public static let operationsOffered = Metric(
-    .scalar, "client.offered", "requests offered", .count, .neither, [.region],
+    .scalar, "client.offered", "requests offered", .count, .neither, [.region, .load],
     aliases: ["offered"], needs: [.load], hasWindows: true,
     meaning: "Number of requests that clients started in the measured time. It is the sum of "
       + "client.ok, client.failed and client.pending.")
   public static let operationsSucceeded = Metric(
-    .scalar, "client.ok", "successful requests", .count, .higher, [.region], aliases: ["ok"],
+    .scalar, "client.ok", "successful requests", .count, .higher, [.region, .load], aliases: ["ok"],
     needs: [.load], hasWindows: true,
     meaning: "Number of requests that started in the measured time and received a successful "
       + "response.")
   public static let operationsFailed = Metric(
-    .scalar, "client.failed", "failed requests", .count, .lower, [.region], aliases: ["failed"],
+    .scalar, "client.failed", "failed requests", .count, .lower, [.region, .load],
+    aliases: ["failed"],
     needs: [.load], hasWindows: true, row: Row(rank: 130),
     meaning: "Number of requests that started in the measured time and were rejected or timed out. "
       + "A request that is still in flight at the end of the run also counts as failed if it has "
       + "waited at least 1 s and at least three times the typical latency.")
   public static let operationsPending = Metric(
-    .scalar, "client.pending", "pending requests", .count, .neither, [.region],
+    .scalar, "client.pending", "pending requests", .count, .neither, [.region, .load],
     aliases: ["pending"], needs: [.load], hasWindows: true,
     meaning: "Number of requests that were still in flight at the end of the run and had not "
       + "waited long enough to count in client.failed.")
@@ -104,12 +110,15 @@ extension Metric {
     meaning: "Number of compare-and-swap transactions in read-modify-write updates that failed "
       + "because the key had changed since it was read.")
   public static let okRatio = Metric(
-    .scalar, "client.okRatio", "success rate", .ratio, .higher, [.region], aliases: ["okRatio"],
+    .scalar, "client.okRatio", "success rate", .ratio, .higher, [.region, .load],
+    aliases: ["okRatio"],
     needs: [.load], hasWindows: true, aggregation: .successRate,
     row: Row(rank: 120, title: "success ratio", inSweeps: true),
     meaning: "Share of the offered requests that succeeded. Requests that are pending at the end "
       + "of the run are left out, unless a cluster was overloaded; then they count as "
-      + "unsuccessful.")
+      + "unsuccessful. The label `load` of this and of the counts of requests is recorded if an "
+      + "expectation uses it."
+  )
   public static let okRate = Metric(
     .scalar, "client.okRate", "throughput", .rate, .higher, [.region], aliases: ["okRate"],
     needs: [.load], hasWindows: true, row: Row(rank: 110),

@@ -1,4 +1,4 @@
-/// An etcd release from 3.4.0 to 3.6, with the defaults and bugs that differ between releases.
+/// An etcd release from 3.4.0 on, with the defaults and bugs that differ between releases.
 ///
 /// Releases up to 3.5.19 do not persist the promotion of a learner. That is not modeled, because
 /// every 3.6 release repairs it at startup (bootstrap.go, SyncLearnerPromotionIfNeeded).
@@ -6,8 +6,10 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
   public let minor: Int
   public let patch: Int
 
-  public static let newest = EtcdVersion(minor: 6, patch: 14)
-  static let minors = 4...6
+  /// The release of the default preset.
+  public static let standard = EtcdVersion(minor: 6, patch: 14)
+  /// The newest known patch release of each minor version from 3.4 on.
+  private static let patches: [Int] = [45, 33, 14, 1]
 
   public init(minor: Int, patch: Int) {
     self.minor = minor
@@ -17,11 +19,11 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
   /// Parses "3.5.12", or "3.5" for its latest known patch release. Fails for any other text.
   public init?(_ text: String) {
     let parts = text.split(separator: ".", omittingEmptySubsequences: false).map { Int($0) }
-    guard 2...3 ~= parts.count, parts[0] == 3, let minor = parts[1], Self.minors ~= minor else {
+    guard 2...3 ~= parts.count, parts[0] == 3, let minor = parts[1], 4...99 ~= minor else {
       return nil
     }
     guard parts.count == 3 else {
-      self.init(minor: minor, patch: [36, 33, 14][minor - 4])
+      self.init(minor: minor, patch: Self.patches.dropFirst(minor - 4).first ?? 0)
       return
     }
     guard let patch = parts[2], 0...99 ~= patch else { return nil }
@@ -29,6 +31,13 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
   }
 
   public var description: String { "3.\(minor).\(patch)" }
+
+  /// This release if it is known, and otherwise the newest known one that precedes it.
+  public var nearestKnown: EtcdVersion {
+    let index = min(minor - 4, Self.patches.count - 1)
+    let newest = Self.patches[index]
+    return EtcdVersion(minor: index + 4, patch: index + 4 < minor ? newest : min(patch, newest))
+  }
 
   /// Returns whether this release has a fix, given the first patch release of each minor version
   /// that has it. Minor versions later than those listed have it too.
@@ -50,6 +59,10 @@ public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
   /// Whether a ReadIndex request that is retried after 500 ms reuses its request ID, so that a
   /// response to the first attempt confirms the read (v3_server.go, requestCurrentIndex).
   public var readRetryReusesContext: Bool { !hasFix(since: [4: 42, 5: 28, 6: 9]) }
+
+  /// Whether a ReadIndex request is sent again if it gets no response. Before that, a new leader
+  /// also dropped the requests that came before its first commit (etcd issue 14027).
+  public var retriesReads: Bool { hasFix(since: [4: 20]) }
 
   /// Whether a member can be added while another is down, as long as a quorum is available
   /// (server.go, mayAddMember).

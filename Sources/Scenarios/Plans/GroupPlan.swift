@@ -7,6 +7,8 @@ public struct GroupPlan: Hashable, Sendable {
   /// Region whose first voter is elected first and is where leadership is meant to be; nil for
   /// whoever wins.
   public var preferredLeaderRegion: Int?
+  /// The member of that region that leads at first; nil for its first voter.
+  public var preferredLeader: Int?
   /// One tick (etcd --heartbeat-interval); default 100 ms.
   public var heartbeat: SimDuration
   /// Ticks until a follower campaigns at the earliest (etcd --election-timeout / heartbeat).
@@ -29,7 +31,7 @@ public struct GroupPlan: Hashable, Sendable {
   /// Processors that all members share, as on one machine; nil where each has its own.
   public var sharedProcessors: Int?
   /// The release that its members are.
-  public var version = EtcdVersion.newest
+  public var version = EtcdVersion.standard
   /// Whether a linearizable read that had no answer for 500 ms is asked again under the same
   /// request id, as in etcd 3.5 (v3_server.go, requestCurrentIndex).
   public var readRetryReusesContext: Bool

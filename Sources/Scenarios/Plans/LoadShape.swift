@@ -12,6 +12,8 @@ public struct LoadShape: Hashable, Sendable {
   /// For `lease`: time to live in whole seconds, and keys that hang on each lease.
   public var ttl: SimDuration = .seconds(10)
   public var leaseKeys = 1
+  /// For `lease`: the time from the start of the run at which the clients die; nil for never.
+  public var abandonedAt: SimDuration?
   /// For `watch`: what a client takes for each event before it reads on.
   public var processing: SimDuration = .zero
   /// For `watch`: how often the member tells of progress when nothing happens (etcd

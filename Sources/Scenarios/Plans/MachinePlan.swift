@@ -32,9 +32,21 @@ public struct MachinePlan: Hashable, Sendable {
   /// of a peer: to receive, decode, copy and encode it. The first 4 kB are in the times above.
   public var requestMegabyte: SimDuration = .milliseconds(8)
   public var messageMegabyte: SimDuration = .milliseconds(2)
+  /// The processor time of a range for each key from its start to its end, which etcd counts even
+  /// beyond the limit, and for each key that it returns. These and the next three are measured
+  /// (Benchmarks/sizes).
+  public var keyWalk: SimDuration = SimDuration(nanoseconds: 150)
+  public var keyRead: SimDuration = .microseconds(2)
+  /// The time for which each key of a transaction, a deletion or a revoked lease blocks the apply
+  /// loop.
+  public var keyWrite: SimDuration = .microseconds(6)
+  /// The processor time to send one event to one watcher, and a megabyte of events.
+  public var watchEvent: SimDuration = .microseconds(8)
+  public var watchMegabyte: SimDuration = .microseconds(1_300)
 
-  /// A machine on which processing takes no time.
-  public static let instant = MachinePlan()
+  /// A machine on which processing takes no time, except for large values.
+  public static let instant = MachinePlan(
+    keyWalk: .zero, keyRead: .zero, keyWrite: .zero, watchEvent: .zero, watchMegabyte: .zero)
   /// An assumption, for presets that nobody calibrated.
   public static let assumed = MachinePlan(request: .microseconds(30), message: .microseconds(15))
 

@@ -141,3 +141,21 @@ public struct LinkPlan: Hashable, Sendable {
     self.source = source
   }
 }
+
+extension Plan {
+  /// Whether an expectation selects a load of a metric that is otherwise recorded only by region.
+  public var needsMetricsByLoad: Bool {
+    let metrics: [Metric] = [
+      .operationsOffered, .operationsSucceeded, .operationsFailed, .operationsPending, .okRatio,
+      .watchDelay, .watchCommitDelay,
+    ]
+    func isByLoad(_ metric: Metric, _ filter: Labels) -> Bool {
+      metrics.contains(metric) && filter[.load] != nil
+    }
+    return rules.contains { (rule: ExpectRule) -> Bool in
+      guard case .metric(let metric, _) = rule.subject else { return false }
+      return isByLoad(metric, rule.filter)
+        || rule.against.map { isByLoad($0.metric, $0.filter) } == true
+    }
+  }
+}

@@ -116,13 +116,14 @@ extension Member {
       snapshotEvery: group.snapshotEvery, snapshotKeep: group.snapshotKeep,
       requestTimeout: group.requestTimeout, electionSeed: elections.next())
     options.electionTimeout = group.electionTimeout
-    options.store.quotaInBytes = group.quota
+    (options.store.quotaInBytes, options.store.usesPages) = (group.quota, true)
     options.store.minimumLeaseTTL = StoreOptions.minimumLeaseTTL(
       electionTicks: group.electionTicks, tickNanoseconds: group.heartbeat.nanoseconds)
     options.applyCost = group.machine.apply
     options.readRetryReusesContext = group.readRetryReusesContext
     let syncs = try QuantileTable(plan.disk)
     options.server = ServerRules(of: group.version, sync: syncs)
+    options.server.keyWrite = group.machine.keyWrite
     options.lessor.retryAfter = group.requestTimeout.nanoseconds
     let disk = Disk(
       durations: syncs, write: group.machine.walWrite, throughput: plan.diskThroughput,

@@ -68,7 +68,10 @@ public struct KubernetesSettings: Hashable, Sendable {
 }
 
 /// The processing times of an API server. `Benchmarks/README.md` describes their measurement.
-enum APIServerCosts {
+public enum APIServerCosts {
+  /// The mean time that a server adds to a write and to a read, beside that of etcd.
+  public static var write: SimDuration { request + admission + writeResponse }
+  public static var read: SimDuration { request }
   /// The time to authenticate and decode a request.
   static let request: SimDuration = .microseconds(2_000)
   /// The additional time of a change before it goes to etcd, and the mean time before it is

@@ -43,6 +43,8 @@ public struct PagedList: Sendable {
 
   /// Whether `takePuts` has anything to return.
   public var hasPuts: Bool { putsTaken < entries.count }
+  /// The entries that `takePuts` has not returned yet.
+  public var remainingPuts: ArraySlice<ListPage.Entry> { entries[putsTaken...] }
   /// Whether `takeDeletions` has anything to return.
   public var hasDeletions: Bool { deletionsTaken < unlisted?.count ?? 0 }
 

@@ -17,8 +17,10 @@ struct FederationPresetTable {
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
     return Listing(
-      ["constant", "value", "system", "source"], [head] + rows, textColumns: [0, 1, 3],
-      notes: Set(files.values))
+      ["constant", "value", "system", "source"],
+      [head] + rows + [[FederationConstant.omissions.rawValue, preset.omissions, system, ""]],
+      textColumns: [0, 1, 3],
+      notes: Set(files.values + [preset.omissions]))
   }
 
   /// The text of the source column for a setting that has no source file.
@@ -51,6 +53,7 @@ struct FederationPresetTable {
     case nil: break
     }
     if !usesWatches { rows += gossipRows(.wan) }
+    rows += callRows
     if plan.strategy.hasHub { rows += hub }
     rows += [
       (.endpointChoice, plan.endpointChoice.rawValue),
@@ -72,6 +75,7 @@ struct FederationPresetTable {
   private var relisting: String {
     let habits = plan.watches.habits
     if plan.strategy == .snapshotDiff { return "after any change" }
+    if plan.strategy == .naiveMirror { return "at startup; it exits after a compaction" }
     if habits.contains(.startsAfresh) { return "on every connection" }
     return habits.contains(.listsAfterSilence)
       ? "at startup and after a timeout" : "after a compaction"
@@ -189,6 +193,7 @@ struct FederationPresetTable {
         .reportEvery,
         controllers.reportEvery.map {
           jitteredPeriodText($0, perMille: ControllerSettings.reportJitter)
+            + (preset == .ocm ? "; 60s on one node" : "")
         }
           ?? "immediately"
       ),
@@ -199,15 +204,15 @@ struct FederationPresetTable {
     ]
   }
 
-  private func timeText(_ duration: SimDuration) -> String { duration.compactText }
+  func timeText(_ duration: SimDuration) -> String { duration.compactText }
 
-  private func rangeText(_ range: ClosedRange<SimDuration>) -> String {
+  func rangeText(_ range: ClosedRange<SimDuration>) -> String {
     range.lowerBound == range.upperBound
       ? timeText(range.lowerBound)
       : "\(timeText(range.lowerBound)) to \(timeText(range.upperBound))"
   }
 
-  private func rateLimitText(_ limit: RateLimit?) -> String {
+  func rateLimitText(_ limit: RateLimit?) -> String {
     limit.map { "\($0.perSecondText)/s, burst \($0.burst)" } ?? "unlimited"
   }
 }

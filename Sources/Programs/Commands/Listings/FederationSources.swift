@@ -46,6 +46,20 @@ enum FederationConstant: String {
   case services = "endpoints are replicated"
   case lookups = "lookups of remote services"
   case nameTTL
+  case changedCalls = "calls for a changed object"
+  case unchangedCalls = "calls for an unchanged object"
+  case restartCalls = "calls for a restart"
+  case hubCalls = "hub calls for a changed object"
+  case linkLimit = "rate limit on exports"
+  case copyWorkers = "copies written at once"
+  case works = "Works of an object are written"
+  case newWork = "more of them for a new object"
+  case workloadStatus = "more of them for a workload"
+  case repair = "calls to repair endpoints"
+  case debounce = "changes wait for"
+  case apiTime = "time in the API server"
+  case proxy = "retries by the proxy"
+  case omissions = "not modeled"
 }
 
 extension FederationPreset {
@@ -54,6 +68,17 @@ extension FederationPreset {
   /// The modeled system and version, and the file in its repository that defines each setting. A
   /// setting without a file is an assumption.
   var sources: (system: String, files: SourceFileBySetting) {
+    var (system, files) = settingSources
+    let counted: [FederationConstant] = [
+      .changedCalls, .unchangedCalls, .restartCalls, .linkLimit, .copyWorkers, .works, .newWork,
+      .debounce, .hubCalls, .workloadStatus, .repair,
+    ]
+    for constant in counted { files[constant] = callSources }
+    if self != .fedsim { files[.apiTime] = "measured; see Benchmarks/measurements/kubernetes" }
+    return (system, files)
+  }
+
+  private var settingSources: (system: String, files: SourceFileBySetting) {
     switch self {
     case .karmadaPush: ("Karmada 1.19", Self.informers + Self.karmada + Self.karmadaProbes)
     case .karmadaPull: ("Karmada 1.19", Self.informers + Self.karmada)
@@ -76,6 +101,7 @@ extension FederationPreset {
         Self.informers + [
           .endpointChoice: "pilot/pkg/networking/core/loadbalancer/loadbalancer.go",
           .forgets: "pkg/kube/multicluster/secretcontroller.go",
+          .proxy: "pkg/config/mesh/mesh.go; pilot/pkg/networking/core/route/retry/retry.go",
         ]
       )
     case .clustermesh:
@@ -84,7 +110,7 @@ extension FederationPreset {
         Self.dns + [
           .strategy: "pkg/clustermesh/common/remote_cluster.go",
           .lists: "pkg/clustermesh/common/remote_cluster.go",
-          .listsAfter: "pkg/kvstore/etcd.go",
+          .listsAfter: "pkg/kvstore/etcd.go", .pageSize: "pkg/kvstore/etcd.go",
           .forgets: "the chart's clustermesh-apiserver (emptyDir)",
           .streamDeadAfter: "pkg/kvstore/etcd.go", .keepalive: "pkg/kvstore/etcd.go",
           .watchLifetime: "etcd server/etcdserver/api/v3rpc/watch.go",
@@ -101,6 +127,7 @@ extension FederationPreset {
           .strategy: "etcdctl/ctlv3/command/make_mirror_command.go",
           .lists: "etcdctl/ctlv3/command/make_mirror_command.go",
           .watchLifetime: "server/etcdserver/api/v3rpc/watch.go",
+          .pageSize: "client/v3/mirror/syncer.go",
         ]
       )
     case .consulPeering:
@@ -136,7 +163,15 @@ extension FederationPreset {
         ]
       )
     case .federationV1:
-      ("Kubernetes Federation v1", [.nameTTL: "dns.go in the federation service controller"])
+      (
+        "Kubernetes Federation v1",
+        [
+          .nameTTL: "dns.go in the federation service controller",
+          .calls: "pkg/federation-controller/util/federated_informer.go",
+          .writes: "cmd/federation-controller-manager/app/options/options.go",
+          .workers: "pkg/federation-controller/sync/controller.go",
+        ]
+      )
     case .fedsim: ("fedsim", [:])
     }
   }
@@ -207,7 +242,8 @@ extension FederationPreset {
   ]
 
   private static let ocm: SourceFileBySetting = [
-    .strategy: "pkg/work/spoke/spokeagent.go", .reportEvery: "pkg/work/spoke/options.go",
+    .strategy: "pkg/work/spoke/spokeagent.go",
+    .reportEvery: "pkg/work/spoke/options.go; manifests/klusterlet/management",
     .division: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
     .ties: "pkg/placement/plugins/balance/balance.go",
     .deletion: "pkg/work/spoke/controllers/finalizercontroller",
@@ -226,7 +262,7 @@ extension FederationPreset {
 
   private static let clusternet: SourceFileBySetting = [
     .renewEvery: "pkg/agent/options/cluster_reg_options.go", .workers: "pkg/known/constant.go",
-    .retry: "pkg/known/constant.go",
+    .retry: "pkg/known/constant.go", .calls: "pkg/agent/agent.go", .writes: "pkg/utils/options.go",
     .silence: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .silenceFrom: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .evictAfter: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",

@@ -23,7 +23,15 @@ struct ReportCaveats {
 
   var warnings: [String] {
     let capacity = facts.lazy.compactMap { Self.capacityWarning(of: $0.outcome) }.first
-    return [firstElectionWarning, capacity, sampleWarning].compactMap(\.self)
+    return [firstElectionWarning, capacity, sampleWarning, compactionNote].compactMap(\.self)
+  }
+
+  /// A note that the default compaction ran, although plain etcd has none; nil if it did not.
+  private var compactionNote: String? {
+    facts.lazy.compactMap { $0.outcome.settings["groups.compactEvery"] }.first.map { _ in
+      "etcd is compacted every 5 min here, as under Kubernetes. Plain etcd never is, and fills up "
+        + "(`groups.compactEvery`)."
+    }
   }
 
   /// A warning that the first election distorts the measurement; nil if it does not.

@@ -26,7 +26,8 @@ struct Bottleneck {
     }
     let names = [labels[.from], labels[.to]].map { outcome.withoutProvider($0 ?? "") }
     let cause = kind.cause(
-      at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])")
+      at: names[0] == names[1] ? " in \(names[0])" : " from \(names[0]) to \(names[1])", in: outcome
+    )
     let isFault = kind == .packetLoss && outcome.settings["faults.loss"] != nil
     self.cause = isFault ? RootCause(cause.text, "faults.loss") : cause
   }
@@ -34,10 +35,16 @@ struct Bottleneck {
 
 extension QueueKind {
   /// Returns the cause that the queue stands for. `location` is " in x", " from x to y" or empty.
-  func cause(at location: String) -> RootCause {
+  func cause(at location: String = "", in outcome: Outcome) -> RootCause {
     switch self {
     case .processor:
       RootCause("the CPU of the etcd members\(location)", "groups.processing.request")
+    case .largeValues where outcome.total(.watchEvents) > outcome.total(.operationsSucceeded):
+      RootCause(
+        "the CPU time to send each event to every watcher\(location)", "load.clients")
+    case .largeValues where outcome.settings["groups.processing.keyWalk"] != nil:
+      RootCause(
+        "the CPU time for the keys that a range counts and returns\(location)", "load.keys.count")
     case .largeValues: RootCause("the CPU time for large values\(location)", "load.valueSize")
     case .apply:
       RootCause("the apply loop of the etcd members\(location)", "groups.processing.apply")
@@ -73,7 +80,7 @@ struct Overload {
     else { return nil }
     let queue = QueueKind(rawValue: kind).map { queue in
       Bottleneck(in: outcome, waitingAtLeast: 0, lasting: 0) { $0 == queue }?.cause
-        ?? queue.cause(at: "")
+        ?? queue.cause(in: outcome)
     }
     guard let cause = queue ?? LagCause(rawValue: kind)?.cause(in: outcome) else { return nil }
     (offered, achieved, self.cause) = (median.offered, median.achieved, cause)

@@ -83,6 +83,10 @@ struct LatencyDiagnosis {
       var (cause, _) = mainCause(of: split.mean, in: split)
     else { return nil }
     if cause.setting == "groups.processing" { cause = Self.slowWatchers }
+    let isOverloaded = cause == Self.slowWatchers
+    if isOverloaded, facts.outcome.settings["load.watch.processing"] == nil {
+      cause = Self.busySender
+    }
     let events = facts.outcome.histogram(.watchDelay).count
     let pending = facts.count(.watchEventsPending)
     let time =
@@ -93,12 +97,14 @@ struct LatencyDiagnosis {
     let overload =
       "The watches are overloaded: \(rates[0]) events per second are due and \(rates[1]) are "
       + "delivered. "
-    return (cause == Self.slowWatchers && pending > events / 10 ? overload : "")
+    return (isOverloaded && pending > events / 10 ? overload : "")
       + "The largest part of the watch delay is \(cause.textWithSetting(in: facts.outcome))."
   }
 
   private static let session = RootCause(
     "waiting for a version that the same clients have already seen", "load.session")
+  private static let busySender: RootCause = RootCause(
+    "the member's CPU, which encodes each event for every watcher", "groups.processing.watchEvent")
   private static let slowWatchers = RootCause(
     "watchers that read events too slowly", "load.watch.processing")
 
@@ -177,8 +183,13 @@ struct LatencyDiagnosis {
       case .memberDisk: RootCause("the WAL fsync on the member that the clients use", "groups.disk")
       case .noLeader: RootCause("waiting for a leader", "groups.electionTimeout")
       case .clientWait: RootCause("earlier attempts and retries", nil)
-      case .serving: QueueKind.processor.cause(at: "")
-      case .apply: QueueKind.apply.cause(at: "")
+      case .serving: QueueKind.processor.cause(in: facts.outcome)
+      // The stage also holds the time to build a response.
+      case .apply
+      where facts.outcome.settings["groups.processing.apply"] == nil
+        && facts.outcome.settings["groups.processing.keyWalk"] != nil:
+        QueueKind.largeValues.cause(in: facts.outcome)
+      case .apply: QueueKind.apply.cause(in: facts.outcome)
       case .fanOut: Self.slowWatchers
       }
     return (found, time)

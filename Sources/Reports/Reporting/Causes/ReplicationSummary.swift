@@ -90,6 +90,11 @@ extension LagCause {
     case .copyWriteLimit:
       RootCause(
         "the rate limit on the copies that an agent writes", "federation.controllers.writes")
+    case .exportLimit:
+      RootCause(
+        "the rate limit on the calls that export changes", "federation.controllers.exports")
+    case .copyWorkers:
+      RootCause("an agent that waits for each write before it begins the next", "federation.preset")
     case .workers: RootCause("the hub's worker pool", "federation.controllers.workers")
     case .batchLimit:
       RootCause("agents committing one batch of copies at a time", "federation.batchLimit")
@@ -97,7 +102,7 @@ extension LagCause {
       Bottleneck(in: outcome, waitingAtLeast: 0) {
         [.bandwidth, .window, .packetLoss].contains($0)
       }?.cause
-        ?? QueueKind.bandwidth.cause(at: "")
+        ?? QueueKind.bandwidth.cause(in: outcome)
     case .gossip:
       RootCause("gossip, which carries only a few updates per round", "federation.strategy")
     case .outage:

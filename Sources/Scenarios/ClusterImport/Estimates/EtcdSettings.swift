@@ -82,7 +82,7 @@ struct EtcdSettings {
       add(
         "version", .string(text), .read(reported.isEmpty ? "the image's tag" : "reported by etcd"))
     } else {
-      let nearest = oldest.lexicographicallyPrecedes([3, 4]) ? "3.4.0" : "\(EtcdVersion.newest)"
+      let nearest = oldest.lexicographicallyPrecedes([3, 4]) ? "3.4.0" : "\(EtcdVersion.standard)"
       add("version", .string(nearest), .assumed("the nearest to \(text) that fedsim models"))
     }
   }

@@ -189,6 +189,11 @@ extension ScenarioSchema {
         flag: "karmada-controller-manager --kube-api-qps", resolvedName: "writesPerSecond",
         "The rate limit on writes by controllers to their own cluster. All controllers of a hub "
           + "share one limit, and each agent that writes copies has its own."),
+      Key.stored(
+        "exports", \.exports, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
+        resolvedName: "exportsPerSecond",
+        "The rate limit on the calls that take changes from one cluster to another, in a "
+          + "federation without a hub. A preset's card says how many calls a change takes."),
       Key.manual(
         "retry", .object(retry), fallback: defaultTextUnlessPreset(defaultRetry),
         "The exponential backoff before a controller retries a failed request. Requires a hub."),

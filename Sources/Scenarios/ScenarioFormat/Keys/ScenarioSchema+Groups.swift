@@ -70,8 +70,10 @@ extension ScenarioSchema {
         "The learners (non-voting members): an object that maps regions to counts, or a list with "
           + "one region per learner."),
       Key.manual(
-        "leader", .region, fallback: "decided by the first election",
-        "The region of the initial leader. Leadership can still move later in the run."),
+        "leader", .reference("a region or a member"), fallback: "decided by the first election",
+        "The initial leader: a member such as \"us-east-1b\", or a region for its first member. "
+          + "Leadership can still move later in the run."
+      ),
       Key.manual(
         "preset", .choice(GroupPreset.all.map(\.name)), fallback: quoted(GroupPlan.defaults.preset),
         "A set of defaults for the cluster's etcd version, timeouts and processing times. "
@@ -163,7 +165,8 @@ extension ScenarioSchema {
       [
         "name": .string(group.name), "preset": .string(group.preset),
         "version": .string("\(group.version)"), "electionTimeout": .duration(group.electionTimeout),
-        "leader": group.preferredLeaderRegion.map(resolved.region) ?? .null,
+        "leader": group.preferredLeader.map { .string(group.members[$0].name) }
+          ?? group.preferredLeaderRegion.map(resolved.region) ?? .null,
         "members": .array(group.members.map { resolved.write($0, of: group) }),
       ]
     })
@@ -224,6 +227,24 @@ extension ScenarioSchema {
       processingTimeKey(
         "messageMegabyte", \.messageMegabyte, fallback: "{default}",
         "The additional time per megabyte of values in a message from a peer."),
+      processingTimeKey(
+        "keyWalk", \.keyWalk, fallback: "{default}",
+        "The CPU time of a range read for each key in its range, including those beyond its "
+          + "limit."),
+      processingTimeKey(
+        "keyRead", \.keyRead, fallback: "{default}",
+        "The CPU time of a range read for each key that it returns."),
+      processingTimeKey(
+        "keyWrite", \.keyWrite, fallback: "{default}",
+        "The time for which each key of a large transaction, a range deletion or a revoked lease "
+          + "blocks other writes."
+      ),
+      processingTimeKey(
+        "watchEvent", \.watchEvent, fallback: "{default}",
+        "The CPU time to send one event to one watcher."),
+      processingTimeKey(
+        "watchMegabyte", \.watchMegabyte, fallback: "{default}",
+        "The additional CPU time per megabyte of watch events."),
     ],
     resolvedOrder: [
       "request", "message", "clientHop", "peerHop", "walWrite", "wakeUp", "idleAfter",

@@ -251,6 +251,10 @@ extension ScenarioSchema {
           + "timeouts."),
       Key.stored(
         "keys", \.leaseKeys, .integer(0...100_000), "The number of keys attached to each lease."),
+      Key.stored(
+        "abandonAt", \.abandonedAt, .optional(.duration(.instant), nilAs: "never"),
+        fallback: "the clients live for the whole run",
+        "The time at which the clients die without revoking their leases, which then expire."),
     ])
 
   static let watchKeys: KeyTable<LoadShape> = KeyTable(

@@ -26,6 +26,20 @@ extension Plan {
     recordSetting(
       "load.lease.ttl", loads.filter { $0.mix.contains { $0.operation == .lease } }.map(\.shape.ttl)
     )
+    // An API server compacts etcd, and a federation of Kubernetes clusters has API servers.
+    if kubernetes.isEmpty, federation?.watches.costs.writeTime ?? .zero == .zero,
+      loads.contains(where: { $0.mix.contains(where: \.operation.isWrite) }),
+      !document.contains("\"compactEvery\"")
+    {
+      recordSetting(
+        "groups.compactEvery", groups.compactMap(\.compactEvery).filter { $0 < duration })
+    }
+    recordSetting("load.watch.processing", loads.map(\.shape.processing).filter { $0 > .zero })
+    let ranges = loads.filter {
+      $0.mix.contains { [.linearizableRange, .serializableRange].contains($0.operation) }
+    }
+    recordSetting("groups.processing.keyWalk", ranges.isEmpty ? [] : groups.map(\.machine.keyWalk))
+    recordSetting("groups.processing.apply", groups.map(\.machine.apply).filter { $0 > .zero })
     for fault in faults {
       switch fault.kind {
       case .linkLoss, .memberLoss: settings["faults.loss"] = ""
@@ -46,6 +60,8 @@ extension Plan {
     recordSetting(
       "federation.controllers.writes", controllers.ownWrites.map { ["\($0.perSecondText)/s"] } ?? []
     )
+    recordSetting(
+      "federation.controllers.exports", controllers.exports.map { ["\($0.perSecondText)/s"] } ?? [])
     recordSetting("federation.controllers.retry.max", [controllers.retry.longest])
     recordSetting("federation.batchLimit", ["\(federation.watches.batchLimit)"])
     recordSetting("federation.backoff.max", [federation.watches.backoff.upperBound])

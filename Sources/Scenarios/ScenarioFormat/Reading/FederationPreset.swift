@@ -36,7 +36,9 @@ package enum FederationPreset: String, CaseIterable {
       plan.strategy = .naiveMirror
       // An etcd server never ends a watch.
       plan.watches.watchLifetime = PeerWatchSettings.endless
+      plan.watches.pageSize = 1_000
     }
+    plan.watches.costs = copyCosts
     return plan
   }
 
@@ -84,6 +86,8 @@ package enum FederationPreset: String, CaseIterable {
       // DefaultThreadiness.
       plan.controllers.workers = 10
       plan.controllers.retry = .clusternet
+      // The agent's client of the hub keeps client-go's default limit.
+      (plan.controllers.limit, plan.controllers.ownWrites) = (.clientDefault, .clusternet)
       plan.endpointChoice = .all
       plan.placement.division = .duplicated
       plan.system.relaysServices = true
@@ -104,7 +108,9 @@ package enum FederationPreset: String, CaseIterable {
     case .federationV1:
       // The health check is an assumption.
       plan.health = HealthRule(.kubefed, evictAfter: .zero)
-      plan.controllers.limit = .kubefed
+      // Each write to a member builds a new client, so only the hub's limit has an effect.
+      (plan.controllers.limit, plan.controllers.ownWrites) = (nil, .kubefed)
+      (plan.controllers.workers, plan.controllers.callsTogether) = (1, true)
       plan.nameTTL = .seconds(180)
     default:
       // No real system fences its member clusters.
@@ -120,11 +126,15 @@ package enum FederationPreset: String, CaseIterable {
     switch self {
     case .lighthouse:
       // Its agent keeps client-go's default limit.
-      plan.controllers.ownWrites = RateLimit(perSecond: 5, burst: 10)
+      (plan.controllers.ownWrites, plan.controllers.exports) = (.clientDefault, .clientDefault)
+      plan.watches.compareEvery = nil
       (plan.endpointChoice, plan.staleEndpoints) = (.localFirst, .withdrawAll)
       plan.system.takesClustersAlike = true
     case .clustermesh:
       plan.watches.actAsClusterMesh()
+      plan.watches.pageSize = 256
+      // The chart's etcd.qps for clustermesh-apiserver.
+      plan.controllers.exports = RateLimit(perSecond: 20, burst: 20)
       // The etcd client's keepalive is 15 s, with a timeout of 25 s (pkg/kvstore/etcd.go).
       (plan.watches.keepalive, plan.watches.streamDeadAfter) = (.seconds(15), .seconds(40))
       // KVStoreMesh's etcd.qps, which is also its burst.
@@ -133,9 +143,10 @@ package enum FederationPreset: String, CaseIterable {
     case .linkerd:
       // The ResyncTime of its informers.
       plan.watches.compareEvery = .seconds(600)
-      plan.watches.copyRetry = .linkerd
+      (plan.watches.copyRetry, plan.controllers.exports) = (.linkerd, .clientDefault)
       (plan.staleEndpoints, plan.system.peerHealth) = (.withdraw, .linkerdGateway)
     default:
+      plan.system.proxy = ProxyRetries(connectTimeout: .seconds(10), retries: 2)
       // Istio prefers near endpoints only with outlier detection, which is off (loadbalancer.go).
       (plan.endpointChoice, plan.system.forgetsServices) = (.all, true)
     }

@@ -12,7 +12,7 @@ struct GroupPreset: Sendable {
 
   init(
     _ name: String, heartbeat: Int64 = 100, electionTimeout: Int64 = 1_000,
-    version: EtcdVersion = .newest, machine: MachinePlan = .assumed, _ summary: String
+    version: EtcdVersion = .standard, machine: MachinePlan = .assumed, _ summary: String
   ) {
     self.name = name
     self.summary = summary

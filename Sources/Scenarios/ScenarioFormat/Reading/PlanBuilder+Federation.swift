@@ -27,6 +27,7 @@ extension PlanBuilder {
     plan.services = services
     plan.headlessChoice = view.choice("endpointChoice") ?? plan.headlessChoice
     plan.watches.writes = plan.controllers.ownWrites
+    plan.watches.costs.linkLimit = strategy.hasHub ? nil : plan.controllers.exports
     plan.watches.backoff = backoff(view.view("backoff"), default: plan.watches.backoff)
     if strategy != .peerWatch, strategy != .broker { plan.watches.compareEvery = nil }
     var retry = plan.controllers.retry
@@ -72,6 +73,11 @@ extension PlanBuilder {
     if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
     if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
     if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
+    // OCM's operator polls less often where it runs a single agent, which it does in a cluster with
+    // one control-plane node (pkg/operator/helpers/helpers.go, DetermineReplica).
+    if preset == .ocm, groups.count(where: { $0.voters.count > 1 }) <= 1 {
+      plan.controllers.reportEvery = .seconds(60)
+    }
     // Nodes that open their own watches do not go through KVStoreMesh.
     if preset == .clustermesh, view.integer("watchers") ?? plan.watchers > 1 {
       plan.controllers.ownWrites = nil
@@ -158,8 +164,11 @@ extension PlanBuilder {
       warnIfSet(key, in: view, strategy.hasHub ? "without \"health\"" : reason)
     }
     for entry in view.entries("controllers")
-    where !strategy.hasHub && strategy != .gossip && entry.key != "writes" {
+    where !strategy.hasHub && strategy != .gossip && !["writes", "exports"].contains(entry.key) {
       findings.add(.withoutEffect, "\"\(entry.key)\" has no effect \(reason)", at: entry.keySpan)
+    }
+    if strategy.hasHub, let controllers = view.view("controllers") {
+      warnIfSet("exports", in: controllers, reason)
     }
     if strategy == .hubPush, let controllers = view.view("controllers") {
       warnIfSet("reportEvery", in: controllers, "\(reason), which has no agents")

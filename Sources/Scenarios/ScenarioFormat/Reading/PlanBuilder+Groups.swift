@@ -121,7 +121,10 @@ extension PlanBuilder {
     }
     let disks = diskTable(view)
     group.members = members(drafts, view, disks: disks, heartbeat: group.heartbeat)
-    group.preferredLeaderRegion = leaderRegion(view, drafts)
+    let leader = view.text("leader")?.trimmingPrefix(name + "/")
+    group.preferredLeader = group.members.firstIndex { $0.name == leader ?? "" && !$0.isLearner }
+    group.preferredLeaderRegion =
+      group.preferredLeader.map { group.members[$0].region } ?? leaderRegion(view, drafts)
     groupSpans[name] = span
     var draft = GroupDraft(
       plan: group, disks: disks, span: span, membersSpan: membersSpan,
@@ -135,11 +138,18 @@ extension PlanBuilder {
   /// Returns the etcd release that a group or an upgrade names, and reports an unsupported one.
   mutating func version(_ view: ObjectView) -> EtcdVersion? {
     guard let text = view.text("version") else { return nil }
-    if let version = EtcdVersion(text) { return version }
+    if let version = EtcdVersion(text) {
+      if version.nearestKnown != version {
+        findings.add(
+          .withoutEffect, "etcd \(text) is newer than this version of fedsim knows",
+          at: view.caret("version"), label: "simulated as \(version.nearestKnown)")
+      }
+      return version
+    }
     findings.add(
       .outOfRange, "unsupported etcd version \(quoted(text))",
       at: view.caret("version"),
-      help: "use a version from 3.4.0 to \(EtcdVersion.newest), or a minor version such as \"3.5\"")
+      help: "use a version from 3.4.0 on, or a minor version such as \"3.5\"")
     return nil
   }
 

@@ -92,7 +92,7 @@ extension PlanBuilder {
         at: view.caret("managers"), label: "no control-plane machine is there",
         related: [(view.caret("controlPlane"), "the machines")])
     }
-    cluster.leaderMachine = machine
+    cluster.leaderMachine = view.has("managers") ? machine : etcd.preferredLeader ?? machine
   }
 
   private mutating func check(_ cluster: KubernetesPlan, _ view: ObjectView) {

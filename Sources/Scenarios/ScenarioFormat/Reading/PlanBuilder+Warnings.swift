@@ -93,7 +93,12 @@ extension PlanBuilder {
       return
     }
     let advice = "etcd recommends 0.5 to 1.5 x RTT, which is \(milliseconds(roundTrip / 2)) to "
-    let note = advice + "\(milliseconds(roundTrip * 3 / 2))ms here"
+    // etcd's guide gives that rule for slow networks, and the default for all others.
+    let standard = GroupPreset.all[0].heartbeat
+    let note =
+      3 * roundTrip < 2 * standard.nanoseconds && 2 * heartbeat >= roundTrip
+      ? "etcd's default of \(standard.text) suits this network"
+      : advice + "\(milliseconds(roundTrip * 3 / 2))ms here"
     if 2 * heartbeat < roundTrip {
       findings.addOnce(
         .heartbeatAgainstRoundTrip, "heartbeat is shorter than half the slowest round trip",

@@ -53,7 +53,9 @@ struct SimulatedSystem {
         !group.plan(of: $0).isLearner
           && group.plan(of: $0).region == group.plan.preferredLeaderRegion
       }
-      guard let preferred else { continue }
+      guard let preferred = group.plan.preferredLeader.map(group.member(at:)) ?? preferred else {
+        continue
+      }
       engine.campaign(preferred)
       dispatchPendingWork()
     }

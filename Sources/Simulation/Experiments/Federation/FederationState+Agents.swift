@@ -122,6 +122,8 @@ extension FederationState {
     _ cluster: ClusterID, _ input: FederationAgent.Input, _ engine: inout Engine
   ) {
     transport.step(cluster, input, into: &effects, &engine)
+    let busyUntil = transport.agents[cluster].periodicWorkEnd
+    if engine.now < busyUntil { checker.clock.pause(from: engine.now, to: busyUntil) }
     if effects.isEmpty { return }
     // An effect can cause a nested step, which needs an empty buffer.
     var pending: [AgentEffect] = []

@@ -170,6 +170,10 @@ struct LeaseClients: ClientKind {
   /// Runs one round of a holder's loop: it asks for a lease, renews it, or finds it lost.
   private mutating func runKeepAliveRound(of holder: Int, _ context: inout ClientContext) {
     let (load, now) = (holders[holder].load, context.now)
+    if let end = context.loads[load].plan.shape.abandonedAt, now >= .zero + end {
+      holders[holder].generation += 1
+      return
+    }
     context.schedule(Event.holderLoop(holder), for: load, at: now + Self.loopPeriod)
     switch holders[holder].stage {
     case _ where context.areClientsDownWithRegion(load): holders[holder].stage = .idle

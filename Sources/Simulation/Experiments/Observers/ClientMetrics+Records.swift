@@ -37,6 +37,7 @@ extension ClientMetrics {
             .writeRate: Int64(Int128(sum.completedWrites) * 1_000_000_000_000 / length),
             .conflicts: hasUpdates ? sum.conflicts : nil,
           ], window: window)
+        addCountsByLoad(in: region, window: index, isOverloaded: isOverloaded, to: &records)
         for (error, count) in sum.errors.sorted(by: { $0.key.text < $1.key.text }) {
           records.add(
             plan.labels(region: region, kind: error.text), [.errors: count], window: window)
@@ -52,6 +53,24 @@ extension ClientMetrics {
       for cluster in Set(loads.filter { $0.region == region }.map(\.cluster)).sorted() {
         addOutages(of: cluster, in: region, isUndisturbed: isUndisturbed, to: &records)
       }
+    }
+  }
+
+  /// Adds the counts of each load, if an expectation needs them.
+  private func addCountsByLoad(
+    in region: Int, window index: Int, isOverloaded: Bool, to records: inout RunRecords
+  ) {
+    guard plan.needsMetricsByLoad else { return }
+    for (tally, load) in zip(loads, plan.loads) where tally.region == region {
+      let sum = tally.counts[index]
+      let counted = sum.offered - (isOverloaded ? 0 : sum.pending)
+      records.add(
+        Labels(plan.labels(region: region).pairs + [.init(.load, load.name)]),
+        [
+          .operationsOffered: sum.offered, .operationsSucceeded: sum.succeeded,
+          .operationsFailed: sum.failed, .operationsPending: sum.pending,
+          .okRatio: counted > 0 ? sum.succeeded * 1_000_000 / counted : nil,
+        ], window: windows.all[index])
     }
   }
 

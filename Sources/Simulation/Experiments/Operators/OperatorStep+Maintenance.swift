@@ -9,14 +9,18 @@ import SimKernel
 // Maintenance of a cluster's databases, and changes of a federation's placement.
 extension OperatorStep {
   /// Defragments one member after another. Each blocks its backend for `duration`, or for as long
-  /// as its disk needs to write the database.
+  /// as its processor and its disk need to copy what is in use.
   mutating func defragment(
     _ positions: [Int], of cluster: ClusterID, duration: SimDuration?, _ engine: inout Engine
   ) {
     guard let member = currentMemberOrFinish(among: positions, of: cluster, &engine) else { return }
     if stage == 0, engine.members[member].isUp {
-      let size = Int(engine.members[member].store.backendSize)
-      let duration = duration ?? engine.members[member].disk.time(toWrite: size)
+      let (size, versions) = (
+        engine.members[member].store.bytesInUse, engine.members[member].store.versionCount
+      )
+      // 0.5 us for each version and 8 ns for each byte are measured (Benchmarks/sizes).
+      let work = SimDuration(nanoseconds: 500 * Int64(versions) + 8 * size)
+      let duration = duration ?? max(work, engine.members[member].disk.time(toWrite: Int(size)))
       let end = engine.now + duration
       engine.withMember(member) { $0.holdBackend(until: end) }
       return enter(1, wait: duration, &engine)

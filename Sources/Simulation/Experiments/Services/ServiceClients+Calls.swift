@@ -7,11 +7,17 @@ import Workloads
 
 // The way of a call from its client to an endpoint, possibly through an ingress, and back.
 extension ServiceClients {
-  /// The time that a proxy waits before it tries another site.
-  private static let proxyTimeout: SimDuration = .seconds(1)
+  /// The retries of the `ambassador` proxy, which never tries a site twice.
+  private static let ambassador: ProxyRetries = ProxyRetries(
+    connectTimeout: .seconds(1), retries: 1)
+
+  private func proxy(of load: LoadIndex, _ context: borrowing ClientContext) -> ProxyRetries? {
+    resolvers[load].chooser.outliers == nil
+      ? context.engine.plan.federation?.system.proxy : Self.ambassador
+  }
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {
-    // A proxy that has made its second attempt ignores the first.
+    // A proxy that has made another attempt ignores the earlier ones.
     let id = event.id
     guard let call = calls[id], call.attempt == event.attempt, let site = call.site else { return }
     let (load, now) = (context.operations[id].load, context.now)
@@ -39,26 +45,30 @@ extension ServiceClients {
       context.finishedOperations.append((id, .succeeded))
     case .backAtClient, .proxyTimeout:
       resolvers[load].chooser.outliers?.failed(site, at: now)
-      // A proxy tries one other site, if there is one.
-      if resolvers[load].chooser.outliers != nil, call.attempt == 0, let endpoints = call.endpoints,
-        endpoints.contains(where: { $0.site != site })
+      let isAmbassador = resolvers[load].chooser.outliers != nil
+      if Int(call.attempt) < proxy(of: load, context)?.retries ?? 0, let endpoints = call.endpoints,
+        !isAmbassador || endpoints.contains(where: { $0.site != site })
       {
-        calls[id]?.attempt = 1
+        calls[id]?.attempt += 1
+        calls[id]?.triedSites.append(site)
         context.operations[id].failure = nil
         callEndpoint(id, to: endpoints, &context)
-      } else if event.stage == .backAtClient {
+      } else if event.stage == .backAtClient || !isAmbassador {
+        context.operations[id].failure = context.operations[id].failure ?? .unavailable
         context.finishedOperations.append((id, .failed))
       }
     }
   }
 
-  /// Sends the call `id` to one of `endpoints`, other than the site that it has already tried.
+  /// Sends the call `id` to one of `endpoints`, preferably at a site that it has not tried.
   mutating func callEndpoint(
     _ id: OperationID, to endpoints: [SiteEndpoints], _ context: inout ClientContext
   ) {
     guard let call = calls[id] else { preconditionFailure("an owner does not know its operation") }
-    let (load, untried) = (context.operations[id].load, endpoints.filter { $0.site != call.site })
-    guard let site = chooseSite(call.service, for: id, from: call.caller, among: untried, &context)
+    let load = context.operations[id].load
+    let untried = endpoints.filter { !call.triedSites.contains($0.site) }
+    let choices = untried.isEmpty ? endpoints : untried
+    guard let site = chooseSite(call.service, for: id, from: call.caller, among: choices, &context)
     else {
       context.operations[id].failure = .noEndpoint
       return context.finishedOperations.append((id, .failed))
@@ -66,9 +76,9 @@ extension ServiceClients {
     calls[id]?.endpoints = endpoints
     calls[id]?.site = site
     send(id, to: .atSite, &context)
-    if resolvers[load].chooser.outliers != nil, call.attempt == 0 {
-      let timeout = Event(id: id, stage: .proxyTimeout, attempt: 0)
-      context.schedule(timeout, for: load, at: context.now + Self.proxyTimeout)
+    if let proxy = proxy(of: load, context), proxy != Self.ambassador || call.attempt == 0 {
+      let timeout = Event(id: id, stage: .proxyTimeout, attempt: call.attempt)
+      context.schedule(timeout, for: load, at: context.now + proxy.connectTimeout)
     }
   }
 

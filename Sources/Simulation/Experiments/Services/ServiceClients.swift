@@ -37,6 +37,7 @@ struct ServiceClients: ClientKind {
     var backendSite: Int?
     /// The number of the proxy's attempt, from 0.
     var attempt: UInt8 = 0
+    var triedSites: [Int] = []
   }
 
   static let operations: [LoadPlan.Operation] = [.resolve, .call]

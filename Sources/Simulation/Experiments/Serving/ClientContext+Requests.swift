@@ -14,7 +14,7 @@ struct RequestServer: Sendable {
   var hasDeadlineEvent: Bool = false
   /// The reads that wait until the member has the version that their session has seen.
   var heldReads: [OperationID] = []
-  /// The processors that copy the large values of requests and responses.
+  /// The processors that walk ranges, copy large values and send watch events.
   var copying: ProcessorPool
   var backend: BackendCommits
 
@@ -53,10 +53,13 @@ extension ClientContext {
     return false
   }
 
-  /// Returns when `member` will have copied `bytes` of values if it begins at `time`.
-  mutating func queueValueCopy(_ bytes: Int, at member: MemberIndex, from time: SimTime) -> SimTime
-  {
-    let work = engine.groups[engine.cluster(of: member)].plan.machine.request(carrying: bytes)
+  /// Returns when `member` will have done `other` work and copied `bytes` of values if it begins at
+  /// `time`.
+  mutating func queueValueCopy(
+    _ bytes: Int, after other: SimDuration = .zero, at member: MemberIndex, from time: SimTime
+  ) -> SimTime {
+    let work =
+      other + engine.groups[engine.cluster(of: member)].plan.machine.request(carrying: bytes)
     return work > .zero ? servers[member].copying.admit(at: time, cost: work) : time
   }
 

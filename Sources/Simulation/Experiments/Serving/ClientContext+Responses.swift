@@ -42,7 +42,8 @@ extension ClientContext {
         updates[id]?.expected = found.records.first?.record.modRevision ?? Revision(0)
       }
     }
-    respond(to: id, from: member, notBefore: servers[member].backend.write(at: now))
+    let done = max(servers[member].backend.write(at: now), engine.members[member].changesDoneAt)
+    respond(to: id, from: member, notBefore: done)
   }
 
   /// Responds to a linearizable read whose read index `member` has applied.
@@ -58,7 +59,7 @@ extension ClientContext {
     if trace.confirmed...max(trace.confirmed, trace.indexKnown) ~= confirmed {
       operations[id].times.leaderReplied = confirmed
     }
-    respond(to: id, from: member)
+    respond(to: id, from: member, notBefore: max(now, engine.members[member].changesDoneAt))
   }
 
   /// Builds the response to `id` from the store of `member`, and sends it when its values have been
@@ -68,32 +69,39 @@ extension ClientContext {
   ) {
     guard !operations[id].isAnswered, admitOrDeferSessionRead(id, at: member) else { return }
     operations[id].isAnswered = true
-    let bytes = readResponseBytes(for: id, at: member)
+    let (bytes, work) = readResponse(for: id, at: member)
     operations[id].unsentBytes = Engine.requestBytes + bytes
-    let ready = queueValueCopy(bytes, at: member, from: time ?? now)
+    let ready = queueValueCopy(bytes, after: work, at: member, from: time ?? now)
     operations[id].times.responded = time ?? now
     guard ready > now else { return sendResponse(id) }
     schedule(RequestEvent.responseReady(id), for: member, at: ready)
   }
 
-  /// Reads what the operation `id` asks for, and returns the size of the keys and values in bytes.
-  private mutating func readResponseBytes(for id: OperationID, at member: MemberIndex) -> Int {
+  /// Reads what the operation `id` asks for, and returns the size of the keys and values in bytes,
+  /// and the processor time that a range takes for its keys.
+  private mutating func readResponse(for id: OperationID, at member: MemberIndex) -> (
+    bytes: Int, work: SimDuration
+  ) {
     let (key, load) = (operations[id].key, operations[id].load)
     switch operations[id].kind {
     case .linearizableGet, .serializableGet:
       operations[id].revision = engine.members[member].store.revision
       if operations[id].isMeasured { measureStaleness(of: id, at: member) }
-      return Int(engine.members[member].store.record(of: key)?.value.sizeInBytes ?? 0)
+      return (Int(engine.members[member].store.record(of: key)?.value.sizeInBytes ?? 0), .zero)
     case .linearizableRange, .serializableRange:
       let store = engine.members[member].store
       operations[id].revision = store.revision
       var request = RangeRequest(loads[load].range(from: key, in: engine.keys))
       request.limit = Int64(loads[load].plan.shape.limit)
-      guard case .success(let found) = store.range(request) else { return 0 }
-      return found.records.reduce(0) {
+      guard case .success(let found) = store.range(request) else { return (0, .zero) }
+      let bytes = found.records.reduce(0) {
         $0 + Int(store.options.keySizeInBytes) + Int($1.record.value.sizeInBytes)
       }
-    default: return 0
+      let machine = engine.groups[engine.cluster(of: member)].plan.machine
+      return (
+        bytes, machine.keyWalk * Int64(found.count) + machine.keyRead * Int64(found.records.count)
+      )
+    default: return (0, .zero)
     }
   }
 

@@ -151,7 +151,14 @@ extension WatchClients {
       scheduleConnectionLoss(of: client, at: now + clients[client].keepAlive, &context)
       return scheduleRetransmission(to: client, from: member, &context)
     }
-    let read = max(clients[client].responseHop.delivery(of: arrival), clients[client].busyUntil)
+    let machine = context.engine.groups[context.engine.cluster(of: member)].plan.machine
+    let work =
+      machine.watchEvent * Int64(response.events.count) + machine.watchMegabyte * Int64(bytes)
+      / 1_000_000
+    let start = max(now, context.engine.members[member].changesDoneAt)
+    let sent = context.queueValueCopy(0, after: work, at: member, from: start)
+    let read = max(
+      clients[client].responseHop.delivery(of: arrival + (sent - now)), clients[client].busyUntil)
     let done = read + context.loads[load].plan.shape.processing * Int64(response.events.count)
     clients[client].busyUntil = done
     let acknowledged = done + context.engine.network.medianDelay(of: path.out)

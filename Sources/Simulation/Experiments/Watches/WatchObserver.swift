@@ -47,6 +47,8 @@ struct WatchObserver: Sendable {
   private struct WatchMeasurements: Sendable {
     let cluster: ClusterID
     let region: Int
+    /// The name of the load, if delays are recorded for each.
+    let load: String?
     var events: Int64 = 0, relists: Int64 = 0, resumes: Int64 = 0, progress: Int64 = 0
     /// The number of events that had not been received when the run ended.
     var pending: Int64 = 0
@@ -63,9 +65,10 @@ struct WatchObserver: Sendable {
   /// The changes of each cluster that has watchers.
   private var logs: IndexedTable<ClusterID, ChangeLog?>
   private let windows: Windows
+  private let isByLoad: Bool
 
   init(_ context: ClientContext) {
-    windows = Windows(context.engine.plan)
+    (windows, isByLoad) = (Windows(context.engine.plan), context.engine.plan.needsMetricsByLoad)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
     for load in context.loads where WatchClients.isUsed(by: load.plan) {
       let group = context.engine.groups[load.cluster]
@@ -76,13 +79,18 @@ struct WatchObserver: Sendable {
       let empty = windows.all.map { _ in (total: Histogram(), sinceCommit: Histogram()) }
       let delays = context.engine.plan.regions.map { _ in empty }
       tallies.append(
-        WatchMeasurements(cluster: load.cluster, region: load.plan.region, delays: delays))
+        WatchMeasurements(
+          cluster: load.cluster, region: load.plan.region, load: isByLoad ? load.plan.name : nil,
+          delays: delays))
     }
     tallies.sort { $0.cluster < $1.cluster }
   }
 
   private func tallyIndex(of load: Load) -> Int? {
-    tallies.firstIndex { $0.cluster == load.cluster && $0.region == load.plan.region }
+    tallies.firstIndex {
+      $0.cluster == load.cluster && $0.region == load.plan.region
+        && $0.load ?? load.plan.name == load.plan.name
+    }
   }
 
   /// Records a revision that `member` was the first to apply.
@@ -217,15 +225,21 @@ struct WatchObserver: Sendable {
         recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
       }
     }
-    for tally in tallies {
+    for region in Set(tallies.map(\.region)).sorted() {
+      func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
+        tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }
+      }
       results.add(
-        engine.plan.labels(region: tally.region),
+        engine.plan.labels(region: region),
         [
-          .watchEvents: tally.events, .watchRelists: tally.relists, .watchResumes: tally.resumes,
-          .watchProgress: tally.progress, .watchEventsPending: tally.pending,
+          .watchEvents: sum(\.events), .watchRelists: sum(\.relists), .watchResumes: sum(\.resumes),
+          .watchProgress: sum(\.progress), .watchEventsPending: sum(\.pending),
         ])
+    }
+    for tally in tallies {
       for (from, delays) in tally.delays.enumerated() {
-        let labels = engine.plan.labels(cluster: tally.cluster, from: from, to: tally.region)
+        let place = engine.plan.labels(cluster: tally.cluster, from: from, to: tally.region)
+        let labels = Labels(place.pairs + (tally.load.map { [.init(.load, $0)] } ?? []))
         for (window, delay) in zip(windows.all, delays) {
           results.add(.watchDelay, labels, delay.total, window: window)
           results.add(.watchCommitDelay, labels, delay.sinceCommit, window: window)

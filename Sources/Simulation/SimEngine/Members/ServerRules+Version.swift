@@ -13,6 +13,9 @@ extension ServerRules {
     self.init()
     isWhole = true
     indexing = Self.indexingTime
+    // These three are measured (Benchmarks/sizes).
+    openingMegabyte = .microseconds(2_500)
+    (compactingVersion, compactingMegabyte) = (.microseconds(1), .microseconds(400))
     forcedCommit = SimDuration(nanoseconds: 2 * sync.quantile(partsPerMillion: 500_000))
     adopt(version)
   }
@@ -24,6 +27,7 @@ extension ServerRules {
     countsPromotedLearnerAsStarted = version.countsPromotedLearnerAsStarted
     pausesAfterSlowBatches = version.pausesAfterSlowBatches
     commitsOnLeaseRevocation = version.commitsOnLeaseRevocation
+    retriesReads = version.retriesReads
     confirmsBeforeRevoking = version.confirmsBeforeRevoking
     // Both releases commit the backend first. etcd 3.6 then writes the snapshot and its WAL record
     // synchronously, and 3.5 in the background (server.go, snapshot).

@@ -43,8 +43,16 @@ struct UnsaturatedClock: Sendable {
     }
     recordUse(
       .workers, of: commit.cluster, for: (now - commit.proposedAt) / Int64(workers), at: now)
-    guard let limit else { return }
-    recordUse(.writes, of: commit.cluster, for: limit.interval * Int64(commit.writes), at: now)
+    let costs = setup.watches.costs
+    let hubCalls = 1 + max(costs.newWorkWrites + costs.workStatusWrites, costs.aggregationCalls)
+    let calls = commit.token.part == .hub ? hubCalls : costs.changed
+    let link = commit.token.part == .hub ? nil : costs.linkLimit
+    let time = max(
+      (limit?.interval ?? .zero) * Int64(calls),
+      (link?.interval ?? .zero) * Int64(costs.limitedLinkCalls.changed))
+    if time > .zero {
+      recordUse(.writes, of: commit.cluster, for: time * Int64(commit.writes), at: now)
+    }
   }
 
   /// Records a call to another cluster, which occupies a worker for a round trip and a commit.

@@ -110,6 +110,7 @@ struct LagSampler: Sendable {
     }
     switch transport.agents[to].mirrorBlocker(of: from) {
     case .writeLimit: return .copyWriteLimit
+    case .exportLimit: return .exportLimit
     case .stopped: return .mirrorStopped
     case .reconnectBackoff:
       // A mirror of full lists also waits between two lists.
@@ -118,6 +119,7 @@ struct LagSampler: Sendable {
     case _ where isCongested: return .link
     case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
     case .batchLimit: return .batchLimit
+    case .copyWorkers: return .copyWorkers
     case .listing where setup.strategy != .snapshotDiff: return .relist
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:

@@ -1,0 +1,105 @@
+import Controllers
+import Federation
+import Plans
+import ScenarioFormat
+import SimKernel
+
+// The rows of a preset's card that count its API calls, and that say what fedsim leaves out.
+extension FederationPresetTable {
+  var callRows: [(FederationConstant, String?)] {
+    let (costs, hasHub) = (plan.watches.costs, plan.strategy.hasHub)
+    guard plan.strategy != .gossip else { return [] }
+    let place = hasHub ? "in each member" : "in each importer"
+    func calls(_ own: Int, exporter: Int?) -> String {
+      let export = preset == .linkerd ? nil : exporter.map { "\($0) to export, " }
+      return (export ?? "") + "\(own) \(place)"
+    }
+    func hubCalls(_ count: Int, perMember: Int) -> String? {
+      count == 0 ? nil : "\(count)" + (perMember > 0 ? ", and \(perMember) for each member" : "")
+    }
+    let order = costs.writesWorksInSequence ? "one after the other" : "all at once"
+    return [
+      (.changedCalls, calls(costs.changed, exporter: costs.linkCalls?.changed)),
+      (.unchangedCalls, calls(costs.unchanged, exporter: costs.linkCalls?.unchanged)),
+      (.restartCalls, "a list; each object as unchanged"),
+      (.hubCalls, hasHub ? hubCalls(2, perMember: 1) : nil),
+      (.newWork, hubCalls(costs.newObjectCalls, perMember: costs.newWorkWrites)),
+      (.workloadStatus, hubCalls(costs.aggregationCalls, perMember: costs.workStatusWrites)),
+      (.linkLimit, plan.controllers.exports.map { rateLimitText($0) }),
+      (.copyWorkers, plan.strategy == .hubPush ? nil : costs.workers.map(String.init)),
+      (.works, hasHub ? order : nil),
+      (.repair, costs.repairEvery.map { "1 for each service, every \(timeText($0))" }),
+      (.debounce, costs.debounce.map(rangeText)),
+      (
+        .apiTime,
+        costs.writeTime > .zero
+          ? "\(timeText(costs.writeTime)) per write, \(timeText(costs.readTime)) per read" : nil
+      ),
+      (
+        .proxy,
+        plan.system.proxy.map {
+          "\($0.retries); connect timeout \(timeText($0.connectTimeout))"
+        }
+      ),
+    ]
+  }
+}
+
+extension FederationPreset {
+  /// The files in which the calls were counted.
+  var callSources: String? {
+    switch self {
+    case .karmadaPush, .karmadaPull, .karmada111, .karmada111Operator:
+      "pkg/controllers/binding/common.go; pkg/util/objectwatcher"
+    case .ocm: "pkg/work/spoke/apply/update_apply.go; pkg/work/hub/controllers"
+    case .clusternet: "pkg/utils/deployer.go; pkg/agent/deployer"
+    case .kubefed: "pkg/controller/sync/controller.go"
+    case .federationV1: "pkg/federation-controller/sync/controller.go"
+    case .lighthouse: "admiral pkg/util/create_or_update.go; lighthouse pkg/agent/controller"
+    case .clustermesh: "pkg/kvstore/store/syncstore.go; the chart's clustermesh-apiserver"
+    case .linkerd: "multicluster/service-mirror/cluster_watcher.go"
+    case .istio: "pilot/pkg/xds/discovery.go; pilot/pkg/features/tuning.go"
+    case .consulPeering: "agent/grpc-external/services/peerstream/replication.go"
+    case .consulWAN: "agent/consul/config_replication.go"
+    case .nomad: "nomad/leader.go"
+    case .makeMirror: "etcdctl/ctlv3/command/make_mirror_command.go"
+    case .serf, .fedsim: nil
+    }
+  }
+
+  /// What the real system does and fedsim does not.
+  var omissions: String {
+    switch self {
+    case .karmadaPush, .karmadaPull:
+      "Events and repeated aggregations, which also spend the hub's limit; overrides; webhooks"
+    case .karmada111, .karmada111Operator:
+      "a separate hub limit for each kind; Work updates after a restart; overrides; webhooks"
+    case .ocm:
+      "status polls, which also spend the agent's limit; rollout strategies; finalizer calls"
+    case .clusternet:
+      "Dual mode, in which the hub pushes; several objects per Description; that an update reports "
+        + "no status"
+    case .kubefed:
+      "a worker for each type; replica preferences as a separate controller; the webhook"
+    case .federationV1: "its health check every 40 s; the DNS provider's delay; Ingress"
+    case .lighthouse:
+      "exports, which also spend the importer's limit; ServiceImport conflicts; Globalnet"
+    case .clustermesh:
+      "pods and identities, which also spend the exporter's limit; the higher limit of the first "
+        + "sync; the hop to each node"
+    case .linkerd: "repairs when the gateway's health changes; flat networks; the gateway hop"
+    case .istio:
+      "calls on open connections, which hang; TCP, which is not retried; one debounce for all "
+        + "clusters; outlier detection"
+    case .consulPeering: "messages that grow with the instances; mesh gateways"
+    case .consulWAN:
+      "rewriting all entries after an error; ACLs; failover queries without ?stale, which need a "
+        + "local leader"
+    case .nomad: "the second call of each round; a loop for each kind"
+    case .serf: "the limits on the size and number of user events"
+    case .makeMirror:
+      "the distance from the tool to its target; a supervisor that restarts it; leases"
+    case .fedsim: "API servers"
+    }
+  }
+}

@@ -1,0 +1,72 @@
+import Results
+import Statistics
+import XCTest
+
+/// A preset spends its rate limits on the calls that its card lists.
+final class PresetCostTests: XCTestCase {
+  private func run(_ federation: String, load: String, seconds: Int, clusters: Int = 1) throws
+    -> Outcome
+  {
+    try .ofScenario(
+      """
+      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(seconds)s", "warmup": "2s",
+      "groups": [{ "name": "local", "perRegion": 1, "clusters": \(clusters),
+        "heartbeat": "500ms", "electionTimeout": "5s" }],
+      "federation": { \(federation) }, "load": [{ "from": "aws:us-east-1", \(load) }]
+      """)
+  }
+
+  /// Returns the changes that arrive per second under overload, from two runs of different length.
+  private func ceiling(_ federation: String) throws -> Double {
+    let load =
+      #""arrivals": { "fixed": "60/s" }, "during": ["2s", "20s"], "#
+      + #""keys": { "count": 2000, "exist": true, "choice": "sequential" }"#
+    let delivered = try [20, 40].map { seconds in
+      try run(federation, load: load, seconds: seconds).value(.changesDelivered, .value).merged ?? 0
+    }
+    return Double(delivered[1] - delivered[0]) / 20
+  }
+
+  func testAnExporterDeliversItsLimitDividedByItsCalls() throws {
+    XCTAssertEqual(try ceiling(#""preset": "lighthouse""#), 5.0 / 4, accuracy: 0.1)
+    XCTAssertEqual(try ceiling(#""preset": "linkerd""#), 5.0 / 2, accuracy: 0.1)
+    XCTAssertEqual(try ceiling(#""preset": "clustermesh""#), 20, accuracy: 0.5)
+  }
+
+  func testRaisingTheExportLimitLeavesThatOfTheImporter() throws {
+    let raised = #""preset": "lighthouse", "controllers": { "exports": "unlimited" }"#
+    XCTAssertEqual(try ceiling(raised), 5.0 / 2, accuracy: 0.1)
+  }
+
+  func testTheStatusOfAWorkloadSpendsTheLimitOfAKarmadaHub() throws {
+    func lag(_ resource: String) throws -> Double {
+      try run(
+        #""preset": "karmada-push""#,
+        load: #""arrivals": { "fixed": "8/s" }, "resource": "\#(resource)", "#
+          + #""keys": { "count": 400, "exist": true, "choice": "sequential" }"#, seconds: 40
+      ).milliseconds(.syncLag, .max)
+    }
+    XCTAssertLessThan(try lag("ConfigMap"), 500)
+    XCTAssertGreaterThan(try lag("Deployment"), 2_000)
+  }
+
+  func testAHubWritesTheWorksOfAnObjectOneAfterTheOther() throws {
+    func lag(clusters: Int) throws -> Double {
+      try run(
+        #""preset": "karmada-pull""#, load: #""arrivals": { "every": "4s" }"#, seconds: 20,
+        clusters: clusters
+      ).milliseconds(.syncLag, .max)
+    }
+    XCTAssertGreaterThan(try lag(clusters: 10) - lag(clusters: 2), 16 * 5)
+  }
+
+  func testAPeriodicPassDelaysChangesByItsCalls() throws {
+    let load =
+      #""arrivals": { "fixed": "1/s" }, "resource": "Service", "#
+      + #""keys": { "count": 110, "exist": true }"#
+    for federation in [#""preset": "linkerd""#, #""preset": "lighthouse", "compareEvery": "1m""#] {
+      let lag = try run(federation, load: load, seconds: 110).milliseconds(.syncLag, .max)
+      XCTAssertEqual(lag, 21_000, accuracy: 6_000, federation)
+    }
+  }
+}

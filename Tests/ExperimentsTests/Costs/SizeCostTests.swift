@@ -1,0 +1,116 @@
+import Foundation
+import KeyValue
+import Results
+import Statistics
+import TestSupport
+import XCTest
+
+/// Work that grows with keys, bytes or watchers takes time.
+final class SizeCostTests: XCTestCase {
+  private func run(_ loads: String, group: String = "", _ rest: String = #""duration": "4s""#)
+    throws -> Outcome
+  {
+    try .ofScenario(
+      """
+      "regions": [{ "name": "lan", "zones": 1 }], "warmup": "1s", \(rest),
+      "groups": [{ "name": "etcd", \(group) "members": { "lan": 3 } }], "load": [\(loads)]
+      """)
+  }
+
+  func testAPageCostsTheKeysBeyondItsLimit() throws {
+    func page(of count: Int) throws -> Double {
+      try run(
+        """
+        { "from": "lan", "arrivals": { "fixed": "5/s" }, "operation": "linearizableRange",
+          "range": { "limit": 10 }, "keys": { "count": \(count), "exist": true } }
+        """, group: #""processing": { "keyWalk": "10us" },"#
+      ).milliseconds(.readLatency, .p50)
+    }
+    XCTAssertEqual(try page(of: 3_000) - page(of: 1_000), 20, accuracy: 1)
+  }
+
+  func testWatchDelayGrowsWithWatchersAndBytes() throws {
+    func delay(watchers: Int, size: String) throws -> Double {
+      try run(
+        """
+        { "from": "lan", "arrivals": { "fixed": "2/s" },
+          "valueSize": "\(size)", "keys": { "count": 1 } },
+        { "from": "lan", "clients": \(watchers), "operation": "watch", "objects": "any" }
+        """
+      ).milliseconds(.watchCommitDelay, .max)
+    }
+    let few = try delay(watchers: 4, size: "500kB")
+    XCTAssertGreaterThan(try delay(watchers: 200, size: "500kB"), few + 10)
+    XCTAssertLessThan(try delay(watchers: 200, size: "1kB"), few + 2)
+  }
+
+  func testTheDatabaseHasTheMeasuredSize() throws {
+    let file = URL(fileURLWithPath: #filePath + "/../../../../Benchmarks/sizes/sizes.json")
+    let json = try JSONSerialization.jsonObject(with: Data(contentsOf: file.standardized))
+    let tables = (json as? [String: Any])?["measurements"] as? [String: Any]
+    let rows = try XCTUnwrap(tables?["size batch"] as? [[String: Double]])
+    var options = StoreOptions()
+    options.usesPages = true
+    XCTAssertEqual(rows.count, 10)
+    for row in rows {
+      let value = Value(identity: 1, sizeInBytes: UInt32(try XCTUnwrap(row["value"])))
+      let measured = try XCTUnwrap(row["dbSizeInUse"])
+      XCTAssertEqual(Double(options.size(of: value)), measured, accuracy: measured * 0.02)
+    }
+  }
+
+  func testKeysThatExistAtTheStartTakeWholePages() throws {
+    let outcome = try run(
+      """
+      { "from": "lan", "arrivals": { "fixed": "1/s" }, "operation": "linearizableGet",
+        "valueSize": 2048,
+        "keys": { "count": 1000, "exist": true } }
+      """)
+    XCTAssertEqual(outcome.value(.databaseSize, .value).merged, 4_114_000)
+  }
+
+  func testAnAbandonedLeaseExpiresAndItsKeysBlockOtherWrites() throws {
+    let outcome = try run(
+      """
+      { "name": "holder", "from": "lan", "clients": 1, "operation": "lease",
+        "lease": { "ttl": "3s", "keys": 100, "abandonAt": "3s" },
+        "keys": { "choice": "sequential" } },
+      { "name": "probe", "from": "lan", "arrivals": { "fixed": "20/s" }, "during": ["4s", "9s"],
+        "namespace": "other" }
+      """, group: #""processing": { "keyWrite": "3ms" },"#, #""duration": "9s""#)
+    XCTAssertEqual(outcome.value(.leaseKeysExpired, .value).merged, 100)
+    let longest = outcome.milliseconds(.writeLatency, .max, filter: Labels([.init(.load, "probe")]))
+    XCTAssertEqual(longest, 290, accuracy: 45)
+  }
+
+  func testReadsStallAfterAnElectionOnlyBefore3_4_20() throws {
+    func longestRead(_ version: String) throws -> Double {
+      try run(
+        """
+        { "from": "lan", "clients": 2, "think": "20ms", "operation": "linearizableGet",
+          "timeout": "20s", "member": "lan-b" }
+        """, group: #""version": "\#(version)", "leader": "lan-a","#,
+        #""duration": "16s", "faults": [{ "at": "2s", "kind": "pause", "target": "leader" }]"#
+      ).milliseconds(.readLatency, .max)
+    }
+    XCTAssertGreaterThan(try longestRead("3.4.19"), 7_000)
+    XCTAssertLessThan(try longestRead("3.4.20"), 4_000)
+  }
+
+  func testTheSuccessRatioIsRecordedByLoadIfAnExpectationAsks() throws {
+    let outcome = try run(
+      """
+      { "name": "hasty", "from": "lan", "arrivals": { "fixed": "20/s" }, "timeout": "1ms" },
+      { "name": "patient", "from": "lan", "arrivals": { "fixed": "20/s" } }
+      """,
+      #""duration": "4s", "expect": [{ "metric": "okRatio", "below": "50%", "#
+        + #""where": { "load": "hasty" } }]"#)
+    func ratio(_ load: String) -> Int64? {
+      outcome.value(.okRatio, .value, filter: Labels([.init(.load, load)])).merged
+    }
+    XCTAssertEqual(ratio("patient"), 1_000_000)
+    XCTAssertLessThan(try XCTUnwrap(ratio("hasty")), 500_000)
+    let total = outcome.value(.operationsOffered, .value).merged ?? 0
+    XCTAssertEqual(Double(total), 120, accuracy: 35)
+  }
+}
