@@ -87,7 +87,7 @@ final class ArgumentParserTests: XCTestCase {
       "<format>": "json", "<theme>": "light", "<set>": "ascii", "<unit>": "ms", "<label>": "region",
       "<form>": "short", "<name=time>": "message=40us",
       "<setup>": "servers=5,timeout=150-300,delay=1-3", "<usd>": "0.02",
-      "<strategy>": "peerWatch", "<time>": "30s",
+      "<i/n>": "0/2", "<strategy>": "peerWatch", "<time>": "30s",
     ]
     let special = [
       "--vary": "duration=1s..9s", "--find": "write p99 < 1s", "--expect": "write p99 < 1s",

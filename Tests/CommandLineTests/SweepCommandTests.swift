@@ -12,23 +12,6 @@ import XCTest
 
 /// `fedsim sweep`: grids of values, and the search for a limit.
 final class SweepCommandTests: XCTestCase {
-  private final class Counter: Sendable { let count = Mutex(0) }
-
-  /// Returns a simulator in which one operation fails per simulated second, plus five per seed
-  /// number.
-  private func simulator(_ runs: Counter = Counter()) -> Simulator {
-    Simulator(
-      run: { plan, seed, _ throws(SimulatorBug) in
-        runs.count.withLock { $0 += 1 }
-        var result = SeedResult.made(seed: seed, isComplete: true, plan: plan)
-        let failed = plan.duration.nanoseconds / 1_000_000_000 + 5 * Int64(seed)
-        result.records = [
-          MetricRecord(metric: .operationsFailed, labels: .none, value: .scalar(failed))
-        ]
-        return result
-      }, outcome: Simulator.quick.outcome)
-  }
-
   private let scenario = ["sweep", "builtin:three-regions", "--set", "expect=[]"]
 
   /// Any limit is found to within 2% in a few rounds.
@@ -77,13 +60,13 @@ final class SweepCommandTests: XCTestCase {
       ),
     ]
     for row in rows {
-      let stage = Stage(simulator: simulator())
+      let stage = Stage(simulator: RunLog().simulator)
       let words = scenario + row.vary.flatMap { ["--vary", $0] } + ["--find", row.find]
       XCTAssertEqual(stage.run(words), .done, stage.complained, line: row.line)
       let start = stage.printed.prefix(300).replacing("\n", with: " ")
       XCTAssertTrue(start.contains(row.answer), stage.printed, line: row.line)
     }
-    let stage = Stage(simulator: simulator())
+    let stage = Stage(simulator: RunLog().simulator)
     let words = ["--vary", "duration=20s,40s", "--metric", "client.failed"]
     XCTAssertEqual(stage.run(scenario + words), .done)
     XCTAssertTrue(
@@ -96,7 +79,8 @@ final class SweepCommandTests: XCTestCase {
   func testThePageMarksTheLimit() throws {
     try withFolder { folder in
       let words = ["--vary", "duration=20s..100s", "--find", "client.failed <= 60"]
-      Stage(simulator: simulator()).run(scenario + words + ["--html", "\(folder)/page.html"])
+      Stage(simulator: RunLog().simulator).run(
+        scenario + words + ["--html", "\(folder)/page.html"])
       XCTAssertTrue(try read("\(folder)/page.html").contains("Limit: 45.7 s"))
     }
   }
@@ -109,13 +93,13 @@ final class SweepCommandTests: XCTestCase {
       for format in ["json", "csv", "markdown"] {
         var printed: Set<String> = []
         for jobs in ["1", "8"] {
-          let runs = Counter()
-          let stage = Stage(simulator: simulator(runs))
+          let runs = RunLog()
+          let stage = Stage(simulator: runs.simulator)
           XCTAssertEqual(
             stage.run(words + ["--jobs", jobs, "--format", format]), .done, stage.complained)
           printed.insert(stage.printed)
           let isFirst = format == "json" && jobs == "1"
-          XCTAssertEqual(runs.count.withLock(\.self), isFirst ? 6 : 0)
+          XCTAssertEqual(runs.runs.count, isFirst ? 6 : 0)
         }
         XCTAssertEqual(printed.count, 1, format)
       }
@@ -132,18 +116,18 @@ final class SweepCommandTests: XCTestCase {
       try write(file, to: "\(folder)/a.json")
       for expected in [2, 0] {
         for variant in variants {
-          let runs = Counter()
-          let stage = Stage(simulator: simulator(runs))
+          let runs = RunLog()
+          let stage = Stage(simulator: runs.simulator)
           let words = ["sweep", "\(folder)/a.json", "--vary", "duration=20s,30s", "--seeds", "1"]
           stage.run(words + ["--keep", "\(folder)/runs"] + variant.flatMap { ["--set", $0] })
-          XCTAssertEqual(runs.count.withLock(\.self), expected, "\(variant) \(stage.complained)")
+          XCTAssertEqual(runs.runs.count, expected, "\(variant) \(stage.complained)")
         }
       }
       let keys = try ["8s", "9s"].map { end in
         let rule = #"[{ "metric": "client.failed", "atMost": 9, "during": ["6s", "\#(end)"] }]"#
         let read = ScenarioReader.read(
           bytes: Array(file.utf8), name: "a", overrides: ["expect=\(rule)"])
-        return RunCache.key(of: try XCTUnwrap(read.plan))
+        return KeptRun<SeedResult>.inputs(of: try XCTUnwrap(read.plan))
       }
       XCTAssertNotEqual(keys[0], keys[1])
 
@@ -151,12 +135,12 @@ final class SweepCommandTests: XCTestCase {
         let path = "\(folder)/runs/\(name)"
         try write(try read(path).replacing("\"\(Tool.version)\"", with: "\"0.0.1\""), to: path)
       }
-      let runs = Counter()
+      let runs = RunLog()
       let again = ["--vary", "duration=20s,30s", "--seeds", "1", "--keep", "\(folder)/runs"]
-      Stage(simulator: simulator(runs)).run(["sweep", "\(folder)/a.json"] + again)
-      XCTAssertEqual(runs.count.withLock(\.self), 2)
+      Stage(simulator: runs.simulator).run(["sweep", "\(folder)/a.json"] + again)
+      XCTAssertEqual(runs.runs.count, 2)
 
-      let stage = Stage(simulator: simulator())
+      let stage = Stage(simulator: RunLog().simulator)
       let words = ["--vary", "duration=20s,30s", "--keep", "\(folder)/a.json/runs"]
       XCTAssertEqual(stage.run(scenario + words).rawValue, 73, stage.complained)
     }
@@ -165,7 +149,7 @@ final class SweepCommandTests: XCTestCase {
   func testShortNamesAndWildcardsWork() {
     let paths = ["heartbeat=50ms,100ms", "rtt=1ms..300ms", "groups.*.electionTimeout=2s,3s"]
     for path in paths + ["load.timeout=1s,2s", "rate=5/s,9/s"] {
-      let stage = Stage(simulator: simulator())
+      let stage = Stage(simulator: RunLog().simulator)
       XCTAssertEqual(stage.run(scenario + ["--vary", path]), .done, stage.complained)
     }
     let stage = Stage()
@@ -222,7 +206,7 @@ final class SweepCommandTests: XCTestCase {
   /// The time estimate is printed for long sweeps only.
   func testLongSweepsAreAnnounced() {
     for (duration, isLong) in [("20s,30s", false), ("20m,30m", true)] {
-      let stage = Stage(simulator: simulator())
+      let stage = Stage(simulator: RunLog().simulator)
       stage.run(scenario + ["--vary", "duration=\(duration)", "--jobs", "1", "--seeds", "1..9"])
       XCTAssertEqual(
         stage.complained.contains("these 18 runs will take about"), isLong, stage.complained)
@@ -231,7 +215,7 @@ final class SweepCommandTests: XCTestCase {
 
   /// A point's line is printed as soon as its runs have finished.
   func testPointsArePrintedAsTheyFinish() {
-    let stage = Stage(simulator: simulator())
+    let stage = Stage(simulator: RunLog().simulator)
     let words = ["--vary", "duration=20s,30s", "--metric", "client.failed", "--progress", "plain"]
     XCTAssertEqual(stage.run(scenario + words), .done)
     for line in ["duration=20s: failed requests 30", "duration=30s: failed requests 40"] {

@@ -92,10 +92,12 @@ package struct Invocation: Sendable {
         format, for: GlobalOptions.format.spec, because: BadValue(format, noneOf: formats))
     }
     let command = try type.init(arguments)
+    let folder = try KeepOptions.folder(arguments, in: terminal.surroundings)
     let context = CommandContext(
       terminal: terminal, options: options, simulator: simulator, interrupt: interrupt,
       words: words, evidence: evidence)
     do throws(CommandFailure) {
+      if let folder { return try folder.perform(command, in: context) }
       return try command.run(in: context)
     } catch {
       if !error.message.isEmpty { context.printError("Error: \(error.message)\n") }

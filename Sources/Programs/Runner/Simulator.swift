@@ -3,7 +3,7 @@ import Plans
 import Results
 import ScenarioFormat
 
-/// The functions that turn plans into results; a cache wraps them, and tests replace them.
+/// The functions that turn plans into results. Tests replace them.
 package struct Simulator: Sendable {
   /// Simulates a plan with one seed.
   package var run: @Sendable (Plan, _ seed: UInt64, RunControl) throws(SimulatorBug) -> SeedResult

@@ -20,6 +20,7 @@ extension WorkerPool {
     }.values
     let state = progressInRuns(progress)
     context.printProgress(meter.end(state))
+    try context.stopIfRunsAreMissing()
     let isInterrupted = values.contains { $0 == nil }
     if isInterrupted {
       context.note("interrupted: \(state.finished) of \(state.total) runs are complete")

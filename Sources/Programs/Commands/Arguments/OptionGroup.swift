@@ -45,11 +45,14 @@ package enum OptionGroup: CaseIterable, Sendable {
       ]
     case .files:
       [
-        "--save", "--html", "--export", "--keep", "--rewrite", "--force", "--save-scenario",
+        "--save", "--html", "--export", "--rewrite", "--force", "--save-scenario",
         "--yaml",
       ]
     case .execution:
-      ["--jobs", "--threads", "--fail-fast", "--shrink", "--evaluations", "--states"]
+      [
+        "--jobs", "--threads", "--fail-fast", "--shrink", "--evaluations", "--states", "--keep",
+        "--shard", "--require-kept",
+      ]
     case .other: []
     }
   }

@@ -27,7 +27,7 @@ struct CompareCommand: Subcommand {
       CompareOptions.allowMismatch.spec,
       CompareOptions.save.spec, SimulationOptions.html.spec, SimulationOptions.export.spec,
       SimulationOptions.jobs.spec,
-    ],
+    ] + KeepOptions.specs,
     examples: [
       "fedsim new region-outage-stretched -o stretched.json",
       "fedsim new region-outage-federated -o federated.json",
@@ -86,10 +86,10 @@ struct CompareCommand: Subcommand {
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    try outputs.checkCreatable()
+    if !context.isShard { try outputs.checkCreatable() }
     try context.checkFormats(shared.exports, scenarios: max(sources.count, own.variants.count))
     for note in notes { context.note(note) }
-    if let folder = own.saveFolder { try OutputFolder(folder).prepare() }
+    if let folder = own.saveFolder, !context.isShard { try OutputFolder(folder).prepare() }
     let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
     let contenders = try baselineFirst(
       own.variants.isEmpty
@@ -160,6 +160,7 @@ struct CompareCommand: Subcommand {
     let runs = SimulationRuns(plans, seeds: seeds)
     let (results, isInterrupted) = try runs.simulate(
       label: "compare", noun: "runs", threads: shared.jobs, in: context)
+    try context.stopIfShard()
     if isInterrupted {
       let complete = results.joined().count(where: \.isComplete)
       context.note("interrupted: \(complete) of \(runs.runs.count) runs are complete")

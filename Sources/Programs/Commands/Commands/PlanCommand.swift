@@ -27,6 +27,7 @@ struct PlanCommand: Subcommand {
     count: 0...0,
     options: PlanningOptions.specs + [
       save.spec, SimulationOptions.html.spec, seeds.spec, SimulationOptions.jobs.spec,
+      KeepOptions.keep.spec, KeepOptions.requireKept.spec,
     ],
     examples: [
       "fedsim plan --users aws:us-east-1=3,aws:eu-central-1=2 --rto 15s --seeds 1",
@@ -81,7 +82,9 @@ struct PlanCommand: Subcommand {
     var estimate = RunEstimate()
     for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
     if let time = estimate.durationText(threads: jobs) {
-      context.note("this will take \(time); lower --rate or use fewer --seeds to speed it up")
+      context.note(
+        "this will take \(time)\(context.cache.isEnabled ? " unless its runs are kept" : ""); "
+          + "lower --rate or use fewer --seeds to speed it up")
     }
     let runs = SimulationRuns(plans, seeds: seeds.seeds)
     let (results, _) = try runs.simulate(label: "plan", noun: "runs", threads: jobs, in: context)

@@ -41,7 +41,7 @@ package struct RunCommand: Subcommand {
       seed.spec, seeds.spec, SharedOptions.set.spec, expect.spec, chart.spec,
       SimulationOptions.by.spec, save.spec, SimulationOptions.html.spec,
       SimulationOptions.export.spec, SimulationOptions.jobs.spec, failFast.spec,
-    ],
+    ] + KeepOptions.specs,
     examples: [
       "fedsim run builtin:three-regions",
       "fedsim run builtin:region-outage --seeds 1..2 --html report.html",
@@ -89,9 +89,11 @@ package struct RunCommand: Subcommand {
     "--save works with only one scenario. For several, use --format json."
 
   package func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    try outputs.checkCreatable()
-    if let scenarioPath, !mayOverwrite { try OutputFile(scenarioPath).checkAbsent() }
-    if let savePath { try SavedResult.checkReplaceable(savePath) }
+    if !context.isShard {
+      try outputs.checkCreatable()
+      if let scenarioPath, !mayOverwrite { try OutputFile(scenarioPath).checkAbsent() }
+      if let savePath { try SavedResult.checkReplaceable(savePath) }
+    }
     let loader = ScenarioLoader(context: context, overrides: whatIf.overrides + shared.overrides)
     let sources =
       try ScenarioSource.all(arguments, note: context.note) + [whatIf.source].compactMap(\.self)
@@ -104,7 +106,13 @@ package struct RunCommand: Subcommand {
     }
     let plans = try withExpectations(loader.load(sources), in: context)
     if plans.count > 1, savePath != nil { throw CommandFailure(.usage, Self.savesOne) }
-    if let scenarioPath { try Self.save(plans, to: scenarioPath) }
+    if plans.count > 1, scenarioPath != nil {
+      throw CommandFailure(.usage, "--save-scenario works with only one scenario.")
+    }
+    if let scenarioPath, !context.isShard {
+      let text = ScenarioSyntax(fileName: scenarioPath).text(ofJSON: plans[0].document)
+      try OutputFile(scenarioPath).write(text)
+    }
     try context.checkFormats(shared.exports, scenarios: plans.count)
     SeedRange.explainSingle(severalSeeds, in: context)
     let (outcomes, isInterrupted) = try simulate(plans, in: context)
@@ -117,13 +125,6 @@ package struct RunCommand: Subcommand {
     }
     try report.publish(in: context)
     return report.exitCode
-  }
-
-  private static func save(_ plans: [Plan], to path: String) throws(CommandFailure) {
-    guard plans.count == 1 else {
-      throw CommandFailure(.usage, "--save-scenario works with only one scenario.")
-    }
-    try OutputFile(path).write(ScenarioSyntax(fileName: path).text(ofJSON: plans[0].document))
   }
 
   /// The plans with the expectations of the command line.
@@ -157,6 +158,7 @@ package struct RunCommand: Subcommand {
       label: "run \(name)", noun: plans.count == 1 ? "seeds" : "runs", threads: shared.jobs,
       in: context,
       isLast: { plan, result in stopsEarly && Self.fails(simulator.outcome(plan, [result])) })
+    try context.stopIfShard()
     say(results, of: runs, isInterrupted: isInterrupted, in: context)
     let unfinished = isInterrupted ? runs.unfinishedCount(results) : 0
     let outcomes = zip(plans, results).filter { !$1.isEmpty }.map {

@@ -17,8 +17,6 @@ struct SweepCommand: Subcommand {
     read: RunCommand.readExpect)
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>", "Seeds to simulate each value with. (default: 1..3)", read: SeedRange.read)
-  static let keep = ValueOption<String>(
-    "--keep <folder>", "Cache finished runs here and resume from them.")
 
   static let spec = CommandSpec(
     name: "sweep",
@@ -31,8 +29,8 @@ struct SweepCommand: Subcommand {
     count: 1...1,
     options: [
       vary.spec, find.spec, seeds.spec, SharedOptions.set.spec, CompareOptions.metric.spec,
-      keep.spec, SimulationOptions.html.spec, SimulationOptions.jobs.spec,
-    ],
+      SimulationOptions.html.spec, SimulationOptions.jobs.spec,
+    ] + KeepOptions.specs,
     examples: [
       "fedsim sweep builtin:three-regions --vary rtt=20ms,200ms --seeds 1",
       "fedsim sweep builtin:region-outage --vary electionTimeout=2s,5s --seeds 1",
@@ -49,7 +47,6 @@ struct SweepCommand: Subcommand {
   private let seeds: SeedRange
   private let overrides: [String]
   private let metrics: [Metric]?
-  private let folder: String?
   private let pagePath: String?
   private let outputs: OutputPlan
   private let jobs: Int
@@ -61,7 +58,6 @@ struct SweepCommand: Subcommand {
     seeds = try parsed.last(Self.seeds) ?? SeedRange(1, 3)
     overrides = try parsed.all(SharedOptions.set)
     metrics = try parsed.joined(CompareOptions.metric)
-    folder = try parsed.last(Self.keep)
     pagePath = try parsed.last(SimulationOptions.html)
     outputs = try OutputPlan(parsed, paths: [pagePath], inputs: source.files)
     jobs = try parsed.last(SimulationOptions.jobs) ?? SimulationOptions.defaultJobs
@@ -92,24 +88,24 @@ struct SweepCommand: Subcommand {
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    var context = context
-    try outputs.checkCreatable()
-    if let folder {
-      let cache = try RunCache(folder: folder, warn: { [context] in context.warn($0) })
-      context.simulator = cache.wrapping(context.simulator)
-    }
+    if !context.isShard { try outputs.checkCreatable() }
     let reader = SweepPlanBuilder(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
       variations: variations, rule: rule, context: context)
     let sweep = Sweep(
       variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
     let (grid, searches) = try sweep.initialGrid()
+    if context.isShard {
+      try sweep.simulateShard(grid, searches, seeds: seeds.seeds)
+      return .done
+    }
     var estimate = RunEstimate()
     for variant in grid { estimate.add(variant.plan, runs: seeds.seeds.count) }
     if let time = estimate.durationText(threads: jobs) {
       context.note(
         "these \(grid.count * seeds.seeds.count) runs will take \(time)"
-          + (folder == nil ? "; --keep <folder> lets you resume after an interruption" : ""))
+          + (context.cache.isEnabled
+            ? " unless they are kept" : "; --keep <folder> lets you resume after an interruption"))
     }
     let report = try sweep.simulate(grid, searches, seeds: seeds.seeds)
     func reportOptions(isFile: Bool) -> ReportOptions {

@@ -7,11 +7,13 @@ import Text
 package struct CommandContext: Sendable {
   package let terminal: Terminal
   package let options: GlobalOptions
-  package var simulator: Simulator
-  package let interrupt: Interrupt
+  package let simulator: Simulator
+  package var interrupt: Interrupt
   /// The whole command line, without the program's name.
   package let words: [String]
   package let evidence: EvidenceProgram
+  /// The runs in the folder of `--keep`.
+  package var cache: RunCache = .disabled
 
   /// Leaves the whole command to the other program.
   package func handOver() -> ExitCode { evidence.run(words, terminal) }

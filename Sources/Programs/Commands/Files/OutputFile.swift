@@ -39,9 +39,8 @@ package struct OutputFile: Sendable {
     try checkCreatable()
     let target = resolved
     if isSpecial(target) { return try write(bytes, directlyTo: target) }
-    let name = (target as NSString).lastPathComponent
-    let folder = target.folderName
-    let draft = "\(folder)/.\(name).\(ProcessInfo.processInfo.processIdentifier).part"
+    // Machines and containers that share a folder can have equal process IDs.
+    let draft = "\(target.folderName)/.fedsim-\(UUID()).part"
     do throws(CommandFailure) {
       try write(bytes, directlyTo: draft)
       keepPermissions(of: target, on: draft)
@@ -107,7 +106,7 @@ package struct OutputFolder: Sendable {
 
   /// Fails unless a file can be written here. Permissions alone do not show a full disk.
   package func checkWritable() throws(CommandFailure) {
-    let probe = "\(path)/.fedsim-\(ProcessInfo.processInfo.processIdentifier)"
+    let probe = "\(path)/.fedsim-\(UUID())"
     do throws(CommandFailure) {
       try OutputFile(probe).write("\n")
     } catch {
@@ -124,6 +123,8 @@ package struct OutputFolder: Sendable {
       try FileManager.default.createDirectory(
         atPath: path, withIntermediateDirectories: false)
     } catch {
+      // Another process may have created it in the meantime.
+      if InputFile.isFolder(path) { return }
       let exists = FileManager.default.fileExists(atPath: path)
       let reason =
         exists ? "a file of that name exists" : "its parent folder is missing or not writable"

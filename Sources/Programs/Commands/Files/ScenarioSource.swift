@@ -50,12 +50,12 @@ package struct ScenarioSource: Sendable, Hashable {
             + "same name"
         )
       }
-      guard skipped.count < files.count else {
+      let others = [".schema.json", ".result.json"]
+      let found = files.filter { !others.contains(where: $0.hasSuffix) && !skipped.contains($0) }
+      guard !found.isEmpty else {
         throw CommandFailure(.noInput, "The folder '\(argument)' contains no scenario.")
       }
-      let others = [".schema.json", ".result.json"]
-      sources += files.filter { !others.contains(where: $0.hasSuffix) && !skipped.contains($0) }
-        .map { ScenarioSource($0) }
+      sources += found.map { ScenarioSource($0) }
     }
     return sources
   }

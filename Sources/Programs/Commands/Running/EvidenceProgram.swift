@@ -14,7 +14,7 @@ package struct EvidenceProgram: Sendable {
       [
         "--federation <strategy>", "--runs <n>", "--campaign <n>", "--seed <n>", "--budget <what>",
         "--mutant <name>", "--mutants", "--campaigns <n>", "--shrink <n>", "--save <file>",
-        "--threads <n>",
+        "--threads <n>", "--keep <folder>", "--shard <i/n>", "--require-kept",
       ]),
     outside(
       "replay", .protocolTest,

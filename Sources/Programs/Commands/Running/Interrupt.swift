@@ -10,7 +10,7 @@ package struct Interrupt: Sendable {
   /// Raised by Ctrl-C or a request to terminate once it listens; a second one ends the process.
   package static let onSignals = Interrupt(
     listen: {
-      raised.store(false, ordering: .relaxed)
+      if raised.load(ordering: .relaxed) { return }
       for number in [SIGINT, SIGTERM] {
         signal(number) { number in
           raised.store(true, ordering: .relaxed)

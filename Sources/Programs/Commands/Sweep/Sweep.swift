@@ -82,8 +82,9 @@ struct Sweep {
     var wanted = grid.map { (variant: $0, seeds: seeds) }
     var isGrid = true
     while !wanted.isEmpty {
-      let (results, unfinished) = try simulate(
-        wanted, label: isGrid ? "sweep" : "search for the limit")
+      let runs = Self.runs(of: wanted)
+      let results = try simulate(runs, of: wanted, isGrid: isGrid)
+      let unfinished = runs.unfinishedCount(results)
       for (variant, results) in zip(wanted.map(\.variant), results) {
         let complete = results.filter(\.isComplete)
         if isGrid, complete.count == seeds.count {
@@ -116,22 +117,59 @@ struct Sweep {
     return report
   }
 
-  /// Returns the results of each variant, and the number of runs that an interruption prevented.
-  private func simulate(
-    _ wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])], label: String
-  ) throws(CommandFailure) -> (results: [[SeedResult]], unfinished: Int) {
+  /// Simulates this shard's part of the `grid` and of the `searches`. Each step of a search depends
+  /// only on earlier steps with the same seed, so a shard takes whole searches of single seeds.
+  func simulateShard(
+    _ grid: [SweepPlanBuilder.Variant], _ searches: [BisectionSearch], seeds: [UInt64]
+  ) throws(CommandFailure) {
+    var searches = searches
+    var wanted = grid.map { (variant: $0, seeds: seeds) }
+    var isGrid = true
+    while !wanted.isEmpty, !context.interrupt.isRaised() {
+      var runs = Self.runs(of: wanted)
+      if !searches.isEmpty {
+        let indexes = wanted.map { searchIndex(of: $0.variant, in: searches) ?? 0 }
+        runs.assignPositions { indexes[$0] * seeds.count + Int($1 - seeds[0]) }
+      }
+      for (point, results) in zip(wanted, try simulate(runs, of: wanted, isGrid: isGrid)) {
+        recordVerdicts(point.variant, results.filter(\.isComplete), in: &searches)
+      }
+      isGrid = false
+      wanted = try nextBisectionRuns(searches)
+    }
+  }
+
+  private static func runs(
+    of wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])]
+  ) -> SimulationRuns {
     let seeds = Dictionary(
       wanted.map { ($0.variant.plan.name, $0.seeds) }, uniquingKeysWith: { first, _ in first })
-    let runs = SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
+    return SimulationRuns(wanted.map(\.variant.plan)) { seeds[$0.name] ?? [] }
+  }
+
+  /// Returns the results of each variant in `wanted`, from which `runs` were made.
+  private func simulate(
+    _ runs: SimulationRuns, of wanted: [(variant: SweepPlanBuilder.Variant, seeds: [UInt64])],
+    isGrid: Bool
+  ) throws(CommandFailure) -> [[SeedResult]] {
     let finished = SweepProgressLog(variants: wanted, sweep: self)
-    let (results, _) = try runs.simulate(
-      label: label, noun: "runs", threads: jobs, in: context, pendingLines: finished.takeLines
-    ) {
-      plan, result in
+    return try runs.simulate(
+      label: isGrid ? "sweep" : "search for the limit", noun: "runs", threads: jobs, in: context,
+      pendingLines: finished.takeLines
+    ) { plan, result in
       finished.record(result, of: plan)
       return false
+    }.results
+  }
+
+  /// Returns the index of the search that `variant` belongs to; nil without `--find`.
+  private func searchIndex(
+    of variant: SweepPlanBuilder.Variant, in searches: [BisectionSearch]
+  ) -> Int? {
+    guard let index = searched?.index else { return nil }
+    return searches.firstIndex {
+      pointValues(searched: variant.values[index], other: $0.other) == variant.values
     }
-    return (results, runs.unfinishedCount(results))
   }
 
   /// Returns one value for each dimension, in the order of `variations`.
@@ -151,9 +189,7 @@ struct Sweep {
   ) {
     guard let (index, setting) = searched,
       let value = setting.requestedRange.value(of: variant.values[index]),
-      let search = searches.firstIndex(where: {
-        pointValues(searched: variant.values[index], other: $0.other) == variant.values
-      })
+      let search = searchIndex(of: variant, in: searches)
     else { return }
     for result in results {
       let judgement = Judgement(context.simulator.outcome(variant.plan, [result]))

@@ -1,6 +1,7 @@
 import Commands
 import ConsensusTesting
 import HostileWorld
+import RaftSubject
 import Runner
 import Swarm
 
@@ -10,30 +11,46 @@ struct CheckSweep {
   static let share = 10
 
   let check: Suspect
+  /// The mutants that `check` contains.
+  let planted: [Mutant]
   let seeds: SweepSeeds
   let runs: Int
   let jobs: Int
 
-  /// Runs the campaign, and returns its result, or that of the part done before Ctrl-C.
+  /// Runs the campaign, and returns its result, or that of the part done before Ctrl-C. A shard
+  /// runs and returns only its own trials.
   func perform(
     in context: CommandContext
   ) throws(CommandFailure) -> (summary: SweepSummary, isInterrupted: Bool) {
-    let (check, seeds, runs) = (check, seeds, runs)
-    let shares = (runs + Self.share - 1) / Self.share
-    let pool = WorkerPool(count: shares) { number throws(SimulatorBug) -> SweepSummary in
+    let (cache, shard) = (context.cache, context.cache.shard ?? .whole)
+    let numbers = (0..<runs).filter(shard.owns)
+    let shares = (numbers.count + Self.share - 1) / Self.share
+    let pool = WorkerPool(count: shares) { share throws(SimulatorBug) -> SweepSummary in
       let runner = check.runner
-      var summary = SweepSummary()
-      for place in number * Self.share..<min(runs, (number + 1) * Self.share) {
-        let seed = seeds.seed(place)
-        summary.add(seed: seed, try runner.result(of: check.trial(seed: seed)))
+      var sum = SweepSummary()
+      for number in numbers[(share * Self.share)...].prefix(Self.share) {
+        let seed = seeds.seed(number)
+        let trial = try cache.result(of: keptTrial(seed: seed)) { () throws(SimulatorBug) in
+          var summary = SweepSummary()
+          summary.add(seed: seed, try runner.result(of: check.trial(seed: seed)))
+          return summary
+        }
+        if let trial { sum.merge(trial) }
       }
-      return summary
+      return sum
     }
     var sum = SweepSummary()
     let (parts, isInterrupted) = try pool.run(
-      label: "check", runs: runs, threads: jobs, in: context)
+      label: "check", runs: numbers.count, threads: jobs, in: context)
     for case let part? in parts { sum.merge(part) }
     return (sum, isInterrupted)
+  }
+
+  private func keptTrial(seed: UInt64) -> KeptRun<SweepSummary> {
+    var inputs = [check.name] + planted.map(\.name).sorted()
+    if case .raft(let raft) = check { inputs.append(raft.profile.budget.rawValue) }
+    return KeptRun(
+      title: "the trial with seed \(seed)", inputs: inputs, seed: seed, fileExtension: "trial")
   }
 }
 

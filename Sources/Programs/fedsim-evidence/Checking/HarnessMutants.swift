@@ -36,33 +36,43 @@ struct HarnessMutants {
     return verdicts
   }
 
+  /// Runs this shard's trials of every campaign that a verdict can need. Only the merge has the
+  /// whole results that decide which of them it does need.
+  func runShard(_ mutants: [Mutant], in context: CommandContext) throws(CommandFailure) {
+    for mutant in mutants where mutant.harness != .memoComparesHashes {
+      for planted in [[mutant]] + (mutant.sentinel.map { [[$0], [mutant, $0]] } ?? []) {
+        _ = try campaign(with: planted, in: context)
+      }
+    }
+  }
+
   private func verdict(
     of mutant: Mutant, in context: CommandContext
   ) throws(CommandFailure) -> Verdict {
     if mutant.harness == .memoComparesHashes { return SoundHistories.verdict(of: mutant) }
-    let blinded = RaftCheck().blinded(by: mutant)
     let floors = SwarmProfile.raftFloors.filter { mutant.lackingFacts.contains($0.fact) }
-    let shortfalls = try campaign(of: blinded, in: context).health.shortfalls(of: floors)
+    let shortfalls = try campaign(with: [mutant], in: context).health.shortfalls(of: floors)
     if let first = shortfalls.first {
       return Verdict(mutant: mutant, isCaught: true, reason: first)
     }
     guard let sentinel = mutant.sentinel else {
       return Verdict(mutant: mutant, isCaught: false, reason: "not detected")
     }
-    let seesIt = try campaign(of: RaftCheck().planting([sentinel]), in: context).failed > 0
-    let isBlind = try campaign(of: blinded.planting([sentinel]), in: context).failed == 0
+    let seesIt = try campaign(with: [sentinel], in: context).failed > 0
+    let isBlind = try campaign(with: [mutant, sentinel], in: context).failed == 0
     let escapes = seesIt && isBlind
     return Verdict(
       mutant: mutant, isCaught: escapes,
       reason: escapes ? "\(sentinel.name) is no longer found" : "\(sentinel.name) is still found")
   }
 
-  /// Runs a whole campaign of `check`. Throws if it is interrupted, since a part proves nothing.
+  /// Runs a campaign with `planted`. Throws if it is interrupted, since a part proves nothing.
   private func campaign(
-    of check: RaftCheck, in context: CommandContext
+    with planted: [Mutant], in context: CommandContext
   ) throws(CommandFailure) -> SweepSummary {
     let sweep = CheckSweep(
-      check: .raft(check), seeds: SweepSeeds(campaign: 1), runs: runs, jobs: jobs)
+      check: .raft(RaftCheck().planting(planted)), planted: planted,
+      seeds: SweepSeeds(campaign: 1), runs: runs, jobs: jobs)
     let (summary, isInterrupted) = try sweep.perform(in: context)
     if isInterrupted { throw CommandFailure(.interrupted) }
     return summary

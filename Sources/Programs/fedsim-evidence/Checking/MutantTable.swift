@@ -23,16 +23,16 @@ struct MutantTable {
   let hasFederations: Bool
 
   /// One campaign against one mutant.
-  struct Hunt: Sendable {
+  struct Hunt: Sendable, Codable {
     /// Trials up to the one that found it; nil if none did.
     var trials: Int?
     var simulated = SimDuration.zero
     var signature = ""
     /// Faults, operations and nodes of the small plan.
-    var size: (faults: Int, operations: Int, nodes: Int)?
+    var size: MutantRow.Size?
     /// Trials up to the one that shows it without the second Raft that judges each step, and the
     /// promise that it breaks there; nil if none does.
-    var own: (trials: Int, signature: String)?
+    var own: MutantRow.FirstViolation?
     /// Whether the same trial passes without the mutant.
     var isTwinGreen = true
   }
@@ -41,20 +41,22 @@ struct MutantTable {
     let federations = hasFederations ? FederationOptions.Strategy.allCases : []
     let plants =
       mutants.filter { !$0.isOfHarness }.map { Plant($0) } + federations.compactMap { Plant($0) }
-    let campaigns = campaigns
-    let (runs, first, limit) = (runs, campaign, shrinkLimit)
-    let pool = WorkerPool(count: plants.count * campaigns) { number throws(SimulatorBug) -> Hunt in
-      let place = number / campaigns
-      let seeds = SweepSeeds(campaign: first &+ UInt64(number % campaigns))
-      return try Self.hunt(
-        plants[place], seeds, runs, shrinkLimit: limit, isFirst: number % campaigns == 0)
+    let (cache, shard) = (context.cache, context.cache.shard ?? .whole)
+    // A mutant's first campaign takes longest, so shards are dealt the first campaigns first.
+    let tasks = plants.indices.flatMap { plant in (0..<campaigns).map { (plant: plant, offset: $0) }
     }
-    let (hunts, isInterrupted) = try pool.run(
+    .filter { shard.owns($0.offset * plants.count + $0.plant) }
+    let pool = WorkerPool(count: tasks.count) { number throws(SimulatorBug) -> Hunt? in
+      try keptHunt(plants[tasks[number].plant], offset: tasks[number].offset, in: cache)
+    }
+    let (results, isInterrupted) = try pool.run(
       label: "check --mutants", threads: jobs, in: context)
+    let hunts = results.map { $0 ?? nil }
     let ofHarness = mutants.filter(\.isOfHarness)
-    let harness =
-      isInterrupted
-      ? [] : try HarnessMutants(jobs: jobs, runs: min(runs, 400)).verdicts(ofHarness, in: context)
+    let harnessMutants = HarnessMutants(jobs: jobs, runs: min(runs, 400))
+    if context.isShard, !isInterrupted { try harnessMutants.runShard(ofHarness, in: context) }
+    try context.stopIfShard()
+    let harness = isInterrupted ? [] : try harnessMutants.verdicts(ofHarness, in: context)
     let rows = plants.enumerated().compactMap { place, plant -> MutantRow? in
       let own = hunts[place * campaigns..<(place + 1) * campaigns].compactMap(\.self)
       return own.isEmpty ? nil : MutantRow(plant: plant, hunts: own)
@@ -103,6 +105,21 @@ struct MutantTable {
     return text + "\(found) of \(total) mutants found\n"
   }
 
+  /// Returns the result of the campaign that is `offset` after the first, as one kept run.
+  private func keptHunt(
+    _ plant: Plant, offset: Int, in cache: RunCache
+  ) throws(SimulatorBug) -> Hunt? {
+    let (number, isFirst) = (campaign &+ UInt64(offset), offset == 0)
+    let run = KeptRun<Hunt>(
+      title: "\(plant.name), campaign \(number)",
+      inputs: [plant.id, plant.name, "\(runs)", isFirst ? "shrink \(shrinkLimit)" : ""],
+      seed: number, fileExtension: "campaign")
+    return try cache.result(of: run) { () throws(SimulatorBug) in
+      try Self.hunt(
+        plant, SweepSeeds(campaign: number), runs, shrinkLimit: shrinkLimit, isFirst: isFirst)
+    }
+  }
+
   /// Runs trials until one fails.
   private static func hunt(
     _ plant: Plant, _ seeds: SweepSeeds, _ runs: Int, shrinkLimit: Int,
@@ -126,7 +143,8 @@ struct MutantTable {
       guard isFirst, shrinkLimit > 0 else { return hunt }
       let small = runner.shrink(trial, limit: shrinkLimit)?.trial ?? trial
       let operations = small.clients.reduce(0) { $0 + $1.operations.count }
-      hunt.size = (small.faults.faults.count, operations, small.nodes)
+      hunt.size = .init(
+        faults: small.faults.faults.count, operations: operations, nodes: small.nodes)
       return hunt
     }
     return hunt
@@ -159,7 +177,7 @@ extension Plant {
   /// The first of these trials that fails by what must hold of any protocol, whatever its steps.
   fileprivate func firstBroken(
     _ seeds: SweepSeeds, _ numbers: Range<Int>
-  ) throws(SimulatorBug) -> (trials: Int, signature: String)? {
+  ) throws(SimulatorBug) -> MutantRow.FirstViolation? {
     var suspect = suspect
     if case .raft(var check) = suspect {
       check.options.isJudged = false
@@ -169,7 +187,7 @@ extension Plant {
     for number in numbers {
       let trial = sound.trial(seed: seeds.seed(number))
       if case .violation(let finding) = try runner.result(of: trial).verdict {
-        return (number + 1, finding.signature)
+        return .init(trials: number + 1, signature: finding.signature)
       }
     }
     return nil
@@ -178,7 +196,17 @@ extension Plant {
 
 /// A row of the table.
 struct MutantRow {
-  typealias Size = (faults: Int, operations: Int, nodes: Int)
+  struct Size: Codable {
+    let faults: Int
+    let operations: Int
+    let nodes: Int
+  }
+
+  /// The number of trials up to the first violation, and its signature.
+  struct FirstViolation: Codable {
+    let trials: Int
+    let signature: String
+  }
 
   let plant: Plant
   let hunts: [MutantTable.Hunt]
@@ -187,7 +215,7 @@ struct MutantRow {
   var isFound: Bool { hunts.allSatisfy { $0.trials != nil } }
   var isTwinGreen: Bool { hunts.allSatisfy(\.isTwinGreen) }
   var size: Size? { hunts.lazy.compactMap(\.size).first }
-  var own: (trials: Int, signature: String)? { hunts.lazy.compactMap(\.own).first }
+  var own: FirstViolation? { hunts.lazy.compactMap(\.own).first }
 
   var cells: [String] {
     let found = hunts.filter { $0.trials != nil }

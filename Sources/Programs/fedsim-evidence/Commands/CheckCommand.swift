@@ -65,7 +65,7 @@ struct CheckCommand: Subcommand {
     options: [
       federation.spec, runs.spec, campaign.spec, seed.spec, budget.spec, mutant.spec,
       mutants.spec, campaigns.spec, shrink.spec, save.spec, threads.spec,
-    ],
+    ] + KeepOptions.specs,
     examples: [
       "fedsim check --runs 5",
       "fedsim check --mutant ignoreEarlierVote --runs 5 --save two-votes.json",
@@ -114,6 +114,9 @@ struct CheckCommand: Subcommand {
       throw parsed.error(
         "'--seed' runs one trial and cannot be combined with '--runs' or '--campaign'.")
     }
+    if seed != nil, try KeepOptions.areGiven(in: parsed) {
+      throw parsed.error("'--seed' shows one trial in full and cannot be combined with '--keep'.")
+    }
     if !isTable, givenCampaigns != nil {
       throw parsed.error("'--campaigns' requires '--mutants'.")
     }
@@ -134,17 +137,24 @@ struct CheckCommand: Subcommand {
         hasFederations: planted.isEmpty)
       return try table.publish(in: context)
     }
-    if let save { try OutputFile(save).checkCreatable() }
+    if let save, !context.isShard { try OutputFile(save).checkCreatable() }
     var raft = RaftCheck().planting(planted)
     raft.profile.budget = budget
     let check = strategy.map { Suspect.federation($0) } ?? .raft(raft)
     if let seed { return try tell(check.trial(seed: seed), check, in: context) }
     let sweep = CheckSweep(
-      check: check, seeds: SweepSeeds(campaign: campaign), runs: runs ?? 1_000, jobs: jobs)
+      check: check, planted: planted, seeds: SweepSeeds(campaign: campaign), runs: runs ?? 1_000,
+      jobs: jobs)
     let start = ContinuousClock.now
     let (summary, isInterrupted) = try sweep.perform(in: context)
+    if context.isShard, summary.failed > 0 {
+      context.warn("\(summary.failed.grouped) of this shard's trials failed; the merge shows them")
+    }
+    try context.stopIfShard()
     let minutes = max((ContinuousClock.now - start) / .seconds(60), 0.0001)
-    context.note("\(Int(Double(summary.runs) / minutes).grouped) trials per minute")
+    if context.cache.tally.reused == 0 {
+      context.note("\(Int(Double(summary.runs) / minutes).grouped) trials per minute")
+    }
     let text = CheckText(summary: summary, suspect: check, campaign: campaign)
     var story: FailureStory?
     if let least = summary.clusters.min(by: { ($0.events, $0.seed) < ($1.events, $1.seed) }) {

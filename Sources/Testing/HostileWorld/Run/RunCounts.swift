@@ -1,6 +1,6 @@
 /// The counts of what happened in a run: generator health. What subjects do counts only if they
 /// note it.
-public struct RunCounts: Hashable, Sendable {
+public struct RunCounts: Hashable, Sendable, Codable {
   public var messagesSent = 0
   public var messagesDelivered = 0
   public var messagesLost = 0

@@ -25,7 +25,7 @@ public enum FindingClass: String, Codable, CaseIterable, Hashable, Sendable {
 }
 
 /// A broken promise.
-public struct Finding: Hashable, Sendable {
+public struct Finding: Hashable, Sendable, Codable {
   public var kind: FindingClass
   /// The invariant, such as "R1".
   public var invariant: String

@@ -80,7 +80,7 @@ extension WorldObserver {
 }
 
 /// Something that should happen at times, for a promise to mean anything.
-public struct Witness: Hashable, Sendable {
+public struct Witness: Hashable, Sendable, Codable {
   public var what: String
   public var count: Int
 

@@ -63,7 +63,7 @@ public enum HealthFact: Int, Hashable, Sendable, CaseIterable {
 }
 
 /// In how many runs of a campaign what happened. Sums of campaigns are campaigns.
-public struct GeneratorHealth: Hashable, Sendable {
+public struct GeneratorHealth: Hashable, Sendable, Codable {
   public private(set) var runs = 0
   /// Runs that showed each fact, by its raw value.
   private var shown = Array(repeating: 0, count: HealthFact.allCases.count)

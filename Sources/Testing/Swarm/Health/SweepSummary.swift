@@ -3,10 +3,10 @@ import SimKernel
 
 /// The result of a share of a campaign. Shares may be run in any order, on any number of threads,
 /// and merged in any order: the sum is the same.
-public struct SweepSummary: Hashable, Sendable {
+public struct SweepSummary: Hashable, Sendable, Codable {
   /// All findings of one signature, and the one to look at: that with the fewest events, then the
   /// lowest seed.
-  public struct Cluster: Hashable, Sendable {
+  public struct Cluster: Hashable, Sendable, Codable {
     public var signature: String
     public var count: Int
     /// The lowest of all.
