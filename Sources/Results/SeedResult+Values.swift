@@ -27,21 +27,25 @@ extension SeedResult {
   func records(
     _ metric: Metric, filter: Labels, window: ExpectRule.Window?, phase: RunPhase? = nil
   ) -> [MetricRecord] {
-    let all = self.records(of: phase)
-    // By index: a fleet has tens of thousands of records, and few are worth a copy.
-    let matching = all.indices.filter { all[$0].metric == metric }.map { all[$0] }
-      .filter { $0.window == window && $0.labels.matches(filter) }
+    // A run without faults is normal throughout.
+    let wanted = phase == .normal && disturbances.isEmpty ? nil : phase
+    let all = wanted == nil ? records : phased
+    // This module is not optimized, and a plain loop is many times faster than `filter`.
+    var (matching, index): ([MetricRecord], Int) = ([], 0)
+    let count = all.count
+    while index < count {
+      if all[index].metric == metric, all[index].window == window, all[index].phase == wanted,
+        all[index].labels.matches(filter)
+      {
+        matching.append(all[index])
+      }
+      index += 1
+    }
     let names: [[LabelName]] = matching.map { $0.labels.pairs.map(\.name) }
     let coarsest = names.min {
       $0.count != $1.count ? $0.count < $1.count : $0.lexicographicallyPrecedes($1)
     }
     return matching.filter { $0.labels.pairs.map(\.name) == coarsest }
-  }
-
-  /// All records of a phase; a run without faults is normal throughout.
-  private func records(of phase: RunPhase?) -> [MetricRecord] {
-    guard let phase, phase != .normal || !disturbances.isEmpty else { return records }
-    return phased.filter { $0.phase == phase }
   }
 
   /// The merged samples that match; nil when the run has no such record.

@@ -52,6 +52,27 @@ final class ReleaseBuildTests: XCTestCase {
     }
   }
 
+  /// Counts of instructions repeat, unlike times. The difference between two lengths of a run
+  /// leaves out its setup and its report.
+  func testAnEventTakesABoundedNumberOfInstructions() throws {
+    let (programs, _) = try (Programs.release(), ExternalTool("valgrind"))
+    func counts(_ scenario: String, seconds: Int) throws -> (instructions: Int, events: Int) {
+      let output = try programs.run(
+        "valgrind --tool=cachegrind --cache-sim=no --cachegrind-out-file=/dev/null fedsim run "
+          + "scenarios/\(scenario).json --set duration=\(seconds)s --set warmup=1s --format json"
+      ).output.replacing(",", with: "")
+      let instructions = try XCTUnwrap(output.firstMatch(of: /I +refs: +(\d+)/)).output.1
+      let events = try XCTUnwrap(output.firstMatch(of: /"events": (\d+)/)).output.1
+      return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
+    }
+    let limits = [("stretched-three-regions", 1), ("federated-three-regions", 1)]
+    for (scenario, limit) in limits {
+      let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
+      XCTAssertLessThan(
+        (long.instructions - short.instructions) / (long.events - short.events), limit, scenario)
+    }
+  }
+
   func testEveryMutantIsCaught() throws {
     let result = try Programs.release().run("fedsim check --mutants --campaigns 1 --shrink 0")
     XCTAssertEqual(result.status, 0, result.output)

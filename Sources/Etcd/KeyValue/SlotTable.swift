@@ -10,6 +10,8 @@ struct SlotTable: Sendable {
   /// Places plus one by hash, with open addressing; 0 is free. Empty while numbers are places.
   private var buckets: ContiguousArray<UInt32> = []
   private var highest: UInt32 = 0
+  /// The array may grow to this size before it must show that enough of its slots are used.
+  private var denseLimit: Int = Self.reach
 
   /// Returns the place of the slot of `key`; nil if the key was never used. O(1).
   @inline(__always)
@@ -57,22 +59,29 @@ struct SlotTable: Sendable {
     guard key < .bound else { return nil }
     let place = Int(key.index)
     if buckets.isEmpty {
-      if place < slots.count + Self.reach || place < Self.reach + 16 * usedCount {
+      // Counting takes time, so the share of used slots is checked only when the array doubles.
+      if place >= denseLimit, place < Self.reach + 8 * usedCount { denseLimit = 2 * place }
+      if place < denseLimit {
         slots.append(contentsOf: repeatElement(Slot(), count: place + 1 - slots.count))
         return place
       }
       spread()
     }
     highest = max(highest, key.index)
-    if 8 * keys.count > Int(highest) {
+    if 4 * keys.count > Int(highest) {
       gather()
       return place
     }
     return insert(key, Slot())
   }
 
-  /// An array may grow by so many slots for one key.
+  /// An array may have so many slots however few are used.
   private static let reach = 1_024
+
+  /// Returns the sum of `term` over all slots that hold a key.
+  func sum(of term: (Slot) -> Int64) -> Int64 {
+    slots.reduce(0) { $0 + ($1.exists ? term($1) : 0) }
+  }
 
   private var usedCount: Int { slots.count { $0.isUsed } }
 

@@ -140,9 +140,7 @@ public struct Store: Sendable {
     copy.compactedRevision = revision
     copy.watchableFrom = revision.next
     copy.grownTo = backendSize
-    copy.bytesInUse = slots.places(in: .all).reduce(0) { sum, index in
-      sum + (record(in: slots[index]).map { options.size(of: $0.value) } ?? 0)
-    }
+    copy.bytesInUse = slots.sum { options.size(of: $0.value) }
     return copy
   }
 }

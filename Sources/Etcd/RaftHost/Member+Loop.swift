@@ -25,7 +25,7 @@ extension Member {
       if keepsNotes { noteReady() }
       startReady(at: now, books: &books, output: &output)
     }
-    if let fault = node.fault { fail("\(fault)") }
+    if node.hasFault, let fault = node.fault { fail("\(fault)") }
     output.readRetry = reads.nextTimer
   }
 

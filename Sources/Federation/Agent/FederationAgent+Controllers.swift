@@ -50,7 +50,10 @@ extension FederationAgent {
     let before = seen
     guard before < context.store.revision else { return }
     var told: ContiguousArray<Int> = []
-    var tellsAll = setup.authority == nil || setup.sharesServices && hub == nil
+    let isPeer = setup.authority == nil || setup.sharesServices && hub == nil
+    // Peers that watch each other see only own objects, so a copy is news to none of them.
+    let tellsOnlyOfOwn = setup.strategy == .peerWatch
+    var tellsAll = isPeer && !tellsOnlyOfOwn
     if case .events(let events, let through) = context.store.events(after: before) {
       if drift != nil { scheduleDriftCorrections(events, &context) }
       for event in events {
@@ -58,6 +61,7 @@ extension FederationAgent {
         spread(event, &context)
         noticeForHub(meaning, context)
         noticeForCalls(event.key, meaning, context)
+        if tellsOnlyOfOwn, context.catalogue.owner(of: event.key) == cluster { tellsAll = true }
         // What a hub passes on is news to everybody.
         if setup.relaysServices, let owner = context.catalogue.owner(of: event.key) {
           tellsAll = tellsAll || owner != cluster

@@ -29,6 +29,8 @@ public struct FederationAgent: Sendable {
   /// Whether its cluster's API server answers; if not, agents report nothing and probes fail.
   public var isServing = true
   var mirrors: ContiguousArray<PeerMirror>
+  /// The index of each cluster's mirror; empty unless there are several mirrors.
+  private var mirrorIndexes: ContiguousArray<UInt16?> = []
   var servers: ContiguousArray<WatchServer>
   /// By cluster, the place of its server plus one.
   private var serverPlaces: ContiguousArray<UInt16>
@@ -103,6 +105,10 @@ public struct FederationAgent: Sendable {
     toldAt = ContiguousArray(repeating: Revision(0), count: servers.count)
     self.draws = Draws(seed: seed, .federation, UInt64(cluster.index), 2)
     copies = setup.watches.costs.isLimited ? setup.watches.writes.map { TokenBucket($0) } : nil
+    if mirrors.count > 1 {
+      mirrorIndexes = ContiguousArray(repeating: nil, count: setup.clusterCount)
+      for i in mirrors.indices { mirrorIndexes[Int(mirrors[i].origin.index)] = UInt16(i) }
+    }
     if let authority = setup.authority, authority != cluster {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
       readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
@@ -228,7 +234,11 @@ public struct FederationAgent: Sendable {
   }
 
   /// There are few, or they are all there are.
-  func mirror(of cluster: ClusterID) -> Int? { mirrors.firstIndex { $0.origin == cluster } }
+  /// Returns the index of the mirror of `cluster`; nil if there is none.
+  func mirror(of cluster: ClusterID) -> Int? {
+    guard mirrorIndexes.isEmpty else { return mirrorIndexes[Int(cluster.index)].map(Int.init) }
+    return mirrors.first?.origin == cluster ? 0 : nil
+  }
 
   // MARK: Its parts
 

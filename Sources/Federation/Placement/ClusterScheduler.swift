@@ -68,8 +68,9 @@ public struct ClusterScheduler: Sendable {
     best.reserveCapacity(most + 1)
     // What the last of a full list has: all but a few of a thousand candidates stop at it.
     var bar = (worth: Int64.min, draw: UInt64.min)
+    let isSticky = policy.stickiness != 0 && current.count > 0
     for candidate in group {
-      let isHere = policy.stickiness != 0 && current.contains(candidate.id)
+      let isHere = isSticky && current.contains(candidate.id)
       let draw = lot.map { mixed($0 ^ candidate.salt) } ?? 0
       let worth = candidate.worth + (isHere ? policy.stickiness : 0)
       if (worth, draw) < bar || avoided.contains(candidate.id) { continue }

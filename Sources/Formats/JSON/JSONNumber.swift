@@ -141,7 +141,7 @@ struct JSONNumberRanges {
     }
     func consumeDigits() -> Range<Int> {
       let first = offset
-      while offset < bytes.count, 0x30...0x39 ~= bytes[offset] { offset += 1 }
+      while offset < bytes.count, bytes[offset] &- 0x30 < 10 { offset += 1 }
       return first..<offset
     }
     _ = consumeByte(UInt8(ascii: "-"))

@@ -18,7 +18,7 @@ extension JSONParser {
       if isStrict, first != nil {
         reportStrictModeError("duplicate key \"\(key)\"", from: keySpan.start)
       }
-      let value = try valueOfKey(keySpan)
+      let value = try valueOfKey(key, keySpan)
       if let first {
         report(
           .duplicateKey, "key \(quoted(key)) appears twice in this object",
@@ -124,7 +124,9 @@ extension JSONParser {
     return nil
   }
 
-  private mutating func valueOfKey(_ keySpan: SourceSpan) throws(ParsingAborted) -> JSONNode {
+  private mutating func valueOfKey(_ key: String, _ keySpan: SourceSpan) throws(ParsingAborted)
+    -> JSONNode
+  {
     try skipSpace()
     let atEnd = offset >= bytes.count
     if !take(":") {
@@ -146,7 +148,12 @@ extension JSONParser {
         brief: "the file ends where a value is expected")
       throw ParsingAborted()
     }
-    return try parseValue()
+    let start = offset
+    guard key == shortcut?.key, let end = shortcut?.end(bytes, start) else {
+      return try parseValue()
+    }
+    (offset, tokenEnd) = (end, end)
+    return node(.number(String(decoding: bytes[start..<end], as: UTF8.self)), from: start)
   }
 
   /// Whether `value` is the last of what holds it. A comma after it is stepped over, and

@@ -48,8 +48,8 @@ extension JSONParser {
   }
 
   /// Steps over `character` if it stands here.
-  mutating func take(_ character: Character) -> Bool {
-    guard offset < bytes.count, bytes[offset] == character.asciiValue else { return false }
+  mutating func take(_ character: Unicode.Scalar) -> Bool {
+    guard offset < bytes.count, bytes[offset] == UInt8(ascii: character) else { return false }
     endToken()
     return true
   }

@@ -26,6 +26,10 @@ package struct JSONParser {
     }
   }
 
+  /// A key whose values the caller reads itself. `end` returns the offset after a valid value that
+  /// begins at an offset, which then becomes a verbatim node, or nil to have it parsed as usual.
+  package typealias Shortcut = (key: String, end: (_ bytes: [UInt8], _ start: Int) -> Int?)
+
   /// Thrown when parsing cannot continue; the cause is recorded in `mistakes`.
   struct ParsingAborted: Error {}
 
@@ -46,6 +50,7 @@ package struct JSONParser {
   var excusesMissingComma = false
   /// The brackets that are open, outermost first.
   var open: [UInt8] = []
+  var shortcut: Shortcut?
 
   private init(
     _ bytes: [UInt8], from start: Int, origin: SourceSpan.Origin, isStrict: Bool, mistakeLimit: Int
@@ -71,8 +76,11 @@ package struct JSONParser {
   }
 
   /// Parses `bytes` as standard JSON, and throws the first syntax error.
-  package static func parseStrictly(_ bytes: [UInt8]) throws(JSONSyntaxError) -> JSONNode {
+  package static func parseStrictly(_ bytes: [UInt8], shortcut: Shortcut? = nil)
+    throws(JSONSyntaxError) -> JSONNode
+  {
     var parser = JSONParser(bytes, from: 0, origin: .file, isStrict: true, mistakeLimit: 1)
+    parser.shortcut = shortcut
     let root = try? parser.parseDocument()
     if let mistake = parser.mistakes.first { throw mistake }
     return root ?? JSONNode(value: .invalid)

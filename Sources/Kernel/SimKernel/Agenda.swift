@@ -65,7 +65,7 @@ public struct Agenda<Event> {
   /// Removes the earliest event due by `limit`, if any, and moves `now` to its instant. O(log n).
   @inlinable public mutating func next(by limit: SimTime) -> Event? {
     while let key = heap.first, key.time <= limit.nanoseconds {
-      _ = heap.removeFirst()
+      heap.removeFirst()
       guard events.generation(of: key.slot) == key.generation,
         let event = events.remove(key.slot)
       else { continue }

@@ -42,7 +42,8 @@
     UInt64(eventClass.rawValue) << 60 | UInt64(actor.index) << 40 | ordinal
   }
 
-  @inlinable func precedes(_ other: EventKey) -> Bool {
-    time != other.time ? time < other.time : order < other.order
-  }
+  /// The time, which is never negative, and the order as one number that compares without a branch.
+  @inlinable var rank: UInt128 { UInt128(UInt64(bitPattern: time)) << 64 | UInt128(order) }
+
+  @inlinable func precedes(_ other: EventKey) -> Bool { rank < other.rank }
 }

@@ -1,4 +1,6 @@
 /// A 4-ary implicit heap of event keys; the payloads stay where they are.
+///
+/// Every index that its loops use is less than the number of keys, so they skip the bounds checks.
 @frozen @usableFromInline struct KeyHeap: Sendable {
   @usableFromInline var keys = ContiguousArray<EventKey>()
 
@@ -6,39 +8,52 @@
 
   @inlinable var first: EventKey? { keys.first }
 
-  @inlinable mutating func insert(_ key: EventKey) {
+  @inlinable @inline(__always) mutating func insert(_ key: EventKey) {
     keys.append(key)
-    var hole = keys.count &- 1
-    while hole > 0 {
-      let parent = (hole &- 1) >> 2
-      guard key.precedes(keys[parent]) else { break }
-      keys[hole] = keys[parent]
-      hole = parent
+    unsafe keys.withUnsafeMutableBufferPointer { heap in
+      unsafe Self.siftUp(key, from: heap.count &- 1, in: heap)
     }
-    keys[hole] = key
   }
 
   /// Removes the first key; the heap must not be empty.
-  @inlinable mutating func removeFirst() -> EventKey {
-    let (first, last) = (keys[0], keys.removeLast())
-    // Every index below is less than `count`, so the bounds checks can be skipped.
+  ///
+  /// The hole moves down to a leaf along the smallest children, and the last key rises from there.
+  /// That key is usually among the latest, so the only unpredictable branches are few.
+  @inlinable @inline(__always) mutating func removeFirst() {
+    let last = keys.removeLast()
+    if keys.isEmpty { return }
     unsafe keys.withUnsafeMutableBufferPointer { heap in
-      let count = heap.count
-      guard count > 0 else { return }
+      /// Returns the index of the earlier of two keys, without a branch.
+      func earlier(_ a: Int, _ b: Int) -> Int {
+        a &+ (b &- a) & (unsafe heap[b].precedes(heap[a]) ? -1 : 0)
+      }
       var (hole, child) = (0, 1)
-      while child < count {
-        var best = child
-        var next = child &+ 1
-        while next < Swift.min(child &+ 4, count) {
-          if unsafe heap[next].precedes(heap[best]) { best = next }
-          next &+= 1
-        }
-        guard unsafe heap[best].precedes(last) else { break }
+      while child &+ 3 < heap.count {
+        let best = earlier(earlier(child, child &+ 1), earlier(child &+ 2, child &+ 3))
         unsafe heap[hole] = heap[best]
         (hole, child) = (best, 4 &* best &+ 1)
       }
-      unsafe heap[hole] = last
+      if child < heap.count {
+        let end = heap.count &- 1
+        let best = earlier(earlier(child, Swift.min(child &+ 1, end)), end)
+        unsafe heap[hole] = heap[best]
+        hole = best
+      }
+      unsafe Self.siftUp(last, from: hole, in: heap)
     }
-    return first
+  }
+
+  /// Puts `key` at `index`, or above it if it precedes the keys there.
+  @inlinable @inline(__always) static func siftUp(
+    _ key: EventKey, from index: Int, in heap: UnsafeMutableBufferPointer<EventKey>
+  ) {
+    var hole = index
+    while hole > 0 {
+      let parent = (hole &- 1) >> 2
+      guard unsafe key.precedes(heap[parent]) else { break }
+      unsafe heap[hole] = heap[parent]
+      hole = parent
+    }
+    unsafe heap[hole] = key
   }
 }

@@ -1,43 +1,66 @@
 /// Storage whose elements keep their slot until they are taken out; freed slots are reused.
 @frozen public struct Slab<Element> {
-  @usableFromInline var elements = ContiguousArray<Element?>()
-  @usableFromInline var generations = ContiguousArray<UInt32>()
-  @usableFromInline var free = ContiguousArray<UInt32>()
+  @frozen @usableFromInline struct Entry {
+    @usableFromInline var element: Element?
+    @usableFromInline var generation: UInt32 = 0
+    /// For a free slot, the one that was freed before it.
+    @usableFromInline var nextFree: UInt32 = .max
+
+    @inlinable init(_ element: consuming Element) { self.element = consume element }
+
+    /// Stores `new`, and returns the next free slot.
+    @inlinable @inline(__always) mutating func fill(with new: consuming Element) -> UInt32 {
+      element = consume new
+      return nextFree
+    }
+
+    /// Takes the element out, if there is one, and links the slot to the free slot `next`.
+    @inlinable @inline(__always) mutating func empty(before next: UInt32) -> Element? {
+      guard let taken = element.take() else { return nil }
+      (generation, nextFree) = (generation &+ 1, next)
+      return taken
+    }
+  }
+
+  @usableFromInline var entries: ContiguousArray<Entry> = []
+  /// The slot that was freed last; `.max` if none is free.
+  @usableFromInline var firstFree: UInt32 = .max
+  @usableFromInline var heldCount: Int = 0
 
   @inlinable public init() {}
 
   /// Elements held now.
-  @inlinable public var count: Int { elements.count - free.count }
+  @inlinable public var count: Int { heldCount }
 
   /// Puts `element` in and returns its slot. O(1) amortised.
-  @inlinable public mutating func insert(_ element: consuming Element) -> UInt32 {
-    if !free.isEmpty {
-      let slot = free.removeLast()
-      elements[Int(slot)] = consume element
-      return slot
+  @inlinable @inline(__always) public mutating func insert(_ element: consuming Element) -> UInt32 {
+    heldCount &+= 1
+    let slot = firstFree
+    guard slot != .max else {
+      entries.append(Entry(element))
+      return UInt32(truncatingIfNeeded: entries.count - 1)
     }
-    elements.append(element)
-    generations.append(0)
-    return UInt32(truncatingIfNeeded: elements.count - 1)
+    firstFree = entries[Int(slot)].fill(with: element)
+    return slot
   }
 
   /// Returns the number of times that `slot` has been freed; a slot and its generation name one
   /// element for ever.
-  @inlinable public func generation(of slot: UInt32) -> UInt32 { generations[Int(slot)] }
+  @inlinable public func generation(of slot: UInt32) -> UInt32 { entries[Int(slot)].generation }
 
   /// Takes the element of `slot` out, or nil when the slot is empty. O(1).
-  @inlinable public mutating func remove(_ slot: UInt32) -> Element? {
-    guard let element = elements[Int(slot)].take() else { return nil }
-    generations[Int(slot)] &+= 1
-    free.append(slot)
+  @inlinable @inline(__always) public mutating func remove(_ slot: UInt32) -> Element? {
+    guard let element = entries[Int(slot)].empty(before: firstFree) else { return nil }
+    (firstFree, heldCount) = (slot, heldCount &- 1)
     return element
   }
 
   /// The element of `slot`, in place; nil when the slot is empty.
   @inlinable public subscript(slot: UInt32) -> Element? {
-    _read { yield elements.span[Int(slot)] }
-    @_transparent _modify { yield &elements[Int(slot)] }
+    @_transparent _read { yield entries.span[Int(slot)].element }
+    @_transparent _modify { yield &entries[Int(slot)].element }
   }
 }
 
 extension Slab: Sendable where Element: Sendable {}
+extension Slab.Entry: Sendable where Element: Sendable {}

@@ -1,4 +1,5 @@
 import JSON
+import Statistics
 
 // The codecs of the simple values that fedsim's saved documents share.
 
@@ -46,6 +47,22 @@ extension JSONCodec<(value: Int64, count: Int64)> {
       let pair = try node.requiredElements()
       guard pair.count == 2 else { throw node.typeMismatch(expected: "a value and a count") }
       return try (value.decode(pair[0]), count.decode(pair[1]))
+    }
+  }
+}
+
+extension JSONCodec<BucketList.Buckets> {
+  /// The codec of a histogram's buckets. They are verbatim text unless another program has
+  /// formatted the file.
+  static var buckets: Self {
+    let general = list(.bucket)
+    return Self(schema: general.schema) {
+      .verbatim(BucketList.text(of: $0))
+    } decode: { node in
+      guard case .number(let text) = node.value,
+        let list = BucketList.read(Array(text.utf8), from: 0)
+      else { return try general.decode(node) }
+      return list.buckets
     }
   }
 }

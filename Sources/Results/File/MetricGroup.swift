@@ -201,7 +201,7 @@ private struct SavedHistogram: ResultFileObject {
     let fields: [JSONField<Self>] = [
       .constant("scheme", "hdr"),
       .computed("subBucketCount", JSONCodec<Int>.unsigned) { _ in 1_024 },
-      .stored("nonZero", \.nonZero, .list(.bucket)),
+      .stored("nonZero", \.nonZero, .buckets),
     ]
     return .nested(
       "buckets", \.self, fields,

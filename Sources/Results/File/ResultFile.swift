@@ -1,5 +1,6 @@
 import JSON
 import SimKernel
+import Statistics
 
 /// The saved form of one outcome, as JSON with sorted keys. `ResultDocument` lists its fields.
 ///
@@ -44,7 +45,8 @@ public enum ResultFile {
 
   private static func parse(_ bytes: [UInt8]) throws(ResultFileError) -> JSONNode {
     do throws(JSONSyntaxError) {
-      return try JSONParser.parseStrictly(bytes)
+      return try JSONParser.parseStrictly(
+        bytes, shortcut: ("nonZero", { BucketList.read($0, from: $1)?.end }))
     } catch {
       throw ResultFileError(error.brief, path: "", offset: error.offset, in: bytes)
     }

@@ -30,6 +30,8 @@ public struct GroupPlan: Hashable, Sendable {
   public var preset: String
   /// Processors that all members share, as on one machine; nil where each has its own.
   public var sharedProcessors: Int?
+  /// Whether heartbeats are skipped while the cluster is idle; nil to skip them only in a fleet.
+  public var skipsIdleHeartbeats: Bool?
   /// The release that its members are.
   public var version = EtcdVersion.standard
   /// Whether a linearizable read that had no answer for 500 ms is asked again under the same

@@ -39,6 +39,7 @@ extension Engine {
       }
       let first = MemberIndex(members.count - stations.count)
       groups.append(Group(plan: group, firstMember: first, clusterCount: plan.groups.count))
+      groups[ClusterID(groups.count - 1)].idleState = IdleState(of: group, in: plan)
     }
     (self.plan, self.seed, self.network) = (plan, seed, network)
     (self.groups, self.members, self.runtimes) = (groups, members, runtimes)

@@ -24,8 +24,11 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
   /// Members that failed and have rested since: a client dials them again before it asks them
   /// anything, as gRPC's connections do.
   @inlinable public func dialled(at now: SimTime) -> [Member] {
-    members.indices.filter { isKnown[$0] && restsUntil[$0] > .zero && restsUntil[$0] <= now }
-      .map { members[$0] }
+    var due: [Member] = []
+    for i in members.indices where restsUntil[i] > .zero && restsUntil[i] <= now && isKnown[i] {
+      due.append(members[i])
+    }
+    return due
   }
 
   /// The member for the next request: the nearest that is not resting, or the next in turn. When
@@ -45,9 +48,8 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
   @inlinable public mutating func skip(_ count: Int) { turn = (turn + count) % members.count }
 
   @inlinable func nearest(at now: SimTime) -> Int {
-    let known = members.indices.filter { isKnown[$0] }
-    return known.first { restsUntil[$0] <= now }
-      ?? known.min { restsUntil[$0] < restsUntil[$1] } ?? 0
+    members.indices.first { isKnown[$0] && restsUntil[$0] <= now }
+      ?? members.indices.filter { isKnown[$0] }.min { restsUntil[$0] < restsUntil[$1] } ?? 0
   }
 
   /// The member for another attempt after `member` failed: one farther away or, in turn, the next;

@@ -14,6 +14,8 @@ extension RawNode {
 
   /// The fault that stopped the member, if one did.
   public var fault: CoreFault? { unsafe box.core.raft.journal.fault }
+  /// Whether `fault` is set, which is cheaper to ask.
+  public var hasFault: Bool { unsafe box.core.raft.journal.isFailed }
 
   public var id: MemberID { unsafe box.core.raft.id }
 

@@ -134,6 +134,12 @@ extension ScenarioSchema {
         "The number of CPU cores that all members of the cluster share, to model a cluster that "
           + "runs on one machine."),
       Key.stored(
+        "skipIdleHeartbeats", \.skipsIdleHeartbeats, .optional(.boolean),
+        fallback: "true in a scenario of more than 64 clusters",
+        "Whether to save time by not simulating the heartbeats of an idle cluster. It applies only "
+          + "to a cluster within one region, in a scenario without faults, steps, leases or packet "
+          + "loss."),
+      Key.stored(
         "snapshotEvery", \.snapshotEvery, .integer(1...100_000_000),
         fallback: "{default}, or \(EtcdVersion(minor: 5, patch: 0).snapshotEvery) before etcd 3.6",
         flag: "etcd --snapshot-count",

@@ -1,13 +1,23 @@
 /// Scenarios that the program itself holds, for `fedsim new` and as `builtin:<name>`.
 public enum Templates {
-  public struct Template: Hashable, Sendable {
+  public struct Template: Sendable {
     public let name: String
     /// One line for `list templates`.
     public let summary: String
     /// "json" or "jsonc".
     public let fileExtension: String
+    private let makeText: @Sendable () -> String
+
     /// The whole file, ending with a newline.
-    public let text: String
+    public var text: String { makeText() }
+
+    /// Creates a template whose text is built on demand, since every command lists their names.
+    init(
+      name: String, summary: String, fileExtension: String,
+      text: @escaping @autoclosure @Sendable () -> String
+    ) {
+      (self.name, self.summary, self.fileExtension, makeText) = (name, summary, fileExtension, text)
+    }
   }
 
   /// In the order in which they are listed.

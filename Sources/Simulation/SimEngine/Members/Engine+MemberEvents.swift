@@ -38,6 +38,15 @@ extension Engine {
     _ member: MemberIndex,
     _ input: (inout Member, SimTime, inout GroupBooks, inout MemberOutput) -> Void
   ) {
+    recordActivity(at: member)
+    stepRoutinely(member, input)
+  }
+
+  /// Does the same for a tick or a peer's message, which an idle cluster has too.
+  @inline(__always) mutating func stepRoutinely(
+    _ member: MemberIndex,
+    _ input: (inout Member, SimTime, inout GroupBooks, inout MemberOutput) -> Void
+  ) {
     let cluster = cluster(of: member)
     input(&members[member], now, &groups[cluster].traces, &output)
     processOutput(of: member)
@@ -86,17 +95,18 @@ extension Engine {
   }
 
   private mutating func tick(_ member: MemberIndex) {
+    if skipsTick(of: member) { return }
     schedule(tickOf: member, after: groups[cluster(of: member)].plan.heartbeat)
     guard !runtimes[member].isPaused else { return }
     let unreachable = runtimes[member].unreachablePeers
     if !unreachable.isEmpty { runtimes[member].unreachablePeers = [] }
-    step(member) { member, now, traces, output in
+    stepRoutinely(member) { member, now, traces, output in
       for peer in unreachable {
         member.reportUnreachable(peer, at: now, books: &traces, output: &output)
       }
       member.tick(at: now, books: &traces, output: &output)
     }
-    if let fault = members[member].node.fault {
+    if members[member].node.hasFault, let fault = members[member].node.fault {
       emitViolation(of: "raft.core", "\(runtimes[member].name) stopped: \(fault)")
     }
   }

@@ -119,7 +119,7 @@ extension Engine {
     }
     let packet = takePacket(slot)
     runtimes[member].forwarding.recordReceived(packet.outgoing.message, at: now)
-    step(member) {
+    stepRoutinely(member) {
       $0.receive(
         packet.outgoing.message, sent: packet.sent, way: packet.outgoing.way,
         state: packet.outgoing.state, at: $1, books: &$2, output: &$3)

@@ -25,6 +25,7 @@ public struct Group: Sendable {
   var term: Term = 0
   /// The processors that all members share; nil if each has its own.
   var sharedProcessors: ProcessorPool?
+  var idleState: IdleState = .never
   var revisionAtLastCompaction: Revision = Revision(1)
 
   /// Creates the state of a cluster. In a run with many clusters, each keeps fewer traces.

@@ -52,6 +52,8 @@ public struct MemberRuntime: Sendable {
   var nextOptions: MemberOptions?
   /// The events that are held back until the process resumes.
   var deferred: [QueuedEvent] = []
+  /// The time of the tick from which on an idle cluster has skipped them; nil if it does not.
+  var firstSkippedTick: SimTime?
   var hasReadRetry: Bool = false
   var hasApplied: Bool = false
   var lastEmittedLeader: MemberID = .none
