@@ -51,7 +51,7 @@ final class PartsTests: XCTestCase {
     XCTAssertFalse(summary.unchecked.contains(.linearizable))
     summary.counts.probedRuns = 1
     XCTAssertFalse(summary.unchecked.contains(.elections))
-    XCTAssertTrue(summary.description.hasSuffix("exactlyOnce, store, conduct"), "\(summary)")
+    XCTAssertTrue(summary.description.hasSuffix("exactlyOnce, store, referenceModel"), "\(summary)")
     // One note buys its own check and no other.
     summary.counts.noteKinds = 1 << UInt64(NoteKind.writeApplied.rawValue)
     XCTAssertFalse(summary.unchecked.contains(.exactlyOnce))
@@ -119,7 +119,7 @@ final class PartsTests: XCTestCase {
   func testTrialsOfTheDefaultSourceAreValidAndLogUniformReachesItsEnds() {
     // Every trial of the default source is valid and within its budget.
     var configuration = SimulationConfiguration()
-    configuration.faultKinds = FaultKind.forMembers + [.bandwidth, .clockJump, .overload]
+    configuration.faultKinds = FaultKind.defaults + [.bandwidth, .clockJump, .overload]
     configuration.members = 1...7
     let source = DefaultTrialSource()
     var kinds = Set<FaultKind>()
@@ -136,8 +136,8 @@ final class PartsTests: XCTestCase {
     }
     // Whoever lost power comes back.
     XCTAssertEqual(kinds.subtracting([.restart]), Set(configuration.faultKinds))
-    XCTAssertTrue(10...50 ~= calm, "\(calm)")
-    XCTAssertTrue(120...180 ~= crashesAlone, "\(crashesAlone)")
+    XCTAssertTrue(3...30 ~= calm, "\(calm)")
+    XCTAssertTrue(80...130 ~= crashesAlone, "\(crashesAlone)")
 
     // What is log-uniform stays in its range and reaches its ends.
     forEverySeed(count: 300) { draws in

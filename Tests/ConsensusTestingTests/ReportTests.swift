@@ -59,13 +59,27 @@ final class ReportTests: XCTestCase {
     XCTAssertEqual(
       diagram.lines,
       [
-        "  time, s n1                n2",
-        "  0.100   C2                |",
-        "  0.110   o-vote----------->|",
-        "  0.120   |<----------grant-o",
-        "  0.120   L2                |",
+        "  time, s n1    n2",
+        "  0.100   C2    |",
+        "  0.110   o---->|    vote",
+        "  0.120   |<----o    grant",
+        "  0.120   L2    |",
         "  1 of 3 nodes omitted (not involved)",
       ])
+  }
+
+  func testMessagesShowTheirFieldsByDefault() {
+    struct Term { var rawValue: UInt64 }
+    enum Message: SimPayload {
+      case append(term: Term, leader: NodeID?, [Int], peers: Set<Int>, name: String)
+      case vote(Bool)
+
+      func combine(into digest: inout RunDigest) {}
+    }
+    let append = Message.append(
+      term: Term(rawValue: 2), leader: NodeID(0), [7, 8, 9], peers: [1, 2], name: "x")
+    XCTAssertEqual(append.traceDetail, "term=2 leader=n1 [3] peers[2]")
+    XCTAssertEqual(Message.vote(true).traceDetail, "true")
   }
 
   func testStepsOfAStoreAreDrawn() throws {

@@ -92,7 +92,7 @@ final class VacuousPassTests: XCTestCase {
       } output: {
         if case .custom(let sum) = $0 { sum } else { nil }
       }
-      XCTAssertEqual(try campaign.run().unjudgedOperations == 0, isJudged)
+      XCTAssertEqual(try campaign.run().uncheckedOperations == 0, isJudged)
     }
   }
 
@@ -101,7 +101,7 @@ final class VacuousPassTests: XCTestCase {
       io.note(.writeApplied(request: RequestID(process: 0, sequence: 0), index: 1))
       return nil
     }
-    campaign.configuration.checks = .timely
+    campaign.configuration.checks = .timeLimits
     XCTAssertEqual(try campaign.run().unchecked, .all)
     campaign.configuration.checks = [.exactlyOnce, .linearizable]
     campaign.configuration.budget = .beyond
@@ -110,10 +110,10 @@ final class VacuousPassTests: XCTestCase {
 
   func testTimeLimitsCanBeTheOnlyCheck() throws {
     var campaign = QuirkyCampaign()
-    campaign.configuration.checks = .timely
-    campaign.configuration.calmLimits = { _ in
-      var limits = CalmLimits()
-      (limits.answer, limits.rest) = (.microseconds(1), .zero)
+    campaign.configuration.checks = .timeLimits
+    campaign.configuration.steadyStateLimits = { _ in
+      var limits = SteadyStateLimits()
+      (limits.requestLatency, limits.settlingTime) = (.microseconds(1), .zero)
       return limits
     }
     XCTAssertEqual(try campaign.failure().finding.invariant, "L7")

@@ -48,8 +48,8 @@ final class NetworkFaultTests: XCTestCase {
         [(1, 2), (1, 3), (2, 1), (3, 1)], #line
       ),
       (.partialPair(id: 1, n[0], n[2], at: at, for: time), 3, [(1, 3), (3, 1)], #line),
-      (.deaf(id: 1, .nodes([n[0]]), at: at, for: time), 3, [(2, 1), (3, 1)], #line),
-      (.mute(id: 1, .nodes([n[0]]), at: at, for: time), 3, [(1, 2), (1, 3)], #line),
+      (.dropIncoming(id: 1, .nodes([n[0]]), at: at, for: time), 3, [(2, 1), (3, 1)], #line),
+      (.dropOutgoing(id: 1, .nodes([n[0]]), at: at, for: time), 3, [(1, 2), (1, 3)], #line),
       (
         Fault(id: 1, .cut, .links([Link(from: n[1], to: n[0])]), at: at, for: time), 3, [(2, 1)],
         #line

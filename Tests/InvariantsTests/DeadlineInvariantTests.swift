@@ -6,12 +6,12 @@ import XCTest
 /// The invariants on deadlines and catching up: C4, C5, L1, L6, L7, L9, P2 and X3.
 final class DeadlineInvariantTests: XCTestCase {
   private func check(_ rows: [Row]) {
-    var limits = CalmLimits()
-    limits.answer = .milliseconds(50)
-    limits.following = .milliseconds(40)
-    limits.session = .milliseconds(500)
-    limits.resigning = .seconds(2)
-    limits.rest = .milliseconds(100)
+    var limits = SteadyStateLimits()
+    limits.requestLatency = .milliseconds(50)
+    limits.replicationLag = .milliseconds(40)
+    limits.sessionLifetime = .milliseconds(500)
+    limits.stepDownTime = .seconds(2)
+    limits.settlingTime = .milliseconds(100)
     for row in rows {
       row.check(RaftInvariants(nodes: 3, members: 3, limits: limits), after: Pieces.calm)
     }
@@ -48,20 +48,24 @@ final class DeadlineInvariantTests: XCTestCase {
       Row("one that was paused", finds: nil, [pause(for: 400)] + late),
       Row(
         "one that hands over", finds: nil,
-        [.wait(1_000), .state(0, .handingOver(peer: NodeID(1))), .wait(1_100), .hear(1, from: 2)]),
+        [
+          .wait(1_000), .state(0, .transferringLeadership(peer: NodeID(1))), .wait(1_100),
+          .hear(1, from: 2),
+        ]),
     ])
   }
 
   func testMatchIndexesNeedAnAcknowledgmentInTheCurrentTerm() {
     let held: [Step] = [.append(0, 2, 1), .append(1, 2, 1), .durable(1, 2, 1)]
-    let credit = Step.state(0, .credited(peer: NodeID(1), index: 2))
+    let credit = Step.state(0, .matchIndexUpdated(peer: NodeID(1), index: 2))
     check([
       Row("told", finds: nil, held + [.acknowledge(1, 2, 1, to: 0), credit]),
       Row("told of less", finds: "C5/untold", held + [.acknowledge(1, 1, 1, to: 0), credit]),
       Row(
         "taken back", finds: "C5/forgotten",
         held + [
-          .acknowledge(1, 2, 1, to: 0), credit, .state(0, .credited(peer: NodeID(1), index: 1)),
+          .acknowledge(1, 2, 1, to: 0), credit,
+          .state(0, .matchIndexUpdated(peer: NodeID(1), index: 1)),
         ]),
     ])
   }
@@ -82,8 +86,10 @@ final class DeadlineInvariantTests: XCTestCase {
 
   func testAPeerReportedAsCaughtUpHasTheEntries() {
     check([
-      Row("one that is", finds: nil, [.state(0, .vouched(peer: NodeID(1), index: 1))]),
-      Row("one that is not", finds: "C4/behind", [.state(0, .vouched(peer: NodeID(2), index: 1))]),
+      Row("one that is", finds: nil, [.state(0, .assumedCaughtUp(peer: NodeID(1), index: 1))]),
+      Row(
+        "one that is not", finds: "C4/behind",
+        [.state(0, .assumedCaughtUp(peer: NodeID(2), index: 1))]),
     ])
   }
 
@@ -128,10 +134,10 @@ final class DeadlineInvariantTests: XCTestCase {
   }
 
   func testRequestsAreAnsweredPromptlyAndActiveSessionsDoNotExpire() {
-    var limits = CalmLimits()
-    limits.answer = .milliseconds(50)
-    limits.session = .milliseconds(500)
-    limits.rest = .milliseconds(100)
+    var limits = SteadyStateLimits()
+    limits.requestLatency = .milliseconds(50)
+    limits.sessionLifetime = .milliseconds(500)
+    limits.settlingTime = .milliseconds(100)
     func time(_ milliseconds: Int64) -> SimTime { SimTime(nanoseconds: milliseconds * 1_000_000) }
     func call(_ command: ClientCommand, at called: Int64, answered: Int64) -> OperationRecord {
       var record = OperationRecord(

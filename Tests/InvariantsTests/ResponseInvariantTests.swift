@@ -7,8 +7,8 @@ import XCTest
 final class ResponseInvariantTests: XCTestCase {
   /// Checks each row after `Pieces.calm`, in which n1 leads term 1 and its follower n2 has entry 1.
   private func check(_ rows: [Row]) {
-    var limits = CalmLimits()
-    limits.loyalty = .milliseconds(100)
+    var limits = SteadyStateLimits()
+    limits.leaderStickiness = .milliseconds(100)
     for row in rows {
       row.check(
         RaftInvariants(nodes: 3, members: 3, limits: limits),
@@ -21,14 +21,14 @@ final class ResponseInvariantTests: XCTestCase {
     let request = VoteRequestNote(
       candidate: NodeID(2), term: term, lastIndex: last, lastTerm: min(1, last), isPreVote: true,
       isTransfer: isTransfer)
-    return .state(i, .askedForVote(request))
+    return .state(i, .voteRequested(request))
   }
 
   private func grant(_ i: Int, _ term: UInt64) -> Step {
     .note(i, .voted(term: term, candidate: NodeID(2), isPreVote: true))
   }
 
-  private let refuse = Step.state(1, .refusedVote(candidate: NodeID(2)))
+  private let refuse = Step.state(1, .voteRejected(candidate: NodeID(2)))
   private let idle = Step.state(1, .idle(durable: 1))
 
   func testVoteRequestsGetTheCorrectResponse() {
@@ -66,7 +66,7 @@ final class ResponseInvariantTests: XCTestCase {
   func testReplicationContinuesFromTheMatchIndex() {
     let peer = NodeID(1)
     func after(_ statement: NodeStatement) -> [Step] {
-      [.state(0, .credited(peer: peer, index: 1)), .state(0, statement)]
+      [.state(0, .matchIndexUpdated(peer: peer, index: 1)), .state(0, statement)]
     }
     check([
       Row("behind its end", finds: nil, after(.probing(peer: peer, next: 2, held: nil))),
@@ -82,8 +82,8 @@ final class ResponseInvariantTests: XCTestCase {
     let second: [Step] = [.append(0, 2, 1), .durable(0, 2, 1), .append(1, 2, 1), .durable(1, 2, 1)]
     let commits: [Step] = [.commit(0, 2, 1), .commit(1, 2, 1)]
     check([
-      Row("as far as shown", finds: nil, second + [.state(1, .shown(index: 2))] + commits),
-      Row("further", finds: "R11/commit", second + [.state(1, .shown(index: 1))] + commits),
+      Row("as far as shown", finds: nil, second + [.state(1, .logMatched(index: 2))] + commits),
+      Row("further", finds: "R11/commit", second + [.state(1, .logMatched(index: 1))] + commits),
       Row("all is known durable", finds: nil, second + [.state(1, .idle(durable: 2))]),
       Row("not all", finds: "S4/idle", second + [idle]),
     ])
@@ -91,7 +91,7 @@ final class ResponseInvariantTests: XCTestCase {
 
   func testReadIndexContextsAreUnique() {
     func readIndexRequest(_ i: Int, _ number: UInt64) -> Step {
-      .state(i, .askingReadIndex(number: number))
+      .state(i, .readIndexRequested(number: number))
     }
     check([
       Row(

@@ -88,7 +88,7 @@ final class JointChangeTests: XCTestCase {
       bench.seed = seed
       bench.operations = 40
       bench.options.coreMutations = [.newLeaderNeverLeaves]
-      bench.unchecked = .conduct
+      bench.unchecked = .referenceModel
       bench.faults = [
         Bench.command(1, "joint", value: bits(0, 3, 4), at: 1_000),
         .crash(id: 2, .leader, at: .when(.configEntryUnapplied), downtime: .milliseconds(500)),

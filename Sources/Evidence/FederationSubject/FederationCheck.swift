@@ -11,6 +11,7 @@ public enum FederationCheck {
 
   public static var configuration: SimulationConfiguration {
     var configuration = SimulationConfiguration()
+    configuration.messageStormLimit = nil
     configuration.checks = [.recovers, .deterministic]
     configuration.source = Source()
     configuration.load.putWeight = 6

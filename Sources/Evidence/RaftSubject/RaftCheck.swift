@@ -40,13 +40,14 @@ public struct RaftCheck: Sendable {
   /// The checks of every run. Whether a run goes the same way twice is checked on samples.
   public var configuration: SimulationConfiguration {
     var configuration = SimulationConfiguration()
+    configuration.messageStormLimit = nil
     configuration.checks = [
-      .raftSafety, .exactlyOnce, .linearizable, .logIndices, .recovers, .store, .conduct,
-      .timely,
+      .raftSafety, .exactlyOnce, .linearizable, .logIndices, .recovers, .store, .referenceModel,
+      .timeLimits,
     ]
     configuration.clockBound = options.leaseClockBound
     configuration.electionDeadline = { [options] in ElectionDeadline(of: $0, options) }
-    configuration.calmLimits = { [options] in CalmLimits(of: $0, options) }
+    configuration.steadyStateLimits = { [options] in SteadyStateLimits(of: $0, options) }
     configuration.budget = profile.budget
     if isBlind { configuration.checks = [] }
     return configuration

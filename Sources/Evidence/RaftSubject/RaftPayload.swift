@@ -66,6 +66,21 @@ public struct RaftPayload: SimPayload {
     fields.arrived == nil ? fields.message.type.text : "snapshotArrived"
   }
 
+  /// The term and log position of the message, with its other fields where they are set.
+  public var traceDetail: String {
+    guard fields.arrived == nil else { return "" }
+    let message = fields.message
+    var text = "term=\(message.term.rawValue)"
+    if message.index.rawValue > 0 {
+      text += " log=\(message.index.rawValue)"
+      if message.logTerm.rawValue > 0 { text += "@\(message.logTerm.rawValue)" }
+    }
+    if !message.entries.isEmpty { text += " entries[\(message.entries.count)]" }
+    if message.commit.rawValue > 0 { text += " commit=\(message.commit.rawValue)" }
+    if let snapshot = message.snapshot { text += " snapshot=\(snapshot.index.rawValue)" }
+    return message.reject ? text + " rejected" : text
+  }
+
   /// Whether it hands a client's request on: what may happen once only.
   var isForwarded: Bool {
     fields.message.type == .propose || fields.message.type == .readIndex

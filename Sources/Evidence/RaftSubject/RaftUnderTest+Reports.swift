@@ -11,7 +11,7 @@ extension RaftUnderTest {
     guard !member.roster.isRemoved(message.from) else { return }
     hasPendingWork = true
     io.note(
-      .askedForVote(
+      .voteRequested(
         VoteRequestNote(
           candidate: sender, term: message.term.rawValue, lastIndex: message.index.rawValue,
           lastTerm: message.logTerm.rawValue, isPreVote: message.type == .preVote,
@@ -24,7 +24,8 @@ extension RaftUnderTest {
     by payload: RaftPayload, since commit: LogIndex, _ io: inout NodeIO<RaftPayload>
   ) {
     guard member.node.commit > commit, !member.node.isLeader else { return }
-    io.note(.shown(index: payload.message.index.rawValue + UInt64(payload.message.entries.count)))
+    io.note(
+      .logMatched(index: payload.message.index.rawValue + UInt64(payload.message.entries.count)))
   }
 
   mutating func reportIfIdle(_ io: inout NodeIO<RaftPayload>) {

@@ -60,7 +60,7 @@ extension RaftUnderTest {
     guard message.type == .readIndex, message.from == member.id,
       let context = message.entries.first, !readChecker.returned.contains(context.data)
     else { return }
-    if !options.readRetryReusesContext { io.note(.askingReadIndex(number: context.digest)) }
+    if !options.readRetryReusesContext { io.note(.readIndexRequested(number: context.digest)) }
     guard !readChecker.isAnswered else { return }
     readChecker.request = (message.to, io.now + options.readRetryAfter, 0)
   }

@@ -18,7 +18,7 @@ extension RaftUnderTest {
   ) {
     if message.type == .snapshot { reportSnapshotSent(message, to: node, &io) }
     guard message.type == .timeoutNow, member.node.leadTransferee == message.to else { return }
-    io.note(.vouched(peer: node, index: member.node.lastIndex.rawValue))
+    io.note(.assumedCaughtUp(peer: node, index: member.node.lastIndex.rawValue))
   }
 
   /// Reports a leader's match index and progress state for `sender`, after a message from it.
@@ -31,7 +31,7 @@ extension RaftUnderTest {
     while peers.matchIndexes.count <= sender.index { peers.matchIndexes.append(0) }
     if peers.matchIndexes[sender.index] != progress.match.rawValue {
       peers.matchIndexes[sender.index] = progress.match.rawValue
-      io.note(.credited(peer: sender, index: progress.match.rawValue))
+      io.note(.matchIndexUpdated(peer: sender, index: progress.match.rawValue))
     }
     guard progress.state != .replicate, !member.roster.isRemoved(sender.member) else { return }
     if progress.state == .snapshot, member.isIdle, member.replayedIndex >= member.node.commit,
@@ -59,7 +59,7 @@ extension RaftUnderTest {
     let successor = member.node.leadTransferee
     guard successor != peers.successor else { return }
     peers.successor = successor
-    if let peer = successor.node { io.note(.handingOver(peer: peer)) }
+    if let peer = successor.node { io.note(.transferringLeadership(peer: peer)) }
   }
 
   /// Reports an outgoing snapshot, and whether its receiver was recently active. Inactivity counts
@@ -87,6 +87,6 @@ extension ToldState {
       let peer = change.changes.first?.nodeID.node
     else { return }
     let held = member.node.progress(of: member.id)?.match.rawValue ?? 0
-    io.note(.vouched(peer: peer, index: (held * 9 + 9) / 10))
+    io.note(.assumedCaughtUp(peer: peer, index: (held * 9 + 9) / 10))
   }
 }

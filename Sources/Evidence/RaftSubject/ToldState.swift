@@ -315,7 +315,7 @@ struct ToldState: Sendable {
       io.note(.voted(term: message.term.rawValue, candidate: node, isPreVote: true))
     case .voteResponse, .preVoteResponse:
       io.mark(message.type == .voteResponse ? .voteRefused : .preVoteRefused)
-      io.note(.refusedVote(candidate: node))
+      io.note(.voteRejected(candidate: node))
     case .propose: io.mark(.proposalForwarded)
     case .readIndex: io.mark(.readForwarded)
     case .snapshot: io.mark(.snapshotSent)

@@ -69,7 +69,9 @@ struct Campaign {
     while !waiting.isEmpty, undecidedInARow < Self.patience {
       let alike = waiting.prefix(Self.togetherness).prefix { $0.number % interval > 0 }
       let next = alike.isEmpty ? waiting.prefix(1) : alike
+      guarded.progress.position = (numbers.count - waiting.count + 1, numbers.count)
       for run in try guarded.run(next.map(\.seed), draw: draw()) {
+        guarded.progress.position = (numbers.count - waiting.count + 1, numbers.count)
         waiting.removeFirst()
         try settle(run, file: nil, repeats: alike.isEmpty)
       }
@@ -94,7 +96,8 @@ struct Campaign {
     if !undecided.isEmpty { throw UndecidedRuns(site: site, runs: undecided) }
     if isUntested { throw UntestedSubject(site: site, summary: summary) }
     // By default everything is asked for that a subject can show.
-    let asked = configuration.checks == .all ? [] : configuration.checks.subtracting(.conduct)
+    let asked =
+      configuration.checks == .all ? [] : configuration.checks.subtracting(.referenceModel)
     if summary.runs > 0, let gaps = summary.uncheckedDescription(of: asked) {
       Surroundings.announce("\(site.key): \(gaps)")
     }
@@ -131,12 +134,18 @@ struct Campaign {
     let result = run.result
     if file == nil { summary.runs += 1 } else { summary.fixtures += 1 }
     summary.add(run, configuration)
-    undecidedInARow = result.lastWork == nil ? 0 : undecidedInARow + 1
+    undecidedInARow = result.mostFrequentEvents == nil ? 0 : undecidedInARow + 1
     switch result.verdict {
     case .violation(let finding): throw counterexample(finding, run, file)
     case .undecided(let reason):
-      let work = result.lastWork.map { "; the most frequent events were: \($0)" } ?? ""
+      let work = result.mostFrequentEvents.map { "; the most frequent events were: \($0)" } ?? ""
       undecided.append((run.seed, reason + work))
+      // Further storms would be slow and would most likely show the same loop.
+      if result.endedInStorm {
+        undecided[undecided.count - 1].reason +=
+          "\n    If this traffic is intended, raise messageStormLimit or set it to nil."
+        throw UndecidedRuns(site: site, runs: undecided)
+      }
     case .unavailableByDesign where run.trap != nil && !TrapGuard.hasSpareThreads:
       let reason =
         "too many traps occurred in this process; use `io.halt` to stop a node without a trap"

@@ -15,11 +15,11 @@ public struct Checks: OptionSet, Hashable, Sendable {
   /// Reads and leases (Q1 to Q3).
   public static let reads = Checks(rawValue: 128)
   /// Windows of messages are kept, and nobody is sent what it has (P1 to P3).
-  public static let traffic = Checks(rawValue: 256)
+  public static let flowControl = Checks(rawValue: 256)
   /// All of the above: with a probe at most one leader in a term, and terms and commits that never
   /// go back within one life of a node; with notes all invariants R, S, C, Q and P.
   public static let raftSafety: Checks = [
-    .elections, .logs, .durability, .membership, .reads, .traffic,
+    .elections, .logs, .durability, .membership, .reads, .flowControl,
   ]
   /// With notes: each request takes effect once, everywhere (X1, X2).
   public static let exactlyOnce = Checks(rawValue: 512)
@@ -36,22 +36,22 @@ public struct Checks: OptionSet, Hashable, Sendable {
   public static let store = Checks(rawValue: 1024)
 
   /// With notes of misconduct: each step is the one that the protocol demands (D1 to D3).
-  public static let conduct = Checks(rawValue: 2048)
+  public static let referenceModel = Checks(rawValue: 2048)
 
   /// The log indices that replies carry are an order that explains what clients saw. No part of
   /// `all`: a store may answer rightly and have its own idea of an index, such as the second one of
   /// a command that was asked twice.
   public static let logIndices = Checks(rawValue: 4096)
 
-  /// While nothing disturbs the subject it keeps to its `calmLimits`: followers keep up, clients
-  /// are answered, sessions last (L6, L7, X3); a leader that is cut off steps down (L9), and one
-  /// that is heard stays (L11).
-  public static let timely = Checks(rawValue: 8192)
+  /// While nothing disturbs the subject it keeps to its `steadyStateLimits`: followers keep up,
+  /// clients are answered, sessions last (L6, L7, X3); a leader that is cut off steps down (L9),
+  /// and one that is heard stays (L11).
+  public static let timeLimits = Checks(rawValue: 8192)
 
   /// Everything but `logIndices`, as far as the subject shows and notes what it takes.
   public static let all: Checks = [
-    .raftSafety, .exactlyOnce, .linearizable, .recovers, .deterministic, .store, .conduct,
-    .timely,
+    .raftSafety, .exactlyOnce, .linearizable, .recovers, .deterministic, .store, .referenceModel,
+    .timeLimits,
   ]
 
   /// The invariants that are watched while a run goes on.
@@ -62,24 +62,24 @@ public struct Checks: OptionSet, Hashable, Sendable {
       (.durability, [.s1, .s2, .s3]),
       (.membership, [.c1, .c2]),
       (.reads, [.q1, .q2]),
-      (.traffic, [.p1]),
+      (.flowControl, [.p1]),
       (.exactlyOnce, [.x1, .x2]),
       (.recovers, [.l2]),
-      (.conduct, [.d1, .d2, .d3]),
+      (.referenceModel, [.d1, .d2, .d3]),
     ]
     return groups.filter { contains($0.0) }.flatMap(\.1)
   }
 
-  /// The pledges that are watched while a run goes on.
-  public var pledges: [Pledge] {
-    let groups: [(Checks, [Pledge])] = [
+  /// The extended invariants that are watched while a run goes on.
+  public var extendedInvariants: [ExtendedInvariant] {
+    let groups: [(Checks, [ExtendedInvariant])] = [
       (.elections, [.l10]),
       (.logs, [.r11]),
       (.durability, [.s4]),
       (.membership, [.c4, .c5]),
       (.reads, [.q3]),
-      (.traffic, [.p2, .p3]),
-      (.timely, [.l6, .l7, .l9, .l11, .x3]),
+      (.flowControl, [.p2, .p3]),
+      (.timeLimits, [.l6, .l7, .l9, .l11, .x3]),
     ]
     return groups.filter { contains($0.0) }.flatMap(\.1)
   }
@@ -96,10 +96,10 @@ extension Checks {
       (.durability, lacks(.durable, .durableVote) || lacks(.voted, .acknowledged, .recovered)),
       (.membership, lacks(.configured)),
       (.reads, lacks(.readServed)),
-      (.traffic, lacks(.appending, .sendingSnapshot)),
+      (.flowControl, lacks(.appending, .sendingSnapshot)),
       (.exactlyOnce, lacks(.writeApplied)),
       (.store, lacks(.store)),
-      (.conduct, lacks(.misconduct)),
+      (.referenceModel, lacks(.misconduct)),
     ]
     return needs.reduce(into: []) { if $1.isMissing { $0.insert($1.0) } }
   }
@@ -108,10 +108,10 @@ extension Checks {
   var names: [String] {
     let all: [(Checks, String)] = [
       (.elections, "elections"), (.logs, "logs"), (.durability, "durability"),
-      (.membership, "membership"), (.reads, "reads"), (.traffic, "traffic"),
+      (.membership, "membership"), (.reads, "reads"), (.flowControl, "flowControl"),
       (.exactlyOnce, "exactlyOnce"), (.linearizable, "linearizable"), (.recovers, "recovers"),
-      (.deterministic, "deterministic"), (.store, "store"), (.conduct, "conduct"),
-      (.logIndices, "logIndices"), (.timely, "timely"),
+      (.deterministic, "deterministic"), (.store, "store"), (.referenceModel, "referenceModel"),
+      (.logIndices, "logIndices"), (.timeLimits, "timeLimits"),
     ]
     return all.filter { contains($0.0) }.map(\.1)
   }

@@ -43,7 +43,8 @@ public struct UndecidedRuns: Error, CustomStringConvertible {
 
   public var description: String {
     let lines = runs.prefix(10).map { "  seed \($0.seed): \($0.reason)" }
-    return "\(site.fileID):\(site.line): \(runs.count) trials reached a limit before a verdict\n"
+    let trials = runs.count == 1 ? "1 trial" : "\(runs.count) trials"
+    return "\(site.fileID):\(site.line): \(trials) reached a limit before a verdict\n"
       + lines.joined(separator: "\n")
   }
 }

@@ -1,6 +1,8 @@
-/// A mix of all that a protocol should survive. Three trials in ten have crashes and power failures
-/// alone, two a course of events that has broken consensus before. Of the others one in ten is
-/// calm, two have one kind of fault, and the rest draws each kind with probability 1/2.
+/// The trials that `simulate` runs unless the configuration names another source.
+///
+/// Of 20 trials, 11 follow a `FaultPattern`, four have only crashes and power failures, two follow
+/// a `SwarmRecipe`, and three have independent random faults. A trial whose faults the
+/// configuration rules out gets random faults of the allowed kinds instead.
 public struct DefaultTrialSource: TrialSource {
   public init() {}
 
@@ -14,8 +16,8 @@ public struct DefaultTrialSource: TrialSource {
       healing: HealingPlan(limit: configuration.recoveryLimit),
       eventLimit: configuration.eventLimit)
     var family = Draws(seed: seed, .swarm, 1)
-    let share = Self.isForAll(configuration) ? family.below(10) : 9
-    let recipeTrial = 3...4 ~= share ? Self.recipeTrial(seed: seed, configuration) : nil
+    let share = Self.isForAll(configuration) ? family.below(20) : 19
+    let recipeTrial = 4...5 ~= share ? Self.recipeTrial(seed: seed, configuration) : nil
     if let recipeTrial {
       (trial.nodes, trial.members) = (recipeTrial.nodes, recipeTrial.members)
       (trial.network, trial.disk) = (recipeTrial.network, recipeTrial.disk)
@@ -31,18 +33,21 @@ public struct DefaultTrialSource: TrialSource {
         client: $0, nodes: trial.members, regions: trial.network.oneWay.count, seed: seed)
     }
     if recipeTrial != nil { return trial }
-    let isOutage = share < 3 && configuration.faultKinds.contains(.crash)
+    if 6...16 ~= share, let patterned = FaultPattern.apply(to: trial, configuration) {
+      return patterned
+    }
+    let isOutage = share < 4 && configuration.faultKinds.contains(.crash)
     trial.faults = FaultPlan(
       isOutage
         ? Self.crashOnlyFaults(configuration, &trial) : Self.faults(configuration, trial, &draws))
     return trial
   }
 
-  /// Whether there are checks that see what a crash must not lose, in a world that loses nothing
-  /// else.
+  /// Returns whether the configuration tests a replicated log or store under faults that a quorum
+  /// survives. Other configurations get only independent random faults.
   private static func isForAll(_ configuration: SimulationConfiguration) -> Bool {
     configuration.maximumFaults > 0 && configuration.budget == .quorumSafe
-      && !configuration.checks.isDisjoint(with: [.linearizable, .durability])
+      && !configuration.checks.isDisjoint(with: [.linearizable, .raftSafety])
   }
 
   /// Odd sizes count three times.

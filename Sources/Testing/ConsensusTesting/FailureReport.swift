@@ -23,7 +23,7 @@ public struct FailureReport {
     lines += example.remarks.flatMap { Fold.lines("note      " + $0, most: 3) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
-    lines += story(height: min(24, max(8, 51 - lines.count)))
+    lines += story(height: min(30, max(8, 50 - lines.count)))
     return lines.joined(separator: "\n")
   }
 

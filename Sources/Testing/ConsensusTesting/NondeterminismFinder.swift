@@ -20,7 +20,7 @@ enum NondeterminismFinder {
 
   /// Returns a violation that describes the first difference; nil if the runs are identical.
   private static func firstDifference(_ first: RunResult, _ second: RunResult) -> Finding? {
-    let same = zip(first.trace, second.trace).prefix { $0 == $1 }.count
+    let same = zip(first.trace, second.trace).prefix { $0.isSameStep(as: $1) }.count
     let payloads = zip(first.arrivals, second.arrivals).first { $0 != $1 }?.0
     if let payloads, payloads.record <= same {
       let record = first.trace[payloads.record - 1]

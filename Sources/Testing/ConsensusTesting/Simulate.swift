@@ -25,14 +25,16 @@
 ///
 /// Throws `UndecidedRuns` if runs used up their budget, `UntestedSubject` if no operation had an
 /// effect, `FixtureError` and `InvalidTrial` for fixtures and configurations that cannot be used,
-/// `SurroundingsError` for such a variable. Two calls in one test function meet the same trials and
-/// share their fixtures; a helper that several tests call should hand on their `#function`.
+/// `EnvironmentVariableError` for such a variable. Two calls in one test function meet the same
+/// trials and share their fixtures; a helper that several tests call should hand on their
+/// `#function`.
 @inlinable @discardableResult public func simulate<Node: SimulatedNode>(
   _ subject: Node.Type, options: Node.Options, runs: Int = 300,
   function: String = #function, fileID: String = #fileID, filePath: String = #filePath,
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
   var configuration = SimulationConfiguration()
+  configuration.handlesDiskErrors = Node.handlesDiskErrors
   configure(&configuration)
   return try simulate(
     TrialRunner.of(subject, options: options, configuration), runs: runs, configuration,
@@ -49,6 +51,7 @@
   line: Int = #line, _ configure: (inout SimulationConfiguration) -> Void = { _ in }
 ) throws -> SimulationSummary {
   var configuration = SimulationConfiguration()
+  configuration.handlesDiskErrors = Node.handlesDiskErrors
   configure(&configuration)
   return try replay(
     TrialRunner.of(subject, options: options, configuration), fixture: fixture, configuration,

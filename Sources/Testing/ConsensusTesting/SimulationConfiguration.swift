@@ -20,14 +20,26 @@ public struct SimulationConfiguration: Sendable {
   /// The load of each client.
   public var load = ClientLoad()
   /// The kinds of faults that may strike.
-  public var faultKinds: [FaultKind] = FaultKind.forMembers
-  /// The greatest number of faults in one run.
+  public var faultKinds: [FaultKind] = FaultKind.defaults
+  /// Whether the subject handles disk errors; `simulate` takes it from the node type. Setting it
+  /// adds `FaultKind.diskErrors` to `faultKinds`, or removes them. Syncs fail on a disk with room
+  /// only if it is true.
+  public var handlesDiskErrors: Bool = false {
+    didSet {
+      faultKinds.removeAll(where: FaultKind.diskErrors.contains)
+      if handlesDiskErrors { faultKinds += FaultKind.diskErrors }
+    }
+  }
+  /// The greatest number of faults in one run. Trials with only crashes have three times as many.
   public var maximumFaults = 16
   /// Beyond what a quorum survives disks also lie about what is durable. Then only wrong answers to
   /// clients count: `linearizable` and `historyCheck`.
   public var budget: FaultBudget = .quorumSafe
   /// Events after which a run is undecided.
   public var eventLimit: UInt64 = 2_000_000
+  /// The number of excess messages on one link at which a test fails with a message storm; nil to
+  /// allow storms. A link may carry 1,000 messages per `timescale` and four per client request.
+  public var messageStormLimit: Int? = 5_000
   /// The time that a healed core may take to find a leader in a trial, for subjects whose probe
   /// shows leaders. With it `recovers` asks for a leader that stays and, in trials that go on for a
   /// while once all is calm, for logs and states that become equal (L3 to L5). Nil, the default,
@@ -35,7 +47,7 @@ public struct SimulationConfiguration: Sendable {
   public var electionDeadline: (@Sendable (Trial) -> ElectionDeadline)?
   /// The times that the subject keeps to in a trial while nothing disturbs it; nil, the default,
   /// for none.
-  public var calmLimits: (@Sendable (Trial) -> CalmLimits)?
+  public var steadyStateLimits: (@Sendable (Trial) -> SteadyStateLimits)?
   /// The largest error in the rates of clocks, either way, at which leases of leaders must exclude
   /// each other, in parts per million.
   public var clockBound: Int64 = 500
@@ -68,11 +80,19 @@ extension SimulationConfiguration {
   /// The sizes of the clusters that its source draws, as far as that is known.
   var drawnMembers: ClosedRange<Int> { (source as? SwarmSource)?.profile.members ?? members }
 
+  @usableFromInline var stormDetector: StormDetector? {
+    let shortest = (source as? SwarmSource)?.profile.timescale.lowerBound ?? timescale
+    return messageStormLimit.map { StormDetector(limit: $0, timescale: shortest) }
+  }
+
   /// Everything that no campaign can be drawn from; empty if all is well.
   func problems(runs: Int) -> [String] {
     var found: [String] = []
     func require(_ holds: Bool, _ problem: String) { if !holds { found.append(problem) } }
     require(runs >= 0, "runs is \(runs), must be 0 or more")
+    if let limit = messageStormLimit {
+      require(limit > 0, "messageStormLimit is \(limit), must be more than 0, or nil")
+    }
     if let profile = (source as? SwarmSource)?.profile {
       require(!profile.operationKinds.isEmpty, "the profile has no operationKinds")
       require(profile.members.overlaps(1...9), "the profile's members must be within 1...9")
@@ -103,12 +123,15 @@ extension SimulationConfiguration {
 
 extension FaultKind {
   /// The kinds of faults that any protocol without membership changes of its own should survive.
-  public static var forMembers: [FaultKind] {
+  public static var defaults: [FaultKind] {
     [
       .delay, .loss, .duplicate, .corrupt, .cut, .clog, .swizzle, .clockDrift, .clockStep,
       .clockFreeze, .pause, .slowCPU, .crash, .crashAtStep, .diskStall, .diskSlow,
     ]
   }
+
+  /// The kinds of faults that make disk operations fail. See `SimulatedNode.handlesDiskErrors`.
+  public static var diskErrors: [FaultKind] { [.diskFull, .diskReadError] }
 }
 
 /// A source of a campaign's trials.

@@ -13,16 +13,17 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   /// The counts of all runs together.
   public var counts = RunCounts()
   /// The number of answered custom operations that no `historyCheck` checked.
-  public var unjudgedOperations = 0
+  public var uncheckedOperations = 0
   /// The checks that applied to at least one run; nil before the first run.
   private var applied: Checks?
+  private var handlesDiskErrors = false
   private var customCalled = 0
   private var customServed = 0
   private var othersServed = 0
 
   /// The checks that never applied: they are turned off, no trial exercised them, or the subject
-  /// does not report the state that they need. Includes `conduct` (comparison with a
-  /// reference model) unless a node reported a mismatch, since nodes need not make that comparison.
+  /// does not report the state that they need. Includes `referenceModel`
+  /// unless a node reported a mismatch, since nodes need not make that comparison.
   public var unchecked: Checks {
     Checks.missing(in: counts).union(Checks.all.subtracting(applied ?? .all))
   }
@@ -43,22 +44,53 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     return facts.filter(\.isMissing).map(\.0)
   }
 
+  /// The names of the kinds of faults that happened in no run, whether or not they were enabled:
+  /// those of `FaultKind`, and "syncFailure". A disk error counts only if an operation failed, a
+  /// duplicate only if a message was duplicated, and `crashAtStep` only if a node crashed.
+  public var unseenFaults: [String] {
+    FaultKind.allCases.flatMap { kind -> [(name: String, happened: Bool)] in
+      switch kind {
+      case .duplicate: [(kind.rawValue, counts.messagesDuplicated > 0)]
+      case .crashAtStep: [(kind.rawValue, counts.crashesAtSteps > 0)]
+      case .diskFull:
+        [(kind.rawValue, counts.writesFailed > 0), ("syncFailure", counts.syncsFailed > 0)]
+      case .diskReadError: [(kind.rawValue, counts.readsFailed > 0)]
+      default: [(kind.rawValue, counts.met(kind))]
+      }
+    }.filter { !$0.happened }.map(\.name)
+  }
+
+  private var unseenFaultsDescription: String {
+    guard !unseenFaults.isEmpty else { return "" }
+    let list = "; faults that never happened: " + unseenFaults.joined(separator: ", ")
+    guard !handlesDiskErrors, counts.syncsFailed == 0 else { return list }
+    let untested = counts.writesFailed > 0 ? "failed syncs" : "failed writes and syncs"
+    return list + "; \(untested) are not tested: the subject does not declare handlesDiskErrors"
+  }
+
   public var description: String {
-    "\(runs) runs, \(fixtures) fixtures, \(events) events, \(counts.faultsBegun) faults, "
-      + "\(counts.crashes) crashes, \(counts.leaderChanges) leader changes, "
+    func count(_ number: Int, _ singular: String, _ ending: String = "s") -> String {
+      "\(number) \(singular)\(number == 1 ? "" : ending), "
+    }
+    let totals: [String] = [
+      count(runs, "run"), count(fixtures, "fixture"), count(Int(clamping: events), "event"),
+      count(counts.faultsBegun, "fault"), count(counts.crashes, "crash", "es"),
+      count(counts.leaderChanges, "leader change"),
+    ]
+    return totals.joined()
       + "\(counts.operationsAnswered) of \(counts.operationsCalled) operations answered"
       + (counts.operationsUnsupported == 0
         ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
       + (unseen.isEmpty ? "" : "; never seen: \(unseen.joined(separator: ", "))")
-      + (uncheckedDescription(of: .all).map { "; \($0)" } ?? "")
+      + unseenFaultsDescription + (uncheckedDescription(of: .all).map { "; \($0)" } ?? "")
   }
 
   /// Describes which of `checks` and how many custom operations went unchecked; nil if none did.
   func uncheckedDescription(of checks: Checks) -> String? {
     var names = unchecked.intersection(checks).names
-    if unjudgedOperations > 0 {
+    if uncheckedOperations > 0 {
       names.append(
-        "\(unjudgedOperations) of \(customServed) custom operations (no model checked them)")
+        "\(uncheckedOperations) of \(customServed) custom operations (no model checked them)")
     }
     return names.isEmpty ? nil : "not checked: " + names.joined(separator: ", ")
   }
@@ -70,6 +102,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
 
   mutating func add(_ run: CheckedRun, _ configuration: SimulationConfiguration) {
     events += run.result.events
+    handlesDiskErrors = configuration.handlesDiskErrors
     counts.add(run.result.counts)
     var inapplicable = Checks.linearizable
     for call in run.result.history where call.command != .openSession {
@@ -82,15 +115,15 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       {
         inapplicable = []
       } else if isCustom {
-        unjudgedOperations += 1
+        uncheckedOperations += 1
       }
     }
     if run.result.recovery == .notTried || !run.trial.isQuorumSafe {
       inapplicable.insert(.recovers)
     }
-    if configuration.calmLimits == nil { inapplicable.insert(.timely) }
+    if configuration.steadyStateLimits == nil { inapplicable.insert(.timeLimits) }
     if configuration.budget == .beyond {
-      inapplicable.formUnion([.raftSafety, .exactlyOnce, .conduct, .timely])
+      inapplicable.formUnion([.raftSafety, .exactlyOnce, .referenceModel, .timeLimits])
     }
     applied = configuration.checks.subtracting(inapplicable).union(applied ?? [])
   }

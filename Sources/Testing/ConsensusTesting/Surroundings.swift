@@ -21,7 +21,7 @@ struct Surroundings: Sendable {
   /// step of its run as it goes.
   var trace: String?
 
-  /// Reads the environment; throws `SurroundingsError` for what makes no sense there.
+  /// Reads the environment; throws `EnvironmentVariableError` for what makes no sense there.
   static func current() throws -> Surroundings {
     try Surroundings(ProcessInfo.processInfo.environment)
   }
@@ -32,7 +32,7 @@ struct Surroundings: Sendable {
     ) throws -> Value? {
       guard let text = environment[name], !text.isEmpty else { return nil }
       guard let value = parse(text) else {
-        throw SurroundingsError(name: name, text: text, expected: expected)
+        throw EnvironmentVariableError(name: name, text: text, expected: expected)
       }
       return value
     }
@@ -93,25 +93,35 @@ struct Stopwatch {
   var elapsed: Duration { start.duration(to: .now) }
 }
 
-/// Says on stderr what takes long: every ten seconds, with the time since the beginning.
+/// Prints the progress of a test to standard error, at most once every ten seconds.
 final class CampaignProgress {
+  /// The number of the next run to start, from 1, and the number of runs; nil for a fixture or a
+  /// single seed.
+  var position: (run: Int, total: Int)?
   private let name: String
   private let clock = Stopwatch()
   private var last = Duration.zero
 
   init(_ name: String) { self.name = name }
 
-  /// Says `text` if the last line is old enough.
+  /// Prints `text` if the last line is old enough.
   func wait(_ text: @autoclosure () -> String) {
     let now = clock.elapsed
     guard now - last >= .seconds(10) else { return }
     last = now
-    Surroundings.announce("\(name): \(text()), \(now.components.seconds) s so far")
+    Surroundings.announce("\(name): \(text()); \(now.components.seconds) s since the test began")
+  }
+
+  /// Describes the run that comes `offset` runs after `position`, with details if it is slow.
+  func describeRun(offset: Int, seed: UInt64, age: Duration, events: Int) -> String {
+    let run = position.map { "run \($0.run + offset) of \($0.total)" } ?? "the run"
+    guard age >= .seconds(5) else { return position == nil ? "running seed \(seed)" : run }
+    return "\(run) (seed \(seed)) has handled \(events) events in \(age.components.seconds) s"
   }
 }
 
 /// A variable of the environment that makes no sense.
-public struct SurroundingsError: Error, CustomStringConvertible {
+public struct EnvironmentVariableError: Error, CustomStringConvertible {
   /// The variable.
   public var name: String
   /// The text that it holds.

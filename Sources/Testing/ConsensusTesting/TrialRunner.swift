@@ -21,9 +21,9 @@ public struct TrialRunner {
     _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration
   ) -> TrialRunner {
     let invariants = configuration.budget == .beyond ? [] : configuration.checks.invariants
-    let pledges = configuration.checks.pledges
+    let pledges = configuration.checks.extendedInvariants
     let bound = configuration.clockBound
-    let limits = configuration.calmLimits ?? { _ in CalmLimits() }
+    let limits = configuration.steadyStateLimits ?? { _ in SteadyStateLimits() }
     let isPledged = configuration.budget != .beyond && !pledges.isEmpty
     guard !invariants.isEmpty || isPledged || configuration.checks.contains(.store) else {
       return of(subject, options: options, configuration) { _ in NoObserver() }
@@ -52,13 +52,15 @@ public struct TrialRunner {
     _ subject: Node.Type, options: Node.Options, _ configuration: SimulationConfiguration,
     watchedBy observer: @escaping (Trial) -> Observer
   ) -> TrialRunner {
-    TrialRunner(judge: Judge(configuration), subject: "\(Node.self)") {
+    let stormDetector = configuration.stormDetector
+    return TrialRunner(judge: Judge(configuration), subject: "\(Node.self)") {
       (trial, attendance) throws(InvalidTrial) in
       var world = try World(
         subject, trial, options: options, observer: observer(trial),
         recording: attendance.isRecorded,
         toldTo: attendance.listener)
       world.attend(logListener: attendance.logListener, isCalledOff: attendance.isCalledOff)
+      world.watchForStorms(with: stormDetector)
       return world.run()
     }
   }
@@ -146,7 +148,7 @@ public struct Judge: Sendable {
     }
     // Reports call clients as diagrams do.
     for i in history.indices { history[i].client %= ClientScript.limit + 1 }
-    let check = checkLinearizable(history, model: KeyedRegisters(), budget: searchLimit)
+    let check = RegisterHistoryCheck.run(on: &history, budget: searchLimit)
     switch check.verdict {
     case .violation(let violation):
       let culprit = history[violation.culprit]

@@ -11,7 +11,7 @@ struct FirstFinding: Sendable {
   /// The invariants that are checked; nil for all.
   var only: [Invariant]?
   /// The same of pledges.
-  var pledges: [Pledge]?
+  var pledges: [ExtendedInvariant]?
 
   mutating func report(
     _ invariant: Invariant, _ site: String, at time: SimTime, _ nodes: [NodeID],
@@ -22,7 +22,8 @@ struct FirstFinding: Sendable {
   }
 
   mutating func report(
-    _ pledge: Pledge, _ site: String, at time: SimTime, _ nodes: [NodeID], _ message: () -> String
+    _ pledge: ExtendedInvariant, _ site: String, at time: SimTime, _ nodes: [NodeID],
+    _ message: () -> String
   ) {
     guard pledges?.contains(pledge) ?? true else { return }
     report(pledge.rawValue, site, at: time, nodes, message)

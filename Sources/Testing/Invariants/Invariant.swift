@@ -45,9 +45,9 @@ public enum Invariant: String, CaseIterable, Hashable, Sendable {
   case l5 = "L5"
 }
 
-/// Promises about what members say of others and of time. They are a type of their own so that a
-/// `switch` over all invariants stays complete.
-public enum Pledge: String, CaseIterable, Hashable, Sendable {
+/// The invariants about replication progress and time limits. They are separate from `Invariant` so
+/// that existing exhaustive switches over that type keep compiling.
+public enum ExtendedInvariant: String, CaseIterable, Hashable, Sendable {
   case c4 = "C4"
   case c5 = "C5"
   case x3 = "X3"

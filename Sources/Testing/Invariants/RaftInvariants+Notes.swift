@@ -118,7 +118,7 @@ extension RaftInvariants {
     }
   }
 
-  /// The log of `node` ends at a snapshot from now on.
+  /// Replaces the log of `node` with a snapshot, unless the log has the snapshot's last entry.
   private mutating func install(_ node: NodeID, index: UInt64, term: UInt64) {
     let i = node.index
     guard index > 0, index <= EntryTree.highestIndex else { return }
@@ -129,6 +129,12 @@ extension RaftInvariants {
     let place =
       ghost.tree.place(index: index, term: term)
       ?? ghost.tree.add(index: index, term: term, digest: 0, after: 0)
+    guard ghost.nodes[i].entry(at: index) != place else {
+      ghost.nodes[i].undecidedSnapshot = index
+      return
+    }
+    // Entries that conflict with the snapshot may be deleted before the snapshot is durable.
+    ghost.nodes[i].promised = ghost.tree.common(place, ghost.nodes[i].promised)
     ghost.setLog(i, to: place)
   }
 }

@@ -37,13 +37,13 @@ public struct RaftInvariants: WorldObserver {
   /// subject keeps to.
   public init(
     nodes: Int, members: Int, clockBound: Int64 = 500, only invariants: [Invariant]? = nil,
-    pledges: [Pledge]? = nil, limits: CalmLimits = CalmLimits()
+    pledges: [ExtendedInvariant]? = nil, limits: SteadyStateLimits = SteadyStateLimits()
   ) {
     matchIndexes = MatchIndexChecks(nodes: nodes)
     timely = SteadyStateChecks(limits, nodes: nodes)
-    stepDowns = StepDownChecks(limit: limits.resigning, nodes: nodes)
-    voteResponses = VoteResponseChecks(loyalty: limits.loyalty, nodes: nodes)
-    sessions = SessionChecks(timeout: limits.session)
+    stepDowns = StepDownChecks(limit: limits.stepDownTime, nodes: nodes)
+    voteResponses = VoteResponseChecks(loyalty: limits.leaderStickiness, nodes: nodes)
+    sessions = SessionChecks(timeout: limits.sessionLifetime)
     found = FirstFinding(only: invariants, pledges: pledges)
     ghost = Ghost(nodes: nodes, members: members)
     configurations = ConfigurationChecks(members: members)
@@ -53,7 +53,7 @@ public struct RaftInvariants: WorldObserver {
 
   public init(
     _ trial: Trial, clockBound: Int64 = 500, only invariants: [Invariant]? = nil,
-    pledges: [Pledge]? = nil, limits: CalmLimits = CalmLimits()
+    pledges: [ExtendedInvariant]? = nil, limits: SteadyStateLimits = SteadyStateLimits()
   ) {
     self.init(
       nodes: trial.nodes, members: trial.members, clockBound: clockBound, only: invariants,
@@ -87,6 +87,7 @@ public struct RaftInvariants: WorldObserver {
     _ node: NodeID, before: ConsensusProbe?, after: ConsensusProbe, at time: SimTime
   ) {
     logs.settle(node, after, &ghost, at: time, &found)
+    ghost.resolveSnapshot(node.index, lastIndex: after.lastIndex)
     ghost.nodes[node.index].probe = after
     ghost.highestCommit = max(ghost.highestCommit, after.commit)
     probes.probed(node, before: before, after: after, at: time, &found)

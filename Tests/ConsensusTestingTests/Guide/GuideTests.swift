@@ -40,9 +40,9 @@ final class GuideTests: XCTestCase {
   func testRegistersAnswerInTime() throws {
     try simulate(QuorumRegister.self, options: .init(), runs: 10) {
       $0.load.swapWeight = 0
-      $0.calmLimits = { _ in
-        var limits = CalmLimits()
-        limits.answer = .milliseconds(500)
+      $0.steadyStateLimits = { _ in
+        var limits = SteadyStateLimits()
+        limits.requestLatency = .milliseconds(500)
         return limits
       }
     }

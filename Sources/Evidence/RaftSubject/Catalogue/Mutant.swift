@@ -23,7 +23,7 @@ public struct Mutant: Sendable {
 
   init(
     _ id: String, _ name: String, _ sources: String, _ expected: [Invariant] = [],
-    pledges: [Pledge] = [], core: CoreMutations = [], host: HostMutations = [],
+    pledges: [ExtendedInvariant] = [], core: CoreMutations = [], host: HostMutations = [],
     store: StoreMutations = [], harness: HarnessMutations = [], _ summary: String
   ) {
     (self.id, self.name, self.sources, self.summary) = (id, name, sources, summary)

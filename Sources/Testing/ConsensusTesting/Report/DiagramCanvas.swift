@@ -1,62 +1,80 @@
-/// Columns of a diagram and how to draw a line across them.
+import Text
+
+/// The layout of a diagram: the time, one narrow column per node, and a caption.
 struct DiagramCanvas {
   let nodes: [NodeID]
   let width: Int
-  /// Columns of text before the first node's.
-  static let margin = 10
-  let column: Int
+  /// The number of characters before the first node's column.
+  private static let margin = 10
+  private let columnWidth: Int
 
   init(nodes: [NodeID], width: Int) {
     self.nodes = nodes
     self.width = width
-    column = max(6, (width - Self.margin) / max(1, nodes.count))
+    columnWidth = min(6, max(4, 20 / max(1, nodes.count)))
   }
 
-  /// Returns the place at which the column of `node` begins; nil if it is not drawn.
-  func place(of node: NodeID) -> Int? {
-    nodes.firstIndex(of: node).map { Self.margin + $0 * column }
+  /// Returns the offset of the column of `node`; nil if the node is not drawn.
+  func offset(of node: NodeID) -> Int? {
+    nodes.firstIndex(of: node).map { Self.margin + $0 * columnWidth }
   }
 
   var header: String {
     var line = Array("  time, s")
-    for node in nodes { write("\(node)", at: place(of: node) ?? 0, on: &line) }
+    for node in nodes { write("\(node)", at: offset(of: node) ?? 0, on: &line) }
     return String(line)
   }
 
-  /// A line at `time` with the sign of each node in its column.
+  /// Returns a line at `time` with the sign of each node in its column.
   func line(at time: SimTime, signs: [Character]) -> [Character] {
     var line = Array("  " + time.seconds(decimals: 3))
     for (i, sign) in signs.enumerated() {
-      write(String(sign), at: Self.margin + i * column, on: &line)
+      write(String(sign), at: Self.margin + i * columnWidth, on: &line)
     }
     return line
   }
 
-  /// Writes `text` from `place` on, over what is there, as far as the width goes.
-  func write(_ text: String, at place: Int, on line: inout [Character]) {
+  /// Overwrites `line` with `text` from `offset` on, and shortens text that exceeds the width.
+  func write(_ text: String, at offset: Int, on line: inout [Character]) {
     var text = Array(text)
-    let room = width - place
-    if text.count > room { text = Array(text.prefix(max(0, room - 1))) + ["~"] }
-    while line.count < place + text.count { line.append(" ") }
-    for (i, character) in text.enumerated() where place + i < width {
-      line[place + i] = character
+    let available = width - offset
+    guard available > 0 else { return }
+    if text.count > available { text = text.prefix(available - 1) + ["~"] }
+    while line.count < offset + text.count { line.append(" ") }
+    line.replaceSubrange(offset..<offset + text.count, with: text)
+  }
+
+  /// Draws an arrow between two columns. A lost message ends in "x".
+  func arrow(from: Int, to: Int, isLost: Bool, on line: inout [Character]) {
+    let shaft = String(repeating: "-", count: abs(to - from) - 2)
+    let tip = isLost ? "x" : from < to ? ">" : "<"
+    write(from < to ? "o" + shaft + tip : tip + shaft + "o", at: min(from, to + 1), on: &line)
+  }
+
+  /// Returns `line` with `caption` to the right of the columns. A long caption takes a second line.
+  func captioned(_ line: [Character], _ caption: String, signs: [Character]) -> [String] {
+    let offset = Self.margin + nodes.count * columnWidth - 1
+    let caption = terminalSafe(caption)
+    var parts = [caption[...]]
+    if caption.count > width - offset,
+      let space = caption.prefix(max(0, width - offset + 1)).lastIndex(of: " ")
+    {
+      parts = [caption[..<space], " " + caption[space...]]
+    }
+    var continuation = self.line(at: .zero, signs: signs)
+    write(String(repeating: " ", count: Self.margin), at: 0, on: &continuation)
+    return zip(parts, [line, continuation]).map { part, line in
+      var line = line
+      write(String(part), at: offset, on: &line)
+      while line.last == " " { line.removeLast() }
+      return String(line)
     }
   }
 
-  /// An arrow from one place to another with a word in its shaft.
-  func arrow(from: Int, to: Int, _ word: String, tip: Character, on line: inout [Character]) {
-    let (low, high) = (min(from, to) + 1, max(from, to) - 1)
-    guard low <= high else { return }
-    var shaft = Array(repeating: Character("-"), count: high - low + 1)
-    let room = shaft.count - 2
-    let label = word.count > room ? String(word.prefix(max(0, room))) : word
-    // Near its sender, so that several arrows that start together can be read.
-    let start = from < to ? 1 : max(1, shaft.count - 1 - label.count)
-    for (i, character) in label.enumerated() where start + i < shaft.count {
-      shaft[start + i] = character
-    }
-    if from < to { shaft[shaft.count - 1] = tip } else { shaft[0] = tip == ">" ? "<" : tip }
-    write(String(shaft), at: low, on: &line)
-    write("o", at: from, on: &line)
+  /// Returns a line that belongs to no node, such as the start of a fault.
+  func banner(_ text: String, at time: SimTime) -> String {
+    var line = self.line(at: time, signs: [])
+    write("* " + terminalSafe(text), at: Self.margin, on: &line)
+    return String(line)
   }
 }

@@ -1,122 +1,106 @@
-/// Makes lines of records, one a step; exchanges that repeat are drawn once and counted.
+/// Turns trace records into the rows of a diagram. Repeated messages are drawn once and counted.
 struct DiagramRows {
-  let canvas: DiagramCanvas
-  private var lines: [String] = []
+  /// The lines that show one record.
+  struct Row {
+    var lines: [String]
+    var relevance: Relevance
+  }
+
+  private let canvas: DiagramCanvas
+  private let focus: ViolationFocus
+  private var rows: [Row] = []
   private var signs: [Character]
-  /// Arrivals that a later line counts.
-  private var repeated: (word: String, count: Int, time: SimTime)?
-  /// The exchanges that have been drawn since the last step of either end.
-  private var seen: [String] = []
-  /// Sends that arrive twice.
-  private var isTwice: Set<Int> = []
+  /// The repeated messages since the last row.
+  private var repeated: (count: Int, time: SimTime)?
+  /// The messages that have been drawn since the last step of their sender or receiver.
+  private var seen: [(from: NodeID, to: NodeID, caption: String)] = []
+  /// The numbers of the send records whose message arrives twice.
+  private var duplicated: Set<Int> = []
 
-  /// The nodes whose steps of a store are drawn.
-  private let storeNodes: [NodeID]
-
-  init(canvas: DiagramCanvas, storeOf nodes: [NodeID] = []) {
+  init(canvas: DiagramCanvas, focus: ViolationFocus) {
     self.canvas = canvas
-    storeNodes = nodes
+    self.focus = focus
     signs = Array(repeating: "|", count: canvas.nodes.count)
   }
 
   mutating func add(_ record: TraceRecord) {
     switch record.kind {
-    case .receive where record.peer != nil: arrive(record)
-    case .lost: lose(record)
-    case .duplicated: isTwice.insert(record.cause)
-    case .receive: note(record, "<- c\(record.client ?? 0) \(record.text)")
-    case .answer: note(record, "-> c\(record.client ?? 0) \(record.text)")
-    case .role: note(record, record.text)
-    case .start where record.time > .zero: note(record, "starts", sign: "|")
-    case .crash: note(record, "CRASH \(record.text)", sign: ".")
-    case .halt: note(record, "HALT \(record.text)", sign: ".")
-    case .pause: note(record, "z paused", sign: "z")
-    case .resume: note(record, "resumes", sign: "|")
-    case .disk where record.text.hasPrefix("failed"): note(record, "# \(record.text)")
-    case .note where record.text.hasPrefix("\""): note(record, record.text)
-    case .note
-    where record.text.hasPrefix("store ") && record.node.map(storeNodes.contains) == true:
-      note(record, String(record.text.dropFirst(6)))
-    case .faultBegin: world(record, "\(record.text) begins")
-    case .faultEnd: world(record, "\(record.text) ends")
-    case .healed: world(record, "recovery phase begins")
-    case .result: world(record, "c\(record.client ?? 0): \(record.text)")
+    case .receive where record.peer != nil, .lost: addMessage(record)
+    case .duplicated: duplicated.insert(record.cause)
+    case .receive: addStep(record, "<- c\(record.client ?? 0) \(record.text)")
+    case .answer: addStep(record, "-> c\(record.client ?? 0) \(record.text)")
+    case .role: addStep(record, nil, mark: record.text)
+    case .start where record.time > .zero: addStep(record, "starts", sign: "|")
+    case .crash: addStep(record, "CRASH \(record.text)", sign: ".")
+    case .halt: addStep(record, "HALT \(record.text)", sign: ".")
+    case .pause: addStep(record, "pauses", sign: "z")
+    case .resume: addStep(record, "resumes", sign: "|")
+    case .disk where record.text.hasPrefix("failed"):
+      addStep(record, "disk operation \(record.text)", mark: "#")
+    case .note: if let caption = focus.caption(ofNote: record) { addStep(record, caption) }
+    case .faultBegin: addBanner(record, "\(record.text) begins")
+    case .faultEnd: addBanner(record, "\(record.text) ends")
+    case .healed: addBanner(record, "recovery phase begins")
+    case .result: addBanner(record, "c\(record.client ?? 0): \(record.text)")
     default: break
     }
   }
 
-  mutating func finished() -> [String] {
-    flush()
-    return lines
+  mutating func finished() -> [Row] {
+    flushRepeats()
+    return rows
   }
 
-  // MARK: Messages
-
-  private mutating func arrive(_ record: TraceRecord) {
-    guard let node = record.node, let peer = record.peer, let to = canvas.place(of: node),
-      let from = canvas.place(of: peer), from != to
+  private mutating func addMessage(_ record: TraceRecord) {
+    guard let node = record.node, let peer = record.peer, let to = canvas.offset(of: node),
+      let from = canvas.offset(of: peer), from != to
     else { return }
-    // The same message between the same two since the last change of a role is a repetition.
-    let key = "\(peer)>\(node) \(record.text)"
-    guard !seen.contains(key) else {
-      repeated = (record.text, (repeated?.count ?? 0) + 1, record.time)
+    let isLost = record.kind == .lost
+    let kind = isLost ? String(record.text.prefix { $0 != ":" }) : record.text
+    let caption =
+      kind + (duplicated.contains(record.cause) ? "!" : "")
+      + (record.detail.isEmpty ? "" : " \(record.detail)")
+    let message = (peer, node, isLost ? "x" + caption : caption)
+    let relevance = focus.relevance(of: record)
+    guard relevance > .low || !seen.contains(where: { $0 == message }) else {
+      if !isLost { repeated = ((repeated?.count ?? 0) + 1, record.time) }
       return
     }
-    flush()
-    seen.append(key)
+    flushRepeats()
+    seen = seen.suffix(64) + [message]
     var line = canvas.line(at: record.time, signs: signs)
-    let word = record.text + (isTwice.contains(record.cause) ? "!" : "")
-    canvas.arrow(from: from, to: to, word, tip: ">", on: &line)
-    append(line)
+    canvas.arrow(from: from, to: to, isLost: isLost, on: &line)
+    rows.append(Row(lines: canvas.captioned(line, caption, signs: signs), relevance: relevance))
   }
 
-  private mutating func lose(_ record: TraceRecord) {
-    guard let node = record.node, let peer = record.peer, let to = canvas.place(of: node),
-      let from = canvas.place(of: peer), from != to
+  /// Adds a row with `mark` in the node's column. `sign` replaces the node's line from then on.
+  private mutating func addStep(
+    _ record: TraceRecord, _ caption: String?, mark: String = "+", sign: Character? = nil
+  ) {
+    guard let node = record.node, let column = canvas.nodes.firstIndex(of: node),
+      let offset = canvas.offset(of: node)
     else { return }
-    let key = "\(peer)x\(node) \(record.text)"
-    guard !seen.contains(key) else { return }
-    seen.append(key)
-    flush()
+    flushRepeats()
+    if record.kind != .receive { seen.removeAll { $0.from == node || $0.to == node } }
+    if let sign { signs[column] = sign }
     var line = canvas.line(at: record.time, signs: signs)
-    let kind = record.text.split(separator: ":").first.map(String.init) ?? record.text
-    canvas.arrow(from: from, to: to, kind, tip: "x", on: &line)
-    append(line)
+    canvas.write(mark, at: offset, on: &line)
+    let lines = canvas.captioned(line, caption.map { "\(node) \($0)" } ?? "", signs: signs)
+    rows.append(Row(lines: lines, relevance: focus.relevance(of: record)))
   }
 
-  // MARK: Steps
-
-  private mutating func note(_ record: TraceRecord, _ text: String, sign: Character? = nil) {
-    guard let node = record.node, let place = canvas.nodes.firstIndex(of: node) else { return }
-    flush()
-    // After a step of its own what a node sends and gets is news again.
-    if record.kind != .receive { seen.removeAll { $0.contains("\(node)") } }
-    if let sign { signs[place] = sign }
-    var line = canvas.line(at: record.time, signs: signs)
-    canvas.write(text, at: DiagramCanvas.margin + place * canvas.column, on: &line)
-    append(line)
-  }
-
-  private mutating func world(_ record: TraceRecord, _ text: String) {
-    flush()
+  private mutating func addBanner(_ record: TraceRecord, _ text: String) {
+    flushRepeats()
     seen.removeAll()
-    var line = Array("  " + record.time.seconds(decimals: 3))
-    canvas.write("* " + text, at: DiagramCanvas.margin, on: &line)
-    append(line)
+    rows.append(
+      Row(lines: [canvas.banner(text, at: record.time)], relevance: focus.relevance(of: record)))
   }
 
-  private mutating func flush() {
-    guard let last = repeated else { return }
-    repeated = nil
-    guard last.count > 3 else { return }
-    var line = canvas.line(at: last.time, signs: signs)
-    canvas.write("~\(last.count) more messages", at: DiagramCanvas.margin + 2, on: &line)
-    append(line)
-  }
-
-  private mutating func append(_ line: [Character]) {
-    var line = line
-    while line.last == " " { line.removeLast() }
-    lines.append(String(line))
+  private mutating func flushRepeats() {
+    guard let (count, time) = repeated.take(), count > 3 else { return }
+    let line = canvas.line(at: time, signs: signs)
+    rows.append(
+      Row(
+        lines: canvas.captioned(line, "\(count) repeated messages", signs: signs), relevance: .low))
   }
 }

@@ -1,13 +1,11 @@
-/// The story of a failure: a column a node, time down, an arrow from the column of the sender to
-/// that of the receiver on the line of the arrival. Only what the finding follows from is drawn.
-///
-///     x lost   ! arrived twice   z paused   # disk failed   . down   F P C L N roles, with terms
+/// A diagram of the events that led to a violation, with one column per node and time running
+/// downward. A message is an arrow on the line of its arrival, with its kind and fields beside it.
 public struct SpaceTimeDiagram {
   /// The style of the drawing.
   public struct Style: Hashable, Sendable {
     /// Columns of text, 40 to 200.
     public var width = 80
-    /// Most lines of events; the latest are drawn.
+    /// The maximum number of lines of events. The latest and the most relevant are drawn.
     public var height = 28
     /// Whether to mark crashes and losses by colour as well.
     public var hasColor = false
@@ -21,7 +19,8 @@ public struct SpaceTimeDiagram {
   package static let legend: [String] = [
     "legend    F2 follower in term 2 (P pre-candidate, C candidate, L leader,",
     "          N learner), c1 client, f1 fault, k1 key, 5@2 index 5 in term 2,",
-    "          o--> delivered, o--x lost, ! duplicated, z paused, . down",
+    "          o--> delivered, o--x lost, ! duplicated, [3] three elements,",
+    "          + step of a node, * fault or result, # disk error, z paused, . down",
   ]
 
   public init(_ trace: [TraceRecord], of finding: Finding, nodes: Int, style: Style = Style()) {
@@ -29,10 +28,14 @@ public struct SpaceTimeDiagram {
     let shown = Self.columns(past, finding, nodes)
     let canvas = DiagramCanvas(nodes: shown, width: min(200, max(40, style.width)))
     let all = Self.rows(past, finding, canvas)
-    let left = all.count - style.height
+    let (chosen, hasGaps) = Self.select(from: all, height: style.height)
+    let left = all.reduce(0) { $0 + $1.lines.count } - chosen.count
     var lines = [canvas.header]
-    if left > 0 { lines.append("  ... \(left) earlier lines omitted") }
-    lines += all.suffix(style.height)
+    if left > 0 {
+      let which = hasGaps ? "less relevant" : "earlier"
+      lines.append("  ... \(left) \(which) \(left == 1 ? "line" : "lines") omitted")
+    }
+    lines += chosen
     let hidden = nodes - shown.count
     if hidden > 0 {
       lines.append("  \(hidden) of \(nodes) nodes omitted (not involved)")
@@ -40,21 +43,40 @@ public struct SpaceTimeDiagram {
     self.lines = style.hasColor ? lines.map(Self.coloured) : lines
   }
 
-  /// Clients that ask in vain say nothing of why nobody answers: what nodes do comes first.
+  /// Returns the rows of `past`. Client requests are left out if they do not explain the violation.
   private static func rows(
     _ past: [TraceRecord], _ finding: Finding, _ canvas: DiagramCanvas
-  ) -> [String] {
-    let isOfStore = "MLW".contains(finding.invariant.prefix(1)) && finding.kind != .liveness
-    func draw(_ records: [TraceRecord]) -> [String] {
-      var rows = DiagramRows(canvas: canvas, storeOf: isOfStore ? finding.nodes : [])
+  ) -> [DiagramRows.Row] {
+    let focus = ViolationFocus(finding, in: past)
+    func draw(_ records: [TraceRecord]) -> [DiagramRows.Row] {
+      var rows = DiagramRows(canvas: canvas, focus: focus)
       for record in records { rows.add(record) }
       return rows.finished()
     }
-    if finding.kind == .liveness {
+    if finding.kind == .liveness || focus.isAboutRaftState {
       let own = draw(past.filter { $0.client == nil })
       if own.count > 4 { return own }
     }
     return draw(past)
+  }
+
+  /// Returns at most `height` lines in their original order: those of the last three rows, then the
+  /// others by relevance, latest first. `hasGaps` tells whether rows between them are omitted.
+  private static func select(from rows: [DiagramRows.Row], height: Int)
+    -> (lines: [String], hasGaps: Bool)
+  {
+    func rank(_ i: Int) -> (Relevance, Int) {
+      (i >= rows.count - 3 ? .cause : rows[i].relevance, i)
+    }
+    var available = height
+    var chosen: [Int] = []
+    for i in rows.indices.sorted(by: { rank($0) > rank($1) }) {
+      available -= rows[i].lines.count
+      guard available >= 0 else { break }
+      chosen.append(i)
+    }
+    let hasGaps = chosen.count < rows.count - (chosen.min() ?? rows.count)
+    return (chosen.sorted().flatMap { rows[$0].lines }, hasGaps)
   }
 
   /// The nodes that send, crash or change roles in what is drawn; at most nine.

@@ -36,16 +36,32 @@ struct GuardedRunner {
     if let tape {
       attendance = Attendance(isRecorded: true, listener: tape.add, logListener: tape.log)
     }
-    if let limit { attendance.isCalledOff = { clock.elapsed > limit } }
-    let sequence = RunSequence(runner, attendance)
-    func work() { sequence.run(seeds, draw) }
+    let sequence = RunSequence(runner)
+    var current = (offset: 0, since: Duration.zero)
+    func reportProgress() {
+      let offset = sequence.offset
+      if offset != current.offset { current = (offset, clock.elapsed) }
+      let age = clock.elapsed - current.since
+      let isBlocked = age >= .seconds(5) && TrapGuard.parked > 0
+      progress.wait(
+        progress.describeRun(offset: offset, seed: seeds[offset], age: age, events: sequence.events)
+          + (isBlocked ? " (an earlier trap may hold a lock)" : ""))
+    }
+    // With a worker thread, the waiting thread reports, even if a handler never returns.
+    let hasWorker = catchesTraps && TrapGuard.isSupported
+    attendance.isCalledOff = {
+      if let limit { return clock.elapsed > limit }
+      sequence.events += 1
+      if !hasWorker, sequence.events % 1_024 == 0 { reportProgress() }
+      return false
+    }
+    func work() { sequence.run(seeds, attendance, draw) }
     func shouldWaitForWorker() -> Bool {
       if let limit { return clock.elapsed < limit + .milliseconds(500) }
-      guard clock.elapsed >= .seconds(10) else { return true }
-      let hint = TrapGuard.parked > 0 ? " (an earlier trap may hold a lock)" : ""
-      progress.wait("seed \(sequence.seed) is still running\(hint)")
+      reportProgress()
       return true
     }
+    defer { if limit == nil { reportProgress() } }
     if !catchesTraps {
       work()
     } else if let trap = try TrapGuard.run(
@@ -60,24 +76,24 @@ struct GuardedRunner {
 
 /// A sequence of runs on one thread, with enough state to report a run that traps.
 private final class RunSequence {
-  /// The seed of the current run. No other property may be read while the thread is running.
-  private(set) var seed: UInt64 = 0
+  /// The position of the current run among the seeds, and the events that it has handled. No other
+  /// property may be read while the thread is running.
+  private(set) var offset = 0
+  var events = 0
+  private var seed: UInt64 = 0
   private(set) var runs: [CheckedRun] = []
   private(set) var error: (any Error)?
   private var trial: Trial?
   private var end: SimTime?
   private var clock = Stopwatch()
   private let runner: TrialRunner
-  private let attendance: Attendance
 
-  init(_ runner: TrialRunner, _ attendance: Attendance) {
-    self.runner = runner
-    self.attendance = attendance
-  }
+  init(_ runner: TrialRunner) { self.runner = runner }
 
-  func run(_ seeds: [UInt64], _ draw: (UInt64) -> Trial) {
+  func run(_ seeds: [UInt64], _ attendance: Attendance, _ draw: (UInt64) -> Trial) {
     do {
-      for seed in seeds {
+      for (offset, seed) in seeds.enumerated() {
+        (self.offset, events) = (offset, 0)
         (self.seed, self.trial, end, clock) = (seed, nil, nil, Stopwatch())
         let trial = draw(seed)
         self.trial = trial

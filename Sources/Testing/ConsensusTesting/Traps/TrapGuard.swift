@@ -24,6 +24,9 @@ struct RunTimeout: Error {
       return Int(count)
     }
 
+    /// Whether `run` uses a thread of its own and catches traps.
+    static let isSupported = true
+
     nonisolated(unsafe) private static let parkings = unsafe GuardedThreadJob.semaphore()
 
     /// Runs `work`, and returns its trap; nil if it finished. `isQuiet` hides its standard error.
@@ -246,11 +249,17 @@ struct RunTimeout: Error {
       return nil
     }
 
+    #if DEBUG
+      private static let debugBuildHint = ""
+    #else
+      private static let debugBuildHint = "; a debug build gives details"
+    #endif
+
     private static func likelyCause(of signal: Int32) -> String {
       switch signal {
       case SIGILL, SIGTRAP:
-        "a failed precondition, bounds check, force unwrap or arithmetic check (signal \(signal)); "
-          + "a debug build gives details"
+        "a failed precondition, bounds check, force unwrap or arithmetic check (signal \(signal))"
+          + debugBuildHint
       case SIGABRT: "a call to abort (signal \(signal))"
       case SIGFPE: "a division by zero (signal \(signal))"
       default: "an invalid memory access (signal \(signal))"
@@ -277,6 +286,7 @@ struct RunTimeout: Error {
   /// The fallback for platforms without Glibc, where a trap ends the process.
   enum TrapGuard {
     static let parked = 0
+    static let isSupported = false
 
     static func run(
       isQuiet: Bool, _ work: @escaping () -> Void, shouldWaitForWorker: () -> Bool

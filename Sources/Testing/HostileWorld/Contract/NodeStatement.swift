@@ -4,32 +4,35 @@ import SimKernel
 /// separate from `NodeObservation` so that existing exhaustive switches over that type keep
 /// compiling.
 @frozen public enum NodeStatement: Hashable, Sendable {
-  /// The node assumes that `peer` has all entries up to `index`: it promotes the peer to voter,
-  /// transfers leadership to it, or reports it as caught up.
+  /// The earlier name of `assumedCaughtUp`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "assumedCaughtUp")
   case vouched(peer: NodeID, index: UInt64)
-  /// The leader's match index for `peer` changed to `index` after a response. Report it before any
-  /// commit that depends on it.
+  /// The earlier name of `matchIndexUpdated`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "matchIndexUpdated")
   case credited(peer: NodeID, index: UInt64)
-  /// The leader starts a leadership transfer to `peer`, for which it allows one election timeout.
+  /// The earlier name of `transferringLeadership`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "transferringLeadership")
   case handingOver(peer: NodeID)
   /// After a response from `peer`, the leader probes it with one append at a time from `next`.
   /// `held` is the index that the response acknowledged; nil for a rejection. Report it after
-  /// `credited`.
+  /// `matchIndexUpdated`.
   case probing(peer: NodeID, next: UInt64, held: UInt64?)
   /// After a response from `peer`, the leader sends it no entries until a snapshot arrives. The
-  /// leader's log starts at `firstIndex`. Report it after `credited`.
+  /// leader's log starts at `firstIndex`. Report it after `matchIndexUpdated`.
   case awaitingSnapshot(peer: NodeID, firstIndex: UInt64)
-  /// An append proved that the node's log matches the leader's up to `index`. Report it before the
-  /// `committed` that depends on it.
+  /// The earlier name of `logMatched`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "logMatched")
   case shown(index: UInt64)
-  /// The node received a vote request and has not handled it yet. A node that reports one request
-  /// must report all, and each response as `voted` or `refusedVote`.
+  /// The earlier name of `voteRequested`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "voteRequested")
   case askedForVote(VoteRequestNote)
-  /// The node sends a rejection of a vote or pre-vote request.
+  /// The earlier name of `voteRejected`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "voteRejected")
   case refusedVote(candidate: NodeID)
   /// The node has finished its writes and sent its responses. Its log is durable up to `durable`.
   case idle(durable: UInt64)
-  /// The node sends a ReadIndex request, and will match the response by `number` alone.
+  /// The earlier name of `readIndexRequested`, and the pattern that matches it in a `switch`.
+  @available(*, deprecated, renamed: "readIndexRequested")
   case askingReadIndex(number: UInt64)
   /// The node applied an entry at `index` that opened or used the session, or found it expired.
   /// `stamp` is the entry's timestamp; the log's clock is the latest timestamp so far.

@@ -13,6 +13,11 @@ public protocol SimPayload: Sendable {
   /// default.
   var kindName: String { get }
 
+  /// The fields that diagrams and traces show after `kindName`, such as "term=2 index=5". By
+  /// default, reflection lists the message's integers, Booleans and collection sizes. Implement it
+  /// if the message is encoded as bytes. It is called only in runs that record a trace.
+  var traceDetail: String { get }
+
   /// Returns the message that arrives where damage slipped past the checksum, drawn from `bits`;
   /// nil, the default, if it no longer makes sense to anyone.
   func damaged(by bits: UInt64) -> Self?
@@ -21,5 +26,6 @@ public protocol SimPayload: Sendable {
 extension SimPayload {
   @inlinable public var wireBytes: Int { 64 }
   @inlinable public var kindName: String { "message" }
+  public var traceDetail: String { FieldSummary(of: self).text }
   @inlinable public func damaged(by bits: UInt64) -> Self? { nil }
 }

@@ -28,6 +28,10 @@ public protocol SimulatedNode {
   /// for the call.
   mutating func show() -> ConsensusProbe?
 
+  /// Whether the node handles `DiskOutcome.failed`, for example with `io.halt`. If it is true,
+  /// default trials also fail writes, syncs and reads. It is false by default.
+  static var handlesDiskErrors: Bool { get }
+
   /// Changes one named option, for plans that mix or upgrade options node by node; false if it
   /// knows no such option. By default it knows none.
   static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool
@@ -35,6 +39,7 @@ public protocol SimulatedNode {
 
 extension SimulatedNode {
   @inlinable public var probe: ConsensusProbe? { nil }
+  @inlinable public static var handlesDiskErrors: Bool { false }
   @inlinable public mutating func show() -> ConsensusProbe? { probe }
   @inlinable public static func set(
     _ option: String, to value: Int64, in options: inout Options
@@ -64,7 +69,8 @@ extension SimulatedNode {
 
 /// The reason why a disk refused.
 @frozen public enum DiskFailure: String, Hashable, Sendable {
-  /// Writes since the last sync did not fit and are lost.
+  /// A sync failed, because the disk is full or because of `Fault.syncFailure`. Writes since the
+  /// last successful sync may be lost, and another sync does not make them durable.
   case full
   case readError
 }

@@ -28,6 +28,8 @@ struct DiskFile: Hashable, Sendable {
   /// A write that found no room, and whether its writer knows.
   enum Failure: Sendable { case none, untold, told }
   var failure = Failure.none
+  /// Whether `current` has data that a failed sync dropped.
+  private var hasDroppedWrites = false
 
   static let sectorSize = 512
   static let pageSize = 4096
@@ -55,6 +57,26 @@ struct DiskFile: Hashable, Sendable {
     let count = pending.prefix { $0.number < limit }.count
     for change in pending[..<count] { Self.apply(change, to: &durable) }
     pending.removeFirst(count)
+  }
+
+  /// Drops the pending writes numbered below `limit`, so that no sync makes them durable. They stay
+  /// readable, like clean pages in a cache. Returns whether there were any.
+  mutating func dropWrites(below limit: UInt64) -> Bool {
+    let before = pending.count
+    pending.removeAll { $0.number < limit && $0.bytes != nil }
+    guard pending.count < before else { return false }
+    hasDroppedWrites = true
+    return true
+  }
+
+  /// Resets the file for a new process, which cannot know of earlier errors and therefore does not
+  /// see the data that they dropped.
+  mutating func forgetFailures() {
+    failure = .none
+    guard hasDroppedWrites else { return }
+    hasDroppedWrites = false
+    current = durable
+    for change in pending { Self.apply(change, to: &current) }
   }
 
   /// Loses power: every pending change meets its fate, which its number alone decides. Returns

@@ -56,7 +56,7 @@ struct NodeDisk: Sendable {
 
   /// A process starts, and knows nothing of what failed for the one before it.
   mutating func forgetFailures() {
-    for i in files.indices { files[i].failure = .none }
+    for i in files.indices { files[i].forgetFailures() }
   }
 
   mutating func write(_ bytes: [UInt8], to name: FileName, at offset: Int) {
@@ -124,6 +124,12 @@ struct NodeDisk: Sendable {
       commitCreation(of: file)
     }
     return .synced
+  }
+
+  /// Drops the writes that a failed sync covers. Returns false if it covers none.
+  mutating func dropWrites(_ point: SyncPoint) -> Bool {
+    guard point.power == powerFailures, let file = point.file else { return false }
+    return files[file].dropWrites(below: point.limit)
   }
 
   /// Power fails. Returns how many changes did not survive whole.

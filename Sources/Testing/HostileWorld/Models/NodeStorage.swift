@@ -7,6 +7,8 @@ import SimKernel
   /// It completes nothing for now.
   var isStalled = false
   var readErrorPPM: Int64 = 0
+  /// The number of syncs that will fail although the disk has room.
+  var failingSyncs = 0
   /// The work that it will complete once it is no longer stalled.
   private(set) var stalled: [DiskWork] = []
   private var readDraws: Draws
@@ -61,6 +63,15 @@ import SimKernel
       if readDraws.chance(partsPerMillion: readErrorPPM) { return .failed(.readError) }
       return .bytes(disk.read(file, at: offset, length: length))
     }
+  }
+
+  /// Fails `work` and drops its data if it is a sync that a fault waits for. Returns whether it
+  /// did.
+  @usableFromInline mutating func injectSyncFailure(_ work: DiskWork) -> Bool {
+    guard failingSyncs > 0, !isStalled, case .sync(let point) = work.kind, disk.dropWrites(point)
+    else { return false }
+    failingSyncs -= 1
+    return true
   }
 
   /// The work that a stall held up, which is due now.

@@ -16,15 +16,15 @@ extension Fault {
     Fault(id: id, .cut, target, at: start, for: duration)
   }
 
-  /// Nodes that send but do not hear.
-  public static func deaf(
+  /// Drops the messages to the target nodes, which can still send.
+  public static func dropIncoming(
     id: Int, _ target: FaultTarget, at start: FaultStart, for duration: SimDuration? = nil
   ) -> Fault {
     Fault(id: id, .cut, target, at: start, for: duration, numbers: [.direction: 1])
   }
 
-  /// Nodes that hear but do not reach anyone.
-  public static func mute(
+  /// Drops the messages from the target nodes, which can still receive.
+  public static func dropOutgoing(
     id: Int, _ target: FaultTarget, at start: FaultStart, for duration: SimDuration? = nil
   ) -> Fault {
     Fault(id: id, .cut, target, at: start, for: duration, numbers: [.direction: 2])
@@ -90,6 +90,18 @@ extension Fault {
       id: id, .crashAtStep, target, at: start, for: downtime,
       numbers: [.count: Int64(point.count)], words: point.words)
   }
+
+  /// Fails the next `count` syncs of each target that have data to write. As on Linux, the data is
+  /// dropped: it stays readable until the process ends, and later syncs succeed without writing
+  /// it. The fault is a variant of `diskFull`, and the node receives `.failed(.full)`.
+  public static func syncFailure(
+    id: Int, _ target: FaultTarget, at start: FaultStart, count: Int = 1
+  ) -> Fault {
+    Fault(id: id, .diskFull, target, at: start, numbers: [.count: Int64(max(1, count))])
+  }
+
+  /// Whether this fault fails a number of syncs, rather than filling the disk.
+  public var isSyncFailure: Bool { kind == .diskFull && number(.count) > 0 }
 
   private static func keepingLinks(
     id: Int, nodes: Int, at start: FaultStart, for duration: SimDuration?,

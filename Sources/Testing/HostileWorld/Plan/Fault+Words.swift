@@ -3,17 +3,23 @@ import SimKernel
 extension Fault: CustomStringConvertible {
   /// One line: "f2 crash n1 when an entry reaches index 7, restarts after 150 ms".
   public var description: String {
-    var text = "f\(id) \(kind.rawValue) \(target)"
+    var text = "\(title) \(target)"
     if !words.isEmpty { text += " [" + words.joined(separator: " ") + "]" }
-    let named = numbers.entries.map { Self.text(of: $0) }
+    let named = numbers.entries.map {
+      kind == .cut && $0.parameter == .count ? "burst of \($0.value) requests" : Self.text(of: $0)
+    }
     if !named.isEmpty { text += " (" + named.joined(separator: ", ") + ")" }
     text += " \(start)"
+    if isSyncFailure { return text }
     guard let duration else { return kind.rule.isInstant ? text : text + ", until the end" }
     switch kind {
     case .crash, .crashAtStep, .upgrade: return text + ", restarts after \(duration.text)"
     default: return text + ", for \(duration.text)"
     }
   }
+
+  /// The ID and kind, as in traces: "f2 crash".
+  var title: String { "f\(id) " + (isSyncFailure ? "syncFailure" : kind.rawValue) }
 
   private static func text(of entry: FaultNumbers.Entry) -> String {
     let name = entry.parameter.rawValue

@@ -48,7 +48,8 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case wipe
   /// 1: sectors after a torn write hold garbage up to the end of their page.
   case garbage
-  /// The number of the occurrence, from 1.
+  /// For `crashAtStep`, the number of the occurrence, from 1. For `cut`, the number of requests in
+  /// a burst to the leader. For `diskFull`, the number of syncs that fail on a disk with room.
   case count
   /// Operations a second.
   case ratePerSecond
@@ -126,7 +127,7 @@ extension FaultKind {
           number(.bytesPerSecond, 1...1_000_000_000_000, 1_000_000),
           number(.queueBytes, 0...1_000_000_000_000, 1_000_000),
         ])
-    case .cut: return links("all messages are dropped", [])
+    case .cut: return links("all messages are dropped", [number(.count, 0...1_000)])
     case .clog: return links("messages are held, then released all at once", [])
     case .swizzle:
       return nodes(
@@ -159,7 +160,7 @@ extension FaultKind {
       return nodes(
         "disks are slow",
         [number(.addNs, ns), number(.scalePPM, 0...10_000_000_000, 10_000_000)])
-    case .diskFull: return nodes("disks are full")
+    case .diskFull: return nodes("disks are full", [number(.count, 0...1_000)])
     case .diskReadError: return nodes("reads fail", [number(.ratePPM, ppm, 1_000_000)])
     case .diskLies: return nodes("syncs complete without making anything durable")
     case .admin:

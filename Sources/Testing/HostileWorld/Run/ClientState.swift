@@ -58,12 +58,18 @@ import SimKernel
   @usableFromInline mutating func recoveryCommand() -> ClientCommand? {
     guard let last = script.operations.last?.command else { return nil }
     recoveryCalls += 1
-    let value = Int64(script.id + 1) * 1_000_000 + 900_000 + recoveryCalls
-    switch last {
+    return last.writing(Int64(script.id + 1) * 1_000_000 + 900_000 + recoveryCalls)
+  }
+}
+
+extension ClientCommand {
+  /// Returns the command with `value` as the value that it writes, if it writes one.
+  func writing(_ value: Int64) -> ClientCommand {
+    switch self {
     case .put(let key, _): return .put(key: key, value: value)
     case .compareAndSwap(let key, let expected, _):
       return .compareAndSwap(key: key, expected: expected, value: value)
-    default: return last
+    default: return self
     }
   }
 }

@@ -6,6 +6,14 @@ public struct RunCounts: Hashable, Sendable {
   public var messagesLost = 0
   public var messagesDuplicated = 0
   public var crashes = 0
+  /// The crashes that happened inside a handler, between two of its effects.
+  public var crashesAtSteps: Int = 0
+  /// The syncs that reported a write to a full disk.
+  public var writesFailed: Int = 0
+  /// The syncs that `Fault.syncFailure` failed.
+  public var syncsFailed: Int = 0
+  /// The disk reads that failed.
+  public var readsFailed: Int = 0
   public var faultsBegun = 0
   /// The kinds of faults that began, each a bit by its place among all kinds.
   public private(set) var faultKinds: UInt64 = 0
@@ -87,6 +95,10 @@ public struct RunCounts: Hashable, Sendable {
     messagesLost += other.messagesLost
     messagesDuplicated += other.messagesDuplicated
     crashes += other.crashes
+    crashesAtSteps += other.crashesAtSteps
+    writesFailed += other.writesFailed
+    syncsFailed += other.syncsFailed
+    readsFailed += other.readsFailed
     faultsBegun += other.faultsBegun
     faultKinds |= other.faultKinds
     notes += other.notes

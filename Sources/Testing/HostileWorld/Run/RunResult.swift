@@ -17,7 +17,9 @@ public struct RunResult: Sendable {
   public var unavailability: String?
   public var counts: RunCounts
   /// What the run was mostly busy with when it had used up its events; nil if it had not.
-  public var lastWork: String?
+  public var mostFrequentEvents: String?
+  /// Whether the run was stopped because of a message storm.
+  package var endedInStorm: Bool = false
   /// The events that the observer saw and that its promises are about.
   public var witnesses: [Witness] = []
   /// Present if recording was asked for.

@@ -28,6 +28,10 @@ public struct TraceRecord: Hashable, Sendable {
   public var cause: Int
   /// Kind of message, name of a timer or fault, role and term, command and reply.
   public var text: String
+  /// The `traceDetail` of a message that was received or lost; empty for other records.
+  public var detail: String = ""
+  /// The observation that a note reports; nil for other records.
+  package var observation: NodeObservation?
 
   public init(
     number: Int, time: SimTime, kind: Kind, node: NodeID? = nil, peer: NodeID? = nil,
@@ -41,6 +45,15 @@ public struct TraceRecord: Hashable, Sendable {
     self.client = client
     self.cause = cause
     self.text = text
+  }
+}
+
+extension TraceRecord {
+  /// Returns whether the records are equal, apart from the content of a message.
+  package func isSameStep(as other: TraceRecord) -> Bool {
+    var other = other
+    other.detail = detail
+    return self == other
   }
 }
 
@@ -71,11 +84,13 @@ public struct TraceRecorder: Sendable {
   /// Adds a record and returns its number.
   @usableFromInline @discardableResult mutating func add(
     _ kind: TraceRecord.Kind, at time: SimTime, node: NodeID? = nil, peer: NodeID? = nil,
-    client: Int? = nil, cause: Int = 0, _ text: String = ""
+    client: Int? = nil, cause: Int = 0, _ text: String = "", detail: String = "",
+    observation: NodeObservation? = nil
   ) -> Int {
-    let record = TraceRecord(
+    var record = TraceRecord(
       number: records.count + 1, time: time, kind: kind, node: node, peer: peer, client: client,
       cause: cause, text: text)
+    (record.detail, record.observation) = (detail, observation)
     records.append(record)
     listener?(record)
     return record.number
@@ -88,5 +103,6 @@ extension TraceRecord: CustomStringConvertible {
     let peer = peer.map { kind == .send ? "to \($0) " : "from \($0) " } ?? ""
     let client = client.map { "c\($0) " } ?? ""
     return "\(time.text)  \(node.map { "\($0)" } ?? "-")  \(kind.rawValue)  \(peer)\(client)\(text)"
+      + (detail.isEmpty ? "" : " \(detail)")
   }
 }

@@ -9,12 +9,23 @@ extension World {
     swap(&effects, &io.effects)
     // Taken from the end, which moves them; a walk would copy each.
     effects.reverse()
+    var hasWritten = false
     while let effect = effects.popLast() {
       let kind = hasArmed && !machines[i].armed.isEmpty ? effect.kind : nil
-      if let kind, crashes(i, at: kind, handler, isBefore: true) { break }
+      if let kind, let fault = machines[i].armed.count(kind, handler, isBefore: true) {
+        if hasWritten { reportWrittenEntries(in: effects, of: i) }
+        crashAtStep(i, by: fault)
+        break
+      }
       apply(effect, of: i)
       guard machines[i].isUp else { break }
-      if let kind, crashes(i, at: kind, handler, isBefore: false) { break }
+      guard let kind else { continue }
+      if kind == .write { hasWritten = true }
+      if let fault = machines[i].armed.count(kind, handler, isBefore: false) {
+        if hasWritten { reportWrittenEntries(in: effects, of: i) }
+        crashAtStep(i, by: fault)
+        break
+      }
     }
     while !effects.isEmpty { effects.removeLast() }
     swap(&effects, &io.effects)
@@ -56,7 +67,9 @@ extension World {
     switch observation {
     case .mark, .told: break
     case .store(let note): tell("store \(note)", of: i)
-    default: tell("\(observation)", of: i)
+    default:
+      recorder.add(
+        .note, at: now, node: NodeID(i), cause: cause, "\(observation)", observation: observation)
     }
   }
 
@@ -109,7 +122,7 @@ extension World {
     guard recorder.isOn else { return }
     recorder.add(
       .lost, at: now, node: link.to, peer: link.from, cause: Int(cause),
-      "\(payload.kindName): \(reason)")
+      "\(payload.kindName): \(reason)", detail: payload.traceDetail)
   }
 
   @usableFromInline mutating func note(sent payload: Payload, _ link: Link) -> Int32 {
@@ -125,7 +138,8 @@ extension World {
 
   @usableFromInline mutating func note(received payload: Payload, _ link: Link, _ sent: Int32) {
     cause = recorder.add(
-      .receive, at: now, node: link.to, peer: link.from, cause: Int(sent), payload.kindName)
+      .receive, at: now, node: link.to, peer: link.from, cause: Int(sent), payload.kindName,
+      detail: payload.traceDetail)
     var digest = RunDigest()
     payload.combine(into: &digest)
     recorder.arrivals.append(Arrival(record: cause, payload: digest))
@@ -137,20 +151,23 @@ extension World {
 
   // MARK: Crashes at a step
 
-  /// Counts the effect, and crashes node `i` if a crash waits for it.
-  @inlinable mutating func crashes(
-    _ i: Int, at kind: StepPoint.Effect, _ handler: StepPoint.Handler, isBefore: Bool
-  ) -> Bool {
-    guard let fault = machines[i].armed.count(kind, handler, isBefore: isBefore) else {
-      return false
+  /// Delivers the notes about log changes that a crash is about to drop from `pending`, which is in
+  /// reverse order. A node may note a change after it writes it, and the write may survive.
+  @usableFromInline mutating func reportWrittenEntries(
+    in pending: ContiguousArray<NodeEffect<Payload>>, of i: Int
+  ) {
+    for effect in pending.reversed() {
+      switch effect {
+      case .note(.appended), .note(.truncated), .note(.snapshotInstalled): apply(effect, of: i)
+      default: break
+      }
     }
-    crashAtStep(i, by: fault)
-    return true
   }
 
   @usableFromInline mutating func crashAtStep(_ i: Int, by fault: Int) {
     machines[i].armed.removeAll { $0.fault == fault }
     hasArmed = machines.contains { !$0.armed.isEmpty }
+    counts.crashesAtSteps += 1
     crash(NodeID(i), by: fault)
   }
 }

@@ -1,6 +1,48 @@
 import SimKernel
 
 extension World {
+  /// Ends the run if the storm detector finds a storm.
+  @usableFromInline mutating func checkForStorm() {
+    guard stormDetector != nil, !isOver else { return }
+    let (count, now) = (trial.nodes, now)
+    var sent = (0..<count * count).map {
+      Int(network.count(from: NodeID($0 / count), to: NodeID($0 % count)))
+    }
+    sent.append(counts.messagesSent - sent.reduce(0, +))
+    storm = stormDetector?.check(
+      sent: sent, nodes: count, operations: counts.operationsCalled, events: agenda.delivered,
+      at: now)
+    isOver = storm != nil
+  }
+
+  /// Describes the loop that causes a storm. It continues the run, so the world must not be used
+  /// afterward. To get through the queue quickly, it delivers only a few messages of each kind on
+  /// each link, and counts the others.
+  mutating func sampleStorm() -> String? {
+    (recorder, isOver) = (TraceRecorder(isOn: true), false)
+    var tally: [MessageLoop.Hop: Int] = [:]
+    var hops: [MessageLoop.Hop] = []
+    let end = self.end
+    for _ in 0..<50_000 {
+      guard !isOver, recorder.records.count < 5_000, let event = agenda.next(by: end) else { break }
+      if case .message(let payload, let link, _) = event {
+        let hop = MessageLoop.Hop(from: link.from, to: link.to, kind: payload.kindName)
+        if tally[hop] == nil { hops.append(hop) }
+        tally[hop, default: 0] += 1
+        if tally[hop, default: 0] > 50 { continue }
+      }
+      handle(event)
+    }
+    let loop = MessageLoop(recorder.records)
+    let frequent = hops.filter { tally[$0, default: 0] > 50 }
+      .sorted { tally[$0, default: 0] > tally[$1, default: 0] }
+    if let cycle = frequent.lazy.compactMap({ loop.cycle(through: $0) }).first {
+      return "the loop is \(cycle)"
+    }
+    let flood = frequent.first.map { "\($0.from) floods \($0.to) with \($0.kind); " } ?? ""
+    return mostFrequentRecordedEvents.map { flood + "the most frequent events were: \($0)" }
+  }
+
   /// Describes the two most frequent kinds of event in a run that reached its event limit, such as
   /// "n1 timer 1 (98%)". It runs up to 200 more events, so the world must not be used afterward.
   mutating func sampleMostFrequentEvents() -> String? {
@@ -10,6 +52,10 @@ extension World {
       guard !isOver, let event = agenda.next(by: end) else { break }
       handle(event)
     }
+    return mostFrequentRecordedEvents
+  }
+
+  private var mostFrequentRecordedEvents: String? {
     let work = recorder.records.filter { $0.kind != .send }.map(\.category)
     guard !work.isEmpty else { return nil }
     let counts = Dictionary(work.map { ($0, 1) }, uniquingKeysWith: +)

@@ -52,7 +52,7 @@ extension World {
     if recorder.isOn {
       cause = recorder.add(
         .faultBegin, at: now, node: hit.count == 1 ? hit.nodes[0] : nil,
-        cause: trigger == nil ? 0 : cause, "f\(fault.id) \(fault.kind.rawValue)")
+        cause: trigger == nil ? 0 : cause, fault.title)
     }
     observer.faultBegan(fault, nodes: hit, at: now)
     strike(index, fault, hit)
@@ -90,6 +90,15 @@ extension World {
       }
     case .overload: overload(index, 0)
     case .swizzle: swizzle(index, fault, hit)
+    case .diskFull where fault.isSyncFailure:
+      for node in hit.nodes {
+        machines[node.index].storage.failingSyncs += Int(fault.number(.count))
+      }
+    case .cut:
+      enforce(index, fault, hit)
+      for leader in resolve(.leader, trigger: nil).nodes {
+        sendBurst(of: Int(fault.number(.count)), to: leader)
+      }
     default: enforce(index, fault, hit)
     }
   }

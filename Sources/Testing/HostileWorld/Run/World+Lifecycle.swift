@@ -83,7 +83,17 @@ extension World {
   }
 
   @inlinable mutating func completeDisk(_ node: NodeID, _ work: DiskWork) {
-    guard let outcome = machines[node.index].storage.complete(work) else { return }
+    let i = node.index
+    // A sync fails only if its process is still there to receive the error.
+    let isAwaited = machines[i].isUp && machines[i].starts == work.incarnation
+    if isAwaited, machines[i].storage.injectSyncFailure(work) {
+      counts.syncsFailed += 1
+      return tellDisk(node, work.incarnation, work.ticket, .failed(.full))
+    }
+    guard let outcome = machines[i].storage.complete(work) else { return }
+    if isAwaited, case .failed(let failure) = outcome {
+      if failure == .full { counts.writesFailed += 1 } else { counts.readsFailed += 1 }
+    }
     tellDisk(node, work.incarnation, work.ticket, outcome)
   }
 

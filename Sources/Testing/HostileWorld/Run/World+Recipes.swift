@@ -99,6 +99,33 @@ extension World {
       at: now + SimDuration(nanoseconds: 1_000_000_000 / rate), .fault, actor: actor(index))
   }
 
+  /// Sends `count` requests to `node` on behalf of the clients without sessions, which do not wait
+  /// for the responses. A leader that is cut off thereby gets a long uncommitted log. The requests
+  /// are part of the history, with unknown outcomes.
+  mutating func sendBurst(of count: Int, to node: NodeID) {
+    let senders = clients.filter { !$0.script.hasSession && !$0.script.operations.isEmpty }
+    guard !senders.isEmpty else { return }
+    for number in 0..<count {
+      let (client, serial) = (senders[number % senders.count], history.count)
+      let operations = client.script.operations
+      let planned = operations[(client.position + number) % operations.count].command
+      if case .admin = planned { continue }
+      let command = planned.writing(
+        Int64(client.script.id + 1) * 1_000_000 + 500_000 + Int64(serial))
+      // Each request has a process of its own, beyond those that a client's timeouts create.
+      let process = client.script.id + (1 << 16 + serial) * (ClientScript.limit + 1)
+      let id = RequestID(process: process, sequence: 0)
+      let record = OperationRecord(
+        id: id, client: client.script.id, command: command, calledAt: now)
+      history.append(record)
+      counts.call(command)
+      observer.called(record)
+      schedule(
+        .request(node, ClientRequest(id: id, command: command), cause: cause), at: now, .message,
+        actor: node.index)
+    }
+  }
+
   // MARK: Triggers
 
   /// Faults whose trigger a node's new probe pulls begin now.
@@ -142,6 +169,7 @@ extension World {
     for i in faults.active.indices { faults.active[i].spare(core) }
     refresh()
     for i in machines.indices { machines[i].armed.removeAll() }
+    for node in core.nodes { machines[node.index].storage.failingSyncs = 0 }
     hasArmed = false
     for node in core.nodes where !machines[node.index].isUp { restart(node, after: .zero) }
     if recorder.isOn { cause = recorder.add(.healed, at: now) }

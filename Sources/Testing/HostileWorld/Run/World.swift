@@ -25,6 +25,9 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   @usableFromInline var held = ContiguousArray<Event>()
   @usableFromInline var isOver = false
   @usableFromInline var isCalledOff: (() -> Bool)?
+  var stormDetector: StormDetector?
+  /// The description of the storm that ended the run; nil if none did.
+  var storm: String?
   /// The reason why the subject itself ended the run.
   var panic: Finding?
   /// Links are cut, clogged or filtered.
@@ -88,6 +91,11 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     self.isCalledOff = isCalledOff
   }
 
+  /// Makes the run end as undecided if `detector` finds a message storm.
+  @usableFromInline package mutating func watchForStorms(with detector: StormDetector?) {
+    stormDetector = detector
+  }
+
   /// The present.
   @inlinable public var now: SimTime { agenda.now }
 
@@ -98,6 +106,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     while !isOver, let event = agenda.next(by: end) {
       digest.combine(agenda.now.nanoseconds)
       handle(event)
+      if agenda.delivered & 1023 == 0 { checkForStorm() }
       if observer.hasFinding || agenda.delivered >= limit || isCalledOff?() == true { break }
     }
     return conclude()
@@ -159,7 +168,11 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     result.configurations = machines.map { $0.configuration }
     result.unavailability = observer.unavailability
     result.witnesses = observer.witnesses
-    if case .undecided = result.verdict { result.lastWork = sampleMostFrequentEvents() }
+    if case .undecided = result.verdict { result.mostFrequentEvents = sampleMostFrequentEvents() }
+    if let storm, case .pass = result.verdict {
+      result.verdict = .undecided(storm + (sampleStorm().map { "; \($0)" } ?? ""))
+      result.endedInStorm = true
+    }
     return result
   }
 

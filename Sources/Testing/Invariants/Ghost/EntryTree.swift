@@ -1,3 +1,6 @@
+import HostileWorld
+import SimKernel
+
 /// Every entry that any node ever held, each below the entry before it: log matching says that
 /// index and term name one entry and all before it (Raft §5.3). A log is the path to its last.
 struct EntryTree: Sendable {
@@ -9,6 +12,9 @@ struct EntryTree: Sendable {
     var parent: Int32
     /// Another entry of the same index; -1 for none.
     var sibling: Int32
+    /// The first node that appended the entry, and when; nil if it is known only from a snapshot
+    /// or a restart.
+    var origin: (node: NodeID, time: SimTime)?
   }
 
   /// Place 0 is what comes before every log.
@@ -52,6 +58,11 @@ struct EntryTree: Sendable {
     if entries[i].parent == 0 { entries[i].parent = parent }
   }
 
+  /// Records that `node` appended the entry, unless another node did so earlier.
+  mutating func recordOrigin(of place: Int32, _ node: NodeID, at time: SimTime) {
+    if entries[Int(place)].origin == nil { entries[Int(place)].origin = (node, time) }
+  }
+
   /// The last entry on the way to both.
   func common(_ a: Int32, _ b: Int32) -> Int32 {
     var (a, b) = (a, b)
@@ -59,6 +70,11 @@ struct EntryTree: Sendable {
       if self[a].index >= self[b].index { a = self[a].parent } else { b = self[b].parent }
     }
     return a
+  }
+
+  /// Returns whether `entry` is part of the log whose last entry is `head`. O(distance).
+  func log(endingAt head: Int32, contains entry: Int32) -> Bool {
+    ancestor(of: head, at: self[entry].index) == entry
   }
 
   /// The entry at `index` on the way to `place`, or the last before it. O(distance).

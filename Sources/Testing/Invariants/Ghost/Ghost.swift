@@ -9,6 +9,8 @@ struct Ghost: Sendable {
   var committed: ContiguousArray<Int32> = [0]
   /// The term in which each index was first known to be committed.
   var committedIn: ContiguousArray<UInt64> = [0]
+  /// The node that first reported each index as committed.
+  var committedBy: ContiguousArray<NodeID> = [NodeID(0)]
   /// Highest commit that any probe or note claimed.
   var highestCommit: UInt64 = 0
   /// Whether the subject has reported each of these: what subjects of lesser depth do not report is
@@ -47,6 +49,14 @@ struct Ghost: Sendable {
       place = tree[place].parent
     }
     dropConfigured(i, from: UInt64(last) + 1)
+  }
+
+  /// Discards the entries after a snapshot that node `i` just installed, if `lastIndex` shows that
+  /// the node did not keep them.
+  mutating func resolveSnapshot(_ i: Int, lastIndex: UInt64) {
+    guard nodes[i].undecidedSnapshot.take() == lastIndex, let place = nodes[i].entry(at: lastIndex)
+    else { return }
+    setLog(i, to: place)
   }
 
   /// Forgets changes of members from `index` on.

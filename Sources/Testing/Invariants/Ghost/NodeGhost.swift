@@ -21,6 +21,11 @@ struct NodeGhost: Sendable {
   var hasLog = false
   /// Last entry that is durable, with all before it.
   var durable: Int32 = 0
+  /// The last entries of durable logs that were later overwritten, oldest first.
+  var overwrittenDurable: ContiguousArray<Int32> = []
+  /// The index of a snapshot that the node installed over a longer, matching log. Raft lets it keep
+  /// the later entries (§7); the next probe or append shows whether it did.
+  var undecidedSnapshot: UInt64?
   /// Last entry that it was told to be durable, or acknowledged, in whatever life: a crash must
   /// not lose it. What it came back with without a sync is no promise yet.
   var promised: Int32 = 0
@@ -82,6 +87,7 @@ struct NodeGhost: Sendable {
     shown = nil
     applied = nil
     installed = 0
+    undecidedSnapshot = nil
     effect = nil
     truncatedAsLeader = nil
   }

@@ -106,9 +106,10 @@ struct ApplyChecks: Sendable {
     guard entry.index == index,
       entry.term != term || entry.digest != 0 && entry.digest != digest
     else { return }
-    found.report(.r6, "apply", at: time, [node]) {
-      "\(node) applied entry \(index)@\(term), which differs from the committed entry "
-        + "\(entry.index)@\(entry.term)"
+    let other = ghost.committedBy[Int(index)]
+    found.report(.r6, "apply", at: time, NodeSet([node, other]).nodes) {
+      "\(node) applied entry \(index)@\(term), which differs from the entry "
+        + "\(entry.index)@\(entry.term) that \(other) committed"
     }
   }
 

@@ -50,9 +50,10 @@ struct CommitChecks: Sendable {
     let own = ghost.nodes[node.index].log[Int(common)]
     let theirs = ghost.committed[Int(common)]
     guard own != theirs else { return }
-    found.report(.r6, "commit", at: time, [node]) {
-      "\(node) committed entry \(ghost.text(own)), but \(ghost.text(theirs)) is already committed "
-        + "at index \(common)"
+    let other = ghost.committedBy[Int(common)]
+    found.report(.r6, "commit", at: time, NodeSet([node, other]).nodes) {
+      "\(node) committed entry \(ghost.text(own)), but \(other) has already committed "
+        + "\(ghost.text(theirs)) at index \(common)"
     }
   }
 
@@ -83,6 +84,7 @@ struct CommitChecks: Sendable {
     while ghost.lastCommitted < index {
       ghost.committed.append(ghost.nodes[i].log[ghost.committed.count])
       ghost.committedIn.append(term)
+      ghost.committedBy.append(node)
     }
   }
 }

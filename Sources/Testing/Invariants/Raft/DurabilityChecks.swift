@@ -9,7 +9,13 @@ struct DurabilityChecks: Sendable {
     if index > 0 { ghost.seesDurability = true }
     guard let place = index == 0 ? 0 : ghost.tree.place(index: index, term: term) else { return }
     // Word of an earlier part of what is durable already.
-    if !ghost.holdsDurably(i, place) { ghost.nodes[i].durable = place }
+    if !ghost.holdsDurably(i, place) {
+      let old = ghost.nodes[i].durable
+      if old != 0, !ghost.tree.log(endingAt: place, contains: old) {
+        ghost.nodes[i].overwrittenDurable.append(old)
+      }
+      ghost.nodes[i].durable = place
+    }
     promise(i, place, &ghost)
   }
 
@@ -25,10 +31,14 @@ struct DurabilityChecks: Sendable {
     }
   }
 
-  /// Node `i` may not lose `place` any more. O(1) as long as its log only grows.
+  /// Records that node `i` must not lose the log up to `place`, except for entries that it has
+  /// truncated since the sync began. O(1) as long as its log only grows.
   private func promise(_ i: Int, _ place: Int32, _ ghost: inout Ghost) {
-    let (old, index) = (ghost.nodes[i].promised, ghost.tree[place].index)
-    if ghost.tree[old].index >= index, ghost.tree.ancestor(of: old, at: index) == place { return }
+    var place = place
+    if ghost.nodes[i].hasLog, ghost.nodes[i].entry(at: ghost.tree[place].index) != place {
+      place = ghost.tree.common(place, ghost.nodes[i].log.last ?? 0)
+    }
+    guard !ghost.tree.log(endingAt: ghost.nodes[i].promised, contains: place) else { return }
     ghost.nodes[i].promised = place
   }
 
@@ -71,6 +81,15 @@ struct DurabilityChecks: Sendable {
     // disk is past that term, as if it had stored and dropped it.
     guard ghost.nodes[node.index].durableTerm <= term else { return }
     let head = ghost.nodes[node.index].durable
+    // An acknowledgment that was correct before a later leader overwrote the log is only late. The
+    // log may show that later term before the term itself is durable.
+    if ghost.tree[head].term > term,
+      ghost.nodes[node.index].overwrittenDurable.contains(where: {
+        ghost.tree[$0].index >= index && ghost.tree[$0].term <= term
+      })
+    {
+      return
+    }
     guard ghost.tree[head].index >= index else {
       return found.report(.s2, "acknowledge", at: time, [node]) {
         "\(node) acknowledged index \(index) to \(leader), but its durable log ends at "
@@ -141,7 +160,8 @@ struct DurabilityChecks: Sendable {
     }
   }
 
-  /// The durable log is there, unless later writes that replace its end survived as well.
+  /// Checks that the recovered log, which ends at `place`, has every durable entry that the node
+  /// did not truncate or overwrite.
   private func checkLog(
     _ node: NodeID, _ place: Int32, _ ghost: Ghost, _ time: SimTime,
     _ found: inout FirstFinding

@@ -15,6 +15,7 @@ struct LogChecks: Sendable {
       }
     }
     if ghost.nodes[i].isRecovering { assumeRecovered(i, before: index, &ghost) }
+    ghost.resolveSnapshot(i, lastIndex: index - 1)
     let isFirst = !ghost.nodes[i].hasLog && ghost.nodes[i].lastIndex == 0
     ghost.nodes[i].hasLog = true
     if index <= ghost.nodes[i].lastIndex {
@@ -35,23 +36,24 @@ struct LogChecks: Sendable {
   ) {
     let i = node.index
     let parent = ghost.nodes[i].log[Int(index) - 1]
-    guard let place = ghost.tree.place(index: index, term: term) else {
-      let place = ghost.tree.add(index: index, term: term, digest: digest, after: parent)
-      ghost.nodes[i].log.append(place)
-      return
-    }
+    let place =
+      ghost.tree.place(index: index, term: term)
+      ?? ghost.tree.add(index: index, term: term, digest: digest, after: parent)
     ghost.nodes[i].log.append(place)
     ghost.tree.complete(place, digest: digest, parent: parent)
+    ghost.tree.recordOrigin(of: place, node, at: time)
     let entry = ghost.tree[place]
+    guard entry.digest != digest || entry.parent != parent, let first = entry.origin else { return }
+    let holders = first.node == node ? [node] : [node, first.node]
     if entry.digest != digest {
-      found.report(.r4, "content", at: time, [node]) {
-        "\(node) appended entry \(index)@\(term), which differs from another entry with the same "
-          + "index and term"
+      found.report(.r4, "content", at: time, holders) {
+        "\(node) appended entry \(index)@\(term), but \(first.node) appended a different entry "
+          + "\(index)@\(term) at \(first.time.text)"
       }
-    } else if entry.parent != parent {
-      found.report(.r4, "prefix", at: time, [node]) {
-        "\(node) appended entry \(index)@\(term) after \(ghost.text(parent)), but in another log "
-          + "it follows \(ghost.text(entry.parent))"
+    } else {
+      found.report(.r4, "prefix", at: time, holders) {
+        "\(node) appended entry \(index)@\(term) after \(ghost.text(parent)), but \(first.node) "
+          + "appended it after \(ghost.text(entry.parent)) at \(first.time.text)"
       }
     }
   }
@@ -80,6 +82,8 @@ struct LogChecks: Sendable {
     if let probe = ghost.nodes[i].probe, probe.role == .leader {
       ghost.nodes[i].truncatedAsLeader = probe.term
     }
+    // The truncation may become durable at any time, also before the entries that replace these.
+    ghost.nodes[i].promised = ghost.tree.ancestor(of: ghost.nodes[i].promised, at: from - 1)
     ghost.nodes[i].log.removeLast(ghost.nodes[i].log.count - Int(from))
     ghost.dropConfigured(i, from: from)
   }

@@ -60,6 +60,7 @@ struct MatchIndexChecks: Sendable {
     }
     // A peer that has moved to a later term may have truncated its log.
     guard ghost.seesDurability, ghost.nodes[peer.index].durableTerm <= term,
+      ghost.tree[ghost.nodes[peer.index].durable].term <= term,
       let entry = ghost.nodes[node.index].entry(at: index), entry != 0,
       !ghost.holdsDurably(peer.index, entry)
     else { return }

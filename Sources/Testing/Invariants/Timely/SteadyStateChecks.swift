@@ -20,7 +20,7 @@ struct SteadyStateChecks: Sendable {
     var snapshot: UInt64 = 0
   }
 
-  private let limits: CalmLimits
+  private let limits: SteadyStateLimits
   var calm = SteadyState()
   private var leader: NodeID?
   private var hasLed = false
@@ -31,7 +31,7 @@ struct SteadyStateChecks: Sendable {
   /// For each client, the process ID and start time of its last answered write or session opening.
   private var uses: ContiguousArray<(process: Int, calledAt: SimTime)>
 
-  init(_ limits: CalmLimits, nodes: Int) {
+  init(_ limits: SteadyStateLimits, nodes: Int) {
     self.limits = limits
     lags = ContiguousArray(repeating: Lag(), count: nodes)
     samples = ContiguousArray(repeating: LogSamples(), count: nodes)
@@ -47,7 +47,7 @@ struct SteadyStateChecks: Sendable {
   }
 
   mutating func recordFaultStart(_ fault: Fault, at time: SimTime) {
-    calm.recordFaultStart(fault, sync: limits.sync, at: time)
+    calm.recordFaultStart(fault, sync: limits.syncLatency, at: time)
   }
 
   // MARK: Followers
@@ -67,7 +67,7 @@ struct SteadyStateChecks: Sendable {
     }
     guard before?.lastIndex != after.lastIndex else { return }
     sampleLog(of: node, lastIndex: after.lastIndex, at: time)
-    guard let limit = limits.following, let leader, let head = ghost.nodes[leader.index].probe
+    guard let limit = limits.replicationLag, let leader, let head = ghost.nodes[leader.index].probe
     else { return }
     guard leader == node else {
       return checkLag(node, behind: head, limit: limit, ghost, at: time, &found)
@@ -80,7 +80,7 @@ struct SteadyStateChecks: Sendable {
   private mutating func sampleLog(of node: NodeID, lastIndex last: UInt64, at time: SimTime) {
     let i = node.index
     samples[i].old = min(samples[i].old, last)
-    if time - samples[i].time >= limits.following ?? limits.rest {
+    if time - samples[i].time >= limits.replicationLag ?? limits.settlingTime {
       (samples[i].old, samples[i].new, samples[i].time) = (min(samples[i].new, last), last, time)
     }
     samples[i].new = min(samples[i].new, last)
@@ -96,8 +96,8 @@ struct SteadyStateChecks: Sendable {
     else { return }
     let lag = lags[i]
     if lag.target > 0 {
-      if calm.holds(at: time, after: limits.rest),
-        time - max(lag.since, calm.since + limits.rest) > limit
+      if calm.holds(at: time, after: limits.settlingTime),
+        time - max(lag.since, calm.since + limits.settlingTime) > limit
       {
         return found.report(.l6, "follower", at: time, [node, leader]) {
           "\(node) lagged behind the leader \(leader) by \((time - lag.since).text) at index "
@@ -122,9 +122,11 @@ struct SteadyStateChecks: Sendable {
     _ node: NodeID, to peer: NodeID, index: UInt64, _ ghost: Ghost, at time: SimTime,
     _ found: inout FirstFinding
   ) {
-    guard peer.index < samples.count, calm.holds(at: time, after: limits.rest) else { return }
+    guard peer.index < samples.count, calm.holds(at: time, after: limits.settlingTime) else {
+      return
+    }
     let own = samples[peer.index]
-    let known = time - own.time >= limits.following ?? limits.rest ? own.new : own.old
+    let known = time - own.time >= limits.replicationLag ?? limits.settlingTime ? own.new : own.old
     let least = samples[node.index].snapshot
     guard least > 0, known >= least, least <= ghost.lastCommitted,
       ghost.nodes[peer.index].entry(at: least) == ghost.committed[Int(least)]
@@ -148,8 +150,9 @@ struct SteadyStateChecks: Sendable {
     if case .answered = operation.ending, isLogged, uses.indices.contains(client) {
       uses[client] = (operation.id.process, operation.calledAt)
     }
-    guard let limit = limits.answer, command.key != nil,
-      calm.holds(at: operation.calledAt, after: limits.rest), time - operation.calledAt > limit,
+    guard let limit = limits.requestLatency, command.key != nil,
+      calm.holds(at: operation.calledAt, after: limits.settlingTime),
+      time - operation.calledAt > limit,
       installedAt < operation.calledAt, isFullyAvailable(ghost)
     else { return }
     found.report(.l7, command.written == nil ? "read" : "write", at: time, []) {
@@ -170,7 +173,7 @@ struct SteadyStateChecks: Sendable {
     _ operation: OperationRecord, at time: SimTime, _ found: inout FirstFinding
   ) {
     let client = operation.id.process % (ClientScript.limit + 1)
-    guard let timeout = limits.session, calm.areClocksTrue, uses.indices.contains(client),
+    guard let timeout = limits.sessionLifetime, calm.areClocksTrue, uses.indices.contains(client),
       uses[client].process == operation.id.process, time - uses[client].calledAt < timeout
     else { return }
     let idleTime = time - uses[client].calledAt

@@ -2,7 +2,7 @@ import HostileWorld
 import Invariants
 import SimKernel
 
-extension CalmLimits {
+extension SteadyStateLimits {
   /// Derives the fault-free time limits of fedsim's Raft from a trial's network, disk and options.
   /// A read goes to the leader, which confirms with a quorum and may first wait for the previous
   /// round. A write waits for disks instead.
@@ -10,26 +10,28 @@ extension CalmLimits {
     self.init()
     let each = trial.optionsPerNode(options)
     let timeout = each.map(\.electionTimeout).max() ?? options.electionTimeout
-    rest = timeout * 8
-    session = each.map(\.sessionTimeout).min()
+    settlingTime = timeout * 8
+    sessionLifetime = each.map(\.sessionTimeout).min()
     // CheckQuorum runs once per election timeout, and considers the previous timeout's messages.
-    resigning = each.allSatisfy(\.checkQuorum) ? timeout * 5 / 2 : nil
-    if each.allSatisfy(\.checkQuorum) { loyalty = each.map { $0.electionTimeout / 2 }.min() }
+    stepDownTime = each.allSatisfy(\.checkQuorum) ? timeout * 5 / 2 : nil
+    if each.allSatisfy(\.checkQuorum) {
+      leaderStickiness = each.map { $0.electionTimeout / 2 }.min()
+    }
     let longestDelay = trial.network.oneWay.flatMap { $0 }.max() ?? .zero
     func maxDuration(ofNetworkAndDiskSteps steps: Int64) -> SimDuration {
       let (network, disk) = (trial.network, trial.disk)
       return Self.upperBound(of: steps, least: longestDelay, mean: network.jitter, network.shape)
         + Self.upperBound(of: steps, least: disk.syncMinimum, mean: disk.syncMean, disk.shape)
     }
-    sync = Self.upperBound(
+    syncLatency = Self.upperBound(
       of: 1, least: trial.disk.syncMinimum, mean: trial.disk.syncMean, trial.disk.shape)
     // With small messages or windows, entries go one at a time, so a backlog drains slowly.
     let isNarrow = each.contains { $0.maxSizePerMessage < 1_000 || $0.maxInflightMessages < 8 }
     let isSlow = each.contains { $0.applyCost > .zero || $0.maxUncommittedSize > 0 }
     // A follower that missed a commit index learns it from the next heartbeat.
     let heartbeat = each.map(\.heartbeat).max() ?? options.heartbeat
-    answer = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 12) + heartbeat
-    following = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 8)
+    requestLatency = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 12) + heartbeat
+    replicationLag = isNarrow || isSlow ? nil : maxDuration(ofNetworkAndDiskSteps: 8)
   }
 
   /// Returns a bound that the sum of `count` random delays almost never exceeds.
