@@ -129,8 +129,8 @@ final class TrialCodingTests: XCTestCase {
         "must target nodes, not links", #line
       ),
       (
-        { $0.faults.faults = [Fault(id: 1, .cut, .all, at: .at(.zero), numbers: [.count: 1])] },
-        "does not accept the parameter count", #line
+        { $0.faults.faults = [Fault(id: 1, .cut, .all, at: .at(.zero), numbers: [.power: 1])] },
+        "does not accept the parameter power", #line
       ),
       (
         { $0.faults.faults = [Fault(id: 1, .loss, .all, at: .at(.zero), numbers: [.ratePPM: -1])] },

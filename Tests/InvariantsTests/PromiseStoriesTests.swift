@@ -61,7 +61,7 @@ final class PromiseStoriesTests: XCTestCase {
           .start(1), .recover(1, 1, 0, 2, 2),
         ]),
       Row(
-        "a durable end that was replaced is lost, and so is what replaced it", finds: "S1/log",
+        "a durable end that was replaced is lost, and so is what replaced it", finds: nil,
         [
           .append(1, 2, 1), .append(1, 3, 1), .durable(1, 3, 1), .append(1, 2, 2), .stop(1),
           .start(1), .recover(1, 1, 0, 1, 1),

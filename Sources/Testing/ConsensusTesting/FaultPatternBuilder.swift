@@ -15,7 +15,12 @@ struct FaultPatternBuilder {
 
   /// Returns the faults of one of `patterns`, without regard to the configuration's limits.
   mutating func build(choosingFrom patterns: [FaultPattern]) -> [Fault] {
-    switch draws.pick(patterns) {
+    let pattern = draws.pick(patterns)
+    if pattern != .diskErrors, configuration.maximumFaults > 4, draws.isOne(in: 2) {
+      // These copies arrive several terms later, when their receivers have other roles.
+      addDuplicates(200_000, delay: time(1_500...10_000))
+    }
+    switch pattern {
     case .contestedElections:
       addUnreliableNetwork()
       forEachEpisode(ofSize: 2) { $0.forceElection(at: $1) }
@@ -34,15 +39,23 @@ struct FaultPatternBuilder {
     let allowed = [FaultKind.duplicate, .loss, .delay].filter(configuration.faultKinds.contains)
     let chosen = allowed.filter { _ in !draws.isOne(in: 3) }
     for kind in chosen.isEmpty ? allowed : chosen {
-      let numbers: FaultNumbers =
-        switch kind {
-        case .duplicate:
-          [.ratePPM: draws.number(in: 200_000...500_000), .meanNs: time(10...1_000).nanoseconds]
-        case .loss: [.ratePPM: draws.number(in: 50_000...300_000)]
-        default: [.meanNs: time(50...800).nanoseconds]
-        }
-      add(.init(id: 0, kind, .all, at: .at(.zero), for: trial.duration, numbers: numbers))
+      switch kind {
+      case .duplicate: addDuplicates(draws.number(in: 200_000...500_000), delay: time(10...1_000))
+      case .loss: addToAllLinks(.loss, [.ratePPM: draws.number(in: 50_000...300_000)])
+      default: addToAllLinks(.delay, [.meanNs: time(50...800).nanoseconds])
+      }
     }
+  }
+
+  /// Duplicates messages, but only a few per timescale on each link. Without that limit, responses
+  /// to copies are copied in turn, and a long exchange of a correct protocol grows exponentially.
+  private mutating func addDuplicates(_ ratePPM: Int64, delay: SimDuration) {
+    let gap = configuration.timescale.nanoseconds / 6
+    addToAllLinks(.duplicate, [.ratePPM: ratePPM, .meanNs: delay.nanoseconds, .staggerNs: gap])
+  }
+
+  private mutating func addToAllLinks(_ kind: FaultKind, _ numbers: FaultNumbers) {
+    add(Fault(id: 0, kind, .all, at: .at(.zero), for: trial.duration, numbers: numbers))
   }
 
   /// Makes several nodes time out together, and often restarts a voter during the election.
@@ -50,7 +63,7 @@ struct FaultPatternBuilder {
     let length = time(1_200...3_000)
     let outage: Int
     switch draws.below(4) {
-    case 0: outage = add(.init(id: 0, draws.pick([.clog, .cut]), .all, at: start, for: length))
+    case 0: outage = add(Fault(id: 0, draws.pick([.clog, .cut]), .all, at: start, for: length))
     case 1: outage = add(.isolate(id: 0, .leader, at: start, for: length))
     default:
       outage = add(.isolate(id: 0, randomPartition(), at: start, for: length * 2))
@@ -64,7 +77,7 @@ struct FaultPatternBuilder {
   private mutating func cutOffLeader(ofElection election: Int) {
     let (grace, length) = (time(3...1_000), time(1_500...5_000))
     let elected = add(
-      .init(
+      Fault(
         id: 0, .loss, .trigger, at: .when(.leaderElected(election)), for: grace,
         numbers: [.ratePPM: 500_000, .direction: Int64(draws.below(3))]))
     cut(.trigger, at: after(elected, grace), for: length)
@@ -112,10 +125,10 @@ struct FaultPatternBuilder {
     let error =
       configuration.handlesDiskErrors && draws.isOne(in: 2)
       ? add(.syncFailure(id: 0, target, at: start, count: draws.pick([1, 1, 1, 3])))
-      : add(.init(id: 0, .diskFull, target, at: start, for: length))
+      : add(Fault(id: 0, .diskFull, target, at: start, for: length))
     if draws.isOne(in: 2) {
       // Nodes read most when they start.
-      add(.init(id: 0, .diskReadError, target, at: start, for: length * 4))
+      add(Fault(id: 0, .diskReadError, target, at: start, for: length * 4))
     }
     crash(
       draws.isOne(in: 4) ? .leader : .all, at: after(error, length + time(30...2_000)),

@@ -16,6 +16,8 @@ struct LinkConditions: Sendable {
   var lossBurst: Int64 = 0
   var duplicatePPM: Int64 = 0
   var duplicateDelay: Int64 = 0
+  /// The minimum time in ns between two messages that are duplicated.
+  var duplicateGap: Int64 = 0
   var corruptPPM: Int64 = 0
   /// Whether no checksum notices.
   var isTrusting = false
@@ -35,6 +37,7 @@ struct LinkConditions: Sendable {
   private(set) var count: UInt64 = 0
   private var lastArrival: Int64 = 0
   private var busyUntil: Int64 = 0
+  private var nextDuplicateAt: Int64 = 0
   private var isInBurst = false
   private let seed: UInt64
   private let from: UInt64
@@ -95,7 +98,10 @@ struct LinkConditions: Sendable {
     if isDamaged {
       passage.damage = mixed(Draws(seed: seed, .networkCorrupt, from, to).draw(number)) | 1
     }
-    if conditions.duplicatePPM > 0, chance(conditions.duplicatePPM, .networkDuplicate, number) {
+    if conditions.duplicatePPM > 0, now.nanoseconds >= nextDuplicateAt,
+      chance(conditions.duplicatePPM, .networkDuplicate, number)
+    {
+      nextDuplicateAt = now.nanoseconds + conditions.duplicateGap
       passage.duplicate = SimTime(nanoseconds: arrival + duplicateDelay(number))
     }
     return passage

@@ -90,6 +90,7 @@ extension Fault {
     case .duplicate:
       link.duplicatePPM = min(1_000_000, link.duplicatePPM + number(.ratePPM))
       link.duplicateDelay = max(link.duplicateDelay, number(.meanNs))
+      link.duplicateGap = max(link.duplicateGap, number(.staggerNs))
     case .corrupt:
       link.corruptPPM = min(1_000_000, link.corruptPPM + number(.ratePPM))
       if number(.unnoticed) != 0 { link.isTrusting = true }

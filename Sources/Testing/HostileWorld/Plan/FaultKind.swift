@@ -34,7 +34,8 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case queueBytes
   /// Of links that touch a node: 0 both ways, 1 what it would hear, 2 what it sends.
   case direction
-  /// Time between one node and the next.
+  /// Time between one node and the next. For `duplicate`, the minimum time between two duplicated
+  /// messages on a link.
   case staggerNs
   /// The drift of a clock against true time; below 0 it is slower.
   case driftPPM
@@ -115,7 +116,7 @@ extension FaultKind {
         "messages are lost", [number(.ratePPM, ppm, 100_000), number(.burst, 0...10_000)])
     case .duplicate:
       return links(
-        "messages arrive twice", [number(.ratePPM, ppm, 100_000), number(.meanNs, ns)])
+        "messages arrive twice", [number(.ratePPM, ppm, 100_000), number(.meanNs, ns), number(.staggerNs, ns)])
     case .corrupt:
       return links(
         "messages are corrupted and fail their checksum",
