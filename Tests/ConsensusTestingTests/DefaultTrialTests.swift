@@ -50,7 +50,9 @@ final class DefaultTrialTests: XCTestCase {
   }
 
   func testRetryingAFailedSyncLosesData() throws {
-    let example = try failure { try run(.init(bug: .retriesFailedSync), runs: 5) { $0.isSyncFailure } }
+    let example = try failure {
+      try run(.init(bug: .retriesFailedSync), runs: 5) { $0.isSyncFailure }
+    }
     XCTAssertEqual(example.finding.invariant, "S1")
     assertMentions(example, "disk operation failed")
   }
@@ -93,7 +95,8 @@ final class DefaultTrialTests: XCTestCase {
         guard let trial = FaultPattern.apply(to: blank, configuration) else { continue }
         XCTAssertEqual(trial.problems, [])
         XCTAssertLessThanOrEqual(trial.faults.faults.count, 5)
-        XCTAssertTrue(trial.faults.faults.allSatisfy { kinds.contains($0.kind) && !$0.isSyncFailure })
+        XCTAssertTrue(
+          trial.faults.faults.allSatisfy { kinds.contains($0.kind) && !$0.isSyncFailure })
       }
     }
   }
@@ -102,7 +105,8 @@ final class DefaultTrialTests: XCTestCase {
     var trial = Trial(seed: 1, clients: [ClientLoad().script(client: 0, nodes: 3, seed: 1)])
     trial.duration = .seconds(5)
     trial.faults = FaultPlan([
-      Fault(id: 1, .cut, .leader, at: .at(.zero + .seconds(2)), for: .seconds(2), numbers: [.count: 30])
+      Fault(
+        id: 1, .cut, .leader, at: .at(.zero + .seconds(2)), for: .seconds(2), numbers: [.count: 30])
     ])
     let runner = TrialRunner.of(BlockingRaft.self, options: .init(order: .entryByEntry), .init())
     let result = try runner.run(trial)
@@ -112,12 +116,15 @@ final class DefaultTrialTests: XCTestCase {
 
   func testManyUnknownWritesDoNotHideAStaleRead() {
     typealias Call = RegisterHistoryCheck.Call
-    var history = (0..<40).map { Call(client: $0, .put(key: 0, value: Int64($0)), calledAt: 0, .unknown) }
+    var history = (0..<40).map {
+      Call(client: $0, .put(key: 0, value: Int64($0)), calledAt: 0, .unknown)
+    }
     for time in stride(from: Int64(100), to: 200, by: 10) {
       let swap = ClientCommand.compareAndSwap(key: 0, expected: time, value: -time)
       history.append(
         Call(client: 50, .put(key: 0, value: time), calledAt: time, .returned(.done, at: time + 1)))
-      history.append(Call(client: 50, swap, calledAt: time + 2, .returned(.swapped(false), at: time + 3)))
+      history.append(
+        Call(client: 50, swap, calledAt: time + 2, .returned(.swapped(false), at: time + 3)))
     }
     XCTAssertTrue(RegisterHistoryCheck.run(on: &history, budget: 30_000).verdict.isLinearizable)
     history.append(Call(client: 50, .get(key: 0), calledAt: 300, .returned(.value(100), at: 301)))

@@ -54,7 +54,8 @@ final class WriteOrderTests: XCTestCase {
     let install = Step.note(1, .snapshotInstalled(index: 1, term: 1, state: 0))
     check([
       Row("the rest is kept", finds: nil, [install, .follower(1, 1, last: 3), .append(1, 4, 1)]),
-      Row("the rest is dropped", finds: nil, [install, .follower(1, 1, last: 1), .append(1, 2, 1)]),
+      Row(
+        "the rest is dropped", finds: nil, [install, .follower(1, 1, last: 1), .append(1, 2, 1)]),
       Row("the rest is lost in a crash", finds: "S1/log", [install] + restart(at: 1, 1)),
     ])
   }

@@ -157,7 +157,8 @@ public struct FailureReport {
     let event = trace[end.cause - 1]
     let place = event.node.map { "\($0)" } ?? event.client.map { "c\($0)" } ?? "simulator"
     let peer = event.peer.map { " from \($0)" } ?? ""
-    let text = "\(place) \(event.kind.rawValue)" + (event.text.isEmpty ? "" : " \(event.text)") + peer
+    let text =
+      "\(place) \(event.kind.rawValue)" + (event.text.isEmpty ? "" : " \(event.text)") + peer
     return "  " + event.time.seconds(decimals: 3) + " ! \(finding.invariant): \(text)".prefix(70)
   }
 }

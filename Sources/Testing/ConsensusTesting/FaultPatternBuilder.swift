@@ -80,7 +80,9 @@ struct FaultPatternBuilder {
       Fault(
         id: 0, .loss, .trigger, at: .when(.leaderElected(election)), for: grace,
         numbers: [.ratePPM: 500_000, .direction: Int64(draws.below(3))]))
-    cut(.trigger, at: after(elected, grace), for: length)
+    // No log is repaired between these leaders, so their bursts add up. Keep them small enough for
+    // a protocol that repairs one entry per round trip.
+    cut(.trigger, at: after(elected, grace), for: length, burst: 2...8)
   }
 
   // MARK: Logs
@@ -140,11 +142,12 @@ struct FaultPatternBuilder {
   /// Adds a partition, usually with a burst of requests to the leader. A custom history check gets
   /// no bursts, because many operations with unknown outcomes can make its search too slow.
   @discardableResult private mutating func cut(
-    _ target: FaultTarget, at start: FaultStart, for length: SimDuration
+    _ target: FaultTarget, at start: FaultStart, for length: SimDuration,
+    burst: ClosedRange<Int64> = 4...40
   ) -> Int {
     var fault = Fault.isolate(id: 0, target, at: start, for: length)
     if configuration.historyCheck == nil, !draws.isOne(in: 4) {
-      fault.numbers[.count] = draws.number(in: 4...40)
+      fault.numbers[.count] = draws.number(in: burst)
     }
     return add(fault)
   }

@@ -116,7 +116,8 @@ extension FaultKind {
         "messages are lost", [number(.ratePPM, ppm, 100_000), number(.burst, 0...10_000)])
     case .duplicate:
       return links(
-        "messages arrive twice", [number(.ratePPM, ppm, 100_000), number(.meanNs, ns), number(.staggerNs, ns)])
+        "messages arrive twice",
+        [number(.ratePPM, ppm, 100_000), number(.meanNs, ns), number(.staggerNs, ns)])
     case .corrupt:
       return links(
         "messages are corrupted and fail their checksum",
