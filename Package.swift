@@ -122,6 +122,7 @@ let package = Package(
 
     // Whether it can go wrong: hostile worlds for any protocol.
     library("Linearizability", on: "Testing"),
+    library("Histories", on: "Testing", needs: ["JSON", "Linearizability"]),
     library("HostileWorld", on: "Testing", needs: ["SimKernel"]),
     library(
       "Invariants", on: "Testing",
@@ -184,7 +185,7 @@ let package = Package(
         "ScenarioFormat", "Experiments", "Calibration", "Reporting", "Text", "JSON", "Conformance",
         "Elections", "Exploration", "HostileWorld", "Linearizability", "Invariants", "Swarm",
         "ConsensusTesting", "RaftSubject", "RaftCore", "FederationOracles", "FederationSubject",
-        "RaftText", "RaftHost",
+        "RaftText", "RaftHost", "Histories",
       ]),
     .executableTarget(
       name: "bench",
@@ -200,7 +201,7 @@ let package = Package(
     tests("StatisticsTests", needs: ["Statistics", "TestSupport"]),
     tests("RaftCoreTests", needs: ["RaftCore", "RaftText", "TestSupport"]),
     tests("KeyValueTests", needs: ["KeyValue", "SimKernel", "TestSupport"]),
-    tests("LinearizabilityTests", needs: ["Linearizability", "TestSupport"]),
+    tests("LinearizabilityTests", needs: ["Linearizability", "Histories", "TestSupport"]),
     tests("HostileWorldTests", needs: ["HostileWorld", "SimKernel", "TestSupport"]),
     tests("InvariantsTests", needs: ["Invariants", "HostileWorld", "SimKernel", "TestSupport"]),
     tests("SwarmTests", needs: ["Swarm", "HostileWorld", "SimKernel", "TestSupport"]),

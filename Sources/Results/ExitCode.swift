@@ -23,7 +23,7 @@ public enum ExitCode: Int32, CaseIterable, Sendable {
     case .replayDiffered: "a replay differed from the recorded run"
     case .undecided: "undecided: a search limit was reached, or an expectation had no data"
     case .usage: "invalid command line"
-    case .badInput: "invalid scenario or result file"
+    case .badInput: "invalid scenario, result or history file"
     case .noInput: "an input could not be read"
     case .simulatorBug: "internal error in fedsim"
     case .cannotCreateOutput: "an output file could not be created"

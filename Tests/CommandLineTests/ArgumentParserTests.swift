@@ -95,7 +95,8 @@ final class ArgumentParserTests: XCTestCase {
       "--to": "datadriven", "--until": "3.2s", "--preset": "etcd-3.6",
       "--mutant": "ignoreEarlierVote", "--around": "4.1s", "--budget": "beyond",
       "--survive": "zone", "--reads": "fresh", "--users": "aws:us-east-1=3",
-      "--regions": "aws:us-east-1", "--members <list>": "us-east-1=3", "--nodes": "30",
+      "--regions": "aws:us-east-1", "--input-format": "edn", "--model": "kv",
+      "--failed-cas": "ignore", "--members <list>": "us-east-1=3", "--nodes": "30",
     ]
     for command in Invocation.commands + FedsimEvidence.commands {
       let spec = command.spec

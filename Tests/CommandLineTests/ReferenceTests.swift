@@ -137,6 +137,7 @@ final class ReferenceTests: XCTestCase {
         "\(InputLimit.savedBytes >> 30) GiB"
       ),
       ("Size of a file to import", "\(InputLimit.clusterOutput.bytes >> 20) MiB"),
+      ("Size of a history to check", "\(InputLimit.history.bytes >> 20) MiB"),
       ("Size of any other input file", "\(InputLimit.other.bytes >> 20) MiB"),
       ("Size of a matrix file", "\(CSVText.maximumSize >> 20) MiB"),
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),

@@ -1,4 +1,5 @@
 import Foundation
+import Histories
 import Linearizability
 import TestSupport
 import XCTest
@@ -15,11 +16,7 @@ final class PublishedHistoryTests: XCTestCase {
       Verdicts.self, from: Data(contentsOf: folder.appending(path: "verdicts.json")))
     XCTAssertGreaterThan(verdicts.linearizable.count, 50)
     for (name, isLinearizable) in verdicts.linearizable.sorted(by: { $0.key < $1.key }) {
-      let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
-      let history = try JepsenLog.history(text)
-      XCTAssertGreaterThan(history.count, 50, name)
-      let result = checkLinearizable(history, model: RegisterModel<Int>())
-      expect(result, isLinearizable: isLinearizable, name)
+      try check(folder.appending(path: name), isLinearizable: isLinearizable)
     }
   }
 
@@ -28,21 +25,16 @@ final class PublishedHistoryTests: XCTestCase {
     let names = try FileManager.default.contentsOfDirectory(atPath: folder.path).sorted()
     XCTAssertGreaterThan(names.count, 3)
     for name in names {
-      let text = try String(contentsOf: folder.appending(path: name), encoding: .utf8)
-      let result = checkLinearizable(try KeyValueLog.history(text), model: KeyValueModel())
-      expect(result, isLinearizable: name.hasSuffix("-ok.txt"), name)
+      try check(folder.appending(path: name), isLinearizable: name.hasSuffix("-ok.txt"))
     }
   }
 
-  private func expect(
-    _ result: LinearizabilityResult, isLinearizable: Bool, _ name: String, line: UInt = #line
-  ) {
-    switch result.verdict {
-    case .linearizable: XCTAssertTrue(isLinearizable, "\(name) passed", line: line)
-    case .violation(let violation):
-      XCTAssertFalse(isLinearizable, "\(name): \(violation)", line: line)
-      XCTAssertTrue(violation.isShortest, name, line: line)
-    case .unknown(let states): XCTFail("\(name) undecided after \(states) states", line: line)
-    }
+  private func check(_ file: URL, isLinearizable: Bool) throws {
+    let name = file.lastPathComponent
+    let history = try RecordedHistory(Array(Data(contentsOf: file)))
+    XCTAssertGreaterThan(history.operationCount, 30, name)
+    let check = history.check(limit: 2_000_000)
+    XCTAssertEqual(check.undecidedKeys, [], name)
+    XCTAssertEqual(check.failure?.violation.isShortest, isLinearizable ? nil : true, name)
   }
 }

@@ -7,6 +7,7 @@ enum FedsimEvidence {
     ConformanceCommand.self, CalibrateCommand.self, ValidateElectionsCommand.self,
     ValidateFederationCommand.self, CheckCommand.self, ReplayCommand.self, ExploreCommand.self,
     ExplainTrialCommand.self, ListEvidenceCommand.self, TraceExportCommand.self,
+    CheckHistoryCommand.self,
   ]
 
   static func main() {

@@ -1,7 +1,7 @@
 /// The heading under which a help page lists an option; headings appear in this order. An option
 /// has the same heading in all commands.
 package enum OptionGroup: CaseIterable, Sendable {
-  case simulation, thresholds, report, files, execution, other
+  case simulation, input, thresholds, report, files, execution, other
 
   /// Finds the group of the option with this long name.
   package init(of name: String) {
@@ -12,6 +12,7 @@ package enum OptionGroup: CaseIterable, Sendable {
   package var title: String {
     switch self {
     case .simulation: "SIMULATION OPTIONS"
+    case .input: "INPUT OPTIONS"
     case .thresholds: "THRESHOLDS"
     case .report: "REPORT OPTIONS"
     case .files: "FILE OPTIONS"
@@ -32,6 +33,7 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
         "--in-flight", "--nodes", "--lose", "--for", "--interval",
       ]
+    case .input: ["--input-format", "--model", "--tuples", "--initial", "--failed-cas"]
     case .thresholds:
       [
         "--expect", "--find", "--fail-on", "--allow-mismatch", "--strict", "--survive",

@@ -4,7 +4,7 @@ import ScenarioFormat
 
 /// The size limit for reading a file, pipe or device.
 package struct InputLimit: Sendable {
-  let bytes: Int
+  package let bytes: Int
   /// Whether the file's parser reports an oversized file itself. It then receives `bytes + 1`
   /// bytes.
   let isCheckedByReader: Bool
@@ -22,6 +22,8 @@ package struct InputLimit: Sendable {
     bytes: RoundTripMatrix.maximumBytes, isCheckedByReader: true, admitsSavedFiles: false)
   /// The limit for what `import` reads. A list of 5,000 nodes has about 100 MB.
   static let clusterOutput: InputLimit = InputLimit(
+    bytes: 512 << 20, isCheckedByReader: true, admitsSavedFiles: false)
+  package static let history: InputLimit = InputLimit(
     bytes: 512 << 20, isCheckedByReader: true, admitsSavedFiles: false)
   package static let other: InputLimit = InputLimit(
     bytes: 16 << 20, isCheckedByReader: false, admitsSavedFiles: true)

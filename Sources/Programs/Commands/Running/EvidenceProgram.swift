@@ -17,6 +17,12 @@ package struct EvidenceProgram: Sendable {
         "--threads <n>",
       ]),
     outside(
+      "check-history", .protocolTest, "Check a recorded history for linearizability.",
+      [
+        "--input-format <name>", "--model <name>", "--tuples <when>", "--initial <value>",
+        "--failed-cas <meaning>", "--states <n>",
+      ], argument: "<file>"),
+    outside(
       "replay", .protocolTest,
       "Rerun a saved trial and check that it reproduces.", [], argument: "<file>"),
     outside(

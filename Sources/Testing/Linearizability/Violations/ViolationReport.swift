@@ -27,8 +27,8 @@ struct ViolationReport<M: Model> {
 
   private mutating func title(culprit: Int, isShortest: Bool) {
     let all = operations.count < clients.count ? " (of \(clients.count))" : ""
-    lines.append(
-      "Not linearizable: no valid order exists for these \(operations.count) operations\(all).")
+    let subject = operations.count == 1 ? "this operation" : "these \(operations.count) operations"
+    lines.append("Not linearizable: no valid order exists for \(subject)\(all).")
     add("First invalid response, to client \(clients[culprit]): \(describe(culprit))")
     if !isShortest { lines.append("A shorter prefix may also fail; the search budget ran out.") }
   }
