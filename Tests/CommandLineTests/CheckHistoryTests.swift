@@ -42,7 +42,7 @@ final class CheckHistoryTests: XCTestCase {
     let files: [[String]] = [
       rows, rows.map { "INFO  jepsen.util - " + $0 }, log, maps, [nemesis] + maps,
       ["; title", "["] + maps + ["]"], ["("] + maps + [")"], maps.map { "#jepsen.history.Op" + $0 },
-      objects + ["", ""], ["[" + objects.joined(separator: ",\n") + "]"],
+      ["# title"] + objects + ["", ""], ["[" + objects.joined(separator: ",\n") + "]"],
       intervals.map { $0.replacing("nil", with: "null") },
     ]
     return files.flatMap {

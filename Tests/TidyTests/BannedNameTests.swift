@@ -8,9 +8,12 @@ final class BannedNameTests: XCTestCase {
   private struct Ban {
     var names: [String]
     var reason: String
-    /// Files that may, relative to the package.
+    /// Files and folders that may, relative to the package.
     var exempt: [String] = []
   }
+
+  /// The adapters run users' async code, on the simulator's thread.
+  private static let adapters: String = "Sources/Testing/ConsensusTesting/Adapters/"
 
   /// Whole words; "name(" is a call of a free function, ".name(" one of a method, "name!" forced.
   private static let bans = [
@@ -30,17 +33,21 @@ final class BannedNameTests: XCTestCase {
         "DispatchSemaphore", "OperationQueue", "NSLock", "pthread_create", "Mutex", "MainActor",
       ], reason: "a run is synchronous; runs are parallel only to each other",
       // A trap stops a thread and not the test.
-      exempt: ["Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift"]),
+      exempt: ["Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift", adapters]),
     Ban(
       names: ["Atomic"], reason: "a run is synchronous",
-      exempt: ["Sources/Simulation/Experiments/RunControl.swift"]),
+      exempt: [
+        "Sources/Simulation/Experiments/RunControl.swift", adapters + "AsyncNodeExecutor.swift",
+      ]),
     Ban(
       names: [
         "SystemRandomNumberGenerator", "RandomNumberGenerator", ".random(", ".randomElement(",
         ".shuffled(", ".shuffle(", "arc4random", "drand48", "UUID",
       ], reason: "randomness comes from keyed draws",
       // Fresh seeds, when the environment asks for them.
-      exempt: ["Sources/Testing/ConsensusTesting/Surroundings.swift"]),
+      exempt: [
+        "Sources/Testing/ConsensusTesting/Surroundings.swift", adapters + "AsyncNodeIO.swift",
+      ]),
     Ban(
       names: ["hashValue", "Hasher", "ObjectIdentifier"],
       reason: "hashes and addresses differ between processes"),
@@ -63,6 +70,7 @@ final class BannedNameTests: XCTestCase {
         "Sources/Testing/ConsensusTesting/Surroundings.swift",
         "Sources/Testing/ConsensusTesting/Fixture.swift",
         "Sources/Testing/ConsensusTesting/TestCallGraph.swift",
+        adapters + "AsyncNodeExecutor.swift",
         "Sources/Testing/ConsensusTesting/Traps/TrapGuard.swift",
       ]),
     Ban(
@@ -80,7 +88,9 @@ final class BannedNameTests: XCTestCase {
       let text = try Repository.text(of: file.path)
       guard bans.keys.contains(where: { unsafe strstr(text, $0) != nil }) else { continue }
       for (line, name) in Self.mentions(of: Set(bans.keys), in: file) {
-        guard let ban = bans[name], !ban.exempt.contains(file.path) else { continue }
+        guard let ban = bans[name], !ban.exempt.contains(where: file.path.hasPrefix) else {
+          continue
+        }
         XCTFail("\(file.path):\(line): \(name): \(ban.reason)")
       }
     }

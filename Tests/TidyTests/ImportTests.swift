@@ -30,7 +30,7 @@ final class ImportTests: XCTestCase {
       "fedsim-evidence": ["Foundation", "Synchronization", "Dispatch"],
       "Runner": ["Foundation", "Synchronization"],
       "bench": ["Foundation"],
-      "ConsensusTesting": ["Foundation", "Glibc"],
+      "ConsensusTesting": ["Foundation", "Glibc", "Synchronization"],
     ]
     for file in try SwiftFile.all() where file.root != "Tests" {
       let needs = try XCTUnwrap(table[file.target], "\(file.path) is in no target")

@@ -56,8 +56,10 @@ enum NondeterminismFinder {
     Finding(
       .nondeterminism, "Determinism", site: record?.kind.rawValue ?? "",
       message
-        + "\nCheck whether a node uses the system clock, its own random numbers, or the iteration "
-        + "order of a Set or Dictionary.",
+        + "\nCheck for the system clock (Date(), Task.sleep without io.clock), system randomness "
+        + "(Int.random, UUID()) and Set or Dictionary order."
+        + "\nRun tasks in AsyncNodeAdapter. Even there, avoid MainActor, Dispatch, and Task.yield "
+        + "in unstructured tasks.",
       at: record?.time ?? .zero, nodes: record?.node.map { [$0] } ?? [])
   }
 }

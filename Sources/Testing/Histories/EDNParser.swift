@@ -48,7 +48,7 @@ struct EDNParser {
     while offset < end {
       if bytes[offset].isSpace || isAt(",") {
         offset += 1
-      } else if isAt(";") {
+      } else if isAt(";") || depth == 0 && bytes[offset..<end].startsComment {
         while offset < end, !bytes[offset].isLineBreak { offset += 1 }
       } else if isAt("#"), isAt("_", 1) {
         offset += 2

@@ -20,7 +20,7 @@ package enum HistoryFormat: String, CaseIterable, Sendable {
   /// Detects the format from the first characters of the first entry.
   init(detectedIn bytes: [UInt8]) {
     var rest = bytes[...].drop(while: \.isSpace)
-    while rest.first == UInt8(ascii: ";") {
+    while rest.startsComment {
       rest = rest.drop { !$0.isLineBreak }.drop(while: \.isSpace)
     }
     let head = String(decoding: rest.lazy.filter { !$0.isSpace }.prefix(40), as: UTF8.self)
@@ -44,7 +44,7 @@ package enum HistoryFormat: String, CaseIterable, Sendable {
       try parser.readHistory(into: &pairing)
     case .jsonl:
       let isArray = bytes.first { !$0.isSpace } == UInt8(ascii: "[")
-      for range in isArray ? [bytes.indices] : pairing.lines.trimmedLines {
+      for range in isArray ? [bytes.indices] : pairing.lines.trimmedLines where !bytes[range].startsComment {
         let root = try Self.parseJSON(bytes, in: range, isLine: !isArray)
         for node in isArray ? root.elements ?? [] : [root] {
           try pairing.add(HistoryEntry(node, shiftedBy: range.lowerBound))

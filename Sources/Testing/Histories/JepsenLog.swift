@@ -25,7 +25,7 @@ struct JepsenLog {
         (mayContinue, hasOperations) = (entry == nil || entry?.error != nil, true)
       } else if hasPrefixes, startsRecord(line) {
         mayContinue = true
-      } else if !mayContinue, !"#;".utf8.contains(bytes[line.lowerBound]) {
+      } else if !mayContinue, !bytes[line].startsComment {
         throw MalformedHistory(
           "this line is neither an operation nor a log record; \(Self.form)", at: line.lowerBound)
       }

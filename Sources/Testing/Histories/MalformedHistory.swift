@@ -51,6 +51,13 @@ package struct LineIndex {
   }
 }
 
+extension ArraySlice<UInt8> {
+  /// Whether the text starts a line of comment, as people add to any of the formats.
+  var startsComment: Bool {
+    starts(with: ";".utf8) || starts(with: "# ".utf8) || starts(with: "//".utf8)
+  }
+}
+
 extension UInt8 {
   var isSpace: Bool { self == 0x20 || 0x09...0x0D ~= self }
   var isLineBreak: Bool { self == 0x0A || self == 0x0D }

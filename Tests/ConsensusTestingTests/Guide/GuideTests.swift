@@ -62,10 +62,40 @@ final class GuideTests: XCTestCase {
   }
 
   func testReplica() throws {
-    try simulate(AdaptedReplica.self, options: .init(), runs: 10) {
+    try simulate(AsyncNodeAdapter<Replica>.self, options: .init(), runs: 10) {
       $0.load.swapWeight = 0
-      $0.faultKinds = [.delay, .duplicate]
     }
+  }
+
+  func testRaft() throws {
+    try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10)
+  }
+
+  func testMembershipChanges() throws {
+    var profile = SwarmProfile(name: "membership")
+    profile.members = 3...5
+    profile.timescale = .milliseconds(300)...(.milliseconds(300))
+    profile.commands = [CommandChoice("add", .addVoter), CommandChoice("remove", .remove)]
+    profile.faultKinds = [.admin, .cut, .crash, .crashAtStep, .delay]
+    let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10) {
+      $0.source = SwarmSource(profile)
+    }
+    XCTAssertGreaterThan(summary.counts.configurationChanges, 0)
+    XCTAssertGreaterThan(summary.counts.snapshotsInstalled, 0)
+  }
+
+  func testTheAdaptersHideNoEarlyAcknowledgment() {
+    XCTAssertThrowsError(
+      try simulate(AsyncNodeAdapter<Replica>.self, options: .init(confirmsEarly: true), runs: 100) {
+        ($0.load.swapWeight, $0.fixtures, $0.shrinkLimit) = (0, .none, 0)
+      }
+    ) { XCTAssertTrue("\($0)".contains("Not linearizable"), "\($0)") }
+    // Without its adapter, the syncs of `SmallRaft` do not block.
+    XCTAssertThrowsError(
+      try simulate(SmallRaft.self, options: .init(), runs: 100) {
+        ($0.fixtures, $0.shrinkLimit) = (.none, 0)
+      }
+    ) { XCTAssertTrue("\($0)".contains("S1"), "\($0)") }
   }
 
   func testPlantedMistakesAreFound() {

@@ -1,109 +1,91 @@
 import ConsensusTesting
 
-/// An existing implementation to adapt: an actor that replicates to a majority before it responds.
-actor Replica {
-  enum Message: Sendable {
-    case store(Int, Int64, call: Int)
-    case stored(call: Int)
+/// The quorum registers of `QuorumRegister`, written as an actor.
+actor Replica: AsyncSimulatedNode {
+  struct Options: Sendable {
+    /// An optional bug: nodes acknowledge a write before it is durable.
+    var confirmsEarly = false
   }
 
-  private let peers: [Int]
-  private let send: @Sendable (Message, Int) -> Void
-  private var values: [Int: Int64] = [:]
-  private var waiting: [(missing: Int, continuation: CheckedContinuation<Void, Never>)] = []
+  /// A request to store a version of a key, or the reply with the newest version. Version 0 is
+  /// never stored, so a request for it is a read.
+  struct Message: SimPayload {
+    var key: Int
+    var version: UInt64 = 0
+    var value: Int64 = 0
 
-  init(peers: [Int], send: @escaping @Sendable (Message, Int) -> Void) {
-    self.peers = peers
-    self.send = send
-  }
-
-  func get(_ key: Int) -> Int64? { values[key] }
-
-  func put(_ key: Int, _ value: Int64) async {
-    await withCheckedContinuation { continuation in
-      waiting.append(((peers.count + 1) / 2, continuation))
-      for peer in peers { send(.store(key, value, call: waiting.count - 1), peer) }
+    func combine(into digest: inout RunDigest) {
+      for word in words { digest.combine(word) }
     }
-    values[key] = value
+
+    var words: [UInt64] { [UInt64(key), version, UInt64(bitPattern: value)] }
+
+    static func < (a: Message, b: Message) -> Bool { (a.version, a.value) < (b.version, b.value) }
   }
 
-  func receive(_ message: Message, from peer: Int) {
-    switch message {
-    case .store(let key, let value, let call):
-      values[key] = value
-      send(.stored(call: call), peer)
-    case .stored(let call):
-      waiting[call].missing -= 1
-      if waiting[call].missing == 0 { waiting[call].continuation.resume() }
+  private let options: Options
+  private let io: AsyncNodeIO<Message>
+  private var newest: [Int: Message] = [:]
+
+  init(options: Options, image: DurableImage, io: AsyncNodeIO<Message>) {
+    (self.options, self.io) = (options, io)
+    let bytes = image["data"] ?? []
+    for record in RecordLog.records(in: bytes) {
+      let key = Int(record[0])
+      newest[key] = Message(key: key, version: record[1], value: Int64(bitPattern: record[2]))
     }
-  }
-}
-
-/// Runs tasks and actors only while a node is handling an event.
-final class StepExecutor: SerialExecutor, TaskExecutor, @unchecked Sendable {
-  private var jobs: [UnownedJob] = []
-
-  func enqueue(_ job: consuming ExecutorJob) { jobs.append(UnownedJob(job)) }
-
-  func drain() {
-    while !jobs.isEmpty {
-      unsafe jobs.removeFirst().runSynchronously(
-        isolatedTo: asUnownedSerialExecutor(), taskExecutor: asUnownedTaskExecutor())
-    }
-  }
-}
-
-/// What tasks ask for until the node's handler hands it on.
-final class Outbox: @unchecked Sendable {
-  var messages: [(Replica.Message, NodeID)] = []
-  var replies: [(ClientReply, RequestID)] = []
-}
-
-/// The actor as a node.
-struct AdaptedReplica: SimulatedNode {
-  struct Options: Sendable {}
-
-  struct Payload: SimPayload {
-    var message: Replica.Message
-    func combine(into digest: inout RunDigest) { digest.combine(bytes: "\(message)".utf8) }
+    io.truncate("data", to: RecordLog.validLength(of: bytes))
   }
 
-  private let executor = StepExecutor()
-  private let outbox = Outbox()
-  private let replica: Replica
-
-  init(
-    id: NodeID, peers: [NodeID], options: Options, image: DurableImage, io: inout NodeIO<Payload>
-  ) {
-    replica = Replica(peers: peers.map(\.index)) { [outbox] message, peer in
-      outbox.messages.append((message, NodeID(peer)))
+  func handle(_ request: ClientRequest) async throws -> ClientReply? {
+    switch request.command {
+    case .get(let key):
+      let found = try await askMajority(Message(key: key))
+      _ = try await askMajority(found)
+      return .value(found.version == 0 ? nil : found.value)
+    case .put(let key, let value):
+      let found = try await askMajority(Message(key: key))
+      _ = try await askMajority(Message(key: key, version: found.version + 1, value: value))
+      return .done
+    default: return .unsupported
     }
   }
 
-  mutating func step(_ event: NodeEvent<Payload>, io: inout NodeIO<Payload>) {
-    let (replica, outbox) = (replica, outbox)
-    switch event {
-    case .message(let payload, let node):
-      Task(executorPreference: executor) {
-        await replica.receive(payload.message, from: node.index)
+  func receive(_ message: Message, from node: NodeID) async -> Message? {
+    let own = newest[message.key] ?? Message(key: message.key)
+    guard message.version > 0 else { return own }
+    if own < message {
+      newest[message.key] = message
+      io.append(RecordLog.record(message.words), to: "data")
+    }
+    if options.confirmsEarly { return message }
+    do { try await io.sync("data") } catch { io.halt("the disk failed") }
+    return message
+  }
+
+  /// Returns the newest reply of a majority, and cancels the other calls.
+  private func askMajority(_ message: Message) async throws -> Message {
+    try await withThrowingTaskGroup(of: Message.self) { group in
+      for node in io.members { group.addTask { try await self.ask(node, message) } }
+      var replies: [Message] = []
+      while replies.count <= io.members.count / 2, let reply = try await group.next() {
+        replies.append(reply)
       }
-    case .client(let request) where io.id != io.members[0]:
-      io.reply(.notLeader(hint: io.members[0]), to: request.id)
-    case .client(let request):
-      Task(executorPreference: executor) {
-        switch request.command {
-        case .get(let key): outbox.replies.append((.value(await replica.get(key)), request.id))
-        case .put(let key, let value):
-          await replica.put(key, value)
-          outbox.replies.append((.done, request.id))
-        default: outbox.replies.append((.unsupported, request.id))
-        }
-      }
-    default: break
+      group.cancelAll()
+      return replies.max(by: <) ?? message
     }
-    executor.drain()
-    for (message, node) in outbox.messages { io.send(Payload(message: message), to: node) }
-    for (reply, request) in outbox.replies { io.reply(reply, to: request) }
-    (outbox.messages, outbox.replies) = ([], [])
+  }
+
+  /// Calls `node` until it replies, with a random pause between attempts.
+  private func ask(_ node: NodeID, _ message: Message) async throws -> Message {
+    var generator = io.generator
+    while true {
+      do {
+        return try await io.call(message, to: node, timeout: .milliseconds(200))
+      } catch AsyncNodeIOError.timedOut {
+        let pause = Int.random(in: 10...100, using: &generator)
+        try await Task.sleep(for: .milliseconds(pause), clock: io.clock)
+      }
+    }
   }
 }

@@ -26,7 +26,7 @@ struct CheckHistoryCommand: Subcommand {
     "Meaning of a cas that failed without an error: mismatch (it found another value) or ignore "
       + "(it did not happen). (default: mismatch in a log, otherwise ignore)")
   static let states = ValueOption(
-    "--states <n>", "Give up on a key after visiting this many states. (default: 10000000)",
+    "--states <n>", "Give up on a key after visiting this many states. (default: 2000000)",
     in: 1...1_000_000_000)
 
   static let spec = CommandSpec(
@@ -74,7 +74,7 @@ struct CheckHistoryCommand: Subcommand {
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     path = parsed.positional[0]
-    limit = try parsed.last(Self.states) ?? 10_000_000
+    limit = try parsed.last(Self.states) ?? 2_000_000
     options.format = try parsed.last(Self.inputFormat)
     options.model = try parsed.last(Self.model)
     options.hasTuples = try parsed.last(Self.tuples).flatMap { $0 == .auto ? nil : $0 == .always }

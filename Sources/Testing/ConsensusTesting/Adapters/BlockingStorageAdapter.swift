@@ -1,0 +1,38 @@
+import HostileWorld
+
+/// Runs a node whose storage blocks, as code that calls `fsync` does.
+///
+///     try simulate(BlockingStorageAdapter<MyRaft>.self, options: .init())
+///
+/// `io.sync` and `io.syncDirectory` then behave as if they returned only once the data is durable.
+/// The messages, replies, notes, timers and writes that follow a sync wait for it, and so do new
+/// events. A crash in between discards them. A failed sync halts the node, because its code has
+/// already continued. The node still receives a `.disk` event for each sync, which it may ignore.
+public struct BlockingStorageAdapter<Node: SimulatedNode>: SimulatedNode {
+  public typealias Payload = Node.Payload
+  public typealias Options = Node.Options
+
+  private var node: Node
+  private var barrier = SyncBarrier<Payload>(blockingSyncs: nil)
+
+  public init(
+    id: NodeID, peers: [NodeID], options: Options, image: DurableImage, io: inout NodeIO<Payload>
+  ) {
+    node = Node(id: id, peers: peers, options: options, image: image, io: &io)
+    barrier.hold(effectsOf: &io)
+  }
+
+  public mutating func step(_ event: NodeEvent<Payload>, io: inout NodeIO<Payload>) {
+    guard let event = barrier.admit(event, io: &io) else { return }
+    node.step(event, io: &io)
+    barrier.hold(effectsOf: &io)
+  }
+
+  public var probe: ConsensusProbe? { barrier.isBlocked ? nil : node.probe }
+
+  public mutating func show() -> ConsensusProbe? { barrier.isBlocked ? nil : node.show() }
+
+  public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
+    Node.set(option, to: value, in: &options)
+  }
+}
