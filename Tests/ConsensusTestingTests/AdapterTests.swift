@@ -31,6 +31,7 @@ private actor ScriptedNode: AsyncSimulatedNode {
 
   let image: DurableImage
   var counter: Int = 0
+  var probe: ConsensusProbe?
   private let options: Options
   private let io: IO
 
@@ -257,6 +258,67 @@ final class AdapterTests: XCTestCase {
           "\(error)")
       }
     }
+  }
+
+  func testTheProbeAndNotesReachTheChecks() throws {
+    let result = try run { node, io, _ in
+      node.probe = ConsensusProbe(term: 2, role: .follower)
+      try await io.clock.sleep(for: .milliseconds(1))
+      node.probe?.term = 1
+    }
+    XCTAssertTrue(violation(result).contains("term from 2 to 1"), violation(result))
+    let noted = try run { _, io, _ in
+      for node in io.members { io.note(.voted(term: 1, candidate: node, isPreVote: false)) }
+    }
+    XCTAssertTrue(violation(noted).contains("voted for both"), violation(noted))
+  }
+
+  func testFilesRandomNumbersAndCustomExecutors() throws {
+    actor Pinned {
+      let executor: AsyncNodeExecutor
+      nonisolated var unownedExecutor: UnownedSerialExecutor {
+        unsafe executor.asUnownedSerialExecutor()
+      }
+      init(_ executor: AsyncNodeExecutor) { self.executor = executor }
+      func check() { preconditionIsolated() }
+    }
+    let script: ScriptedNode.Script = { _, io, journal in
+      await Pinned(io.executor).check()
+      io.write([1, 2, 3], to: "new", at: 1)
+      io.rename("new", to: "file")
+      try await io.syncDirectory()
+      journal.add("\(try await io.read("file", at: 0, length: 3))")
+      var generator = io.generator
+      journal.add("\((0..<20).shuffled(using: &generator))")
+    }
+    try run([], script)
+    try run([], script)
+    XCTAssertEqual(journal.lines[0], "[0, 1, 2]")
+    XCTAssertEqual(journal.lines[1], journal.lines[3])
+    XCTAssertNotEqual(journal.lines[1], "\(Array(0..<20))")
+  }
+
+  func testANodeCanKeepItsTasksFromBeingCanceled() throws {
+    struct Stubborn: AsyncSimulatedNode {
+      static let cancelsTasksAfterCrash: Bool = false
+      let io: ScriptedNode.IO
+      let journal: Journal
+      init(options: Journal, image: DurableImage, io: ScriptedNode.IO) {
+        (self.io, journal) = (io, options)
+      }
+      func run() async {
+        journal.add("asleep")
+        try? await io.clock.sleep(for: .seconds(60))
+        journal.add("resumed")
+      }
+      func receive(_ message: ScriptedNode.Message, from node: NodeID) -> ScriptedNode.Message? {
+        nil
+      }
+      func handle(_ request: ClientRequest) -> ClientReply? { nil }
+    }
+    _ = try TrialRunner.of(AsyncNodeAdapter<Stubborn>.self, options: journal, .init())
+      .run(Trial(seed: 1, nodes: 1, healing: nil))
+    XCTAssertEqual(journal.lines, ["asleep"])
   }
 
   func testTasksOutsideASimulationStillRun() async throws {

@@ -78,13 +78,12 @@ actor Replica: AsyncSimulatedNode {
 
   /// Calls `node` until it replies, with a random pause between attempts.
   private func ask(_ node: NodeID, _ message: Message) async throws -> Message {
-    var generator = io.generator
     while true {
       do {
         return try await io.call(message, to: node, timeout: .milliseconds(200))
       } catch AsyncNodeIOError.timedOut {
-        let pause = Int.random(in: 10...100, using: &generator)
-        try await Task.sleep(for: .milliseconds(pause), clock: io.clock)
+        let pause = io.uniform(in: .milliseconds(10)...(.milliseconds(100)))
+        try await Task.sleep(for: pause, clock: io.clock)
       }
     }
   }

@@ -49,6 +49,11 @@ public struct AsyncNodeIO<Message: SimPayload>: Sendable {
     runtime.perform { $0.uniform(below: bound) } ?? 0
   }
 
+  /// Returns a random duration of `range`, such as an election timeout.
+  public func uniform(in range: ClosedRange<Duration>) -> Duration {
+    range.lowerBound + (range.upperBound - range.lowerBound) / 1_000_000 * uniform(below: 1_000_001)
+  }
+
   // MARK: Network
 
   /// Sends `message` without waiting. A value that the receiver returns is discarded.
