@@ -84,12 +84,27 @@ final class GuideTests: XCTestCase {
     XCTAssertGreaterThan(summary.counts.snapshotsInstalled, 0)
   }
 
+  func testALeaderIsCutOffAsSoonAsItIsElected() throws {
+    struct Isolation: TrialSource {
+      func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
+        var trial = DefaultTrialSource().trial(seed: seed, configuration)
+        let cut = Fault(id: 1, .cut, .leader, at: .when(.leaderElected(1)), for: .seconds(2))
+        trial.faults = FaultPlan([cut])
+        return trial
+      }
+    }
+    let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 2) {
+      $0.source = Isolation()
+    }
+    XCTAssertGreaterThanOrEqual(summary.counts.leaderChanges, 4)
+  }
+
   func testTheAdaptersHideNoEarlyAcknowledgment() {
     XCTAssertThrowsError(
       try simulate(AsyncNodeAdapter<Replica>.self, options: .init(confirmsEarly: true), runs: 100) {
         ($0.load.swapWeight, $0.fixtures, $0.shrinkLimit) = (0, .none, 0)
       }
-    ) { XCTAssertTrue("\($0)".contains("Not linearizable"), "\($0)") }
+    ) { XCTAssertTrue("\($0)".contains("Linearizability"), "\($0)") }
     // Without its adapter, the syncs of `SmallRaft` do not block.
     XCTAssertThrowsError(
       try simulate(SmallRaft.self, options: .init(), runs: 100) {

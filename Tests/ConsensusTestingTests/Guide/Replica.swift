@@ -23,6 +23,7 @@ actor Replica: AsyncSimulatedNode {
     static func < (a: Message, b: Message) -> Bool { (a.version, a.value) < (b.version, b.value) }
   }
 
+  static let handlesDiskErrors: Bool = true
   private let options: Options
   private let io: AsyncNodeIO<Message>
   private var newest: [Int: Message] = [:]

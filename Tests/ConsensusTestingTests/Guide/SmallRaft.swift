@@ -38,6 +38,8 @@ struct SmallRaft: SimulatedNode {
 
   typealias IO = NodeIO<Payload>
 
+  /// The adapter halts the node if a sync fails.
+  static let handlesDiskErrors: Bool = true
   private static let election: TimerKey = 1
   private static let heartbeat: TimerKey = 2
   private let options: Options

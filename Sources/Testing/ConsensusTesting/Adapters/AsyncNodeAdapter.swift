@@ -41,6 +41,8 @@ public final class AsyncNodeAdapter<Node: AsyncSimulatedNode>: SimulatedNode {
 
   public var probe: ConsensusProbe? { runtime.barrier.isBlocked ? nil : runtime.probe }
 
+  public static var handlesDiskErrors: Bool { Node.handlesDiskErrors }
+
   public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
     Node.set(option, to: value, in: &options)
   }

@@ -16,6 +16,8 @@ public struct AsyncNodeEnvelope<Message: SimPayload>: SimPayload {
 
   public var kindName: String { message.kindName }
 
+  public var traceDetail: String { message.traceDetail }
+
   public func combine(into digest: inout RunDigest) {
     switch role {
     case .oneWay: break

@@ -25,6 +25,9 @@ public protocol AsyncSimulatedNode: Sendable {
   /// The node's state for the checks, read after each event once all tasks wait; nil by default.
   var probe: ConsensusProbe? { get async }
 
+  /// Whether trials may fail the node's writes, syncs and reads. False by default.
+  static var handlesDiskErrors: Bool { get }
+
   /// Whether the tasks of a node are canceled after it has crashed or its trial has ended. True by
   /// default. That frees their memory, and nothing that they do on the way reaches the simulation.
   /// Return false if the code traps on a `CancellationError`; its tasks then stay suspended
@@ -38,6 +41,7 @@ public protocol AsyncSimulatedNode: Sendable {
 extension AsyncSimulatedNode {
   public func run() async throws {}
   public var probe: ConsensusProbe? { get async { nil } }
+  public static var handlesDiskErrors: Bool { false }
   public static var cancelsTasksAfterCrash: Bool { true }
   public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
     false

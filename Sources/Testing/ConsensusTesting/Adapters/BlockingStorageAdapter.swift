@@ -32,6 +32,8 @@ public struct BlockingStorageAdapter<Node: SimulatedNode>: SimulatedNode {
 
   public mutating func show() -> ConsensusProbe? { barrier.isBlocked ? nil : node.show() }
 
+  public static var handlesDiskErrors: Bool { Node.handlesDiskErrors }
+
   public static func set(_ option: String, to value: Int64, in options: inout Options) -> Bool {
     Node.set(option, to: value, in: &options)
   }
