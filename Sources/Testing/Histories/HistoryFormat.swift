@@ -44,7 +44,8 @@ package enum HistoryFormat: String, CaseIterable, Sendable {
       try parser.readHistory(into: &pairing)
     case .jsonl:
       let isArray = bytes.first { !$0.isSpace } == UInt8(ascii: "[")
-      for range in isArray ? [bytes.indices] : pairing.lines.trimmedLines where !bytes[range].startsComment {
+      let ranges = isArray ? [bytes.indices] : pairing.lines.trimmedLines
+      for range in ranges where !bytes[range].startsComment {
         let root = try Self.parseJSON(bytes, in: range, isLine: !isArray)
         for node in isArray ? root.elements ?? [] : [root] {
           try pairing.add(HistoryEntry(node, shiftedBy: range.lowerBound))
