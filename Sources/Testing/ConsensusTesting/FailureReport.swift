@@ -23,7 +23,7 @@ public struct FailureReport {
     lines += example.remarks.flatMap { Fold.lines("note      " + $0, most: 3) }
     lines += trial.flatMap { Fold.lines($0, most: 3) }
     lines += states.flatMap { Fold.lines($0, most: 3) }
-    lines += story(height: min(24, max(8, 51 - lines.count)))
+    lines += story(height: min(30, max(8, 50 - lines.count)))
     return lines.joined(separator: "\n")
   }
 
@@ -157,7 +157,8 @@ public struct FailureReport {
     let event = trace[end.cause - 1]
     let place = event.node.map { "\($0)" } ?? event.client.map { "c\($0)" } ?? "simulator"
     let peer = event.peer.map { " from \($0)" } ?? ""
-    let text = "\(place) \(event.kind.rawValue) \(event.text)\(peer)"
+    let text =
+      "\(place) \(event.kind.rawValue)" + (event.text.isEmpty ? "" : " \(event.text)") + peer
     return "  " + event.time.seconds(decimals: 3) + " ! \(finding.invariant): \(text)".prefix(70)
   }
 }

@@ -20,7 +20,7 @@ enum NondeterminismFinder {
 
   /// Returns a violation that describes the first difference; nil if the runs are identical.
   private static func firstDifference(_ first: RunResult, _ second: RunResult) -> Finding? {
-    let same = zip(first.trace, second.trace).prefix { $0 == $1 }.count
+    let same = zip(first.trace, second.trace).prefix { $0.isSameStep(as: $1) }.count
     let payloads = zip(first.arrivals, second.arrivals).first { $0 != $1 }?.0
     if let payloads, payloads.record <= same {
       let record = first.trace[payloads.record - 1]
@@ -56,8 +56,10 @@ enum NondeterminismFinder {
     Finding(
       .nondeterminism, "Determinism", site: record?.kind.rawValue ?? "",
       message
-        + "\nCheck whether a node uses the system clock, its own random numbers, or the iteration "
-        + "order of a Set or Dictionary.",
+        + "\nCheck for the system clock (Date(), Task.sleep without io.clock), system randomness "
+        + "(Int.random, UUID()) and Set or Dictionary order."
+        + "\nRun tasks in AsyncNodeAdapter. Even there, avoid MainActor, Dispatch, and Task.yield "
+        + "in unstructured tasks.",
       at: record?.time ?? .zero, nodes: record?.node.map { [$0] } ?? [])
   }
 }

@@ -40,9 +40,9 @@ final class GuideTests: XCTestCase {
   func testRegistersAnswerInTime() throws {
     try simulate(QuorumRegister.self, options: .init(), runs: 10) {
       $0.load.swapWeight = 0
-      $0.calmLimits = { _ in
-        var limits = CalmLimits()
-        limits.answer = .milliseconds(500)
+      $0.steadyStateLimits = { _ in
+        var limits = SteadyStateLimits()
+        limits.requestLatency = .milliseconds(500)
         return limits
       }
     }
@@ -62,10 +62,55 @@ final class GuideTests: XCTestCase {
   }
 
   func testReplica() throws {
-    try simulate(AdaptedReplica.self, options: .init(), runs: 10) {
+    try simulate(AsyncNodeAdapter<Replica>.self, options: .init(), runs: 10) {
       $0.load.swapWeight = 0
-      $0.faultKinds = [.delay, .duplicate]
     }
+  }
+
+  func testRaft() throws {
+    try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10)
+  }
+
+  func testMembershipChanges() throws {
+    var profile = SwarmProfile(name: "membership")
+    profile.members = 3...5
+    profile.timescale = .milliseconds(300)...(.milliseconds(300))
+    profile.commands = [CommandChoice("add", .addVoter), CommandChoice("remove", .remove)]
+    profile.faultKinds = [.admin, .cut, .crash, .crashAtStep, .delay]
+    let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10) {
+      $0.source = SwarmSource(profile)
+    }
+    XCTAssertGreaterThan(summary.counts.configurationChanges, 0)
+    XCTAssertGreaterThan(summary.counts.snapshotsInstalled, 0)
+  }
+
+  func testALeaderIsCutOffAsSoonAsItIsElected() throws {
+    struct Isolation: TrialSource {
+      func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
+        var trial = DefaultTrialSource().trial(seed: seed, configuration)
+        let cut = Fault(id: 1, .cut, .leader, at: .when(.leaderElected(1)), for: .seconds(2))
+        trial.faults = FaultPlan([cut])
+        return trial
+      }
+    }
+    let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 2) {
+      $0.source = Isolation()
+    }
+    XCTAssertGreaterThanOrEqual(summary.counts.leaderChanges, 4)
+  }
+
+  func testTheAdaptersHideNoEarlyAcknowledgment() {
+    XCTAssertThrowsError(
+      try simulate(AsyncNodeAdapter<Replica>.self, options: .init(confirmsEarly: true), runs: 100) {
+        ($0.load.swapWeight, $0.fixtures, $0.shrinkLimit) = (0, .none, 0)
+      }
+    ) { XCTAssertTrue("\($0)".contains("Linearizability"), "\($0)") }
+    // Without its adapter, the syncs of `SmallRaft` do not block.
+    XCTAssertThrowsError(
+      try simulate(SmallRaft.self, options: .init(), runs: 100) {
+        ($0.fixtures, $0.shrinkLimit) = (.none, 0)
+      }
+    ) { XCTAssertTrue("\($0)".contains("S1"), "\($0)") }
   }
 
   func testPlantedMistakesAreFound() {

@@ -34,7 +34,8 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case queueBytes
   /// Of links that touch a node: 0 both ways, 1 what it would hear, 2 what it sends.
   case direction
-  /// Time between one node and the next.
+  /// Time between one node and the next. For `duplicate`, the minimum time between two duplicated
+  /// messages on a link.
   case staggerNs
   /// The drift of a clock against true time; below 0 it is slower.
   case driftPPM
@@ -48,7 +49,8 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case wipe
   /// 1: sectors after a torn write hold garbage up to the end of their page.
   case garbage
-  /// The number of the occurrence, from 1.
+  /// For `crashAtStep`, the number of the occurrence, from 1. For `cut`, the number of requests in
+  /// a burst to the leader. For `diskFull`, the number of syncs that fail on a disk with room.
   case count
   /// Operations a second.
   case ratePerSecond
@@ -114,7 +116,8 @@ extension FaultKind {
         "messages are lost", [number(.ratePPM, ppm, 100_000), number(.burst, 0...10_000)])
     case .duplicate:
       return links(
-        "messages arrive twice", [number(.ratePPM, ppm, 100_000), number(.meanNs, ns)])
+        "messages arrive twice",
+        [number(.ratePPM, ppm, 100_000), number(.meanNs, ns), number(.staggerNs, ns)])
     case .corrupt:
       return links(
         "messages are corrupted and fail their checksum",
@@ -126,7 +129,7 @@ extension FaultKind {
           number(.bytesPerSecond, 1...1_000_000_000_000, 1_000_000),
           number(.queueBytes, 0...1_000_000_000_000, 1_000_000),
         ])
-    case .cut: return links("all messages are dropped", [])
+    case .cut: return links("all messages are dropped", [number(.count, 0...1_000)])
     case .clog: return links("messages are held, then released all at once", [])
     case .swizzle:
       return nodes(
@@ -159,7 +162,7 @@ extension FaultKind {
       return nodes(
         "disks are slow",
         [number(.addNs, ns), number(.scalePPM, 0...10_000_000_000, 10_000_000)])
-    case .diskFull: return nodes("disks are full")
+    case .diskFull: return nodes("disks are full", [number(.count, 0...1_000)])
     case .diskReadError: return nodes("reads fail", [number(.ratePPM, ppm, 1_000_000)])
     case .diskLies: return nodes("syncs complete without making anything durable")
     case .admin:
