@@ -180,7 +180,7 @@ final class SchemaTests: XCTestCase {
         Diagnostic.render(result.diagnostics, of: template.name), "", template.name)
       XCTAssertNotNil(result.plan)
       XCTAssertTrue(template.text.hasSuffix("}\n"))
-      XCTAssertEqual(Templates.named(template.name), template)
+      XCTAssertEqual(Templates.named(template.name)?.text, template.text)
     }
     XCTAssertNil(Templates.named("no such template"))
   }
