@@ -216,8 +216,8 @@ extension ScenarioCheck {
         .init(preset: "clustermesh", load: writeBurstJSON(400) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
       Self(
-        "maximum lag for 20 updates in 1 s: lighthouse", 12.2...13.2, "s",
-        rule: "(20 x 4 calls - 10) / 5 s, minus the 1 s over which the updates arrive",
+        "maximum lag for 19 updates in 1 s: lighthouse", 11.3...12.3, "s",
+        rule: "the last waits for (18 x 4 + 1 calls - 10) / 5 s, minus the 0.9 s since the first",
         source: "client-go rest/config.go",
         .init(preset: "lighthouse", load: writeBurstJSON(20) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
