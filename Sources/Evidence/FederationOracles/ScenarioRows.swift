@@ -200,7 +200,8 @@ extension ScenarioCheck {
         source: "Cilium pkg/kvstore/etcd.go, remote_cluster.go"),
       backlogDrainCheck(
         "karmada-pull", callsEach: 1, rate: 40, burst: 60, source: "Karmada cmd/agent/app/options"),
-      backlogDrainCheck("ocm", callsEach: 2, rate: 50, burst: 100, source: "OCM pkg/common/options"),
+      backlogDrainCheck(
+        "ocm", callsEach: 2, rate: 50, burst: 100, source: "OCM pkg/common/options"),
       Self(
         "maximum lag for 100 objects created in 1 s: karmada-push", 7.5...16, "s",
         rule:

@@ -7,6 +7,8 @@ public enum ProgressBlocker: Sendable {
   case writeLimit, callLimit, workers, retryBackoff, batchLimit, reconnectBackoff, listing, stopped
   /// The limit of the link from the source, and the few copies that are written at once.
   case exportLimit, copyWorkers
+  /// The mirror waits for a pause in the changes.
+  case debounce
   /// The watch stream has delivered nothing since this time.
   case silence(since: SimTime)
 }
@@ -41,6 +43,7 @@ extension FederationAgent {
       return mirrors[i].linkAllowance?.nextToken == mirrors[i].allowedAt
         ? .exportLimit : .writeLimit
     }
+    if mirrors[i].debouncedUntil < .distantFuture { return .debounce }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff

@@ -23,7 +23,9 @@ extension HubPipeline {
   /// The preferred ones first: that is the order in which they get a change.
   func inOrder(_ members: [ClusterID]) -> [ClusterID] {
     if policy.placement.weights.isEmpty { return members.sorted() }
-    return members.sorted { (policy.placement.weight(of: $1), $0) < (policy.placement.weight(of: $0), $1) }
+    return members.sorted {
+      (policy.placement.weight(of: $1), $0) < (policy.placement.weight(of: $0), $1)
+    }
   }
 
   /// Whether objects are to leave `member`, as it is lost or an operator empties it.

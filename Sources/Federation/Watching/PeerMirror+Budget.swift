@@ -56,10 +56,11 @@ extension PeerMirror {
     } else if reflector.list.revision == nil, missing.isEmpty {
       let events = inbox.waitingEvents
       let revision = costs.isByRevision ? events.first?.revision : nil
-      for event in events {
+      for (index, event) in events.enumerated() {
         let copy: Mutation = event.value.map { .put(event.key, $0) } ?? .delete(event.key)
-        let isFree = event.revision == revision
-        guard revision == nil || isFree,
+        // The other changes of a revision go into the transaction of its first.
+        let isFree = event.revision == revision && index > 0
+        guard revision ?? event.revision == event.revision,
           visit(isFree ? (0, 0) : cost(of: copy, at: event.revision, context))
         else { return }
       }

@@ -29,6 +29,7 @@ extension KeptRun<SeedResult> {
       plan.recordedWindows(of: metric).map { "\($0.from)-\($0.to)" }.joined(separator: " ")
     }
     let labels = plan.needsMetricsByLoad ? ["by load"] : []
-    return (windows + labels + [ResolvedPlan(plan: inputs).text, plan.digestText]).joined(separator: "\n")
+    return (windows + labels + [ResolvedPlan(plan: inputs).text, plan.digestText]).joined(
+      separator: "\n")
   }
 }

@@ -96,6 +96,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case exportLimit
   /// An agent writes only a few copies at once, and waits for their commit.
   case copyWorkers
+  /// An agent waits for a pause in the changes before it passes them on.
+  case debounce
 
   /// Whether the cause limits throughput, so that too many changes overload it.
   public var limitsThroughput: Bool {

@@ -4,12 +4,15 @@ import XCTest
 
 /// Skipping the heartbeats of idle clusters saves events and changes no distribution.
 final class IdleClusterTests: XCTestCase {
-  private func run(skips: Bool, regions: String = #"{ "us-east-1": 3 }"#, _ rest: String = "", minutes: Int = 1)
+  private func run(
+    skips: Bool, regions: String = #"{ "us-east-1": 3 }"#, _ rest: String = "", minutes: Int = 1
+  )
     throws -> Outcome
   {
     try .ofScenario(
       """
-      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(minutes)m", "warmup": "5s", \(rest)
+      "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(minutes)m", "warmup": "5s",
+      \(rest)
       "groups": [{ "name": "etcd", "members": \(regions), "leader": "us-east-1",
         "skipIdleHeartbeats": \(skips) }],
       "load": [{ "from": "us-east-1", "arrivals": { "poisson": "1/s" }, "members": "roundRobin",

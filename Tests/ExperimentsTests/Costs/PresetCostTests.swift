@@ -31,6 +31,8 @@ final class PresetCostTests: XCTestCase {
     XCTAssertEqual(try ceiling(#""preset": "lighthouse""#), 5.0 / 4, accuracy: 0.1)
     XCTAssertEqual(try ceiling(#""preset": "linkerd""#), 5.0 / 2, accuracy: 0.1)
     XCTAssertEqual(try ceiling(#""preset": "clustermesh""#), 20, accuracy: 0.5)
+    let mirror = #""preset": "make-mirror", "controllers": { "exports": "3/s" }"#
+    XCTAssertEqual(try ceiling(mirror), 3, accuracy: 0.1)
   }
 
   func testRaisingTheExportLimitLeavesThatOfTheImporter() throws {
@@ -58,6 +60,21 @@ final class PresetCostTests: XCTestCase {
       ).milliseconds(.syncLag, .max)
     }
     XCTAssertGreaterThan(try lag(clusters: 10) - lag(clusters: 2), 16 * 5)
+  }
+
+  /// `Outcome.ofScenario` fails for a violation.
+  func testEveryKindOfWriteIsReplicatedWithoutAViolation() throws {
+    let loads = [
+      #""mix": { "put": 1, "update": 1 }"#, #""mix": { "put": 1, "txn": 1 }, "txn": { "puts": 3 }"#,
+      #""mix": { "put": 3, "deleteRange": 1 }, "range": { "keys": 3 }"#,
+    ].map { $0 + #", "arrivals": { "poisson": "3/s" }, "keys": { "count": 20 }"# }
+    let lease = #""operation": "lease", "clients": 1, "lease": { "ttl": "8s", "abandonAt": "5s" }"#
+    for federation in [#""strategy": "peerWatch""#, #""preset": "karmada-pull""#] {
+      for load in loads + [lease] {
+        let outcome = try run(federation, load: load, seconds: 20)
+        XCTAssertGreaterThan(outcome.histogram(.syncLag).count, 0, load)
+      }
+    }
   }
 
   func testAPeriodicPassDelaysChangesByItsCalls() throws {

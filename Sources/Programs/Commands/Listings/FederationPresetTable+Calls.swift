@@ -9,7 +9,7 @@ extension FederationPresetTable {
   var callRows: [(FederationConstant, String?)] {
     let (costs, hasHub) = (plan.watches.costs, plan.strategy.hasHub)
     guard plan.strategy != .gossip else { return [] }
-    let place = hasHub ? "in each member" : "in each importer"
+    let place = hasHub ? "within each member" : "to import"
     func calls(_ own: Int, exporter: Int?) -> String {
       let export = preset == .linkerd ? nil : exporter.map { "\($0) to export, " }
       return (export ?? "") + "\(own) \(place)"
@@ -21,19 +21,20 @@ extension FederationPresetTable {
     return [
       (.changedCalls, calls(costs.changed, exporter: costs.linkCalls?.changed)),
       (.unchangedCalls, calls(costs.unchanged, exporter: costs.linkCalls?.unchanged)),
-      (.restartCalls, "a list; each object as unchanged"),
+      (.restartCalls, "a list, then as unchanged"),
       (.hubCalls, hasHub ? hubCalls(2, perMember: 1) : nil),
       (.newWork, hubCalls(costs.newObjectCalls, perMember: costs.newWorkWrites)),
       (.workloadStatus, hubCalls(costs.aggregationCalls, perMember: costs.workStatusWrites)),
       (.linkLimit, plan.controllers.exports.map { rateLimitText($0) }),
       (.copyWorkers, plan.strategy == .hubPush ? nil : costs.workers.map(String.init)),
+      (.singleAgentReports, preset == .ocm ? "60s" : nil),
       (.works, hasHub ? order : nil),
-      (.repair, costs.repairEvery.map { "1 for each service, every \(timeText($0))" }),
+      (.repair, costs.repairEvery.map { "1 per service every \(timeText($0))" }),
       (.debounce, costs.debounce.map(rangeText)),
       (
         .apiTime,
         costs.writeTime > .zero
-          ? "\(timeText(costs.writeTime)) per write, \(timeText(costs.readTime)) per read" : nil
+          ? "write \(timeText(costs.writeTime)), read \(timeText(costs.readTime))" : nil
       ),
       (
         .proxy,
@@ -98,7 +99,7 @@ extension FederationPreset {
     case .nomad: "the second call of each round; a loop for each kind"
     case .serf: "the limits on the size and number of user events"
     case .makeMirror:
-      "the distance from the tool to its target; a supervisor that restarts it; leases"
+      "the distance from the tool to its target; a restart when it exits after a compaction; leases"
     case .fedsim: "API servers"
     }
   }

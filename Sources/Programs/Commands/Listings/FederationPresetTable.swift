@@ -75,7 +75,7 @@ struct FederationPresetTable {
   private var relisting: String {
     let habits = plan.watches.habits
     if plan.strategy == .snapshotDiff { return "after any change" }
-    if plan.strategy == .naiveMirror { return "at startup; it exits after a compaction" }
+    if plan.strategy == .naiveMirror { return "at startup only" }
     if habits.contains(.startsAfresh) { return "on every connection" }
     return habits.contains(.listsAfterSilence)
       ? "at startup and after a timeout" : "after a compaction"
@@ -193,7 +193,6 @@ struct FederationPresetTable {
         .reportEvery,
         controllers.reportEvery.map {
           jitteredPeriodText($0, perMille: ControllerSettings.reportJitter)
-            + (preset == .ocm ? "; 60s on one node" : "")
         }
           ?? "immediately"
       ),

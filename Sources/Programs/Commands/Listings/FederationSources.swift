@@ -50,6 +50,7 @@ enum FederationConstant: String {
   case unchangedCalls = "calls for an unchanged object"
   case restartCalls = "calls for a restart"
   case hubCalls = "hub calls for a changed object"
+  case singleAgentReports = "reportEvery on a single node"
   case linkLimit = "rate limit on exports"
   case copyWorkers = "copies written at once"
   case works = "Works of an object are written"
@@ -74,6 +75,7 @@ extension FederationPreset {
       .debounce, .hubCalls, .workloadStatus, .repair,
     ]
     for constant in counted { files[constant] = callSources }
+    files[.singleAgentReports] = self == .ocm ? files[.reportEvery] : nil
     if self != .fedsim { files[.apiTime] = "measured; see Benchmarks/measurements/kubernetes" }
     return (system, files)
   }

@@ -46,6 +46,12 @@ extension QueueKind {
       RootCause(
         "the CPU time for the keys that a range counts and returns\(location)", "load.keys.count")
     case .largeValues: RootCause("the CPU time for large values\(location)", "load.valueSize")
+    case .apply
+    where outcome.settings["groups.processing.apply"] == nil
+      && outcome.settings["groups.processing.keyWrite"] != nil:
+      RootCause(
+        "the apply loop\(location), which a change of many keys blocks",
+        "groups.processing.keyWrite")
     case .apply:
       RootCause("the apply loop of the etcd members\(location)", "groups.processing.apply")
     case .diskThroughput: RootCause("disk throughput\(location)", "groups.diskThroughput")

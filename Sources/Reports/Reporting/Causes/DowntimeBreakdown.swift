@@ -111,6 +111,7 @@ extension DowntimeStage {
   /// Returns the cause behind the stage. `members` are those at which the clients waited.
   func cause(in facts: ClientExperience, members: [String]) -> RootCause {
     let settings = facts.outcome.settings
+    let isTimeout = facts.mainError == "context deadline exceeded"
     switch self {
     case .noQuorum where settings["load.failover"] != nil:
       return RootCause(
@@ -167,16 +168,22 @@ extension DowntimeStage {
       let setting = keys.map { "federation.\($0)" }.first { settings[$0] != nil }
       return RootCause("calls to dead endpoints that clients still know", setting)
     case .rejected: return RootCause(error: facts.mainError ?? "various")
-    case .clientPause:
+    case .clientPause where facts.hasFaults || !isTimeout:
       return RootCause(
         "the pause until the clients' next request",
         settings["load.lease.ttl"] == nil ? nil : "load.lease.ttl")
-    case .slowRequests:
-      let lasting = (facts.gaps.first?.time ?? 0) / 4
-      let isTimeout = facts.mainError == "context deadline exceeded"
-      return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: lasting)?.cause
-        ?? (isTimeout ? nil : LatencyDiagnosis(facts: facts).baselineCause)
-        ?? RootCause("requests that take longer than the clients wait", "load.timeout")
+    case .clientPause, .slowRequests: return slowRequestsCause(in: facts, isTimeout: isTimeout)
     }
+  }
+
+  /// Returns why requests that reached a working cluster were not answered in time.
+  private func slowRequestsCause(in facts: ClientExperience, isTimeout: Bool) -> RootCause {
+    if let error = facts.mainError, error.contains("database space exceeded") {
+      return RootCause(error: error)
+    }
+    let lasting = (facts.gaps.first?.time ?? 0) / 4
+    return Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000, lasting: lasting)?.cause
+      ?? (isTimeout ? nil : LatencyDiagnosis(facts: facts).baselineCause)
+      ?? RootCause("requests that take longer than the clients wait", "load.timeout")
   }
 }

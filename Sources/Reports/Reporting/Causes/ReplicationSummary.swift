@@ -95,6 +95,8 @@ extension LagCause {
         "the rate limit on the calls that export changes", "federation.controllers.exports")
     case .copyWorkers:
       RootCause("an agent that waits for each write before it begins the next", "federation.preset")
+    case .debounce:
+      RootCause("the importer waiting for a pause in the changes", "federation.preset")
     case .workers: RootCause("the hub's worker pool", "federation.controllers.workers")
     case .batchLimit:
       RootCause("agents committing one batch of copies at a time", "federation.batchLimit")

@@ -55,7 +55,7 @@ extension ScenarioSchema {
       Key.nested(
         "controllers", \.controllers, controllersKeys,
         "The concurrency, rate limits and retries of the controllers that replicate objects. "
-          + "Without a hub, only `writes` applies."),
+          + "Without a hub, only `writes` and `exports` apply."),
       Key.stored(
         "health", \.health.preset, .choice(FederationPlan.healthPresets),
         fallback: defaultTextUnlessPreset("no health checks"),

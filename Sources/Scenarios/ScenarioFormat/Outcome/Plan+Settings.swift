@@ -39,6 +39,11 @@ extension Plan {
       $0.mix.contains { [.linearizableRange, .serializableRange].contains($0.operation) }
     }
     recordSetting("groups.processing.keyWalk", ranges.isEmpty ? [] : groups.map(\.machine.keyWalk))
+    let changesManyKeys = loads.contains {
+      $0.mix.contains { [.deleteRange, .txn, .lease].contains($0.operation) }
+    }
+    recordSetting(
+      "groups.processing.keyWrite", changesManyKeys ? groups.map(\.machine.keyWrite) : [])
     recordSetting("groups.processing.apply", groups.map(\.machine.apply).filter { $0 > .zero })
     for fault in faults {
       switch fault.kind {

@@ -149,7 +149,7 @@ extension PlanBuilder {
     findings.add(
       .outOfRange, "unsupported etcd version \(quoted(text))",
       at: view.caret("version"),
-      help: "use a version from 3.4.0 on, or a minor version such as \"3.5\"")
+      help: "use a release of etcd 3 from 3.4.0 on, or a minor version such as \"3.5\"")
     return nil
   }
 

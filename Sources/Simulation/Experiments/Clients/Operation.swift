@@ -88,6 +88,8 @@ struct RequestTimes: Sendable {
   var responded: SimTime = .zero
   var commit: CommitTrace = CommitTrace()
   var read: ReadTrace = ReadTrace()
+  /// Whether the member was applying a change of many keys after the leader had replied.
+  var waitedForManyKeys: Bool = false
 }
 
 /// The operations in flight.

@@ -28,8 +28,9 @@ extension FederationState {
     }
     guard isFirst else { return }
     // An agent writes a cursor or a version stamp in the same transaction as its copies.
+    let mutations = AppliedMutations(entry, in: engine.members[m].store)
     var (hasCopies, hasMetadata) = (false, false)
-    for mutation in AppliedMutations(entry) {
+    for mutation in mutations {
       let owner = engine.keys.catalogue.owner(of: mutation.key)
       if owner == nil { hasMetadata = true } else if owner != cluster { hasCopies = true }
     }
@@ -39,7 +40,7 @@ extension FederationState {
         engine)
       guard hasMetadata else { return }
     }
-    for mutation in AppliedMutations(entry) {
+    for mutation in mutations {
       dispatch(
         AppliedChange(mutation: mutation, cluster: cluster, member: m, revision: entry.revision),
         &engine)

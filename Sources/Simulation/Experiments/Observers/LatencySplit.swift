@@ -56,7 +56,7 @@ struct LatencySplit {
       split.addReplication(times, times.commit)
       if times.commit.leader != server {
         split.advance(to: times.leaderReplied, .commitNotice)
-        split.advance(to: times.responded, afterReply)
+        split.advance(to: times.responded, times.waitedForManyKeys ? .apply : afterReply)
       }
     }
     split.advance(to: times.responded, .apply)

@@ -43,6 +43,8 @@ extension ClientContext {
       }
     }
     let done = max(servers[member].backend.write(at: now), engine.members[member].changesDoneAt)
+    operations[id].times.waitedForManyKeys =
+      engine.members[member].changesDoneAt > operations[id].times.leaderReplied
     respond(to: id, from: member, notBefore: done)
   }
 

@@ -45,7 +45,7 @@ extension ClientContext {
   ) {
     let (now, replica, isFirst) = (now, replica(of: member), engine.isFirstToApply(entry.index))
     var lags: [LagSample] = []
-    for mutation in AppliedMutations(entry)
+    for mutation in AppliedMutations(entry, in: engine.members[member].store)
     where engine.keys.catalogue.owner(of: mutation.key) != nil {
       if isFirst {
         memberLedger?.committed(

@@ -111,6 +111,7 @@ struct LagSampler: Sendable {
     switch transport.agents[to].mirrorBlocker(of: from) {
     case .writeLimit: return .copyWriteLimit
     case .exportLimit: return .exportLimit
+    case .debounce: return .debounce
     case .stopped: return .mirrorStopped
     case .reconnectBackoff:
       // A mirror of full lists also waits between two lists.
