@@ -4,7 +4,10 @@ import XCTest
 
 /// A preset spends its rate limits on the calls that its card lists.
 final class PresetCostTests: XCTestCase {
-  private func run(_ federation: String, load: String, seconds: Int, clusters: Int = 1) throws
+  private func run(
+    _ federation: String, load: String, seconds: Int, clusters: Int = 1,
+    from: String = "aws:us-east-1"
+  ) throws
     -> Outcome
   {
     try .ofScenario(
@@ -12,7 +15,7 @@ final class PresetCostTests: XCTestCase {
       "regions": ["aws:us-east-1", "aws:us-east-2"], "duration": "\(seconds)s", "warmup": "2s",
       "groups": [{ "name": "local", "perRegion": 1, "clusters": \(clusters),
         "heartbeat": "500ms", "electionTimeout": "5s" }],
-      "federation": { \(federation) }, "load": [{ "from": "aws:us-east-1", \(load) }]
+      "federation": { \(federation) }, "load": [{ "from": "\(from)", \(load) }]
       """)
   }
 
@@ -71,7 +74,7 @@ final class PresetCostTests: XCTestCase {
     let lease = #""operation": "lease", "clients": 1, "lease": { "ttl": "8s", "abandonAt": "5s" }"#
     for federation in [#""strategy": "peerWatch""#, #""preset": "karmada-pull""#] {
       for load in loads + [lease] {
-        let outcome = try run(federation, load: load, seconds: 20)
+        let outcome = try run(federation, load: load, seconds: 20, from: "everywhere")
         XCTAssertGreaterThan(outcome.histogram(.syncLag).count, 0, load)
       }
     }

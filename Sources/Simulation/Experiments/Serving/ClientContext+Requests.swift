@@ -122,12 +122,21 @@ extension ClientContext {
       let range = loads[load].range(from: key, in: engine.keys)
       propose(.deleteRange(DeleteRangeRequest(range)), for: id, at: member)
     case .txn:
-      let keys = (0..<UInt32(loads[load].plan.shape.puts)).map { KeyID(key.index &+ $0) }
+      let keys = transactionKeys(from: key, of: load).map { KeyID($0) }
       let puts = TxnRequest(success: keys.map { .put(PutRequest($0, value)) })
       propose(.txn(puts), for: id, at: member)
     case .lease, .watch, .resolve, .call:
       preconditionFailure("the owner of the operation did not execute it")
     }
+  }
+
+  /// Returns the consecutive keys that a transaction writes. In a federation they stay among those
+  /// of one region, because other keys belong to another cluster.
+  private func transactionKeys(from key: KeyID, of load: LoadIndex) -> Range<UInt32> {
+    let keys = key.index..<key.index + UInt32(loads[load].plan.shape.puts)
+    guard isFederated else { return keys }
+    let own = engine.keys.range(from: key, span: nil, of: loads[load].keyBlock, allRegions: false)
+    return keys.clamped(to: own.lower.index..<own.upper.index)
   }
 
   /// Proposes `command` after the checks of etcd's server (v3rpc/key.go, v3rpc/quota.go).
