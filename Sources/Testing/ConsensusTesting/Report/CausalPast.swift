@@ -33,7 +33,10 @@ struct CausalPast {
       open.append(before[number])
       open.append(trace[number - 1].cause)
     }
-    records = past.filter { isIn[$0.number] || Self.concernsAll($0) }
+    // The record of a duplication causes nothing, but it marks the arrows of its message.
+    records = past.filter {
+      isIn[$0.number] || Self.concernsAll($0) || $0.kind == .duplicated && isIn[$0.cause]
+    }
   }
 
   /// Node or client; nil for the world.
