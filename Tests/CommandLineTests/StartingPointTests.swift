@@ -77,11 +77,14 @@ final class StartingPointTests: XCTestCase {
     }
   }
 
-  func testPlanTakesAKubernetesClusterAsTheCurrentLayout() {
-    let stage = Stage()
-    stage.run(
-      "plan", "--current", "builtin:kubernetes", "--regions", "us-east-1,us-west-2,eu-west-1")
-    XCTAssertTrue(stage.printed.contains("today's layout"), stage.complained + stage.printed)
+  func testPlanTakesAKubernetesClusterAsTheCurrentLayout() throws {
+    try withFolder { folder in
+      let stage = Stage()
+      stage.run(
+        "plan", "--current", "builtin:kubernetes", "--regions", "us-east-1,us-west-2,eu-west-1",
+        "--save", folder)
+      XCTAssertTrue(stage.printed.contains("today's layout"), stage.complained + stage.printed)
+    }
   }
 
   func testCompareVariesOneScenario() {

@@ -258,7 +258,7 @@ public struct Network: Sendable {
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
   /// Cuts every path for which `affects` returns true, or undoes one such cut. `restartsHosts` says
-  /// that the cut ends with the start of a host, which dials its connections anew.
+  /// that a host restarts when the cut ends, and so reconnects immediately.
   public mutating func setCut(
     _ isCut: Bool, at now: SimTime = .zero, restartsHosts: Bool = false,
     where affects: (_ source: Station, _ target: Station) -> Bool

@@ -88,8 +88,8 @@ final class MemberChoiceTests: XCTestCase {
     }
   }
 
-  /// A member that vanishes without a word is asked until its silence is noticed, which takes at
-  /// most 10 s for a client that sends pings.
+  /// Requests go to an unresponsive member until the client detects the dead connection, which
+  /// takes at most 10 s with keepalives.
   func testASilentConnectionIsLeftWhenItsKeepaliveEnds() throws {
     let cut = ScenarioFault.Kind.partition(
       from: [.member(group: 0, member: 1)], to: [.region(0), .region(1), .region(2)], bothWays: true
