@@ -1,6 +1,22 @@
 // swift-tools-version: 6.2
 import PackageDescription
 
+/// Flags that shorten the first build without slowing the simulation.
+let quickRelease: [String] =
+  [
+    // With one LLVM module per file, shared generic code would be compiled again for every file.
+    "-enable-single-module-llvm-emission", "-disable-llvm-verify",
+    // To profile by line, build with `-Xswiftc -Xfrontend -Xswiftc -g`.
+    "-gnone",
+  ].flatMap { ["-Xfrontend", $0] }
+  + [
+    "-vectorize-slp=false", "-enable-constraint-elimination=false",
+    // Later passes do the work of the first three, and debug builds run the last, which only
+    // checks.
+    "-sil-disable-pass=bcopts,loop-invariant-code-motion,mandatory-redundant-load-elimination",
+    "-sil-disable-pass=send-non-sendable",
+  ].flatMap { ["-Xllvm", $0] }
+
 /// The settings of every target. Packages with tools version 6.2 may use unsafe flags and still be
 /// dependencies.
 let settings: [SwiftSetting] = [
@@ -8,10 +24,7 @@ let settings: [SwiftSetting] = [
   .enableUpcomingFeature("MemberImportVisibility"),
   .strictMemorySafety(),
   .treatAllWarnings(as: .error),
-  // With one LLVM module per file, shared generic code would be compiled again for every file.
-  .unsafeFlags(
-    ["-Xfrontend", "-enable-single-module-llvm-emission", "-Xfrontend", "-disable-llvm-verify"],
-    .when(configuration: .release)),
+  .unsafeFlags(quickRelease, .when(configuration: .release)),
 ]
 
 /// The settings of code that runs once per command, such as reading files and writing reports.
@@ -53,18 +66,19 @@ let package = Package(
   ],
   targets: [
     // What everything stands on.
-    library("SimKernel", on: "Kernel"),
+    library("Containers", on: "Kernel"),
+    library("SimKernel", on: "Kernel", needs: ["Containers"]),
     library("InvariantCatalogue", on: "Kernel", isHot: false),
     library("Statistics", on: "Kernel"),
 
     // etcd: the Raft core, the store, and the member around both.
-    library("RaftCore", on: "Etcd"),
+    library("RaftCore", on: "Etcd", needs: ["Containers"]),
     library("RaftText", on: "Etcd", isHot: false, needs: ["RaftCore"]),
-    library("KeyValue", on: "Etcd"),
+    library("KeyValue", on: "Etcd", needs: ["Containers"]),
     library("RaftHost", on: "Etcd", needs: ["SimKernel", "RaftCore", "KeyValue"]),
 
     // Kubernetes: the building blocks of controllers, and the processes of a cluster.
-    library("Objects", on: "Kubernetes", needs: ["KeyValue"]),
+    library("Objects", on: "Kubernetes", needs: ["Containers", "KeyValue"]),
     library("Controllers", on: "Kubernetes", needs: ["SimKernel", "KeyValue"]),
     library("ControlPlane", on: "Kubernetes", needs: ["SimKernel", "KeyValue", "Controllers"]),
 
@@ -73,10 +87,11 @@ let package = Package(
 
     // Scenarios and reports.
     library("Text", on: "Formats", isHot: false),
-    library("JSON", on: "Formats", isHot: false, needs: ["Text"]),
+    library("JSON", on: "Formats", isHot: false, needs: ["Containers", "Text"]),
+    library("CSV", on: "Formats"),
     library("YAML", on: "Formats", needs: ["JSON"]),
     library("Results", on: "", isHot: false, needs: ["JSON", "SimKernel", "Statistics"]),
-    library("Regions", on: "Scenarios", needs: ["SimKernel"]),
+    library("Regions", on: "Scenarios", isHot: false, needs: ["CSV", "SimKernel"]),
     library(
       "Plans", on: "Scenarios", isHot: false,
       needs: ["SimKernel", "Federation", "Controllers", "ControlPlane", "Results"]),
@@ -284,7 +299,7 @@ let package = Package(
       needs: [
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
-        "Text", "Regions", "KeyValue", "RaftHost", "SimEngine",
+        "Text", "Regions", "KeyValue", "RaftHost", "SimEngine", "CSV",
       ], exclude: ["Releases"]),
     tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
   ]

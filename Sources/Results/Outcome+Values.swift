@@ -61,11 +61,8 @@ extension Outcome {
   /// Whether any run recorded `metric` under `filter`.
   public func hasData(_ metric: Metric, filter: Labels = .none) -> Bool {
     runs.contains { run in
-      run.records.indices.contains { i in
-        guard run.records[i].metric == metric else { return false }
-        let record = run.records[i]
-        guard record.window == nil, record.labels.matches(filter) else { return false }
-        return record.value.histogram?.count != 0
+      run.records(of: metric).contains {
+        $0.window == nil && $0.labels.matches(filter) && $0.value.histogram?.count != 0
       }
     }
   }
@@ -85,7 +82,7 @@ extension Outcome {
   public func labelValues(_ name: LabelName, of metric: Metric) -> [String] {
     var found: Set<String> = []
     for run in runs {
-      for record in run.records where record.metric == metric {
+      for record in run.records(of: metric) {
         if let value = record.labels[name] { found.insert(value) }
       }
     }

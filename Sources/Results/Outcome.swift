@@ -1,3 +1,5 @@
+import SimKernel
+
 /// The results of all runs of one scenario, with the scenario's metadata that reports show.
 public struct Outcome: Sendable {
   /// Name of the scenario: its file name without folder and extension.
@@ -38,9 +40,9 @@ public struct Outcome: Sendable {
   /// The scenario's operator actions, such as adding a member or defragmenting.
   public var steps: [FaultSummary] = []
   /// The published measurement that the scenario tries to reproduce, if any.
-  public var published: PublishedClaim?
+  @Indirect public var published: PublishedClaim?
   /// The federation's description; nil without a federation, and in old result files.
-  public var system: FederationSummary?
+  @Indirect public var system: FederationSummary?
   /// The values of the settings that a report may name as a cause, by key. A value is empty if it
   /// differs between loads or clusters. Results of older versions have none.
   public var settings: [String: String] = [:]

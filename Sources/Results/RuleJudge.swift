@@ -1,3 +1,4 @@
+import SimKernel
 import Statistics
 
 /// The value that one seed gives for a rule, or the reason why it gives none.
@@ -9,7 +10,7 @@ struct Vote {
 
 /// Judges one rule of one outcome.
 struct RuleJudge {
-  var outcome: Outcome
+  @Indirect var outcome: Outcome
   var others: [Outcome]
 
   func judge(_ rule: ExpectRule, index: Int) -> Judgement.Item {

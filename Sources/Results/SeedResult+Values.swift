@@ -29,23 +29,15 @@ extension SeedResult {
   ) -> [MetricRecord] {
     // A run without faults is normal throughout.
     let wanted = phase == .normal && disturbances.isEmpty ? nil : phase
-    let all = wanted == nil ? records : phased
-    // This module is not optimized, and a plain loop is many times faster than `filter`.
-    var (matching, index): ([MetricRecord], Int) = ([], 0)
-    let count = all.count
-    while index < count {
-      if all[index].metric == metric, all[index].window == window, all[index].phase == wanted,
-        all[index].labels.matches(filter)
-      {
-        matching.append(all[index])
-      }
-      index += 1
+    let matching = records(of: metric, byPhase: wanted != nil).filter {
+      $0.window == window && $0.phase == wanted && $0.labels.matches(filter)
     }
+    guard matching.count > 1 else { return matching }
     let names: [[LabelName]] = matching.map { $0.labels.pairs.map(\.name) }
     let coarsest = names.min {
       $0.count != $1.count ? $0.count < $1.count : $0.lexicographicallyPrecedes($1)
     }
-    return matching.filter { $0.labels.pairs.map(\.name) == coarsest }
+    return zip(matching, names).filter { $1 == coarsest }.map(\.0)
   }
 
   /// The merged samples that match; nil when the run has no such record.

@@ -12,9 +12,12 @@ public struct SeedResult: Sendable {
   /// Simulated nanoseconds reached.
   public var endTime: Int64
   /// In ascending order of (metric, labels, window).
-  public var records: [MetricRecord]
+  public var records: [MetricRecord] { didSet { recordsByMetric = Self.grouped(records) } }
   /// The same for one phase each, in a run with faults; empty in others, normal throughout.
-  public var phased: [MetricRecord] = []
+  public var phased: [MetricRecord] = [] { didSet { phasedByMetric = Self.grouped(phased) } }
+  /// The indexes in `records` and `phased` of each metric. Never iterated.
+  private var recordsByMetric: [Metric: [Int]]
+  private var phasedByMetric: [Metric: [Int]] = [:]
   public var attributions: [Attribution]
   /// The same for one phase each, in a run with faults.
   public var phasedAttributions: [Attribution] = []
@@ -41,10 +44,24 @@ public struct SeedResult: Sendable {
     self.events = events
     self.endTime = endTime
     self.records = records
+    recordsByMetric = Self.grouped(records)
     self.attributions = attributions
     self.timeline = timeline
     self.series = series
     self.violations = violations
+  }
+
+  /// Returns those of `records`, or of `phased`, that belong to `metric`.
+  public func records(of metric: Metric, byPhase: Bool = false) -> [MetricRecord] {
+    guard let indexes = (byPhase ? phasedByMetric : recordsByMetric)[metric] else {
+      return []
+    }
+    let all = byPhase ? phased : records
+    return indexes.map { all[$0] }
+  }
+
+  private static func grouped(_ records: [MetricRecord]) -> [Metric: [Int]] {
+    Dictionary(grouping: records.indices) { records[$0].metric }
   }
 }
 

@@ -109,7 +109,7 @@ final class AccountingTests: XCTestCase {
 
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
-  private func outdatedObjects(in world: Simulation) -> Int64? {
+  private func outdatedObjects(in world: borrowing Simulation) -> Int64? {
     let engine = world.system.engine
     let members = engine.groups.indices.map { engine.groups[$0].members[0] }
     guard world.system.context.federation != nil, members.allSatisfy({ engine.members[$0].isUp })

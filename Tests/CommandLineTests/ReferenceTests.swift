@@ -1,13 +1,14 @@
 import Foundation
 import JSON
+import Regions
 import Results
 import ScenarioFormat
 import TestSupport
 import Text
 import XCTest
 
+@testable import CSV
 @testable import Commands
-@testable import Regions
 @testable import fedsim_evidence
 
 /// Generates the reference pages of the manual, and tests `fedsim explain`, which shows the same
@@ -141,7 +142,7 @@ final class ReferenceTests: XCTestCase {
       ("Size of any other input file", "\(InputLimit.other.bytes >> 20) MiB"),
       ("Size of a matrix file", "\(CSVText.maximumSize >> 20) MiB"),
       ("Length of a line in a matrix file", "\(CSVText.maximumLine >> 10) KiB"),
-      ("Lines of a matrix file", RoundTripMatrix.maximumLines.grouped),
+      ("Lines of a matrix file", CSVText.maximumLines.grouped),
       ("Regions in a matrix file", RoundTripMatrix.maximumRegions.grouped),
       ("Seeds of one command", Int(SeedRange.mostSeeds).grouped),
       ("Runs of one run command (scenarios x seeds)", RunCommand.mostRuns.grouped),

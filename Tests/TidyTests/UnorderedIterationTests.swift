@@ -48,7 +48,9 @@ final class UnorderedIterationTests: XCTestCase {
       guard names.contains(where: text.contains) else { continue }
       // A chain of calls may sort at its end.
       let statement = code[n...].prefix(5).map(\.text)
-      guard !statement.contains(where: { $0.contains("sort") }) else { continue }
+      guard !statement.contains(where: { $0.contains("sort") || $0.contains(".ordered") }) else {
+        continue
+      }
       for match in text.matches(of: regex) {
         if let name = match.output[1].substring ?? match.output[2].substring {
           found.append((n + 1, String(name)))

@@ -1,3 +1,5 @@
+import Containers
+
 /// Reads little-endian words until the bytes run out; from then on it only gives zeros, and
 /// `isWhole` is false.
 struct ByteReader {
@@ -19,7 +21,7 @@ struct ByteReader {
       return 0
     }
     defer { offset += count }
-    return CommandCoding.word(bytes, offset, count)
+    return bytes.word(at: offset, count: count)
   }
 
   mutating func byte() -> UInt8 { UInt8(truncatingIfNeeded: word(1)) }

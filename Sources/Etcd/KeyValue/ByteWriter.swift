@@ -1,10 +1,12 @@
+import Containers
+
 /// Writes the parts of commands; each has its reading counterpart below.
 struct ByteWriter {
   var bytes: [UInt8] = []
 
   mutating func byte(_ byte: UInt8) { bytes.append(byte) }
   mutating func word(_ word: UInt64, _ count: Int) {
-    CommandCoding.append(word, count: count, to: &bytes)
+    bytes.append(word: word, count: count)
   }
   mutating func signed(_ word: Int64) { self.word(UInt64(bitPattern: word), 8) }
 

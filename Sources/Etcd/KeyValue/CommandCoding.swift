@@ -1,3 +1,5 @@
+import Containers
+
 /// The bytes of commands inside a log entry, little-endian.
 ///
 /// A mutation takes 25 bytes: kind, key, value identity, value size, and a word (of a compare and
@@ -59,33 +61,20 @@ public enum CommandCoding {
       let kind = MutationKind(rawValue: bytes[offset])
     else { return nil }
     return Change(
-      kind: kind, key: KeyID(UInt32(truncatingIfNeeded: word(bytes, offset + 1, 4))),
+      kind: kind, key: KeyID(UInt32(truncatingIfNeeded: bytes.word(at: offset + 1, count: 4))),
       value: Value(
-        identity: word(bytes, offset + 5, 8),
-        sizeInBytes: UInt32(truncatingIfNeeded: word(bytes, offset + 13, 4))),
-      word: Int64(bitPattern: word(bytes, offset + 17, 8)))
-  }
-
-  /// Appends the `count` lowest bytes of `word`.
-  public static func append(_ word: UInt64, count: Int, to bytes: inout [UInt8]) {
-    for i in 0..<count { bytes.append(UInt8(truncatingIfNeeded: word >> UInt64(8 * i))) }
-  }
-
-  /// The little-endian word of `count` bytes at `offset`, which must lie inside `bytes`.
-  @inline(__always)
-  public static func word(_ bytes: [UInt8], _ offset: Int, _ count: Int) -> UInt64 {
-    var result: UInt64 = 0
-    for i in 0..<count { result |= UInt64(bytes[offset &+ i]) << UInt64(8 &* i) }
-    return result
+        identity: bytes.word(at: offset + 5, count: 8),
+        sizeInBytes: UInt32(truncatingIfNeeded: bytes.word(at: offset + 13, count: 4))),
+      word: Int64(bitPattern: bytes.word(at: offset + 17, count: 8)))
   }
 
   private static func append(
     _ kind: MutationKind, _ key: KeyID, _ value: Value, word: Int64, to bytes: inout [UInt8]
   ) {
     bytes.append(kind.rawValue)
-    append(UInt64(key.index), count: 4, to: &bytes)
-    append(value.identity, count: 8, to: &bytes)
-    append(UInt64(value.sizeInBytes), count: 4, to: &bytes)
-    append(UInt64(bitPattern: word), count: 8, to: &bytes)
+    // The key has four bytes, the value's identity eight, and its size four.
+    bytes.append(word: UInt64(key.index) | value.identity << 32, count: 8)
+    bytes.append(word: value.identity >> 32 | UInt64(value.sizeInBytes) << 32, count: 8)
+    bytes.append(word: UInt64(bitPattern: word), count: 8)
   }
 }

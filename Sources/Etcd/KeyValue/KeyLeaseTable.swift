@@ -1,3 +1,5 @@
+import Containers
+
 /// The leases a store has granted, and the keys on them: replicated state (etcd lease/lessor.go,
 /// leaseMap, and the lease bucket). When they run out only the leader's `KeyLessor` knows.
 public struct KeyLeaseTable: Sendable {
@@ -98,7 +100,7 @@ public struct KeyLeaseTable: Sendable {
   /// The keys that hang on the lease, ascending. O(keys log keys).
   func keys(of row: Row, in slots: SlotTable) -> [KeyID] {
     var result: [KeyID] = []
-    for key in entries[Int(row.index)].keys.sorted()
+    for key in entries[Int(row.index)].keys.ordered()
     where key != result.last && slots.place(of: key).map({ slots[$0].lease }) == row {
       result.append(key)
     }

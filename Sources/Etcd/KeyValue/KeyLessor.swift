@@ -1,3 +1,5 @@
+import Containers
+
 /// The expiry times of leases, which only the leader's lessor knows, by its own clock (etcd
 /// lease/lessor.go).
 ///
@@ -136,7 +138,7 @@ public struct KeyLessor: Sendable {
   ) {
     let second: Int64 = 1_000_000_000
     let order = leases.map { (lease: $0, left: remaining($0.id, now: now) ?? 0) }
-      .sorted { ($0.left, $0.lease.id) < ($1.left, $1.lease.id) }
+      .ordered { ($0.left, $0.lease.id) < ($1.left, $1.lease.id) }
     let target = Int64(3 * options.revokeRate / 4)
     var base = order[0].left
     var next = base + second

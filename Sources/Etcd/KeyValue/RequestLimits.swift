@@ -1,3 +1,5 @@
+import Containers
+
 /// The limits that a server checks before it proposes a command (etcd api/v3rpc/key.go,
 /// v3_server.go).
 public struct RequestLimits: Hashable, Sendable {
@@ -43,7 +45,7 @@ public struct RequestLimits: Hashable, Sendable {
         case .range: break
         }
       }
-      put.sort()
+      put = put.ordered()
       if zip(put, put.dropFirst()).contains(where: { $0 == $1 }) { return .duplicateKey }
       if put.contains(where: { key in deleted.contains { $0.contains(key) } }) {
         return .duplicateKey

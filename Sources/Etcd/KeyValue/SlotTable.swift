@@ -1,3 +1,5 @@
+import Containers
+
 /// The slots of a store's keys.
 ///
 /// Numbers that lie close together index an array. Where few keys are spread over many numbers
@@ -36,15 +38,18 @@ struct SlotTable: Sendable {
       let lower = min(Int(range.lower.index), slots.count)
       return Places(range: lower..<max(lower, min(Int(range.upper.index), slots.count)))
     }
-    var order: ContiguousArray<Int> = []
-    for place in keys.indices where range.contains(keys[place]) { order.append(place) }
-    order.sort { keys[$0] < keys[$1] }
-    return Places(range: order.indices, order: order)
+    // Each number has a key in its upper half, and the key's place in its lower half.
+    var order: [Int] = []
+    for place in keys.indices where range.contains(keys[place]) {
+      order.append(Int(keys[place].index) << 31 | place)
+    }
+    order.sortNumbers()
+    return Places(range: order.indices, order: order.map { $0 & (1 << 31 - 1) })
   }
 
   struct Places: Sequence, IteratorProtocol {
     var range: Range<Int>
-    var order: ContiguousArray<Int>?
+    var order: [Int]?
 
     mutating func next() -> Int? {
       guard let first = range.popFirst() else { return nil }

@@ -2,6 +2,7 @@ extension Store {
   /// Applies `mutations` as one transaction at one revision.
   public mutating func apply(_ mutations: [Mutation]) -> ApplyResult {
     var bytes: [UInt8] = []
+    bytes.reserveCapacity(mutations.count * CommandCoding.stride)
     for mutation in mutations { CommandCoding.append(mutation, to: &bytes) }
     return apply(encoded: bytes, from: 0)
   }

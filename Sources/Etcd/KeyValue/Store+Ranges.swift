@@ -1,3 +1,5 @@
+import Containers
+
 /// The result of a range read (etcd RangeResponse).
 public struct RangeResult: Hashable, Sendable {
   /// Ascending by key unless sorted otherwise.
@@ -83,7 +85,7 @@ extension RangeRequest {
   fileprivate func sort(_ records: inout [KeyedRecord]) {
     let isAscending = sortOrder == .ascending
     func sort<Field: Comparable>(by field: (KeyedRecord) -> Field) {
-      records.sort { a, b in
+      records = records.ordered { a, b in
         let (x, y) = (field(a), field(b))
         if x != y { return isAscending ? x < y : x > y }
         return a.key < b.key

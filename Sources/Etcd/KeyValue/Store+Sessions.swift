@@ -1,3 +1,5 @@
+import Containers
+
 extension Store {
   /// Applies the command that `bytes` hold from `offset` on, unless its session has an answer to it
   /// already.
@@ -37,9 +39,9 @@ extension CommandCoding {
   /// Appends `call`; its command is to follow, if it has one.
   public static func append(_ call: SessionCall, to bytes: inout [UInt8]) {
     bytes.append(sessionKind)
-    append(UInt64(bitPattern: call.session.rawValue), count: 8, to: &bytes)
-    append(call.sequence, count: 8, to: &bytes)
-    append(UInt64(bitPattern: call.time), count: 8, to: &bytes)
+    bytes.append(word: UInt64(bitPattern: call.session.rawValue), count: 8)
+    bytes.append(word: call.sequence, count: 8)
+    bytes.append(word: UInt64(bitPattern: call.time), count: 8)
   }
 
   /// The call at `offset`, and where its command begins; nil for a command without a session.
@@ -50,8 +52,9 @@ extension CommandCoding {
       return nil
     }
     let call = SessionCall(
-      SessionID(Int64(bitPattern: word(bytes, offset + 1, 8))),
-      sequence: word(bytes, offset + 9, 8), time: Int64(bitPattern: word(bytes, offset + 17, 8)))
+      SessionID(Int64(bitPattern: bytes.word(at: offset + 1, count: 8))),
+      sequence: bytes.word(at: offset + 9, count: 8),
+      time: Int64(bitPattern: bytes.word(at: offset + 17, count: 8)))
     return (call, offset + sessionSize)
   }
 }

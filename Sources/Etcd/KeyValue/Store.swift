@@ -1,29 +1,78 @@
+import Containers
+
 /// A multi-version key-value store in the manner of etcd: revisions, history, compaction, leases,
 /// alarms.
 ///
 /// Superseded versions are kept from the compacted revision on, for watches and reads of the past.
 /// A value: copying it is taking a snapshot.
 public struct Store: Sendable {
-  public let options: StoreOptions
+  /// The stored properties. They are behind one reference because many readers hold the store.
+  private struct State: Sendable {
+    let options: StoreOptions
+    var revision: Revision = Revision(1)
+    var compactedRevision: Revision = Revision(0)
+    var groupCompactedRevision: Revision = Revision(0)
+    var sizeInBytes: Int64 = 0
+    var keyCount: Int = 0
+    var leases: KeyLeaseTable = KeyLeaseTable()
+    var alarms: [StoreAlarm] = []
+    var sessions: SessionTable = SessionTable()
+    var bytesInUse: Int64 = 0
+    var grownTo: Int64 = 0
+    var slots: SlotTable = SlotTable()
+    var log: VersionLog
+    var watchableFrom: Revision = Revision(0)
+  }
+
+  @CopyOnWrite private var state: State
+
+  public var options: StoreOptions { state.options }
   /// Revision of the last change; 1 when empty (etcd mvcc).
-  public internal(set) var revision = Revision(1)
+  public internal(set) var revision: Revision {
+    get { state.revision }
+    set { state.revision = newValue }
+  }
   /// The revision up to which, inclusive, superseded versions are gone here.
-  public internal(set) var compactedRevision = Revision(0)
+  public internal(set) var compactedRevision: Revision {
+    get { state.compactedRevision }
+    set { state.compactedRevision = newValue }
+  }
   /// The revision the group compacted last: replicated, and below `compactedRevision` only in a
   /// store that came without its history.
-  public internal(set) var groupCompactedRevision = Revision(0)
+  public internal(set) var groupCompactedRevision: Revision {
+    get { state.groupCompactedRevision }
+    set { state.groupCompactedRevision = newValue }
+  }
   /// Bytes of all current values.
-  public internal(set) var sizeInBytes: Int64 = 0
+  public internal(set) var sizeInBytes: Int64 {
+    get { state.sizeInBytes }
+    set { state.sizeInBytes = newValue }
+  }
   /// Keys that exist now.
-  public internal(set) var keyCount = 0
+  public internal(set) var keyCount: Int {
+    get { state.keyCount }
+    set { state.keyCount = newValue }
+  }
   /// The leases that are granted.
-  public internal(set) var leases = KeyLeaseTable()
+  public internal(set) var leases: KeyLeaseTable {
+    @inline(__always) _read { yield state.leases }
+    @inline(__always) _modify { yield &state.leases }
+  }
   /// The alarms that are raised, in the order of kind and member.
-  public internal(set) var alarms: [StoreAlarm] = []
+  public internal(set) var alarms: [StoreAlarm] {
+    @inline(__always) _read { yield state.alarms }
+    @inline(__always) _modify { yield &state.alarms }
+  }
   /// Sessions of clients, an extension: etcd has none.
-  public internal(set) var sessions = SessionTable()
+  public internal(set) var sessions: SessionTable {
+    @inline(__always) _read { yield state.sessions }
+    @inline(__always) _modify { yield &state.sessions }
+  }
   /// Bytes of all versions that are kept (etcd dbSizeInUse).
-  public internal(set) var bytesInUse: Int64 = 0
+  public internal(set) var bytesInUse: Int64 {
+    get { state.bytesInUse }
+    set { state.bytesInUse = newValue }
+  }
   /// Bytes the backend's file has grown to: it only shrinks when defragmented (etcd dbSize). Not
   /// replicated state.
   public var backendSize: Int64 { max(bytesInUse, grownTo) }
@@ -35,16 +84,27 @@ public struct Store: Sendable {
   public var changeCount: Int { log.end }
 
   /// The size that the backend had grown to when `bytesInUse` last fell.
-  var grownTo: Int64 = 0
+  var grownTo: Int64 {
+    get { state.grownTo }
+    set { state.grownTo = newValue }
+  }
 
-  var slots = SlotTable()
-  var log: VersionLog
+  var slots: SlotTable {
+    @inline(__always) _read { yield state.slots }
+    @inline(__always) _modify { yield &state.slots }
+  }
+  var log: VersionLog {
+    @inline(__always) _read { yield state.log }
+    @inline(__always) _modify { yield &state.log }
+  }
   /// The log holds every change from this revision on.
-  var watchableFrom = Revision(0)
+  var watchableFrom: Revision {
+    get { state.watchableFrom }
+    set { state.watchableFrom = newValue }
+  }
 
   public init(options: StoreOptions = StoreOptions()) {
-    self.options = options
-    log = VersionLog(chunkShift: options.historyPiecePower)
+    state = State(options: options, log: VersionLog(chunkShift: options.historyPiecePower))
   }
 
   /// The record that a store has of an existing key.

@@ -1,3 +1,5 @@
+import Containers
+
 extension WatchHub {
   /// Tells the synced watchers what was applied since the last call, revision by revision (etcd
   /// notify). To be called after every applied entry: history that is compacted before it was told
@@ -178,7 +180,7 @@ struct WatcherBatches: Sendable {
   }
 
   mutating func takeAll() -> [(number: Int, batch: EventBatch)] {
-    touched.sort()
+    touched = touched.ordered()
     let all = touched.map { ($0, take($0)) }
     touched.removeAll(keepingCapacity: true)
     return all

@@ -111,31 +111,42 @@ extension Member {
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     var unsent = options.server.isWhole ? acknowledgementsInReady - 1 : 0
-    for message in ready.messages { send(message, &unsent, at: now, books: &books, &output) }
-    for message in ready.messagesAfterPersist {
-      send(message, &unsent, at: now, books: &books, &output)
+    var messages: [Message] = []
+    /// Sends `messages`, except for the acknowledgements that a later one supersedes.
+    func sendAll() {
+      messages.drain { message in
+        if unsent > 0, message.type == .appendResponse {
+          unsent -= 1
+        } else {
+          send(message, at: now, books: &books, output: &output)
+        }
+      }
     }
-  }
-
-  /// Sends `message`, unless it is an acknowledgement and later ones say more.
-  private mutating func send(
-    _ message: Message, _ unsent: inout Int, at now: SimTime, books: inout GroupBooks,
-    _ output: inout MemberOutput
-  ) {
-    if unsent > 0, message.type == .appendResponse {
-      unsent -= 1
-      return
+    if !ready.messages.isEmpty {
+      swap(&messages, &ready.messages)
+      sendAll()
+      swap(&messages, &ready.messages)
     }
-    send(message, at: now, books: &books, output: &output)
+    if !ready.messagesAfterPersist.isEmpty {
+      swap(&messages, &ready.messagesAfterPersist)
+      sendAll()
+      swap(&messages, &ready.messagesAfterPersist)
+    }
   }
 
   private var acknowledgementsInReady: Int {
-    ready.messages.count { $0.type == .appendResponse }
-      + ready.messagesAfterPersist.count { $0.type == .appendResponse }
+    var count = 0
+    for i in ready.messages.indices where ready.messages.span[i].type == .appendResponse {
+      count += 1
+    }
+    for i in ready.messagesAfterPersist.indices
+    where ready.messagesAfterPersist.span[i].type == .appendResponse { count += 1 }
+    return count
   }
 
   mutating func send(
-    _ message: Message, at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
+    _ message: consuming Message, at now: SimTime, books: inout GroupBooks,
+    output: inout MemberOutput
   ) {
     if message.type == .timeoutNow { lease.end(in: message.term) }
     if roster.isRemoved(message.to) {
@@ -150,6 +161,7 @@ extension Member {
       if let context = message.entries.first?.data {
         books.reads.confirmed(context, by: lastHeartbeatAnswer.from, at: lastHeartbeatAnswer.at)
       }
+    case .propose: output.forwardsProposals = true
     case .snapshot:
       snapshotsWanted.append(message)
       return releaseSnapshots(output: &output)

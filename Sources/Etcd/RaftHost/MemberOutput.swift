@@ -41,6 +41,8 @@ public struct MemberOutput: Sendable {
   }
 
   public var messages: [Outgoing] = []
+  /// Whether one of `messages` forwards proposals to the leader.
+  public var forwardsProposals: Bool = false
   /// Writes of clients of this member that it applied.
   public var writes: [AppliedWrite] = []
   public var reads: [ServedRead] = []
@@ -96,7 +98,7 @@ public struct MemberOutput: Sendable {
     refusals.empty()
     membership.empty()
     strangers.empty()
-    isRemoved = false
+    (isRemoved, forwardsProposals) = (false, false)
     roleChanges.empty()
     appends.empty()
     applied.empty()
@@ -108,15 +110,6 @@ public struct MemberOutput: Sendable {
     apply = nil
     commit = nil
     readRetry = nil
-  }
-}
-
-extension Array {
-  /// Removes all elements and keeps the room. Most often there are none or few, for which the
-  /// standard library's way is dear.
-  @inline(__always) mutating func empty() {
-    if count > 4 { return removeAll(keepingCapacity: true) }
-    while count > 0 { removeLast() }
   }
 }
 

@@ -1,5 +1,6 @@
 import KeyValue
 import RaftCore
+import SimKernel
 
 /// A client's request as a member knows it, and as the log entry that carries it names it.
 @frozen public struct MemberRequestID: Hashable, Sendable {
@@ -25,23 +26,23 @@ enum EntryHead {
   ) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(size + capacity)
-    CommandCoding.append(request.rawValue, count: 8, to: &bytes)
-    CommandCoding.append(server.rawValue, count: 4, to: &bytes)
-    CommandCoding.append(UInt64(incarnation), count: 4, to: &bytes)
+    bytes.append(word: request.rawValue, count: 8)
+    bytes.append(word: server.rawValue, count: 4)
+    bytes.append(word: UInt64(incarnation), count: 4)
     return bytes
   }
 
   static func request(in bytes: [UInt8]) -> MemberRequestID {
-    MemberRequestID(CommandCoding.word(bytes, 0, 8))
+    MemberRequestID(bytes.word(at: 0, count: 8))
   }
 
   static func server(in bytes: [UInt8]) -> MemberID {
-    MemberID(CommandCoding.word(bytes, 8, 4))
+    MemberID(bytes.word(at: 8, count: 4))
   }
 
   /// Whether this life of this member answers the entry's request.
   static func isAnswered(by server: MemberID, _ incarnation: UInt32, _ bytes: [UInt8]) -> Bool {
-    CommandCoding.word(bytes, 8, 4) == server.rawValue
-      && CommandCoding.word(bytes, 12, 4) == UInt64(incarnation)
+    bytes.word(at: 8, count: 4) == server.rawValue
+      && bytes.word(at: 12, count: 4) == UInt64(incarnation)
   }
 }

@@ -50,9 +50,8 @@ struct ReadRounds: Sendable {
   static func context(question: UInt64, member: MemberID, incarnation: UInt32) -> [UInt8] {
     var bytes: [UInt8] = []
     bytes.reserveCapacity(16)
-    for i in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: question >> UInt64(8 * i))) }
-    let tail = member.rawValue << 32 | UInt64(incarnation)
-    for i in 0..<8 { bytes.append(UInt8(truncatingIfNeeded: tail >> UInt64(8 * i))) }
+    bytes.append(word: question, count: 8)
+    bytes.append(word: member.rawValue << 32 | UInt64(incarnation), count: 8)
     return bytes
   }
 

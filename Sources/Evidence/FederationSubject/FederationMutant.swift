@@ -116,12 +116,15 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     case .hastyFinalizers: setup.placement?.deletionGrace = .zero
     case .wavesAtOnce: setup.placement?.rollout = nil
     case .noSoak: setup.placement?.rollout?.soak = .zero
-    case .lostPod: setup.placement?.workloads[KeyID(UInt32(setup.clusterCount))]?.replicas -= 1
+    case .lostPod:
+      let first = KeyID(UInt32(setup.clusterCount))
+      setup.placement?.workloads[first]?.replicas -= 1
     case .endlessPatience: setup.placement?.health?.evictAfter = nil
     case .driftStays: setup.placement?.correctsDrift = false
     case .neverFenced: setup.placement?.health?.fenceAfter = nil
     default: break
     }
-    setup.placement?.controllers.retry = setup.agents.retry
+    let retry = setup.agents.retry
+    setup.placement?.controllers.retry = retry
   }
 }

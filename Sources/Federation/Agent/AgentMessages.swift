@@ -29,13 +29,13 @@ public enum AgentComponent: Hashable, BitwiseCopyable, Sendable {
 }
 
 /// Identifies an agent's local transaction until its outcome is known.
-public struct CommitToken: Hashable, Sendable {
+public struct CommitToken: Equatable, Sendable {
   public var part: AgentComponent
   var number: UInt64
 }
 
 /// A message between the agents of two clusters.
-public enum AgentMessage: Hashable, Sendable {
+public enum AgentMessage: Equatable, Sendable {
   /// A message of a watch stream, for a server or a mirror.
   case stream(FederationMessage)
   case write(RemoteWrite)
@@ -145,7 +145,7 @@ public enum AgentMessage: Hashable, Sendable {
 }
 
 /// An action that an agent asks its host to perform, or an event for observers.
-public enum AgentEffect: Hashable, Sendable {
+public enum AgentEffect: Equatable, Sendable {
   /// Send the message to a cluster, and account its bytes to the cause.
   case send(AgentMessage, to: ClusterID, TrafficCause)
   /// Propose the mutations to the local etcd as one transaction, after this much processing time.

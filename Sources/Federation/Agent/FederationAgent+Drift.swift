@@ -53,7 +53,8 @@ extension FederationAgent {
   mutating func correctDrift(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
     let now = context.now
-    let drifts = drift?.takeDue(at: now, retry: now + setup.agents.callTimeout) ?? []
+    let retry = now + setup.agents.callTimeout
+    let drifts = drift?.takeDue(at: now, retry: retry) ?? []
     let next = drift?.drifts.lazy.map(\.nextTry).min() ?? .distantFuture
     drift?.alarm.scheduleWake(.drift, at: next, now: now, into: &context.effects)
     guard !drifts.isEmpty else { return }

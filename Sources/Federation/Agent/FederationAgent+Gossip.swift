@@ -1,7 +1,7 @@
 import KeyValue
 
 /// One object as a cluster knows it, for those who compare.
-public struct KnownObject: Hashable, Sendable {
+public struct KnownObject: Equatable, Sendable {
   public var key: KeyID
   /// The revision at its owner that the copy, or its absence, is from.
   public var stamp: Revision

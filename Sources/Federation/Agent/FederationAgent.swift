@@ -25,7 +25,7 @@ public struct FederationAgent: Sendable {
   }
 
   public let cluster: ClusterID
-  let setup: FederationSetup
+  @Indirect var setup: FederationSetup
   /// Whether its cluster's API server answers; if not, agents report nothing and probes fail.
   public var isServing = true
   var mirrors: ContiguousArray<PeerMirror>

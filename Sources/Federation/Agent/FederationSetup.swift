@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 /// The connections between the clusters of a federation: who watches whom, and who is the hub.
-public struct FederationSetup: Hashable, Sendable {
+public struct FederationSetup: Equatable, Sendable {
   public let strategy: FederationStrategy
   /// The hub or the broker, where there is one.
   public let center: ClusterID
@@ -16,7 +16,7 @@ public struct FederationSetup: Hashable, Sendable {
   /// The detector with which clusters find unreachable peers; nil to rely on watch timeouts.
   public var peerHealth: PeerHealth?
   /// The settings of the hub's controllers; nil for strategies without a hub.
-  public var placement: HubSettings?
+  @Indirect public var placement: HubSettings?
   /// Whether member clusters export their services to each other and to the hub.
   public var sharesServices = false
   /// Whether member clusters export services only to the hub, which relays them to the others.

@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// The behaviors of a real federation system that only its preset can set, not a scenario key.
-public struct SystemRules: Hashable, Sendable {
+public struct SystemRules: Equatable, Sendable {
   /// The name of the preset; nil if the scenario uses none.
   public var name: String?
   /// The keys with which the scenario overrides the preset, each with its value.
@@ -70,7 +70,7 @@ public struct SystemRules: Hashable, Sendable {
 }
 
 /// The rate of evictions: each of `workers` moves one object and then waits for `pause`.
-public struct EvictionPace: Hashable, Sendable {
+public struct EvictionPace: Equatable, Sendable {
   public var workers: Int
   public var pause: SimDuration
 
@@ -85,7 +85,7 @@ public struct EvictionPace: Hashable, Sendable {
 }
 
 /// The retries of a proxy, each at an endpoint that it has not tried if there is one.
-public struct ProxyRetries: Hashable, Sendable {
+public struct ProxyRetries: Equatable, Sendable {
   /// The time for which it waits for an endpoint that does not answer.
   public var connectTimeout: SimDuration
   public var retries: Int

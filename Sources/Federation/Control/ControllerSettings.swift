@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// The amount of work that a controller does at a time, and its behaviour after a failure.
-public struct ControllerSettings: Hashable, Sendable {
+public struct ControllerSettings: Equatable, Sendable {
   /// Keys worked on at once (Karmada: 5 for most of its controllers).
   public var workers: Int
   /// Whether a worker writes an object into all its clusters at once, and then waits for the last

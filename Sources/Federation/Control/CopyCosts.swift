@@ -4,8 +4,8 @@ import SimKernel
 /// The API calls that a system makes to bring one copy up to date, reads included, and the limits
 /// that those calls spend. With the defaults, copies are written in batches and each spends one
 /// token.
-public struct CopyCosts: Hashable, Sendable {
-  public struct LinkCalls: Hashable, Sendable {
+public struct CopyCosts: Equatable, Sendable {
+  public struct LinkCalls: Equatable, Sendable {
     public var changed: Int
     public var unchanged: Int
 

@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// Looks taken at a steady pace, each a little late by a draw of its own.
-public struct PollSchedule: Hashable, Sendable {
+public struct PollSchedule: Equatable, Sendable {
   public let period: SimDuration
   /// Each wait is longer by a uniform draw of up to this many parts in a thousand.
   public let jitterPerMille: Int64

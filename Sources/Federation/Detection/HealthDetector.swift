@@ -1,7 +1,7 @@
 import SimKernel
 
 /// An input to an observer of another cluster's health.
-public enum HealthInput: Hashable, Sendable {
+public enum HealthInput: Equatable, Sendable {
   /// A wake asked for, or any other instant: a needless wake does nothing.
   case wake
   /// The probe of this number was answered well.
@@ -16,7 +16,7 @@ public enum HealthInput: Hashable, Sendable {
 }
 
 /// An action that an observer requests.
-public enum HealthEffect: Hashable, Sendable {
+public enum HealthEffect: Equatable, Sendable {
   /// Probe now. The detector minds the timeout itself; a later answer counts for nothing.
   case probe(UInt32)
   /// Be woken then; a wake asked for before stays in force.

@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// The schedule of the renewals that a cluster sends to observers that listen.
-public struct RenewalRule: Hashable, Sendable {
+public struct RenewalRule: Equatable, Sendable {
   public var period: SimDuration
   /// Each period is longer by a uniform draw of up to this many parts in a thousand.
   public var jitterPerMille: Int64 = 0

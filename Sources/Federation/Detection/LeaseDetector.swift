@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The rule by which an observer that only listens declares a silent cluster bad.
-public struct LeaseRule: Hashable, Sendable {
+public struct LeaseRule: Equatable, Sendable {
   /// From which instant silence counts.
   public enum Basis: Hashable, Sendable {
     /// The observer's clock when the renewal arrived.

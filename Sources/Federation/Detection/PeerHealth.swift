@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The method by which clusters find out by themselves which of the others are gone.
-public enum PeerHealth: Hashable, Sendable {
+public enum PeerHealth: Equatable, Sendable {
   /// Each probes one other at a time, and they tell each other whom they suspect (Serf, Consul).
   case swim(SwimRule)
   /// Each probes all others (Submariner's gateways).

@@ -2,9 +2,9 @@ import Controllers
 import SimKernel
 
 /// The rule by which an active prober probes and judges the answers.
-public struct ProbeRule: Hashable, Sendable {
+public struct ProbeRule: Equatable, Sendable {
   /// The threshold that turns failures into a bad verdict, and successes into a good one.
-  public enum Threshold: Hashable, Sendable {
+  public enum Threshold: Equatable, Sendable {
     /// This many failures in a row are bad; one success is good.
     case failures(UInt32)
     /// One failure is bad once the verdict has stood for this many probes, whatever these found;

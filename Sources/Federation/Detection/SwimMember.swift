@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A statement about a member that the members spread by gossip.
-public enum SwimRumour: Hashable, Sendable {
+public enum SwimRumour: Equatable, Sendable {
   case alive(ClusterID, incarnation: UInt32)
   case suspect(ClusterID, incarnation: UInt32, by: ClusterID)
   case dead(ClusterID, incarnation: UInt32)
@@ -19,7 +19,7 @@ extension SwimRumour {
   }
 }
 
-public enum SwimInput: Hashable, Sendable {
+public enum SwimInput: Equatable, Sendable {
   /// A wake asked for; a needless one does nothing.
   case wake
   /// The probe of this round was answered, directly or through a helper.
@@ -27,7 +27,7 @@ public enum SwimInput: Hashable, Sendable {
   case heard(SwimRumour)
 }
 
-public enum SwimEffect: Hashable, Sendable {
+public enum SwimEffect: Equatable, Sendable {
   case probe(ClusterID, round: UInt32)
   /// Ask each of these to probe the target.
   case ask([ClusterID], toProbe: ClusterID, round: UInt32)

@@ -2,7 +2,7 @@ import SimKernel
 
 /// Times of SWIM with suspicion as memberlist has them (memberlist config.go, suspicion.go;
 /// Dadgar, Phillips, Currey 2017).
-public struct SwimRule: Hashable, Sendable {
+public struct SwimRule: Equatable, Sendable {
   /// A member probes one other each interval; unanswered at its end, that one is suspected.
   public var probeInterval: SimDuration
   /// Then helpers are asked to probe too.

@@ -1,6 +1,8 @@
+import SimKernel
+
 /// The result of merging the exports of one service at an importer (KEP-1645, conflict resolution).
 /// A function of the set of exports: the order they arrive in changes nothing (invariant F16).
-public struct ExportMerge: Hashable, Sendable {
+public struct ExportMerge: Equatable, Sendable {
   /// Reasons of the condition Conflict, and of Valid=False.
   public enum Reason: UInt8, CaseIterable, Hashable, Sendable {
     case type, sessionAffinity, trafficPolicy, distribution, labels, ports, ipFamilies
@@ -9,7 +11,7 @@ public struct ExportMerge: Hashable, Sendable {
   }
 
   /// A port of the import and the clusters that expose it.
-  public struct Port: Hashable, Sendable {
+  public struct Port: Equatable, Sendable {
     public var port: ServicePort
     public var clusters: ClusterSet
   }
@@ -28,7 +30,7 @@ public struct ExportMerge: Hashable, Sendable {
 
   /// Merges `exports`, at most one a cluster. O(n log n + n x ports squared).
   public init(_ exports: [ServiceExportRecord]) {
-    let ordered = exports.sorted { $0.precedes($1) }
+    let ordered = exports.ordered { $0.precedes($1) }
     invalid = ordered.filter { $0.kind == .externalName }.map(\.cluster)
     let valid = ordered.filter { $0.kind != .externalName }
     guard let first = valid.first else { return }
@@ -47,7 +49,7 @@ public struct ExportMerge: Hashable, Sendable {
     }
     let all = Set(first.ports)
     if valid.contains(where: { Set($0.ports) != all }) { note(.ports) }
-    conflicts.sort { $0.rawValue < $1.rawValue }
+    conflicts = conflicts.ordered { $0.rawValue < $1.rawValue }
   }
 
   /// Whether traffic to the import's port `name` may go to `cluster`: only if it exposes it.

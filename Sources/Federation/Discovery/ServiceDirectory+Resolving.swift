@@ -1,7 +1,7 @@
 import KeyValue
 
 /// One cluster's part of an answer.
-public struct ServiceBackend: Hashable, Sendable {
+public struct ServiceBackend: Equatable, Sendable {
   public var cluster: ClusterID
   /// Ready endpoints there, as the asked cluster knows.
   public var readyEndpoints: Int
@@ -13,7 +13,7 @@ public struct ServiceBackend: Hashable, Sendable {
 }
 
 /// A Service as one importer sees it: derived from the copies it holds, never stored or shared.
-public struct ServiceImport: Hashable, Sendable {
+public struct ServiceImport: Equatable, Sendable {
   public var service: ServiceID
   /// Every cluster whose export is known here, ready or not, ascending.
   public var backends: [ServiceBackend]
@@ -35,7 +35,7 @@ public enum EndpointChoice: String, CaseIterable, Hashable, Sendable {
 }
 
 /// The answer to a name.
-public enum ServiceAnswer: Hashable, Sendable {
+public enum ServiceAnswer: Equatable, Sendable {
   /// Ready endpoints, at least one in each backend; clusters ascending.
   case endpoints([ServiceBackend])
   /// No such name, or nothing ready behind it.

@@ -128,7 +128,7 @@ public struct ServiceDirectory: Sendable {
 
   /// The other clusters that may back `service`, those nearest to `cluster` first.
   public func clusters(of service: ServiceID, beside cluster: ClusterID) -> [ClusterID] {
-    clusters(of: service).filter { $0 != cluster }.sorted {
+    clusters(of: service).filter { $0 != cluster }.ordered {
       (distance(cluster, $0), $0) < (distance(cluster, $1), $1)
     }
   }

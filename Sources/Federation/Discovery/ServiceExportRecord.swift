@@ -13,7 +13,7 @@ public struct ServicePort: Hashable, Sendable {
 }
 
 /// The export of one cluster under a service's name.
-public struct ServiceExportRecord: Hashable, Sendable {
+public struct ServiceExportRecord: Equatable, Sendable {
   public enum Kind: UInt8, Hashable, Sendable { case clusterIP, headless, externalName }
   public enum Affinity: UInt8, Hashable, Sendable { case none, clientIP }
   public enum TrafficPolicy: UInt8, Hashable, Sendable { case cluster, local }

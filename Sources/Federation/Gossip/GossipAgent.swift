@@ -2,7 +2,7 @@ import KeyValue
 import SimKernel
 
 /// An input to a cluster's gossip agent.
-public enum GossipInput: Hashable, Sendable {
+public enum GossipInput: Equatable, Sendable {
   /// A wake asked for; a needless one does nothing.
   case wake
   /// The store has news of `key`, by a local write or a merge; `sharers` may know it, and nobody
@@ -11,14 +11,14 @@ public enum GossipInput: Hashable, Sendable {
 }
 
 /// An action that an agent requests.
-public enum GossipEffect: Hashable, Sendable {
+public enum GossipEffect: Equatable, Sendable {
   /// Send what the store holds under these keys in one message.
   case send(to: ClusterID, [Item])
   /// Compare the whole store with this peer's, by digests.
   case exchange(with: ClusterID)
   case wake(at: SimTime)
 
-  public struct Item: Hashable, Sendable {
+  public struct Item: Equatable, Sendable {
     public var key: KeyID
     /// False when it is too large for a message: key and stamps go, and the receiver fetches.
     public var isWhole: Bool
@@ -122,7 +122,7 @@ public struct GossipAgent: Sendable {
   /// Drops the spent rumours and puts the least sent first; equals keep their order.
   private mutating func reorder() {
     rumours.removeAll { $0.sends >= sendLimit }
-    let order = rumours.indices.sorted { a, b in
+    let order = rumours.indices.ordered { a, b in
       rumours[a].sends != rumours[b].sends ? rumours[a].sends < rumours[b].sends : a < b
     }
     rumours = order.map { rumours[$0] }

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// Times and limits of spreading rumours (memberlist config.go, DefaultWANConfig; util.go).
-public struct GossipRule: Hashable, Sendable {
+public struct GossipRule: Equatable, Sendable {
   /// From one round of sending to the next.
   public var interval: SimDuration = .milliseconds(500)
   /// Peers a round sends to, drawn without repetition.

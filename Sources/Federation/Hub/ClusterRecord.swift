@@ -2,7 +2,7 @@ import KeyValue
 
 /// The record that a hub's store has of one of its members, beside the signs of life
 /// (`ClusterLease`).
-public struct ClusterRecord: Hashable, Sendable {
+public struct ClusterRecord: Equatable, Sendable {
   /// Whether it is to be emptied: its objects go elsewhere and none come, until that is taken back
   /// (a taint with the effect NoExecute).
   public var isDrained: Bool
@@ -27,7 +27,7 @@ enum ClusterLease {
 }
 
 /// The number of the placement policy that is in force at a hub.
-public struct PolicyRecord: Hashable, Sendable {
+public struct PolicyRecord: Equatable, Sendable {
   /// 0 for the one that a hub begins with, else its place in `HubSettings.laterPolicies`, from 1.
   public var number: Int
 

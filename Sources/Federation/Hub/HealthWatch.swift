@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The rule by which a hub notices that a member is gone, and the time for which it tolerates that.
-public struct HealthRule: Hashable, Sendable {
+public struct HealthRule: Equatable, Sendable {
   public var preset: HealthPreset
   /// From the verdict until the member's objects go elsewhere; nil for never, as Karmada has it
   /// since 1.12 (pkg/features/features.go).

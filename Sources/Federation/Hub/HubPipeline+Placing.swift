@@ -22,8 +22,8 @@ extension HubPipeline {
 
   /// The preferred ones first: that is the order in which they get a change.
   func inOrder(_ members: [ClusterID]) -> [ClusterID] {
-    if policy.placement.weights.isEmpty { return members.sorted() }
-    return members.sorted {
+    if policy.placement.weights.isEmpty { return members.ordered() }
+    return members.ordered {
       (policy.placement.weight(of: $1), $0) < (policy.placement.weight(of: $0), $1)
     }
   }

@@ -10,7 +10,7 @@ import SimKernel
 /// when that is committed; so it does not matter what was missed or done twice.
 struct HubPipeline: Sendable {
   let hub: ClusterID
-  let settings: HubSettings
+  @Indirect var settings: HubSettings
   /// The policy in force; operators can change it.
   private(set) var policy: HubPolicy
   private(set) var scheduler: ClusterScheduler
@@ -342,7 +342,7 @@ struct HubPipeline: Sendable {
 }
 
 /// The contents of a hub's binding of an object.
-struct BindingRecord: Hashable, Sendable {
+struct BindingRecord: Equatable, Sendable {
   /// The revision of the template that it follows.
   var template: Revision
   /// Whether members were chosen.

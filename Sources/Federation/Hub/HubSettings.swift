@@ -3,7 +3,7 @@ import SimKernel
 
 /// The settings of a hub whose objects are run by the members of its federation (S1 hubPush, S2
 /// hubPull).
-public struct HubSettings: Hashable, Sendable {
+public struct HubSettings: Equatable, Sendable {
   /// The policy by which objects are placed.
   public var placement: PlacementPolicy
   /// The clusters that can be chosen; the hub itself has its objects anyway.
@@ -59,7 +59,7 @@ extension HubSettings {
 
 /// The placement of a hub's objects, and the differences of their copies (Karmada's
 /// PropagationPolicy and OverridePolicy).
-public struct HubPolicy: Hashable, Sendable {
+public struct HubPolicy: Equatable, Sendable {
   public var placement: PlacementPolicy
   public var addedBytes: [Int]
 
@@ -81,7 +81,7 @@ extension Value {
 }
 
 /// A change goes to some members first, and to the next when these have it.
-public struct Rollout: Hashable, Sendable {
+public struct Rollout: Equatable, Sendable {
   /// Members at a time; at least 1.
   public var wave: Int
   /// From when a wave has the change until the next gets it.

@@ -1,7 +1,7 @@
 import KeyValue
 
 /// The pods that a hub has its members run, divided among the clusters chosen.
-public struct Workload: Hashable, Sendable {
+public struct Workload: Equatable, Sendable {
   /// Pods in all; 1 ... 255.
   public var replicas: Int
   /// Whether they keep data on volumes. These stay where they are, and so do the pods (a

@@ -5,7 +5,7 @@ import SimKernel
 /// Injects a bug into a `FederationAgent`, to test that the invariant checks find it. It steps the
 /// agent in the host's place and alters the step from outside; the agent has no code for any bug.
 public struct AgentMutator: Sendable {
-  public enum Bug: Hashable, Sendable {
+  public enum Bug: Equatable, Sendable {
     /// A remote write is applied even if the store has a newer version.
     case acceptsStaleWrites
     /// A restarted hub acts on its cache without waiting until the cache is current.
@@ -23,7 +23,7 @@ public struct AgentMutator: Sendable {
   public init(_ bug: Bug) { self.bug = bug }
 
   /// Does what `agent.step` does, but with the bug.
-  public mutating func step(
+  @_optimize(none) public mutating func step(
     _ agent: inout FederationAgent, _ input: FederationAgent.Input, store: Store,
     catalogue: ObjectCatalogue, now: SimTime, into effects: inout [AgentEffect]
   ) {
@@ -45,7 +45,7 @@ public struct AgentMutator: Sendable {
   }
 
   /// Records the deletions after revision `seen`, and drops old tombstones in each gossip round.
-  private mutating func expireTombstones(
+  @_optimize(none) private mutating func expireTombstones(
     after age: SimDuration, _ input: FederationAgent.Input, since seen: Revision,
     _ context: inout AgentContext
   ) {
@@ -72,7 +72,7 @@ public struct AgentMutator: Sendable {
 
 extension FederationAgent {
   /// Replaces each ignored write among the effects, and its acknowledgement, with a transaction.
-  fileprivate mutating func applyIgnoredWrites(_ context: inout AgentContext) {
+  @_optimize(none) fileprivate mutating func applyIgnoredWrites(_ context: inout AgentContext) {
     var original = context.effects[...]
     context.effects = []
     while let effect = original.popFirst() {
@@ -98,7 +98,7 @@ extension HubPipeline {
 
 extension PeerMirror {
   /// Does what `step` does, but first commits a cursor for all frames that have been received.
-  fileprivate mutating func stepWithCursorAhead(
+  @_optimize(none) fileprivate mutating func stepWithCursorAhead(
     _ input: Input, _ context: inout AgentContext
   ) {
     guard handle(input, &context) else { return }

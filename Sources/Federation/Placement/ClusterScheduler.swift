@@ -19,7 +19,7 @@ public struct ClusterScheduler: Sendable {
   public init(_ policy: PlacementPolicy, among profiles: [ClusterProfile]) {
     self.policy = policy
     let allowed = profiles.filter { policy.allowed?.contains($0.id) ?? true }
-    candidates = allowed.sorted { ($0.name, $0.id) < ($1.name, $1.id) }.enumerated().map {
+    candidates = allowed.ordered { ($0.name, $0.id) < ($1.name, $1.id) }.enumerated().map {
       ScoredCluster(
         id: $1.id, worth: policy.weight(of: $1.id), rank: $0, region: $1.region,
         salt: mixed(UInt64($1.id.index) &+ 1))
@@ -49,7 +49,7 @@ public struct ClusterScheduler: Sendable {
       }
     }
     chosen += others.prefix(policy.clusters.upperBound - chosen.count)
-    return chosen.sorted().map { ranked[$0].id }
+    return chosen.ordered().map { ranked[$0].id }
   }
 
   /// Returns the highest-scoring clusters, best first: as many as the policy can choose, or all if
@@ -69,7 +69,14 @@ public struct ClusterScheduler: Sendable {
     // What the last of a full list has: all but a few of a thousand candidates stop at it.
     var bar = (worth: Int64.min, draw: UInt64.min)
     let isSticky = policy.stickiness != 0 && current.count > 0
-    for candidate in group {
+    var next = 0
+    while true {
+      if let lot, !isSticky {
+        next = Self.firstIndex(in: group, from: next, lot: lot, reaching: bar)
+      }
+      guard next < group.count else { break }
+      let candidate = group[next]
+      next += 1
       let isHere = isSticky && current.contains(candidate.id)
       let draw = lot.map { mixed($0 ^ candidate.salt) } ?? 0
       let worth = candidate.worth + (isHere ? policy.stickiness : 0)
@@ -90,6 +97,15 @@ public struct ClusterScheduler: Sendable {
       if best.count == most, let last = best.last { bar = (last.worth, last.draw) }
     }
     return best.map(\.candidate)
+  }
+
+  /// Returns the index of the first cluster from `start` on whose score is not below `bar`. Placing
+  /// the objects of a large fleet spends most of its time in this loop.
+  @inline(never) private static func firstIndex(
+    in group: [ScoredCluster], from start: Int, lot: UInt64,
+    reaching bar: (worth: Int64, draw: UInt64)
+  ) -> Int {
+    group[start...].firstIndex { ($0.worth, mixed(lot ^ $0.salt)) >= bar } ?? group.count
   }
 }
 

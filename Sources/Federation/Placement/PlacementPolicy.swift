@@ -1,5 +1,5 @@
 /// The properties of a member cluster that the scheduler uses.
-public struct ClusterProfile: Hashable, Sendable {
+public struct ClusterProfile: Equatable, Sendable {
   public var id: ClusterID
   public var name: String
   /// The index of the cluster's region.
@@ -11,7 +11,7 @@ public struct ClusterProfile: Hashable, Sendable {
 }
 
 /// The rules by which a hub chooses the member clusters for an object.
-public struct PlacementPolicy: Hashable, Sendable {
+public struct PlacementPolicy: Equatable, Sendable {
   /// The clusters that may be chosen; nil for all.
   public var allowed: ClusterSet?
   /// The number of clusters to choose. A placed object does not move if that would leave it with

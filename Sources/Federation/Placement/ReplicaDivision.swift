@@ -1,10 +1,11 @@
 import Controllers
+import SimKernel
 
 /// The number of replicas that each of several clusters gets.
-public struct ReplicaDivision: Hashable, Sendable {
+public struct ReplicaDivision: Equatable, Sendable {
   /// One cluster that may get replicas. Candidates stand in the order of their names, which is the
   /// last tie-breaker.
-  public struct Candidate: Hashable, Sendable {
+  public struct Candidate: Equatable, Sendable {
     public var cluster: ClusterID
     /// At least 0; a cluster of weight 0 gets no more than its least.
     public var weight: Int64
@@ -57,7 +58,7 @@ public struct ReplicaDivision: Hashable, Sendable {
       }
       return weighted(replicas, over: shares, prefersLast: prefersLast)
     }
-    let order = rooms.indices.sorted { a, b in
+    let order = rooms.indices.ordered { a, b in
       if (counts[a] > 0) != (counts[b] > 0) { return counts[a] > 0 }
       return rooms[a] != rooms[b] ? rooms[a] > rooms[b] : a < b
     }

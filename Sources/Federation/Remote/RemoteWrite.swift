@@ -4,8 +4,8 @@ import KeyValue
 ///
 /// Requests may arrive twice, late and in any order: of two writes of one record the one with the
 /// larger stamp stays, whichever comes last.
-public struct RemoteWrite: Hashable, Sendable {
-  public enum Content: Hashable, Sendable {
+public struct RemoteWrite: Equatable, Sendable {
+  public enum Content: Equatable, Sendable {
     /// A copy of the object, or its removal.
     case copy(KeyID, Value?)
     /// The notice that the object was deleted in the store of its owner.

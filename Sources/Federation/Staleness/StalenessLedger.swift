@@ -12,7 +12,7 @@ import SimKernel
 }
 
 /// The state of a key that a replica shows.
-public enum Sighting: Hashable, Sendable {
+public enum Sighting: Equatable, Sendable {
   /// The value of this identity.
   case value(UInt64)
   /// No such key. An absence does not tell which deletion made it: it counts as the newest one
@@ -42,7 +42,7 @@ public enum Sighting: Hashable, Sendable {
 }
 
 /// The lag of a read behind the acknowledged versions.
-public struct Staleness: Hashable, Sendable {
+public struct Staleness: Equatable, Sendable {
   /// Age of the oldest acknowledged version that it lacks, else 0.
   public var age: SimDuration
   /// Acknowledged versions that it lacks.
@@ -52,7 +52,7 @@ public struct Staleness: Hashable, Sendable {
 }
 
 /// One acknowledged version reached one replica: it, or a successor, was served there first.
-public struct LagSample: Hashable, Sendable {
+public struct LagSample: Equatable, Sendable {
   public var key: KeyID
   public var source: ReplicaID
   public var replica: ReplicaID
@@ -188,7 +188,7 @@ public struct StalenessLedger: Sendable {
   }
 
   /// Keys of which somebody lacks a version, ascending. O(n log n) of them.
-  public var lackedObjects: [KeyID] { active.sorted { $0.index < $1.index } }
+  public var lackedObjects: [KeyID] { active.ordered { $0.index < $1.index } }
 
   /// Whether everybody who is to show `key` shows its newest version.
   public func isEverywhere(_ key: KeyID) -> Bool {

@@ -9,7 +9,7 @@ public enum ConflictRule: String, CaseIterable, Sendable {
 }
 
 /// The reason why a user's write is not visible after concurrent writes were merged.
-public enum VersionConflict: Hashable, Sendable {
+public enum VersionConflict: Equatable, Sendable {
   /// The object was created on both sides of a partition; the older one is visible.
   case concurrentCreation(hidden: ObjectUID, shown: ObjectUID)
   /// The hidden object was still written after a deletion that preceded the visible one's creation.
@@ -21,7 +21,7 @@ public enum VersionConflict: Hashable, Sendable {
 }
 
 /// The version that readers of a key get.
-public struct VisibleVersion: Hashable, Sendable {
+public struct VisibleVersion: Equatable, Sendable {
   public var uid: ObjectUID
   /// The timestamp of the visible version; the latest if several were merged.
   public var stamp: Stamp

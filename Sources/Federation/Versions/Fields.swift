@@ -8,8 +8,8 @@ public struct Symbol: Hashable, Comparable, Sendable {
 
 /// A spec or a status: fields in order of their paths, each path once. A list's elements are keyed
 /// by their merge key inside the path.
-public struct Fields: Hashable, Sendable {
-  public struct Field: Hashable, Sendable {
+public struct Fields: Equatable, Sendable {
+  public struct Field: Equatable, Sendable {
     public var path: Symbol
     public var value: Int64
 

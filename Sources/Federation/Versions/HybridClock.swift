@@ -28,7 +28,7 @@ public struct Stamp: Hashable, Comparable, Sendable {
 
 /// A cluster's hybrid logical clock. Feed it every merge, and stamps respect causality: what a
 /// write has seen carries a smaller stamp.
-public struct HybridClock: Hashable, Sendable {
+public struct HybridClock: Equatable, Sendable {
   public let cluster: ClusterID
   /// A stamp further ahead of the own clock is refused, so that one bad clock does not drag all
   /// others along; 500 ms unless said otherwise.

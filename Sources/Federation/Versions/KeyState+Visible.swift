@@ -1,3 +1,5 @@
+import SimKernel
+
 extension KeyState {
   /// Returns the version that shows under `policy`, or nil when nothing does. A function of the set
   /// alone.
@@ -31,7 +33,7 @@ extension KeyState {
 
   /// The records of each life, lives in order of creation.
   private func lives() -> [[VersionRecord]] {
-    let byBirth = records.indices.sorted { a, b in
+    let byBirth = records.indices.ordered { a, b in
       let (x, y) = (records[a], records[b])
       return x.birthStamp != y.birthStamp ? x.birthStamp < y.birthStamp : a < b
     }
@@ -76,7 +78,7 @@ extension KeyState {
     for version in versions {
       offers += version.ownedFields.map { ($0, version.vector) }
     }
-    offers.sort { a, b in
+    offers = offers.ordered { a, b in
       if a.field.path != b.field.path { return a.field.path < b.field.path }
       return b.field.stamp < a.field.stamp
     }

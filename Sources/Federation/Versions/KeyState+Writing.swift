@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A change of a key that a client asks of a cluster.
-public enum LocalChange: Hashable, Sendable {
+public enum LocalChange: Equatable, Sendable {
   case create(ObjectUID, Fields)
   /// Sets fields, or removes those whose value is nil. It supersedes all visible versions.
   case update([FieldEdit])
@@ -9,7 +9,7 @@ public enum LocalChange: Hashable, Sendable {
 }
 
 /// One field to set, or to remove when `value` is nil.
-public struct FieldEdit: Hashable, Sendable {
+public struct FieldEdit: Equatable, Sendable {
   public var path: Symbol
   public var value: Int64?
 
@@ -20,7 +20,7 @@ public struct FieldEdit: Hashable, Sendable {
 }
 
 /// The outcome of a local write.
-public enum LocalWriteOutcome: Hashable, Sendable {
+public enum LocalWriteOutcome: Equatable, Sendable {
   /// It became a version; `over` are the writes it was built on, for the ledger of lost updates.
   case accepted(Stamp, over: [Stamp])
   case alreadyExists, notFound

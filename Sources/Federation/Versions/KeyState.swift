@@ -3,7 +3,7 @@ import SimKernel
 /// All that a cluster knows of one key: a set of write records. Merging is union, followed by
 /// dropping what a later record of the same life has seen; what shows is a function of the set.
 /// Hence merging is commutative, associative and idempotent (invariant F18) under every policy.
-public struct KeyState: Hashable, Sendable {
+public struct KeyState: Equatable, Sendable {
   /// In order of stamps, each once; none `replaces` another.
   public private(set) var records: [VersionRecord] = []
 
@@ -52,7 +52,7 @@ extension KeyState {
 }
 
 /// The outcome of offering another cluster's records.
-public enum MergeOutcome: Hashable, Sendable {
+public enum MergeOutcome: Equatable, Sendable {
   case merged, nothingNew
   /// A stamp is further ahead of the own clock than allowed: nothing was taken in; try again.
   case refusedAhead(Stamp)

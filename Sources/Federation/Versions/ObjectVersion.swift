@@ -5,7 +5,7 @@ import KeyValue
 /// Counters of one object rise in the order in which its versions were *issued*, so comparing two
 /// identities of one key compares their ages, as long as the object's writes are issued one after
 /// another. Counters go on through a deletion, which takes a number of its own.
-public struct ObjectVersion: Hashable, Comparable, Sendable {
+public struct ObjectVersion: Equatable, Comparable, Sendable {
   /// The cluster that wrote it.
   public var origin: ClusterID
   /// 1 for an object's first version; below 2^40.

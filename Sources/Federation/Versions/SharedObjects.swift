@@ -7,7 +7,7 @@ import SimKernel
 /// that some cluster has not heard of.
 public struct SharedObjects: Sendable {
   /// The outcome of the updates of one cluster's clients.
-  public struct Counts: Hashable, Sendable {
+  public struct Counts: Equatable, Sendable {
     public var accepted = 0
     /// Not among the ancestors of what shows in the end, and nobody was told.
     public var lost = 0

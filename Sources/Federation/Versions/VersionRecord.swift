@@ -16,7 +16,7 @@ public struct ObjectUID: Hashable, Comparable, Sendable {
 }
 
 /// A field of a version, with the write that last set it.
-public struct OwnedField: Hashable, Sendable {
+public struct OwnedField: Equatable, Sendable {
   public var path: Symbol
   /// Nil when that write removed the field.
   public var value: Int64?
@@ -27,8 +27,8 @@ public struct OwnedField: Hashable, Sendable {
 }
 
 /// One spec write of a key, as every cluster keeps it.
-public struct VersionRecord: Hashable, Sendable {
-  public enum Content: Hashable, Sendable {
+public struct VersionRecord: Equatable, Sendable {
+  public enum Content: Equatable, Sendable {
     /// In order of paths.
     case fields([OwnedField])
     /// The tombstone of a deletion.

@@ -1,7 +1,7 @@
 /// The number of writes of each cluster that a version has seen, itself included; clusters without
 /// writes are left out. Most objects have one writer, so one entry.
-public struct VersionVector: Hashable, Sendable {
-  public struct Entry: Hashable, Sendable {
+public struct VersionVector: Equatable, Sendable {
+  public struct Entry: Equatable, Sendable {
     public var cluster: ClusterID
     /// At least 1.
     public var count: UInt32

@@ -2,13 +2,13 @@
 /// outside the model: a merged version's vector does not tell what was lost.
 public struct WriteAncestry: Sendable {
   /// An acknowledged write, numbered densely in order of acknowledgement.
-  public struct WriteID: Hashable, Comparable, Sendable {
+  public struct WriteID: Equatable, Comparable, Sendable {
     public var index: Int
     public static func < (a: WriteID, b: WriteID) -> Bool { a.index < b.index }
   }
 
   /// The outcome of the acknowledged writes; the parts add up to their number.
-  public struct Fates: Hashable, Sendable {
+  public struct Fates: Equatable, Sendable {
     /// Ancestors of what shows in the end, or shown.
     public var survived = 0
     /// Lost without a word.

@@ -4,7 +4,7 @@ import SimKernel
 
 /// One attempt of an importer to read from an origin. Messages of any other stream than the
 /// present one are ignored, so a late or doubled packet can do no harm.
-public struct StreamID: Hashable, Comparable, Sendable {
+public struct StreamID: Equatable, Comparable, Sendable {
   /// Restarts of the importer's mirror, then attempts since the restart.
   public var rawValue: UInt64
 
@@ -14,8 +14,8 @@ public struct StreamID: Hashable, Comparable, Sendable {
 }
 
 /// The request with which an importer opens a stream.
-public struct OpenRequest: Hashable, Sendable {
-  public enum Start: Hashable, Sendable {
+public struct OpenRequest: Equatable, Sendable {
+  public enum Start: Equatable, Sendable {
     /// The first page of everything.
     case list
     /// The first page of everything, once something is newer than this revision.
@@ -36,7 +36,7 @@ public struct OpenRequest: Hashable, Sendable {
 
 /// A stretch of an origin's history: all its own changes in (`after`, `through`], in order. The
 /// frames of a stream join without gap or overlap.
-public struct EventFrame: Hashable, Sendable {
+public struct EventFrame: Equatable, Sendable {
   public var after: Revision
   public var through: Revision
   /// The instant at which the serving member had applied nothing beyond `through`; nil if it had.
@@ -59,7 +59,7 @@ public enum CloseReason: Hashable, Sendable {
 }
 
 /// A message between an importer and an origin.
-public enum FederationMessage: Hashable, Sendable {
+public enum FederationMessage: Equatable, Sendable {
   // From the importer.
   case open(StreamID, OpenRequest)
   /// The page of this index of the list under way.

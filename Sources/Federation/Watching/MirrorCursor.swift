@@ -3,7 +3,7 @@ import KeyValue
 /// The progress of an importer's copies of one origin, as its cursor key holds it.
 ///
 /// The cursor is written in the same transaction as the copies it speaks of (F21).
-public enum MirrorCursor: Hashable, Sendable {
+public enum MirrorCursor: Equatable, Sendable {
   /// Nothing was ever copied.
   case none
   /// A listing is under way: some copies already show `revision` of the origin, others what was

@@ -1,6 +1,6 @@
 /// The ways in which a mirror does less than it could. What is `careless` makes copies wrong after
 /// some fault; the rest costs lists.
-public struct MirrorHabits: OptionSet, Hashable, Sendable {
+public struct MirrorHabits: OptionSet, Equatable, Sendable {
   public let rawValue: UInt8
   public init(rawValue: UInt8) { self.rawValue = rawValue }
 

@@ -3,7 +3,7 @@ import KeyValue
 import SimKernel
 
 /// An event at a mirror, for counters and checkers.
-public enum MirrorObservation: Hashable, Sendable {
+public enum MirrorObservation: Equatable, Sendable {
   /// A watch is established, and delivers the changes after this revision.
   case watching(after: Revision)
   /// A listing begins, because nothing was copied yet, the history was compacted, or an earlier

@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// The settings of the watches between clusters, with defaults.
-public struct PeerWatchSettings: Hashable, Sendable {
+public struct PeerWatchSettings: Equatable, Sendable {
   /// Copies in one transaction at most (etcd --max-txn-ops 128). The cursor rides along: the
   /// origin's own transactions may hold as many, and must not be torn for its sake.
   public var batchLimit: Int

@@ -21,7 +21,7 @@ public enum WatchScope: UInt8, Hashable, Sendable {
 }
 
 /// A watch as both its ends see it.
-struct WatchView: Hashable, Sendable {
+struct WatchView: Equatable, Sendable {
   var source: ClusterID
   var importer: ClusterID
   var scope: WatchScope

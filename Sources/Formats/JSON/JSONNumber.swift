@@ -1,3 +1,5 @@
+import Containers
+
 /// A decimal number exactly as written: `digits` x 10^`exponent`.
 package struct JSONNumber: Hashable, Sendable {
   /// The signed significand, without trailing zeros.
@@ -141,7 +143,7 @@ struct JSONNumberRanges {
     }
     func consumeDigits() -> Range<Int> {
       let first = offset
-      while offset < bytes.count, bytes[offset] &- 0x30 < 10 { offset += 1 }
+      offset = bytes.endOfDigits(from: offset)
       return first..<offset
     }
     _ = consumeByte(UInt8(ascii: "-"))

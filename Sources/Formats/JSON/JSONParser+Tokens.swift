@@ -1,14 +1,13 @@
+import Containers
+
 extension JSONParser {
   /// Skips white space and comments.
   mutating func skipSpace() throws(ParsingAborted) {
     if mistakes.count >= mistakeLimit { throw ParsingAborted() }
-    while offset < bytes.count {
-      switch bytes[offset] {
-      case UInt8(ascii: " "), UInt8(ascii: "\t"), UInt8(ascii: "\n"), UInt8(ascii: "\r"):
-        offset += 1
-      case UInt8(ascii: "/") where startsComment(offset): try skipComment()
-      default: return
-      }
+    offset = bytes.endOfSpace(from: offset)
+    while !isStrict, offset < bytes.count, startsComment(offset) {
+      try skipComment()
+      offset = bytes.endOfSpace(from: offset)
     }
   }
 
@@ -121,7 +120,7 @@ extension JSONParser {
     } else if let gap = numeral.gap {
       reportStrictModeError("a digit is expected", from: gap)
     }
-    return node(.number(String(decoding: bytes[start..<offset], as: UTF8.self)), from: start)
+    return node(.number(bytes.text(from: start, to: offset)), from: start)
   }
 
   private func isNumberPart(_ position: Int) -> Bool {
@@ -142,6 +141,12 @@ extension JSONParser {
       report(.syntax, "strings and keys need double quotes", at: offset..<offset + 1)
     }
     offset += 1
+    let end = bytes.endOfPlainText(from: offset)
+    if end < bytes.count, bytes[end] == quote, mistakes.count < mistakeLimit {
+      offset = end
+      endToken()
+      return bytes.text(from: start + 1, to: end)
+    }
     var content: [UInt8] = []
     while offset < bytes.count {
       // A damaged file can have a mistake in every byte of a very long string.

@@ -37,6 +37,7 @@ extension String {
   }
 
   private func chunks(ofWidth width: Int) -> [String] {
+    guard columns > width else { return [self] }
     var pieces = [""]
     var used = 0
     for character in self {
@@ -54,8 +55,9 @@ extension String {
   private var unbreakableWords: [String] {
     var words: [String] = []
     for word in split(separator: " ") {
-      let unit = word.trimming { ",;.()".contains($0) }
-      if let last = words.last?.last, last.isNumber, Self.units.contains(unit) {
+      if let last = words.last?.last, last.isNumber,
+        Self.units.contains(word.trimming(",;.()".contains))
+      {
         words[words.count - 1] += " \(word)"
       } else {
         words.append(String(word))

@@ -35,6 +35,7 @@ extension String {
 extension Character {
   /// Columns of one character, by its first scalar (Unicode 15, East_Asian_Width W and F).
   package var columns: Int {
+    if isASCII { return 1 }
     guard let scalar = unicodeScalars.first else { return 0 }
     switch scalar.properties.generalCategory {
     case .nonspacingMark, .enclosingMark, .format: return 0

@@ -64,8 +64,7 @@ public struct Agenda<Event> {
 
   /// Removes the earliest event due by `limit`, if any, and moves `now` to its instant. O(log n).
   @inlinable public mutating func next(by limit: SimTime) -> Event? {
-    while let key = heap.first, key.time <= limit.nanoseconds {
-      heap.removeFirst()
+    while let key = heap.popFirst(by: limit.nanoseconds) {
       guard events.generation(of: key.slot) == key.generation,
         let event = events.remove(key.slot)
       else { continue }

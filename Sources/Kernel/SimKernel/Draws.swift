@@ -31,10 +31,9 @@
   @inlinable public mutating func below(_ bound: UInt64) -> UInt64 {
     precondition(bound > 0, "a uniform number below 0")
     var value = next()
-    let threshold = (0 &- bound) % bound
     while true {
       let product = value.multipliedFullWidth(by: bound)
-      if product.low >= threshold { return product.high }
+      if product.low >= bound || product.low >= (0 &- bound) % bound { return product.high }
       value = mixed(value &+ 0x9E37_79B9_7F4A_7C15)
     }
   }

@@ -43,7 +43,9 @@
   }
 
   /// The time, which is never negative, and the order as one number that compares without a branch.
-  @inlinable var rank: UInt128 { UInt128(UInt64(bitPattern: time)) << 64 | UInt128(order) }
+  @_transparent @inlinable var rank: UInt128 {
+    UInt128(UInt64(bitPattern: time)) << 64 | UInt128(order)
+  }
 
-  @inlinable func precedes(_ other: EventKey) -> Bool { rank < other.rank }
+  @_transparent @inlinable func precedes(_ other: EventKey) -> Bool { rank < other.rank }
 }

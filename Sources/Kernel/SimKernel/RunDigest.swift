@@ -12,7 +12,7 @@
   @inlinable public var low: UInt64 { lower }
 
   /// Folds one word in.
-  @inlinable public mutating func combine(_ word: UInt64) {
+  @inlinable @inline(__always) public mutating func combine(_ word: UInt64) {
     let product = (low ^ word).multipliedFullWidth(by: 0x9E37_79B9_7F4A_7C15)
     let carried = (high &+ word).multipliedFullWidth(by: 0xD1B5_4A32_D192_ED03)
     let newUpper = carried.low ^ carried.high ^ (lower << 23 | lower >> 41)
@@ -20,7 +20,7 @@
     upper = newUpper
   }
 
-  @inlinable public mutating func combine(_ value: Int64) {
+  @inlinable @inline(__always) public mutating func combine(_ value: Int64) {
     combine(UInt64(bitPattern: value))
   }
 

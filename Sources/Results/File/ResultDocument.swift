@@ -1,8 +1,9 @@
 import JSON
+import SimKernel
 
 /// The contents of a result file. Its field tables define the file's encoder, decoder and schema.
 struct ResultDocument {
-  var outcome: Outcome
+  @Indirect var outcome: Outcome
   private let judgement: Judgement
   private let exitCode: ExitCode
 

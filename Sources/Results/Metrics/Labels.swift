@@ -26,7 +26,9 @@ public struct Labels: Hashable, Sendable, Comparable {
   public func with(kind: String) -> Labels { Labels(pairs + [Pair(.kind, kind)]) }
 
   /// Whether every pair of `filter` is among these.
-  public func matches(_ filter: Labels) -> Bool { filter.pairs.allSatisfy { pairs.contains($0) } }
+  public func matches(_ filter: Labels) -> Bool {
+    filter.pairs.isEmpty || filter.pairs.allSatisfy { pairs.contains($0) }
+  }
 
   public static func < (a: Labels, b: Labels) -> Bool {
     a.pairs.lexicographicallyPrecedes(b.pairs)

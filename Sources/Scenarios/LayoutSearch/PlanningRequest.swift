@@ -5,7 +5,7 @@ import SimKernel
 /// The input of `fedsim plan`: where the users are, where members can run, and the requirements.
 public struct PlanningRequest: Sendable {
   /// The users at one site.
-  public struct Users: Hashable, Sendable {
+  public struct Users: Equatable, Sendable {
     public var site: Site
     /// Their share of all requests, relative to the other weights; at least 1.
     public var weight: Int
@@ -31,7 +31,7 @@ public struct PlanningRequest: Sendable {
   public var candidates: [Site]
   public var map: SiteMap
   /// The user's current deployment, which is simulated as a baseline; nil if none is given.
-  public var current: Plan?
+  @Indirect public var current: Plan?
 
   public var survives: FailureDomain = .region
   /// Whether the users in a lost region may wait until it is back.

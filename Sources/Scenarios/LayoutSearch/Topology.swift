@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A layout: where the members of one cluster, or of several, run.
-public struct Topology: Hashable, Sendable {
+public struct Topology: Equatable, Sendable {
   public enum Shape: Hashable, Sendable {
     /// One cluster in the zones of one region.
     case zones

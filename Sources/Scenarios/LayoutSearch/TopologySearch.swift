@@ -45,7 +45,7 @@ package struct TopologySearch: Sendable {
   package typealias Candidate = (topology: Topology, estimate: Estimate)
   package typealias Objective = @Sendable (Estimate) -> Int64
 
-  private let request: PlanningRequest
+  @Indirect private var request: PlanningRequest
   /// The users' sites first, in their order, then the other candidates.
   private let sites: [Site]
   private let candidates: [Int]
@@ -167,9 +167,9 @@ package struct TopologySearch: Sendable {
         mean: lowerBoundEstimate(leaderDelays: delays, quorumRoundTrip: 0).latency
       )
     }
-    for (leader, delays, _) in ranked.sorted(by: { $0.mean < $1.mean }) {
+    for (leader, delays, _) in ranked.ordered(by: { $0.mean < $1.mean }) {
       let others = candidates.filter { areIndependent[leader * sites.count + $0] }
-        .sorted { (roundTrip(leader, $0), $0) < (roundTrip(leader, $1), $1) }
+        .ordered { (roundTrip(leader, $0), $0) < (roundTrip(leader, $1), $1) }
       for (index, partner) in others.enumerated() {
         guard
           best.canWin(
@@ -250,7 +250,7 @@ package struct TopologySearch: Sendable {
   /// A single site means three voters in that region's zones.
   private func estimate(voters: [Int], learners: [Int] = []) -> Estimate {
     let leader = voters[0]
-    let quorum = voters.map { roundTrip(leader, $0) }.sorted()[voters.count / 2]
+    let quorum = voters.map { roundTrip(leader, $0) }.ordered()[voters.count / 2]
     var (latency, slowest, span) = (0.0, Int64(0), Int64(0))
     for a in voters { for b in voters { span = max(span, roundTrip(a, b)) } }
     for user in weights.indices {

@@ -2,7 +2,7 @@
 ///
 /// Releases up to 3.5.19 do not persist the promotion of a learner. That is not modeled, because
 /// every 3.6 release repairs it at startup (bootstrap.go, SyncLearnerPromotionIfNeeded).
-public struct EtcdVersion: Hashable, Sendable, CustomStringConvertible {
+public struct EtcdVersion: Equatable, Sendable, CustomStringConvertible {
   public let minor: Int
   public let patch: Int
 

@@ -2,7 +2,7 @@ import Federation
 import SimKernel
 
 /// The way in which local clusters form a federation. Every group of the plan is a member cluster.
-public struct FederationPlan: Hashable, Sendable {
+public struct FederationPlan: Equatable, Sendable {
   public enum StaleEndpoints: String, CaseIterable, Hashable, Sendable {
     /// They stay until their cluster takes them back (Karmada, Cilium).
     case keep
@@ -61,7 +61,7 @@ public struct FederationPlan: Hashable, Sendable {
   /// Whether services travel through the hub: who has to leave out lost clusters must hear of them.
   public var relaysServices: Bool { system.relaysServices && staleEndpoints == .keep }
 
-  public struct ClockAhead: Hashable, Sendable {
+  public struct ClockAhead: Equatable, Sendable {
     public var group: Int
     public var by: SimDuration
 
@@ -69,7 +69,7 @@ public struct FederationPlan: Hashable, Sendable {
   }
 
   /// The clusters in which a hub places each object, beside itself.
-  public struct Placement: Hashable, Sendable {
+  public struct Placement: Equatable, Sendable {
     /// So many clusters; nil for all.
     public var clusters: Int?
     /// In so many regions, if there are; nil for any.
@@ -97,7 +97,7 @@ public struct FederationPlan: Hashable, Sendable {
     public init() {}
   }
 
-  public struct Share: Hashable, Sendable {
+  public struct Share: Equatable, Sendable {
     /// Nil for all.
     public var resource: ResourceKind?
     public var namespace: String?
@@ -119,7 +119,7 @@ public struct FederationPlan: Hashable, Sendable {
 }
 
 /// A Service exported from some clusters and resolvable from all.
-public struct ServicePlan: Hashable, Sendable {
+public struct ServicePlan: Equatable, Sendable {
   public var name: String
   public var namespace: String
   /// Ready endpoints at the start, by exporting group.
@@ -146,7 +146,7 @@ public struct ServicePlan: Hashable, Sendable {
   /// By group, when it is exported if not at the start.
   public var exportedAt: [Int: SimDuration] = [:]
 
-  public struct Backend: Hashable, Sendable {
+  public struct Backend: Equatable, Sendable {
     public var group: Int
     public var endpoints: Int
     public init(group: Int, endpoints: Int) {

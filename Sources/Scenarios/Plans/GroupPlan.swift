@@ -1,7 +1,7 @@
 import SimKernel
 
 /// One Raft group: the etcd of one cluster.
-public struct GroupPlan: Hashable, Sendable {
+public struct GroupPlan: Equatable, Sendable {
   public var name: String
   public var members: [MemberPlan]
   /// Region whose first voter is elected first and is where leadership is meant to be; nil for
@@ -61,7 +61,7 @@ public struct GroupPlan: Hashable, Sendable {
   }
 }
 
-public struct MemberPlan: Hashable, Sendable {
+public struct MemberPlan: Equatable, Sendable {
   /// Unique in the group, made of the region and a letter: "us-east-1a".
   public var name: String
   public var region: Int

@@ -1,6 +1,6 @@
 /// A rule of an Ingress: which requests go to which service (networking.k8s.io/v1, path type
 /// Prefix).
-public struct IngressRoute: Hashable, Sendable {
+public struct IngressRoute: Equatable, Sendable {
   /// A name, or "*." and a name for any one label before it; nil for every host.
   public var host: String?
   /// Begins with "/".

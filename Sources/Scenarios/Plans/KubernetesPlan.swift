@@ -3,7 +3,7 @@ import SimKernel
 
 /// One Kubernetes cluster. Each initial member of its etcd cluster shares a control-plane machine
 /// with an API server and a candidate of each manager.
-public struct KubernetesPlan: Hashable, Sendable {
+public struct KubernetesPlan: Equatable, Sendable {
   /// Which etcd members an API server knows.
   public enum EtcdServers: String, CaseIterable, Hashable, Sendable { case local, all }
 
@@ -60,7 +60,7 @@ public struct KubernetesPlan: Hashable, Sendable {
 }
 
 /// A fault that hits Kubernetes processes.
-public struct KubernetesFault: Hashable, Sendable {
+public struct KubernetesFault: Equatable, Sendable {
   /// What runs on a control-plane machine, or the whole machine.
   public enum Component: String, CaseIterable, Hashable, Sendable {
     case etcd, apiServer, controllerManager, scheduler, machine
@@ -68,7 +68,7 @@ public struct KubernetesFault: Hashable, Sendable {
     public var manager: ManagerKind? { ManagerKind(rawValue: rawValue) }
   }
 
-  public enum Target: Hashable, Sendable {
+  public enum Target: Equatable, Sendable {
     /// The nodes that match all given filters. With a `count`, only so many workers among them.
     case nodes(group: Int?, region: Int?, zone: Int?, count: Int?)
     /// A component on the machines of these etcd members. For a manager, `leader` is the active

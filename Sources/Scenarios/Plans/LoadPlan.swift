@@ -3,14 +3,14 @@ import SimKernel
 
 /// One stream of operations from one region. A load of the file that names several regions gives
 /// one of these for each.
-public struct LoadPlan: Hashable, Sendable {
-  public enum Target: Hashable, Sendable {
+public struct LoadPlan: Equatable, Sendable {
+  public enum Target: Equatable, Sendable {
     /// One group, by number.
     case group(Int)
     /// The group with the member nearest to the client's region; the local cluster of a federation.
     case nearest
   }
-  public enum Arrivals: Hashable, Sendable {
+  public enum Arrivals: Equatable, Sendable {
     /// Open loop, exponential gaps of this mean.
     case poisson(meanGap: SimDuration)
     /// Open loop, equal gaps.
@@ -33,7 +33,7 @@ public struct LoadPlan: Hashable, Sendable {
     /// A request to a service: its name is looked up, and one of its endpoints asked.
     case call
   }
-  public struct Share: Hashable, Sendable {
+  public struct Share: Equatable, Sendable {
     public var operation: Operation
     /// Relative weight, at least 1.
     public var weight: Int
@@ -153,7 +153,7 @@ public struct LoadPlan: Hashable, Sendable {
     return Self.defaultAddressCount
   }
 
-  public struct Stretch: Hashable, Sendable {
+  public struct Stretch: Equatable, Sendable {
     public var start: SimDuration
     public var end: SimDuration
 

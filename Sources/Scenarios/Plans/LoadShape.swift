@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The parameters of the larger operations of a load.
-public struct LoadShape: Hashable, Sendable {
+public struct LoadShape: Equatable, Sendable {
   /// For `txn`: keys it puts.
   public var puts = 1
   /// For ranges, `deleteRange` and `watch`: keys from the chosen one on; nil for all of a region,

@@ -5,7 +5,7 @@ import SimKernel
 ///
 /// Work occupies the member's processor, one thing after the other; hops only delay, and messages
 /// of one stream keep their order. Presets say what their numbers were fitted to.
-public struct MachinePlan: Hashable, Sendable {
+public struct MachinePlan: Equatable, Sendable {
   /// Processor time of one client request.
   public var request: SimDuration = .zero
   /// Processor time of one peer message, its sending and the bookkeeping around it included.

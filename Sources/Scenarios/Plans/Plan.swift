@@ -23,7 +23,7 @@ public struct Plan: Sendable {
   public var links: [LinkPlan]
   public var groups: [GroupPlan]
   public var loads: [LoadPlan]
-  public var federation: FederationPlan?
+  @Indirect public var federation: FederationPlan?
   public var kubernetes: [KubernetesPlan] = []
   /// In the file's order.
   public var faults: [ScenarioFault]
@@ -31,7 +31,7 @@ public struct Plan: Sendable {
   public var steps: [StepPlan]
   public var rules: [ExpectRule]
   /// What the scenario is held against, if anything.
-  public var published: PublishedClaim?
+  @Indirect public var published: PublishedClaim?
   /// Domain warnings, one sentence each.
   public var warnings: [String]
   /// The document as it was read, after `--set`.
@@ -93,7 +93,7 @@ public struct DistributionPlan: Hashable, Sendable {
   }
 }
 
-public struct RegionPlan: Hashable, Sendable {
+public struct RegionPlan: Equatable, Sendable {
   /// As written: "aws:us-east-1", or a custom region's name.
   public var name: String
   /// Round trip between two zones of the region, and inside one zone.
@@ -107,7 +107,7 @@ public struct RegionPlan: Hashable, Sendable {
 }
 
 /// One direction between two regions.
-public struct LinkPlan: Hashable, Sendable {
+public struct LinkPlan: Equatable, Sendable {
   /// Median one-way delay; half the round trip unless the file says `oneWay`.
   public var oneWay: SimDuration
   /// Multipliers of the delay in parts per million; a single point of 1,000,000 is no jitter.

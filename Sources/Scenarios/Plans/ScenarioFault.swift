@@ -1,8 +1,8 @@
 import SimKernel
 
 /// One fault: what, to whom, when, for how long. The run never decides to inject one by itself.
-public struct ScenarioFault: Hashable, Sendable {
-  public enum Start: Hashable, Sendable {
+public struct ScenarioFault: Equatable, Sendable {
+  public enum Start: Equatable, Sendable {
     case at(SimDuration)
     /// The election of the n-th leader of a group (the first is 1); any group when nil.
     case leaderElected(Int, group: Int?)
@@ -13,14 +13,14 @@ public struct ScenarioFault: Hashable, Sendable {
     /// This long after an operator's step ended (index in the plan).
     case afterStep(Int, delay: SimDuration)
   }
-  public enum MemberTarget: Hashable, Sendable {
+  public enum MemberTarget: Equatable, Sendable {
     case member(group: Int, member: Int)
     /// Whoever leads the group when the fault strikes.
     case leader(group: Int)
     /// Every member (and federation agent) of a region.
     case region(Int)
   }
-  public enum Kind: Hashable, Sendable {
+  public enum Kind: Equatable, Sendable {
     /// The process dies; unsynced writes are lost; restarts when the fault ends.
     case crash(MemberTarget)
     /// All of the region's members and clients' access are gone until the fault ends.
@@ -55,7 +55,7 @@ public struct ScenarioFault: Hashable, Sendable {
     }
   }
   /// One side of a partition.
-  public enum Endpoint: Hashable, Sendable {
+  public enum Endpoint: Equatable, Sendable {
     /// Everything in a region.
     case region(Int)
     case member(group: Int, member: Int)

@@ -3,15 +3,15 @@ import SimKernel
 
 /// One thing that an operator does to a group: when, and what. An operator stands beside the member
 /// that is asked, asks again when a request is refused for now, and gives up after `patience`.
-public struct StepPlan: Hashable, Sendable {
-  public enum Start: Hashable, Sendable {
+public struct StepPlan: Equatable, Sendable {
+  public enum Start: Equatable, Sendable {
     /// At an instant, or with the events that faults begin with.
     case event(ScenarioFault.Start)
     /// This long after another step ended (index in the plan).
     case afterStep(Int, delay: SimDuration)
   }
 
-  public enum Kind: Hashable, Sendable {
+  public enum Kind: Equatable, Sendable {
     /// `member` of the plan, which joins later, is added and started (etcdctl member add).
     case addMember(group: Int, member: Int, isLearner: Bool)
     /// A learner gets a vote, as soon as it has caught up (etcdctl member promote).
@@ -51,7 +51,7 @@ public struct StepPlan: Hashable, Sendable {
   }
 
   /// The member options that an upgrade changes; nil for what stays.
-  public struct MemberChange: Hashable, Sendable {
+  public struct MemberChange: Equatable, Sendable {
     public var preVote: Bool?
     public var snapshotEvery: Int?
     public var readRetryReusesContext: Bool?

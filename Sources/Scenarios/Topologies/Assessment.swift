@@ -9,7 +9,7 @@ public struct Assessment: Sendable {
   /// The effect of one outage.
   public struct Impact: Sendable {
     public let scenario: TopologyScenario
-    public let outcome: Outcome
+    @Indirect public private(set) var outcome: Outcome
     /// The time without reads or without writes, for each entry of the request's users.
     public let downtimes: [Int64]
     /// The longest downtime of any user in each run.
@@ -49,7 +49,7 @@ public struct Assessment: Sendable {
   /// The bytes between regions in 30 days, and the monthly price in millionths of a dollar.
   public let traffic: Int64
   public let price: Int64
-  private let request: PlanningRequest
+  @Indirect private var request: PlanningRequest
 
   /// `runs` holds each scenario with its outcome, the one that measures the steady state first.
   init(_ runs: [(scenario: TopologyScenario, outcome: Outcome)], for request: PlanningRequest) {

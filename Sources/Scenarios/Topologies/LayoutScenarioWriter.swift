@@ -8,7 +8,7 @@ import SimKernel
 /// does not refer to the user's matrix or scenario file.
 struct LayoutScenarioWriter {
   let topology: Topology
-  let request: PlanningRequest
+  @Indirect var request: PlanningRequest
   /// The user's own scenario as JSON; an empty object without one.
   private let current: JSONNode
 

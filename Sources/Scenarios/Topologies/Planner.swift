@@ -4,7 +4,7 @@ import SimKernel
 
 /// The layouts that a plan shows, and the one that it recommends.
 public struct PlanResult: Sendable {
-  public let request: PlanningRequest
+  @Indirect public private(set) var request: PlanningRequest
   /// The recommended layout first, then those that fail the fewest requirements, the fastest first.
   public let layouts: [Assessment]
   /// The layouts that were simulated but are not shown.
@@ -48,8 +48,8 @@ public struct Planner: Sendable {
   /// The number of times that a kind is searched again after its best layout failed in simulation.
   private static let maximumRetries: Int = 6
 
-  private let request: PlanningRequest
-  private let search: TopologySearch
+  @Indirect private var request: PlanningRequest
+  @Indirect private var search: TopologySearch
 
   /// `request` must have at least one candidate.
   public init(_ request: PlanningRequest) {

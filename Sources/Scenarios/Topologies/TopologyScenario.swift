@@ -16,7 +16,7 @@ public struct TopologyScenario: Sendable {
   public let topology: Topology
   public let outage: Outage
   public let document: String
-  public let plan: Plan
+  @Indirect public private(set) var plan: Plan
   /// The part of the run, before the outage, from which latency and replication lag are taken.
   let steadyState: ExpectRule.Window
 

@@ -10,7 +10,7 @@ public struct Experiment: Sendable {
   /// The version of the event history. Digests can be compared only within one version.
   public static let traceFormat: Int = Release.traceFormat
 
-  public let plan: Plan
+  @Indirect public private(set) var plan: Plan
 
   public init(plan: Plan) { self.plan = plan }
 

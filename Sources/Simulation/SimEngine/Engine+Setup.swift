@@ -41,7 +41,8 @@ extension Engine {
       groups.append(Group(plan: group, firstMember: first, clusterCount: plan.groups.count))
       groups[ClusterID(groups.count - 1)].idleState = IdleState(of: group, in: plan)
     }
-    (self.plan, self.seed, self.network) = (plan, seed, network)
+    boxedPlan = Indirect(wrappedValue: plan)
+    (self.seed, self.network) = (seed, network)
     (self.groups, self.members, self.runtimes) = (groups, members, runtimes)
     let homes = plan.regions.indices.map {
       objectOwner ?? runtimes.nearestCluster(to: $0, in: plan)

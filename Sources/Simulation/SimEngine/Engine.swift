@@ -21,7 +21,8 @@ public struct Engine {
   /// The bytes of a client request or response, not counting its value (assumed).
   public static let requestBytes: Int = 500
 
-  public let plan: Plan
+  @usableFromInline let boxedPlan: Indirect<Plan>
+  public var plan: Plan { @_transparent _read { yield boxedPlan.wrappedValue } }
   public let seed: UInt64
   /// The time of the event that is being handled.
   public internal(set) var now: SimTime = .zero
@@ -49,7 +50,7 @@ public struct Engine {
 
   let emitted: ObservationBuffer = ObservationBuffer()
   var agenda: Agenda<QueuedEvent>
-  var packets: Slab<Packet> = Slab()
+  var packets: PacketPool = PacketPool()
   var proposals: Slab<(command: Command, request: MemberRequestID)> = Slab()
   var networkFaults: NetworkFaults = NetworkFaults()
   /// The number of initial members that have not yet applied an entry.

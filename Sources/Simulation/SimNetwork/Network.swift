@@ -239,6 +239,8 @@ public struct Network: Sendable {
       multiplier = links[link].jitter.value(at: bits)
     }
     if multiplier == 1_000_000 { return median }
+    let (product, overflows) = median.nanoseconds.multipliedReportingOverflow(by: multiplier)
+    if !overflows { return SimDuration(nanoseconds: product / 1_000_000) }
     let (high, low) = median.nanoseconds.multipliedFullWidth(by: multiplier)
     return SimDuration(nanoseconds: Int64(1_000_000).dividingFullWidth((high, low)).quotient)
   }

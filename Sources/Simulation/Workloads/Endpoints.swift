@@ -23,7 +23,7 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
 
   /// Members that failed and have rested since: a client dials them again before it asks them
   /// anything, as gRPC's connections do.
-  @inlinable public func dialled(at now: SimTime) -> [Member] {
+  @inlinable @inline(__always) public func dialled(at now: SimTime) -> [Member] {
     var due: [Member] = []
     for i in members.indices where restsUntil[i] > .zero && restsUntil[i] <= now && isKnown[i] {
       due.append(members[i])

@@ -1,3 +1,5 @@
+import Containers
+
 /// The end of the log that is not known to be durable: perhaps a snapshot, then entries (etcd raft
 /// log_unstable.go).
 ///

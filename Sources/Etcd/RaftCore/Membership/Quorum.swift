@@ -1,3 +1,5 @@
+import Containers
+
 /// The result of a count of votes so far.
 public enum VoteResult: UInt8, Hashable, Sendable {
   case pending, lost, won
@@ -24,7 +26,7 @@ extension MemberSet {
   public func committedIndex(_ acked: some AckedIndexes) -> LogIndex {
     if isEmpty { return .infinity }
     guard count <= 8 else {
-      return members.map { acked.ackedIndex(of: $0) ?? 0 }.sorted()[count - quorumSize]
+      return members.map { acked.ackedIndex(of: $0) ?? 0 }.ordered()[count - quorumSize]
     }
     var sorted = InlineArray<8, LogIndex>(repeating: 0)
     for filled in 0..<count {

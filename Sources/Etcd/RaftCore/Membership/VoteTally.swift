@@ -1,3 +1,5 @@
+import Containers
+
 /// The votes received in one election; the first answer of a member counts (etcd
 /// tracker/tracker.go, RecordVote).
 struct VoteTally: Equatable, Sendable, CastVotes {

@@ -12,7 +12,7 @@ extension RaftMutator {
     raft.log.append(message.entries[first...], &raft.journal)
   }
 
-  func mutateAppendOutcome(_ message: Message, _ raft: inout Raft) {
+  @_optimize(none) func mutateAppendOutcome(_ message: Message, _ raft: inout Raft) {
     let isTaken =
       raft.role == .follower && raft.term == message.term && message.index >= before.log.committed
       && raft.log.matches(previousEntryID(of: message))
@@ -32,7 +32,7 @@ extension RaftMutator {
     EntryID(term: message.logTerm, index: message.index)
   }
 
-  func mutateSnapshotOutcome(_ message: Message, _ raft: inout Raft) {
+  @_optimize(none) func mutateSnapshotOutcome(_ message: Message, _ raft: inout Raft) {
     guard let index = message.snapshot?.index, raft.log.unstable.snapshot?.index == index,
       before.log.committed < index
     else { return }
@@ -51,7 +51,8 @@ extension RaftMutator {
 extension NodeCore {
   /// Mutates the sync flag of `ready` and the storage acknowledgments that follow its write.
   /// `previous` is the hard state before it.
-  mutating func mutateDurability(of ready: inout Ready, after previous: HardState) {
+  @_optimize(none) mutating func mutateDurability(of ready: inout Ready, after previous: HardState)
+  {
     let mutations = raft.options.mutations
     let isVote = ready.hardState.map { $0.vote != previous.vote || $0.term != previous.term }
     ready.mustSync =
@@ -70,7 +71,7 @@ extension NodeCore {
     }
   }
 
-  private func mutatedAck(_ ack: StorageAck?, _ ready: Ready) -> StorageAck? {
+  @_optimize(none) private func mutatedAck(_ ack: StorageAck?, _ ready: Ready) -> StorageAck? {
     let none = EntryID(term: 0, index: 0)
     guard var ack else { return nil }
     if raft.options.mutations.contains(.storageAckOnlyWithEntries), ready.entries.isEmpty {

@@ -1,8 +1,10 @@
+import Containers
+
 // Mutations of quorums.
 
 extension RaftMutator {
   /// Wins elections and commits entries by the mutant's quorum, in addition to the correct one.
-  func applyFaultyQuorums(_ raft: inout Raft) {
+  @_optimize(none) func applyFaultyQuorums(_ raft: inout Raft) {
     if raft.journal.isFailed { return }
     if raft.role == .candidate || raft.role == .preCandidate {
       let quorum = FaultyQuorum(raft, half: .jointElectsByHalf)
@@ -50,7 +52,7 @@ private struct FaultyQuorum {
   private let halves: [JointConfigHalf]
 
   /// If the mutation `onlyIncoming` is enabled, only the incoming voters count.
-  init(_ raft: borrowing Raft, half onlyIncoming: CoreMutations) {
+  @_optimize(none) init(_ raft: borrowing Raft, half onlyIncoming: CoreMutations) {
     let (configuration, mutations) = (raft.members.configuration, raft.options.mutations)
     let sets =
       mutations.contains(onlyIncoming)
@@ -75,7 +77,7 @@ private struct FaultyQuorum {
     return halves.map { half in
       let all = half.members.map { progress.ackedIndex(of: $0) ?? ($0 == id ? last : 0) }
       let index = all.count - half.needed
-      return mutations.contains(.unsortedCommitIndex) ? all[index] : all.sorted()[index]
+      return mutations.contains(.unsortedCommitIndex) ? all[index] : all.ordered()[index]
     }.min() ?? 0
   }
 

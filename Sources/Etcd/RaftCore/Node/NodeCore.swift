@@ -1,3 +1,5 @@
+import Containers
+
 /// The inputs that a member steps once a `Ready` is dealt with.
 struct PendingAdvance: Equatable, Sendable {
   var isPending = false

@@ -1,3 +1,5 @@
+import Containers
+
 /// Reads that wait for a quorum and are known by the context of their request (etcd 3.5, raft
 /// read_only.go).
 ///

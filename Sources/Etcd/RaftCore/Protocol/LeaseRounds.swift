@@ -1,3 +1,5 @@
+import Containers
+
 /// The rounds of heartbeats by which a leader reckons its lease, and how far each member has
 /// answered them with a promise (thesis §6.4.1).
 struct LeaseRounds: Sendable {

@@ -1,3 +1,5 @@
+import Containers
+
 /// Reads that wait until a quorum confirms that the leader still leads (thesis §6.4; etcd raft
 /// read_only.go).
 ///

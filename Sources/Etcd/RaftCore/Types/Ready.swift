@@ -1,3 +1,5 @@
+import Containers
+
 /// The work that a member hands to its host (etcd raft node.go, Ready).
 ///
 /// The host sends `messages` at once; stores `hardState`, then `snapshot`, then `entries`; sends
@@ -41,15 +43,5 @@ public struct Ready: Equatable, Sendable {
     committedEntries.empty()
     messages.empty()
     messagesAfterPersist.empty()
-  }
-}
-
-extension Array {
-  /// Removes all elements and keeps the room. Most often there are none or few, for which the
-  /// general way costs too much.
-  @inline(__always)
-  mutating func empty() {
-    if count > 4 { return removeAll(keepingCapacity: true) }
-    while count > 0 { removeLast() }
   }
 }

@@ -1,3 +1,5 @@
+import Containers
+
 /// The members of a group, as stored in snapshots (etcd raftpb, ConfState).
 public struct ConfState: Hashable, Sendable {
   public var voters: [MemberID]
@@ -25,8 +27,8 @@ public struct ConfState: Hashable, Sendable {
 
   private func sorted() -> ConfState {
     ConfState(
-      voters: voters.sorted(), votersOutgoing: votersOutgoing.sorted(),
-      learners: learners.sorted(), learnersNext: learnersNext.sorted(), autoLeave: autoLeave)
+      voters: voters.ordered(), votersOutgoing: votersOutgoing.ordered(),
+      learners: learners.ordered(), learnersNext: learnersNext.ordered(), autoLeave: autoLeave)
   }
 }
 

@@ -1,4 +1,5 @@
 import RaftCore
+import SimKernel
 
 /// The members of a cluster, as far as a member applied the log (etcd membership.RaftCluster). Part
 /// of the replicated state, so it goes with snapshots.
@@ -28,7 +29,7 @@ public struct Roster: Equatable, Sendable {
   public init(_ confState: ConfState) {
     let voters = confState.voters.map { Entry(id: $0, isLearner: false, isStarted: true) }
     let learners = confState.learners.map { Entry(id: $0, isLearner: true, isStarted: true) }
-    members = (voters + learners).sorted { $0.id < $1.id }
+    members = (voters + learners).ordered { $0.id < $1.id }
   }
 
   public func contains(_ id: MemberID) -> Bool { member(id) != nil }
@@ -111,7 +112,7 @@ public struct Roster: Equatable, Sendable {
         return
       }
       members.append(Entry(id: step.nodeID, isLearner: isLearner, isStarted: false))
-      members.sort { $0.id < $1.id }
+      members = members.ordered { $0.id < $1.id }
     case .removeNode:
       members.removeAll { $0.id == step.nodeID }
       removed.append(step.nodeID)

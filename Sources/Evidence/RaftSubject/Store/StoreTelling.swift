@@ -1,5 +1,6 @@
 import HostileWorld
 import KeyValue
+import SimKernel
 
 // The store's requests and answers in the words of the checks.
 
@@ -36,7 +37,7 @@ extension StoreCommand {
       let key = Int64(mutation.key.index)
       switch mutation {
       case .put(_, let value):
-        let lease = CommandCoding.word(data, offset + i * CommandCoding.stride + 17, 8)
+        let lease = data.word(at: offset + i * CommandCoding.stride + 17, count: 8)
         operations.append(.put(key: key, value: value.told, lease: Int64(bitPattern: lease)))
       case .delete: operations.append(.delete(StoreKeys(key)))
       case .compareAndSwap(_, let expected, let value):

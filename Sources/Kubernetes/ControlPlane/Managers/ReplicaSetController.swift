@@ -67,7 +67,7 @@ struct ReplicaSetController: Controller {
       sync.podsToCreate = max(0, min(Self.burst, set.replicas - active.count))
       // Unscheduled pods go first, then those that are not ready, then the newest.
       let ranked = active.map { (rank: Self.deletionRank(io.cache[$0]?.pod), id: -$0) }
-      let victims = ranked.sorted(by: <).prefix(
+      let victims = ranked.ordered(by: <).prefix(
         max(0, min(Self.burst, active.count - set.replicas)))
       for victim in victims { io.call(.delete(isFinal: false), -victim.id, by: caller, key: id) }
       sync.callsInFlight = victims.count

@@ -8,7 +8,7 @@ import SimKernel
 /// value and the source file of the real system that defines it.
 struct FederationPresetTable {
   let preset: FederationPreset
-  let plan: FederationPlan
+  @Indirect var plan: FederationPlan
 
   var listing: Listing {
     let (system, files) = preset.sources

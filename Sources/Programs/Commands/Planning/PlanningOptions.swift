@@ -92,7 +92,7 @@ struct PlanningOptions: Sendable {
   let rate: Int?
   let clientTimeout: SimDuration?
   /// The requirements and the prices, without users or sites.
-  let requirements: PlanningRequest
+  @Indirect var requirements: PlanningRequest
 
   init(_ parsed: ParsedArguments) throws(UsageError) {
     (users, candidates) = (try parsed.last(Self.users), try parsed.last(Self.candidates))

@@ -1,13 +1,14 @@
 import Plans
 import Results
 import ScenarioFormat
+import SimKernel
 
 /// Builds the plans of a sweep by reading its scenario with different overrides.
 struct SweepPlanBuilder {
   /// The plan for one point of the sweep, with its value in each dimension.
   struct Variant: Sendable {
     var values: [String]
-    var plan: Plan
+    @Indirect var plan: Plan
     /// The `--find` expectation, resolved against this plan; nil without `--find`.
     var rule: ExpectRule?
   }

@@ -1,4 +1,5 @@
 import Results
+import SimKernel
 import Statistics
 
 /// The latency, downtime and failed requests that a scenario's clients saw, by region.
@@ -56,7 +57,7 @@ struct ClientExperience {
     var textWithOperation: String { text + (missing.operation.map { " (\($0)s)" } ?? "") }
   }
 
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   let kinds: [RequestKind]
   /// The groups of clients, in the order of the scenario's regions.
   let users: [ClientGroup]

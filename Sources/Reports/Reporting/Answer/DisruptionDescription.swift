@@ -1,9 +1,10 @@
 import Results
+import SimKernel
 import Text
 
 /// Describes the faults and operator steps of a scenario as parts of a sentence.
 struct DisruptionDescription {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
 
   /// The opening clause, such as "When eu-central-1 is lost for 2 min"; nil if nothing occurred.
   var condition: String? {

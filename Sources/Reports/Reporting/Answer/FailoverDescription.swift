@@ -1,11 +1,12 @@
 import Results
+import SimKernel
 import Statistics
 import Text
 
 /// Describes how a hub handled clusters that it considered lost, and what happened when they
 /// returned.
 struct FailoverDescription {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
 
   /// All sentences that apply; nil if there are none.
   var text: String? {

@@ -1,10 +1,11 @@
 import Results
+import SimKernel
 import Statistics
 import Text
 
 /// The sentences of a run's summary that describe single metrics.
 struct MetricSentences {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
 
   /// Returns the sentences for the metrics that expectations name, in their order, followed by
   /// those for the metrics that are mentioned by default.

@@ -1,9 +1,10 @@
 import Results
+import SimKernel
 import Statistics
 
 /// The effects of the faults in some regions of one federation. Figures are medians over the runs.
 struct RegionalImpact {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   /// The included regions in which a fault occurred.
   let regions: [String]
 

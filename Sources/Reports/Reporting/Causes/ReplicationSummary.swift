@@ -1,4 +1,5 @@
 import Results
+import SimKernel
 import Statistics
 import Text
 
@@ -7,7 +8,7 @@ struct ReplicationSummary {
   /// The p99 in nanoseconds from which replication lag counts as high.
   static let highLag: Int64 = 1_000_000_000
 
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   /// The lowest and the highest median lag of any pair of regions.
   let medians: ClosedRange<Int64>
   /// The replication lag of every change to every cluster. A change that had not arrived at the end

@@ -1,11 +1,12 @@
 import Results
+import SimKernel
 
 /// The curves that one plot compares: one for each scenario, or one for each client region if the
 /// report has a single scenario.
 struct ChartPanel {
   /// The data behind one curve: a scenario, optionally restricted to some of its clients.
   struct CurveSource {
-    var outcome: Outcome
+    @Indirect var outcome: Outcome
     /// The index of `outcome` in the report.
     var scenario: Int
     var filter: Labels = .none

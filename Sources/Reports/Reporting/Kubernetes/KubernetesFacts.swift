@@ -1,4 +1,5 @@
 import Results
+import SimKernel
 import Statistics
 import Text
 
@@ -14,7 +15,7 @@ struct KubernetesFacts {
     var isRare: Bool = false
   }
 
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   /// The only cluster that the figures cover; nil for all.
   private var cluster: String?
 

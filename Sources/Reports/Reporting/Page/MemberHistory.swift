@@ -1,4 +1,5 @@
 import Results
+import SimKernel
 
 /// The regions and members of one run, and the state of each member and link over time.
 struct MemberHistory {
@@ -13,7 +14,7 @@ struct MemberHistory {
   /// The number of regions above which a map shows only those with members, and no links.
   private static let maxSites: Int = 12
 
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   let run: SeedResult
   let sites: [Site]
   let links: [MemberMap.Link]

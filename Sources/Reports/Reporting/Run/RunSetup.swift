@@ -1,8 +1,9 @@
 import Results
+import SimKernel
 
 /// What one scenario simulated: its seeds, faults, operator steps, data sources and warnings.
 struct RunSetup {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   let frame: ReportFrame
 
   /// Returns the text of `--chart setup`.

@@ -1,11 +1,12 @@
 import Results
+import SimKernel
 import Statistics
 import Text
 
 /// Every metric of one scenario: distributions with their percentiles from merged histograms, and
 /// single numbers with their spread over the seeds.
 struct SummaryTable {
-  let outcome: Outcome
+  @Indirect var outcome: Outcome
   let frame: ReportFrame
 
   func lines() -> [Line] { joined(tables.map { $0.lines(in: frame.width) }) }

@@ -1,11 +1,12 @@
 import Results
+import SimKernel
 import Text
 
 /// The outcome of a scenario for one combination of the varied settings.
 package struct SweepPoint: Sendable {
   /// The value of each varied setting, as a scenario file writes it.
   package var values: [String]
-  package var outcome: Outcome
+  @Indirect package var outcome: Outcome
   /// Whether a real etcd would refuse to start with these values.
   package var isRefusedByEtcd: Bool
 

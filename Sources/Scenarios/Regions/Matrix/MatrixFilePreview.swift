@@ -1,3 +1,5 @@
+import CSV
+
 /// The first lines of a matrix file, split at one separator, from which its layout is inferred.
 struct MatrixFilePreview {
   /// The maximum number of fields read from a line. A wider header has too many regions anyway.

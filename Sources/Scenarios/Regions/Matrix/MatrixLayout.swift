@@ -1,3 +1,5 @@
+import CSV
+
 /// The detected structure of a CSV file of round trips: its separator, its header line, and the
 /// unit and direction of its values.
 struct MatrixLayout {

@@ -1,10 +1,10 @@
+import CSV
+
 extension RoundTripMatrix {
   /// The most regions a matrix may have.
   public static let maximumRegions = 1024
-  /// The most lines of a matrix file, which is enough for every pair of `maximumRegions` regions.
-  package static let maximumLines: Int = 1_100_000
   /// The size of the largest matrix file.
-  package static let maximumBytes: Int = 16 << 20
+  package static let maximumBytes: Int = CSVText.maximumSize
 
   /// Reads a matrix of round trips from comma-separated values in UTF-8.
   ///

@@ -1,3 +1,4 @@
+import CSV
 import SimKernel
 
 /// Parses a CSV file into a round-trip matrix, and collects the errors in it.

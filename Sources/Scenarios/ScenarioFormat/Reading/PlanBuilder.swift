@@ -35,7 +35,7 @@ struct PlanBuilder {
   var loads: [LoadPlan] = []
   /// Names of the loads in the file, one each.
   var loadNames: [String] = []
-  var federation: FederationPlan?
+  @CopyOnWrite var federation: FederationPlan?
   var faults: [EventDraft<ScenarioFault>] = []
   var steps: [EventDraft<StepPlan>] = []
   /// Namespaces that `share` names.

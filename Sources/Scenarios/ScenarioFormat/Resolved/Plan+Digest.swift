@@ -43,8 +43,10 @@ extension Plan {
         plan.groups[index].members[member].disk.replaceNameWithDigest()
       }
     }
-    for (index, service) in (federation?.services ?? []).enumerated() {
-      plan.federation?.services[index].name = "\(service.namespace)/\(service.name)"
+    plan.federation?.services = (federation?.services ?? []).map {
+      var service = $0
+      service.name = "\($0.namespace)/\($0.name)"
+      return service
     }
     for index in faults.indices { plan.faults[index].text = "\(index)" }
     for index in steps.indices { plan.steps[index].text = "\(index)" }

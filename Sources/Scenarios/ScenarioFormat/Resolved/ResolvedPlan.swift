@@ -4,7 +4,7 @@ import SimKernel
 
 /// A plan as a JSON document, with all defaults and delays filled in and with names for indexes.
 public struct ResolvedPlan {
-  let plan: Plan
+  @Indirect var plan: Plan
   /// Whether stored keys are left out while they have their defaults, so that declaring a new key
   /// does not change the digests of existing scenarios.
   var omitsDefaults = false

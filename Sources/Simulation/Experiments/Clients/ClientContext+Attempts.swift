@@ -89,7 +89,7 @@ extension ClientContext {
     guard var update = updates[id], update.foundConflict else { return false }
     let operation = operations[id]
     update.addLatency(of: operation.times, server: engine.members[operation.member].id, until: now)
-    emit(.updateConflicted(operation))
+    if operation.isMeasured { emit(.updateConflicted(operation.load, operation.intended)) }
     (update.foundConflict, update.since) = (false, now)
     updates[id] = update
     return true

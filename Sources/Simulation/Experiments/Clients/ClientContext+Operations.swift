@@ -75,7 +75,8 @@ extension ClientContext {
     let operation = operations.remove(id)
     if outcome == .succeeded { updateSession(with: operation) }
     let update = operation.kind == .update ? updates.take(id) : nil
-    emit(.operationEnded(id, operation, outcome, update))
+    emit(.operationEnded(id, index: endedOperations.count, outcome, update))
+    endedOperations.append(operation)
     guard !loads[operation.load].isDrivenByKind else { return operation }
     // A closed loop of operations that take no time would never let the run end.
     let minimum: SimDuration = operation.intended == now ? .microseconds(1) : .zero

@@ -31,7 +31,9 @@ struct ClientContext {
   /// Whether each rollout that has ended succeeded, by the index of its step. Never iterated.
   var rolloutResults: [Int: Bool] = [:]
   /// The observations of this event, in order. Those still in the engine come after them.
-  private var observations: ContiguousArray<RunObservation> = []
+  private var observations: [RunObservation] = []
+  /// The operations that `observations` refer to, which are too large to be part of them.
+  var endedOperations: [Operation] = []
 
   var now: SimTime { engine.now }
 
@@ -68,8 +70,11 @@ struct ClientContext {
   /// Passes the observations of this event to `observers`, and discards them.
   mutating func deliverObservations(to observers: inout Observers) {
     if !observations.isEmpty {
-      for i in observations.indices { observers.consume(observations[i], self) }
-      observations.removeAll(keepingCapacity: true)
+      var pending: [RunObservation] = []
+      swap(&pending, &observations)
+      pending.drain { observers.consume($0, self) }
+      swap(&pending, &observations)
+      endedOperations.empty()
     }
     guard engine.hasObservations else { return }
     for observation in engine.observations { observers.consume(observation, engine) }

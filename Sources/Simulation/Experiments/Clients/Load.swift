@@ -10,7 +10,7 @@ import Workloads
 struct LoadIndex: TypedIndex {
   let number: Int
 
-  init(_ number: Int) { self.number = number }
+  @_optimize(none) init(_ number: Int) { self.number = number }
 }
 
 extension [LoadPlan] {
@@ -54,14 +54,14 @@ struct Load: Sendable {
   var session: [KeyID: UInt32] = [:]
 
   /// Creates the clients of `plan` and opens their paths.
-  init(_ plan: LoadPlan, _ engine: inout Engine) throws(ExperimentError) {
+  @_optimize(none) init(_ plan: LoadPlan, _ engine: inout Engine) throws(ExperimentError) {
     let (seed, key) = (
       engine.seed, randomStreamKey("load", plan.name, engine.plan.regions[plan.region].name)
     )
     let station = Station(region: plan.region, zone: plan.apiServerZone ?? 0, key: key)
     let (whole, groups, runtimes) = (engine.plan, engine.groups, engine.runtimes)
     func byDistance(_ members: [MemberIndex]) -> [MemberIndex] {
-      members.map { (whole.delay(from: station, to: runtimes[$0].station), $0) }.sorted(by: <)
+      members.map { (whole.delay(from: station, to: runtimes[$0].station), $0) }.ordered(by: <)
         .map(\.1)
     }
     let home: ClusterID =
@@ -94,7 +94,7 @@ struct Load: Sendable {
     }
     (self.plan, self.station, cluster, salt) = (plan, station, home, mixed(seed ^ key))
     timeout = plan.timeout ?? groups[home].plan.defaultClientTimeout
-    members = usable.sorted().flatMap { groups[$0].members }
+    members = usable.ordered().flatMap { groups[$0].members }
     paths = members.map { engine.openPaths(between: station, and: runtimes[$0].station) }
     endpoints = Endpoints(nearestFirst: candidates, inTurn: plan.memberChoice == .inTurn)
     for member in members where joinsLater(member) { endpoints.disable(member) }
@@ -160,6 +160,6 @@ extension Plan {
       case .any: writers
       case .others: neighbors.isEmpty ? others : neighbors
       }
-    return chosen.isEmpty ? [load.region] : Set(chosen.map(\.region)).sorted()
+    return chosen.isEmpty ? [load.region] : Set(chosen.map(\.region)).ordered()
   }
 }

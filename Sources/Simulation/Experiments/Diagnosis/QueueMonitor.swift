@@ -32,7 +32,7 @@ struct QueueMonitor: Sendable {
   /// `clusters` gives the cluster that each load uses.
   init(clusterCount: Int, clusters: IndexedTable<LoadIndex, ClusterID>) {
     overloads = IndexedTable(repeating: OverloadMeter(), count: clusterCount)
-    clients = Dictionary(grouping: clusters.indices) { clusters[$0] }.sorted { $0.key < $1.key }
+    clients = Dictionary(grouping: clusters.indices) { clusters[$0] }.ordered { $0.key < $1.key }
       .map { ($0.key, $0.value) }
   }
 
@@ -113,8 +113,8 @@ struct QueueMonitor: Sendable {
     return queues
   }
 
-  func addMetrics(_ plan: Plan, to records: inout RunRecords) {
-    for (queue, histogram) in waits.sorted(by: { $0.key < $1.key }) {
+  @_optimize(none) func addMetrics(_ plan: Plan, to records: inout RunRecords) {
+    for (queue, histogram) in waits.ordered(by: { $0.key < $1.key }) {
       let labels = plan.labels(from: queue.from, to: queue.to, kind: queue.kind.rawValue)
       records.add(.queueWait, labels, histogram)
     }

@@ -47,7 +47,7 @@ extension SimulatedSystem {
     if !engine.output.roleChanges.isEmpty || reportsCommits { queueOperatorNotices(from: member) }
     notifyClients(of: .memberStepped(member))
     if !engine.output.applied.isEmpty { context.handleAppliedEntries(at: member) }
-    context.recordLeaderForwardingTimes(at: member)
+    if engine.output.forwardsProposals { context.recordLeaderForwardingTimes(at: member) }
     engine.sendRaftMessages()
     for i in 0..<engine.output.writes.count {
       deliver(.applied(engine.output.writes[i]), to: engine.output.writes[i].request, from: member)

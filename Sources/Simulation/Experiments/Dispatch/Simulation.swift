@@ -5,7 +5,7 @@ import SimEngine
 import SimKernel
 
 /// One run of a plan: the simulated system, the operators that act on it, and its observers.
-struct Simulation {
+struct Simulation: ~Copyable {
   var system: SimulatedSystem
   var operators: Operators
   var observers: Observers

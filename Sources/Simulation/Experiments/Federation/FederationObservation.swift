@@ -20,8 +20,6 @@ struct RegionalFault: Hashable, Sendable {
 
 /// Something that the federation reports to the observers. Regions are indexes into the plan's.
 enum FederationObservation: Sendable {
-  /// The run has reached a situation in which the invariant could be violated.
-  case tested(FederationInvariant)
   case replicated(from: Int, to: Int, lag: SimDuration, acknowledgedAt: SimTime)
   /// Impact without a fault of its own is attributed to this fault from now on.
   case faultBegan(RegionalFault)
@@ -38,7 +36,8 @@ enum FederationObservation: Sendable {
 extension Engine {
   func record(_ observation: FederationObservation) { emit(.custom(observation)) }
 
-  func markExercised(_ invariant: FederationInvariant) { record(.tested(invariant)) }
+  /// Records that the run has reached a situation in which `invariant` could be violated.
+  func markExercised(_ invariant: FederationInvariant) { emit(.reached(invariant.rawValue)) }
 
   /// Emits a violation of `invariant` at `time`, which defaults to now.
   func reportViolation(_ invariant: FederationInvariant, at time: SimTime? = nil, _ text: String) {

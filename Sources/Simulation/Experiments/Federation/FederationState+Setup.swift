@@ -7,7 +7,7 @@ import SimNetwork
 
 extension FederationState {
   /// Creates the federation of `plan`. Each agent runs next to the first member of its cluster.
-  init(_ federation: FederationPlan, _ engine: inout Engine) {
+  @_optimize(none) init(_ federation: FederationPlan, _ engine: inout Engine) {
     let (plan, groups, runtimes, seed) = (engine.plan, engine.groups, engine.runtimes, engine.seed)
     let stations = IndexedTable<ClusterID, Station>(
       groups.map {
@@ -24,8 +24,8 @@ extension FederationState {
     let sites = zip(groups, stations).map {
       ServiceDirectory.Site(name: $0.plan.name, region: $1.region)
     }
-    self.plan = federation
-    self.setup = setup
+    boxedPlan = Indirect(wrappedValue: federation)
+    boxedSetup = Indirect(wrappedValue: setup)
     transport = FederationTransport(
       setup, stations: stations, watchers: federation.watchers, &engine)
     pods = PodState(
@@ -101,10 +101,12 @@ extension FederationPlan {
   }
 
   /// Gives the hub a workload object for each service with pods, and returns each one's service.
-  fileprivate func addWorkloads(
+  @_optimize(none) fileprivate func addWorkloads(
     to setup: inout FederationSetup, _ engine: inout Engine
   ) -> [KeyID: ServiceID] {
     var result: [KeyID: ServiceID] = [:]
+    var hubSettings = setup.placement
+    defer { setup.placement = hubSettings }
     for (index, service) in services.enumerated() {
       guard let hub = authority, let replicas = service.replicas else { continue }
       var workload = Workload(replicas: replicas, hasVolumes: service.hasVolumes)
@@ -121,7 +123,7 @@ extension FederationPlan {
           ObjectKey(
             kind: service.hasVolumes ? .statefulSet : .deployment, namespace: service.namespace,
             name: "pods-\(service.name)", origin: hub))
-        setup.placement?.workloads[object] = workload
+        hubSettings?.workloads[object] = workload
         result[object] = ServiceID(index)
       }
     }
@@ -129,7 +131,7 @@ extension FederationPlan {
   }
 
   /// Restricts the engine's objects to the clusters with which they are shared.
-  fileprivate func applySharingRules(to engine: inout Engine) {
+  @_optimize(none) fileprivate func applySharingRules(to engine: inout Engine) {
     for share in shares {
       let clusters = ClusterSet(share.groups.map { ClusterID($0) })
       engine.updateCatalogue { $0.share(share.resource, in: share.namespace, onlyWith: clusters) }
@@ -142,7 +144,7 @@ extension FederationPlan {
 
 extension FederationSetup {
   /// Creates the configuration of the agents, which run at the network locations `agents`.
-  init(
+  @_optimize(none) init(
     _ federation: FederationPlan, _ plan: Plan, agents: IndexedTable<ClusterID, Station>,
     seed: UInt64
   ) {
@@ -189,7 +191,7 @@ extension FederationPlan.Placement {
 
 extension PlacementPolicy {
   /// Creates the scheduler's policy for the placement settings of a scenario.
-  init(_ plan: FederationPlan.Placement, clusterCount: Int) {
+  @_optimize(none) init(_ plan: FederationPlan.Placement, clusterCount: Int) {
     self.init()
     if let count = plan.clusters { clusters = count...count }
     regionCount = plan.regions

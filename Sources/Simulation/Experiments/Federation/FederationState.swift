@@ -32,8 +32,10 @@ enum FederationEvent: EventPayload {
 /// Only `transport`, `pods` and `discovery` act on the run. The monitors and the checker get no
 /// write access to the engine, so they can only read and emit.
 struct FederationState: Sendable {
-  let plan: FederationPlan
-  let setup: FederationSetup
+  let boxedPlan: Indirect<FederationPlan>
+  let boxedSetup: Indirect<FederationSetup>
+  var plan: FederationPlan { @_transparent _read { yield boxedPlan.wrappedValue } }
+  var setup: FederationSetup { @_transparent _read { yield boxedSetup.wrappedValue } }
   var transport: FederationTransport
   var pods: PodState
   var discovery: ServiceDiscovery

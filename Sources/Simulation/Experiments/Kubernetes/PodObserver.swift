@@ -72,7 +72,7 @@ struct PodObserver: Sendable {
       .podsHealthyOutOfService, .podsDeadInService, .podsEvicted, .podsHealthyEvicted,
       .podsReplaced,
     ]
-    for region in Set(layout.locations.map(\.region)).sorted() {
+    for region in Set(layout.locations.map(\.region)).ordered() {
       let labels = recorder.labels(region: region)
       let local = nodes.indices.filter { layout.location(ofNode: $0).region == region }
       recorder.count(.nodesTotal, labels, Int64(local.count))
@@ -299,7 +299,7 @@ struct PodObserver: Sendable {
   }
 
   /// Closes the measurements that are in progress at the end of the run.
-  mutating func finish(_ recorder: inout KubernetesRecorder) {
+  @_optimize(none) mutating func finish(_ recorder: inout KubernetesRecorder) {
     var missing = 0
     for id in 0..<objects.idLimit {
       guard let deployment = objects[id]?.deployment else { continue }

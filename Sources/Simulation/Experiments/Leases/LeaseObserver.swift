@@ -22,7 +22,7 @@ struct LeaseObserver: Sendable {
 
   init(_ context: ClientContext) {
     let loads = context.loads.filter { LeaseClients.isUsed(by: $0.plan) }
-    clusters = Set(loads.map(\.cluster)).sorted()
+    clusters = Set(loads.map(\.cluster)).ordered()
   }
 
   mutating func consume(
@@ -49,9 +49,9 @@ struct LeaseObserver: Sendable {
   }
 
   /// Records the leases that have expired but have not been revoked when the run ends.
-  func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
+  @_optimize(none) func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
     let expired = leases.filter { $0.value.renewed + $0.value.ttl < end }.keys
-      .sorted { $0.rawValue < $1.rawValue }
+      .ordered { $0.rawValue < $1.rawValue }
     for cluster in clusters {
       let members = engine.groups[cluster].members.map { engine.members[$0] }
       let newest = members.max { $0.appliedIndex < $1.appliedIndex }

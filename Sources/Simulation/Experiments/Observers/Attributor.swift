@@ -10,7 +10,7 @@ import Workloads
 /// Summarizes where the latency of a finished run was spent, and computes its lower bound from
 /// distances and median disks.
 struct Attributor {
-  private let plan: Plan
+  @Indirect private var plan: Plan
   private let groups: IndexedTable<ClusterID, Group>
   private let runtimes: IndexedTable<MemberIndex, MemberRuntime>
   private let loads: IndexedTable<LoadIndex, Load>
@@ -29,11 +29,11 @@ struct Attributor {
 
   /// Returns the attribution of each kind of operation, by cluster and client region, in `phase` or
   /// in the whole run.
-  func attributions(in phase: RunPhase?) -> [Attribution] {
+  @_optimize(none) func attributions(in phase: RunPhase?) -> [Attribution] {
     let byLocation = Dictionary(grouping: loads.indices) {
       [loads[$0].cluster.number, loads[$0].plan.region]
     }
-    .sorted { $0.key.lexicographicallyPrecedes($1.key) }
+    .ordered { $0.key.lexicographicallyPrecedes($1.key) }
     return Attribution.Operation.allCases.flatMap { operation in
       byLocation.compactMap { attribution(of: operation, by: $0.value, in: phase) }
     }
@@ -41,15 +41,15 @@ struct Attributor {
 
   /// Returns the attribution of `operation` for loads with the same cluster and region; nil if they
   /// completed no such operation.
-  private func attribution(
+  @_optimize(none) private func attribution(
     of operation: Attribution.Operation, by own: [LoadIndex], in phase: RunPhase?
   ) -> Attribution? {
     var sum = ClientMetrics.LatencyBreakdown()
     for phase in phase.map({ [$0] }) ?? RunPhase.allCases {
       for part in own.map({ clients.loads[$0].phases[phase.index].breakdowns[operation.index] }) {
         sum.parts.merge(part.parts)
-        sum.deciders.merge(part.deciders, uniquingKeysWith: +)
-        sum.leaders.merge(part.leaders, uniquingKeysWith: +)
+        sum.deciders.merge(part.deciders)
+        sum.leaders.merge(part.leaders)
       }
     }
     guard let mean = sum.parts.mean(from: 0, to: 1_000_000),
@@ -83,7 +83,9 @@ struct Attributor {
   }
 
   /// Returns the mean of `bounds`, with the members of the first, which must be the most frequent.
-  private static func weightedMean(_ bounds: [(Attribution.Floor, Int64)]) -> Attribution.Floor {
+  @_optimize(none) private static func weightedMean(_ bounds: [(Attribution.Floor, Int64)])
+    -> Attribution.Floor
+  {
     let total = Int128(max(1, bounds.reduce(0) { $0 + $1.1 }))
     func mean(_ part: (Attribution.Floor) -> Int64) -> Int64 {
       Int64(bounds.reduce(Int128(0)) { $0 + Int128(part($1.0)) * Int128($1.1) } / total)
@@ -95,7 +97,7 @@ struct Attributor {
   }
 
   /// Returns the lowest possible latency of `operation` for `load` while `leader` leads `group`.
-  private func lowerBound(
+  @_optimize(none) private func lowerBound(
     of operation: Attribution.Operation, _ load: Load, in group: Group, leader: MemberIndex
   ) -> Attribution.Floor {
     var servers = load.endpoints.members.filter { group.members.contains($0) }
@@ -122,7 +124,7 @@ struct Attributor {
   /// Returns the lowest possible delay of a watch event. Its client round trip is the writer's way
   /// to its member plus the event's way to the watcher, and its leader round trip is the way from
   /// the writer's member through the leader to the watcher's member.
-  private func lowerBound(of route: WriteToWatcherPath) -> Attribution.Floor {
+  @_optimize(none) private func lowerBound(of route: WriteToWatcherPath) -> Attribution.Floor {
     let quorum = quorumPath(from: route.leader, needsDisk: true)
     let toMember = plan.delay(
       from: loads[route.writer].station, to: runtimes[route.writeMember].station)
@@ -143,7 +145,7 @@ struct Attributor {
 
   /// Returns the voter whose acknowledgment completes the quorum of `leader` at median delays, with
   /// its round trip and, if it `needsDisk`, its median fsync.
-  private func quorumPath(
+  @_optimize(none) private func quorumPath(
     from leader: MemberIndex, needsDisk: Bool
   ) -> (roundTrip: Int64, disk: Int64, decider: MemberIndex) {
     let group = groups[runtimes[leader].cluster]
@@ -152,13 +154,13 @@ struct Attributor {
       let roundTrip = delay(leader, member) + delay(member, leader)
       return (roundTrip: roundTrip, disk: needsDisk ? fsync ?? 0 : 0, decider: member)
     }
-    return paths.sorted { $0.roundTrip + $0.disk < $1.roundTrip + $1.disk }[paths.count / 2]
+    return paths.ordered { $0.roundTrip + $0.disk < $1.roundTrip + $1.disk }[paths.count / 2]
   }
 }
 
 extension Dictionary where Key: Comparable, Value == Int64 {
   /// The entries with the highest count first, and in order of their keys where counts are equal.
   fileprivate var byDescendingCount: [(key: Key, value: Int64)] {
-    sorted { ($1.value, $0.key) < ($0.value, $1.key) }
+    ordered { ($1.value, $0.key) < ($0.value, $1.key) }
   }
 }

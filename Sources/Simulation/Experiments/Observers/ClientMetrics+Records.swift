@@ -7,11 +7,13 @@ import Statistics
 
 extension ClientMetrics {
   /// The regions that have clients, ascending.
-  private var clientRegions: [Int] { Set(loads.map(\.region)).sorted() }
+  private var clientRegions: [Int] { Set(loads.map(\.region)).ordered() }
 
   /// Adds the metrics of the whole run and of each window. Those of the queues must be in `records`
   /// already, because pending requests count as failures of an overloaded cluster.
-  func addMetrics(until end: SimTime, hadLeaderTrouble: Bool, to records: inout RunRecords) {
+  @_optimize(none) func addMetrics(
+    until end: SimTime, hadLeaderTrouble: Bool, to records: inout RunRecords
+  ) {
     let isOverloaded = records.metrics.contains(where: \.isRequestOverload)
     for (index, window) in windows.all.enumerated() {
       addLatencies(window: window, to: &records) { tally, metric in
@@ -38,7 +40,7 @@ extension ClientMetrics {
             .conflicts: hasUpdates ? sum.conflicts : nil,
           ], window: window)
         addCountsByLoad(in: region, window: index, isOverloaded: isOverloaded, to: &records)
-        for (error, count) in sum.errors.sorted(by: { $0.key.text < $1.key.text }) {
+        for (error, count) in sum.errors.ordered(by: { $0.key.text < $1.key.text }) {
           records.add(
             plan.labels(region: region, kind: error.text), [.errors: count], window: window)
         }
@@ -50,14 +52,14 @@ extension ClientMetrics {
       && loads.allSatisfy { $0.counts[0].failed == 0 }
     for region in clientRegions {
       records.add(plan.labels(region: region), [.absent: absences[region].total?.nanoseconds])
-      for cluster in Set(loads.filter { $0.region == region }.map(\.cluster)).sorted() {
+      for cluster in Set(loads.filter { $0.region == region }.map(\.cluster)).ordered() {
         addOutages(of: cluster, in: region, isUndisturbed: isUndisturbed, to: &records)
       }
     }
   }
 
   /// Adds the counts of each load, if an expectation needs them.
-  private func addCountsByLoad(
+  @_optimize(none) private func addCountsByLoad(
     in region: Int, window index: Int, isOverloaded: Bool, to records: inout RunRecords
   ) {
     guard plan.needsMetricsByLoad else { return }
@@ -75,7 +77,7 @@ extension ClientMetrics {
   }
 
   /// Returns the latencies and counts of each phase.
-  func metricsByPhase() -> [MetricRecord] {
+  @_optimize(none) func metricsByPhase() -> [MetricRecord] {
     var records = RunRecords()
     for phase in RunPhase.allCases {
       addLatencies(phase: phase, to: &records) { $0.phases[phase.index].latencies[$1] }
@@ -95,7 +97,7 @@ extension ClientMetrics {
   }
 
   /// Adds the distribution that `histogram` returns for each load and index in `latencyMetrics`.
-  private func addLatencies(
+  @_optimize(none) private func addLatencies(
     window: ExpectRule.Window? = nil, phase: RunPhase? = nil, to records: inout RunRecords,
     histogram: (LoadMeasurements, Int) -> Histogram
   ) {
@@ -108,7 +110,7 @@ extension ClientMetrics {
     }
   }
 
-  private func addOutages(
+  @_optimize(none) private func addOutages(
     of cluster: ClusterID, in region: Int, isUndisturbed: Bool, to records: inout RunRecords
   ) {
     let (labels, found) = (plan.labels(cluster: cluster, region: region), outages[cluster][region])

@@ -24,8 +24,8 @@ struct ClientMetrics: Sendable {
   /// The latency parts of some operations, and how often each member led or completed the quorum.
   struct LatencyBreakdown: Sendable {
     var parts: PartHistogram = PartHistogram()
-    var deciders: [MemberID: Int64] = [:]
-    var leaders: [MemberID: Int64] = [:]
+    var deciders: MemberTally = MemberTally()
+    var leaders: MemberTally = MemberTally()
   }
 
   /// The measurements of one load in one phase of the run.
@@ -184,10 +184,8 @@ struct ClientMetrics: Sendable {
     updateCounts(load, at: time) { $0.errors[error, default: 0] += 1 }
   }
 
-  mutating func recordConflict(of operation: Operation) {
-    if operation.isMeasured {
-      updateCounts(operation.load, at: operation.intended) { $0.conflicts += 1 }
-    }
+  mutating func recordConflict(of load: LoadIndex, at time: SimTime) {
+    updateCounts(load, at: time) { $0.conflicts += 1 }
   }
 
   /// Records the latency `parts` of an event that a watcher of `load` has received.
@@ -251,8 +249,8 @@ extension ClientMetrics.LatencyBreakdown {
     quorumCompletedBy decider: MemberID
   ) {
     self.parts.record(parts, latency: latency.nanoseconds)
-    if decider != .none { deciders[decider, default: 0] += 1 }
-    if leader != .none { leaders[leader, default: 0] += 1 }
+    deciders.add(decider)
+    leaders.add(leader)
   }
 }
 

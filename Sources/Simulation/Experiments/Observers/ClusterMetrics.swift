@@ -133,7 +133,9 @@ struct ClusterMetrics: Sendable {
   }
 
   /// Closes the periods that last until `end`, and adds the metrics of all clusters.
-  mutating func finish(at end: SimTime, _ engine: Engine, into records: inout RunRecords) {
+  @_optimize(none) mutating func finish(
+    at end: SimTime, _ engine: Engine, into records: inout RunRecords
+  ) {
     let plan = engine.plan
     for id in clusters.indices {
       setLeader(nil, of: id, at: end)

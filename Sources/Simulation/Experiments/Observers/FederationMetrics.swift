@@ -29,9 +29,10 @@ struct FederationMetrics: Sendable {
     FederationInvariant.allCases.filter { !isTested[$0.rawValue] }.map(\.name)
   }
 
+  mutating func markTested(invariant number: Int) { isTested[number] = true }
+
   mutating func consume(_ observation: FederationObservation, at now: SimTime) {
     switch observation {
-    case .tested(let invariant): isTested[invariant.rawValue] = true
     case .replicated(let from, let to, let duration, let acknowledged):
       for window in windows.all.indices where windows.contain(acknowledged, window) {
         lag[window][from * regionCount + to].record(duration.nanoseconds)
@@ -64,7 +65,7 @@ struct FederationMetrics: Sendable {
     lagCauses?.sample(federation.transport, federation.replication.ledger, context.engine)
   }
 
-  func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
+  @_optimize(none) func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(to: &records)
     for (window, pairs) in zip(windows.all, lag) {

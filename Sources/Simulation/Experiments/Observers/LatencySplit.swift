@@ -7,11 +7,11 @@ import SimKernel
 /// Divides a latency into parts, indexed by `LatencyPart.rawValue`. Timestamps are clamped into
 /// ascending order, so the parts add up to the latency exactly even if a stage was skipped.
 struct LatencySplit {
-  private static let partCount: Int = LatencyPart.allCases.count
+  private static let zeros: [Int64] = LatencyPart.allCases.map { _ in 0 }
 
   private var position: SimTime
   private let end: SimTime
-  private var parts: [Int64] = Array(repeating: 0, count: partCount)
+  private var parts: [Int64] = zeros
 
   /// Starts a split at `start`, with the stages that every request passes before it is executed.
   private init(_ times: RequestTimes, from start: SimTime, until end: SimTime) {

@@ -43,10 +43,13 @@ struct Observers: Sendable {
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
     case .operationOffered(let request): clients.recordOffer(request, at: now)
-    case .operationEnded(let id, let operation, .abandoned, _): clients.withdraw(id, operation)
-    case .operationEnded(let id, let operation, let outcome, let update):
-      recordEnd(id, operation, succeeded: outcome == .succeeded, update, context.engine)
-    case .updateConflicted(let operation): clients.recordConflict(of: operation)
+    case .operationEnded(let id, let index, .abandoned, _):
+      clients.withdraw(id, context.endedOperations[index])
+    case .operationEnded(let id, let index, let outcome, let update):
+      recordEnd(
+        id, context.endedOperations[index], succeeded: outcome == .succeeded, update, context.engine
+      )
+    case .updateConflicted(let load, let time): clients.recordConflict(of: load, at: time)
     case .clientsLost(let load): clients.setLost(true, load, at: now)
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
     case .read(let key, let staleness, let member, let from, let to):
@@ -91,6 +94,7 @@ struct Observers: Sendable {
       records.addToTimeline(event)
       if event.fault >= 0 { hasStateChanged = true }
     case .violation(let violation): records.addViolation(violation)
+    case .reached(let number): federation.markTested(invariant: number)
     case .custom(let observation as FederationObservation):
       federation.consume(observation, at: engine.now)
       story?.consume(observation, engine)

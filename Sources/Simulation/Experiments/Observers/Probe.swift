@@ -108,7 +108,9 @@ public struct Probe: Sendable {
 
 extension Experiment {
   /// Simulates the plan under `seed`, and returns `probe` with what it has recorded.
-  public func watch(seed: UInt64, with probe: Probe) throws(ExperimentError) -> Probe {
+  @_optimize(none) public func watch(seed: UInt64, with probe: Probe) throws(ExperimentError)
+    -> Probe
+  {
     var simulation = try Simulation(plan: plan, seed: seed)
     simulation.observers.probe = probe
     simulation.system.engine.emitDetails()

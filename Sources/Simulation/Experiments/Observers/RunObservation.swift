@@ -10,10 +10,12 @@ enum RunObservation: Sendable {
 
   /// An operation of the measured period began.
   case operationOffered(RequestSnapshot)
-  /// An operation ended. A guarded update comes with its state.
-  case operationEnded(OperationID, Operation, OperationOutcome, GuardedUpdate?)
-  /// A transaction of a guarded update found that its key had changed.
-  case updateConflicted(Operation)
+  /// The operation at `index` of `ClientContext.endedOperations` ended. A guarded update comes with
+  /// its state.
+  case operationEnded(OperationID, index: Int, OperationOutcome, GuardedUpdate?)
+  /// A transaction of a measured, guarded update that was due at this time found that its key had
+  /// changed.
+  case updateConflicted(LoadIndex, SimTime)
   /// The clients of a load were lost with their region, or came back.
   case clientsLost(LoadIndex)
   case clientsReturned(LoadIndex)
@@ -30,7 +32,7 @@ enum RunObservation: Sendable {
   case watchRefused(LoadIndex)
   /// A member was the first to apply a revision. This and the next two are emitted only in runs
   /// with watchers.
-  case revisionCommitted(MemberIndex, ChangeLog.Origin)
+  indirect case revisionCommitted(MemberIndex, ChangeLog.Origin)
   case revisionApplied(MemberIndex, Revision)
   case storeCompacted(MemberIndex)
 

@@ -88,7 +88,7 @@ struct RunRecords: Sendable {
     for (key, histogram) in distributions {
       all.add(key.metric, key.labels, histogram, window: key.window, phase: key.phase)
     }
-    return all.metrics.filter { ($0.phase != nil) == ofPhases }.sorted { a, b in
+    return all.metrics.filter { ($0.phase != nil) == ofPhases }.ordered { a, b in
       if a.metric != b.metric { return a.metric.rawValue < b.metric.rawValue }
       if a.labels != b.labels { return a.labels < b.labels }
       if a.phase != b.phase { return a.phase?.index ?? 0 < b.phase?.index ?? 0 }

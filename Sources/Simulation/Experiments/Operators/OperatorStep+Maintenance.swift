@@ -10,7 +10,7 @@ import SimKernel
 extension OperatorStep {
   /// Defragments one member after another. Each blocks its backend for `duration`, or for as long
   /// as its processor and its disk need to copy what is in use.
-  mutating func defragment(
+  @_optimize(none) mutating func defragment(
     _ positions: [Int], of cluster: ClusterID, duration: SimDuration?, _ engine: inout Engine
   ) {
     guard let member = currentMemberOrFinish(among: positions, of: cluster, &engine) else { return }
@@ -31,7 +31,9 @@ extension OperatorStep {
   }
 
   /// Makes one member after another write a copy of its database to its own disk.
-  mutating func saveSnapshots(_ positions: [Int], of cluster: ClusterID, _ engine: inout Engine) {
+  @_optimize(none) mutating func saveSnapshots(
+    _ positions: [Int], of cluster: ClusterID, _ engine: inout Engine
+  ) {
     guard let member = currentMemberOrFinish(among: positions, of: cluster, &engine) else { return }
     targets?.removeFirst()
     let now = engine.now
@@ -41,7 +43,7 @@ extension OperatorStep {
 
   /// Asks the leader to clear all alarms, and repeats that until it has been applied. A database
   /// that is still full raises a new alarm afterwards.
-  mutating func disarmAlarms(of cluster: ClusterID, _ engine: inout Engine) {
+  @_optimize(none) mutating func disarmAlarms(of cluster: ClusterID, _ engine: inout Engine) {
     guard let leader = engine.groups[cluster].leader else {
       return scheduleAdvance(Self.retryPause, &engine)
     }
@@ -58,7 +60,7 @@ extension OperatorStep {
 
   /// Writes the hub's record of `cluster`, or its own if that is nil, and waits until the hub has
   /// moved all objects accordingly. A drain fails if some objects fit nowhere else.
-  mutating func writeHubRecordAndAwaitMoves(
+  @_optimize(none) mutating func writeHubRecordAndAwaitMoves(
     _ value: Value, as role: ObjectRole, of cluster: ClusterID?, _ system: inout SimulatedSystem
   ) {
     guard let federation = system.context.federation, let hub = federation.setup.authority else {

@@ -33,7 +33,7 @@ enum OperatorNotice: Sendable {
 
 /// Injects the faults of a plan and carries out its operators' steps, each at its start condition.
 struct Operators: Sendable {
-  private let plan: Plan
+  @Indirect private var plan: Plan
   private var faults: [InjectedFault]
   private var steps: [OperatorStep]
   /// The latest snapshot of each cluster that a step will restore. Never iterated.
@@ -41,18 +41,18 @@ struct Operators: Sendable {
 
   var isAnyStepRunning: Bool { steps.contains { $0.phase == .running && !$0.plan.isRollout } }
 
-  init(plan: Plan) {
+  @_optimize(none) init(plan: Plan) {
     self.plan = plan
     faults = plan.faults.enumerated().map { InjectedFault(index: $0, plan: $1) }
     steps = plan.steps.enumerated().map { OperatorStep(index: $0, plan: $1) }
   }
 
-  mutating func start(_ engine: inout Engine) {
+  @_optimize(none) mutating func start(_ engine: inout Engine) {
     scheduleFaultsAndSteps(&engine) { if case .at(let offset) = $0 { offset } else { nil } }
     for cluster in engine.groups.indices { scheduleBackup(of: cluster, &engine) }
   }
 
-  mutating func handle(_ event: OperatorEvent, _ system: inout SimulatedSystem) {
+  @_optimize(none) mutating func handle(_ event: OperatorEvent, _ system: inout SimulatedSystem) {
     switch event {
     case .fault(let index, begins: true):
       guard !faults[index].hasBegun else { return }
@@ -78,7 +78,7 @@ struct Operators: Sendable {
     }
   }
 
-  mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
+  @_optimize(none) mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
     switch notice {
     case .reached(let milestone):
       scheduleFaultsAndSteps(skipsBegunFaults: true, &system.engine) {
@@ -98,7 +98,7 @@ struct Operators: Sendable {
   }
 
   /// Schedules every fault and waiting step for whose start condition `delay` returns a delay.
-  private mutating func scheduleFaultsAndSteps(
+  @_optimize(none) private mutating func scheduleFaultsAndSteps(
     skipsBegunFaults: Bool = false, _ engine: inout Engine,
     delay: (ScenarioFault.Start) -> SimDuration?
   ) {
@@ -114,7 +114,9 @@ struct Operators: Sendable {
   }
 
   /// Schedules the faults and steps that follow the step `index`, if it has just ended.
-  private mutating func scheduleDependentsIfEnded(_ index: Int, _ engine: inout Engine) {
+  @_optimize(none) private mutating func scheduleDependentsIfEnded(
+    _ index: Int, _ engine: inout Engine
+  ) {
     guard steps[index].phase == .ended else { return }
     scheduleFaultsAndSteps(&engine) {
       if case .afterStep(index, let delay) = $0 { delay } else { nil }
@@ -149,7 +151,9 @@ extension ScenarioFault.Start {
 }
 
 extension Engine {
-  fileprivate mutating func scheduleFault(_ index: Int, begins: Bool, after delay: SimDuration) {
+  @_optimize(none) fileprivate mutating func scheduleFault(
+    _ index: Int, begins: Bool, after delay: SimDuration
+  ) {
     schedule(
       OperatorEvent.fault(index, begins: begins), at: now + delay, .fault, actor: operatorActor)
   }

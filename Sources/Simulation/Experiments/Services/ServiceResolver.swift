@@ -34,7 +34,7 @@ struct SiteChooser: Sendable {
   /// The site to which each caller of a service is pinned, and until when. Never iterated.
   private var sessions: [AffinityKey: (site: Int, until: SimTime)] = [:]
 
-  init(distances: [Int64], hasProxy: Bool, draws: Draws) {
+  @_optimize(none) init(distances: [Int64], hasProxy: Bool, draws: Draws) {
     (self.distances, self.draws) = (distances, draws)
     outliers = hasProxy ? OutlierDetection(count: distances.count) : nil
   }
@@ -86,7 +86,7 @@ struct ServiceResolver: Sendable {
   private let addressCount: Int
   private var addresses: Draws
 
-  init(_ load: Load, _ engine: inout Engine) {
+  @_optimize(none) init(_ load: Load, _ engine: inout Engine) {
     let (plan, station) = (engine.plan, load.station)
     let all = plan.federation?.services ?? []
     let sites = load.plan.mix.contains { $0.operation == .call } ? engine.siteStations : []

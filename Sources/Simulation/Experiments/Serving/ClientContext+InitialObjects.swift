@@ -56,6 +56,6 @@ extension ClientContext {
       return load.plan.keysExist && load.keyBlock == block && (isUsed || engine.groups.count == 1)
     }
     return Dictionary(users.map { ($0.cluster, $0.plan.valueSize) }, uniquingKeysWith: max)
-      .sorted { $0.key < $1.key }
+      .ordered { $0.key < $1.key }
   }
 }

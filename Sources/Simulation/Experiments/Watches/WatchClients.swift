@@ -260,7 +260,7 @@ struct WatchClients: ClientKind {
       if context.engine.isFirstToApply(entry.index) {
         let commit = context.engine.groups[cluster].traces.commits.trace(of: entry.index)
         var origin = ChangeLog.Origin(revision: entry.revision, commit: commit ?? CommitTrace())
-        let request = MemberRequestID(CommandCoding.word(entry.data, 0, 8))
+        let request = MemberRequestID(entry.data.word(at: 0, count: 8))
         if case .client(let id) = RequestOwner(request),
           let server = context.operations.member(serving: id),
           context.engine.cluster(of: server) == cluster

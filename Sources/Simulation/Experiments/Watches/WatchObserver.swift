@@ -83,7 +83,7 @@ struct WatchObserver: Sendable {
           cluster: load.cluster, region: load.plan.region, load: isByLoad ? load.plan.name : nil,
           delays: delays))
     }
-    tallies.sort { $0.cluster < $1.cluster }
+    tallies = tallies.ordered { $0.cluster < $1.cluster }
   }
 
   private func tallyIndex(of load: Load) -> Int? {
@@ -208,7 +208,9 @@ struct WatchObserver: Sendable {
 
   /// Adds the watch metrics. An event that has not been received by `end` counts with its delay so
   /// far, so that a watcher that has fallen behind does not look fast.
-  mutating func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
+  @_optimize(none) mutating func finish(
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+  ) {
     for (index, watcher) in watchers.enumerated() {
       guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
       else { continue }
@@ -225,7 +227,7 @@ struct WatchObserver: Sendable {
         recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
       }
     }
-    for region in Set(tallies.map(\.region)).sorted() {
+    for region in Set(tallies.map(\.region)).ordered() {
       func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
         tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }
       }

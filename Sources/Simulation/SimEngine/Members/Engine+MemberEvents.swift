@@ -42,7 +42,7 @@ extension Engine {
     stepRoutinely(member, input)
   }
 
-  /// Does the same for a tick or a peer's message, which an idle cluster has too.
+  /// Does the same for a tick, which an idle cluster has too.
   @inline(__always) mutating func stepRoutinely(
     _ member: MemberIndex,
     _ input: (inout Member, SimTime, inout GroupBooks, inout MemberOutput) -> Void

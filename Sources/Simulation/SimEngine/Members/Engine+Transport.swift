@@ -4,66 +4,39 @@ import RaftHost
 import SimKernel
 import SimNetwork
 
-/// A Raft message in flight between two members.
-struct Packet: Sendable {
-  /// The facts that are needed on arrival, which can be read without copying the message.
-  struct Header: Sendable {
-    /// The fields of the message that are added to the run's digest.
-    let digestWord: UInt64
-    /// The number of client requests that a follower forwards with the message.
-    let forwardedRequests: Int64
-    let isSnapshot: Bool
-  }
-
-  let header: Header
-  let outgoing: MemberOutput.Outgoing
-  let sent: SimTime
-  /// For a snapshot, the incarnations that its sender and its target had when it was sent.
-  var incarnations: (sender: UInt32, target: UInt32) = (0, 0)
-
-  @inline(__always) init(_ outgoing: consuming MemberOutput.Outgoing, sent: SimTime) {
-    let (type, count) = (outgoing.message.type, outgoing.message.entries.count)
-    let head =
-      UInt64(type.rawValue) | outgoing.message.from.rawValue << 8
-      | outgoing.message.term.rawValue << 24
-    let body = outgoing.message.index.rawValue << 40 ^ outgoing.message.commit.rawValue << 16
-    header = Header(
-      digestWord: head ^ body ^ UInt64(count) << 4 ^ (outgoing.message.reject ? 1 << 63 : 0),
-      forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: outgoing.state != nil)
-    (self.outgoing, self.sent) = (outgoing, sent)
-  }
-}
-
 // The peer transport, modeled on etcd's rafthttp.
 extension Engine {
-  /// Sends the Raft messages in `output` to the peers of `steppedMember`.
+  /// Sends the Raft messages in `output` to the peers of `steppedMember`, and removes them.
   public mutating func sendRaftMessages() {
     guard let member = steppedMember else { preconditionFailure("no member has output") }
-    for i in 0..<output.messages.count { sendMessage(i, from: member) }
+    if output.messages.isEmpty { return }
+    var messages: [MemberOutput.Outgoing] = []
+    swap(&messages, &output.messages)
+    for i in messages.indices { send(&messages[i], from: member) }
+    messages.empty()
+    swap(&messages, &output.messages)
   }
 
-  private mutating func sendMessage(_ i: Int, from member: MemberIndex) {
-    let (type, position) = (output.messages[i].message.type, output.messages[i].message.to.position)
+  /// Sends `outgoing`, whose value is arbitrary afterwards.
+  private mutating func send(_ outgoing: inout MemberOutput.Outgoing, from member: MemberIndex) {
+    let (type, position) = (outgoing.message.type, outgoing.message.to.position)
     if type == .readIndex {
-      let context = output.messages[i].message.entries.first?.data ?? []
+      let context = outgoing.message.entries.first?.data ?? []
       runtimes[member].forwarding.recordForwardedRead(context: context, at: now)
     }
     precondition(runtimes[member].toPeer.indices.contains(position), "a message has no target")
     let cluster = cluster(of: member)
     let target = groups[cluster].member(at: position)
-    let bytes = Int(output.messages[i].message.encodedSize) + Self.frameBytes
-    if output.messages[i].state != nil {
-      return sendSnapshot(output.messages[i], bytes: bytes, from: member, to: target)
+    let bytes = Int(outgoing.message.encodedSize) + Self.frameBytes
+    if outgoing.state != nil {
+      return sendSnapshot(&outgoing, bytes: bytes, from: member, to: target)
     }
     guard
       let delivery = type == .append
         ? sendAppend(bytes: bytes, from: member, toPosition: position)
         : send(bytes: bytes, from: member, to: target)
-    else {
-      let message = output.messages[i].message
-      return trace(target, .lost(message))
-    }
-    let slot = packets.insert(Packet(output.messages[i], sent: now))
+    else { return trace(target, .lost(outgoing.message)) }
+    let slot = packets.insert(&outgoing, sent: now)
     schedule(.packetArrived(slot: slot), for: target, at: delivery, .message)
   }
 
@@ -88,10 +61,10 @@ extension Engine {
   }
 
   mutating func receivePacket(_ slot: UInt32, at member: MemberIndex) {
-    guard let header = packets[slot]?.header else { preconditionFailure("a packet arrived twice") }
+    let header = packets[slot].peek()
     digest.combine(header.digestWord)
     if header.isSnapshot, !acceptSnapshot(slot, at: member) {
-      let message = takePacket(slot).outgoing.message
+      let message = takeMessage(slot)
       return trace(member, .lost(message))
     }
     guard members[member].isUp else {
@@ -117,25 +90,23 @@ extension Engine {
       _ = dropPacket(slot, at: member)
       return
     }
-    let packet = takePacket(slot)
-    runtimes[member].forwarding.recordReceived(packet.outgoing.message, at: now)
-    stepRoutinely(member) {
-      $0.receive(
-        packet.outgoing.message, sent: packet.sent, way: packet.outgoing.way,
-        state: packet.outgoing.state, at: $1, books: &$2, output: &$3)
-    }
+    let cluster = cluster(of: member)
+    packets[slot].deliver(
+      to: &members[member], &runtimes[member].forwarding, at: now, &groups[cluster].traces, &output)
+    packets.free(slot)
+    processOutput(of: member)
   }
 
   /// Discards a packet that reached `member` while it was down, and returns its message.
   @discardableResult mutating func dropPacket(_ slot: UInt32, at member: MemberIndex) -> Message {
-    let message = takePacket(slot).outgoing.message
+    let message = takeMessage(slot)
     trace(member, .missed(message))
     return message
   }
 
-  @inline(__always) private mutating func takePacket(_ slot: UInt32) -> Packet {
-    guard let packet = packets.remove(slot) else { preconditionFailure("a packet arrived twice") }
-    return packet
+  private mutating func takeMessage(_ slot: UInt32) -> Message {
+    defer { packets.free(slot) }
+    return packets[slot].outgoing.message
   }
 
   /// Returns "connection refused" to the sender of an append, if the host of `member` is up.
@@ -152,7 +123,8 @@ extension Engine {
   /// Sends a snapshot over a connection of its own, behind other snapshots but beside the message
   /// stream. It arrives when its target has written it to disk (rafthttp, snapshotHandler).
   private mutating func sendSnapshot(
-    _ snapshot: MemberOutput.Outgoing, bytes: Int, from member: MemberIndex, to target: MemberIndex
+    _ snapshot: inout MemberOutput.Outgoing, bytes: Int, from member: MemberIndex,
+    to target: MemberIndex
   ) {
     let position = position(of: target)
     let path = runtimes[member].toPeer[position]
@@ -163,16 +135,15 @@ extension Engine {
       return schedule(timer: report, for: member, at: now + timeout, .message)
     }
     let written = members[target].disk.write(bytes, at: now)
-    var packet = Packet(snapshot, sent: now)
-    packet.incarnations = (members[member].incarnation, members[target].incarnation)
-    let slot = packets.insert(packet)
+    let slot = packets.insert(&snapshot, sent: now)
+    packets[slot].incarnations = (members[member].incarnation, members[target].incarnation)
     schedule(.packetArrived(slot: slot), for: target, at: max(arrival, written), .message)
   }
 
   /// Returns whether the snapshot in `slot` is delivered: `target` has neither restarted nor been
   /// cut off since it was sent. Its sender learns the outcome from the response, or times out.
   private mutating func acceptSnapshot(_ slot: UInt32, at target: MemberIndex) -> Bool {
-    guard let packet = packets[slot] else { preconditionFailure("a packet arrived twice") }
+    let packet = packets[slot]
     let (cluster, position) = (cluster(of: target), position(of: target))
     let sender = groups[cluster].member(of: packet.outgoing.message.from)
     let isCut = network.isCut(runtimes[sender].toPeer[position])

@@ -19,12 +19,12 @@ public struct ForwardingTimes: Sendable {
     if context != readContext { (readContext, readForwarded) = (context, now) }
   }
 
-  mutating func recordReceived(_ message: Message, at now: SimTime) {
-    if message.type == .readIndexResponse { readConfirmed = now }
-    guard message.type == .append || message.type == .heartbeat else { return }
-    if let highestCommit, highestCommit >= message.commit { return }
-    highestCommit = message.commit
-    commits.append((message.commit, now))
+  mutating func recordReceived(_ type: MessageType, commit: LogIndex, at now: SimTime) {
+    if type == .readIndexResponse { readConfirmed = now }
+    guard type == .append || type == .heartbeat else { return }
+    if let highestCommit, highestCommit >= commit { return }
+    highestCommit = commit
+    commits.append((commit, now))
     if commits.count - head > 1_024 { head += 512 }
     if head >= 1_024 {
       commits.removeSubrange(..<head)

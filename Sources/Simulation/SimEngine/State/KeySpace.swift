@@ -1,6 +1,7 @@
 import KeyValue
 import Objects
 import Plans
+import SimKernel
 
 /// The numbering of the loads' keys. Each pair of resource kind and namespace has one block of
 /// keys, which is divided evenly among the regions that have clients.
@@ -36,7 +37,7 @@ public struct KeySpace: Sendable {
     // Clients that fail over may write to any cluster, so the regions of all clusters need keys.
     let standby =
       plan.loads.contains(where: \.failsOver) ? plan.groups.map { $0.members[0].region } : []
-    let regions = Set(loads.map(\.region) + standby).sorted()
+    let regions = Set(loads.map(\.region) + standby).ordered()
     positions = homes.indices.map { regions.firstIndex(of: $0) }
     for scope in Self.kindsAndNamespaces(of: loads) {
       let users = loads.filter { KindAndNamespace(of: $0) == scope }
@@ -63,7 +64,7 @@ public struct KeySpace: Sendable {
   private static func kindsAndNamespaces(of loads: [LoadPlan]) -> [KindAndNamespace] {
     let used = Set(loads.map { KindAndNamespace(of: $0) })
     return ResourceKind.allCases.flatMap { kind in
-      used.filter { $0.kind == kind }.sorted { $0.namespace < $1.namespace }
+      used.filter { $0.kind == kind }.ordered { $0.namespace < $1.namespace }
     }
   }
 

@@ -39,7 +39,7 @@ struct ChangeCounter: Sendable {
     at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
     _ engine: Engine
   ) {
-    for since in terminatingSince.values.sorted() where since >= engine.measuredFrom {
+    for since in terminatingSince.values.ordered() where since >= engine.measuredFrom {
       engine.emit(.sample(.deletion, .none, (end - since).nanoseconds))
     }
     if setup.placement?.deletion == .foreground {

@@ -51,7 +51,7 @@ struct LagSampler: Sendable {
       let cause = isDown(hub, engine) ? .outage : hubLagCause(transport) ?? .transit
       missing[cause, default: 0] += Int64(undelivered - copies)
     }
-    let ranked = missing.sorted { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
+    let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
     for (cause, count) in ranked { waiting[cause, default: 0] += count }
     let made = Int64(ledger.committedCount)
     overload.sample(
@@ -130,7 +130,7 @@ struct LagSampler: Sendable {
   }
 
   /// Adds the share of the lag that each cause accounts for, and the worst overload.
-  func addMetrics(to records: inout RunRecords) {
+  @_optimize(none) func addMetrics(to records: inout RunRecords) {
     overload.addMetrics(cluster: "federation", to: &records)
     let total = LagCause.allCases.reduce(Int128(0)) { $0 + Int128(waiting[$1] ?? 0) }
     for cause in LagCause.allCases {

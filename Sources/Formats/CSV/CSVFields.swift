@@ -1,27 +1,29 @@
 extension CSVText.Line {
   /// One field: its text without quotes and blanks about it, and where that begins.
-  struct Field {
-    let text: String
+  package struct Field {
+    package let text: String
     /// The index of its first byte that is no blank, the quote included.
-    let index: Int
+    package let index: Int
+
+    package init(text: String, index: Int) { (self.text, self.index) = (text, index) }
 
     /// Whether it says that there is nothing to say.
-    var isBlank: Bool { text.isEmpty || text.utf8.count <= 3 && Self.blanks.contains(text) }
+    package var isBlank: Bool { text.isEmpty || text.utf8.count <= 3 && Self.blanks.contains(text) }
 
     private static let blanks: Set<String> = ["-", "–", "—", "n/a", "N/A", "NA", "NaN"]
   }
 
   /// Whether there is nothing but blanks in the line.
-  var isBlank: Bool { bytes.allSatisfy(CSVText.Line.isBlank) }
+  package var isBlank: Bool { bytes.allSatisfy(CSVText.Line.isBlank) }
 
   /// The separator of the fields: of comma, semicolon and tab the most frequent outside quotes.
-  var separator: UInt8 {
+  package var separator: UInt8 {
     let counts = separatorCounts
     return CSVText.Line.separators[counts.firstIndex(of: counts.max() ?? 0) ?? 0]
   }
 
   /// The number of times that the separator stands in the line.
-  var separatorCount: Int { separatorCounts.max() ?? 0 }
+  package var separatorCount: Int { separatorCounts.max() ?? 0 }
 
   private var separatorCounts: [Int] {
     var counts = [0, 0, 0]
@@ -34,7 +36,7 @@ extension CSVText.Line {
   }
 
   /// The separator that Excel reads from a first line such as `sep=;`, if this is one.
-  var declaredSeparator: UInt8? {
+  package var declaredSeparator: UInt8? {
     let text = bytes.filter { $0 != UInt8(ascii: "\"") && $0 != UInt8(ascii: " ") }
     guard text.count >= 5, String(decoding: text[..<4], as: UTF8.self).lowercased() == "sep=",
       CSVText.Line.separators.contains(text[4]), text[5...].allSatisfy({ $0 == text[4] })
@@ -45,7 +47,8 @@ extension CSVText.Line {
   /// The fields of the line (RFC 4180: a quoted field may hold separators, and quotes doubled).
   ///
   /// Deviation: a quoted field ends with its line, so that a forgotten quote is found where it is.
-  func fields(separatedBy separator: UInt8, atMost limit: Int = .max) throws(CSVText.Refusal)
+  package func fields(separatedBy separator: UInt8, atMost limit: Int = .max) throws(CSVText
+    .Refusal)
     -> [Field]
   {
     var fields: [Field] = []
@@ -112,5 +115,5 @@ extension CSVText.Line {
     byte == UInt8(ascii: " ") || byte == UInt8(ascii: "\t")
   }
 
-  static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: "\t")]
+  package static let separators = [UInt8(ascii: ","), UInt8(ascii: ";"), UInt8(ascii: "\t")]
 }

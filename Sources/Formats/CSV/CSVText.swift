@@ -1,27 +1,33 @@
 /// Text in lines, after the checks that what was brought is text, and of a sensible size.
-struct CSVText {
+package struct CSVText {
   /// A thousand regions' matrix takes half of it.
-  static let maximumSize = RoundTripMatrix.maximumBytes
+  package static let maximumSize: Int = 16 << 20
+  /// Enough for every pair of a thousand regions.
+  package static let maximumLines: Int = 1_100_000
   /// A thousand names of the longest take less.
-  static let maximumLine = 256 << 10
+  package static let maximumLine = 256 << 10
 
   /// One line, with its number from 1, without its end.
-  struct Line {
-    let number: Int
-    let bytes: ArraySlice<UInt8>
+  package struct Line {
+    package let number: Int
+    package let bytes: ArraySlice<UInt8>
+
+    package init(number: Int, bytes: ArraySlice<UInt8>) {
+      (self.number, self.bytes) = (number, bytes)
+    }
 
     /// The column of a byte's character, from 1.
-    func column(of index: Int) -> Int {
+    package func column(of index: Int) -> Int {
       String(decoding: bytes[bytes.startIndex..<index], as: UTF8.self).count + 1
     }
   }
 
   /// The reason why the text, or one of its lines, cannot be read; `index` is a byte offset.
-  struct Refusal: Error {
-    let line: Line
-    let index: Int
-    let message: String
-    let expected: String
+  package struct Refusal: Error {
+    package let line: Line
+    package let index: Int
+    package let message: String
+    package let expected: String
   }
 
   private let bytes: [UInt8]
@@ -29,7 +35,7 @@ struct CSVText {
   private let start: Int
 
   /// Checks in one pass over `bytes`, and in none when they are too many.
-  init(_ bytes: [UInt8]) throws(Refusal) {
+  package init(_ bytes: [UInt8]) throws(Refusal) {
     self.bytes = bytes
     self.start = bytes.starts(with: [0xEF, 0xBB, 0xBF]) ? 3 : 0
     guard bytes.count <= CSVText.maximumSize else {
@@ -54,10 +60,10 @@ struct CSVText {
       throw refusal(at: error.byteOffsets.lowerBound, "this is not UTF-8", "UTF-8")
     }
     for line in lines() {
-      guard line.number <= RoundTripMatrix.maximumLines else {
+      guard line.number <= Self.maximumLines else {
         throw Refusal(
           line: line, index: line.bytes.startIndex, message: "the file has too many lines",
-          expected: "at most \(RoundTripMatrix.maximumLines)")
+          expected: "at most \(Self.maximumLines)")
       }
       guard line.bytes.count > CSVText.maximumLine else { continue }
       throw Refusal(
@@ -67,7 +73,7 @@ struct CSVText {
   }
 
   /// The lines; each ends with LF, CR LF, or CR.
-  func lines() -> some Sequence<Line> {
+  package func lines() -> some Sequence<Line> {
     var (number, next) = (0, start)
     return AnyIterator {
       guard next < bytes.count else { return nil }

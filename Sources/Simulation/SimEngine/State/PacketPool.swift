@@ -1,0 +1,83 @@
+import RaftCore
+import RaftHost
+import SimKernel
+
+/// A Raft message in flight between two members.
+struct Packet: Sendable {
+  /// The facts that are needed on arrival, which can be read without copying the message.
+  struct Header: Sendable {
+    /// The fields of the message that are added to the run's digest.
+    var digestWord: UInt64 = 0
+    /// The number of client requests that a follower forwards with the message.
+    var forwardedRequests: Int64 = 0
+    var isSnapshot: Bool = false
+  }
+
+  var header: Header = Header()
+  var sent: SimTime = .zero
+  /// For a snapshot, the incarnations that its sender and its target had when it was sent.
+  var incarnations: (sender: UInt32, target: UInt32) = (0, 0)
+  var outgoing: MemberOutput.Outgoing
+
+  /// Exchanges the packet's message with `new`, which leaves at `now`.
+  @inline(__always) fileprivate mutating func load(
+    _ new: inout MemberOutput.Outgoing, at now: SimTime
+  ) {
+    let (type, count) = (new.message.type, new.message.entries.count)
+    let head =
+      UInt64(type.rawValue) | new.message.from.rawValue << 8 | new.message.term.rawValue << 24
+    let body = new.message.index.rawValue << 40 ^ new.message.commit.rawValue << 16
+    header = Header(
+      digestWord: head ^ body ^ UInt64(count) << 4 ^ (new.message.reject ? 1 << 63 : 0),
+      forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: new.state != nil)
+    sent = now
+    swap(&outgoing, &new)
+  }
+
+  /// Returns the header. It is mutating only so that the packet is not copied for the call.
+  @inline(__always) mutating func peek() -> Header { header }
+
+  /// Passes the message to `member`. It is mutating for the same reason.
+  @inline(__always) mutating func deliver(
+    to member: inout Member, _ forwarding: inout ForwardingTimes, at now: SimTime,
+    _ books: inout GroupBooks, _ output: inout MemberOutput
+  ) {
+    forwarding.recordReceived(outgoing.message.type, commit: outgoing.message.commit, at: now)
+    member.receive(
+      outgoing.message, sent: sent, way: outgoing.way, state: outgoing.state, at: now,
+      books: &books, output: &output)
+  }
+}
+
+/// The Raft messages in flight. A message is moved in by a swap and read where it lies, because
+/// each copy would cost several reference counts. A free slot keeps its last message.
+struct PacketPool: Sendable {
+  private var packets: Table<Packet> = Table()
+  private var freeSlots: ContiguousArray<UInt32> = []
+
+  /// Accesses the packet in `slot`, which must be in flight.
+  subscript(slot: UInt32) -> Packet {
+    @_transparent _read { yield packets[Int(slot)] }
+    @_transparent _modify { yield &packets[Int(slot)] }
+  }
+
+  /// Takes the message out of `outgoing`, whose value is then arbitrary, and returns its slot.
+  @inline(__always) mutating func insert(
+    _ outgoing: inout MemberOutput.Outgoing, sent: SimTime
+  ) -> UInt32 {
+    let slot = freeSlots.popLast() ?? addSlot(like: outgoing)
+    packets[Int(slot)].load(&outgoing, at: sent)
+    return slot
+  }
+
+  @inline(__always) mutating func free(_ slot: UInt32) {
+    // A snapshot would keep a whole store alive.
+    packets[Int(slot)].outgoing.state = nil
+    freeSlots.append(slot)
+  }
+
+  @inline(never) private mutating func addSlot(like outgoing: MemberOutput.Outgoing) -> UInt32 {
+    packets.append(Packet(outgoing: outgoing))
+    return UInt32(packets.count - 1)
+  }
+}
