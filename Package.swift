@@ -10,7 +10,8 @@ let quickRelease: [String] =
     "-gnone",
   ].flatMap { ["-Xfrontend", $0] }
   + [
-    "-vectorize-slp=false", "-enable-constraint-elimination=false",
+    "-vectorize-slp=false", "-vectorize-loops=false", "-unroll-threshold=0",
+    "-enable-misched=false", "-enable-constraint-elimination=false",
     // Later passes do the work of the first three, and debug builds run the last, which only
     // checks.
     "-sil-disable-pass=bcopts,loop-invariant-code-motion,mandatory-redundant-load-elimination",
@@ -206,7 +207,7 @@ let package = Package(
       name: "bench",
       dependencies: [
         "Text", "SimKernel", "Statistics", "RaftCore", "Plans", "ScenarioFormat", "Results",
-        "Experiments", "ConsensusTesting", "HostileWorld", "RaftSubject",
+        "Experiments", "ConsensusTesting", "HostileWorld", "RaftSubject", "Commands",
       ],
       path: "Benchmarks/bench", swiftSettings: settings),
     .target(

@@ -29,6 +29,7 @@
     for minutes in options.minutes {
       benchmarks.append(try StretchedRun.benchmark(simulatedMinutes: minutes))
     }
+    if options.withCommands { benchmarks += CommandRuns.benchmarks }
     return options.withFleet ? benchmarks + (try FleetRun.benchmarks()) : benchmarks
   }
 }

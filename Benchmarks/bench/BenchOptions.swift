@@ -15,15 +15,18 @@ struct BenchOptions {
   var only = ""
   /// Whether fleets of up to a thousand clusters are measured.
   var withFleet = false
+  /// Whether whole commands are measured.
+  var withCommands: Bool = false
   var wantsHelp = false
 
   static let help = """
-    Usage: bench [--runs <n>] [--json <file>] [--hour] [--fleet] [--only <text>]
+    Usage: bench [--runs <n>] [--json <file>] [--hour] [--fleet] [--commands] [--only <text>]
 
       --runs <n>      measure everything n times and show the median (default 5)
       --json <file>   write the figures to a file as well
       --hour          simulate 10 and 60 minutes of the scenario, too
       --fleet         simulate fleets of 10 to 1,000 clusters, too
+      --commands      measure whole commands, such as plan and report, too
       --only <text>   only the benchmarks whose name holds the text
     """
 
@@ -46,6 +49,7 @@ struct BenchOptions {
       case "--json": jsonPath = try value(of: argument)
       case "--hour": minutes = [1, 10, 60]
       case "--fleet": withFleet = true
+      case "--commands": withCommands = true
       case "--only": only = try value(of: argument)
       case "--help", "-h": wantsHelp = true
       default: throw UsageError(message: "unknown argument \(argument)")

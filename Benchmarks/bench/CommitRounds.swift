@@ -54,7 +54,7 @@ struct CommitRounds {
       entries.append(Entry(data: [UInt8](repeating: UInt8(n & 0xFF), count: 40), omittedBytes: 256))
     }
     do throws(StepError) {
-      try nodes[0].propose(entries)
+      try nodes[0].propose(consume entries)
     } catch {
       preconditionFailure("round \(round): \(error)")
     }
@@ -64,39 +64,36 @@ struct CommitRounds {
 
   /// Carries everything out until nobody has work left.
   private mutating func settle() {
-    var isBusy = true
+    var (isBusy, ready) = (true, Ready())
+    swap(&ready, &self.ready)
+    defer { swap(&ready, &self.ready) }
     while isBusy {
       isBusy = false
       for i in nodes.indices where nodes[i].takeReady(into: &ready) {
         isBusy = true
-        persist(i)
-        if i == 0 { note() }
-        for message in ready.messages { deliver(message) }
-        for message in ready.messagesAfterPersist { deliver(message) }
+        persist(ready, at: i)
+        if i == 0 { note(ready) }
+        // An answer to a deposed leader is refused, and that is all right.
+        ready.messages.drain { try? nodes[Int($0.to.rawValue) - 1].step($0) }
+        ready.messagesAfterPersist.drain { try? nodes[Int($0.to.rawValue) - 1].step($0) }
         nodes[i].advance()
       }
     }
   }
 
-  private mutating func persist(_ i: Int) {
-    if let hardState = ready.hardState { nodes[i].storage.hardState = hardState }
+  private mutating func persist(_ ready: Ready, at i: Int) {
     do throws(StorageError) {
-      try nodes[i].storage.append(ready.entries)
+      try nodes[i].store(hardState: ready.hardState, entries: ready.entries)
     } catch {
       preconditionFailure("member \(i): \(error)")
     }
   }
 
-  private mutating func note() {
+  private mutating func note(_ ready: Ready) {
     for entry in ready.committedEntries where !entry.data.isEmpty {
       committed += 1
       digest.combine(entry.index.rawValue)
     }
-  }
-
-  private mutating func deliver(_ message: Message) {
-    // An answer to a deposed leader is refused, and that is all right.
-    try? nodes[Int(message.to.rawValue) - 1].step(message)
   }
 
   /// Forgets all but the last thousand entries.

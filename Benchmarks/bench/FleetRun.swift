@@ -7,7 +7,22 @@ import Statistics
 /// A hub and its members, each a Raft group of three, with 100,000 objects on three members each:
 /// how the cost of a simulated minute grows with clusters, and with changes a second.
 enum FleetRun {
-  private static let sizes = [(10, 1_000), (100, 1_000), (1_000, 1_000), (1_000, 100), (1_000, 10)]
+  private static let sizes = [
+    (10, 1_000), (100, 1_000), (1_000, 1_000), (1_000, 100), (1_000, 10), (100, 10),
+  ]
+  private static let regions: [String] = [
+    "us-east-1", "us-west-2", "ca-central-1", "sa-east-1", "eu-west-1", "eu-central-1",
+    "ap-south-1", "ap-southeast-1", "ap-southeast-2", "ap-northeast-1",
+  ].map { "aws:\($0)" }
+
+  /// A scenario in which 300 clusters watch each other.
+  static let peers: String = """
+    { "duration": "20s", "warmup": "5s", "regions": \(regions),
+      "groups": [ { "name": "fleet", "perRegion": 3, "clusters": \(300 / regions.count) } ],
+      "federation": { "strategy": "peerWatch" },
+      "load": [ { "from": "everywhere", "arrivals": { "poisson": "1/s" },
+        "keys": { "count": 100 }, "valueSize": 1000 } ] }
+    """
 
   static func benchmarks() throws(UsageError) -> [Benchmark] {
     var result: [Benchmark] = []
@@ -20,14 +35,10 @@ enum FleetRun {
   }
 
   private static func plan(clusters: Int, changes: Int) throws(UsageError) -> Plan {
-    let regions = [
-      "us-east-1", "us-west-2", "ca-central-1", "sa-east-1", "eu-west-1", "eu-central-1",
-      "ap-south-1", "ap-southeast-1", "ap-southeast-2", "ap-northeast-1",
-    ]
     let scenario = """
       { "format": "fedsim.scenario/1", "title": "A fleet", "question": "How much is too much?",
         "duration": "60s", "warmup": "5s",
-        "regions": [\(regions.map { "\"aws:\($0)\"" }.joined(separator: ", "))],
+        "regions": \(regions),
         "groups": [
           { "name": "hub", "members": { "aws:us-east-1": 3 }, "leader": "aws:us-east-1",
             "quota": "16GiB" },

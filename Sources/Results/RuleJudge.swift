@@ -10,7 +10,7 @@ struct Vote {
 
 /// Judges one rule of one outcome.
 struct RuleJudge {
-  @Indirect var outcome: Outcome
+  @CopyOnWrite var outcome: Outcome
   var others: [Outcome]
 
   func judge(_ rule: ExpectRule, index: Int) -> Judgement.Item {

@@ -15,9 +15,9 @@ public struct SeedResult: Sendable {
   public var records: [MetricRecord] { didSet { recordsByMetric = Self.grouped(records) } }
   /// The same for one phase each, in a run with faults; empty in others, normal throughout.
   public var phased: [MetricRecord] = [] { didSet { phasedByMetric = Self.grouped(phased) } }
-  /// The indexes in `records` and `phased` of each metric. Never iterated.
-  private var recordsByMetric: [Metric: [Int]]
-  private var phasedByMetric: [Metric: [Int]] = [:]
+  /// The ranges in `records` and `phased` of each metric. Never iterated.
+  private var recordsByMetric: [Metric: [Range<Int>]]
+  private var phasedByMetric: [Metric: [Range<Int>]] = [:]
   public var attributions: [Attribution]
   /// The same for one phase each, in a run with faults.
   public var phasedAttributions: [Attribution] = []
@@ -53,15 +53,21 @@ public struct SeedResult: Sendable {
 
   /// Returns those of `records`, or of `phased`, that belong to `metric`.
   public func records(of metric: Metric, byPhase: Bool = false) -> [MetricRecord] {
-    guard let indexes = (byPhase ? phasedByMetric : recordsByMetric)[metric] else {
-      return []
-    }
+    guard let ranges = (byPhase ? phasedByMetric : recordsByMetric)[metric] else { return [] }
     let all = byPhase ? phased : records
-    return indexes.map { all[$0] }
+    return ranges.count == 1 ? Array(all[ranges[0]]) : ranges.flatMap { all[$0] }
   }
 
-  private static func grouped(_ records: [MetricRecord]) -> [Metric: [Int]] {
-    Dictionary(grouping: records.indices) { records[$0].metric }
+  private static func grouped(_ records: [MetricRecord]) -> [Metric: [Range<Int>]] {
+    var (ranges, start): ([Metric: [Range<Int>]], Int) = ([:], 0)
+    while start < records.count {
+      let metric = records[start].metric
+      var end = start + 1
+      while end < records.count, records[end].metric == metric { end += 1 }
+      ranges[metric, default: []].append(start..<end)
+      start = end
+    }
+    return ranges
   }
 }
 

@@ -29,7 +29,7 @@ final class ImportTests: XCTestCase {
       "Commands": ["Foundation", "Synchronization", "Dispatch", "Glibc", "Darwin", "Musl"],
       "fedsim-evidence": ["Foundation", "Synchronization", "Dispatch"],
       "Runner": ["Foundation", "Synchronization"],
-      "bench": ["Foundation"],
+      "bench": ["Foundation", "Synchronization"],
       "ConsensusTesting": ["Foundation", "Glibc", "Synchronization"],
     ]
     for file in try SwiftFile.all() where file.root != "Tests" {

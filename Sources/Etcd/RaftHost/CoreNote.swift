@@ -1,4 +1,5 @@
 import RaftCore
+import SimKernel
 
 /// A step, and how the core stood right after it.
 public struct CoreNote: Sendable {
@@ -65,7 +66,7 @@ public struct CoreState: Equatable, Sendable {
 /// `note` follows each use of the core: whoever adds one adds its note. It costs a test of one word
 /// when nobody wants notes.
 extension Member {
-  @inline(never) mutating func note(_ step: CoreStep) {
+  @inline(never) mutating func note(_ step: consuming CoreStep) {
     notes.append(
       CoreNote(
         step: step, state: CoreState(node), whole: notesHaveStatus ? .init(node.status) : nil))
@@ -101,7 +102,7 @@ extension Member {
 
   /// Puts the notes since the last call in the place of `old`, whose room is used again.
   public mutating func takeNotes(into old: inout [CoreNote]) {
-    if !old.isEmpty { old.removeAll(keepingCapacity: true) }
+    old.empty()
     swap(&notes, &old)
   }
 }

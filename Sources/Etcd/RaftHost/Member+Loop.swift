@@ -112,25 +112,31 @@ extension Member {
   ) {
     var unsent = options.server.isWhole ? acknowledgementsInReady - 1 : 0
     var messages: [Message] = []
-    /// Sends `messages`, except for the acknowledgements that a later one supersedes.
-    func sendAll() {
-      messages.drain { message in
-        if unsent > 0, message.type == .appendResponse {
-          unsent -= 1
-        } else {
-          send(message, at: now, books: &books, output: &output)
-        }
-      }
-    }
     if !ready.messages.isEmpty {
       swap(&messages, &ready.messages)
-      sendAll()
+      send(&messages, skipping: &unsent, at: now, books: &books, output: &output)
       swap(&messages, &ready.messages)
     }
     if !ready.messagesAfterPersist.isEmpty {
       swap(&messages, &ready.messagesAfterPersist)
-      sendAll()
+      send(&messages, skipping: &unsent, at: now, books: &books, output: &output)
       swap(&messages, &ready.messagesAfterPersist)
+    }
+  }
+
+  /// Sends and removes `messages`. The first `unsent` acknowledgements are left out, because a
+  /// later one supersedes them.
+  private mutating func send(
+    _ messages: inout [Message], skipping unsent: inout Int, at now: SimTime,
+    books: inout GroupBooks,
+    output: inout MemberOutput
+  ) {
+    messages.drain { message in
+      if unsent > 0, message.type == .appendResponse {
+        unsent -= 1
+      } else {
+        send(message, at: now, books: &books, output: &output)
+      }
     }
   }
 

@@ -93,7 +93,7 @@ extension Member {
         output.refusals.append((request, reason))
       }
     }
-    reads.current.removeAll(keepingCapacity: true)
+    reads.current.empty()
     reads.phase = .idle
   }
 
@@ -130,7 +130,7 @@ extension Member {
       }
       output.reads.append(MemberOutput.ServedRead(request: request, index: index, trace: trace))
     }
-    reads.current.removeAll(keepingCapacity: true)
+    reads.current.empty()
     reads.phase = .idle
   }
 }

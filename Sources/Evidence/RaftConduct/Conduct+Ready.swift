@@ -1,6 +1,7 @@
 import HostileWorld
 import RaftCore
 import RaftText
+import SimKernel
 
 /// The record of what was handed out, and of the part that is under way.
 struct ReadyBooks: Sendable {
@@ -34,10 +35,10 @@ extension Conduct {
     for state in ready.readStates { readIndexes.append(state.index) }
     due.unwritten = due.log.lastIndex + 1
     due.reads.answers.removeAll()
-    due.said.removeAll(keepingCapacity: true)
-    due.promised.removeAll(keepingCapacity: true)
+    due.said.empty()
+    due.promised.empty()
     swap(&books.toSelf, &due.toSelf)
-    due.toSelf.removeAll(keepingCapacity: true)
+    due.toSelf.empty()
     books.write = Write(term: due.term, last: due.log.last, snapshot: ready.snapshot)
     books.committed = ready.committedEntries.last.map { last in
       (last.index, ready.committedEntries.reduce(0) { $0 + $1.payloadSize })
@@ -48,7 +49,7 @@ extension Conduct {
   mutating func finishReady() {
     outbox.finish()
     for message in books.toSelf { due.step(message) }
-    books.toSelf.removeAll(keepingCapacity: true)
+    books.toSelf.empty()
     if let write = books.write { due.finishWriting(write) }
     books.write = nil
     if let (last, payload) = books.committed { due.finishApplying(last, payload: payload) }

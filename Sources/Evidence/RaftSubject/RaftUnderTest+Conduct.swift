@@ -2,13 +2,14 @@ import HostileWorld
 import RaftConduct
 import RaftCore
 import RaftHost
+import SimKernel
 
 extension RaftUnderTest {
   /// Holds what the member did against what Raft demands, and tells of the first difference.
   mutating func judgeConduct(after input: Conduct.Input?, _ io: inout NodeIO<RaftPayload>) {
     member.takeNotes(into: &notes)
     // Not later: what they hold is copied if the member changes it.
-    defer { if !notes.isEmpty { notes.removeAll(keepingCapacity: true) } }
+    defer { notes.empty() }
     guard conduct.breach == nil else { return }
     conduct.judge(
       &notes, of: member.node, sent: output.messages, after: input, at: io.now)

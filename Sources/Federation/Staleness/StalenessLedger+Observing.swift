@@ -42,9 +42,16 @@ extension StalenessLedger {
     _ key: KeyID, _ sighting: Sighting, at replica: ReplicaID, now: SimTime,
     into samples: inout [LagSample]
   ) {
-    let first = row(of: key, replica)
-    guard let target = find(sighting, from: first) else { return }
-    markSeen(key, by: replica, through: target, at: now) { samples.append($0) }
+    served(key, sighting, at: replica, now: now) { samples.append($0) }
+  }
+
+  /// Does the same, and passes each sample to `record`.
+  public mutating func served(
+    _ key: KeyID, _ sighting: Sighting, at replica: ReplicaID, now: SimTime,
+    _ record: (LagSample) -> Void
+  ) {
+    guard let target = find(sighting, from: row(of: key, replica)) else { return }
+    markSeen(key, by: replica, through: target, at: now, record)
   }
 
   /// Whether `replica` has shown a newer version of `key`, or its deletion, before the value

@@ -3,7 +3,7 @@
 extension Array {
   /// Removes all elements and keeps the capacity.
   @inlinable @inline(__always) package mutating func empty() {
-    if count > 4 { return removeAll(keepingCapacity: true) }
+    if count > 8 { return removeAll(keepingCapacity: true) }
     while count > 0 { removeLast() }
   }
 

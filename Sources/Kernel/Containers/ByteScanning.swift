@@ -15,6 +15,21 @@ extension [UInt8] {
     end(from: start) { $0 >= 0x20 && $0 < 0x80 && $0 != 0x22 && $0 != 0x27 && $0 != 0x5C }
   }
 
+  /// Returns the offset after the first of `texts` that occurs from `start` on, ignoring spaces and
+  /// control characters. Each text must begin with a quote.
+  package func endOfFirst(_ texts: [String], from start: Int) -> Int? {
+    let keys = texts.map { Array($0.utf8) }
+    var matched = keys.map { _ in 0 }
+    for index in start..<count where self[index] > 0x20 {
+      for key in keys.indices {
+        let byte = self[index]
+        matched[key] = byte == keys[key][matched[key]] ? matched[key] + 1 : byte == 0x22 ? 1 : 0
+        if matched[key] == keys[key].count { return index + 1 }
+      }
+    }
+    return nil
+  }
+
   /// Returns the bytes from `start` up to `end`, decoded as UTF-8.
   package func text(from start: Int, to end: Int) -> String {
     String(decoding: self[start..<end], as: UTF8.self)

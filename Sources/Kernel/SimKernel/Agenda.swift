@@ -1,24 +1,35 @@
-/// The future of one run: events still to happen, in their one order (`EventKey`).
+/// The event queue of one run. Events are ordered by time, class, actor and ordinal.
+///
+/// The ordinal counts the events scheduled at that actor. An event that is added or removed
+/// elsewhere therefore never changes the order of a tie here, which keeps shrinking and paired
+/// comparisons stable.
 ///
 /// `while let event = agenda.next(by: end) { model.handle(event, &agenda) }` is a whole simulation.
 public struct Agenda<Event> {
   /// The present: the time of the event taken last.
-  @inlinable public var now: SimTime { SimTime(nanoseconds: current.time) }
+  @inlinable public var now: SimTime {
+    SimTime(nanoseconds: Int64(truncatingIfNeeded: current >> 64))
+  }
   /// Class of the event taken last.
   @inlinable public var currentClass: EventClass {
-    EventClass(rawValue: UInt8(truncatingIfNeeded: current.order >> 60)) ?? .control
+    EventClass(rawValue: UInt8(truncatingIfNeeded: UInt64(truncatingIfNeeded: current) >> 60))
+      ?? .control
   }
   /// Actor of the event taken last.
   @inlinable public var currentActor: ActorID {
-    ActorID(Int(truncatingIfNeeded: (current.order >> 40) & 0xF_FFFF))
+    ActorID(Int(truncatingIfNeeded: (UInt64(truncatingIfNeeded: current) >> 40) & 0xF_FFFF))
   }
   /// Events taken so far.
   @inlinable public var delivered: UInt64 { deliveredCount }
 
   @usableFromInline var deliveredCount: UInt64 = 0
-  @usableFromInline var current = EventKey(time: 0, order: 0, slot: 0, generation: 0)
-  @usableFromInline var heap = KeyHeap()
-  @usableFromInline var events = Slab<Event>()
+  /// The rank of the event taken last: its time in the upper 64 bits, then its class in 4, its
+  /// actor in 20 and its ordinal in 40.
+  @usableFromInline var current: UInt128 = 0
+  @usableFromInline var heap = RankHeap()
+  /// A cancelled event is nil, and keeps its slot until its time has come.
+  @usableFromInline var events: Slab<Event?> = Slab()
+  @usableFromInline var cancelledCount: Int = 0
   @usableFromInline var ordinals: ContiguousArray<UInt64>
 
   /// An empty agenda for `actorCount` actors, numbered from 0.
@@ -38,7 +49,7 @@ public struct Agenda<Event> {
   }
 
   /// Events waiting to happen.
-  @inlinable public var pendingCount: Int { events.count }
+  @inlinable public var pendingCount: Int { events.count - cancelledCount }
 
   /// Schedules `event` at `time`, which must not be before `now`. O(log n).
   @inlinable @discardableResult public mutating func schedule(
@@ -48,27 +59,29 @@ public struct Agenda<Event> {
     let ordinal = ordinals[Int(actor.index)]
     ordinals[Int(actor.index)] = ordinal &+ 1
     let slot = events.insert(event)
-    let generation = events.generation(of: slot)
-    heap.insert(
-      EventKey(
-        time: time.nanoseconds, order: EventKey.order(eventClass, actor, ordinal), slot: slot,
-        generation: generation))
-    return Ticket(slot: slot, generation: generation)
+    let order = UInt64(eventClass.rawValue) << 60 | UInt64(actor.index) << 40 | ordinal
+    heap.insert(UInt128(UInt64(bitPattern: time.nanoseconds)) << 64 | UInt128(order), slot: slot)
+    return Ticket(slot: slot, generation: events.generation(of: slot))
   }
 
   /// Takes a scheduled event back; false when it has happened or was cancelled before. O(1).
   @inlinable @discardableResult public mutating func cancel(_ ticket: Ticket) -> Bool {
     guard events.generation(of: ticket.slot) == ticket.generation else { return false }
-    return events.remove(ticket.slot) != nil
+    guard events[ticket.slot]?.take() != nil else { return false }
+    cancelledCount += 1
+    return true
   }
 
   /// Removes the earliest event due by `limit`, if any, and moves `now` to its instant. O(log n).
   @inlinable public mutating func next(by limit: SimTime) -> Event? {
-    while let key = heap.popFirst(by: limit.nanoseconds) {
-      guard events.generation(of: key.slot) == key.generation,
-        let event = events.remove(key.slot)
-      else { continue }
-      current = key
+    guard limit.nanoseconds >= 0 else { return nil }
+    let last = UInt128(UInt64(bitPattern: limit.nanoseconds)) << 64 | UInt128(UInt64.max)
+    while let (rank, slot) = heap.popFirst(by: last) {
+      guard case let event?? = events.remove(slot) else {
+        cancelledCount -= 1
+        continue
+      }
+      current = rank
       deliveredCount &+= 1
       return event
     }

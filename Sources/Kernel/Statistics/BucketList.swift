@@ -28,13 +28,15 @@ package enum BucketList {
   /// written as `text(of:)` does, with numbers of at most 16 digits.
   package static func read(_ bytes: [UInt8], from start: Int) -> (buckets: Buckets, end: Int)? {
     var (offset, buckets): (Int, Buckets) = (start, [])
-    func take(_ byte: UInt8) -> Bool {
+    @inline(__always) func take(_ byte: UInt8) -> Bool {
       guard offset < bytes.count, bytes[offset] == byte else { return false }
       offset += 1
       return true
     }
-    func takeComma() -> Bool { take(UInt8(ascii: ",")) && take(UInt8(ascii: " ")) }
-    func takeNumber() -> Int64? {
+    @inline(__always) func takeComma() -> Bool {
+      take(UInt8(ascii: ",")) && take(UInt8(ascii: " "))
+    }
+    @inline(__always) func takeNumber() -> Int64? {
       if take(zero) { return 0 }
       let first = offset
       var number: Int64 = 0

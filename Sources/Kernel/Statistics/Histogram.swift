@@ -160,7 +160,8 @@ public struct Histogram: Sendable, Equatable {
     var numbers: [Int64?] = []
     var previous = lowest
     forEachBucket { index, count in
-      numbers += [Int64(index - previous), count]
+      numbers.append(Int64(index - previous))
+      numbers.append(count)
       previous = index
     }
     (packed, counts) = (PackedIntegers(numbers), [])
@@ -182,11 +183,11 @@ public struct Histogram: Sendable, Equatable {
       if counts[i] > 0 { body(lowest + i, counts[i]) }
       i += 1
     }
-    let numbers = packed.numbers
-    var index = lowest
-    for position in stride(from: 0, to: numbers.count, by: 2) {
-      index += Int(numbers[position] ?? 0)
-      body(index, numbers[position + 1] ?? 0)
+    // The packed numbers alternate between the distance to the next bucket and its count.
+    var (index, isCount) = (lowest, false)
+    packed.decode { number in
+      if isCount { body(index, number ?? 0) } else { index += Int(number ?? 0) }
+      isCount.toggle()
     }
   }
 

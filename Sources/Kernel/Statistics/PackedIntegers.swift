@@ -24,14 +24,18 @@ package struct PackedIntegers: Sendable {
   /// The numbers, which are decoded on every access. O(count).
   package var numbers: [Int64?] {
     var numbers: [Int64?] = []
+    decode { numbers.append($0) }
+    return numbers
+  }
+
+  @inline(__always) func decode(_ body: (Int64?) -> Void) {
     var (number, shift): (UInt64, UInt64) = (0, 0)
     for byte in bytes {
       number |= UInt64(byte & 0x7F) << shift
       shift += 7
       guard byte < 0x80 else { continue }
-      numbers.append(number == 0 && shift > 7 ? nil : Int64(bitPattern: number))
+      body(number == 0 && shift > 7 ? nil : Int64(bitPattern: number))
       (number, shift) = (0, 0)
     }
-    return numbers
   }
 }

@@ -146,4 +146,10 @@ extension Invocation {
       terminal: terminal, simulator: .experiments, interrupt: .onSignals, commands: commands)
     exit(invocation.run(Array(CommandLine.arguments.dropFirst())).rawValue)
   }
+
+  /// Runs one command in `terminal`, and leaves the process's signals alone.
+  package static func run(_ words: [String], in terminal: Terminal) -> ExitCode {
+    let interrupt = Interrupt(listen: {}, isRaised: { false })
+    return Invocation(terminal: terminal, simulator: .experiments, interrupt: interrupt).run(words)
+  }
 }

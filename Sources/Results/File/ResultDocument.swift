@@ -3,7 +3,7 @@ import SimKernel
 
 /// The contents of a result file. Its field tables define the file's encoder, decoder and schema.
 struct ResultDocument {
-  @Indirect var outcome: Outcome
+  @CopyOnWrite var outcome: Outcome
   private let judgement: Judgement
   private let exitCode: ExitCode
 
@@ -130,9 +130,10 @@ struct ResultDocument {
       groups.encode(MetricGroup.allGroups(of: document.outcome, records: records))
     } decode: { list, document in
       let runIndex = document.runIndexDecoder()
-      try MetricGroup.decodeRecords(list) { entry, record in
-        try document.outcome.runs[runIndex(entry)][keyPath: records].append(record)
-      }
+      // A run indexes its records whenever they change, so they are set once.
+      var byRun = document.outcome.runs.map { $0[keyPath: records] }
+      try MetricGroup.decodeRecords(list) { try byRun[runIndex($0)].append($1) }
+      for index in byRun.indices { document.outcome.runs[index][keyPath: records] = byRun[index] }
     }
   }
 

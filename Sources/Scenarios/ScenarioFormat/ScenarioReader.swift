@@ -12,7 +12,7 @@ public struct FileProblem: Error, Hashable, Sendable {
 /// The result of reading a scenario file.
 public struct ReadResult: Sendable {
   /// The checked plan; nil exactly when a diagnostic is an error.
-  @Indirect public var plan: Plan?
+  @CopyOnWrite public var plan: Plan?
   /// Errors and warnings in the order of their places, errors at most 20.
   public var diagnostics: [Diagnostic]
   /// Errors found beyond those.

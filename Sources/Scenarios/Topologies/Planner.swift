@@ -42,6 +42,9 @@ public struct PlanResult: Sendable {
 /// Simulates the most promising layouts until it has the best one of each kind that meets the
 /// requirements, or knows that there is none.
 public struct Planner: Sendable {
+  /// The scenarios of one layout, and a function that returns them for the layout at an index.
+  public typealias Scenarios = Result<[TopologyScenario], any Error>
+  public typealias ScenarioTask = @Sendable (Int) -> Scenarios
   private typealias Kind = TopologySearch.Kind
   private typealias Estimate = TopologySearch.Estimate
 
@@ -57,15 +60,21 @@ public struct Planner: Sendable {
   }
 
   /// Plans with `simulate`, which returns one outcome for each scenario that it is given. It is
-  /// called several times, and its errors are passed on.
-  public func plan(simulate: ([Plan]) throws -> [Outcome]) throws -> PlanResult {
+  /// called several times, and its errors are passed on. `map` may run the tasks that write those
+  /// scenarios in parallel.
+  public func plan(
+    map: (_ count: Int, @escaping ScenarioTask) throws -> [Scenarios] = { (0..<$0).map($1) },
+    simulate: ([Plan]) throws -> [Outcome]
+  ) throws -> PlanResult {
     var assessed: [Assessment] = []
     func assess(_ topologies: [Topology]) throws {
       var new: [Topology] = []
       for topology in topologies where !(assessed.map(\.topology) + new).contains(topology) {
         new.append(topology)
       }
-      let scenarios = try new.map(outageScenarios)
+      let scenarios = try map(new.count) { [new] index in
+        Result { try outageScenarios(of: new[index]) }
+      }.map { try $0.get() }
       var outcomes = try (new.isEmpty ? [] : simulate(scenarios.joined().map(\.plan)))[...]
       assessed += scenarios.map {
         Assessment($0.map { ($0, outcomes.removeFirst()) }, for: request)

@@ -23,7 +23,8 @@ public struct Endpoints<Member: Equatable & Sendable>: Sendable {
 
   /// Members that failed and have rested since: a client dials them again before it asks them
   /// anything, as gRPC's connections do.
-  @inlinable @inline(__always) public func dialled(at now: SimTime) -> [Member] {
+  /// It is mutating only so that the endpoints are not copied for the call.
+  @inlinable @inline(__always) public mutating func dialled(at now: SimTime) -> [Member] {
     var due: [Member] = []
     for i in members.indices where restsUntil[i] > .zero && restsUntil[i] <= now && isKnown[i] {
       due.append(members[i])

@@ -61,7 +61,12 @@ struct PlanCommand: Subcommand {
     }
     let result: PlanResult
     do {
-      result = try Planner(request).plan { try simulate($0, in: context) }
+      result = try Planner(request).plan { count, task in
+        try WorkerPool(count: count, work: task).run(threads: jobs) { _, _ in true }.values
+          .compactMap(\.self)
+      } simulate: {
+        try simulate($0, in: context)
+      }
     } catch let failure as CommandFailure {
       throw failure
     } catch {

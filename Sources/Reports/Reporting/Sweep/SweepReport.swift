@@ -6,7 +6,7 @@ import Text
 package struct SweepPoint: Sendable {
   /// The value of each varied setting, as a scenario file writes it.
   package var values: [String]
-  @Indirect package var outcome: Outcome
+  @CopyOnWrite package var outcome: Outcome
   /// Whether a real etcd would refuse to start with these values.
   package var isRefusedByEtcd: Bool
 

@@ -1,3 +1,4 @@
+import SimKernel
 import Text
 
 /// The kinds of JSON document that fedsim writes, by their names in "fedsim.<name>/<version>".
@@ -7,21 +8,17 @@ package enum SavedFile: String {
   /// Recognizes a document of any version by its "format" or "schema", without parsing it. The
   /// bytes may be in UTF-8 or UTF-16, and may be only the beginning of the file.
   package init?(_ bytes: [UInt8]) {
-    let keys = ["format", "schema"].map { Array("\"\($0)\":\"fedsim.".utf8) }
-    var matched = [0, 0]
-    for index in bytes.indices where bytes[index] > UInt8(ascii: " ") {
-      for key in 0...1 {
-        let byte = bytes[index]
-        matched[key] = byte == keys[key][matched[key]] ? matched[key] + 1 : byte == 0x22 ? 1 : 0
-        guard matched[key] == keys[key].count else { continue }
-        matched[key] = 0
-        let rest = bytes[(index + 1)...].prefix(40).filter { $0 != 0 && $0 != UInt8(ascii: "\\") }
-        guard let slash = rest.firstIndex(of: UInt8(ascii: "/")),
-          let kind = SavedFile(rawValue: String(decoding: rest[..<slash], as: UTF8.self))
-        else { continue }
+    var start = 0
+    while let end = bytes.endOfFirst(["\"format\":\"fedsim.", "\"schema\":\"fedsim."], from: start)
+    {
+      let rest = bytes[end...].prefix(40).filter { $0 != 0 && $0 != UInt8(ascii: "\\") }
+      if let slash = rest.firstIndex(of: UInt8(ascii: "/")),
+        let kind = SavedFile(rawValue: String(decoding: rest[..<slash], as: UTF8.self))
+      {
         self = kind
         return
       }
+      start = end
     }
     return nil
   }

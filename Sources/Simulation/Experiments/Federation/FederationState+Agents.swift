@@ -128,8 +128,7 @@ extension FederationState {
     // An effect can cause a nested step, which needs an empty buffer.
     var pending: [AgentEffect] = []
     swap(&pending, &effects)
-    for i in pending.indices { execute(pending[i], cluster, &engine) }
-    pending.removeAll(keepingCapacity: true)
+    pending.drain { execute($0, cluster, &engine) }
     effects = pending
   }
 

@@ -139,7 +139,7 @@ struct HostedCluster: Sendable {
         context.emit(.kubernetes(cluster: index, report))
       }
     }
-    effects.removeAll(keepingCapacity: true)
+    effects.empty()
   }
 
   // MARK: The network

@@ -9,9 +9,11 @@ import SimKernel
 // Stale reads, and the sessions that protect clients from them. A replica in the staleness ledger
 // is a cluster if there is a federation, and otherwise a member of the only cluster.
 extension ClientContext {
-  /// The acknowledged versions that each replica lacks; nil if no read can be stale.
-  private var ledger: StalenessLedger? {
-    isFederated ? federation?.replication.ledger : memberLedger
+  /// Asks the ledger of the versions that each replica lacks. Returns nil if no read can be stale.
+  @inline(__always) private mutating func askLedger<Answer>(_ question: (StalenessLedger) -> Answer)
+    -> Answer?
+  {
+    isFederated ? federation?.replication.ledger.ask(question) : memberLedger?.ask(question)
   }
 
   /// Starts over the tracking of which acknowledged writes each member lacks, which measures stale
@@ -44,7 +46,6 @@ extension ClientContext {
     _ entry: MemberOutput.AppliedEntry, at member: MemberIndex
   ) {
     let (now, replica, isFirst) = (now, replica(of: member), engine.isFirstToApply(entry.index))
-    var lags: [LagSample] = []
     for mutation in AppliedMutations(entry, in: engine.members[member].store)
     where engine.keys.catalogue.owner(of: mutation.key) != nil {
       if isFirst {
@@ -52,8 +53,7 @@ extension ClientContext {
           mutation.key, identity: mutation.identity, revision: entry.revision, from: replica,
           at: now)
       } else {
-        memberLedger?.served(
-          mutation.key, .source(entry.revision), at: replica, now: now, into: &lags)
+        memberLedger?.served(mutation.key, .source(entry.revision), at: replica, now: now) { _ in }
       }
     }
   }
@@ -64,10 +64,10 @@ extension ClientContext {
   }
 
   /// Returns whether the replica of `member` owns `key` or is supposed to have a copy of it.
-  private func shouldHoldKey(_ key: KeyID, at member: MemberIndex, _ ledger: StalenessLedger)
-    -> Bool
-  {
-    if ledger.isPlaced(key, at: replica(of: member)) { return true }
+  private mutating func shouldHoldKey(_ key: KeyID, at member: MemberIndex) -> Bool {
+    let replica = replica(of: member)
+    guard let isPlaced = askLedger({ $0.isPlaced(key, at: replica) }) else { return false }
+    if isPlaced { return true }
     return engine.keys.catalogue.owner(of: key) == engine.cluster(of: member)
   }
 
@@ -79,21 +79,26 @@ extension ClientContext {
   }
 
   /// Returns what a read of `key` at `member` lacks now; nil if the ledger does not track it there.
-  @inline(never) private func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
-    guard let ledger, shouldHoldKey(key, at: member, ledger) else { return nil }
-    let (replica, now) = (replica(of: member), now)
-    var staleness = ledger.read(key, visibleVersion(of: key, at: member), at: replica, now: now)
+  private mutating func staleness(of key: KeyID, at member: MemberIndex) -> Staleness? {
+    guard shouldHoldKey(key, at: member), var staleness = readLedger(key, at: member) else {
+      return nil
+    }
     guard federation?.shared != nil else {
       federation?.checkReportedStaleness(of: key, observed: staleness.age, at: member, engine)
       return staleness
     }
     // The read also lacks what other clusters wrote to the same object.
     for other in engine.keys.keysOfSameObject(as: key) where other != key {
-      let part = ledger.read(other, visibleVersion(of: other, at: member), at: replica, now: now)
+      guard let part = readLedger(other, at: member) else { continue }
       staleness.age = max(staleness.age, part.age)
       staleness.versionsBehind += part.versionsBehind
     }
     return staleness
+  }
+
+  private mutating func readLedger(_ key: KeyID, at member: MemberIndex) -> Staleness? {
+    let (version, replica, now) = (visibleVersion(of: key, at: member), replica(of: member), now)
+    return askLedger { $0.read(key, version, at: replica, now: now) }
   }
 
   /// Emits the staleness of the read `id`: the age, when the read was sent, of the oldest
@@ -122,14 +127,15 @@ extension ClientContext {
   /// so.
   mutating func admitOrDeferSessionRead(_ id: OperationID, at member: MemberIndex) -> Bool {
     let (load, key, kind) = (operations[id].load, operations[id].key, operations[id].kind)
-    guard let policy = loads[load].plan.session, let ledger, shouldHoldKey(key, at: member, ledger)
+    guard let policy = loads[load].plan.session, shouldHoldKey(key, at: member)
     else {
       return true
     }
     let version: Sighting =
       kind == .put || kind == .compareAndSwap
       ? .value(operations[id].value.identity) : visibleVersion(of: key, at: member)
-    let number = ledger.place(of: key, version, at: replica(of: member), now: now)
+    let (replica, now) = (replica(of: member), now)
+    let number = askLedger { $0.place(of: key, version, at: replica, now: now) } ?? 0
     operations[id].observedVersion = number
     guard kind.isRead, number < operations[id].sessionVersion else { return true }
     let isFirstTime = !operations[id].isBehindSession
@@ -155,5 +161,12 @@ extension ClientContext {
       return servers[member].heldReads.append(id)
     }
     forward(id, from: member, to: owner)
+  }
+}
+
+extension StalenessLedger {
+  /// Returns the answer to `question`. It is mutating only so that the ledger is not copied.
+  @inline(__always) fileprivate mutating func ask<Answer>(_ question: (Self) -> Answer) -> Answer {
+    question(self)
   }
 }

@@ -39,7 +39,7 @@ public struct DurableImage: Hashable, Sendable {
 public enum ByteWords {
   /// The bytes of `words`.
   public static func bytes(of words: [UInt64]) -> [UInt8] {
-    (0..<words.count * 8).map { UInt8(truncatingIfNeeded: words[$0 >> 3] &>> UInt64($0 & 7 * 8)) }
+    unsafe words.map(\.littleEndian).withUnsafeBytes { unsafe Array($0) }
   }
 
   /// The word that begins at `offset`; missing bytes count as 0.

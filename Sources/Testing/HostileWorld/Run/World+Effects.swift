@@ -8,7 +8,7 @@ extension World {
     var effects = ContiguousArray<NodeEffect<Payload>>()
     swap(&effects, &io.effects)
     // Taken from the end, which moves them; a walk would copy each.
-    effects.reverse()
+    if effects.count > 1 { effects.reverse() }
     var hasWritten = false
     while let effect = effects.popLast() {
       let kind = hasArmed && !machines[i].armed.isEmpty ? effect.kind : nil

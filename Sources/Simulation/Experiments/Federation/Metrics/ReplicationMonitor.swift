@@ -132,7 +132,7 @@ struct ReplicationMonitor: Sendable {
       if tracedKeys.allSatisfy(ledger.isEverywhere) { engine.trace(.converged, in: cluster) }
     }
     for sample in samples { record(sample, at: engine.now, engine) }
-    samples.removeAll(keepingCapacity: true)
+    samples.empty()
   }
 
   private mutating func record(_ sample: LagSample, at time: SimTime, _ engine: Engine) {
