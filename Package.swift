@@ -12,9 +12,9 @@ let quickRelease: [String] =
   + [
     "-vectorize-slp=false", "-vectorize-loops=false", "-unroll-threshold=0",
     "-enable-misched=false", "-enable-constraint-elimination=false",
-    // Later passes do the work of the first three, and debug builds run the last, which only
-    // checks.
+    // Later passes do most of the work of these.
     "-sil-disable-pass=bcopts,loop-invariant-code-motion,mandatory-redundant-load-elimination",
+    // This pass only looks for data races, which every debug build does too.
     "-sil-disable-pass=send-non-sendable",
   ].flatMap { ["-Xllvm", $0] }
 

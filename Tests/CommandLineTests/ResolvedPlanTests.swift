@@ -58,7 +58,7 @@ final class ResolvedPlanTests: XCTestCase {
   private func properties(of value: Any) -> [String: String] {
     Dictionary(
       uniqueKeysWithValues: Mirror(reflecting: value).children.map {
-        ($0.label ?? "", "\($0.value)")
+        (String(($0.label ?? "").trimmingPrefix("_")), "\($0.value)")
       })
   }
 

@@ -38,7 +38,8 @@ struct SlotTable: Sendable {
       let lower = min(Int(range.lower.index), slots.count)
       return Places(range: lower..<max(lower, min(Int(range.upper.index), slots.count)))
     }
-    // Each number has a key in its upper half, and the key's place in its lower half.
+    // Each number has a key's place in its lowest 31 bits and the key above them, so it is
+    // positive.
     var order: [Int] = []
     for place in keys.indices where range.contains(keys[place]) {
       order.append(Int(keys[place].index) << 31 | place)

@@ -23,3 +23,7 @@
 extension Indirect: Equatable where Value: Equatable {
   public static func == (a: Self, b: Self) -> Bool { a.wrappedValue == b.wrappedValue }
 }
+
+extension Indirect: CustomDebugStringConvertible {
+  public var debugDescription: String { String(reflecting: wrappedValue) }
+}

@@ -20,6 +20,6 @@ func sortedIndexes(below count: Int, by precedes: (Int, Int) -> Bool) -> [Int] {
 }
 
 extension [Int] {
-  /// Does the same as `sort()`, which is likewise compiled only once.
+  /// Does the same as `sort()`. All callers share this one copy of it.
   @inline(never) package mutating func sortNumbers() { sort() }
 }

@@ -10,7 +10,7 @@ import Workloads
 struct LoadIndex: TypedIndex {
   let number: Int
 
-  @_optimize(none) init(_ number: Int) { self.number = number }
+  init(_ number: Int) { self.number = number }
 }
 
 extension [LoadPlan] {

@@ -299,7 +299,7 @@ struct PodObserver: Sendable {
   }
 
   /// Closes the measurements that are in progress at the end of the run.
-  @_optimize(none) mutating func finish(_ recorder: inout KubernetesRecorder) {
+  mutating func finish(_ recorder: inout KubernetesRecorder) {
     var missing = 0
     for id in 0..<objects.idLimit {
       guard let deployment = objects[id]?.deployment else { continue }

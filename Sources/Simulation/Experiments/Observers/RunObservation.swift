@@ -13,8 +13,8 @@ enum RunObservation: Sendable {
   /// The operation at `index` of `ClientContext.endedOperations` ended. A guarded update comes with
   /// its state.
   case operationEnded(OperationID, index: Int, OperationOutcome, GuardedUpdate?)
-  /// A transaction of a measured, guarded update that was due at this time found that its key had
-  /// changed.
+  /// A transaction of a measured, guarded update that was due at the given time found that its key
+  /// had changed.
   case updateConflicted(LoadIndex, SimTime)
   /// The clients of a load were lost with their region, or came back.
   case clientsLost(LoadIndex)

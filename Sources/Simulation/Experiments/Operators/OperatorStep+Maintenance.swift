@@ -60,7 +60,7 @@ extension OperatorStep {
 
   /// Writes the hub's record of `cluster`, or its own if that is nil, and waits until the hub has
   /// moved all objects accordingly. A drain fails if some objects fit nowhere else.
-  @_optimize(none) mutating func writeHubRecordAndAwaitMoves(
+  mutating func writeHubRecordAndAwaitMoves(
     _ value: Value, as role: ObjectRole, of cluster: ClusterID?, _ system: inout SimulatedSystem
   ) {
     guard let federation = system.context.federation, let hub = federation.setup.authority else {

@@ -78,7 +78,7 @@ struct Operators: Sendable {
     }
   }
 
-  @_optimize(none) mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
+  mutating func handle(_ notice: OperatorNotice, _ system: inout SimulatedSystem) {
     switch notice {
     case .reached(let milestone):
       scheduleFaultsAndSteps(skipsBegunFaults: true, &system.engine) {
@@ -98,7 +98,7 @@ struct Operators: Sendable {
   }
 
   /// Schedules every fault and waiting step for whose start condition `delay` returns a delay.
-  @_optimize(none) private mutating func scheduleFaultsAndSteps(
+  private mutating func scheduleFaultsAndSteps(
     skipsBegunFaults: Bool = false, _ engine: inout Engine,
     delay: (ScenarioFault.Start) -> SimDuration?
   ) {

@@ -206,11 +206,9 @@ struct WatchObserver: Sendable {
     }
   }
 
-  /// Adds the watch metrics. An event that has not been received by `end` counts with its delay so
-  /// far, so that a watcher that has fallen behind does not look fast.
-  @_optimize(none) mutating func finish(
-    at end: SimTime, _ engine: Engine, into results: inout RunRecords
-  ) {
+  /// Counts each event that has not been received by `end` with its delay so far, so that a watcher
+  /// that has fallen behind does not look fast.
+  private mutating func recordPendingEvents(at end: SimTime, _ engine: Engine) {
     for (index, watcher) in watchers.enumerated() {
       guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
       else { continue }
@@ -227,6 +225,13 @@ struct WatchObserver: Sendable {
         recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
       }
     }
+  }
+
+  /// Adds the watch metrics.
+  @_optimize(none) mutating func finish(
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+  ) {
+    recordPendingEvents(at: end, engine)
     for region in Set(tallies.map(\.region)).ordered() {
       func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
         tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }

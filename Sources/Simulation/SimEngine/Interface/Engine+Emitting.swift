@@ -28,7 +28,8 @@ public enum EngineObservation: Sendable {
   indirect case sample(Metric, Labels, Int64)
   indirect case timeline(TimelineEvent)
   indirect case violation(SafetyViolation)
-  /// An owner reached the situation that it and its observer give this number.
+  /// The run reached a situation that an owner and its observer identify by number, such as one
+  /// that tests an invariant. Unlike `custom`, it does not allocate.
   case reached(Int)
   /// An observation of a type that an owner and its observer agree on.
   indirect case custom(any Sendable)

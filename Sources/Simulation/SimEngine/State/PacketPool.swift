@@ -14,6 +14,7 @@ struct Packet: Sendable {
   }
 
   var header: Header = Header()
+  var isInFlight: Bool = false
   var sent: SimTime = .zero
   /// For a snapshot, the incarnations that its sender and its target had when it was sent.
   var incarnations: (sender: UInt32, target: UInt32) = (0, 0)
@@ -30,14 +31,21 @@ struct Packet: Sendable {
     header = Header(
       digestWord: head ^ body ^ UInt64(count) << 4 ^ (new.message.reject ? 1 << 63 : 0),
       forwardedRequests: type == .propose ? Int64(count) : 0, isSnapshot: new.state != nil)
-    sent = now
+    (sent, isInFlight) = (now, true)
     swap(&outgoing, &new)
+  }
+
+  @inline(__always) fileprivate mutating func unload() {
+    precondition(isInFlight, "a packet arrived twice")
+    isInFlight = false
+    // A snapshot would keep a whole store alive.
+    outgoing.state = nil
   }
 
   /// Returns the header. It is mutating only so that the packet is not copied for the call.
   @inline(__always) mutating func peek() -> Header { header }
 
-  /// Passes the message to `member`. It is mutating for the same reason.
+  /// Passes the message to `member`. It is mutating only so that the packet is not copied.
   @inline(__always) mutating func deliver(
     to member: inout Member, _ forwarding: inout ForwardingTimes, at now: SimTime,
     _ books: inout GroupBooks, _ output: inout MemberOutput
@@ -71,8 +79,7 @@ struct PacketPool: Sendable {
   }
 
   @inline(__always) mutating func free(_ slot: UInt32) {
-    // A snapshot would keep a whole store alive.
-    packets[Int(slot)].outgoing.state = nil
+    packets[Int(slot)].unload()
     freeSlots.append(slot)
   }
 

@@ -186,7 +186,7 @@ struct FailoverMonitor: Sendable {
   }
 
   /// Records and returns the objects that still run in their old cluster at `end`.
-  @_optimize(none) func finish(
+  func finish(
     at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
     _ engine: Engine
   ) -> [DuplicateRun] {
