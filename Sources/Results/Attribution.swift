@@ -40,7 +40,7 @@ public enum LatencyPart: Int, CaseIterable, Sendable {
 }
 
 /// The time of one kind of operation of one client region, split into its parts.
-public struct Attribution: Hashable, Sendable {
+public struct Attribution: Equatable, Sendable {
   public enum Operation: String, CaseIterable, Sendable {
     case write, read, update, keepAlive, watch
   }
@@ -66,7 +66,7 @@ public struct Attribution: Hashable, Sendable {
   /// nil for the whole run.
   public var phase: RunPhase?
 
-  public struct Decider: Hashable, Sendable {
+  public struct Decider: Equatable, Sendable {
     public var member: String
     public var shareInPartsPerMillion: Int64
     public init(member: String, shareInPartsPerMillion: Int64) {
@@ -76,7 +76,7 @@ public struct Attribution: Hashable, Sendable {
   }
 
   /// The least time, with median links and disks and the leader that served most: nanoseconds.
-  public struct Floor: Hashable, Sendable {
+  public struct Floor: Equatable, Sendable {
     /// Client to its member and back.
     public var clientRoundTrip: Int64
     /// Serving member to the leader and back.

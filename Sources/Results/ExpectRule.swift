@@ -1,5 +1,5 @@
 /// An expectation of a scenario's author about its result, or about its result against another's.
-public struct ExpectRule: Hashable, Sendable {
+public struct ExpectRule: Equatable, Sendable {
   public enum Subject: Hashable, Sendable {
     case metric(Metric, Statistic)
     /// A safety property by name; it must not be violated.
@@ -36,7 +36,7 @@ public struct ExpectRule: Hashable, Sendable {
   public var column: Int
 
   /// A number of a run that another is divided by, or less.
-  public struct Operand: Hashable, Sendable {
+  public struct Operand: Equatable, Sendable {
     public enum Relation: String, CaseIterable, Sendable { case ratio, difference }
     public var metric: Metric
     public var statistic: Statistic

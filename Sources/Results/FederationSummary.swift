@@ -1,5 +1,5 @@
 /// The description of a scenario's federation that reports show.
-public struct FederationSummary: Hashable, Sendable {
+public struct FederationSummary: Equatable, Sendable {
   /// Whether a hub moves the objects of a lost cluster to another cluster.
   public enum Failover: String, CaseIterable, Sendable { case on, off, noHub }
 

@@ -60,7 +60,7 @@ public struct ObjectStory: Sendable, Equatable {
     }
   }
 
-  public struct Entry: Hashable, Sendable {
+  public struct Entry: Equatable, Sendable {
     /// Simulated nanoseconds.
     public var time: Int64
     /// The cluster in which it happened.

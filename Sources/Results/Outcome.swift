@@ -49,7 +49,7 @@ public struct Outcome: Sendable {
   /// The version of fedsim that saved the outcome; empty if it was not read from a file.
   public var savedBy = ToolVersion()
 
-  public struct ClusterSummary: Hashable, Sendable {
+  public struct ClusterSummary: Equatable, Sendable {
     public var name: String
     /// Names of its members, such as "us-east-1a".
     public var members: [String]

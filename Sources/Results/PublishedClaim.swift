@@ -1,5 +1,5 @@
 /// A published measurement that a scenario tries to reproduce.
-public struct PublishedClaim: Hashable, Sendable {
+public struct PublishedClaim: Equatable, Sendable {
   /// The claim as a sentence, including its numbers.
   public var text: String
   /// The URL or citation of the publication.

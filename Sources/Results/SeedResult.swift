@@ -161,7 +161,7 @@ public struct SeriesRecord: Sendable {
 }
 
 /// A safety property seen broken.
-public struct SafetyViolation: Hashable, Sendable {
+public struct SafetyViolation: Equatable, Sendable {
   public var invariant: String
   /// Nanoseconds since the start of the run.
   public var time: Int64

@@ -1,5 +1,5 @@
 /// Something a reader of a time axis wants to see.
-public struct TimelineEvent: Hashable, Sendable {
+public struct TimelineEvent: Equatable, Sendable {
   public enum Kind: String, CaseIterable, Sendable {
     case leaderElected
     /// No majority of the voters reaches the leader any more, or does so again.

@@ -3,7 +3,7 @@ import SimKernel
 
 /// The times at which a log entry passed the stages on its way to being committed, as its leader
 /// saw them.
-public struct CommitTrace: Hashable, Sendable {
+public struct CommitTrace: Equatable, Sendable {
   public var index: LogIndex = 0
   public var leader: MemberID = .none
   /// Appended to the leader's log.
@@ -100,7 +100,7 @@ public struct CommitTraceBook: Sendable {
 }
 
 /// The times at which an append left its leader, reached its follower, and was answered from there.
-@frozen public struct AppendTrace: Hashable, Sendable {
+@frozen public struct AppendTrace: Equatable, Sendable {
   public var sent = SimTime.zero
   public var received = SimTime.zero
   public var acknowledged = SimTime.zero

@@ -2,7 +2,7 @@ import RaftCore
 import SimKernel
 
 /// The parameters from which the lease of a group's leaders is computed; the same for all members.
-public struct LeaderLeaseOptions: Hashable, Sendable {
+public struct LeaderLeaseOptions: Equatable, Sendable {
   /// Time between ticks, at least, on each member's clock.
   public var heartbeat: SimDuration
   /// The largest deviation of any member's clock rate from true time, either way, in parts per

@@ -114,7 +114,7 @@ public struct MemberOutput: Sendable {
 }
 
 /// The times at which a linearizable read passed its stages.
-public struct ReadTrace: Hashable, Sendable {
+public struct ReadTrace: Equatable, Sendable {
   /// The member asked for a read index.
   public var roundStarted = SimTime.zero
   /// The leader took the question up, and had a quorum's word that it leads.

@@ -2,7 +2,7 @@ import SimKernel
 
 /// The behavior and costs of the etcd server around its Raft loop. With the defaults, a member runs
 /// only the Raft loop, as in `fedsim check`.
-public struct ServerRules: Hashable, Sendable {
+public struct ServerRules: Equatable, Sendable {
   /// Whether the member models the behavior that all etcd versions share:
   /// - It publishes its attributes at each start, and serves clients once they are applied
   ///   (server.go, publishV3; embed/serve.go, ReadyNotify).

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A client-side limit on requests to an API server, like client-go's QPS and burst.
-public struct RateLimit: Hashable, Sendable {
+public struct RateLimit: Equatable, Sendable {
   /// The sustained rate in thousandths of a request per hour, the unit of rates in scenarios.
   public var rate: Int64
   /// The number of requests that may be sent at once after an idle period; at least 1.

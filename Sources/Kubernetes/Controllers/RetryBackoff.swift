@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The exponential backoff with which a controller retries a key whose reconciliation failed.
-public struct RetryPolicy: Hashable, Sendable {
+public struct RetryPolicy: Equatable, Sendable {
   public var base: SimDuration
   public var longest: SimDuration
   /// The number of consecutive retries after which a key is dropped until its next event; nil to

@@ -2,7 +2,7 @@ import SimKernel
 
 /// A token bucket, as in client-go's flowcontrol. In any interval, it admits at most interval x
 /// rate + burst requests.
-public struct TokenBucket: Hashable, Sendable {
+public struct TokenBucket: Equatable, Sendable {
   /// The time in which one token is added.
   public let interval: SimDuration
   /// The capacity in tokens; at least 1.

@@ -1,7 +1,7 @@
 import Results
 
 /// The options for drawing a report.
-public struct ReportOptions: Hashable, Sendable {
+public struct ReportOptions: Equatable, Sendable {
   public enum Charset: String, CaseIterable, Sendable { case ascii, block, braille }
   public enum Theme: String, CaseIterable, Sendable { case dark, light, mono }
   public enum TimeUnit: String, CaseIterable, Sendable {

@@ -86,7 +86,7 @@ public struct ToolVersion: Sendable {
 }
 
 /// The reason why a result file cannot be read.
-public struct ResultFileError: Error, Hashable, Sendable, CustomStringConvertible {
+public struct ResultFileError: Error, Equatable, Sendable, CustomStringConvertible {
   /// The line, the column, the path and the problem, to be printed after the file's name:
   /// "7:3: runs[0].seed: expected a whole number". Lines and characters count from 1.
   public let description: String

@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A median or mean round trip between two places, with where the figure comes from.
-public struct RoundTrip: Sendable, Hashable {
+public struct RoundTrip: Sendable, Equatable {
   /// There and back; a one-way delay is half of it.
   public let duration: SimDuration
   public let origin: Origin
@@ -30,7 +30,7 @@ public struct RoundTrip: Sendable, Hashable {
 }
 
 /// The source of figures.
-public struct Provenance: Sendable, Hashable {
+public struct Provenance: Sendable, Equatable {
   /// The authors and the method of the measurement, and the place where it is kept.
   public let source: String
   /// The day or window of the measurement.

@@ -3,7 +3,7 @@ import Plans
 import SimKernel
 
 /// The reason why a file that a scenario names could not be read.
-public struct FileProblem: Error, Hashable, Sendable {
+public struct FileProblem: Error, Equatable, Sendable {
   /// A few words, such as "no such file".
   public var message: String
   public init(_ message: String) { self.message = message }

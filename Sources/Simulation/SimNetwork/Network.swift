@@ -1,7 +1,7 @@
 import SimKernel
 
 /// The network location of a process: its region and availability zone.
-public struct Station: Hashable, Sendable {
+public struct Station: Equatable, Sendable {
   /// The index of the region, from 0.
   public var region: Int
   public var zone: Int
@@ -46,7 +46,7 @@ public struct Network: Sendable {
   public private(set) var congestion: Congestion
 
   /// Packets and bytes that were sent over a link, lost ones included.
-  public struct Traffic: Hashable, Sendable {
+  public struct Traffic: Equatable, Sendable {
     public var packets: Int64 = 0
     public var bytes: Int64 = 0
     public init() {}

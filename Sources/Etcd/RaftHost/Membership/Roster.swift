@@ -4,7 +4,7 @@ import SimKernel
 /// The members of a cluster, as far as a member applied the log (etcd membership.RaftCluster). Part
 /// of the replicated state, so it goes with snapshots.
 public struct Roster: Equatable, Sendable {
-  public struct Entry: Hashable, Sendable {
+  public struct Entry: Equatable, Sendable {
     public var id: MemberID
     public var isLearner: Bool
     /// Whether it published itself, as a member does when it starts for the first time.

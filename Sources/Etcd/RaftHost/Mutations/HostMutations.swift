@@ -3,7 +3,7 @@
 ///
 /// The codes in parentheses identify catalogued bugs, as in `CoreMutations`. Scenarios cannot
 /// enable them.
-public struct HostMutations: OptionSet, Hashable, Sendable {
+public struct HostMutations: OptionSet, Equatable, Sendable {
   public let rawValue: UInt64
 
   public init(rawValue: UInt64) { self.rawValue = rawValue }

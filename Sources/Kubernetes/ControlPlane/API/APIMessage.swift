@@ -106,7 +106,7 @@ public struct APIMessage: Sendable {
   }
 
   /// One connection of a client.
-  struct Connection: Hashable, Sendable {
+  struct Connection: Equatable, Sendable {
     var client: ProcessID
     var location: Int
     var server: Int

@@ -124,7 +124,7 @@ public enum APIObject: Hashable, Sendable {
 }
 
 /// One version of an object.
-public struct StoredObject: Hashable, Sendable {
+public struct StoredObject: Equatable, Sendable {
   /// The object; nil if it was deleted or never existed.
   public var object: APIObject?
   /// The revision of the last change or of the deletion; 0 if the object never existed.

@@ -1,9 +1,9 @@
 import SimKernel
 
 /// Where the machines, nodes and users of one cluster are.
-public struct KubernetesLayout: Hashable, Sendable {
+public struct KubernetesLayout: Equatable, Sendable {
   /// A place in the network, shared by all processes that run there.
-  public struct Location: Hashable, Sendable {
+  public struct Location: Equatable, Sendable {
     public var region: Int
     public var zone: Int
 
@@ -16,7 +16,7 @@ public struct KubernetesLayout: Hashable, Sendable {
   }
 
   /// The worker nodes of one region, which are spread over its zones in turn.
-  public struct NodePool: Hashable, Sendable {
+  public struct NodePool: Equatable, Sendable {
     public var region: Int
     public var count: Int
     public var zones: Int
@@ -80,7 +80,7 @@ public enum ManagerKind: String, CaseIterable, Hashable, Sendable {
 }
 
 /// A change of a Deployment that a user asks for.
-public struct DeploymentChange: Hashable, Sendable {
+public struct DeploymentChange: Equatable, Sendable {
   public enum Action: String, CaseIterable, Hashable, Sendable {
     case create, scale, update, delete
   }
@@ -113,7 +113,7 @@ public enum UserAction: String, CaseIterable, Hashable, Sendable {
 
 /// The commands that one user runs in turn. Each command opens a connection and makes its calls one
 /// after the other, as kubectl does.
-public struct UserScript: Hashable, Sendable {
+public struct UserScript: Equatable, Sendable {
   public enum Pace: Hashable, Sendable {
     /// Commands start at this interval, whether or not the earlier ones have ended.
     case every(SimDuration)

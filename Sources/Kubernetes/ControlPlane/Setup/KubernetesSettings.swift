@@ -2,7 +2,7 @@ import Controllers
 import SimKernel
 
 /// The flags and assumptions of one Kubernetes cluster. The defaults are those of kubeadm.
-public struct KubernetesSettings: Hashable, Sendable {
+public struct KubernetesSettings: Equatable, Sendable {
   /// How a new connection finds an API server.
   public enum Balancing: String, CaseIterable, Hashable, Sendable {
     /// The nearest server that passes its health checks.
@@ -14,7 +14,7 @@ public struct KubernetesSettings: Hashable, Sendable {
   }
 
   /// The timers of leader election (client-go, tools/leaderelection).
-  public struct Election: Hashable, Sendable {
+  public struct Election: Equatable, Sendable {
     public var leaseDuration: SimDuration = .seconds(15)
     public var renewDeadline: SimDuration = .seconds(10)
     public var retryPeriod: SimDuration = .seconds(2)

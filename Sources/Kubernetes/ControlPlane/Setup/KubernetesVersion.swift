@@ -1,7 +1,7 @@
 import SimKernel
 
 /// A minor release of Kubernetes, and the behavior that differs between releases.
-public struct KubernetesVersion: Hashable, Sendable, CustomStringConvertible {
+public struct KubernetesVersion: Equatable, Sendable, CustomStringConvertible {
   public let minor: Int
 
   /// The release that the model was calibrated against.

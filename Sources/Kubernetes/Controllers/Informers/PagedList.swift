@@ -2,8 +2,8 @@ import KeyValue
 import SimKernel
 
 /// One page of a list response. All pages of a list have the same revision, and keys ascend.
-public struct ListPage: Hashable, Sendable {
-  public struct Entry: Hashable, Sendable {
+public struct ListPage: Equatable, Sendable {
+  public struct Entry: Equatable, Sendable {
     public var key: KeyID
     public var value: Value
     public init(key: KeyID, value: Value) { (self.key, self.value) = (key, value) }

@@ -6,7 +6,7 @@ import SimKernel
 /// the cache must be listed again. Its owner sends the requests and stores the objects.
 public struct Reflector: Sendable {
   /// The timeouts of a reflector, and the failures after which it lists again.
-  public struct Policy: Hashable, Sendable {
+  public struct Policy: Equatable, Sendable {
     /// The shortest and the longest wait before a stream is reopened.
     public var backoff: ClosedRange<SimDuration>
     public var isBackoffJittered = true

@@ -1,5 +1,5 @@
 /// A suggestion for the word at the cursor.
-struct ShellCompletion: Hashable, Sendable {
+struct ShellCompletion: Equatable, Sendable {
   /// The completed word. If it ends with `=`, `.`, `/` or `:`, the shell adds no space after it.
   let word: String
   /// A short description for the shell's menu; may be empty.

@@ -1,5 +1,5 @@
 /// One more file of a command: "csv=table.csv".
-package struct Export: Sendable, Hashable {
+package struct Export: Sendable, Equatable {
   /// The formats that a file can have.
   package static let formats = GlobalOptions.format.spec.words.filter { $0 != "text" }
 

@@ -4,7 +4,7 @@ import ScenarioFormat
 
 /// The source of a scenario: a file, standard input ('-'), a template ('builtin:<name>'), or text
 /// that options have generated.
-package struct ScenarioSource: Sendable, Hashable {
+package struct ScenarioSource: Sendable, Equatable {
   /// As the user gave it.
   package let argument: String
 

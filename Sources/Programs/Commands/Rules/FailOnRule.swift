@@ -2,7 +2,7 @@ import Results
 import Statistics
 
 /// A rule of `--fail-on`: "write.p99 worse 5%".
-struct FailOnRule: Sendable, Hashable {
+struct FailOnRule: Sendable, Equatable {
   let reference: MetricReference
   /// The worsening that is still tolerated, in parts per million.
   let tolerance: Int64

@@ -2,7 +2,7 @@ import Results
 
 /// A metric and the number taken from it, as people type them: "client.write.latency p99",
 /// "write.p99", "outage".
-struct MetricReference: Sendable, Hashable {
+struct MetricReference: Sendable, Equatable {
   let metric: Metric
   let statistic: Statistic
 

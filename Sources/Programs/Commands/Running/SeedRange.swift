@@ -1,5 +1,5 @@
 /// Seeds in ascending order: one, or all from one to another.
-package struct SeedRange: Sendable, Hashable {
+package struct SeedRange: Sendable, Equatable {
   package let first: UInt64
   package let last: UInt64
 

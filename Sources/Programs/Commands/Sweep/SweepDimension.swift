@@ -1,7 +1,7 @@
 import ScenarioFormat
 
 /// A setting that a sweep varies, and its values: "rtt=1ms..300ms" or "heartbeat=50ms,100ms".
-struct SweepDimension: Hashable, Sendable {
+struct SweepDimension: Equatable, Sendable {
   enum Values: Hashable, Sendable {
     case list([String])
     case range(QuantityRange)

@@ -2,7 +2,7 @@
 ///
 /// A value, so that every decision taken from it is a pure function and can be tested as a table.
 package struct ProcessEnvironment: Sendable {
-  package struct Stream: Sendable, Hashable {
+  package struct Stream: Sendable, Equatable {
     package var isTerminal: Bool
     /// Columns of the terminal's window; nil when unknown.
     package var columns: Int?

@@ -14,7 +14,7 @@ struct ClientExperience {
   }
 
   /// The clients in one region, or only those of one cluster if the region's clients use several.
-  struct ClientGroup: Hashable {
+  struct ClientGroup: Equatable {
     var region: String
     var cluster: String?
 

@@ -19,7 +19,7 @@ enum Style: Hashable, Sendable {
 }
 
 /// Text in one style: a part of a line, or a table cell.
-struct Span: Hashable, Sendable {
+struct Span: Equatable, Sendable {
   var text: String
   var style: Style
 
@@ -30,7 +30,7 @@ struct Span: Hashable, Sendable {
 }
 
 /// One line of a report.
-struct Line: Hashable, Sendable {
+struct Line: Equatable, Sendable {
   var spans: [Span]
 
   init(_ spans: [Span] = []) { self.spans = spans }

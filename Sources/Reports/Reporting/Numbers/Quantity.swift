@@ -17,7 +17,7 @@ enum Quantity: Hashable, Sendable {
   }
 
   /// A unit: its name and how many of the stored whole numbers make one.
-  struct Scale: Hashable, Sendable {
+  struct Scale: Equatable, Sendable {
     var name: String
     var size: Int64
 

@@ -4,7 +4,7 @@ import SimKernel
 ///
 /// `rtt = max(base + stretch * km / 100, km / 100)` milliseconds: light in fibre covers about
 /// 200 km in a millisecond, thus 100 km there and back.
-public struct DistanceEstimator: Sendable, Hashable {
+public struct DistanceEstimator: Sendable, Equatable {
   /// The round trip at no distance, in microseconds.
   public let baseMicroseconds: Int64
   /// The length of the path by the great circle's, in hundredths.

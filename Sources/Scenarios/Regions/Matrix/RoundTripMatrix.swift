@@ -1,7 +1,7 @@
 import SimKernel
 
 /// Round trips between regions as somebody measured them.
-public struct RoundTripMatrix: Sendable, Hashable {
+public struct RoundTripMatrix: Sendable, Equatable {
   /// The regions' names, each once, in the text's order.
   public let names: [String]
   /// Row by row; nil where none is given.

@@ -1,7 +1,7 @@
 /// All that is wrong with a text that was to be a matrix of round trips, by position.
-public struct RoundTripMatrixError: Error, Sendable, Hashable {
+public struct RoundTripMatrixError: Error, Sendable, Equatable {
   /// One thing that is wrong.
-  public struct Problem: Sendable, Hashable {
+  public struct Problem: Sendable, Equatable {
     /// From 1.
     public let line: Int
     /// In characters, from 1.

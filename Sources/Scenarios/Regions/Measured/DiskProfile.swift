@@ -1,5 +1,5 @@
 /// The time that a disk takes to make a write durable: one fsync or fdatasync of a write-ahead log.
-public struct DiskProfile: Sendable, Hashable {
+public struct DiskProfile: Sendable, Equatable {
   /// The name in a scenario.
   public let name: String
   /// The quantiles of one fsync, in nanoseconds.

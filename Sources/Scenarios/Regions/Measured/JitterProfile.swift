@@ -1,7 +1,7 @@
 /// The spread of the delays of single packets about the typical delay of their path.
 ///
 /// One packet's one-way delay is half the round trip times a draw from `multipliers`.
-public struct JitterProfile: Sendable, Hashable {
+public struct JitterProfile: Sendable, Equatable {
   /// The name in a scenario.
   public let name: String
   /// Delay over the typical one, in parts per million: 1,000,000 is no jitter.

@@ -1,5 +1,5 @@
 /// One point of a distribution given by its quantiles, for piecewise-linear sampling.
-public struct QuantilePoint: Sendable, Hashable {
+public struct QuantilePoint: Sendable, Equatable {
   /// The share of samples at or below `value`, in parts per million, 0 to 1,000,000.
   public let partsPerMillion: Int64
   /// The quantile, in the unit that the table states.

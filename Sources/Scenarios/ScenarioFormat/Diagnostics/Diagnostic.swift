@@ -1,9 +1,9 @@
 /// One thing wrong with a scenario file, or doubtful in it, and where.
-public struct Diagnostic: Hashable, Sendable {
+public struct Diagnostic: Equatable, Sendable {
   public enum Severity: String, CaseIterable, Hashable, Sendable { case error, warning }
 
   /// A place in a file, with the piece of its line that a reader needs to see.
-  public struct Place: Hashable, Sendable {
+  public struct Place: Equatable, Sendable {
     /// Name of the file as the caller gave it, or "--set" for an override.
     public var file: String
     /// Line in the file, from 1.
@@ -18,7 +18,7 @@ public struct Diagnostic: Hashable, Sendable {
   }
 
   /// The part of a source line around a place; lines of ordinary length are whole.
-  public struct Excerpt: Hashable, Sendable {
+  public struct Excerpt: Equatable, Sendable {
     public var text: String
     /// Characters of `text` before the place.
     public var indent: Int
@@ -27,7 +27,7 @@ public struct Diagnostic: Hashable, Sendable {
   }
 
   /// Another place that explains the first, such as a declaration.
-  public struct Related: Hashable, Sendable {
+  public struct Related: Equatable, Sendable {
     public var place: Place
     public var label: String
   }

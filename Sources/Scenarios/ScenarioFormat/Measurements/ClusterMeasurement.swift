@@ -24,8 +24,8 @@ import SimKernel
 ///   20 ms at those members.
 /// - `quiet`: `seconds`, `leaders_elected`; `cold_start`: `leaders`; `cold_start_to_healthy_s`;
 ///   `leader_transfer.ms`.
-public struct ClusterMeasurement: Hashable, Sendable {
-  public struct Quantiles: Hashable, Sendable {
+public struct ClusterMeasurement: Equatable, Sendable {
+  public struct Quantiles: Equatable, Sendable {
     public var count: Int
     public var p50: Double
     public var p90: Double
@@ -48,7 +48,7 @@ public struct ClusterMeasurement: Hashable, Sendable {
       }
     }
   }
-  public struct Latency: Hashable, Sendable {
+  public struct Latency: Equatable, Sendable {
     /// The member where the client stands.
     public var member: Int
     public var operation: Operation
@@ -56,12 +56,12 @@ public struct ClusterMeasurement: Hashable, Sendable {
     public var isDirect: Bool
     public var quantiles: Quantiles
   }
-  public struct Watch: Hashable, Sendable {
+  public struct Watch: Equatable, Sendable {
     public var source: Int
     public var watcher: Int
     public var quantiles: Quantiles
   }
-  public struct Throughput: Hashable, Sendable {
+  public struct Throughput: Equatable, Sendable {
     public var member: Int
     public var operation: Operation
     public var clients: Int
@@ -72,11 +72,11 @@ public struct ClusterMeasurement: Hashable, Sendable {
     /// The relative error that the simulation is known to have in this row, and why; usually nil.
     public var knownDeviation: KnownDeviation? = nil
   }
-  public struct KnownDeviation: Hashable, Sendable {
+  public struct KnownDeviation: Equatable, Sendable {
     public var error: Double
     public var reason: String
   }
-  public struct Trial: Hashable, Sendable {
+  public struct Trial: Equatable, Sendable {
     /// SIGSTOP, where others are SIGKILL.
     public var isPause: Bool
     /// First success after the signal, by member, in the file's order.
@@ -88,11 +88,11 @@ public struct ClusterMeasurement: Hashable, Sendable {
     /// The first write that succeeded anywhere.
     public var firstWrite: Double? { firstWrites.map(\.milliseconds).min() }
   }
-  public struct FirstWrite: Hashable, Sendable {
+  public struct FirstWrite: Equatable, Sendable {
     public var member: Int
     public var milliseconds: Double
   }
-  public struct Quiet: Hashable, Sendable {
+  public struct Quiet: Equatable, Sendable {
     public var seconds: Double
     public var leadersElected: Int
   }

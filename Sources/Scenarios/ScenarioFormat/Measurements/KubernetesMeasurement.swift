@@ -4,9 +4,9 @@ import SimKernel
 
 /// Measurements of a real Kubernetes control plane with fake kubelets. Members of the etcd cluster,
 /// given by their index, stand for their regions.
-public struct KubernetesMeasurement: Hashable, Sendable {
+public struct KubernetesMeasurement: Equatable, Sendable {
   /// One kind of call, as a client beside one API server saw it. Times are in milliseconds.
-  public struct Call: Hashable, Sendable {
+  public struct Call: Equatable, Sendable {
     public var name: String
     public var action: UserAction
     public var member: Int
@@ -21,9 +21,9 @@ public struct KubernetesMeasurement: Hashable, Sendable {
   }
 
   /// One trial of a change of a Deployment.
-  public struct Chain: Hashable, Sendable {
+  public struct Chain: Equatable, Sendable {
     /// What several trials have in common.
-    public struct Setup: Hashable, Sendable {
+    public struct Setup: Equatable, Sendable {
       public var action: DeploymentChange.Action
       public var replicas: Int
       public var replicasBefore: Int
@@ -43,7 +43,7 @@ public struct KubernetesMeasurement: Hashable, Sendable {
   }
 
   /// One trial of the loss of a region. Times are in seconds since the fault.
-  public struct RegionLoss: Hashable, Sendable {
+  public struct RegionLoss: Equatable, Sendable {
     public var member: Int
     public var isKill: Bool
     public var toleration: SimDuration
@@ -57,7 +57,7 @@ public struct KubernetesMeasurement: Hashable, Sendable {
   }
 
   /// One trial of a loss of quorum.
-  public struct QuorumLoss: Hashable, Sendable {
+  public struct QuorumLoss: Equatable, Sendable {
     /// Whether the followers were frozen. Otherwise, all links were cut.
     public var isFreeze: Bool
     public var length: SimDuration
@@ -67,7 +67,7 @@ public struct KubernetesMeasurement: Hashable, Sendable {
     public var recovery: Double?
   }
 
-  public struct Idle: Hashable, Sendable {
+  public struct Idle: Equatable, Sendable {
     public var nodes: Int
     public var writesPerSecond: Double
   }

@@ -1,7 +1,7 @@
 import JSON
 
 /// An earlier name of an enumerated value, which is still accepted.
-public struct FormerValue: Hashable, Sendable {
+public struct FormerValue: Equatable, Sendable {
   public let name: String
   /// The name that has replaced it.
   public let currentName: String

@@ -1,7 +1,7 @@
 import Text
 
 /// A labeled position on the axis of a chart.
-struct AxisTick: Hashable {
+struct AxisTick: Equatable {
   /// The position along the axis, from 0 to 1.
   var position: Double
   var label: String
