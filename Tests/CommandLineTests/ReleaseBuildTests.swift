@@ -65,7 +65,7 @@ final class ReleaseBuildTests: XCTestCase {
       let events = try XCTUnwrap(output.firstMatch(of: /"events": (\d+)/)).output.1
       return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
     }
-    let limits = [("stretched-three-regions", 5_000), ("federated-three-regions", 5_600)]
+    let limits = [("stretched-three-regions", 3_800), ("federated-three-regions", 4_200)]
     for (scenario, limit) in limits {
       let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
       XCTAssertLessThan(

@@ -3,7 +3,7 @@ import RaftCore
 /// A step that a member took with its Raft core, for observers who follow a run step by step.
 public enum CoreStep: Sendable {
   /// The core was made: the member starts for the first time, or again.
-  case start(RaftOptions)
+  indirect case start(RaftOptions)
   case tick
   /// An input of its own as the local message that says it (etcd raft node.go): a proposal, a read,
   /// a campaign, a transfer, the report on a snapshot.

@@ -1,3 +1,5 @@
+import Containers
+
 /// The content of a disk after a crash: all that a restarted node gets of its past.
 public struct DurableImage: Hashable, Sendable {
   /// A file and its bytes.
@@ -39,7 +41,10 @@ public struct DurableImage: Hashable, Sendable {
 public enum ByteWords {
   /// The bytes of `words`.
   public static func bytes(of words: [UInt64]) -> [UInt8] {
-    unsafe words.map(\.littleEndian).withUnsafeBytes { unsafe Array($0) }
+    var bytes: [UInt8] = []
+    bytes.reserveCapacity(8 * words.count)
+    for word in words { bytes.append(word: word, count: 8) }
+    return bytes
   }
 
   /// The word that begins at `offset`; missing bytes count as 0.
