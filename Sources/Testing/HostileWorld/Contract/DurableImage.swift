@@ -1,4 +1,4 @@
-import Containers
+import SimKernel
 
 /// The content of a disk after a crash: all that a restarted node gets of its past.
 public struct DurableImage: Hashable, Sendable {
