@@ -180,7 +180,7 @@ let package = Package(
       "Validation", on: "Evidence",
       needs: [
         "Text", "SimKernel", "Statistics", "RaftCore", "KeyValue", "Controllers", "ControlPlane",
-        "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "Experiments",
+        "Federation", "Regions", "Results", "Plans", "ScenarioFormat", "SimEngine", "Experiments",
       ]),
 
     // The programs.

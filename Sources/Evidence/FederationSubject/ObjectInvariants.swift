@@ -165,7 +165,7 @@ public struct ObjectInvariants: WorldObserver {
       if contract.recordClusterState(version.map(UInt64.init(bitPattern:)), of: member) {
         hasOrders = true
       }
-    case .object, .binding, .stamp, .lease, .policy: break
+    case .object, .binding, .stamp, .lease, .policy, .readiness, .rolledOut, .foreign: break
     }
   }
 

@@ -103,7 +103,7 @@ extension FederationAgent {
     case .cluster, .policy:
       hub?.followOrders(context)
       return
-    case .stamp, .lease: return
+    case .stamp, .lease, .readiness, .rolledOut, .foreign: return
     }
     hub?.notice(meaning.object, context.catalogue, at: context.now)
   }

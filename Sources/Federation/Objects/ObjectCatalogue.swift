@@ -18,9 +18,8 @@ public struct ObjectKey: Hashable, Sendable {
 
 /// Maps the names of a run's objects to integer keys, which are the same in every cluster's store.
 ///
-/// The first `clusterCount` keys are replication cursors, and the initial objects follow. Then come
-/// the keys derived from those, role by role (see `ObjectRole`). Each object that is created during
-/// the run gets a block at the end for itself and its derived keys, so no existing key changes.
+/// The first `clusterCount` keys are replication cursors, and the objects follow. Then come the
+/// keys derived from those, role by role (see `ObjectRole`). All later keys are free for other uses.
 public struct ObjectCatalogue: Sendable {
   /// A rule that restricts objects to some clusters. A nil kind or namespace matches all.
   private struct SharingRule: Sendable {
@@ -30,7 +29,7 @@ public struct ObjectCatalogue: Sendable {
   }
 
   public let clusterCount: Int
-  /// The number of cursors and initial objects.
+  /// The number of cursors and objects.
   public private(set) var keyCount: Int
 
   private static let noOwner: UInt16 = .max
@@ -62,26 +61,13 @@ public struct ObjectCatalogue: Sendable {
       keysByOwner: ContiguousArray(repeating: [], count: clusterCount))
   }
 
-  /// Returns the key of an initial object, and assigns the next one if the name is new. That moves
-  /// all derived keys, so call it only before the run.
+  /// Returns the key of an object, and assigns the next one if the name is new. That moves all
+  /// derived keys, so call it only before the run.
   public mutating func intern(_ name: ObjectKey) -> KeyID {
     if let key = tables.keysByName[name] { return key }
-    precondition(tables.owners.count == keyCount, "an initial object was added during the run")
-    keyCount += 1
-    return assignNextKey(name)
-  }
-
-  /// Returns the key of an object during the run, and assigns one if the name is new. Returns nil
-  /// if the stores have no keys left.
-  public mutating func create(_ name: ObjectKey) -> KeyID? {
-    if let key = tables.keysByName[name] { return key }
-    return (tables.owners.count + 1) * roleCount <= Int(KeyID.bound.index)
-      ? assignNextKey(name) : nil
-  }
-
-  private mutating func assignNextKey(_ name: ObjectKey) -> KeyID {
     precondition(name.origin.index < clusterCount, "\(name.name) belongs to an unknown cluster")
-    let key = key(atPosition: tables.owners.count)
+    let key = KeyID(UInt32(keyCount))
+    keyCount += 1
     tables.owners.append(name.origin.index)
     tables.audienceIndexes.append(audienceIndex(of: name))
     tables.names.append(name)
@@ -90,16 +76,9 @@ public struct ObjectCatalogue: Sendable {
     return key
   }
 
-  private func key(atPosition position: Int) -> KeyID {
-    KeyID(UInt32(position < keyCount ? position : position * roleCount))
-  }
-
-  /// Returns the position of a cursor or object in order of creation; nil for any other key.
+  /// Returns the position of a cursor or object in the tables; nil for any other key.
   @inline(__always) private func position(of key: KeyID) -> Int? {
-    if key.index < keyCount { return Int(key.index) }
-    guard tables.owners.count > keyCount else { return nil }
-    let (position, role) = Int(key.index).quotientAndRemainder(dividingBy: roleCount)
-    return role == 0 && keyCount..<tables.owners.count ~= position ? position : nil
+    key.index < keyCount ? Int(key.index) : nil
   }
 
   /// Returns the key of the object with this `name`; nil if there is none.
@@ -116,7 +95,7 @@ public struct ObjectCatalogue: Sendable {
     return ClusterID(Int(tables.owners[position]))
   }
 
-  /// Returns the owner of the initial object with this `number`, counted from 0.
+  /// Returns the owner of the object with this `number`, counted from 0.
   public func owner(ofObject number: Int) -> ClusterID? {
     owner(of: KeyID(UInt32(clusterCount + number)))
   }
@@ -134,7 +113,7 @@ public struct ObjectCatalogue: Sendable {
 
   /// The keys of all objects, ascending.
   public var objects: some Sequence<KeyID> {
-    (clusterCount..<tables.owners.count).lazy.map(key(atPosition:))
+    (clusterCount..<keyCount).lazy.map { KeyID(UInt32($0)) }
   }
 
   // MARK: Sharing

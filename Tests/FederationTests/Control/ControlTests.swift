@@ -94,13 +94,6 @@ final class ControlTests: XCTestCase {
     XCTAssertEqual(queue.next(at: .zero + .seconds(3)), 8)
     XCTAssertEqual(queue.next(at: .zero + .seconds(3)), 1)
 
-    // A cached answer is what was right when fetched.
-    var cache = CachedAnswer<Int>(timeToLive: .seconds(5))
-    let ages = [0, 4, 5, 7].map { second in
-      cache.lookUp(at: .zero + .seconds(second)) { Int(second) }
-    }
-    XCTAssertEqual(ages.map(\.answer), [0, 0, 5, 5])
-    XCTAssertEqual(ages.map(\.age), [0, 4, 0, 2].map { SimDuration.seconds($0) })
   }
 
   /// Against a list searched from end to end.

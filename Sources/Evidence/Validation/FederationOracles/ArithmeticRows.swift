@@ -1,5 +1,6 @@
 import FedsimControllers
 import FedsimFederation
+import FedsimSimEngine
 import FedsimSimKernel
 
 extension FederationOracle {
@@ -39,11 +40,12 @@ extension FederationOracle {
 
   private static func cachedAges(_ seed: UInt64, _ samples: Int) -> OracleRow {
     var draws = draws(seed, 510, 0)
-    var cache = CachedAnswer<Int>(timeToLive: .seconds(5))
+    var cache = NameCache<SimTime>(count: 1, timeToLive: .seconds(5))
     var (now, ages) = (SimTime.zero, [Double]())
     for _ in 0..<max(5_000, samples * 20) {
       now = now + draws.exponential(mean: .milliseconds(20))
-      ages.append(seconds(cache.lookUp(at: now) { 0 }.age))
+      if cache.answer(of: 0, at: now) == nil { cache.keep(now, of: 0, at: now) }
+      ages.append(seconds(now - (cache.answer(of: 0, at: now) ?? now)))
     }
     return OracleRow(
       name: "age of a cached lookup result, TTL 5 s",
@@ -55,13 +57,13 @@ extension FederationOracle {
   private static func lastUseOfDeadAddress(_ seed: UInt64, _ samples: Int) -> OracleRow {
     let lags = (0..<samples).map { n in
       var draws = draws(seed, 511, n)
-      var cache = CachedAnswer<Bool>(timeToLive: .seconds(5))
+      var cache = NameCache<Bool>(count: 1, timeToLive: .seconds(5))
       let death = SimTime.zero + .seconds(20) + draws.duration(below: .seconds(5))
       var (now, last) = (SimTime.zero, death)
       while now < death + .seconds(6) {
         now = now + draws.exponential(mean: .milliseconds(20))
-        let isAlive = cache.lookUp(at: now) { now < death }.answer
-        if isAlive && now > death { last = now }
+        if cache.answer(of: 0, at: now) == nil { cache.keep(now < death, of: 0, at: now) }
+        if cache.answer(of: 0, at: now) == true && now > death { last = now }
       }
       return seconds(last - death)
     }

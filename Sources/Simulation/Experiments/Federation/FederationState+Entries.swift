@@ -131,7 +131,7 @@ extension FederationState {
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
       traceOperatorAction(.rearranged, change.cluster, engine)
-    case .stamp, .report, .lease: break
+    case .stamp, .report, .lease, .readiness, .rolledOut, .foreign: break
     }
   }
 
