@@ -99,13 +99,15 @@ extension FederationAgent {
     case .object, .report, .deletion: break
     case .binding, .status, .work:
       // Its own hand, or one of its transactions that was given up and took effect after all.
-      if hub?.isAtWork(on: meaning.object) == true { return }
+      if hub?.isReconciling(meaning.object) == true { return }
     case .cluster, .policy:
-      hub?.followOrders(context)
+      if hub?.isCacheSynced == true {
+        hub?.reschedule(context.catalogue) { $0.followOperators(context) }
+      }
       return
     case .stamp, .lease, .readiness, .rolledOut, .foreign: return
     }
-    hub?.notice(meaning.object, context.catalogue, at: context.now)
+    hub?.enqueue(meaning.object, context.catalogue, at: context.now)
   }
 
   private mutating func noticeForCalls(

@@ -123,12 +123,13 @@ extension FederationAgent {
     var effects: [HealthEffect] = []
     let turn = health?.step(member, input, at: context.now, into: &effects)
     carryOut(effects, for: member, &context)
+    let (catalogue, now) = (context.catalogue, context.now)
     switch turn {
     case .evicted:
-      hub?.avoid(member, context.catalogue, at: context.now)
+      hub?.reschedule(catalogue) { $0.evict(member, catalogue, at: now) }
       context.effects.append(.evicted(member))
-    case .readmitted: hub?.readmit(member, context.catalogue, at: context.now)
-    case .proven: hub?.placeAnew(context.catalogue, at: context.now)
+    case .readmitted: hub?.reschedule(catalogue) { $0.readmit(member, catalogue, at: now) }
+    case .proven: hub?.reschedule(catalogue) { $0.rebalance(catalogue, at: now) }
     case .none?, nil: break
     }
   }

@@ -26,7 +26,7 @@ extension FederationAgent {
         }
         .map { ($0, [.put(object, value)] + (isStamped ? [fence] : [])) }
     }
-    let targets = hub.choice(for: object, current: [], catalogue)
+    let targets = hub.scheduler.choice(for: object, current: [], catalogue)
     let report = Value(identity: stamp, sizeInBytes: RemoteWrite.reportBytes)
     var own: [Mutation] = [
       .put(object, value),
@@ -35,8 +35,8 @@ extension FederationAgent {
         BindingRecord(template: revision, isScheduled: true).value),
       .put(catalogue.key(.status, of: object), report),
     ]
-    let contents = hub.contents(
-      of: object, value, for: targets, Array(repeating: 0, count: targets.count))
+    let contents = hub.works.contents(
+      of: object, value, for: targets, running: targets.map { _ in 0 }, hub.scheduler.policy)
     for (member, content) in zip(targets, contents) {
       own.append(.put(catalogue.key(.work(member), of: object), content))
       own.append(.put(catalogue.key(.report(member), of: object), report))

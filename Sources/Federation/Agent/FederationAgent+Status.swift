@@ -72,9 +72,22 @@ extension FederationAgent {
       || mirrors[i].cursor.reflected.map { $0 >= revision } == true
   }
 
+  /// The number of objects that wait for a worker or for a call to a member cluster; nil if this is
+  /// not a hub.
+  public var backlog: Int? {
+    guard let waiting = hub?.waitingCount else { return nil }
+    return waiting + (calls?.waitingCount ?? 0)
+  }
+
+  /// Returns whether this hub has yet to move objects as the records in its `store` demand.
+  public func isMoving(_ store: Store, _ catalogue: ObjectCatalogue) -> Bool {
+    hub?.scheduler.isMoving(store, catalogue) ?? false
+  }
+
   /// Returns the member clusters that this hub has chosen for `object`, or would choose now.
   public func intendedClusters(of object: KeyID, _ catalogue: ObjectCatalogue) -> [ClusterID] {
-    guard let chosen = hub?.targets[object] else { return [] }
-    return chosen.isEmpty ? hub?.choice(for: object, current: [], catalogue) ?? [] : chosen
+    guard let chosen = hub?.scheduler.targets[object] else { return [] }
+    return chosen.isEmpty
+      ? hub?.scheduler.choice(for: object, current: [], catalogue) ?? [] : chosen
   }
 }

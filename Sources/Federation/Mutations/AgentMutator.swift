@@ -90,7 +90,7 @@ extension HubPipeline {
   /// Makes a starting hub treat its cache as synced, by pretending that its barrier write has
   /// committed.
   fileprivate mutating func skipCacheSyncWait(_ context: AgentContext) {
-    guard !isCurrent else { return }
+    guard !isCacheSynced else { return }
     begin(context) { _, _ in }
     ended(context.catalogue.cursorKey(of: hub), succeeded: true, context)
   }

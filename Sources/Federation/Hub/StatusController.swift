@@ -1,0 +1,28 @@
+import FedsimKeyValue
+
+/// Aggregates the reports of member clusters into the status of a hub's object.
+enum StatusController {
+  /// Returns the write of the status, once all `targets` have the newest `template`; nil before
+  /// that, and if the status is current.
+  static func reconcile(
+    _ object: KeyID, _ template: Store.KeyRecord, targets: [ClusterID], _ settings: HubSettings,
+    _ context: AgentContext
+  ) -> Mutation? {
+    let key = context.catalogue.key(.status, of: object)
+    let wanted = UInt64(bitPattern: template.modRevision.rawValue)
+    guard !targets.isEmpty, context.store.record(of: key)?.value.identity != wanted,
+      targets.allSatisfy({ context.hasApplied(object, in: $0) })
+    else { return nil }
+    return .put(key, Value(identity: wanted, sizeInBytes: RemoteWrite.reportBytes))
+  }
+}
+
+extension AgentContext {
+  /// Returns whether `member` has reported that it has applied its current Work for `object`.
+  func hasApplied(_ object: KeyID, in member: ClusterID) -> Bool {
+    guard let work = record(.work(member), of: object),
+      let report = record(.report(member), of: object)
+    else { return false }
+    return report.value.identity >= UInt64(bitPattern: work.modRevision.rawValue)
+  }
+}
