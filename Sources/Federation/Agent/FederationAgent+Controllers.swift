@@ -2,50 +2,20 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 extension FederationAgent {
-  mutating func start(_ epoch: UInt32, isSettled: Bool, _ context: inout AgentContext) {
-    // What an earlier life was to be woken for never comes.
-    alarms = (WakeTimer(), WakeTimer())
-    writer.restart()
-    fence?.start(epoch: epoch)
-    hubCommits.removeAll()
-    outbox.removeAll()
-    hubCommitCount = UInt64(epoch) << 32
-    seen = context.store.revision
-    hub?.start(isSettled: isSettled, context)
-    calls = nil
-    if hub?.settings.pushes == true {
-      calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
-    } else if setup.strategy == .hubPull, setup.center != cluster {
-      calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
-      reportLooks = setup.agents.reportEvery.map { period in
-        PollSchedule(
-          period: period, jitterPerMille: ControllerSettings.reportJitter,
-          first: context.now + draws.duration(below: period))
-      }
-    }
-    if !isSettled { callForAll(&context) }
-    startHealth(isSettled: isSettled, &context)
-    startPeers(isSettled: isSettled, &context)
-    startGossip(isSettled: isSettled, &context)
-    startDriftDetection(isSettled: isSettled, &context)
-    for i in servers.indices {
-      step(server: i, .restarted, &context)
-      servers[i].hasBeenRunning = isSettled
-    }
-    for i in mirrors.indices {
-      let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))
-      step(mirror: i, .started(cursor: cursor, epoch: epoch, isSettled: isSettled), &context)
-      if isSettled { mirrors[i].beenRunning(at: context.now) }
-    }
-    correctDrift(&context)
-  }
-
-  /// A process that starts does not know what others were told, and tells them all again.
-  private mutating func callForAll(_ context: inout AgentContext) {
+  /// Queues a call for every object, because the agent does not know what other clusters have.
+  mutating func queueAllCalls(_ context: AgentContext) {
     guard calls != nil else { return }
     for (key, _) in context.store.all() {
       noticeForCalls(key, context.catalogue.meaning(of: key), context)
     }
+  }
+
+  /// Queues a report of the pods of `object`, if their status is known.
+  mutating func queueReadinessReport(of object: KeyID, _ context: AgentContext) {
+    guard workloads[object] != nil, calls?.purpose == .reports else { return }
+    let time = nextReport(after: context.now)
+    let (key, hub) = (context.catalogue.key(.readiness(cluster), of: object), setup.center)
+    calls?.add(key, for: hub, at: time)
   }
 
   /// Looks at what is new in the own store, once for all who want to know.
@@ -61,6 +31,7 @@ extension FederationAgent {
       if drift != nil { scheduleDriftCorrections(events, &context) }
       for event in events {
         let meaning = context.catalogue.meaning(of: event.key)
+        if meaning.role == .foreign { continue }
         spread(event, &context)
         noticeForHub(meaning, context)
         noticeForCalls(event.key, meaning, context)
@@ -81,7 +52,7 @@ extension FederationAgent {
       hubCommits.removeAll()
       outbox.removeAll()
       hub?.start(isSettled: false, context)
-      callForAll(&context)
+      queueAllCalls(context)
       buryAll(&context)
       discardDriftAndRelist(&context)
       told = ContiguousArray(servers.indices)
@@ -96,7 +67,7 @@ extension FederationAgent {
     _ meaning: (role: ObjectRole, object: KeyID), _ context: AgentContext
   ) {
     switch meaning.role {
-    case .object, .report, .deletion: break
+    case .object, .report, .deletion, .rolledOut: break
     case .binding, .status, .work:
       // Its own hand, or one of its transactions that was given up and took effect after all.
       if hub?.isReconciling(meaning.object) == true { return }
@@ -105,7 +76,7 @@ extension FederationAgent {
         hub?.reschedule(context.catalogue) { $0.followOperators(context) }
       }
       return
-    case .stamp, .lease, .readiness, .rolledOut, .foreign: return
+    case .stamp, .lease, .readiness, .foreign: return
     }
     hub?.enqueue(meaning.object, context.catalogue, at: context.now)
   }
@@ -120,8 +91,12 @@ extension FederationAgent {
       guard let authority = setup.authority, context.catalogue.owner(of: key) == authority else {
         return
       }
-      let time = nextReport(after: context.now)
-      calls?.add(key, for: authority, at: time)
+      if setup.strategy == .hubPull {
+        let time = nextReport(after: context.now)
+        calls?.add(key, for: authority, at: time)
+      }
+      // The hub may have deleted the last status together with an earlier Work.
+      queueReadinessReport(of: key, context)
     default: break
     }
   }
@@ -169,7 +144,7 @@ extension FederationAgent {
   mutating func workOnCalls(_ context: inout AgentContext) {
     guard let purpose = calls?.purpose else { return }
     let (store, catalogue, cluster) = (context.store, context.catalogue, cluster)
-    let cause = purpose == .copies ? TrafficCause.change : .status
+    let (cause, workloads) = (purpose == .copies ? TrafficCause.change : .status, workloads)
     let least = setup.authority.flatMap(mirror(of:)).map { mirrors[$0].tornUntil }
     calls?.begin(at: context.now) { object, target in
       switch purpose {
@@ -180,6 +155,10 @@ extension FederationAgent {
         return .write(
           .copy(object, work.value.isRemoval ? nil : work.value), stamp: work.modRevision)
       case .reports:
+        if case (.readiness, let workload) = catalogue.meaning(of: object) {
+          return workloads[workload].map { .write(.readiness(workload, $0), stamp: $0.revision) }
+            ?? .nothing
+        }
         // While it lists or is within a frame, nobody can say what the copies reflect.
         let cursor = MirrorCursor(store.record(of: catalogue.cursorKey(of: target)))
         guard let reflected = cursor.reflected, reflected >= least ?? reflected else {

@@ -3,7 +3,8 @@ import FedsimSimKernel
 
 extension FederationAgent {
   /// A hub begins to look after its members; a member to show that it lives, if it has to.
-  mutating func startHealth(isSettled: Bool, _ context: inout AgentContext) {
+  mutating func startHealth(_ start: Start, _ context: inout AgentContext) {
+    let isSettled = start == .settled
     if health != nil {
       for member in hub?.settings.members ?? [] {
         var effects: [HealthEffect] = []
@@ -17,11 +18,17 @@ extension FederationAgent {
       let renewals = setup.placement?.health?.renewals
     {
       let age = isSettled ? initialLeaseAge(of: cluster) : nil
-      let phase = age.map { renewals.period - $0 } ?? draws.duration(below: renewals.period)
+      let phase =
+        age.map { renewals.period - $0 }
+        ?? (start == .takeover ? .zero : draws.duration(below: renewals.period))
+      nextRenewal = start == .takeover ? context.now : nil
       context.effects.append(.wake(.health(hub), at: context.now + phase))
       if isSettled {
         fence?.heardAt = context.now - (age ?? .zero)
         raiseFence(&context)
+      } else if start == .takeover {
+        // The time of the hub's last answer is stored in the cluster, and outlives a leader.
+        lookAtFence(&context)
       } else if fence != nil {
         // Others may run by now what it ran.
         fence?.isDown = true
@@ -103,7 +110,9 @@ extension FederationAgent {
       carryOut(effects, for: peer, &context)
       return looks == true ? judge(peer, .wake, &context) : ()
     }
-    guard let renewals = setup.placement?.health?.renewals else { return }
+    guard let renewals = setup.placement?.health?.renewals,
+      nextRenewal ?? context.now == context.now
+    else { return }
     let clock = context.now + (setup.clockOffsets[cluster] ?? .zero)
     readiness?.recordProbe(isServing: isServing, at: context.now)
     let isReady = readiness?.isReady ?? isServing
@@ -115,8 +124,9 @@ extension FederationAgent {
     if let number = fence?.ask(at: context.now) {
       context.effects.append(.send(.probe(number), to: peer, .heartbeat))
     }
-    context.effects.append(
-      .wake(.health(peer), at: context.now + renewals.wait(draws: &draws)))
+    let next = context.now + renewals.wait(draws: &draws)
+    if nextRenewal != nil { nextRenewal = next }
+    context.effects.append(.wake(.health(peer), at: next))
   }
 
   mutating func judge(_ member: ClusterID, _ input: HealthInput, _ context: inout AgentContext) {

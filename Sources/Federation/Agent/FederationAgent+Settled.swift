@@ -40,6 +40,12 @@ extension FederationAgent {
     for (member, content) in zip(targets, contents) {
       own.append(.put(catalogue.key(.work(member), of: object), content))
       own.append(.put(catalogue.key(.report(member), of: object), report))
+      guard hub.settings.waitsForPods(of: object) else { continue }
+      let status = WorkloadStatus(
+        rolledOut: content.identity, readyPods: content.replicas, revision: revision)
+      let readiness = Value(identity: status.version, sizeInBytes: RemoteWrite.reportBytes)
+      own.append(.put(catalogue.key(.readiness(member), of: object), readiness))
+      own.append(.put(catalogue.key(.rolledOut(member), of: object), status.rolledOutValue))
     }
     return [(cluster, own)]
       + zip(targets, contents).map { member, content in

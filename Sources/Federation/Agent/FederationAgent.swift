@@ -22,12 +22,25 @@ public struct FederationAgent: Sendable {
     /// The member it reads from has applied more, or it reads from another member now.
     case storeAdvanced
     case wake(AgentComponent)
+    /// The pods of a workload have changed. The host repeats this for all workloads after a start.
+    case workloadChanged(KeyID, WorkloadStatus)
+    /// The controllers stop, or start after an election, while the API servers keep running.
+    case controllersStopped
+    case controllersStarted(epoch: UInt32)
+    /// The API servers start, and have lost their watch streams.
+    case serversStarted
   }
 
   public let cluster: ClusterID
   @Indirect var setup: FederationSetup
   /// Whether its cluster's API server answers; if not, agents report nothing and probes fail.
   public var isServing = true
+  /// Whether the controllers run. Without them, the agent does only what API servers do.
+  public internal(set) var isLeader: Bool = true
+  /// The latest status of each workload in this cluster. Never iterated.
+  var workloads: [KeyID: WorkloadStatus] = [:]
+  /// The time of the next heartbeat, if timers of an earlier leader may still fire.
+  var nextRenewal: SimTime?
   var mirrors: ContiguousArray<PeerMirror>
   /// The index of each cluster's mirror; empty unless there are several mirrors.
   private var mirrorIndexes: ContiguousArray<UInt16?> = []
@@ -135,8 +148,9 @@ public struct FederationAgent: Sendable {
     var context = AgentContext(store: store, catalogue: catalogue, now: now)
     swap(&effects, &context.effects)
     defer { swap(&effects, &context.effects) }
+    guard isLeader || input.needsNoLeader else { return }
     handle(input, &context)
-    work(&context)
+    if isLeader { work(&context) }
   }
 
   /// Returns the index of the mirror that `input` is for, and the input for that mirror; nil if
@@ -168,7 +182,15 @@ public struct FederationAgent: Sendable {
       return step(mirror: i, input, &context)
     }
     switch input {
-    case .started(let epoch, let isSettled): start(epoch, isSettled: isSettled, &context)
+    case .started(let epoch, let isSettled): start(epoch, isSettled ? .settled : .whole, &context)
+    case .controllersStarted(let epoch): start(epoch, .takeover, &context)
+    case .controllersStopped: (isLeader, calls, drift, gossip, peers) = (false, nil, nil, nil, nil)
+    case .serversStarted:
+      writer.restart()
+      startServers(isSettled: false, &context)
+    case .workloadChanged(let object, let status):
+      workloads[object] = status
+      queueReadinessReport(of: object, context)
     case .message(.stream(let message), let peer):
       if message.isForServer, let i = server(for: peer) {
         step(server: i, .message(message), &context)

@@ -36,6 +36,9 @@ public struct HubSettings: Equatable, Sendable {
   public var seed: UInt64
   /// Objects that are run, and not only held; looked up only.
   public var workloads: [KeyID: Workload] = [:]
+  /// Whether member clusters report the pods of workloads. The hub then waits for ready pods, and
+  /// not for `startTime`.
+  public var tracksReadiness: Bool = false
 
   public init(
     placement: PlacementPolicy = PlacementPolicy(), members: [ClusterProfile], pushes: Bool,
@@ -50,6 +53,9 @@ public struct HubSettings: Equatable, Sendable {
 }
 
 extension HubSettings {
+  /// Returns whether the hub waits for the pods of `object`.
+  func waitsForPods(of object: KeyID) -> Bool { tracksReadiness && workloads[object] != nil }
+
   /// The policy of that number; 0 is the first.
   func policy(_ number: Int) -> HubPolicy {
     laterPolicies.indices.contains(number - 1)

@@ -2,7 +2,7 @@ import FedsimKeyValue
 
 /// Aggregates the reports of member clusters into the status of a hub's object.
 enum StatusController {
-  /// Returns the write of the status, once all `targets` have the newest `template`; nil before
+  /// Returns the write of the status, once all `targets` run the newest `template`; nil before
   /// that, and if the status is current.
   static func reconcile(
     _ object: KeyID, _ template: Store.KeyRecord, targets: [ClusterID], _ settings: HubSettings,
@@ -11,7 +11,7 @@ enum StatusController {
     let key = context.catalogue.key(.status, of: object)
     let wanted = UInt64(bitPattern: template.modRevision.rawValue)
     guard !targets.isEmpty, context.store.record(of: key)?.value.identity != wanted,
-      targets.allSatisfy({ context.hasApplied(object, in: $0) })
+      targets.allSatisfy({ context.isRunning(object, in: $0, settings) })
     else { return nil }
     return .put(key, Value(identity: wanted, sizeInBytes: RemoteWrite.reportBytes))
   }
@@ -24,5 +24,14 @@ extension AgentContext {
       let report = record(.report(member), of: object)
     else { return false }
     return report.value.identity >= UInt64(bitPattern: work.modRevision.rawValue)
+  }
+
+  /// Returns whether `member` has applied its Work for `object`, and has reported all of its pods
+  /// as ready if the hub waits for them.
+  func isRunning(_ object: KeyID, in member: ClusterID, _ settings: HubSettings) -> Bool {
+    hasApplied(object, in: member)
+      && (!settings.waitsForPods(of: object)
+        || record(.rolledOut(member), of: object)?.value.identity
+          == record(.work(member), of: object)?.value.identity)
   }
 }

@@ -53,7 +53,8 @@ struct WorkController: Sendable {
     _ policy: HubPolicy
   ) -> [Value] {
     let copies = targets.map { template.adding(policy.addedBytes(for: $0)) }
-    guard let workload = settings.workloads[object] else { return copies }
+    guard var workload = settings.workloads[object] else { return copies }
+    workload.replicas = template.totalReplicas ?? workload.replicas
     let prefersLast =
       settings.rules.drawsReplicaTies && mixed(~settings.seed ^ UInt64(object.index)) & 1 == 1
     let shares = workload.shares(of: targets, current: running, prefersLast: prefersLast)
@@ -70,12 +71,24 @@ struct WorkController: Sendable {
       soakEnds[object] = nil
       return []
     }
+    let waitsForPods = settings.waitsForPods(of: object)
+    // Replicas that move between clusters do not wait for a wave, and keep their cluster's version.
+    let resized: [Assignment] = (waitsForPods ? outdated : []).compactMap { member, content in
+      guard let work = context.record(.work(member), of: object)?.value, !work.isRemoval,
+        work.replicas != content.replicas, work.totalReplicas == content.totalReplicas
+      else { return nil }
+      return (member, work.running(content.replicas))
+    }
+    if !resized.isEmpty { return resized }
     let isUnderWay = scheduler.targets[object].contains { member in
-      guard context.record(.work(member), of: object) != nil else { return false }
-      return !context.hasApplied(object, in: member)
+      guard let work = context.record(.work(member), of: object)?.value else { return false }
+      // A cluster that is stuck on an earlier version must not hold up the one that repairs it.
+      return work.template.identity == template.identity
+        ? !context.isRunning(object, in: member, settings) : !context.hasApplied(object, in: member)
     }
     if isUnderWay { return [] }
     let isFirst = outdated.count == scheduler.targets[object].count
+    if isFirst, waitsForPods { soakEnds[object] = nil }
     let start = soakEnds[object] ?? (isFirst ? context.now : context.now + rollout.soak)
     soakEnds[object] = start <= context.now ? nil : start
     return start <= context.now ? Array(outdated.prefix(rollout.wave)) : []
@@ -88,11 +101,12 @@ struct WorkController: Sendable {
     guard var end = scheduler.handovers[object] else { return true }
     if scheduler.evictionDeadlines[object] ?? .distantFuture > context.now {
       let targets = scheduler.targets[object]
-      guard areWorksCurrent, targets.allSatisfy({ context.hasApplied(object, in: $0) }) else {
+      guard areWorksCurrent, targets.allSatisfy({ context.isRunning(object, in: $0, settings) })
+      else {
         return false
       }
       if end == .distantFuture {
-        let startTime = settings.startTime
+        let startTime = settings.waitsForPods(of: object) ? .zero : settings.startTime
         end = context.now + (targets.isEmpty ? settings.rules.emptiesAfter ?? .zero : startTime)
         scheduler.handovers[object] = end
       }
@@ -118,7 +132,8 @@ struct WorkController: Sendable {
       if !work.value.isRemoval { return [.put(key, .removal)] }
       if !context.hasApplied(object, in: member) { return nil }
     }
-    let roles: [ObjectRole] = [.work(member), .report(member)]
+    var roles: [ObjectRole] = [.work(member), .report(member)]
+    if settings.waitsForPods(of: object) { roles += [.readiness(member), .rolledOut(member)] }
     return roles.map { .delete(context.catalogue.key($0, of: object)) }
   }
 }

@@ -2,7 +2,7 @@ import FedsimKeyValue
 
 /// The pods that a hub has its members run, divided among the clusters chosen.
 public struct Workload: Equatable, Sendable {
-  /// Pods in all; 1 ... 255.
+  /// The number of pods over all clusters, unless the template says otherwise.
   public var replicas: Int
   /// Whether they keep data on volumes. These stay where they are, and so do the pods (a
   /// StatefulSet); others go elsewhere with the cluster they were in (a Deployment).
@@ -22,9 +22,11 @@ public struct Workload: Equatable, Sendable {
   public var weights: [Int] = []
   /// Pods that a cluster has room for, by cluster; past the end all.
   public var rooms: [Int] = []
+  /// Whether a cluster keeps the share that `weights` gives it, even if others are not chosen.
+  public var hasFixedShares: Bool = false
 
   public init(replicas: Int, hasVolumes: Bool = false) {
-    precondition((1...255).contains(replicas), "\(replicas) replicas")
+    precondition((0..<0xFFFF).contains(replicas), "\(replicas) replicas")
     self.replicas = replicas
     self.hasVolumes = hasVolumes
   }
@@ -39,6 +41,13 @@ public struct Workload: Equatable, Sendable {
       return ReplicaDivision.aggregated(
         replicas, rooms: rooms, current: current, prefersLast: prefersLast
       ).counts
+    case .divided where hasFixedShares:
+      let all = weights.indices.map {
+        ReplicaDivision.Candidate(
+          ClusterID($0), weight: Int64(weights[$0]), bounds: 0...room(in: ClusterID($0)))
+      }
+      let counts = ReplicaDivision.weighted(replicas, over: all).counts
+      return targets.map { counts[Int($0.index)] }
     case .divided:
       let candidates = zip(targets, rooms).map { target, room in
         ReplicaDivision.Candidate(target, weight: Int64(weight(of: target)), bounds: 0...room)
@@ -58,17 +67,38 @@ public struct Workload: Equatable, Sendable {
   }
 }
 
+// The identity of a workload is an `ObjectVersion`. The lower 16 bits of its counter number the
+// template, and the next 16 can hold the total of its replicas. A copy's own replicas are in the
+// lowest and the highest byte.
 extension Value {
-  /// Of a workload as one cluster has it: its pods there.
-  public var replicas: Int { Int(objectVersion.detail) }
+  /// Creates the template `number` of a workload that has `replicas` pods in all.
+  public init(workloadOf hub: ClusterID, number: Int, replicas: Int, sizeInBytes: UInt32) {
+    precondition(
+      (1..<1 << 16).contains(number) && (0..<0xFFFF).contains(replicas),
+      "template \(number) with \(replicas) replicas")
+    let counter = UInt64(replicas + 1) << 16 | UInt64(number)
+    self.init(ObjectVersion(origin: hub, counter: counter), sizeInBytes: sizeInBytes)
+  }
 
-  /// The workload as the hub has it, whoever runs it.
+  public var templateNumber: Int { Int(identity >> 24 & 0xFFFF) }
+
+  /// The replicas of a workload over all clusters; nil if its `Workload` determines them.
+  public var totalReplicas: Int? {
+    let stored = Int(identity >> 40 & 0xFFFF)
+    return stored == 0 ? nil : stored - 1
+  }
+
+  /// The number of pods that this copy of a workload asks its cluster to run.
+  public var replicas: Int { Int((identity >> 56) << 8 | identity & 0xFF) }
+
+  /// The template of which this is a copy.
   public var template: Value { running(0) }
 
-  /// The same version of the workload with so many pods.
-  func running(_ replicas: Int) -> Value {
-    var version = objectVersion
-    version.detail = UInt8(clamping: replicas)
-    return Value(version, sizeInBytes: sizeInBytes)
+  /// Returns the copy of this template that has `replicas` pods.
+  public func running(_ replicas: Int) -> Value {
+    let count = UInt64(UInt16(clamping: replicas))
+    return Value(
+      identity: (count >> 8) << 56 | identity & 0x00FF_FFFF_FFFF_FF00 | count & 0xFF,
+      sizeInBytes: sizeInBytes)
   }
 }

@@ -12,6 +12,8 @@ public struct RemoteWrite: Equatable, Sendable {
     case tombstone(KeyID)
     /// The progress of the caller with its work on the object.
     case report(KeyID)
+    /// The state of the caller's pods of the workload.
+    case readiness(KeyID, WorkloadStatus)
   }
 
   /// Names the call at its caller.
@@ -23,8 +25,14 @@ public struct RemoteWrite: Equatable, Sendable {
 
   var object: KeyID {
     switch content {
-    case .copy(let key, _), .tombstone(let key), .report(let key): key
+    case .copy(let key, _), .tombstone(let key), .report(let key), .readiness(let key, _): key
     }
+  }
+
+  /// The number by which the receiver orders the writes of one record.
+  var version: UInt64 {
+    if case .readiness(_, let status) = content { return status.version }
+    return UInt64(bitPattern: stamp.rawValue)
   }
 
   /// Bytes of a report (the status of a Work, assumed).
@@ -35,7 +43,7 @@ public struct RemoteWrite: Equatable, Sendable {
     let payload =
       switch content {
       case .copy(_, let value): Int(value?.sizeInBytes ?? 0)
-      case .report: Int(Self.reportBytes)
+      case .report, .readiness: Int(Self.reportBytes)
       case .tombstone: 0
       }
     return FederationMessage.requestBytes + FederationMessage.keyBytes + payload

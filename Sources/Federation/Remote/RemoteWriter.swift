@@ -27,7 +27,7 @@ struct RemoteWriter: Sendable {
     _ write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
   ) -> Step {
     let stored = store.record(of: versionKey(of: write, from: caller, catalogue))?.value.identity
-    let version = UInt64(bitPattern: write.stamp.rawValue)
+    let version = write.version
     return stored ?? 0 < version || stored == version && hasDrifted(from: write.content, store)
       ? apply(write, from: caller, store, catalogue) : .superseded(write, from: caller)
   }
@@ -41,15 +41,18 @@ struct RemoteWriter: Sendable {
     switch write.content {
     case .copy(let key, let value): mutations = [value.map { .put(key, $0) } ?? .delete(key)]
     case .tombstone: break
-    case .report(let key):
+    case .report(let key), .readiness(let key, _):
       // A deleted Work needs no report.
       guard store.record(of: catalogue.key(.work(caller), of: key)) != nil else {
         return .answer(to: caller, number: write.number)
       }
       size = RemoteWrite.reportBytes
+      if case .readiness(_, let status) = write.content {
+        mutations = [.put(catalogue.key(.rolledOut(caller), of: key), status.rolledOutValue)]
+      }
     }
     let key = versionKey(of: write, from: caller, catalogue)
-    let version = Value(identity: UInt64(bitPattern: write.stamp.rawValue), sizeInBytes: size)
+    let version = Value(identity: write.version, sizeInBytes: size)
     mutations.append(
       .compareAndSwap(key, expected: store.record(of: key)?.modRevision ?? Revision(0), version))
     transactions += 1
@@ -88,7 +91,10 @@ struct RemoteWriter: Sendable {
   private func versionKey(
     of write: RemoteWrite, from caller: ClusterID, _ catalogue: ObjectCatalogue
   ) -> KeyID {
-    if case .report(let key) = write.content { return catalogue.key(.report(caller), of: key) }
-    return catalogue.key(.stamp, of: write.object)
+    switch write.content {
+    case .report(let key): catalogue.key(.report(caller), of: key)
+    case .readiness(let key, _): catalogue.key(.readiness(caller), of: key)
+    case .copy(let key, _), .tombstone(let key): catalogue.key(.stamp, of: key)
+    }
   }
 }

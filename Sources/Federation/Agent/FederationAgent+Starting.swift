@@ -1,0 +1,82 @@
+import FedsimControllers
+import FedsimKeyValue
+import FedsimSimKernel
+
+// The start of an agent's controllers and servers.
+extension FederationAgent {
+  enum Start {
+    /// The agent has been running since before the run, and all copies are current.
+    case settled
+    /// The whole cluster starts.
+    case whole
+    /// The controllers have won an election in a cluster whose API servers kept running.
+    case takeover
+  }
+
+  mutating func start(_ epoch: UInt32, _ start: Start, _ context: inout AgentContext) {
+    let isSettled = start == .settled
+    (isLeader, workloads, alarms) = (true, [:], (WakeTimer(), WakeTimer()))
+    if start != .takeover { writer.restart() }
+    fence?.start(epoch: epoch)
+    hubCommits.removeAll()
+    outbox.removeAll()
+    hubCommitCount = UInt64(epoch) << 32
+    seen = context.store.revision
+    hub?.start(isSettled: isSettled, context)
+    startCalls(epoch, context)
+    if !isSettled { queueAllCalls(context) }
+    startHealth(start, &context)
+    startPeers(isSettled: isSettled, &context)
+    startGossip(isSettled: isSettled, &context)
+    startDriftDetection(isSettled: isSettled, &context)
+    if start != .takeover { startServers(isSettled: isSettled, &context) }
+    for i in mirrors.indices {
+      let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))
+      step(mirror: i, .started(cursor: cursor, epoch: epoch, isSettled: isSettled), &context)
+      if isSettled { mirrors[i].beenRunning(at: context.now) }
+    }
+    correctDrift(&context)
+  }
+
+  mutating func startServers(isSettled: Bool, _ context: inout AgentContext) {
+
+    for i in servers.indices {
+      step(server: i, .restarted, &context)
+      servers[i].hasBeenRunning = isSettled
+    }
+  }
+
+  private mutating func startCalls(_ epoch: UInt32, _ context: AgentContext) {
+    calls = nil
+    if hub?.settings.pushes == true {
+      calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
+    } else if setup.strategy == .hubPull, setup.center != cluster {
+      calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
+      reportLooks = setup.agents.reportEvery.map { period in
+        PollSchedule(
+          period: period, jitterPerMille: ControllerSettings.reportJitter,
+          first: context.now + draws.duration(below: period))
+      }
+    } else if hub == nil, setup.placement?.tracksReadiness == true {
+      // These calls stand for the hub's watch of the member's Deployments, so they are repeated
+      // with the backoff of an informer.
+      var watch = setup.agents
+      watch.retry = RetryPolicy(base: .milliseconds(800), longest: .seconds(30))
+      calls = RemoteCalls(.reports, watch, epoch: epoch)
+    }
+  }
+}
+
+extension FederationAgent.Input {
+  /// Whether the cluster's API servers handle this input, or it starts the controllers.
+  var needsNoLeader: Bool {
+    switch self {
+    case .started, .controllersStarted, .serversStarted, .storeAdvanced: true
+    case .message(.stream(let message), _): message.isForServer
+    case .message(.write, _), .message(.renewal, _), .message(.probe, _), .wake(.server): true
+    case .committed(let token, _), .rejected(let token), .outcomeUnknown(let token):
+      token.part == .writer
+    case .message, .wake, .workloadChanged, .controllersStopped: false
+    }
+  }
+}
