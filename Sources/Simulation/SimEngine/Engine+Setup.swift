@@ -38,7 +38,8 @@ extension Engine {
       }
       let first = MemberIndex(members.count - stations.count)
       groups.append(Group(plan: group, firstMember: first, clusterCount: plan.groups.count))
-      groups[ClusterID(groups.count - 1)].idleState = IdleState(of: group, in: plan)
+      groups[ClusterID(groups.count - 1)].idleState = IdleState(
+        of: group, number: groups.count - 1, in: plan)
     }
     boxedPlan = Indirect(wrappedValue: plan)
     (self.seed, self.network) = (seed, network)

@@ -23,6 +23,7 @@ extension Engine {
   public mutating func crash(_ member: MemberIndex, hostSurvives: Bool) -> Bool {
     runtimes[member].startsAt = nil
     guard members[member].isUp else { return false }
+    recordActivity(at: member)
     emitTimeline(.crash, member)
     trace(member, .crashed)
     members[member].crash()

@@ -15,10 +15,12 @@ enum IdleState: Sendable {
   case busy, quiet
   case skipping
 
-  init(of group: GroupPlan, in plan: Plan) {
+  /// Creates the state of the cluster with this `number`.
+  init(of group: GroupPlan, number: Int, in plan: Plan) {
     let region = group.members[0].region
     let isUndisturbed =
-      plan.faults.isEmpty && plan.steps.isEmpty
+      !plan.faults.contains { $0.kind.mayDelayHeartbeats(of: number, in: region) }
+      && !plan.steps.contains { !$0.isRollout && $0.group == number }
       && plan.links[region * plan.regions.count + region].lossPartsPerMillion == 0
       && !plan.loads.contains { $0.mix.contains { $0.operation == .lease } }
     // Heartbeats between regions count as traffic, and can be late enough for an election.
@@ -27,6 +29,31 @@ enum IdleState: Sendable {
       && max(plan.regions[region].interZone, plan.regions[region].intraZone) * 10 < group.heartbeat
     let isWanted = group.skipsIdleHeartbeats ?? (plan.groups.count > 64)
     self = isWanted && isUndisturbed && isNear ? .busy : .never
+  }
+}
+
+extension ScenarioFault.Kind {
+  /// Returns whether the fault can lose or delay the heartbeats of the cluster `group`, which lies
+  /// within `region`. A crash does not count, because it wakes the cluster when it happens.
+  fileprivate func mayDelayHeartbeats(of group: Int, in region: Int) -> Bool {
+    switch self {
+    case .crash, .regionLoss, .endpoints, .overreach, .kubernetes: return false
+    case .pause(let target), .slowDisk(let target, _):
+      if case .region(let other, nil) = target { return other == region }
+      return target.group == group
+    case .transferLeader(let other, _): return other == group
+    case .linkDelay(let from, let to, _, _), .linkLoss(let from, let to, _, _):
+      return from == region && to == region
+    case .partition(let from, let to, _), .memberLoss(let from, let to, _, _):
+      return [from, to].allSatisfy { side in
+        side.contains {
+          switch $0 {
+          case .region(let other): other == region
+          case .member(let other, _): other == group
+          }
+        }
+      }
+    }
   }
 }
 
@@ -48,7 +75,8 @@ extension Engine {
     let last = members[leader].node.lastIndex
     return groups[cluster].members.allSatisfy {
       members[$0].isIdle && members[$0].isServing && members[$0].appliedIndex == last
-        && !runtimes[$0].hasReadRetry
+        && !runtimes[$0].hasReadRetry && isRunning($0)
+        && members[$0].knownLeader == members[leader].id
     }
   }
 
