@@ -80,6 +80,7 @@ struct InstantCluster {
     switch effect {
     case .wake(let process, _): model.wake(process, at: now)
     case .report(let report): reports.append((now, report))
+    case .addOn: break
     case .etcd(let request):
       if !isEtcdStalled { model.complete(request, execute(request), at: now) }
     case .send(let message):
@@ -94,7 +95,7 @@ struct InstantCluster {
     let current = model.objects.version(of: request.id)
     var identity: UInt64?
     switch request.operation {
-    case .read: return .done(revision)
+    case .read, .transaction: return .done(revision)
     case .delete: break
     case .put(let value, let expected):
       let actual = current.object == nil ? Revision(0) : current.revision

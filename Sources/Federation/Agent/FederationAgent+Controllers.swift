@@ -10,9 +10,11 @@ extension FederationAgent {
     }
   }
 
-  /// Queues a report of the pods of `object`, if their status is known.
+  /// Queues a report of the pods of `object`, if this cluster has it and knows their status.
   mutating func queueReadinessReport(of object: KeyID, _ context: AgentContext) {
-    guard workloads[object] != nil, calls?.purpose == .reports else { return }
+    guard workloads[object] != nil, calls?.purpose == .reports,
+      context.store.record(of: object) != nil
+    else { return }
     let time = nextReport(after: context.now)
     let (key, hub) = (context.catalogue.key(.readiness(cluster), of: object), setup.center)
     calls?.add(key, for: hub, at: time)

@@ -3,7 +3,10 @@ import FedsimSimKernel
 
 /// One process of a cluster.
 public struct ProcessID: Hashable, Sendable, BitwiseCopyable {
-  public enum Kind: UInt8, Sendable, BitwiseCopyable { case server, kubelet, manager, user }
+  public enum Kind: UInt8, Sendable, BitwiseCopyable {
+    // The position of a case seeds its random streams, so new ones go last.
+    case server, kubelet, manager, user, addOn, applier
+  }
 
   public let kind: Kind
   private let number: Int32
@@ -21,7 +24,7 @@ public enum Caller: String, CaseIterable, Sendable {
   /// An API server's own background work, its probes, and the filling of its cache.
   case background, probe, cacheFill
   // The position of a case seeds its random streams, so new ones go last.
-  case statefulSet, cloudNodeLifecycle, podGarbageCollector, autoscaler
+  case statefulSet, cloudNodeLifecycle, podGarbageCollector, autoscaler, addOn
 }
 
 /// A call to an API server.
@@ -39,6 +42,8 @@ struct APIRequest: Sendable {
     case put(APIObject)
     /// Deletes an object. A pod on a node only becomes terminating, unless the deletion `isFinal`.
     case delete(isFinal: Bool)
+    /// Changes keys in etcd that are not objects of this model, such as the records of a hub.
+    case transaction([Mutation])
     /// An informer's list of all objects that it watches.
     case listAll
     /// Opens a watch for an informer whose cache was current at `since`.
@@ -48,7 +53,7 @@ struct APIRequest: Sendable {
 
     var isMutating: Bool {
       switch self {
-      case .create, .write, .put, .delete: true
+      case .create, .write, .put, .delete, .transaction: true
       case .ping, .get, .list, .cachedRead, .listAll, .watch: false
       }
     }
@@ -149,6 +154,7 @@ public struct EtcdRequest: Sendable {
     /// Puts the value. With `expected`, it does so only if the key last changed at that revision.
     case put(Value, expected: Revision?)
     case delete
+    case transaction([Mutation])
   }
 
   public enum Outcome: Sendable {

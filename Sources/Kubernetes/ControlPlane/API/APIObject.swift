@@ -3,6 +3,14 @@ import FedsimKeyValue
 /// Identifies an object within its cluster. An owner always has a lower ID than its dependents.
 public typealias ObjectID = Int
 
+/// What is wrong with a bad version of an application.
+public enum PodDefect: String, CaseIterable, Hashable, Sendable {
+  /// Its pods never pass their readiness probe.
+  case unready
+  /// Its pods become ready, and answer every call with an error.
+  case errors
+}
+
 /// The fields of a Kubernetes object that the model's controllers act on.
 public enum APIObject: Hashable, Sendable {
   public struct Node: Hashable, Sendable {
@@ -29,6 +37,7 @@ public enum APIObject: Hashable, Sendable {
     /// The ordinal and the template of a StatefulSet's pod; 0 for other pods.
     var ordinal: Int16 = 0
     var template: Int16 = 0
+    public var defect: PodDefect?
 
     /// Whether the pod belongs in its Service's endpoints.
     public var isServing: Bool { isReady && !isTerminating }
@@ -46,13 +55,27 @@ public enum APIObject: Hashable, Sendable {
     var template: Int
     var replicas: Int
     var status: Status = Status()
+    var defect: PodDefect?
   }
 
   public struct Deployment: Hashable, Sendable {
     public struct Spec: Hashable, Sendable {
       public var replicas: Int
       /// The number of the pod template, which a rolling update raises.
-      var template: Int = 0
+      public var template: Int = 0
+      public var defect: PodDefect?
+      /// The number of the change in Git or at a hub that the spec comes from.
+      public var revision: Int = 0
+
+      /// The `revision` of a spec that somebody has edited in the cluster itself.
+      static let edited: Int = -1
+
+      public var isEdited: Bool { revision == Self.edited }
+
+      public init(replicas: Int, template: Int = 0, defect: PodDefect? = nil, revision: Int = 0) {
+        (self.replicas, self.template) = (replicas, template)
+        (self.defect, self.revision) = (defect, revision)
+      }
     }
 
     public struct Status: Hashable, Sendable {
@@ -69,8 +92,10 @@ public enum APIObject: Hashable, Sendable {
     var region: Int?
     var status: Status = Status()
 
+    public var readyPods: Int { status.ready }
+
     /// Whether `kubectl rollout status` would report success.
-    var isComplete: Bool {
+    public var isComplete: Bool {
       status.observed == spec
         && [status.replicas, status.updated, status.ready].allSatisfy { $0 == spec.replicas }
     }
@@ -93,6 +118,13 @@ public enum APIObject: Hashable, Sendable {
   public var pod: Pod? { if case .pod(let pod) = self { pod } else { nil } }
   var replicaSet: ReplicaSet? { if case .replicaSet(let set) = self { set } else { nil } }
   public var deployment: Deployment? { if case .deployment(let it) = self { it } else { nil } }
+
+  var isWatchedByAddOns: Bool {
+    switch self {
+    case .deployment, .endpointSlice: true
+    default: false
+    }
+  }
 
   /// The object whose deletion makes the garbage collector delete this one.
   var owner: ObjectID? { pod?.owner ?? replicaSet?.owner }

@@ -68,13 +68,15 @@ extension APIServer {
     case (.get, _), (.list, _), (.delete, _): ask(.read, for: slot, .reading, &context)
     case (.create(let object), _): put(object, ifAt: Revision(0), for: slot, &etcd, &context)
     case (.put(let object), _): put(object, ifAt: nil, for: slot, &etcd, &context)
+    case (.transaction(let mutations), _):
+      ask(.transaction(mutations), for: slot, .writing, &context)
     case (.write, _) where !cache.isFilled: ask(.read, for: slot, .reading, &context)
     case (.write(let edit, let expected), _):
       calls[slot]?.response.version = cache.objects.version(of: call.request.id)
       write(edit, expected: expected, for: slot, isFromCache: true, &etcd, &context)
     case (_, nil): preconditionFailure("a server does not list or watch itself")
     case (.listAll, let connection?)
-    where !cache.isFilled && (!isResilient || connection.client.kind == .manager):
+    where !cache.isFilled && (!isResilient || connection.client.kind != .kubelet):
       // A list with a selector, such as a kubelet's, is too costly to pass on to etcd.
       ask(.read, for: slot, .reading, &context)
     case (.watch, _) where !cache.isFilled && !isResilient:
@@ -144,7 +146,8 @@ extension APIServer {
     defer { admitWaitingCalls(&etcd, &context) }
     switch (outcome, call.stage, call.request.verb) {
     case (.failed, _, _): finish(slot, .etcdError, &context)
-    case (.comparisonFailed, _, .create): finish(slot, .conflict, &context)
+    case (.comparisonFailed, _, .create), (.comparisonFailed, _, .transaction):
+      finish(slot, .conflict, &context)
     case (.done(let revision), .reading, .list)
     where call.response.etcdReads == 1 && context.settings.version.hasResilientWatchCache:
       calls[slot]?.stage = .awaitingCache(revision, since: context.now)

@@ -20,6 +20,7 @@ struct WatchCache: Sendable {
   /// The time of the newest change that has left `recentChanges`.
   private var displacedAt: SimTime = .zero
   private var kubelets: [APIMessage.Connection?]
+  /// The watches of managers and add-ons.
   private var managers: [APIMessage.Connection] = []
 
   init(_ objects: ObjectCache, nodeCount: Int) {
@@ -48,8 +49,9 @@ struct WatchCache: Sendable {
   mutating func finishFill(at now: SimTime) { filledAt = now }
 
   /// Returns the bytes that `client` lists: for a kubelet its own objects and, as its kube-proxy
-  /// would, all endpoints; for a manager all nodes and pods.
+  /// would, all endpoints; for an add-on all endpoints; for a manager all nodes and pods.
   func listSize(for client: ProcessID, _ context: ClusterContext) -> Int {
+    if client.kind == .applier { return objects.podCount * APIObject.endpointSize }
     guard client.kind == .kubelet else { return totalSize(context) }
     return context.settings.nodeSize + objects.pods(on: client.index).count * APIObject.podSize
       + objects.podCount * APIObject.endpointSize
@@ -152,9 +154,12 @@ struct WatchCache: Sendable {
     }
     (position, revision) = (next, newest)
     for connection in managers {
-      let changes =
-        ManagerProcess.kind(of: connection.client) == .controllerManager
-        ? forManagers : forManagers.filter { $0.version.object?.kindIndex != 0 }
+      var changes = forManagers
+      if connection.client.kind == .applier {
+        changes.removeAll { $0.version.object?.isWatchedByAddOns != true }
+      } else if ManagerProcess.kind(of: connection.client) == .scheduler {
+        changes.removeAll { $0.version.object?.kindIndex == 0 }
+      }
       let size = changes.reduce(0) { $0 + context.size(of: $1.version.object) }
       if !changes.isEmpty { context.send(.changes(changes), on: connection, size: size) }
     }

@@ -14,6 +14,9 @@ struct PodStatusReporter: Sendable {
     var dueAt: SimTime
   }
 
+  /// A delay that outlasts every run. The distant future would mark a report as in flight.
+  private static let never: SimDuration = .seconds(1 << 30)
+
   /// The time from which the pods that the node had when it was switched on are running; nil until
   /// the kubelet has listed them.
   var runningFrom: SimTime?
@@ -41,7 +44,8 @@ struct PodStatusReporter: Sendable {
     }
     guard let pod = change.version.object?.pod, !pod.isServing else { return false }
     // A pod that has run before is still running, unless the node has restarted.
-    let readyAt = pod.hasRun ? runningFrom ?? now + podStart : now + podStart
+    var readyAt = pod.hasRun ? runningFrom ?? now + podStart : now + podStart
+    if pod.defect == .unready { readyAt = now + Self.never }
     let dueAt = context.settings.hasFakeKubelets && !pod.isTerminating ? max(now, readyAt) : now
     pending.append(
       PendingPod(id: change.id, version: change.version, readyAt: readyAt, dueAt: dueAt))

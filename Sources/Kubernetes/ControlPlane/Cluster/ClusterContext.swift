@@ -18,10 +18,13 @@ struct ClusterContext: Sendable {
   private(set) var nextID: ObjectID
   private var connectionCount: Int = 0
 
+  /// The ID of the add-on's Lease, which is reserved only if the cluster has add-ons.
+  var addOnLeaseID: ObjectID { layout.firstFreeID }
+
   init(settings: KubernetesSettings, layout: KubernetesLayout, balancer: LoadBalancer, seed: UInt64)
   {
     (self.settings, self.layout, self.balancer, self.seed) = (settings, layout, balancer, seed)
-    nextID = layout.firstFreeID
+    nextID = layout.firstFreeID + (layout.addOns == nil ? 0 : 1)
   }
 
   mutating func report(_ report: ClusterReport) { effects.append(.report(report)) }

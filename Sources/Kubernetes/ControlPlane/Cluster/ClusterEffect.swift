@@ -8,6 +8,7 @@ public enum ClusterEffect: Sendable {
   /// Call `KubernetesCluster.wake` at this time.
   case wake(ProcessID, at: SimTime)
   case report(ClusterReport)
+  case addOn(AddOnEvent)
 }
 
 /// Something that happened in a cluster, for those who measure it.
@@ -58,6 +59,10 @@ public enum ClusterReport: Sendable {
   case rolloutBegan(Int, DeploymentChange.Action, deployment: ObjectID, pods: Int)
   case rolloutReached(Int, RolloutStage)
   case rolloutEnded(Int, succeeded: Bool)
+  /// The rollout, which has just begun, waits for a controller to apply it to this cluster.
+  case rolloutExpected(Int)
+  /// The rollout no longer concerns this cluster.
+  case rolloutDropped(Int)
 }
 
 /// Why a user's command failed.
@@ -78,8 +83,13 @@ public enum TaintRestriction: String, CaseIterable, Sendable {
   case smallZoneUnhealthy, largeZoneUnhealthy
 }
 
-/// The stages of a rollout, in their usual order. Each applies to all pods that the rollout adds.
+/// The stages of a rollout, in their usual order.
 public enum RolloutStage: String, CaseIterable, Sendable {
+  /// A GitOps controller has fetched the commit, or a hub has written the Work for a cluster.
+  case fetched, placed
+  /// The cluster's Deployment has the new spec.
+  case applied
+  /// Each of these applies to all pods that the rollout adds.
   case created, bound, ready, inService
   /// The Deployment's status shows success or, after a deletion, its last pod is gone.
   case complete

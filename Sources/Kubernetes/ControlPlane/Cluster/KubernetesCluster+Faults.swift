@@ -38,10 +38,11 @@ extension KubernetesCluster {
     !self[process].isRunning || self[process].freezes > 0
   }
 
-  /// Returns the servers, managers and kubelets at the locations for which `isIncluded` is true.
+  /// Returns the processes on the machines and nodes at the locations that `isIncluded` accepts.
   public func processes(at isIncluded: (_ location: Int) -> Bool) -> [ProcessID] {
     servers.indices.filter(isIncluded).flatMap { machine in
       [server(on: machine)] + ManagerKind.allCases.map { manager($0, on: machine) }
+        + (addOns.isEmpty ? [] : [addOn(on: machine)])
     } + kubelets.indices.filter { isIncluded(context.layout.nodes[$0]) }.map(kubelet)
   }
 
@@ -75,7 +76,8 @@ extension KubernetesCluster {
     switch process.kind {
     case .kubelet: kubelets[process.index].client.disconnect(wasSilent: true, &context)
     case .manager: managers[process.index].client.disconnect(wasSilent: true, &context)
-    case .server, .user: break
+    case .addOn: addOns[process.index].client.disconnect(wasSilent: true, &context)
+    case .server, .user, .applier: break
     }
     forgetClosedConnections()
   }
@@ -85,6 +87,9 @@ extension KubernetesCluster {
     if process.kind == .kubelet {
       context.cloud.offSince[process.index] = context.now
       context.report(.nodePower(node: process.index, isOn: false))
+    }
+    if process.kind == .addOn, addOns[process.index].isLeader {
+      context.effects.append(.addOn(.leading(machine: process.index, false)))
     }
     guard process.kind == .server else { return }
     servers[process.index].stop(context)
@@ -100,18 +105,19 @@ extension KubernetesCluster {
       kubelets[process.index] = Kubelet(booting: process.index, &context)
       context.cloud.offSince[process.index] = nil
       context.report(.nodePower(node: process.index, isOn: true))
-    case .user: preconditionFailure("a user has no faults")
+    case .addOn: startAddOn(on: process.index, at: context.now)
+    case .user, .applier: preconditionFailure("a client outside of the cluster has no faults")
     }
   }
 
-  /// Starts a server or manager again that has exited, after its supervisor's delay.
+  /// Starts a server, manager or add-on again that has exited, after its supervisor's delay.
   mutating func restartAfterExit(_ process: ProcessID) {
-    let supervisor = context.settings.supervisor
+    let supervisor = process.kind == .addOn ? .kubelet : context.settings.supervisor
     let delay = self[process].restarts.next(at: context.now, under: supervisor)
     restart(process, after: delay)
     guard supervisor == .systemd, process.kind == .manager else { return }
     // The API server and both managers of the machine are one process.
-    let neighbors = processes { $0 == process.index / 2 }
+    let neighbors = processes { $0 == process.index / 2 }.filter { $0.kind != .addOn }
     for other in neighbors where other != process && other.kind != .kubelet && self[other].isRunning
     {
       restart(other, after: delay)
@@ -123,6 +129,8 @@ extension KubernetesCluster {
     stop(process)
     if process.kind == .server {
       servers[process.index].start(at: context.now + delay)
+    } else if process.kind == .addOn {
+      startAddOn(on: process.index, at: context.now + delay)
     } else {
       startManager(process, after: delay)
     }
@@ -167,9 +175,10 @@ extension KubernetesCluster {
 
   /// Resets the connections to a server whose process is gone but whose machine is up.
   private mutating func resetConnections(to server: Int) {
-    let open =
+    let open: [APIMessage.Connection] =
       kubelets.compactMap(\.client.connection) + managers.compactMap(\.client.connection)
-      + users.flatMap(\.connections)
+      + users.flatMap(\.connections) + addOns.compactMap(\.client.connection)
+      + appliers.compactMap { $0?.client.connection }
     for connection in open where connection.server == server {
       context.send(.reset, on: connection)
     }

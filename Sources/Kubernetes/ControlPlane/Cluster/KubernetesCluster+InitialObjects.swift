@@ -36,6 +36,12 @@ extension KubernetesCluster {
       }
     }
     addServices(firstName: firstPods.count, to: &objects, at: revision)
+    guard let addOns = layout.addOns else { return objects }
+    objects.add(context.addOnLeaseID, .lease(holder: leaderMachine), at: revision)
+    for index in 0..<addOns.reservedDeployments {
+      let (id, name) = (context.newDeploymentID(), firstPods.count + layout.services.count + index)
+      addDeployment(id, name: name, replicas: 0, to: &objects, at: revision) { _, _, _ in nil }
+    }
     return objects
   }
 

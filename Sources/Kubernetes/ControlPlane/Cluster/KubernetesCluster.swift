@@ -27,6 +27,11 @@ public struct KubernetesCluster: Sendable {
   var kubelets: [Kubelet] = []
   var managers: [ManagerProcess] = []
   var users: [KubectlUser] = []
+  /// The candidates of the add-on by machine, and the number of them that have been started.
+  var addOns: [AddOnProcess] = []
+  var addOnStarts: Int = 0
+  /// The open connections of controllers, by `ApplierRole`.
+  var appliers: [Applier?] = [nil, nil]
   /// The hosts of all processes, by `ProcessID.Kind` and index.
   var hosts: [[Host]] = []
   /// The number of manager processes that have been started, which gives each an identity.
@@ -78,17 +83,24 @@ public struct KubernetesCluster: Sendable {
           ProcessID(.manager, index), identity: index, at: .zero, leadingWith: cache, &context))
     }
     managerStarts = managers.count
+    for machine in machines.indices where layout.addOns?.election != nil {
+      let lease = machine == leaderMachine ? objects.version(of: context.addOnLeaseID) : nil
+      addOns.append(
+        AddOnProcess(on: machine, identity: machine, at: .zero, holding: lease, &context))
+    }
+    addOnStarts = addOns.count
     for connection in (kubelets.map(\.client) + managers.map(\.client)).compactMap(\.connection) {
       servers[connection.server].cache.add(connection)
     }
-    hosts = [servers.count, kubelets.count, managers.count, users.count].map {
+    let counts = [servers.count, kubelets.count, managers.count, users.count, addOns.count, 2]
+    hosts = counts.map {
       Array(repeating: Host(), count: $0)
     }
     for process in processes(at: layout.spareMachines.contains) + layout.spareNodes.map(kubelet) {
       self[process].outages = 1
       if process.kind == .server { servers[process.index].stop(context) }
     }
-    for kind in [ProcessID.Kind.server, .kubelet, .manager, .user] {
+    for kind in [ProcessID.Kind.server, .kubelet, .manager, .user, .addOn] {
       for index in hosts[Int(kind.rawValue)].indices { run(ProcessID(kind, index)) }
     }
   }
@@ -137,6 +149,8 @@ public struct KubernetesCluster: Sendable {
     case .kubelet: kubelets[client.index].client.receive(message, &context)
     case .manager: managers[client.index].client.receive(message, &context)
     case .user: users[client.index].receive(message, &context)
+    case .addOn: addOns[client.index].client.receive(message, &context)
+    case .applier: appliers[client.index]?.client.receive(message, &context)
     case .server: preconditionFailure("a server is not a client")
     }
     run(client)
@@ -176,7 +190,9 @@ public struct KubernetesCluster: Sendable {
   /// Begins a change of a Deployment as the first user. Reports refer to it by `number`.
   public mutating func begin(_ change: DeploymentChange, number: Int, at now: SimTime) {
     context.now = now
-    guard let request = rollouts.begin(change, number: number, &context) else { return }
+    guard let request = rollouts.begin(change, number: number, etcd.latest, &context) else {
+      return
+    }
     users[0].submit(request, &context)
     run(ProcessID(.user, 0))
   }
@@ -254,6 +270,13 @@ public struct KubernetesCluster: Sendable {
       users[index].advance(&context)
       collectSubmissions(of: index)
       next = users[index].nextDeadline
+    case .addOn:
+      addOns[index].advance(&context)
+      if addOns[index].hasExited { restartAfterExit(process) }
+      next = addOns[index].nextDeadline
+    case .applier:
+      appliers[index]?.advance(&context)
+      next = appliers[index]?.nextDeadline ?? .distantFuture
     }
     forgetClosedConnections()
     guard next < self[process].wakesAt else { return }

@@ -6,11 +6,13 @@ struct Rollouts: Sendable {
   private struct Progress: Sendable {
     let number: Int
     let deployment: ObjectID
-    /// The spec that the rollout leads to; nil for a deletion.
-    let spec: APIObject.Deployment.Spec?
+    /// The revision of the spec that a controller is to apply; nil for a user's own change.
+    var expected: Int?
+    /// The spec that the rollout leads to; nil for a deletion, and until a controller applies it.
+    var spec: APIObject.Deployment.Spec?
     /// The number of pods that the rollout adds, and the lowest ID that one of them can have.
-    let added: Int
-    let firstPod: ObjectID
+    var added: Int = 0
+    var firstPod: ObjectID = .max
     /// The numbers of those pods that have been created, bound and ready.
     var counts: [Int] = [0, 0, 0]
     /// The revision at which the last of them became ready.
@@ -21,6 +23,12 @@ struct Rollouts: Sendable {
   /// The latest ID and spec of each Deployment, by the number of its name. Never iterated.
   private var deployments: [Int: (id: ObjectID, spec: APIObject.Deployment.Spec)] = [:]
   private var active: [Progress] = []
+  /// The number of Deployments whose template is a bad version.
+  private(set) var defectiveCount: Int = 0
+
+  private static let podStages: [RolloutStage] = [.created, .bound, .ready]
+
+  func deploymentID(named name: Int) -> ObjectID? { deployments[name]?.id }
 
   /// Records a Deployment that exists when the run begins.
   mutating func add(_ name: Int, id: ObjectID, _ spec: APIObject.Deployment.Spec) {
@@ -29,10 +37,15 @@ struct Rollouts: Sendable {
 
   /// Begins the rollout `number`, and returns its request. Returns nil after reporting a failure,
   /// if the Deployment is missing, or exists already when it is to be created.
-  mutating func begin(_ change: DeploymentChange, number: Int, _ context: inout ClusterContext)
-    -> APIRequest?
-  {
-    let known = deployments[change.deployment]
+  mutating func begin(
+    _ change: DeploymentChange, number: Int, _ objects: ObjectCache, _ context: inout ClusterContext
+  ) -> APIRequest? {
+    var (change, known) = (change, deployments[change.deployment])
+    let isManaged = context.layout.addOns?.managedDeployments.contains(change.deployment) == true
+    if isManaged, let id = known?.id, let current = objects[id]?.deployment?.spec {
+      known = (id, current)
+      known?.spec.revision = APIObject.Deployment.Spec.edited
+    }
     let before = known?.spec.replicas ?? 0
     let pods = change.action == .update ? before : abs(change.replicas - before)
     context.report(
@@ -41,17 +54,18 @@ struct Rollouts: Sendable {
       context.report(.rolloutEnded(number, succeeded: false))
       return nil
     }
+    if isManaged, change.action == .delete { (change.action, change.replicas) = (.scale, 0) }
     var (id, spec) = known ?? (context.newDeploymentID(), .init(replicas: 0))
     let added = change.action == .update ? before : change.replicas - before
-    if change.action == .update { spec.template += 1 }
+    if change.action == .update {
+      // Controllers and users number the templates of a managed Deployment by their rollouts.
+      (spec.template, spec.defect) = (isManaged ? number + 1 : spec.template + 1, change.defect)
+    }
     if change.action == .create || change.action == .scale { spec.replicas = change.replicas }
     let isDeletion = change.action == .delete
     deployments[change.deployment] = isDeletion ? nil : (id, spec)
     // A rollout that a later change has replaced can no longer complete.
-    for earlier in active where earlier.deployment == id && !earlier.reached.contains(.complete) {
-      context.report(.rolloutEnded(earlier.number, succeeded: false))
-    }
-    active.removeAll { $0.deployment == id }
+    supersede(&context) { $0.deployment == id && $0.expected == nil }
     active.append(
       Progress(
         number: number, deployment: id, spec: isDeletion ? nil : spec, added: added,
@@ -65,6 +79,63 @@ struct Rollouts: Sendable {
     return APIRequest(verb, id, by: .user, key: number)
   }
 
+  /// Begins the rollout `number`, whose spec a controller is going to apply with `revision`.
+  mutating func expect(
+    _ change: DeploymentChange, pods: Int, revision: Int, number: Int,
+    _ context: inout ClusterContext
+  ) {
+    guard let id = deploymentID(named: change.deployment) else {
+      preconditionFailure("a managed Deployment does not exist")
+    }
+    context.report(.rolloutBegan(number, change.action, deployment: id, pods: pods))
+    context.report(.rolloutExpected(number))
+    active.append(Progress(number: number, deployment: id, expected: revision))
+  }
+
+  mutating func recordFetch(upTo revision: Int, _ context: inout ClusterContext) {
+    for index in active.indices where active[index].expected ?? .max <= revision {
+      reach(.fetched, index, &context)
+    }
+  }
+
+  mutating func drop(_ number: Int, _ context: inout ClusterContext) {
+    guard let index = active.firstIndex(where: { $0.number == number }),
+      !active[index].reached.contains(.complete)
+    else { return }
+    active.remove(at: index)
+    context.report(.rolloutDropped(number))
+  }
+
+  private mutating func supersede(_ context: inout ClusterContext, where isOver: (Progress) -> Bool)
+  {
+    for rollout in active where isOver(rollout) && !rollout.reached.contains(.complete) {
+      context.report(.rolloutEnded(rollout.number, succeeded: false))
+    }
+    active.removeAll(where: isOver)
+  }
+
+  /// Handles a new spec of the Deployment `id`, which a controller may have applied.
+  private mutating func observeSpec(
+    of id: ObjectID, old: APIObject.Deployment.Spec?, new: APIObject.Deployment.Spec?,
+    _ context: inout ClusterContext
+  ) {
+    defectiveCount += (new?.defect == nil ? 0 : 1) - (old?.defect == nil ? 0 : 1)
+    guard let old, let new, !new.isEdited else { return }
+    supersede(&context) { rollout in
+      rollout.deployment == id
+        && rollout.expected.map { $0 < new.revision } ?? (old.isEdited && rollout.spec == old)
+    }
+    for index in active.indices
+    where active[index].deployment == id && active[index].expected == new.revision {
+      if active[index].spec == nil {
+        active[index].added = new.replicas - (new.template == old.template ? old.replicas : 0)
+        active[index].firstPod = context.nextID
+        reach(.applied, index, &context)
+      }
+      active[index].spec = new
+    }
+  }
+
   /// Returns whether the rollout `number` is still followed.
   func isActive(_ number: Int) -> Bool { active.contains { $0.number == number } }
 
@@ -72,6 +143,10 @@ struct Rollouts: Sendable {
   mutating func observe(
     _ change: ObjectChange, old: APIObject?, _ objects: ObjectCache, _ context: inout ClusterContext
   ) {
+    let specs = (old: old?.deployment?.spec, new: change.version.object?.deployment?.spec)
+    if specs.old != specs.new {
+      observeSpec(of: change.id, old: specs.old, new: specs.new, &context)
+    }
     for index in active.indices {
       if let pod = change.version.object?.pod, pod.deployment == active[index].deployment,
         change.id >= active[index].firstPod
@@ -82,7 +157,7 @@ struct Rollouts: Sendable {
         for stage in 0..<3 where advanced[stage] {
           active[index].counts[stage] += 1
           guard active[index].counts[stage] == active[index].added else { continue }
-          reach(RolloutStage.allCases[stage], index, &context)
+          reach(Self.podStages[stage], index, &context)
           if stage == 2 { active[index].readyAt = change.version.revision }
         }
       }
@@ -105,7 +180,8 @@ struct Rollouts: Sendable {
         if let spec = active[index].spec {
           deployment?.spec == spec && deployment?.isComplete == true
         } else {
-          deployment == nil && objects.version(of: id).revision > Revision(0)
+          active[index].expected == nil && deployment == nil
+            && objects.version(of: id).revision > Revision(0)
             && ([id] + (context.replicaSetIDs[id] ?? [])).allSatisfy {
               objects[$0] == nil && objects.dependents(of: $0).isEmpty
             }

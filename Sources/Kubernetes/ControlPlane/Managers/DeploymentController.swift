@@ -51,7 +51,8 @@ struct DeploymentController: Controller {
       cache[id]?.replicaSet.map { (id, $0) }
     }
     let newID = context.replicaSetID(of: id, template: spec.template)
-    var new = APIObject.ReplicaSet(owner: id, template: spec.template, replicas: 0)
+    var new = APIObject.ReplicaSet(
+      owner: id, template: spec.template, replicas: 0, defect: spec.defect)
     if let index = old.firstIndex(where: { $0.id == newID }) { new = old.remove(at: index).set }
     let room =
       spec.replicas + (spec.replicas + 3) / 4 - old.reduce(new.replicas) { $0 + $1.set.replicas }

@@ -2,7 +2,7 @@ import FedsimControllers
 import FedsimKeyValue
 import FedsimSimKernel
 
-/// One candidate's part in the election of a manager (client-go, tools/leaderelection).
+/// One candidate's part in a leader election (client-go, tools/leaderelection).
 struct LeaderElector: Sendable {
   enum Role: Sendable {
     case candidate, leader
@@ -11,7 +11,10 @@ struct LeaderElector: Sendable {
     case exited
   }
 
-  private let kind: ManagerKind
+  /// The manager under whose name the election is reported; nil for an add-on.
+  private let kind: ManagerKind?
+  private let leaseID: ObjectID
+  private let timers: KubernetesSettings.Election
   /// The holder that the Lease names while this process leads.
   private let identity: Int
   private(set) var role: Role = .candidate
@@ -29,9 +32,11 @@ struct LeaderElector: Sendable {
 
   /// Creates a candidate, or the leader if `lease` is given. It first acts at `time`.
   init(
-    _ kind: ManagerKind, identity: Int, holding lease: StoredObject?, at time: SimTime, draws: Draws
+    _ kind: ManagerKind?, leaseID: ObjectID, _ timers: KubernetesSettings.Election, identity: Int,
+    holding lease: StoredObject?, at time: SimTime, draws: Draws
   ) {
     (self.kind, self.identity, self.draws, nextAttempt) = (kind, identity, draws, time)
+    (self.leaseID, self.timers) = (leaseID, timers)
     if let lease { (role, self.lease) = (.leader, lease) }
   }
 
@@ -40,7 +45,7 @@ struct LeaderElector: Sendable {
   mutating func advance(_ client: inout APIClient, _ context: inout ClusterContext) {
     let now = context.now
     if now >= renewBy {
-      context.report(.leaseLost(kind))
+      if let kind { context.report(.leaseLost(kind)) }
       (renewBy, nextAttempt, role) = (.distantFuture, .distantFuture, .exited)
       guard kind == .scheduler else { return }
       role = .releasing
@@ -49,7 +54,7 @@ struct LeaderElector: Sendable {
     guard now >= nextAttempt else { return }
     (nextAttempt, attemptBegan) = (.distantFuture, now)
     if role == .leader {
-      renewBy = min(renewBy, now + context.settings.election(of: kind).renewDeadline)
+      renewBy = min(renewBy, now + timers.renewDeadline)
     }
     isBlind = role == .leader && context.settings.version.renewsWithoutReading
     send(isBlind ? update(holder: identity) : .get, &client, &context)
@@ -64,16 +69,15 @@ struct LeaderElector: Sendable {
     _ verb: APIRequest.Verb, _ client: inout APIClient, _ context: inout ClusterContext
   ) {
     call += 1
-    let timeout = max(.seconds(1), context.settings.election(of: kind).renewDeadline / 2)
-    let id = KubernetesLayout.leaseID(of: kind)
-    client.send(APIRequest(verb, id, by: .election, key: call, timeout: timeout), &context)
+    let timeout = max(.seconds(1), timers.renewDeadline / 2)
+    client.send(APIRequest(verb, leaseID, by: .election, key: call, timeout: timeout), &context)
   }
 
   mutating func complete(
     _ request: APIRequest, _ response: APIResponse, _ client: inout APIClient,
     _ context: inout ClusterContext
   ) {
-    let (now, timers) = (context.now, context.settings.election(of: kind))
+    let now = context.now
     guard request.key == call, now < renewBy else { return }
     if response.isOK, response.version != lease { (lease, observedAt) = (response.version, now) }
     let (isRead, isOwn) = (!request.verb.isMutating, lease.object == .lease(holder: identity))
@@ -86,7 +90,7 @@ struct LeaderElector: Sendable {
       }
       send(update(holder: nil), &client, &context)
     } else if response.isOK, !isRead {
-      context.report(role == .leader ? .leaseRenewed(kind) : .leaseAcquired(kind))
+      if let kind { context.report(role == .leader ? .leaseRenewed(kind) : .leaseAcquired(kind)) }
       nextAttempt = role == .leader ? now + timers.retryPeriod : now
       (role, renewBy) = (.leader, .distantFuture)
     } else if isBlind {

@@ -47,7 +47,9 @@ struct ManagerProcess: Sendable {
       + (time == .zero
         ? draws.duration(below: context.settings.election(of: kind).retryPeriod) : .zero)
     let lease = objects?.version(of: KubernetesLayout.leaseID(of: kind))
-    elector = LeaderElector(kind, identity: identity, holding: lease, at: first, draws: draws)
+    elector = LeaderElector(
+      kind, leaseID: KubernetesLayout.leaseID(of: kind), context.settings.election(of: kind),
+      identity: identity, holding: lease, at: first, draws: draws)
     informer = Informer(isWatching: objects != nil, draws: context.draws(for: id, .informer))
     guard let objects else { return }
     _ = client.connect(isEstablished: true, &context)
@@ -57,6 +59,7 @@ struct ManagerProcess: Sendable {
 
   var isLeader: Bool { elector.role == .leader }
   var hasExited: Bool { elector.role == .exited }
+  var runsControllers: Bool { controllers != nil }
 
   var nextDeadline: SimTime {
     let own = min(client.nextDeadline, elector.nextDeadline)

@@ -94,7 +94,7 @@ struct ReplicaSetController: Controller {
     if sync.podsToCreate > 0 {
       sync.callsInFlight = min(sync.batch, sync.podsToCreate)
       (sync.podsToCreate, sync.batch) = (sync.podsToCreate - sync.callsInFlight, sync.batch * 2)
-      let pod = APIObject.pod(.init(owner: id, deployment: sync.set.owner))
+      let pod = APIObject.pod(.init(owner: id, deployment: sync.set.owner, defect: sync.set.defect))
       for _ in 0..<sync.callsInFlight {
         io.call(.create(pod), context.newID(), by: caller, key: id)
       }

@@ -53,7 +53,8 @@ struct StatefulSetController: Controller {
         ?? context.newID()
       context.statefulPodIDs[[id, ordinal]] = podID
       let pod = APIObject.Pod(
-        owner: id, deployment: id, ordinal: Int16(ordinal), template: template)
+        owner: id, deployment: id, ordinal: Int16(ordinal), template: template,
+        defect: set.spec.defect)
       io.call(.create(.pod(pod)), podID, by: caller, key: id)
     }
     // A rolling update replaces one pod at a time, from the highest ordinal down.

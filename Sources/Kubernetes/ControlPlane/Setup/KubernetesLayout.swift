@@ -56,7 +56,8 @@ public struct KubernetesLayout: Equatable, Sendable {
     public init(replicas: Int) { self.replicas = replicas }
   }
 
-  /// All locations: one for each control-plane machine, then those of workers, then of users.
+  /// All locations: one for each control-plane machine, then those of workers, of users and of
+  /// remote controllers.
   public private(set) var locations: [Location]
   /// The number of control-plane machines. Each runs an API server and a candidate of each manager.
   public let machineCount: Int
@@ -70,13 +71,14 @@ public struct KubernetesLayout: Equatable, Sendable {
   public let spareNodes: Range<Int>
   public let firstUserLocation: Int
   public let services: [ServiceWorkload]
+  public let addOns: AddOnSettings?
 
   public init(
     machines: [Location], spares: [Location] = [], role: MachineRole, pools: [NodePool],
     userRegions: [Int], services: [ServiceWorkload] = [],
-    autoscaler: KubernetesSettings.Autoscaling? = nil
+    autoscaler: KubernetesSettings.Autoscaling? = nil, addOns: AddOnSettings? = nil
   ) {
-    self.services = services
+    (self.services, self.addOns) = (services, addOns)
     var growth: [Int] = []
     (locations, machineCount) = (machines + spares, machines.count + spares.count)
     spareMachines = machines.count..<machineCount
@@ -98,7 +100,16 @@ public struct KubernetesLayout: Equatable, Sendable {
     (workers, firstUserLocation) = (firstWorker..<nodes.count, locations.count)
     spareNodes = nodes.count..<nodes.count + growth.count
     nodes += growth
-    locations += userRegions.map { Location(region: $0, zone: 0) }
+    locations += (userRegions + (addOns?.remoteRegions ?? [])).map { Location(region: $0, zone: 0) }
+  }
+
+  public var userLocations: Range<Int> {
+    firstUserLocation..<locations.count - (addOns?.remoteRegions.count ?? 0)
+  }
+
+  /// Returns the location from which a controller in `region` calls the cluster; nil if none does.
+  public func remoteLocation(in region: Int) -> Int? {
+    addOns?.remoteRegions.firstIndex(of: region).map { userLocations.upperBound + $0 }
   }
 
   /// The nodes that can ever run pods.
@@ -169,6 +180,8 @@ public struct DeploymentChange: Equatable, Sendable {
   public var replicas: Int
   /// The only region in which the pods of a new Deployment may run; nil for any.
   public var region: Int?
+  /// What is wrong with the pods of an `update`; nil if they work.
+  public var defect: PodDefect?
 
   public init(_ action: Action, deployment: Int, replicas: Int = 0, region: Int? = nil) {
     (self.action, self.deployment) = (action, deployment)

@@ -139,6 +139,7 @@ struct HostedCluster: Sendable {
       case .wake(let process, let time): schedule(.wake(process), at: time, &context)
       case .send(let message): send(message, &context)
       case .etcd(let request): register(begin(request, &context), request)
+      case .addOn: break
       case .report(let report):
         if case .rolloutEnded(let step, let succeeded) = report {
           context.rolloutResults[step, default: []].append(succeeded)

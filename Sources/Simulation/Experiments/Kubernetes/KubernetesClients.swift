@@ -72,6 +72,7 @@ struct KubernetesClients: ClientKind {
     case .put(let value, nil): mutation = .put(key, value)
     case .put(let value, let expected?): mutation = .compareAndSwap(key, expected: expected, value)
     case .delete: mutation = .delete(key)
+    case .transaction: preconditionFailure("no cluster has an add-on")
     }
     context.propose(.mutations([mutation]), for: id, at: member)
     return true

@@ -118,7 +118,8 @@ struct KubernetesObserver: Sendable {
       let region = layout.locations[machine].region
       recorder.count(.managerTakeovers, recorder.labels(region: region, [.kind: kind.rawValue]))
       if kind == .controllerManager { pods.lastTakeover = now }
-    case .throttled, .rolloutBegan, .rolloutReached, .rolloutEnded:
+    case .throttled, .rolloutBegan, .rolloutReached, .rolloutEnded, .rolloutExpected,
+      .rolloutDropped:
       rollouts.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &recorder)
     }
   }
