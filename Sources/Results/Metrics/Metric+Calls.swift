@@ -99,6 +99,8 @@ public enum CallFailure: String, CaseIterable, BitwiseCopyable, Sendable {
   /// The call was routed to a pod that no longer ran.
   case deadPod
   case noEndpoint, overload
+  /// The pod runs a bad version, which answers with an error.
+  case badVersion
   /// A replicated service had no leader or primary.
   case noLeader
   /// The response took longer than the client waits.

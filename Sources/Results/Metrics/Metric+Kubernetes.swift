@@ -4,7 +4,8 @@ extension Metric {
     .apiWrite, .apiRead, .kubectlApply, .apiEtcdRequests, .apiFailed, .apiDowntime, .apiRejected,
     .apiRestarts, .apiListWait, .apiWatch, .informerLists, .informerListBytes, .informerCatchUp,
     .rolloutTime, .rolloutPods, .rolloutStage, .rolloutThrottled, .rolloutsDisturbed,
-    .rolloutsUnfinished, .podStartup,
+    .rolloutsUnfinished, .deployBlocked, .deployPartlyBlocked, .blastRadius, .failedSyncs,
+    .podStartup,
     .managerLeaderless, .managerExits, .managerTakeovers, .nodesTotal, .nodesNotReady,
     .nodesHealthyNotReady,
     .nodesNotReadyAfter, .nodesSilentFor, .nodesTaintDelay, .nodesTaintsRestricted, .nodesUnmanaged,
@@ -89,7 +90,7 @@ extension Metric {
     "Time from a change of a Deployment until `kubectl rollout status` would end, or until a "
       + "deleted Deployment's last pod is gone. One that is unfinished at the end of the run "
       + "counts as at least 10 min. `operation` is create, scale, update or delete, and `load` is "
-      + "the step's name."
+      + "the step's name. For a hub, it ends when the hub shows the pods of all members as ready."
   )
   public static let rolloutPods: Metric = kubernetes(
     .distribution, "rollout.pods", "pods of a rollout", .count, [.operation, .load],
@@ -98,8 +99,9 @@ extension Metric {
   public static let rolloutStage: Metric = kubernetes(
     .distribution, "rollout.stage", "time to a rollout stage", .duration,
     [.operation, .load, .kind],
-    "Time from a change of a Deployment until all of its new pods reached the stage in `kind`: "
-      + "created, bound, ready or inService.")
+    "Time from a change of a Deployment until the stage in `kind`. It is fetched from Git, placed "
+      + "by a hub and applied to a cluster. Then all of its new pods are created, bound, ready and "
+      + "inService.")
   public static let rolloutThrottled: Metric = kubernetes(
     .distribution, "rollout.throttled", "rollout time throttled", .duration, [.operation, .load],
     "Time of a rollout in which a call of the Deployment or ReplicaSet controller, the garbage "
@@ -113,8 +115,28 @@ extension Metric {
     .scalar, "rollout.unfinished", "unfinished rollouts", .count, [.operation, .load, .kind],
     hasWindows: false,
     "Number of rollouts that began and did not complete. `kind` is the reason: lostNodes, "
-      + "unscheduled, fault, runEnded, superseded or refused."
+      + "unscheduled, badVersion, notApplied, unconfirmed (at a hub), fault, runEnded, superseded "
+      + "or refused."
   )
+  public static let deployBlocked: Metric = Metric(
+    .scalar, "kubernetes.deploy.blocked", "time without deployments", .duration, .lower, [],
+    aliases: ["deployBlocked"], needs: [.kubernetes], row: Row(rank: -94, inSweeps: true),
+    meaning: "Time in which a new change could reach the pods of no cluster, in whole seconds. A "
+      + "change needs the cluster's API and both managers, and any hub, agent, GitOps controller, "
+      + "repository and network path on its way.")
+  public static let deployPartlyBlocked: Metric = Metric(
+    .scalar, "kubernetes.deploy.partlyBlocked", "time with a frozen cluster", .duration, .lower, [],
+    needs: [.kubernetes],
+    meaning: "Time in which a new change could not reach at least one cluster, in whole seconds.")
+  public static let blastRadius: Metric = Metric(
+    .scalar, "kubernetes.deploy.blastRadius", "blast radius", .ratio, .lower, [.kind],
+    aliases: ["blastRadius"], needs: [.kubernetes], aggregation: .maximum,
+    meaning: "Highest share of the application, by its replicas at the start, in clusters that no "
+      + "change could reach (`kind` is controlPlane) or that had a bad version (rollout).")
+  public static let failedSyncs: Metric = kubernetes(
+    .scalar, "deploy.failedSyncs", "failed syncs", .count, [.kind], hasWindows: false,
+    "Number of a GitOps controller's attempts to apply a commit to a cluster that failed. `kind` "
+      + "is retried, or abandoned if Argo CD has used up its retries.")
   public static let podStartup: Metric = kubernetes(
     .distribution, "pods.startup", "pod startup", .duration, [], alias: "podStartup",
     "Time from the creation of a pod until etcd shows it as ready.")

@@ -56,6 +56,7 @@ extension CallFacts {
         "go to dead pods that \(service) still lists (\(key("routing")); `kubernetes.nodeGrace`)."
     case .noEndpoint:
       return "find no ready pod of \(service)" + (obstacle(for: service).map { ". \($0)" } ?? ".")
+    case .badVersion: return "reach a bad version of \(service), which passes its readiness probe."
     case .overload: return "exceed what the pods of \(service) can serve (\(key("podRate")))."
     case .noLeader where value(of: "replication", in: service) == "quorum":
       return "find \(service) without a leader. An election needs a majority of its replicas, "
