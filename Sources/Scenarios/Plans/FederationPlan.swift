@@ -40,6 +40,10 @@ public struct FederationPlan: Equatable, Sendable {
   public var shares: [Share] = []
   /// The rules that come with a preset and have no key.
   public var system = SystemRules()
+  /// Whether members report their ready pods, for which the hub then waits.
+  public var tracksReadiness: Bool = false
+  /// Whether the agent in a Kubernetes cluster writes through an API server, and not to etcd.
+  public var writesThroughAPIServer: Bool = true
 
   /// The rules of systems that people run.
   public static let healthPresets = HealthPreset.allCases.filter {
@@ -94,6 +98,8 @@ public struct FederationPlan: Equatable, Sendable {
     public var weights: [Int: Int] = [:]
     /// By group, pods of one service that it has room for; no limit where it is left out.
     public var room: [Int: Int] = [:]
+    /// Whether each cluster keeps its share of the replicas when another one is lost.
+    public var hasFixedShares: Bool = false
     public init() {}
   }
 

@@ -26,6 +26,8 @@ public struct KubernetesPlan: Equatable, Sendable {
   public var hasDefaultRollout: Bool = true
   /// This cluster's share of each of `Plan.kubernetesServices`.
   public var services: [KubernetesLayout.ServiceWorkload] = []
+  /// What a federation or a GitOps tool adds to the cluster; nil without either.
+  public var addOns: AddOnSettings?
 
   public init() {}
 
@@ -54,7 +56,7 @@ public struct KubernetesPlan: Equatable, Sendable {
     return KubernetesLayout(
       machines: locations(machines(of: etcd)), spares: locations(restoredMachines),
       role: settings.machineRole, pools: pools, userRegions: userRegions, services: services,
-      autoscaler: settings.autoscaler)
+      autoscaler: settings.autoscaler, addOns: addOns)
   }
 
   /// Returns the etcd clients of the initial API servers, one load for each machine in order.
@@ -87,6 +89,8 @@ public struct KubernetesFault: Equatable, Sendable {
   /// What runs on a control-plane machine, or the whole machine.
   public enum Component: String, CaseIterable, Hashable, Sendable {
     case etcd, apiServer, controllerManager, scheduler, machine
+    /// The agent or the controllers of a federation, or a GitOps controller.
+    case agent
 
     public var manager: ManagerKind? { ManagerKind(rawValue: rawValue) }
   }

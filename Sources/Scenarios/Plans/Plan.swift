@@ -27,6 +27,7 @@ public struct Plan: Sendable {
   public var kubernetes: [KubernetesPlan] = []
   /// The services whose pods run in the Kubernetes clusters.
   public var kubernetesServices: [ServicePlan] = []
+  @Indirect public var gitOps: GitOpsPlan?
   /// In the file's order.
   public var faults: [ScenarioFault]
   /// The steps of operators, in the file's order.

@@ -33,6 +33,13 @@ public struct ServicePlan: Equatable, Sendable {
   /// The calls that one pod can serve; nil for any number.
   public var podRate: RateLimit?
 
+  /// Whether the clusters of a federation tell each other of its endpoints.
+  public var isExported: Bool = true
+  /// Whether it stands for a Deployment that a step creates at a hub, which nobody calls.
+  public var isCreatedByStep: Bool = false
+  /// The highest number of replicas that a step gives it; 0 if no step does.
+  public var mostReplicas: Int = 0
+
   // These apply only to services in Kubernetes clusters.
   public var routing: Routing = .any
   /// The check with which a site's load balancer finds the nodes that can take calls.
@@ -86,7 +93,9 @@ public struct ServicePlan: Equatable, Sendable {
 
 extension Plan {
   /// All services, whether they run in a federation or in Kubernetes clusters.
-  public var services: [ServicePlan] { federation?.services ?? kubernetesServices }
+  public var services: [ServicePlan] {
+    kubernetesServices.isEmpty ? federation?.services ?? [] : kubernetesServices
+  }
 
   /// Returns whether `load` stands for the users of services in Kubernetes clusters. Their calls
   /// never reach etcd, and only the `client.call` metrics count them.
@@ -99,6 +108,6 @@ extension Plan {
   public func services(of load: LoadPlan) -> [Int] {
     if let service = load.service { return [service] }
     let (all, dependencies) = (services.indices, Set(services.flatMap(\.dependencies)))
-    return all.filter { !dependencies.contains($0) }
+    return all.filter { !dependencies.contains($0) && !services[$0].isCreatedByStep }
   }
 }

@@ -69,7 +69,17 @@ public struct StepPlan: Equatable, Sendable {
     }
   }
 
+  /// The way in which a change of a Deployment reaches its clusters.
+  public enum Route: String, Sendable {
+    /// A user sends it to each cluster.
+    case direct
+    /// A user sends it to the hub. The change then names a service of the federation by its index.
+    case hub
+    case git
+  }
+
   public var kind: Kind
+  public var route: Route = .direct
   /// What a `deployment` step changes at the same time in the other clusters of a service.
   public var furtherRollouts: [Rollout] = []
   public var start: Start
@@ -162,7 +172,7 @@ extension Plan {
   public func spares(_ group: Int) -> Bool {
     let named =
       faults.map(\.kind.group) + steps.map(\.group) + steps.flatMap(\.furtherRollouts).map(\.group)
-    return federation == nil && named.allSatisfy { $0 != nil && $0 != group }
+    return federation == nil && gitOps == nil && named.allSatisfy { $0 != nil && $0 != group }
   }
 
   /// Returns the positions of the members with which steps found a new cluster in place of `group`.

@@ -25,11 +25,12 @@ extension KubernetesFault {
         switch component {
         case .apiServer: "API server"
         case .controllerManager: "controller manager"
-        case .etcd, .scheduler, .machine: component.rawValue
+        case .etcd, .scheduler, .machine, .agent: component.rawValue
         }
       let subject =
         switch target {
         case .leader where component.manager != nil: "the active \(noun)"
+        case .leader(let group) where component == .agent: "the active agent of \(cluster(group))"
         case .leader: "the \(noun) of etcd's leader"
         case .member: "the \(noun) \(component == .machine ? "" : "on ")\(machine(target))"
         case .region:

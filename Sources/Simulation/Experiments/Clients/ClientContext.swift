@@ -1,4 +1,5 @@
 import FedsimFederation
+import FedsimKeyValue
 import FedsimPlans
 import FedsimResults
 import FedsimSimEngine
@@ -11,6 +12,12 @@ struct ClientContext: ~Copyable {
   var federation: FederationState?
   /// Whether the plan has a federation.
   let isFederated: Bool
+  /// Whether calls find their endpoints by the lookups of a federation. They do not if the services
+  /// run in Kubernetes clusters.
+  let looksUpEndpoints: Bool
+  /// The federation's initial writes to each Kubernetes cluster, until that has stored them
+  /// together with its own objects. Never iterated.
+  var initialWrites: [ClusterID: [Mutation]] = [:]
   /// The cluster that executes the writes of all clients; nil if each has its own objects.
   let objectOwner: ClusterID?
   var loads: IndexedTable<LoadIndex, Load>
@@ -46,6 +53,7 @@ struct ClientContext: ~Copyable {
     var loads = IndexedTable<LoadIndex, Load>()
     for load in plan.loads { loads.append(try Load(load, &engine)) }
     (isFederated, objectOwner) = (plan.federation != nil, plan.federation?.owner)
+    looksUpEndpoints = plan.federation != nil && plan.kubernetesServices.isEmpty
     servers = IndexedTable(engine.runtimes.map { RequestServer($0, in: plan, seed: seed) })
     (self.loads, endpoints) = (loads, EndpointTable(plan.kubernetesServices))
     survivingStations = Set(loads.filter { !$0.plan.isLostWithRegion }.map(\.station.key))

@@ -74,6 +74,8 @@ enum SystemChange: Sendable {
   case clusterRebuilt(ClusterID, founders: [MemberIndex])
   /// The step with this index, which changes a Deployment, begins.
   case rolloutDue(Int)
+  /// The federation has requests for its Kubernetes clusters.
+  case clusterRequestsQueued
   /// No further event will be handled.
   case runEnded
 }

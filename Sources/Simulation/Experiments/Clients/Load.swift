@@ -159,7 +159,9 @@ extension Engine {
 extension Plan {
   /// Returns the regions whose objects `load` uses. If no other region qualifies, it uses its own.
   fileprivate func objectRegions(of load: LoadPlan) -> [Int] {
-    let writers = loads.filter { $0.ownership == .own }
+    let writers = loads.filter {
+      $0.ownership == .own && (federation == nil || $0.apiServerZone == nil)
+    }
     let others = writers.filter { $0.region != load.region }
     let neighbors = others.filter { $0.namespace == load.namespace }
     let chosen: [LoadPlan] =

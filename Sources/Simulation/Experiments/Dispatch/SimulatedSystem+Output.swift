@@ -1,3 +1,4 @@
+import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
@@ -80,7 +81,8 @@ extension SimulatedSystem {
     case (.client(let id), .refused(let reason)):
       context.fail(id, from: member, RequestFailure(reason))
     case (.federation(let commit), .applied(let write)):
-      context.federation?.completeCommit(commit, write.result, &context.engine)
+      let revision = write.result.succeeded ? write.result.revision : nil
+      context.federation?.completeCommit(commit, at: revision, &context.engine)
     case (.federation(let commit), .refused):
       context.federation?.reportCommitOutcomeUnknown(commit, &context.engine)
     case (.operatorStep(let step, let token), .membership(let problem)):

@@ -19,6 +19,7 @@ struct SimulatedSystem: ~Copyable {
   var notices: [OperatorNotice] = []
   /// Whether a fault or step of the plan starts when a certain index is committed.
   let reportsCommits: Bool
+  private let hasFederatedKubernetes: Bool
 
   var engine: Engine {
     @_transparent _read { yield context.engine }
@@ -27,6 +28,7 @@ struct SimulatedSystem: ~Copyable {
 
   init(plan: Plan, seed: UInt64) throws(ExperimentError) {
     context = try ClientContext(plan: plan, seed: seed)
+    hasFederatedKubernetes = plan.federation != nil && !plan.kubernetes.isEmpty
     reportsCommits = plan.startConditions.contains {
       if case .commitReached = $0 { true } else { false }
     }
@@ -99,6 +101,9 @@ struct SimulatedSystem: ~Copyable {
     while !context.finishedOperations.isEmpty {
       let (id, outcome) = context.finishedOperations.removeFirst()
       complete(id, outcome)
+    }
+    if hasFederatedKubernetes, context.federation?.transport.requests.isEmpty == false {
+      notifyClients(of: .clusterRequestsQueued)
     }
   }
 

@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimFederation
 import FedsimResults
 import FedsimSimEngine
@@ -27,6 +28,8 @@ enum FederationObservation: Sendable {
   case impact(String, SimDuration, of: RegionalFault?)
   /// An impact whose duration is the time since the fault.
   case impactSince(String, RegionalFault?)
+  /// A rollout of the hub has begun, reached a stage, or ended.
+  case rollout(ClusterReport)
   /// An event in the timeline of the traced object.
   case story(ObjectStory.Event, in: ClusterID)
   /// A lookup in a cluster included or omitted the traced endpoints.

@@ -11,7 +11,9 @@ import FedsimSimKernel
 extension FederationState {
   /// Starts the agents in their steady state, and schedules the services that are exported later.
   mutating func start(_ engine: inout Engine) {
-    for cluster in engine.groups.indices { startAgent(cluster, isSettled: true, &engine) }
+    for cluster in engine.groups.indices {
+      startAgent(cluster, as: { .started(epoch: $0, isSettled: true) }, &engine)
+    }
     discovery.scheduleExports(&engine)
     for case .overreach(let group) in engine.plan.faults.map(\.kind) {
       countRefusedObjects(0, of: ClusterID(group), engine)
@@ -27,25 +29,47 @@ extension FederationState {
 
   /// Restarts the agents and pods of a region that has recovered. They have lost their memory.
   mutating func restartAgents(in region: Int, _ engine: inout Engine) {
-    for cluster in engine.groups.indices where engine.region(of: cluster) == region {
+    for cluster in engine.groups.indices {
+      let hasPods = engine.region(of: cluster) == region && !transport.isFull[cluster]
+      defer { if hasPods { reconcilePods(in: cluster, &engine) } }
+      guard transport.region(of: cluster) == region else { continue }
       reconnectAgent(of: cluster, &engine)
       checker.checkAllCursors(in: cluster, transport, engine)
       discovery.forgetRemoteServices(in: cluster, pods, at: engine.now)
-      startAgent(cluster, isSettled: false, &engine)
-      reconcilePods(in: cluster, &engine)
+      // The controllers of a Kubernetes cluster start when one of its candidates wins the Lease.
+      if transport.isFull[cluster] {
+        stepAgent(cluster, .serversStarted, &engine)
+      } else {
+        startAgent(cluster, as: { .started(epoch: $0, isSettled: false) }, &engine)
+        stopAgentIfCrashed(cluster, &engine)
+      }
     }
   }
 
-  private mutating func startAgent(_ cluster: ClusterID, isSettled: Bool, _ engine: inout Engine) {
+  /// Starts the agent of `cluster` with the `input` for its new epoch.
+  mutating func startAgent(
+    _ cluster: ClusterID, as input: (UInt32) -> FederationAgent.Input, _ engine: inout Engine
+  ) {
     checker.resetCallRate(of: cluster)
     let epoch = transport.beginEpoch(of: cluster, at: engine.now)
-    stepAgent(cluster, .started(epoch: epoch, isSettled: isSettled), &engine)
+    stepAgent(cluster, input(epoch), &engine)
+    for service in ready.indices {
+      guard let object = pods.objects[service], let status = pods.members[service][cluster].status
+      else { continue }
+      stepAgent(cluster, .workloadChanged(object, status), &engine)
+    }
   }
 
   /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
   mutating func deliverMessage(_ slot: UInt32, _ engine: inout Engine) {
     let packet = transport.takePacket(slot, &engine)
     guard transport.refreshAgentIfRunning(packet.to, engine) else { return }
+    if transport.isFull[packet.to], !transport.agents[packet.to].isServing,
+      let refusal = packet.message.refusal
+    {
+      _ = transport.send(refusal, from: packet.to, to: packet.from, .control, &engine)
+      return
+    }
     stepAgent(packet.to, .message(packet.message, from: packet.from), &engine)
   }
 
@@ -58,15 +82,23 @@ extension FederationState {
     }
   }
 
-  /// Passes the result of a transaction to its agent, unless the agent has stopped waiting.
+  /// Tells an agent that its transaction was applied at `revision`, or that its comparison failed
+  /// if that is nil. Does nothing if the agent has stopped waiting.
   mutating func completeCommit(
-    _ number: CommitNumber, _ result: Store.ApplyResult, _ engine: inout Engine
+    _ number: CommitNumber, at revision: Revision?, _ engine: inout Engine
   ) {
     guard let commit = transport.takeCommit(number) else { return }
     checker.clock.recordCommit(commit, setup, at: engine.now)
     let outcome: FederationAgent.Input =
-      result.succeeded ? .committed(commit.token, at: result.revision) : .rejected(commit.token)
+      revision.map { .committed(commit.token, at: $0) } ?? .rejected(commit.token)
     stepAgent(commit.cluster, outcome, &engine)
+  }
+
+  /// Completes the transactions that went through an API server, and that the agent's store shows.
+  mutating func deliverAwaitedCommits(in cluster: ClusterID, _ engine: inout Engine) {
+    while let (number, revision) = transport.popAwaitedCommit(of: cluster, engine) {
+      completeCommit(number, at: revision, &engine)
+    }
   }
 
   /// Tells the agent that waits for a transaction, if any, that the outcome is unknown.
@@ -87,7 +119,8 @@ extension FederationState {
   /// switches to another member if necessary.
   mutating func handleCrash(of m: MemberIndex, _ engine: inout Engine) {
     let cluster = engine.cluster(of: m)
-    let inFlight = transport.removeCommitDeadlines(of: cluster)
+    // The API server of a Kubernetes cluster reports the failure of a transaction itself.
+    let inFlight = transport.isFull[cluster] ? [] : transport.removeCommitDeadlines(of: cluster)
     reconnectAgent(of: cluster, &engine)
     for number in inFlight { reportCommitOutcomeUnknown(number, &engine) }
   }
@@ -102,8 +135,9 @@ extension FederationState {
   /// Notifies the agent that reads member `m`, if there is one, that the store has changed.
   mutating func notifyAgentOfStoreChange(_ m: MemberIndex, _ engine: inout Engine) {
     let cluster = engine.cluster(of: m)
-    guard transport.localMembers[cluster] == m, !engine.isRegionLost(of: cluster) else { return }
+    guard transport.localMembers[cluster] == m, !transport.isDown(cluster, engine) else { return }
     stepAgent(cluster, .storeAdvanced, &engine)
+    deliverAwaitedCommits(in: cluster, &engine)
   }
 
   /// Makes the compromised agent of `cluster` request from each peer all objects that are shared
@@ -119,9 +153,13 @@ extension FederationState {
   }
 
   /// Passes `input` to the agent of `cluster` and executes the resulting effects.
-  private mutating func stepAgent(
+  mutating func stepAgent(
     _ cluster: ClusterID, _ input: FederationAgent.Input, _ engine: inout Engine
   ) {
+    if hasForeignChanges.contains(cluster) {
+      hasForeignChanges.remove(cluster)
+      transport.step(cluster, .storeAdvanced, into: &effects, &engine)
+    }
     transport.step(cluster, input, into: &effects, &engine)
     let busyUntil = transport.agents[cluster].periodicWorkEnd
     if engine.now < busyUntil { checker.clock.pause(from: engine.now, to: busyUntil) }

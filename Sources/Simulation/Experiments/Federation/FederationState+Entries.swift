@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimFederation
 import FedsimKeyValue
 import FedsimRaftHost
@@ -8,10 +9,21 @@ import FedsimSimEngine
 extension FederationState {
   /// Handles the entries in the output of member `m`, and notifies the agent that reads its store.
   mutating func handleAppliedEntries(at m: MemberIndex, _ engine: inout Engine) {
+    let cluster = engine.cluster(of: m)
+    // Most entries of a Kubernetes cluster are not the agent's, and wait for its next step.
+    if transport.isFull[cluster], engine.output.applied.allSatisfy({ isForeign($0, engine) }) {
+      return hasForeignChanges.insert(cluster)
+    }
     for entry in engine.output.applied where !entry.data.isEmpty {
       handle(entry, appliedBy: m, isFirst: engine.isFirstToApply(entry.index), &engine)
     }
     notifyAgentOfStoreChange(m, &engine)
+  }
+
+  private func isForeign(_ entry: MemberOutput.AppliedEntry, _ engine: borrowing Engine) -> Bool {
+    var mutations = AppliedMutations(entry)
+    guard let first = mutations.next() else { return !entry.changed }
+    return Int(first.key.index) >= engine.keys.catalogue.firstForeignKey
   }
 
   /// Handles an entry that member `m` has applied. A change counts as visible in a cluster as soon
@@ -38,7 +50,12 @@ extension FederationState {
       drift?.recordWrites(
         entry, in: cluster, isManual: !hasMetadata, tracedObject: replication.tracedKeys.first,
         engine)
-      guard hasMetadata else { return }
+      guard hasMetadata else {
+        for case let service? in mutations.map({ pods.services[$0.key] }) {
+          pods.members[service][cluster].hasUnrecordedEdit = false
+        }
+        return
+      }
     }
     for mutation in mutations {
       dispatch(
@@ -77,7 +94,7 @@ extension FederationState {
     if change.identity != nil {
       failover.recordCopy(of: object, in: cluster, runsPods: service != nil, engine)
     }
-    if let service { setReplicas(change.value.replicas, of: service, in: cluster, &engine) }
+    if let service { applyCopy(change.value, of: service, in: cluster, &engine) }
     // The copies of a workload differ only in their replica counts.
     let version = change.identity.map { service == nil ? $0 : change.value.template.identity }
     if let version {
@@ -117,6 +134,7 @@ extension FederationState {
       checker.checkHubWriteHasCause(replication.ledger, engine)
     case .status:
       checker.checkStatus(change, of: object, engine)
+      if let service = pods.services[object] { recordStatus(change, of: service, engine) }
       checker.checkHubWriteHasCause(replication.ledger, engine)
     case .binding: checker.checkHubWriteHasCause(replication.ledger, engine)
     case .deletion where change.identity != nil: changes.beginDeletion(of: object, at: engine.now)
@@ -131,7 +149,8 @@ extension FederationState {
     case .policy:
       checker.recordPlacementPolicy(Int(change.value.identity) - 1, engine)
       traceOperatorAction(.rearranged, change.cluster, engine)
-    case .stamp, .report, .lease, .readiness, .rolledOut, .foreign: break
+    case .readiness: checker.recordHubInputChange(at: engine.now)
+    case .stamp, .report, .lease, .rolledOut, .foreign: break
     }
   }
 
@@ -140,6 +159,9 @@ extension FederationState {
     _ change: AppliedChange, on object: KeyID, for member: ClusterID, _ engine: inout Engine
   ) {
     let exists = engine.members[change.member].store.record(of: object) != nil
+    if let service = pods.services[object] {
+      recordRollout(.placed, of: service, change.value, in: member, engine)
+    }
     guard change.identity != nil else {
       guard exists else { return }
       checker.checkWorkRemoval(change, of: object, from: member, engine)

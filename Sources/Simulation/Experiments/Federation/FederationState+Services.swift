@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
@@ -17,11 +18,35 @@ extension FederationState {
   mutating func setEndpoints(
     _ service: ServiceID, _ cluster: ClusterID, ready: Int, _ engine: inout Engine
   ) {
-    pods.setReady(ready, of: service, in: cluster, at: engine.now)
-    impact.updateCapacity(of: service, pods, engine)
-    if tracedService == service { engine.trace(.running(pods: ready), in: cluster) }
+    setRunningPods(ready, of: service, in: cluster, &engine)
     let mutations = discovery.publish(service, from: cluster, ready: ready)
     if !mutations.isEmpty { transport.proposeUntracked(mutations, in: cluster, &engine) }
+  }
+
+  /// Records how many pods of `service` really run in `cluster`.
+  mutating func setRunningPods(
+    _ count: Int, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
+  ) {
+    pods.setReady(count, of: service, in: cluster, at: engine.now)
+    impact.updateCapacity(of: service, pods, engine)
+    if tracedService == service { engine.trace(.running(pods: count), in: cluster) }
+    checkDeletion(of: service, engine)
+    reportPods(of: service, in: cluster, &engine)
+  }
+
+  /// Tells the agent of a cluster of `groups` the status of its pods, if the hub waits for them.
+  private mutating func reportPods(
+    of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
+  ) {
+    guard plan.tracksReadiness, !transport.isFull[cluster] else { return }
+    let member = pods.members[service][cluster]
+    let template = rollouts.template(of: service, revision: member.revision)
+    let copy = template.value.running(pods.wanted[service][cluster])
+    let status = WorkloadStatus(
+      rolledOut: pods.isRolledOut(service, in: cluster) ? copy.identity : nil,
+      readyPods: min(ready[service][cluster], 0xFFFF),
+      revision: (member.status?.revision ?? Revision(2)).next)
+    report(status, of: service, in: cluster, &engine)
   }
 
   /// Returns the answer of member `m` to a lookup of `service`. With a `cluster`, the lookup is for
@@ -45,37 +70,55 @@ extension FederationState {
     return answer
   }
 
-  /// Returns the hub's workload object that runs the pods of `service`; nil if there is none.
-  func workload(of service: ServiceID, _ engine: borrowing Engine) -> KeyID? {
-    engine.keys.catalogue.keys(ownedBy: setup.center).first { pods.services[$0] == service }
-  }
-
   /// Handles the end of a pod's startup time.
   mutating func podStarted(_ service: ServiceID, in cluster: ClusterID, _ engine: inout Engine) {
-    guard pods.finishPodStartup(of: service, in: cluster, engine) else { return }
-    setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
-    recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, &engine)
-    guard let object = workload(of: service, engine) else {
-      preconditionFailure("a pod started without a workload")
+    if pods.finishPodStartup(of: service, in: cluster, engine) {
+      setEndpoints(service, cluster, ready: ready[service][cluster] + 1, &engine)
+      recordStartedPod(of: service, in: cluster, &engine)
     }
+    guard plan.tracksReadiness, !engine.isRegionLost(of: cluster) else { return }
+    reconcilePods(of: service, in: cluster, &engine)
+  }
+
+  /// Records that another pod of `service` runs in `cluster`, which may be a stage of a failover.
+  mutating func recordStartedPod(
+    of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
+  ) {
+    guard let object = pods.objects[service] else { return }
+    recordFailoverStage(.started, of: service, in: cluster, by: cluster.number, &engine)
     failover.recordReadyPod(of: object, .init(service: service, cluster: cluster), engine)
   }
 
   /// Removes the pods of a failed region, which cannot publish that change.
   mutating func losePods(in region: Int, _ engine: borrowing Engine) {
-    for cluster in engine.groups.indices where engine.region(of: cluster) == region {
+    for cluster in engine.groups.indices
+    where engine.region(of: cluster) == region && !transport.isFull[cluster] {
       for service in pods.workloadServices where ready[service][cluster] > 0 {
         pods.setReady(0, of: service, in: cluster, at: engine.now)
       }
     }
   }
 
-  /// Sets the desired number of pods of `service` in `cluster`, and starts or stops pods to match.
-  mutating func setReplicas(
-    _ replicas: Int, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
+  /// Makes `cluster` run the pods that its new `copy` of a workload asks for.
+  mutating func applyCopy(
+    _ copy: Value, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
-    pods.wanted[service][cluster] = replicas
+    pods.wanted[service][cluster] = copy.replicas
+    if plan.tracksReadiness {
+      let isDeleted = rollouts.latest(of: service).isDeletion
+      let current = pods.members[service][cluster].revision
+      let revision =
+        !copy.isRemoval
+        ? copy.templateNumber - 1 : isDeleted ? rollouts.latestRevision(of: service) : current
+      pods.setTemplate(
+        rollouts.template(of: service, revision: revision), revision: revision, of: service,
+        in: cluster)
+      if !transport.isFull[cluster] {
+        recordRollout(.applied, of: service, copy, in: cluster, engine)
+      }
+    }
     reconcilePods(of: service, in: cluster, &engine)
+    if transport.isFull[cluster] { return }
     // A cluster that recovers without its pods still has the endpoints that it published before.
     let published = directory.readyEndpoints(
       of: service, in: cluster, seenBy: transport.store(of: cluster, engine))
@@ -100,9 +143,11 @@ extension FederationState {
   private mutating func reconcilePods(
     of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
+    if transport.isFull[cluster] { return requestPods(of: service, in: cluster) }
     let target = pods.desiredPodCount(of: service, in: cluster)
     if ready[service][cluster] > target { setEndpoints(service, cluster, ready: target, &engine) }
     pods.startMissingPods(of: service, in: cluster, &engine)
+    reportPods(of: service, in: cluster, &engine)
   }
 
   /// Records that the failover of `service` to `cluster` has reached `stage`, as seen by

@@ -5,19 +5,29 @@ import FedsimSimEngine
 import FedsimSimKernel
 
 extension FederationState {
-  /// Creates the federation of `plan`. Each agent runs next to the first member of its cluster.
+  /// Creates the federation of `plan`. Each agent begins beside the first member of its cluster, or
+  /// in a Kubernetes cluster beside the managers' leaders.
   init(_ federation: FederationPlan, _ engine: inout Engine) {
     let (plan, groups, runtimes, seed) = (engine.plan, engine.groups, engine.runtimes, engine.seed)
-    let stations = IndexedTable<ClusterID, Station>(
-      groups.map {
-        let member = runtimes[$0.firstMember].station
-        return Station(region: member.region, zone: member.zone, key: mixed(member.key))
+    var homes = groups.map(\.firstMember)
+    for cluster in plan.kubernetes {
+      let position = cluster.machines(of: plan.groups[cluster.group])[cluster.leaderMachine]
+      homes[cluster.group] = groups[ClusterID(cluster.group)].member(at: position)
+    }
+    let agentSites = IndexedTable<ClusterID, [Station]>(
+      zip(homes, groups).map { home, group in
+        ([home] + group.members).reduce(into: []) { sites, member in
+          let station = runtimes[member].station
+          if sites.contains(where: { $0.region == station.region }) { return }
+          sites.append(Station(region: station.region, zone: station.zone, key: mixed(station.key)))
+        }
       })
+    let stations = IndexedTable<ClusterID, Station>(agentSites.map { $0[0] })
     var setup = FederationSetup(federation, plan, agents: stations, seed: seed)
     let workloads = federation.addWorkloads(to: &setup, &engine)
     federation.applySharingRules(to: &engine)
     // Only service lookups need the distances between all clusters.
-    let distances = (federation.services.isEmpty ? [] : Array(stations)).map { a in
+    let distances = (federation.exportsServices ? Array(stations) : []).map { a in
       stations.map { SimDuration(nanoseconds: plan.delay(from: a, to: $0)) }
     }
     let sites = zip(groups, stations).map {
@@ -26,13 +36,18 @@ extension FederationState {
     boxedPlan = Indirect(wrappedValue: federation)
     boxedSetup = Indirect(wrappedValue: setup)
     transport = FederationTransport(
-      setup, stations: stations, watchers: federation.watchers, &engine)
+      setup, federation, homes: homes, sites: agentSites, &engine)
+    leases = IndexedTable(homes.map { AgentLease(holder: $0) })
+    rollouts = HubRollouts(federation.services, hub: setup.center)
     pods = PodState(
-      federation.services, workloads: workloads, clusterCount: groups.count, seed: seed)
+      federation.services, workloads: workloads, clusterCount: groups.count,
+      countsAllPods: !plan.kubernetes.isEmpty, seed: seed)
     discovery = ServiceDiscovery(
       federation, setup, directory: ServiceDirectory(distances: distances, sites: sites),
       &engine)
-    let hasManualEdits = plan.loads.contains(where: \.isByHand)
+    let hasManualEdits =
+      plan.loads.contains(where: \.isByHand)
+      || federation.tracksReadiness && plan.steps.contains { $0.isRollout && $0.route == .direct }
     replication = ReplicationMonitor(setup, engine.keys)
     changes = ChangeCounter(setup)
     failover = FailoverMonitor(hub: setup.center)
@@ -60,9 +75,12 @@ extension FederationState {
       }
     }
     for (key, value) in objects { replicate(key, value) }
-    for key in catalogue.keys(ownedBy: setup.center) where pods.services[key] != nil {
-      let version = ObjectVersion(origin: setup.center, counter: 1)
-      replicate(key, Value(version, sizeInBytes: ResourceKind.deployment.defaultPayloadBytes))
+    for service in ready.indices where !plan.services[service].isCreatedByStep {
+      guard let key = pods.objects[service] else { continue }
+      let first = rollouts.latest(of: service).value
+      let plain = Value(
+        ObjectVersion(origin: setup.center, counter: 1), sizeInBytes: first.sizeInBytes)
+      replicate(key, plan.tracksReadiness ? first : plain)
     }
     for cluster in contents.indices where cluster != setup.authority {
       for case .put(let key, let value) in contents[cluster] {
@@ -70,6 +88,9 @@ extension FederationState {
         (pods.wanted[service][cluster], pods.ready[service][cluster]) = (
           value.replicas, value.replicas
         )
+        guard plan.tracksReadiness else { continue }
+        pods.members[service][cluster].status = WorkloadStatus(
+          rolledOut: value.identity, readyPods: value.replicas, revision: revision)
       }
     }
     for service in ready.indices {
@@ -81,6 +102,12 @@ extension FederationState {
     }
     for cluster in contents.indices {
       contents[cluster] += transport.agents[cluster].settledCursors(at: revision, catalogue)
+      // The cursors of other clusters name a revision that this store must have reached.
+      if contents[cluster].isEmpty, !transport.fullClusters.isEmpty {
+        contents[cluster] = [
+          .put(catalogue.cursorKey(of: cluster), MirrorCursor.watching(revision).value)
+        ]
+      }
     }
     return contents
   }
@@ -93,6 +120,9 @@ extension FederationPlan {
   /// The cluster that owns everything that clients write: the hub, or the primary whose lists the
   /// others fetch. Nil if each cluster has its own objects.
   var owner: ClusterID? { strategy == .snapshotDiff ? hub.map { ClusterID($0) } : authority }
+
+  /// Whether the clusters tell each other of the endpoints of some service.
+  var exportsServices: Bool { services.contains(where: \.isExported) }
 
   /// Whether services are not replicated, because lookups are forwarded and no service has routes.
   var keepsServicesHome: Bool {
@@ -115,7 +145,14 @@ extension FederationPlan {
         workload.weights = clusters.map { placement.weights[$0] ?? 1 }
       }
       if !placement.room.isEmpty {
-        workload.rooms = clusters.map { placement.room[$0] ?? replicas }
+        workload.rooms = clusters.map { placement.room[$0] ?? max(replicas, service.mostReplicas) }
+      }
+      if placement.hasFixedShares {
+        workload.hasFixedShares = true
+        workload.weights = clusters.map { cluster in
+          let isEligible = placement.allowed.isEmpty || placement.allowed.contains(cluster)
+          return isEligible && cluster != hub.number ? placement.weights[cluster] ?? 1 : 0
+        }
       }
       engine.updateCatalogue {
         let object = $0.intern(
@@ -166,7 +203,7 @@ extension FederationSetup {
       HubPolicy(
         PlacementPolicy($0, clusterCount: agents.count), addedBytes: $0.bytes(by: agents.count))
     }
-    hub.rules = federation.system
+    (hub.rules, hub.tracksReadiness) = (federation.system, federation.tracksReadiness)
     // The additional 5 s let the endpoint of a new pod reach the other clusters.
     hub.startTime = (federation.services.map(\.startTime).max() ?? .seconds(5)) + .seconds(5)
     hub.health = federation.health.preset == .none ? nil : federation.health
@@ -176,7 +213,7 @@ extension FederationSetup {
       placement: federation.strategy.hasHub ? hub : nil)
     for clock in federation.clocksAhead { clockOffsets[ClusterID(clock.group)] = clock.by }
     peerHealth = federation.peerHealth
-    sharesServices = federation.authority != nil && !federation.services.isEmpty
+    sharesServices = federation.authority != nil && federation.exportsServices
     relaysServices = federation.relaysServices
   }
 }

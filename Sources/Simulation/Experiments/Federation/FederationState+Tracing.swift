@@ -14,7 +14,7 @@ extension FederationState {
   /// Returns the object that stands for `service` in a timeline: its workload, or else its
   /// endpoints in an exporting cluster, preferably the first that a fault affects.
   func objectToTrace(for service: ServiceID, _ engine: borrowing Engine) -> KeyID? {
-    if plan.services[service].replicas != nil { return workload(of: service, engine) }
+    if plan.services[service].replicas != nil { return pods.objects[service] }
     let exporters = plan.services[service].backends.map { ClusterID($0.group) }
     let affected: [ClusterID] = engine.plan.faults.compactMap { fault in
       switch fault.kind {

@@ -14,6 +14,12 @@ enum FederationEvent: EventPayload {
   case podStarted(ServiceID, ClusterID)
   /// A cluster is due to export a service.
   case exportDue(ServiceID, ClusterID)
+  /// The agent has prepared this transaction for its API server.
+  case commitDue(CommitNumber)
+  /// The candidates of a cluster's agent try to renew or take its Lease.
+  case leaseCheck(ClusterID)
+  /// The user of a step checks that the hub has stored the change of a service.
+  case submit(ServiceID, step: Int)
 
   var digestCode: UInt8 {
     switch self {
@@ -22,6 +28,9 @@ enum FederationEvent: EventPayload {
     case .commitTimeout: 19
     case .podStarted: 31
     case .exportDue: 32
+    case .commitDue: 90
+    case .leaseCheck: 91
+    case .submit: 92
     }
   }
 }
@@ -36,7 +45,9 @@ struct FederationState: Sendable {
   var plan: FederationPlan { @_transparent _read { yield boxedPlan.wrappedValue } }
   var setup: FederationSetup { @_transparent _read { yield boxedSetup.wrappedValue } }
   var transport: FederationTransport
+  var leases: IndexedTable<ClusterID, AgentLease>
   var pods: PodState
+  var rollouts: HubRollouts
   var discovery: ServiceDiscovery
 
   var replication: ReplicationMonitor
@@ -50,6 +61,8 @@ struct FederationState: Sendable {
   var checker: FederationChecker
   /// A buffer for the effects of an agent's step; empty between events.
   var effects: [AgentEffect] = []
+  /// The Kubernetes clusters whose stores have changes that their agents have not been shown.
+  var hasForeignChanges: ClusterSet = ClusterSet()
 
   var directory: ServiceDirectory { discovery.directory }
   /// The true number of ready endpoints of each service in each cluster.
@@ -65,6 +78,9 @@ struct FederationState: Sendable {
     case .commitTimeout(let cluster): expireCommits(in: cluster, &engine)
     case .podStarted(let service, let cluster): podStarted(service, in: cluster, &engine)
     case .exportDue(let service, let cluster): export(service, from: cluster, &engine)
+    case .commitDue(let number): transport.sendCommit(number)
+    case .leaseCheck(let cluster): checkLease(of: cluster, &engine)
+    case .submit(let service, let step): submitTemplate(of: service, step: step, &engine)
     }
   }
 

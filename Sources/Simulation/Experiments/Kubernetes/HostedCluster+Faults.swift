@@ -7,8 +7,7 @@ import FedsimSimKernel
 extension HostedCluster {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .memberStepped(let member) where context.engine.cluster(of: member) == group:
-      handleAppliedEntries(at: member, &context)
+
     case .regionChanged(let region, let isLost):
       setPower(in: region, isLost: isLost, at: context.now)
     case .siteDestroyed(group, let region): setPower(in: region, isLost: true, at: context.now)
@@ -24,7 +23,7 @@ extension HostedCluster {
       }
       if !begins { victims[index] = nil }
     case .clusterRebuilt(group, let founders): restore(on: founders, &context)
-    case .rolloutDue(let step):
+    case .rolloutDue(let step) where context.engine.plan.steps[step].route == .direct:
       for rollout in context.engine.plan.steps[step].rollouts where rollout.group == group.number {
         model.begin(rollout.change, number: step, at: context.now)
       }
@@ -54,6 +53,12 @@ extension HostedCluster {
         model.kubelet)
       return count.map { Array(kubelets.filter { !model.isFaulty($0) }.prefix($0)) } ?? kubelets
     case .component(.machine, _): return model.processes(at: machines.contains)
+    case .component(.agent, let target):
+      guard layout.addOns?.election != nil, target.group ?? group.number == group.number else {
+        return []
+      }
+      let active = addOnLeader.map { [$0] } ?? []
+      return (target == .leader(group: group.number) ? active : machines).map(model.addOn)
     case .component(let component, let target):
       guard let kind = component.manager else { return machines.map(model.server) }
       let active = model.leaderMachine(of: kind).map { [$0] } ?? []

@@ -39,13 +39,22 @@ struct HostedCluster: Sendable {
   var watches: [EtcdWatch]
   /// The processes that each fault in force has hit, by the fault's index. Never iterated.
   var victims: [Int: [ProcessID]] = [:]
-  /// The key of the object with ID 0. Lower keys belong to loads.
+  /// The key of the object with ID 0. Lower keys belong to loads and to the federation.
   let firstKey: Int
   /// The position in the etcd cluster of each control-plane machine's member.
   let machines: [Int]
   /// The objects with which the run began, whose etcd values do not identify them; nil if no step
   /// recovers this cluster's etcd.
   let initialObjects: ObjectCache?
+  /// The machine whose add-on leads; nil if none does, or if the cluster elects none.
+  var addOnLeader: Int?
+  /// The machine whose API server the add-on uses, and whether that server is ready.
+  var agentMachine: Int
+  var isAgentServing: Bool = true
+  /// Whether an add-on in the cluster has a connection to that server.
+  let hasLocalApplier: Bool
+  /// What the model has to tell the federation and the GitOps tool, oldest first.
+  var addOnEvents: [AddOnEvent] = []
   /// For each location and server, the path to the server and the path back.
   private var paths: [PathID] = []
   /// The backlog of each entry of `paths` that has one. Never iterated.
@@ -57,13 +66,26 @@ struct HostedCluster: Sendable {
 
   /// Creates the cluster `index` of the plan, opens its paths and stores its objects in etcd.
   init(_ index: Int, _ context: inout ClientContext) {
-    let (whole, plan) = (context.engine.plan, context.engine.plan.kubernetes[index])
+    let whole = context.engine.plan
+    var plan = whole.kubernetes[index]
+    // A hub has divided the replicas by now.
+    for (service, own) in (whole.federation?.services ?? []).enumerated().prefix(
+      plan.services.count)
+    where own.replicas != nil {
+      plan.services[service].replicas =
+        context.federation?.pods.wanted[ServiceID(service)][ClusterID(plan.group)] ?? 0
+    }
+    (agentMachine, addOnLeader) = (
+      plan.leaderMachine, plan.addOns?.election == nil ? nil : plan.leaderMachine
+    )
+    hasLocalApplier = context.isFederated || whole.gitOps?.settings.tool == .flux
     let etcd = context.engine.groups[ClusterID(plan.group)]
     (self.index, group, layout) = (index, ClusterID(plan.group), plan.layout(of: etcd.plan))
     loads = context.loads.indices.filter {
       whole.loads[$0].apiServerZone != nil && whole.loads[$0].group == plan.group
     }
-    firstKey = context.engine.keys.catalogue.keyCount
+    let catalogue = context.engine.keys.catalogue
+    firstKey = context.isFederated ? catalogue.firstForeignKey : catalogue.keyCount
     // A client has closed its connection by the time that a message is given up.
     backlogLifetime = plan.settings.connectionTimeout + .seconds(5)
     var store = context.engine.members[etcd.firstMember].store
@@ -79,11 +101,13 @@ struct HostedCluster: Sendable {
     let objects = model.objects
     initialObjects =
       whole.steps.contains { $0.isRecovery && $0.group == plan.group } ? objects : nil
+    let federated = context.initialWrites.removeValue(forKey: group) ?? []
     _ = store.apply(
-      (0..<objects.idLimit).compactMap { id in
-        objects[id].map { UInt32($0.size(nodeSize: plan.settings.nodeSize)) }
-          .map { Mutation.put(KeyID(UInt32(firstKey + id)), Value(identity: 1, sizeInBytes: $0)) }
-      })
+      federated
+        + (0..<objects.idLimit).compactMap { id in
+          objects[id].map { UInt32($0.size(nodeSize: plan.settings.nodeSize)) }
+            .map { Mutation.put(KeyID(UInt32(firstKey + id)), Value(identity: 1, sizeInBytes: $0)) }
+        })
     let settled = store.withoutHistory()
     for member in etcd.members where !etcd.joinsLater(member) {
       context.engine.withMember(member) { $0.begin(with: settled) }
@@ -94,14 +118,15 @@ struct HostedCluster: Sendable {
       let station =
         number < servers.count
         ? servers[number] : Station(region: place.region, zone: place.zone, key: key)
-      if number >= layout.firstUserLocation { context.survivingStations.insert(key) }
+      if layout.userLocations.contains(number) { context.survivingStations.insert(key) }
       for server in servers {
         paths.append(context.engine.openPath(from: station, to: server, isAlwaysOpen: true))
         paths.append(context.engine.openPath(from: server, to: station, isAlwaysOpen: true))
       }
     }
-    context.endpoints.addCluster(etcd.plan.name, layout, objects: objects)
+    context.endpoints.addCluster(group, etcd.plan.name, layout, objects: objects)
     context.emit(.kubernetesBegan(cluster: index, objects))
+    if hasLocalApplier { model.connect(.local, from: agentMachine, at: .zero) }
   }
 
   /// Schedules an event of this cluster. It is mutating only to avoid a copy of `self`.
@@ -126,6 +151,8 @@ struct HostedCluster: Sendable {
     case .tick:
       schedule(.tick, at: context.now + .seconds(1), &context)
       tick(&context)
+      placeAgent(at: context.now)
+    case .gitOps: preconditionFailure("a cluster got an event of the GitOps tool")
     }
   }
 
@@ -139,7 +166,7 @@ struct HostedCluster: Sendable {
       case .wake(let process, let time): schedule(.wake(process), at: time, &context)
       case .send(let message): send(message, &context)
       case .etcd(let request): register(begin(request, &context), request)
-      case .addOn: break
+      case .addOn(let event): addOnEvents.append(event)
       case .report(let report):
         if case .rolloutEnded(let step, let succeeded) = report {
           context.rolloutResults[step, default: []].append(succeeded)
@@ -156,6 +183,15 @@ struct HostedCluster: Sendable {
 
   private func pathIndex(location: Int, server: Int) -> Int {
     2 * (location * loads.count + server)
+  }
+
+  /// Returns whether a client at `location` can reach an API server that is ready.
+  func isReachable(from location: Int, _ engine: borrowing Engine) -> Bool {
+    loads.indices.contains { server in
+      let path = pathIndex(location: location, server: server)
+      return model.isServerReady(on: server, at: engine.now)
+        && !engine.isCut((paths[path], paths[path + 1]))
+    }
   }
 
   private mutating func send(_ message: APIMessage, _ context: inout ClientContext) {
@@ -203,6 +239,10 @@ struct HostedCluster: Sendable {
     var (kind, value) = (LoadPlan.Operation.linearizableGet, Value(identity: 0, sizeInBytes: 0))
     if case .put(let written, _) = request.operation { (kind, value) = (.compareAndSwap, written) }
     if case .delete = request.operation { kind = .delete }
+    if case .transaction(let mutations) = request.operation {
+      kind = .compareAndSwap
+      value = Value(identity: 0, sizeInBytes: mutations.reduce(0) { $0 + $1.valueSize })
+    }
     let id = context.begin(
       kind, of: loads[request.server], key: KeyID(UInt32(firstKey + request.id)), value: value,
       owner: OwnerID(KubernetesClients.Event.self))

@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftHost
@@ -17,6 +18,8 @@ struct KubernetesClients: ClientKind {
       /// etcd's watch events up to this revision reach an API server.
       case cacheUpdate(server: Int16, revision: Int64)
       case tick
+      /// An event of the GitOps controller in the cluster.
+      case gitOps(GitOpsHost.Event)
     }
 
     let kind: Kind
@@ -29,34 +32,87 @@ struct KubernetesClients: ClientKind {
       case .retransmit: 82
       case .cacheUpdate: 83
       case .tick: 84
+      case .gitOps: 85
       }
     }
   }
 
   private var clusters: [HostedCluster] = []
+  /// The index in `clusters` of each etcd cluster that has one.
+  private var indexes: IndexedTable<ClusterID, Int?>
+  /// The link of each cluster to the federation; empty without one.
+  private var links: [MemberLink] = []
+  private var gitOps: GitOpsHost?
+  private var meter: DeliveryMeter
   /// The cluster and the request that each etcd operation in flight serves. Never iterated.
   private var operations: [OperationID: (cluster: Int, request: EtcdRequest)] = [:]
 
   static func isUsed(by load: LoadPlan) -> Bool { load.apiServerZone != nil }
 
   init(_ context: inout ClientContext) {
-    for index in context.engine.plan.kubernetes.indices {
+    let plan = context.engine.plan
+    indexes = IndexedTable(
+      plan.groups.indices.map { group in plan.kubernetes.firstIndex { $0.group == group } })
+    meter = DeliveryMeter(context)
+    for index in plan.kubernetes.indices {
       clusters.append(HostedCluster(index, &context))
       clusters[index].schedule(.tick, at: context.now + .seconds(1), &context)
+      if context.isFederated { links.append(MemberLink(clusters[index], plan)) }
       flush(index, &context)
     }
+    guard let settings = plan.gitOps else { return }
+    gitOps = GitOpsHost(settings, &clusters, &context)
+    flushAll(&context)
   }
 
   func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool { true }
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {
-    clusters[Int(event.cluster)].handle(event.kind, &context)
-    flush(Int(event.cluster), &context)
+    let index = Int(event.cluster)
+    if case .gitOps(let event) = event.kind {
+      gitOps?.handle(event, in: index, &clusters, &context)
+      return flushAll(&context)
+    }
+    clusters[index].handle(event.kind, &context)
+    flush(index, &context)
+    guard case .tick = event.kind else { return }
+    if !links.isEmpty {
+      links[index].refresh(&clusters[index], &context)
+      flush(index, &context)
+    }
+    guard index == 0 else { return }
+    gitOps?.push(&clusters, &context)
+    meter.sample(clusters, gitOps, context)
   }
 
   /// Carries out what the cluster `index` has asked for.
   private mutating func flush(_ index: Int, _ context: inout ClientContext) {
     clusters[index].carryOutEffects(&context) { id, request in operations[id] = (index, request) }
+    guard !clusters[index].addOnEvents.isEmpty else { return }
+    while !clusters[index].addOnEvents.isEmpty {
+      let event = clusters[index].addOnEvents.removeFirst()
+      if case .leading(let machine, let isLeading) = event {
+        clusters[index].setLeading(isLeading, on: machine, at: context.now)
+      }
+      if !links.isEmpty { links[index].handle(event, &clusters[index], &context) }
+      gitOps?.handle(event, from: index, &clusters, &context)
+    }
+    if gitOps == nil { flush(index, &context) } else { flushAll(&context) }
+  }
+
+  private mutating func flushAll(_ context: inout ClientContext) {
+    for index in clusters.indices { flush(index, &context) }
+  }
+
+  /// Passes the federation's requests to their clusters, including those that they cause.
+  private mutating func deliverRequests(_ context: inout ClientContext) {
+    while context.federation?.transport.requests.isEmpty == false,
+      let (cluster, request) = context.federation?.transport.requests.removeFirst()
+    {
+      guard let index = indexes[cluster] else { preconditionFailure("a request has no cluster") }
+      links[index].handle(request, &clusters[index], at: context.now)
+      flush(index, &context)
+    }
   }
 
   mutating func intercept(
@@ -66,15 +122,16 @@ struct KubernetesClients: ClientKind {
       return false
     }
     let key = context.operations[id].key
-    let mutation: Mutation
+    let mutations: [Mutation]
     switch request.operation {
     case .read: return false
-    case .put(let value, nil): mutation = .put(key, value)
-    case .put(let value, let expected?): mutation = .compareAndSwap(key, expected: expected, value)
-    case .delete: mutation = .delete(key)
-    case .transaction: preconditionFailure("no cluster has an add-on")
+    case .put(let value, nil): mutations = [.put(key, value)]
+    case .put(let value, let expected?):
+      mutations = [.compareAndSwap(key, expected: expected, value)]
+    case .delete: mutations = [.delete(key)]
+    case .transaction(let all): mutations = all
     }
-    context.propose(.mutations([mutation]), for: id, at: member)
+    context.propose(.mutations(mutations), for: id, at: member)
     return true
   }
 
@@ -94,13 +151,28 @@ struct KubernetesClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .memberStepped where context.engine.output.applied.isEmpty: return
-    case .memberResponded, .memberCrashed, .faultChanged, .runEnded: return
+    case .memberStepped(let member):
+      guard !context.engine.output.applied.isEmpty,
+        let index = indexes[context.engine.cluster(of: member)]
+      else { return }
+      clusters[index].handleAppliedEntries(at: member, &context)
+      return flush(index, &context)
+    case .clusterRequestsQueued: return deliverRequests(&context)
+    case .runEnded:
+      gitOps?.finish(context.engine)
+      return meter.finish(context.engine)
+    case .rolloutDue(let step) where context.engine.plan.steps[step].route == .git:
+      gitOps?.commit(step, &clusters, &context)
+    case .memberResponded, .memberCrashed, .faultChanged: return
     default: break
     }
     for index in clusters.indices {
       clusters[index].handle(change, &context)
       flush(index, &context)
+      if !links.isEmpty {
+        links[index].refresh(&clusters[index], &context)
+        flush(index, &context)
+      }
     }
   }
 }

@@ -172,7 +172,7 @@ struct KubernetesObserver: Sendable {
   /// Closes the measurements that are in progress at `end`, and returns all records.
   mutating func finish(at end: SimTime, _ engine: borrowing Engine) -> RunRecords {
     recorder.now = end
-    rollouts.finish(pods, &recorder)
+    rollouts.finish(&recorder) { [pods] in pods.obstacle(to: $0, at: end) }
     pods.finish(&recorder)
     nodePool.finish(&recorder)
     for user in lastWrites.indices {

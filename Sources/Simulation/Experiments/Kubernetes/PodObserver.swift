@@ -347,12 +347,13 @@ struct PodObserver: Sendable {
     }
   }
 
-  /// Returns what keeps pods of `deployment` from starting or ending: "lostNodes" or "unscheduled";
-  /// nil for neither.
+  /// Returns what keeps pods of `deployment` from starting or ending: "badVersion", "lostNodes" or
+  /// "unscheduled"; nil for none of them.
   func obstacle(to deployment: ObjectID, at now: SimTime) -> String? {
     let pods = (0..<objects.idLimit).compactMap { objects[$0]?.pod }.filter {
       $0.deployment == deployment && !$0.isServing
     }
+    if pods.contains(where: { $0.defect == .unready }) { return "badVersion" }
     if pods.contains(where: { $0.node == nil }) { return "unscheduled" }
     let isLost = pods.compactMap(\.node).contains {
       nodes[$0].offSince != nil || now - nodes[$0].lastContact > Self.contactLimit

@@ -2,7 +2,7 @@ import FedsimControlPlane
 import FedsimResults
 import FedsimSimKernel
 
-/// Measures the rollouts of one Kubernetes cluster, and finds out what held each of them up.
+/// Measures the rollouts of one cluster or hub, and finds out what held each of them up.
 struct RolloutObserver: Sendable {
   private struct Timing: Sendable {
     let step: Int
@@ -11,6 +11,8 @@ struct RolloutObserver: Sendable {
     let began: SimTime
     var throttled: SimDuration = .zero
     var isOpen: Bool = true
+    /// Whether the change is still on its way from Git or from a hub's template.
+    var isExpected: Bool = false
     /// Why the rollout was given up; nil if it was not.
     var failure: String?
     /// Whether a fault was in force, or a pod of the Deployment was on a lost node.
@@ -62,6 +64,7 @@ struct RolloutObserver: Sendable {
     case .rolloutReached(let step, let stage):
       guard let index = rollouts.firstIndex(where: { $0.step == step }) else { return }
       let (rollout, elapsed) = (rollouts[index], recorder.now - rollouts[index].began)
+      if stage != .fetched { rollouts[index].isExpected = false }
       guard stage == .complete else {
         return recorder.sample(
           .rolloutStage, rollout.labels.with(kind: stage.rawValue), elapsed.nanoseconds)
@@ -78,12 +81,18 @@ struct RolloutObserver: Sendable {
     case .rolloutEnded(let step, succeeded: false):
       guard let index = rollouts.firstIndex(where: { $0.step == step }) else { return }
       rollouts[index].failure = rollouts[index].began == recorder.now ? "refused" : "superseded"
+    case .rolloutExpected(let step):
+      for index in rollouts.indices where rollouts[index].step == step {
+        rollouts[index].isExpected = true
+      }
+    case .rolloutDropped(let step): rollouts.removeAll { $0.step == step }
     default: break
     }
   }
 
-  /// Records the rollouts that have not completed, and why.
-  func finish(_ pods: PodObserver, _ recorder: inout KubernetesRecorder) {
+  /// Records the rollouts that have not completed, and why. `obstacle` returns what holds up the
+  /// pods of a Deployment.
+  func finish(_ recorder: inout KubernetesRecorder, obstacle: (ObjectID) -> String?) {
     for rollout in rollouts {
       for metric in [Metric.rolloutsUnfinished, .rolloutsDisturbed] {
         recorder.count(metric, rollout.labels.with(kind: "fault"), 0)
@@ -91,7 +100,7 @@ struct RolloutObserver: Sendable {
     }
     for rollout in rollouts where rollout.isOpen {
       let reason =
-        rollout.failure ?? pods.obstacle(to: rollout.deployment, at: recorder.now)
+        rollout.failure ?? (rollout.isExpected ? "notApplied" : obstacle(rollout.deployment))
         ?? (rollout.metFault ? "fault" : "runEnded")
       recorder.count(.rolloutsUnfinished, rollout.labels.with(kind: reason))
       guard rollout.failure == nil else { continue }

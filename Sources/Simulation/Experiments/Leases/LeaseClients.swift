@@ -103,7 +103,9 @@ struct LeaseClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .runEnded: break
+    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
+      .runEnded:
+      break
     case .memberStepped(let member):
       if context.engine.output.leasesChanged { lessors.handleLeaseChanges(at: member, &context) }
       respondToKeepAlives(&context)

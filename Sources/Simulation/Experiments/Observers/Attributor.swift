@@ -55,7 +55,8 @@ struct Attributor {
     else { return nil }
     let load = loads[own[0]]
     let isWrite = operation == .write || operation == .update
-    let group = groups[(isWrite ? plan.federation?.owner : nil) ?? load.cluster]
+    let group = groups[
+      (isWrite && load.plan.apiServerZone == nil ? plan.federation?.owner : nil) ?? load.cluster]
     let decided = max(1, sum.deciders.byDescendingCount.reduce(0) { $0 + $1.value })
     let deciders = sum.deciders.byDescendingCount.map { id, count in
       Attribution.Decider(

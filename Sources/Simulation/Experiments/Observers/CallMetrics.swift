@@ -45,7 +45,7 @@ struct CallMetrics: Sendable {
       })
     let regions = Set(loads.compactMap { $0?.region })
     if regions.isEmpty { return nil }
-    guard !context.isFederated else { return }
+    guard !context.looksUpEndpoints else { return }
     series = StepSeries(
       until: context.engine.end, regions: plan.regions.map(\.name),
       clientRegions: regions.count, ratio: .callOKRatio)

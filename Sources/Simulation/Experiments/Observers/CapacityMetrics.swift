@@ -95,7 +95,7 @@ struct CapacityMetrics: Sendable {
     var series: [SeriesRecord] = []
     for (index, reach) in initial.reach.enumerated() {
       let service = plan.services[reach.service]
-      let replicas = Int64(service.backends.reduce(0) { $0 + $1.endpoints })
+      let replicas = Int64(initial.replicas[reach.service])
       func share(_ pods: Int?) -> Int64? { pods.map { Int64($0) * 1_000_000 / max(1, replicas) } }
       let labels = Labels(plan.labels(region: reach.region).pairs + [.init(.service, service.name)])
       for (window, pods) in zip(windows.all, lowest[index]) {

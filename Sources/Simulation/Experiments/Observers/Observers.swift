@@ -24,6 +24,8 @@ struct Observers: Sendable {
   private var watches: WatchObserver
   private var federation: FederationMetrics
   private var kubernetes: [KubernetesObserver] = []
+  /// The rollouts as the hub sees them; nil without a step at a hub.
+  private var hubRollouts: (observer: RolloutObserver, recorder: KubernetesRecorder)?
   private var queues: QueueMonitor
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
@@ -39,6 +41,11 @@ struct Observers: Sendable {
     leases = LeaseObserver(context)
     watches = WatchObserver(context)
     federation = FederationMetrics(plan)
+    if let hub = plan.steps.first(where: { $0.route == .hub })?.group {
+      hubRollouts = (
+        RolloutObserver(stepNames: plan.steps.map(\.text)), KubernetesRecorder(plan, group: hub)
+      )
+    }
     queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
   }
 
@@ -99,6 +106,7 @@ struct Observers: Sendable {
     case .disruptionBegan(let isTemporary):
       clients.phases.beginDisruption(at: engine.now, isTemporary: isTemporary)
       for index in kubernetes.indices { kubernetes[index].recordDisruption(at: engine.now) }
+      hubRollouts?.observer.recordDisruption()
     case .disruptionEnded: clients.phases.endDisruption(at: engine.now)
     case .count(let metric, let labels, let amount): records.count(metric, labels, amount)
     case .sample(let metric, let labels, let value): records.sample(metric, labels, value)
@@ -111,6 +119,10 @@ struct Observers: Sendable {
       federation.consume(observation, at: engine.now)
       outages?.consume(observation)
       story?.consume(observation, engine)
+      guard case .rollout(let report) = observation, var hub = hubRollouts.take() else { return }
+      hub.recorder.now = engine.now
+      hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
+      hubRollouts = hub
     default: break
     }
   }
@@ -156,6 +168,11 @@ struct Observers: Sendable {
     watches.finish(at: end, context.engine, into: &records)
     for index in kubernetes.indices {
       records.merge(kubernetes[index].finish(at: end, context.engine))
+    }
+    if var hub = hubRollouts {
+      hub.recorder.now = end
+      hub.observer.finish(&hub.recorder) { _ in "unconfirmed" }
+      records.merge(hub.recorder.records)
     }
     addTraffic(at: end, context.engine)
     outages?.addMetrics(plan, clients, to: &records)

@@ -31,6 +31,7 @@ struct InjectedFault: Sendable {
     }
     emit(begins ? .faultStarted : .faultEnded, &system.engine)
     system.context.federation?.attributeToNewestFault(system.context.engine)
+    if begins { system.context.federation?.watchLeases(&system.context.engine) }
     apply(begins: begins, &system)
     system.notifyClients(of: .faultChanged)
     system.context.updateKeepAliveTimeouts()
@@ -83,6 +84,14 @@ struct InjectedFault: Sendable {
     _ fault: KubernetesFault, begins: Bool, _ system: inout SimulatedSystem
   ) {
     if begins { members = system.engine.members(matching: fault.target) }
+    if case .component(.agent, let target) = fault.target {
+      if begins {
+        members =
+          system.context.federation?.agentHosts(matching: target, system.context.engine) ?? members
+      }
+      system.context.federation?.crashAgents(
+        beside: members, begins: begins, &system.context.engine)
+    }
     system.notifyClients(of: .kubernetesFault(index, fault, members: members, begins: begins))
     for member in members where fault.effect == .powerLoss {
       system.engine.setMachine(of: member, isLost: begins)

@@ -40,10 +40,13 @@ struct OperatorStep: Sendable {
     let now = system.engine.now
     if phase == .waiting {
       (phase, began, stageBegan) = (.running, now, now)
-      if plan.isRollout {
+      if plan.route == .hub {
+        system.context.federation?.beginRollout(index, &system.context.engine)
+      } else if plan.isRollout {
         system.notifyClients(of: .rolloutDue(index))
       } else {
         system.engine.beginDisruption(plan.isMishap ? .permanent : .temporary)
+        system.context.federation?.watchLeases(&system.context.engine)
         emit(.stepStarted, plan.text, &system.engine)
       }
     }
@@ -93,9 +96,11 @@ struct OperatorStep: Sendable {
       let number = system.engine.plan.steps[...index].count { $0.newPlacement != nil }
       writeHubRecordAndAwaitMoves(PolicyRecord(number: number).value, as: .policy, of: nil, &system)
     case .deployment:
-      guard let results = system.context.rolloutResults[index],
-        results.count > plan.furtherRollouts.count
-      else {
+      let results =
+        plan.route == .hub
+        ? system.context.federation?.rollouts.results[index].map { [$0] }
+        : system.context.rolloutResults[index]
+      guard let results, results.count > plan.furtherRollouts.count else {
         return scheduleAdvance(.milliseconds(100), &system.engine)
       }
       end(failure: results.contains(false) ? "the rollout did not complete" : nil, &system.engine)

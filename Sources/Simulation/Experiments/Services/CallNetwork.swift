@@ -13,15 +13,19 @@ struct CallNetwork: Sendable {
 
   init(_ context: inout ClientContext) {
     let (services, table) = (context.engine.plan.services, context.endpoints)
-    let places = context.isFederated ? context.engine.siteStations : table.places
+    let places = context.looksUpEndpoints ? context.engine.siteStations : table.places
     self.places = places
     for load in context.loads {
       let targets = load.plan.mix.contains { $0.operation == .call } ? places : []
       clientPaths.append(targets.map { context.engine.openPaths(between: load.station, and: $0) })
     }
-    guard !context.isFederated || services.contains(where: { !$0.routes.isEmpty }) else { return }
-    // Only ingresses and the callers of a replicated service leave their cluster.
-    let leavesCluster = context.isFederated || services.contains { $0.replication != nil }
+    guard !context.looksUpEndpoints || services.contains(where: { !$0.routes.isEmpty }) else {
+      return
+    }
+    // Only ingresses and the callers of a replicated or exported service leave their cluster.
+    let leavesCluster =
+      context.looksUpEndpoints || services.contains { $0.replication != nil }
+      || context.engine.plan.federation?.exportsServices == true
     let clusters = table.siteOfPlace.map { table.sites[$0].cluster }
     for from in places.indices {
       for to in places.indices {

@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
 import FedsimSimEngine
@@ -31,10 +32,19 @@ struct EndpointTable: Sendable {
     let node: Int
     var hasStarted: Bool = false
     var isTerminating: Bool = false
+    /// Whether it answers every call with an error.
+    var isFaulty: Bool = false
     /// Whether etcd now shows the pod as ready and not terminating.
     var isReady: Bool = false
     /// The end of a deleted pod's graceful shutdown; the distant future until it is deleted.
     var stopsAt: SimTime = .distantFuture
+  }
+
+  /// The pods of one service in a cluster of `groups`, which only counts them.
+  struct LightPods: Equatable, Sendable {
+    var wanted: Int = 0
+    var ready: Int = 0
+    var faulty: Int = 0
   }
 
   /// The pods to which one kube-proxy sends the calls of one service.
@@ -48,6 +58,10 @@ struct EndpointTable: Sendable {
   /// The time for which a deleted pod keeps answering (terminationGracePeriodSeconds).
   private static let gracePeriod: SimDuration = .seconds(30)
 
+  /// The etcd cluster of each cluster. The Kubernetes clusters come first.
+  private(set) var groups: [ClusterID] = []
+  /// The sites of the clusters of `groups`, each of which has one node for all pods.
+  private(set) var lightSites: [Int] = []
   /// The zones that have nodes for pods.
   private(set) var places: [Station] = []
   private(set) var siteOfPlace: [Int] = []
@@ -84,10 +98,13 @@ struct EndpointTable: Sendable {
   // MARK: What the clusters report
 
   /// Adds the next cluster, in which `objects` exist and every kube-proxy is up to date.
-  mutating func addCluster(_ name: String, _ layout: KubernetesLayout, objects: ObjectCache) {
+  mutating func addCluster(
+    _ group: ClusterID, _ name: String, _ layout: KubernetesLayout, objects: ObjectCache
+  ) {
     guard !routing.isEmpty else { return }
     let (cluster, firstSite, firstPlace) = (layouts.count, sites.count, places.count)
     layouts.append(layout)
+    groups.append(group)
     nodeOffsets.append(nodes.count - layout.podNodes.lowerBound)
     podNumbers.append([:])
     for node in layout.podNodes {
@@ -165,7 +182,7 @@ struct EndpointTable: Sendable {
       podNumbers[cluster][id] = pods.count
       podsByService[service].append(pods.count)
       podsByNode[nodeOffsets[cluster] + node].append((pods.count, service))
-      pods.append(Pod(node: nodeOffsets[cluster] + node))
+      pods.append(Pod(node: nodeOffsets[cluster] + node, isFaulty: object.defect == .errors))
       readinessChanges.append([])
     }
     guard let number = podNumbers[cluster][id] else { return }
@@ -185,6 +202,50 @@ struct EndpointTable: Sendable {
     (pods[number], hasChanged) = (pod, true)
   }
 
+  // MARK: Clusters without nodes
+
+  mutating func addLightCluster(_ group: ClusterID, at station: Station) {
+    lightSites.append(sites.count)
+    siteOfPlace.append(sites.count)
+    nodes.append(Node(site: sites.count, place: places.count, hasPower: true, runsPods: true))
+    sites.append(
+      Site(
+        cluster: groups.count, region: station.region, place: places.count, nodes: [nodes.count - 1]
+      ))
+    groups.append(group)
+    places.append(station)
+    podsByNode.append([])
+    for service in routing.indices {
+      routes[service].append(Routes(pods: []))
+      replicas[service].append(0)
+    }
+  }
+
+  /// Gives a site that `addLightCluster` has added the pods in `counts`, by service.
+  mutating func updateLightSite(_ site: Int, isUp: Bool, _ counts: [LightPods]) {
+    let node = sites[site].nodes[0]
+    (nodes[node].hasPower, nodes[node].runsPods, hasChanged) = (isUp, isUp, true)
+    sites[site].runningNodes = isUp ? [node] : []
+    for (service, count) in counts.enumerated() {
+      var own = podsByNode[node].filter { $0.service == service }.map(\.pod)
+      while own.count < count.ready {
+        own.append(pods.count)
+        podsByService[service].append(pods.count)
+        podsByNode[node].append((pods.count, service))
+        pods.append(Pod(node: node))
+        readinessChanges.append([])
+      }
+      for (index, pod) in own.enumerated() {
+        let isReady = index < count.ready
+        pods[pod] = Pod(
+          node: node, hasStarted: isReady, isFaulty: index < count.faulty, isReady: isReady)
+        readinessChanges[pod] = isReady ? [Revision(0)] : []
+      }
+      routes[service][node].pods = Array(own.prefix(count.ready))
+      replicas[service][sites[site].cluster] = count.wanted
+    }
+  }
+
   // MARK: The truth
 
   /// Returns whether `pod` answers calls, which it also does while it shuts down.
@@ -198,6 +259,14 @@ struct EndpointTable: Sendable {
   }
 
   func place(ofPod pod: Int) -> Int { nodes[pods[pod].node].place }
+
+  /// Returns the number of running pods of `service` in `cluster`; nil for an unknown service.
+  func runningCount(of service: Int, in cluster: Int) -> Int? {
+    guard service < routing.count else { return nil }
+    return podsByService[service].count {
+      sites[nodes[pods[$0].node].site].cluster == cluster && isRunning($0)
+    }
+  }
 
   // MARK: What kube-proxy believes
 

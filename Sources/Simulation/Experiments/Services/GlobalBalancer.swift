@@ -13,9 +13,11 @@ struct GlobalBalancer: Sendable {
   /// The site in use that has stopped working, and since when; nil if there is none.
   var failing: (site: Int, since: SimTime)?
 
-  init(sites: [(site: Int, distance: Int64)], timeToLive: SimDuration) {
+  init(
+    sites: [(site: Int, distance: Int64)], timeToLive: SimDuration, hasPods: (_ site: Int) -> Bool
+  ) {
     self.sites = sites.ordered { ($0.distance, $0.site) < ($1.distance, $1.site) }
-    (self.timeToLive, isHealthy) = (timeToLive, sites.map { _ in true })
+    (self.timeToLive, isHealthy) = (timeToLive, self.sites.map { hasPods($0.site) })
     answers = [(.zero, nearestHealthySites())]
   }
 

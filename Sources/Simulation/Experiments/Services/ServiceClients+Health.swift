@@ -35,7 +35,9 @@ extension ServiceClients {
 
   /// Creates the global balancers and the checks of nodes, for the services that loads call.
   mutating func startBalancers(_ context: inout ClientContext) {
-    let (table, plan) = (context.endpoints, context.engine.plan)
+    let (table, plan, isLookedUp) = (
+      context.endpoints, context.engine.plan, context.looksUpEndpoints
+    )
     (healthyNodes, siteStates) = (services.map { _ in [] }, services.map { _ in [] })
     runningPods = services.map { _ in [] }
     for load in context.loads.indices {
@@ -44,25 +46,30 @@ extension ServiceClients {
         continue
       }
       for service in resolvers[load].services.map({ resolveAlias(ServiceID($0)).number })
-      where !context.isFederated || services[service].globalBalancer != nil {
+      where !context.looksUpEndpoints || services[service].globalBalancer != nil {
         if balancers[load].isEmpty { balancers[load] = services.map { _ in nil } }
         guard balancers[load][service] == nil else { continue }
         let (station, global) = (context.loads[load].station, services[service].globalBalancer)
-        let sites = sites(of: service, plan, table).map { site in
+        let sites = sites(of: service, context).map { site in
           let region = network.places[place(ofSite: site, context)].region
           let isLocal = region == station.region
           let distance = plan.delay(from: station, to: Station(region: region, zone: 0, key: 0))
           return (site: site, distance: isLocal ? 0 : distance)
         }
         balancers[load][service] = GlobalBalancer(
-          sites: sites, timeToLive: global?.timeToLive ?? .zero)
+          sites: sites, timeToLive: global?.timeToLive ?? .zero
+        ) { site in
+          isLookedUp || table.replicas[service][table.sites[site].cluster] > 0
+        }
         for (site, _) in sites {
           guard let global else { break }
           addCheck(
             global.check, pauses: global.pausesBetweenProbes, of: service, .site(site, from: load),
             key: randomStreamKey(plan.regions[station.region].name, "\(site)"), &context)
         }
-        if !context.isFederated, siteStates[service].isEmpty { addNodeChecks(service, &context) }
+        if !context.looksUpEndpoints, siteStates[service].isEmpty {
+          addNodeChecks(service, &context)
+        }
       }
     }
     guard let load = balancers.indices.first(where: { !balancers[$0].isEmpty }) else { return }
@@ -73,11 +80,14 @@ extension ServiceClients {
   }
 
   /// Returns the sites at which users can call `service`.
-  private func sites(of service: Int, _ plan: Plan, _ table: EndpointTable) -> [Int] {
-    let own = services[service]
-    guard let federation = plan.federation else {
+  private func sites(of service: Int, _ context: borrowing ClientContext) -> [Int] {
+    let (own, plan, table) = (services[service], context.engine.plan, context.endpoints)
+    guard let federation = plan.federation, context.looksUpEndpoints else {
+      // A hub can move pods to any member, where a global balancer finds them.
+      let hub = own.replicas != nil && own.globalBalancer != nil ? plan.federation?.authority : nil
       return table.sites.indices.filter {
-        table.replicas[service][table.sites[$0].cluster] > 0
+        let cluster = table.sites[$0].cluster
+        return (table.replicas[service][cluster] > 0 || hub != nil && table.groups[cluster] != hub)
           && (own.regions.isEmpty || own.regions.contains(table.sites[$0].region))
       }
     }
@@ -88,7 +98,7 @@ extension ServiceClients {
   }
 
   private func place(ofSite site: Int, _ context: borrowing ClientContext) -> Int {
-    context.isFederated ? site : context.endpoints.sites[site].place
+    context.looksUpEndpoints ? site : context.endpoints.sites[site].place
   }
 
   private mutating func addNodeChecks(_ service: Int, _ context: inout ClientContext) {
@@ -186,7 +196,7 @@ extension ServiceClients {
     if context.engine.isCut(network.paths(of: load, to: place(ofSite: site, context))) {
       return .silent
     }
-    guard context.isFederated else { return siteStates[service][site] }
+    guard context.looksUpEndpoints else { return siteStates[service][site] }
     return context.readyEndpoints(of: ServiceID(service), at: site) > 0 ? .serving : .noEndpoints
   }
 
@@ -207,6 +217,7 @@ extension ServiceClients {
   mutating func refresh(_ context: inout ClientContext) {
     let now = context.now
     context.schedule(Event.refresh, for: LoadIndex(0), at: now + Self.refreshInterval)
+    Self.updateLightClusters(&context)
     if context.endpoints.hasChanged
       || replicaGroups.contains(where: { $0?.failsOverAt ?? .distantFuture <= now })
     {
@@ -227,7 +238,7 @@ extension ServiceClients {
   /// Works out the leaders, the running pods and the state of each site in Kubernetes clusters.
   private mutating func updateSites(_ context: inout ClientContext) {
     context.endpoints.hasChanged = false
-    guard !context.isFederated else { return }
+    guard !context.looksUpEndpoints else { return }
     for service in services.indices {
       replicaGroups[service]?.update(context.endpoints, network, context.engine)
       runningPods[service] = network.places.map { _ in 0 }

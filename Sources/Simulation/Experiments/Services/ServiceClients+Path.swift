@@ -58,13 +58,13 @@ extension ServiceClients {
     var call = new
     let slot = attempts.insert(call)
     if slot == callers.count { callers.append([]) }
-    let node = context.isFederated ? nil : entryNode(of: call.service, at: call.site, context)
+    let node = context.looksUpEndpoints ? nil : entryNode(of: call.service, at: call.site, context)
     (call.stage, call.entryPlace) = (.atServer, call.site)
     if let node { call.entryPlace = context.endpoints.nodes[node].place }
     call.server = .init(service: call.service, place: call.entryPlace)
     let path = network.paths(of: call.load, to: call.entryPlace).out
     guard let arrival = context.sendCall(on: path) else {
-      return drop(&call, slot, context.isFederated ? .unreachable : .noSite, &context)
+      return drop(&call, slot, context.looksUpEndpoints ? .unreachable : .noSite, &context)
     }
     guard let node else { return schedule(&call, slot, at: arrival, &context) }
     enter(&call, slot, at: node, after: arrival - context.now, &context)
@@ -116,7 +116,9 @@ extension ServiceClients {
       // kube-proxy drops the packets of a node that has no pod.
       if pod == nil { return drop(&call, slot, .noEndpoint, &context) }
     }
-    guard let pod = pod ?? choosePod(of: service, from: node, &context) else {
+    // The entry prefers the pods of its own cluster.
+    pod = pod ?? choosePod(of: service, from: node, &context)
+    guard let pod = pod ?? chooseImportedPod(of: service, from: node, &context) else {
       fail(&call, .noEndpoint, context)
       return respond(&call, slot, after: delay, &context)
     }
@@ -130,6 +132,16 @@ extension ServiceClients {
   {
     if services[service].replication != nil { return replicaGroups[service]?.leader }
     return context.endpoints.choosePod(of: service, from: node, &draws)
+  }
+
+  /// Returns a pod in another cluster, if the endpoints that `node` has imported lead there. The
+  /// call enters that cluster as through a gateway, whose node chooses the pod.
+  private mutating func chooseImportedPod(
+    of service: Int, from node: Int, _ context: inout ClientContext
+  ) -> Int? {
+    importedSite(of: service, from: node, &context).flatMap { site in
+      choosePod(of: service, from: entryNode(of: service, at: site, context), &context)
+    }
   }
 
   private mutating func forward(
@@ -160,6 +172,8 @@ extension ServiceClients {
         return drop(&call, slot, .deadPod, &context)
       }
       fail(&call, .deadPod, context)
+    } else if let pod = server.pod, context.endpoints.pods[pod].isFaulty {
+      fail(&call, .badVersion, context)
     } else if replicaGroups[server.service]?.isServing == false {
       return drop(&call, slot, .noLeader, &context)
     } else if let limit = services[server.service].podRate {
@@ -185,7 +199,9 @@ extension ServiceClients {
     var next: CallAttempt.Server?
     if let pod = server.pod, made < services[server.service].dependencies.count {
       service = services[server.service].dependencies[made]
-      next = choosePod(of: service, from: context.endpoints.pods[pod].node, &context).map {
+      let node = context.endpoints.pods[pod].node
+      let imported = chooseImportedPod(of: service, from: node, &context)
+      next = (imported ?? choosePod(of: service, from: node, &context)).map {
         .init(service: service, place: context.endpoints.place(ofPod: $0), pod: $0)
       }
     } else if let id = call.operation, made == 0, callers[Int(slot)].isEmpty,

@@ -7,7 +7,7 @@ import FedsimSimKernel
 extension ServiceClients {
   mutating func claimClients(of load: LoadIndex, count: Int, _ context: inout ClientContext) -> Bool
   {
-    guard !context.isFederated else { return false }
+    guard context.engine.plan.isEndUsers(context.loads[load].plan) else { return false }
     let start = context.now + (context.loads[load].plan.during?.start ?? .zero)
     var offsets = Draws(seed: context.engine.seed, .think, context.loads[load].salt)
     switch context.loads[load].plan.arrivals {

@@ -51,17 +51,24 @@ struct ServiceClients: ClientKind {
   var runningPods: [[Int]] = []
   var budgets: [[CallBudget]] = []
   var replicaGroups: [ReplicaGroup?]
+  /// Whether a federation exports each service of the Kubernetes clusters.
+  let isExported: [Bool]
   private var endedCalls: [CallRecord] = []
 
   init(_ context: inout ClientContext) {
+    Self.addLightClusters(&context)
     let (services, table) = (context.engine.plan.services, context.endpoints)
     let network = CallNetwork(&context)
     (self.services, self.network) = (services, network)
     draws = Draws(seed: context.engine.seed, .operations, randomStreamKey("routes"))
+    isExported = services.indices.map {
+      context.engine.plan.federation?.services[$0].isExported ?? false
+    }
     replicaGroups = services.indices.map { ReplicaGroup($0, services[$0], table) }
     budgets = services.map { $0.podRate == nil ? [] : network.places.map { _ in CallBudget() } }
+    let places = context.isFederated ? context.engine.siteStations : network.places
     for load in context.loads {
-      resolvers.append(ServiceResolver(load, places: network.places, context.engine))
+      resolvers.append(ServiceResolver(load, places: places, context.engine))
     }
     startBalancers(&context)
   }

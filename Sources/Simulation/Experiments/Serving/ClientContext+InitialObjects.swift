@@ -12,10 +12,13 @@ extension ClientContext {
     let objects = engine.keys.existing.map { key, size in
       (key, Value(identity: mixed(engine.seed ^ UInt64(key.index)) | 1, sizeInBytes: size))
     }
-    guard !objects.isEmpty || engine.plan.federation?.services.isEmpty == false else { return }
+    let full = federation?.transport.fullClusters ?? []
+    guard !objects.isEmpty || !full.isEmpty || engine.plan.federation?.services.isEmpty == false
+    else { return }
     var contents =
       federation?.initialContents(objects, engine) ?? initialWritesWithoutFederation(objects)
-    for cluster in engine.groups.indices {
+    for cluster in full { initialWrites[cluster] = contents[cluster] }
+    for cluster in engine.groups.indices where !full.contains(cluster) {
       let group = engine.groups[cluster]
       var store = Store(options: engine.members[group.firstMember].store.options)
       _ = store.apply(contents[cluster])

@@ -75,7 +75,7 @@ extension ClientContext {
     operations[id].times.processed = now
     let isManualEdit = loads[operations[id].load].plan.isByHand
     if kind.changesObjects, !isManualEdit, let owner = objectOwner,
-      owner != engine.cluster(of: member)
+      owner != engine.cluster(of: member), !isOfAPIServer(id)
     {
       forward(id, from: member, to: owner)
     } else if engine.members[member].node.isLearner, !kind.isServedByLearners {
@@ -160,8 +160,13 @@ extension ClientContext {
 
   /// Returns whether the cluster of `member` may write the key of the operation `id`.
   private func ownsKey(of id: OperationID, _ member: MemberIndex) -> Bool {
-    !isFederated
+    !isFederated || isOfAPIServer(id)
       || engine.keys.catalogue.owner(of: operations[id].key) == engine.cluster(of: member)
+  }
+
+  /// Returns whether `id` comes from an API server, whose writes stay in its own cluster.
+  private func isOfAPIServer(_ id: OperationID) -> Bool {
+    loads[operations[id].load].plan.apiServerZone != nil
   }
 
   /// Returns whether `value` is over 1 MiB, or the member's database is within 32 MiB of its quota.

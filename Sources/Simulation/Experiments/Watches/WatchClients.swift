@@ -79,7 +79,9 @@ struct WatchClients: ClientKind {
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
-    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .runEnded: break
+    case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
+      .runEnded:
+      break
     case .memberStepped(let member): emitChanges(appliedBy: member, &context)
     case .memberResponded(let member):
       if context.engine.output.hasWatchNews

@@ -33,7 +33,11 @@ public struct KeySpace: Sendable {
   /// Numbers the objects of `plan`. `homes` is the cluster that owns the objects of each region.
   init(plan: Plan, homes: [ClusterID]) {
     catalogue = ObjectCatalogue(clusterCount: max(1, plan.groups.count))
-    let loads = plan.loads.filter { !$0.mix.allSatisfy(\.operation.namesService) }
+    // The objects of API servers are not those of a federation.
+    let loads = plan.loads.filter {
+      !$0.mix.allSatisfy(\.operation.namesService)
+        && (plan.federation == nil || $0.apiServerZone == nil)
+    }
     // Clients that fail over may write to any cluster, so the regions of all clusters need keys.
     let standby =
       plan.loads.contains(where: \.failsOver) ? plan.groups.map { $0.members[0].region } : []

@@ -127,6 +127,8 @@ extension FederationChecker {
       guard let template = store.record(of: object), !store.isTerminating(object, catalogue),
         let changed = ledger.changedAt(object), end - changed > limit
       else { continue }
+      // A workload waits for its pods, which may never become ready.
+      if plan.tracksReadiness, workloads[object] != nil { continue }
       engine.markExercised(.complete)
       let works = clusters.count { store.hasWork(on: object, for: $0, catalogue) }
       let eligible = clusters.filter { $0 != setup.center && isEligible($0, for: object, engine) }

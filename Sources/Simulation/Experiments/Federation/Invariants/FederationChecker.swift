@@ -92,6 +92,9 @@ struct FederationChecker: Sendable {
     if omitted.count > 0 {
       engine.markExercised(.withdrawn)
       guard engine.isQuiet(for: timeout + setup.watches.backoff.upperBound) else { return }
+      guard transport.fullClusters.isEmpty || engine.isQuiet(for: convergenceLimit(engine)) else {
+        return
+      }
       engine.reportViolation(
         .withdrawn,
         "a lookup in \(engine.name(of: cluster)) omitted the endpoints of a healthy cluster")
@@ -99,8 +102,8 @@ struct FederationChecker: Sendable {
     let dead = answer.backends.map(\.cluster).filter { backend in
       // A cluster cannot detect the failure of a peer whose copies are relayed by a broker.
       guard setup.source(ofCopiesFrom: backend, at: cluster) == backend,
-        engine.isRegionLost(of: backend),
-        let since = engine.disruptions.faultStart[engine.region(of: backend)]
+        transport.isDown(backend, engine),
+        let since = engine.disruptions.faultStart[transport.region(of: backend)]
       else { return false }
       return FederationContract.mustOmitCluster(
         downSince: since, resolverUpSince: transport.startedAt[cluster], timeout: timeout,
@@ -185,6 +188,8 @@ struct FederationChecker: Sendable {
     if setup.strategy == .snapshotDiff { time += setup.watches.listEvery }
     if setup.strategy != .gossip, !engine.isDisturbed { return time }
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound
+    // A process of a Kubernetes cluster that has exited may wait five minutes for its restart.
+    if !engine.plan.kubernetes.isEmpty { time += .seconds(300) + AgentLease.duration }
     // The delay before objects fail back, and the time for which both clusters then have them.
     time += setup.placement?.health?.failbackAfter.map { $0 + .seconds(20) } ?? .zero
     if setup.strategy == .gossip {

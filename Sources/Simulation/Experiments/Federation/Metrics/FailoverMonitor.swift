@@ -27,7 +27,7 @@ struct FailoverMonitor: Sendable {
     let cluster: ClusterID
   }
 
-  /// The time for which `cluster` kept running `object` after another cluster had taken it over.
+  /// The time for which the agent of `cluster` let `object` run after another had taken it over.
   typealias DuplicateRun = (object: KeyID, cluster: ClusterID, time: SimDuration)
 
   private struct ObjectInCluster: Hashable, Sendable {
@@ -61,6 +61,8 @@ struct FailoverMonitor: Sendable {
   private var takenOverAt: [KeyID: SimTime] = [:]
   /// The intervals in which each cluster was fenced.
   private var fencedIntervals: [ClusterID: [(from: SimTime, to: SimTime)]] = [:]
+  /// The intervals in which a Kubernetes cluster ran no pod of a workload.
+  private var stoppedIntervals: [ObjectInCluster: [(from: SimTime, to: SimTime)]] = [:]
   /// The clusters that were assigned more pods of a service, in order of assignment.
   private var targets: [Target] = []
   /// The targets that had no pods of the service before.
@@ -132,6 +134,16 @@ struct FailoverMonitor: Sendable {
     let copy = ObjectInCluster(object: object, cluster: target.cluster)
     if returning.remove(copy) != nil { record(.returned, engine) }
     if targets.contains(target), takenOverAt[object] == nil { takenOverAt[object] = engine.now }
+  }
+
+  /// Records how many pods of the workload `object` run in a Kubernetes cluster.
+  mutating func recordPods(_ count: Int, of object: KeyID, in cluster: ClusterID, at now: SimTime) {
+    let copy = ObjectInCluster(object: object, cluster: cluster)
+    var intervals = stoppedIntervals[copy] ?? []
+    let wasStopped = intervals.last?.to == .distantFuture
+    if count == 0, !wasStopped { intervals.append((now, .distantFuture)) }
+    if count > 0, wasStopped { intervals[intervals.count - 1].to = now }
+    stoppedIntervals[copy] = intervals
   }
 
   /// Returns the failover targets in `cluster` that are new to their service. Returns none to an
@@ -208,15 +220,25 @@ struct FailoverMonitor: Sendable {
     _ engine: borrowing Engine
   ) -> DuplicateRun? {
     guard let takeover = takenOverAt[object] else { return nil }
-    // The time before the eviction, and the time that the cluster was down or fenced, do not count.
-    let since = max(takeover, transport.startedAt[cluster], evictedAt[cluster] ?? .zero)
-    let fenced = (fencedIntervals[cluster] ?? []).reduce(SimDuration.zero) {
-      $0 + max(.zero, min($1.to, end) - max($1.from, since))
+    func runTime(since start: SimTime, outside intervals: [(from: SimTime, to: SimTime)])
+      -> SimDuration
+    {
+      let since = max(start, takeover, evictedAt[cluster] ?? .zero)
+      let excluded = intervals.reduce(SimDuration.zero) {
+        $0 + max(.zero, min($1.to, end) - max($1.from, since))
+      }
+      return max(.zero, end - since - excluded)
     }
-    let time = max(.zero, end - since - fenced)
+    // The time before the eviction, and the time that the cluster was down or fenced, do not count.
+    let unfenced = runTime(
+      since: transport.startedAt[cluster], outside: fencedIntervals[cluster] ?? [])
+    // The pods of a Kubernetes cluster stop only if its API lets the agent scale them down.
+    let stopped = stoppedIntervals[ObjectInCluster(object: object, cluster: cluster)]
+    let time = stopped.map { runTime(since: .zero, outside: $0) } ?? unfenced
     engine.emit(.sample(.doubleRun, .none, time.nanoseconds))
     if time > .zero { engine.record(.impact(FaultImpact.doubleRun.rawValue, time, of: cause)) }
-    return (object, cluster, time)
+    // An agent without a leader cannot fence its cluster, which is no fault of the protocol.
+    return (object, cluster, transport.agents[cluster].isLeader ? unfenced : .zero)
   }
 
   private func record(_ stage: Stage, _ engine: borrowing Engine) {

@@ -22,7 +22,7 @@ struct LagSampler: Sendable {
   private var areWorkersHeldByOutage: Bool = false
 
   init(_ federation: FederationState) {
-    let (setup, hasServices) = (federation.setup, !federation.plan.services.isEmpty)
+    let (setup, hasServices) = (federation.setup, federation.plan.exportsServices)
     self.setup = setup
     let clusters = (0..<setup.clusterCount).map { ClusterID($0) }
     links = clusters.flatMap { importer in
@@ -56,7 +56,7 @@ struct LagSampler: Sendable {
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
     if let hub = setup.authority, undelivered > copies {
-      let cause = isDown(hub, engine) ? .outage : hubLagCause(transport) ?? .transit
+      let cause = isDown(hub, transport, engine) ? .outage : hubLagCause(transport) ?? .transit
       missing[cause, default: 0] += Int64(undelivered - copies)
     }
     let ranked = missing.ordered { ($0.value, $0.key.rawValue) > ($1.value, $1.key.rawValue) }
@@ -97,7 +97,7 @@ struct LagSampler: Sendable {
     for (from, to) in hops(of: link) {
       let paths = [transport.path(from: from, to: to), transport.path(from: to, to: from)]
       let isCut = paths.compactMap(\.self).contains(where: engine.network.isCut)
-      if isCut || isDown(from, engine) || isDown(to, engine) { return true }
+      if isCut || isDown(from, transport, engine) || isDown(to, transport, engine) { return true }
     }
     return false
   }
@@ -121,8 +121,10 @@ struct LagSampler: Sendable {
     }
   }
 
-  private func isDown(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
-    engine.isRegionLost(of: cluster) || engine.groups[cluster].reachableLeader == nil
+  private func isDown(
+    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: borrowing Engine
+  ) -> Bool {
+    !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
   }
 
   /// Returns what delays the hub's controllers; nil if nothing does.

@@ -23,6 +23,8 @@ struct FederationTransport: Sendable {
     let proposedAt: SimTime
     /// The number of mutations that count toward a rate limit, which excludes a mirror's cursor.
     let writes: Int
+    /// The mutations, until they are passed to an API server.
+    var unsent: [Mutation] = []
   }
 
   private(set) var agents: IndexedTable<ClusterID, FederationAgent>
@@ -34,11 +36,16 @@ struct FederationTransport: Sendable {
   private(set) var largestBacklog: Int?
   /// The number of times that each agent has started.
   private var epochs: IndexedTable<ClusterID, UInt32>
-  /// The network location of each agent.
-  private let stations: IndexedTable<ClusterID, Station>
-  /// The path from cluster a to cluster b, at index a * cluster count + b; nil unless they are
-  /// peers.
-  private var paths: ContiguousArray<PathID?>
+  private(set) var network: AgentNetwork
+  /// The Kubernetes clusters, and whether each cluster is one.
+  let fullClusters: [ClusterID]
+  let isFull: IndexedTable<ClusterID, Bool>
+  /// What the Kubernetes clusters have yet to be asked, oldest first.
+  var requests: [(cluster: ClusterID, request: ClusterRequest)] = []
+  /// Whether the agents of Kubernetes clusters write through their API servers.
+  private let usesAPIServers: Bool
+  /// The transactions that have succeeded at a revision that their agent's store may still lack.
+  private var awaited: [(number: CommitNumber, revision: Revision)] = []
   /// The number of connections over which each watch message is sent.
   private let watchers: Int
   private var packets = Slab<Envelope>()
@@ -46,25 +53,26 @@ struct FederationTransport: Sendable {
   /// Each cluster's transactions by deadline, including some that have already finished.
   private var deadlines: IndexedTable<ClusterID, DeadlineQueue<CommitNumber>>
 
-  /// Creates the agents, and opens a path from each agent to each of its peers.
+  /// Creates the agents beside the members `homes`. They can move to the other `sites`.
   init(
-    _ setup: FederationSetup, stations: IndexedTable<ClusterID, Station>, watchers: Int,
-    _ engine: inout Engine
+    _ setup: FederationSetup, _ plan: FederationPlan, homes: [MemberIndex],
+    sites: IndexedTable<ClusterID, [Station]>, _ engine: inout Engine
   ) {
-    let (count, seed) = (stations.count, engine.seed)
-    (self.stations, self.watchers) = (stations, watchers)
-    localMembers = IndexedTable(engine.groups.map(\.firstMember))
-    agents = IndexedTable(stations.indices.map { FederationAgent($0, setup, seed: seed) })
+    let (count, seed) = (sites.count, engine.seed)
+    let full = engine.plan.kubernetes.map { ClusterID($0.group) }
+    (fullClusters, isFull) = (full, IndexedTable(sites.indices.map(full.contains)))
+    (watchers, usesAPIServers) = (plan.watchers, plan.writesThroughAPIServer)
+    // A simulated API server adds its own time to a write.
+    var setupOfFull = setup
+    setupOfFull.watches.costs.writeTime = .zero
+    localMembers = IndexedTable(homes)
+    agents = IndexedTable(
+      sites.indices.map { FederationAgent($0, full.contains($0) ? setupOfFull : setup, seed: seed) }
+    )
     startedAt = IndexedTable(repeating: .zero, count: count)
     epochs = IndexedTable(repeating: 0, count: count)
     deadlines = IndexedTable(repeating: DeadlineQueue(), count: count)
-    paths = ContiguousArray(repeating: nil, count: count * count)
-    for a in stations.indices {
-      for b in setup.peers(of: a) {
-        paths[a.number * count + b.number] = engine.openPath(
-          from: stations[a], to: stations[b], isAlwaysOpen: true)
-      }
-    }
+    network = AgentNetwork(setup, sites: sites, &engine)
   }
 
   // MARK: Agents
@@ -72,6 +80,35 @@ struct FederationTransport: Sendable {
   /// Returns the store that the agent of `cluster` reads.
   func store(of cluster: ClusterID, _ engine: borrowing Engine) -> Store {
     engine.members[localMembers[cluster]].store
+  }
+
+  /// Returns the region in which the agent of `cluster` runs.
+  func region(of cluster: ClusterID) -> Int { network.stations[cluster].region }
+
+  /// Returns whether the agent of `cluster` is lost with its region.
+  func isDown(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+    engine.lostRegions[region(of: cluster)]
+  }
+
+  /// Returns whether the controllers of `cluster` run, beside a ready API server if it has any.
+  func isLeading(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+    !isDown(cluster, engine) && agents[cluster].isLeader
+      && (!isFull[cluster] || agents[cluster].isServing)
+  }
+
+  mutating func setServing(_ isServing: Bool, _ cluster: ClusterID) {
+    agents[cluster].isServing = isServing
+  }
+
+  /// Puts the agent of `cluster` in `region`, where it reads `member` if that is up. Returns
+  /// whether its region has changed.
+  mutating func move(
+    _ cluster: ClusterID, to region: Int, member: MemberIndex, _ engine: borrowing Engine
+  ) -> Bool {
+    if engine.members[member].isUp { localMembers[cluster] = member }
+    guard region != self.region(of: cluster) else { return false }
+    network.move(cluster, to: region)
+    return true
   }
 
   /// Discards the transactions of the agent's previous incarnation, and returns its new epoch.
@@ -85,7 +122,8 @@ struct FederationTransport: Sendable {
   /// Returns whether the agent of `cluster` is running. If so, also tells the agent whether its API
   /// server is available, which requires a running member that knows a leader.
   mutating func refreshAgentIfRunning(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
-    guard !engine.isRegionLost(of: cluster) else { return false }
+    guard !isDown(cluster, engine) else { return false }
+    if isFull[cluster] { return true }
     agents[cluster].isServing = engine.groups[cluster].members.contains {
       engine.isRunning($0) && engine.members[$0].knownLeader != .none
     }
@@ -103,10 +141,12 @@ struct FederationTransport: Sendable {
     if let count = agents[cluster].backlog { largestBacklog = max(largestBacklog ?? 0, count) }
   }
 
-  /// Connects the agent to the first running member of `cluster`. Returns that member, or nil if
-  /// the connection is unchanged.
+  /// Connects the agent to the first running member of `cluster`, preferably in its own region.
+  /// Returns that member, or nil if the connection is unchanged.
   mutating func switchMember(of cluster: ClusterID, _ engine: borrowing Engine) -> MemberIndex? {
-    let first = engine.groups[cluster].members.first { engine.members[$0].isUp }
+    if isFull[cluster], engine.members[localMembers[cluster]].isUp { return nil }
+    let up = engine.groups[cluster].members.filter { engine.members[$0].isUp }
+    let first = up.first { engine.region(of: $0) == region(of: cluster) } ?? up.first
     guard let first, first != localMembers[cluster] else { return nil }
     localMembers[cluster] = first
     return first
@@ -116,7 +156,7 @@ struct FederationTransport: Sendable {
 
   /// Returns the network path between the agents of two clusters; nil if they are not peers.
   func path(from a: ClusterID, to b: ClusterID) -> PathID? {
-    paths[a.number * stations.count + b.number]
+    network.path(from: a, to: b)
   }
 
   /// Sends `message` and returns its arrival time, or nil if it is lost. If a fault refuses the
@@ -134,6 +174,7 @@ struct FederationTransport: Sendable {
       scheduleArrival(Envelope(from: a, to: b, message: message), at: arrival, &engine)
       return arrival
     }
+    let stations = network.stations
     if let refusal = message.refusal, engine.refusesConnection(from: stations[a], to: stations[b]) {
       let oneWay = SimDuration(nanoseconds: engine.plan.delay(from: stations[a], to: stations[b]))
       scheduleArrival(
@@ -166,23 +207,61 @@ struct FederationTransport: Sendable {
     _ engine: inout Engine
   ) -> Bool {
     let m = localMembers[cluster]
-    guard engine.isRunning(m) else { return false }
+    let usesAPIServer = usesAPIServers && isFull[cluster]
+    guard usesAPIServer ? agents[cluster].isServing : engine.isRunning(m) else { return false }
     let writes = mutations.count - (token.part == .hub ? 0 : 1)
     let slot = commits.insert(
-      Commit(cluster: cluster, token: token, proposedAt: engine.now, writes: writes))
+      Commit(
+        cluster: cluster, token: token, proposedAt: engine.now, writes: writes,
+        unsent: usesAPIServer ? mutations : []))
     let number = CommitNumber(slot: slot, generation: commits.generation(of: slot))
     let isFirst = deadlines[cluster].nextDeadline == nil
     deadlines[cluster].append(
       number, deadline: engine.now + engine.groups[cluster].plan.requestTimeout)
     if isFirst { scheduleCommitTimeout(in: cluster, &engine) }
+    if usesAPIServer {
+      engine.schedule(.commitDue(number), at: engine.now + work, in: cluster)
+      return true
+    }
     let request = RequestOwner.federation(number).request
     engine.proposeLater(.mutations(mutations), request: request, at: m, after: work)
     return true
   }
 
   /// Proposes a transaction in `cluster` whose outcome nobody waits for.
-  func proposeUntracked(_ mutations: [Mutation], in cluster: ClusterID, _ engine: inout Engine) {
+  mutating func proposeUntracked(
+    _ mutations: [Mutation], in cluster: ClusterID, _ engine: inout Engine
+  ) {
+    guard !usesAPIServers || !isFull[cluster] else {
+      return requests.append((cluster, .commit(nil, mutations)))
+    }
     engine.proposeLater(.mutations(mutations), at: localMembers[cluster])
+  }
+
+  /// Passes a transaction to its cluster's API server, unless it has been given up.
+  mutating func sendCommit(_ number: CommitNumber) {
+    guard let commit = commit(number) else { return }
+    requests.append((commit.cluster, .commit(number, commit.unsent)))
+  }
+
+  private func commit(_ number: CommitNumber) -> Commit? {
+    commits.generation(of: number.slot) == number.generation ? commits[number.slot] : nil
+  }
+
+  /// Holds back the success of a transaction until its agent's store has reached `revision`.
+  mutating func awaitStore(_ revision: Revision, for number: CommitNumber) {
+    awaited.append((number, revision))
+  }
+
+  /// Removes and returns the first held success that the store of `cluster` has caught up with.
+  mutating func popAwaitedCommit(of cluster: ClusterID, _ engine: borrowing Engine) -> (
+    number: CommitNumber, revision: Revision
+  )? {
+    guard !awaited.isEmpty else { return nil }
+    awaited = awaited.filter { commit($0.number) != nil }
+    let reached = store(of: cluster, engine).revision
+    return awaited.firstIndex { commit($0.number)?.cluster == cluster && $0.revision <= reached }
+      .map { awaited.remove(at: $0) }
   }
 
   /// Schedules an event for the earliest deadline of the transactions of `cluster`, if it has any.
@@ -235,7 +314,8 @@ struct FederationLink: Hashable, Sendable {
 }
 
 extension Engine {
-  /// Returns whether the region of `cluster` is down, and with it the cluster's agent and pods.
+  /// Returns whether the region of the first member of `cluster` is down. A cluster of `groups` has
+  /// all of its pods there.
   func isRegionLost(of cluster: ClusterID) -> Bool { lostRegions[region(of: cluster)] }
 
   /// Schedules a controller event in `cluster` for `time`, or for now if that time has passed.

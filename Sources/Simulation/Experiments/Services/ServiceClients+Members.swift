@@ -1,0 +1,67 @@
+import FedsimFederation
+import FedsimPlans
+import FedsimRaftHost
+import FedsimSimEngine
+import FedsimSimKernel
+
+// The calls of end users in a federation that has Kubernetes clusters.
+extension ServiceClients {
+  /// Adds a site for each member of `groups` in which the hub can place pods.
+  static func addLightClusters(_ context: inout ClientContext) {
+    guard !context.looksUpEndpoints, let hub = context.engine.plan.federation?.authority else {
+      return
+    }
+    for cluster in context.engine.groups.indices
+    where cluster != hub && context.federation?.transport.isFull[cluster] == false {
+      let first = context.engine.runtimes[context.engine.groups[cluster].firstMember].station
+      let key = randomStreamKey("pods", context.engine.name(of: cluster))
+      context.endpoints.addLightCluster(
+        cluster, at: Station(region: first.region, zone: first.zone, key: key))
+    }
+    updateLightClusters(&context)
+  }
+
+  /// Copies the pods of those members from the federation, if they or a region have changed.
+  static func updateLightClusters(_ context: inout ClientContext) {
+    guard !context.endpoints.lightSites.isEmpty,
+      context.endpoints.hasChanged || context.federation?.pods.hasChanged == true,
+      let pods = context.federation?.pods
+    else { return }
+    context.federation?.pods.hasChanged = false
+    for site in context.endpoints.lightSites {
+      let cluster = context.endpoints.groups[context.endpoints.sites[site].cluster]
+      let counts = context.endpoints.podsByService.indices.map { index in
+        let service = ServiceID(index)
+        return EndpointTable.LightPods(
+          wanted: pods.wanted[service][cluster], ready: pods.ready[service][cluster],
+          faulty: pods.faultyPodCount(of: service, in: cluster))
+      }
+      let isUp = !context.engine.isRegionLost(of: cluster)
+      context.endpoints.updateLightSite(site, isUp: isUp, counts)
+    }
+  }
+
+  /// Returns a site of another cluster at which `node` calls `service`, according to the endpoints
+  /// that its cluster has imported. Returns nil if the call stays in the cluster.
+  mutating func importedSite(of service: Int, from node: Int, _ context: inout ClientContext)
+    -> Int?
+  {
+    let own = context.endpoints.groups[
+      context.endpoints.sites[context.endpoints.nodes[node].site].cluster]
+    guard isExported[service], let member = context.federation?.transport.localMembers[own],
+      context.engine.members[member].isUp
+    else { return nil }
+    let known = context.knownEndpoints(of: ServiceID(service), at: member, in: nil)
+    let total = known.reduce(0) { $0 + $1.count }
+    guard total > 0 else { return nil }
+    var number = Int(draws.below(UInt64(total)))
+    let chosen = known.first {
+      number -= $0.count
+      return number < 0
+    }
+    guard let chosen, chosen.site != own.number else { return nil }
+    return context.endpoints.sites.firstIndex {
+      context.endpoints.groups[$0.cluster].number == chosen.site
+    }
+  }
+}
