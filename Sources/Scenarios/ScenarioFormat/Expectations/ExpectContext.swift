@@ -62,7 +62,11 @@ struct ExpectContext {
     case .leases: (operations.contains(.lease), "no load uses \"lease\"")
     case .watches: (operations.contains(.watch), "no load uses \"watch\"")
     case .sessions: (loads.contains { $0.session != nil }, "no load sets \"session\"")
-    case .manualEdits: (loads.contains(where: \.isByHand), "no load sets \"manualEdit\"")
+    case .manualEdits:
+      (
+        loads.contains(where: \.isByHand) || steps.contains { $0.isRollout && $0.route == .direct },
+        "no load sets \"manualEdit\", and no step edits a Deployment"
+      )
     case .readsOrFederation:
       (
         hasLinearizableReads || hasSerializableReads || hasFederation,
@@ -70,7 +74,10 @@ struct ExpectContext {
       )
     case .federation: (hasFederation, "there is no federation")
     case .kubernetes:
-      (loads.contains { $0.apiServerZone != nil }, "there is no Kubernetes cluster")
+      (
+        loads.contains { $0.apiServerZone != nil } || steps.contains(where: \.isRollout),
+        "there is no Kubernetes cluster"
+      )
     case .endUsers: (hasEndUsers, "no load calls a service in a Kubernetes cluster")
     case .faults: (hasFault, "there is no fault to recover from")
     case .steps: (!steps.isEmpty, "there are no steps")

@@ -82,7 +82,8 @@ extension ScenarioSchema {
       "The distribution, which sets the defaults of other keys. The manual's page on Kubernetes "
         + "lists them with their sources. `eks`, `gke` and `aks` have a managed control plane."),
     Key.manual(
-      "users", .list(.region, 1...256), fallback: "each region with machines or nodes",
+      "users", .list(.region, 1...256),
+      fallback: "each region with machines or nodes, and for a hub also those of its members",
       "The regions from which a user runs kubectl."),
     Key.manual(
       "version", .text, fallback: quoted("\(KubernetesVersion.measured)"),
@@ -272,7 +273,8 @@ extension ScenarioSchema {
     "process", .choice(KubernetesFault.Component.allCases.map(\.rawValue)), fallback: "\"etcd\"",
     "What the fault hits on the Kubernetes control-plane machine of `target`. For a manager, "
       + "\"leader\" means the active one. A `machine` that crashes loses power, and answers "
-      + "nothing."
+      + "nothing. `agent` stands for the hub's controllers, a member's agent or the GitOps "
+      + "controller, and also applies to the clusters of `groups`."
   )
 
   static let kindsOfKubernetesFault: [KeyTable<ScenarioFault>.Variant] = [
@@ -300,7 +302,8 @@ extension ScenarioSchema {
   static let kindsOfDeploymentStep: [KeyTable<StepPlan>.Variant] = {
     let group: Key<StepPlan> = .manual(
       "group", .cluster, fallback: "the only Kubernetes cluster, or all clusters of a service",
-      "The cluster of the Deployment.")
+      "The cluster of the Deployment. Without it, the change goes to the hub or to Git, if there "
+        + "is one. With it, it is a manual edit.")
     let name: Key<StepPlan> = .manual(
       "name", .name, fallback: "the first of `services`, or else \"app-1\"",
       "The name of the Deployment or service.")
@@ -319,7 +322,14 @@ extension ScenarioSchema {
         "scaleDeployment", "Changes the number of a Deployment's replicas.",
         [name, replicas, group]),
       .init(
-        "updateDeployment", "Replaces a Deployment's pods in a rolling update.", [name, group]),
+        "updateDeployment", "Replaces a Deployment's pods in a rolling update.",
+        [
+          name, group,
+          Key.manual(
+            "defect", .choice(PodDefect.allCases.map(\.rawValue)), fallback: "the new pods work",
+            "Makes this a bad rollout. With `unready`, the new pods never pass their readiness "
+              + "probe. With `errors`, they pass it and fail every call."),
+        ]),
       .init(
         "deleteDeployment", "Deletes a Deployment, and waits until its pods are gone.",
         [name, group]),

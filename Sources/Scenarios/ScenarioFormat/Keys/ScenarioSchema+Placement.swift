@@ -42,18 +42,20 @@ extension ScenarioSchema {
         flag: "\(placementPolicy).clusterAffinity.labelSelector",
         "The labels that a member cluster must have to be eligible to receive objects."),
       Key.stored(
-        "division", \.division, .choice(), fallback: defaultTextUnlessPreset(),
+        "division", \.division, .choice(),
+        fallback: "\"divided\" with `kubernetes`; otherwise " + defaultTextUnlessPreset(),
         flag: "\(placementPolicy).replicaScheduling",
         "How a service's `replicas` are distributed over the chosen clusters. `divided` splits "
           + "them by `weights`, `aggregated` packs them into as few clusters as `capacity` allows, "
           + "and `duplicated` runs the full number in each cluster."),
       Key.stored(
-        "weights", \.weights, .perCluster(0...1_000_000), fallback: "1 for each cluster",
+        "weights", \.weights, .perCluster(0...1_000_000),
+        fallback: "the workers if all members are under `kubernetes`, and otherwise 1 each",
         flag: "\(placementPolicy).replicaScheduling.weightPreference.staticWeightList",
         "Each member cluster's relative share of a service's replicas. It applies when `division` "
           + "is `divided`."),
       Key.stored(
-        "capacity", \.room, .perCluster(0...255), fallback: "unlimited", formerly: ["room"],
+        "capacity", \.room, .perCluster(0...10_000), fallback: "unlimited", formerly: ["room"],
         "The maximum number of pods of each service that a member cluster can run."),
       Key.stored(
         "deletion", \.deletion, .choice(), fallback: defaultTextUnlessPreset(),

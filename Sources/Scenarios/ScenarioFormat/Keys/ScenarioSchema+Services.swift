@@ -31,7 +31,7 @@ extension ScenarioSchema {
         "replicas", \.replicas, .optional(.integer(1...10_000)),
         flag: "Kubernetes Deployment spec.replicas",
         "The number of pods behind the service. Kubernetes clusters share them in proportion to "
-          + "their workers. In a federation, a hub places at most 255 by `federation.placement`."),
+          + "their workers. A hub places them by `federation.placement`."),
       Key.stored(
         "startTime", \.startTime, .duration(.wait),
         "The maximum time from creating a pod until it is ready. Each pod takes between 20% and "

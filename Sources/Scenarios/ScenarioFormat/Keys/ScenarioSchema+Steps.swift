@@ -76,6 +76,8 @@ extension ScenarioSchema {
       }
       return ["text": .string(step.text), "start": resolved.write(start), "do": .string(step.word)]
         + resolved.write(step.kind) + (others.isEmpty ? [:] : ["alsoIn": .object(others)])
+        + (step.route == .direct ? [:] : ["through": .string(step.route.rawValue)])
+        + (step.rollouts.first?.change.defect.map { ["defect": .string($0.rawValue)] } ?? [:])
     })
 
   static var step: SchemaObject { stepKeys.object }

@@ -46,6 +46,7 @@ public enum ScenarioSchema {
     impliedBy: "kubernetes",
     refusals: [
       "clusters": "clusters are declared in \"groups\", or in \"kubernetes\"",
+      "gitOps": "write \"gitops\"",
       "seeds": "set one seed with \"seed\", or several on the command line: --seeds 1..16",
     ],
     [
@@ -92,8 +93,11 @@ public enum ScenarioSchema {
       Key.manual(
         "kubernetes",
         .either([.object(kubernetesKeys.object), .list(.object(kubernetesKeys.object), 1...64)]),
-        "A Kubernetes cluster, or a list of independent ones. Each comes with its etcd, a kubectl "
-          + "user in each of its regions, and one rollout."),
+        "A Kubernetes cluster, or a list of them. Each comes with its etcd, a kubectl user in each "
+          + "of its regions, and one rollout. `federation` and `gitops` can connect them."),
+      Key.manual(
+        "gitops", .object(gitOpsKeys.object),
+        "The tool that applies Deployments from Git to the clusters of `kubernetes`."),
       Key.manual(
         "services", .list(.object(serviceKeys.object), 0...1_000),
         "The application that end users call. Its pods run in the clusters of `kubernetes`, which "

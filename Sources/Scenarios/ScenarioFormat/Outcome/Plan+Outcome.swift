@@ -70,7 +70,9 @@ extension Plan {
     if strategy.hasHub, !moves, !faults.isEmpty {
       notes += "; failover is off because evictAfter is not set"
     }
-    if strategy.hasHub, !federation.services.isEmpty, !federation.relaysServices {
+    if strategy.hasHub, federation.services.contains(where: \.isExported),
+      !federation.relaysServices
+    {
       notes += "; service discovery is assumed to bypass the hub"
     }
     let center =

@@ -58,7 +58,25 @@ extension Plan {
     }
     for (key, values) in kubernetesSettings { recordSetting("kubernetes.\(key)", values) }
     for (key, values) in callSettings { recordSetting(key, values) }
+    if let gitOps {
+      let pauses = gitOps.settings.pollPauses
+      settings["gitops.tool"] = gitOps.settings.tool.rawValue
+      settings["gitops.interval"] =
+        gitOps.settings.interval.map { durationText($0.nanoseconds) }
+        ?? (pauses.upperBound > .seconds(120) ? "2m to 3m" : "1m")
+      settings["gitops.webhook"] = "\(gitOps.settings.hasWebhook)"
+      settings["gitops.wave"] = gitOps.settings.wave.map { "\($0)" }
+      settings["gitops.cluster"] = managementCluster.map { groups[$0].name }
+      settings[gitOps.repository == nil ? "gitops.hostedNear" : "gitops.repository"] =
+        repositoryRegion.map { regions[$0].name }
+    }
     guard let federation else { return settings }
+    if federation.tracksReadiness {
+      let placement = federation.placement
+      settings["federation.placement.wave"] = placement.wave.map { "\($0)" }
+      settings["federation.placement.division"] =
+        placement.hasFixedShares ? "fixed" : placement.division.rawValue
+    }
     let controllers = federation.controllers
     recordSetting("federation.controllers.workers", ["\(controllers.workers)"])
     recordSetting(
@@ -98,7 +116,7 @@ extension Plan {
       ("load.ignoreTTL", ignoring.map { UnitTable.percentage.text($0) }),
     ]
     for service in services
-    where federation == nil || service.globalBalancer != nil || service.podRate != nil {
+    where !kubernetesServices.isEmpty || service.globalBalancer != nil || service.podRate != nil {
       let ttl = service.globalBalancer.map { durationText($0.timeToLive.nanoseconds) }
       let values: KeyValuePairs<String, String?> = [
         "replicas": "\(service.replicas ?? service.backends.reduce(0) { $0 + $1.endpoints })",

@@ -50,7 +50,7 @@ extension FederationPreset {
     return costs
   }
 
-  private var writesThroughAPIServer: Bool {
+  var writesThroughAPIServer: Bool {
     ![.clustermesh, .istio, .consulPeering, .consulWAN, .nomad, .makeMirror].contains(self)
   }
 }

@@ -52,13 +52,23 @@ extension JSONNode {
       }
       groups.append(group)
     }
-    for load in self["load"]?.elements ?? [] where self["services"] != nil {
+    if let repository = self["gitops"]?["repository"], let name = repository.string {
+      declare(name, at: repository.span)
+    }
+    var scenario = self
+    if self["services"] == nil, var federation = self["federation"],
+      let services = federation["services"]
+    {
+      federation.value = .object((federation.members ?? []).filter { $0.key != "services" })
+      scenario.set("federation", federation)
+      scenario.set("services", services)
+    }
+    for load in self["load"]?.elements ?? [] where scenario["services"] != nil {
       for region in load["from"].map({ $0.elements ?? [$0] }) ?? [] {
         guard let name = region.string, name.lowercased() != "everywhere" else { continue }
         declare(name, at: region.span)
       }
     }
-    var scenario = self
     scenario.set("regions", JSONNode(value: .array(regions), span: self["regions"]?.span ?? span))
     scenario.set("groups", JSONNode(value: .array(groups), span: self["groups"]?.span ?? span))
     if self["duration"] == nil {
@@ -122,6 +132,7 @@ extension JSONNode {
   /// The length of a run in which every fault and step ends, followed by two minutes of recovery. A
   /// rollout gets six pod starts, and a fault that repeats without a limit three rounds. A recovery
   /// of etcd or a loss without an end gets ten minutes beyond the grace period and the toleration.
+  /// A rollout also gets the time for a poll of Git and for its waves.
   private var impliedSeconds: Int64 {
     func seconds(_ node: JSONNode?) -> Int64? {
       node.flatMap(SchemaType.duration(.instant).baseUnitsAssumingUnit).map { $0 / 1_000_000_000 }
@@ -130,8 +141,13 @@ extension JSONNode {
       kubernetesClusters.map { seconds($0[key]) ?? fallback }.max() ?? fallback
     }
     let rollout = 6 * max(0, longest("podStart", 0) - 10)
+    let (gitOps, placement) = (self["gitops"], self["federation"]?["placement"])
+    let poll = seconds(gitOps?["interval"]) ?? (gitOps?["tool"]?.string == "flux" ? 60 : 180)
+    let waves = (gitOps ?? placement)?["wave"] == nil ? 0 : Int64(kubernetesClusters.count - 1)
+    let delivery =
+      (gitOps == nil ? 0 : poll) + waves * (30 + rollout + (seconds(placement?["soak"]) ?? 0))
     let loss = longest("nodeGrace", 0) + longest("toleration", 300) + 600
-    var (end, triggered): (Int64, Int64) = (rollout, 0)
+    var (end, triggered): (Int64, Int64) = (rollout + delivery, 0)
     for event in (self["faults"]?.elements ?? []) + (self["steps"]?.elements ?? []) {
       let times = event["times"].flatMap(SchemaType.integer(2...10_000).baseUnitsAssumingUnit) ?? 3
       let isRecovery = ["restoreSnapshot", "forceNewCluster"].contains(event["do"]?.string)
@@ -142,7 +158,7 @@ extension JSONNode {
         event["replicas"].flatMap(SchemaType.integer(0...10_000).baseUnitsAssumingUnit) ?? 0
       let length =
         (seconds(event["for"] ?? event["restartAfter"])
-          ?? (isLoss ? loss : 60 + rollout + replicas / 10))
+          ?? (isLoss ? loss : 60 + rollout + delivery + replicas / 10))
         + (seconds(event["every"]) ?? 0) * (times - 1)
         + (isRecovery ? seconds(event["takes"]) ?? 0 : 0)
       if let start = seconds(event["at"]) {

@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimFederation
 import FedsimJSON
 import FedsimPlans
 import FedsimSimKernel
@@ -9,9 +10,23 @@ extension PlanBuilder {
   mutating func deploymentStep(_ view: ObjectView, _ action: DeploymentChange.Action) -> StepPlan
     .Kind?
   {
-    let name = view.text("name") ?? plan.kubernetesServices.first?.name ?? "app-1"
-    if let first = serviceRollouts(view, action).first {
+    let name = deploymentName(view)
+    if action == .create, !checkCreation(of: name, view) { return nil }
+    if let first = rollouts(view, action).first {
       return .deployment(group: first.group, name: name, first.change)
+    }
+    if route(of: view) != .direct {
+      let known = services.map(\.name) + createdDeployments.keys.sorted()
+      let hasApps = !plan.kubernetes.isEmpty && plan.gitOps != nil
+      let names = NameTable("Deployment", .unknownReference, known + (hasApps ? ["app-1"] : []))
+      if names.index[name] == nil {
+        _ = names.find(name, at: view.caret("name"), &findings)
+      } else {
+        findings.add(
+          .missingKey, "the Deployment \(quoted(name)) is not managed by a hub or by Git",
+          at: view.caret("do"), help: "set \"group\" to the cluster that has it")
+      }
+      return nil
     }
     let named = group(view.node("group"))
     let candidates = plan.kubernetes.filter { view.node("group") == nil || named == $0.group }
@@ -28,13 +43,8 @@ extension PlanBuilder {
     guard let number = deploymentNumber(name, in: cluster, at: view.caret("name")) else {
       return nil
     }
-    if action == .create, plan.kubernetesServices.contains(where: { $0.name == name }) {
-      findings.add(
-        .duplicateName, "\(quoted(name)) is the name of a service", at: view.caret("name"),
-        help: "use \"scaleDeployment\" to change its replicas")
-      return nil
-    }
     var change = DeploymentChange(action, deployment: number)
+    change.defect = defect(view)
     if view.has("replicas") { change.replicas = view.integer("replicas") ?? 0 }
     if view.has("region") { change.region = region(view.node("region")) }
     if let region = change.region, !runsPods(cluster, in: region) {
@@ -45,19 +55,85 @@ extension PlanBuilder {
     return .deployment(group: cluster.group, name: name, change)
   }
 
-  /// Returns the changes of a step that names a service and no cluster: one for each cluster that
-  /// runs the service. It is empty for any other step.
-  func serviceRollouts(_ view: ObjectView, _ action: DeploymentChange.Action) -> [StepPlan.Rollout]
-  {
-    let name = view.text("name") ?? plan.kubernetesServices.first?.name
-    guard view.node("group") == nil, action != .create,
-      let index = plan.kubernetesServices.firstIndex(where: { $0.name == name })
-    else { return [] }
-    let replicas = shares(of: action == .scale ? view.integer("replicas") ?? 0 : 0, services[index])
-    return zip(plan.kubernetes, replicas).filter { $0.services[index].replicas + $1 > 0 }.map {
-      let number = $0.initialDeployments(of: groups[$0.group].plan) + index
-      return .init(group: $0.group, change: .init(action, deployment: number, replicas: $1))
+  private func deploymentName(_ view: ObjectView) -> String {
+    view.text("name") ?? services.first?.name ?? "app-1"
+  }
+
+  private func defect(_ view: ObjectView) -> PodDefect? {
+    view.text("do") == "updateDeployment" ? view.choice("defect") : nil
+  }
+
+  /// Returns the way in which the change of a Deployment step reaches its clusters.
+  func route(of view: ObjectView) -> StepPlan.Route {
+    if plan.gitOps != nil { return view.node("group") == nil ? .git : .direct }
+    guard let federation, federation.strategy.hasHub, !groups.isEmpty else { return .direct }
+    let (hub, name) = (groups[federation.hub ?? 0].plan.name, deploymentName(view))
+    let isLocal =
+      services.contains { $0.name == name && $0.replicas == nil }
+      || name.hasPrefix("app-") && !services.contains { $0.name == name }
+        && view.text("do") != "createDeployment" && createdDeployments[name] == nil
+    return view.text("group") ?? hub == hub && !isLocal ? .hub : .direct
+  }
+
+  /// Reports a `createDeployment` step that cannot work, and returns whether it can.
+  private mutating func checkCreation(of name: String, _ view: ObjectView) -> Bool {
+    let isDelivered = route(of: view) != .direct
+    if isDelivered {
+      rejectIfSet(
+        "region", in: view, "cannot be used for a Deployment of a hub or of Git",
+        help: "set \"group\" to create it in one cluster")
     }
+    let isTaken = !isDelivered && createdDeployments[name] ?? .max < deliveredDeploymentCount
+    guard isTaken || services.contains(where: { $0.name == name }) else { return true }
+    findings.add(
+      .duplicateName,
+      "\(quoted(name)) is the name of \(isTaken ? "another Deployment" : "a service")",
+      at: view.caret("name"), help: "use \"scaleDeployment\" to change its replicas")
+    return false
+  }
+
+  /// Returns the changes of a step that goes to a hub, or to all clusters that have its Deployment.
+  /// It is empty for a step that concerns one cluster, and for an unknown Deployment.
+  func rollouts(_ view: ObjectView, _ action: DeploymentChange.Action) -> [StepPlan.Rollout] {
+    let (name, route) = (deploymentName(view), route(of: view))
+    let total = action == .scale || action == .create ? view.integer("replicas") ?? 0 : 0
+    func rollout(in group: Int, deployment: Int, replicas: Int) -> StepPlan.Rollout {
+      var change = DeploymentChange(action, deployment: deployment, replicas: replicas)
+      change.defect = defect(view)
+      return .init(group: group, change: change)
+    }
+    let created = createdDeployments[name].flatMap { $0 < deliveredDeploymentCount ? $0 : nil }
+    let index = services.firstIndex { $0.name == name } ?? created.map { services.count + $0 }
+    if route == .hub {
+      return index.map { [rollout(in: federation?.hub ?? 0, deployment: $0, replicas: total)] }
+        ?? []
+    }
+    guard view.node("group") == nil else { return [] }
+    let initial = plan.kubernetes.map { $0.initialDeployments(of: groups[$0.group].plan) }
+    guard let index else {
+      guard route == .git, let number = Int(name.dropFirst(4)), name == "app-\(number)", number > 0
+      else { return [] }
+      return zip(plan.kubernetes, initial).filter { number <= $1 }.map { cluster, _ in
+        rollout(in: cluster.group, deployment: number - 1, replicas: total)
+      }
+    }
+    var service = ServicePlan.defaults
+    service.replicas = 0
+    if index < services.count { service = services[index] }
+    let (replicas, most) = (shares(of: total, service), shares(of: mostReplicas(of: name), service))
+    return plan.kubernetes.indices.filter { position in
+      let atStart = index < services.count ? plan.kubernetes[position].services[index].replicas : 0
+      return atStart + replicas[position] + (route == .git ? most[position] : 0) > 0
+    }.map {
+      rollout(
+        in: plan.kubernetes[$0].group, deployment: initial[$0] + index, replicas: replicas[$0])
+    }
+  }
+
+  /// Returns the highest number of replicas that a step gives the Deployment `name`.
+  func mostReplicas(of name: String) -> Int {
+    root.views("steps").filter { $0.has("replicas") && deploymentName($0) == name }
+      .compactMap { $0.integer("replicas") }.max() ?? 0
   }
 
   private func runsPods(_ cluster: KubernetesPlan, in region: Int) -> Bool {
@@ -101,16 +177,17 @@ extension PlanBuilder {
       if count > 1, draft.id == nil { steps[index].plan.text += " #\(count)" }
       let time: SimDuration? =
         if case .event(.at(let time)) = draft.plan.start { time } else { nil }
+      if draft.plan.route == .direct, isDelivered(name) { continue }
       for rollout in draft.plan.rollouts {
-        changes[[rollout.group, rollout.change.deployment], default: []].append(
-          (time, index, name, change))
+        let owner = draft.plan.route == .hub ? -1 : rollout.group
+        changes[[owner, rollout.change.deployment], default: []].append((time, index, name, change))
       }
     }
     for (key, related) in changes.sorted(by: { $0.key.lexicographicallyPrecedes($1.key) })
     where related.allSatisfy({ $0.time != nil }) {
       let cluster = plan.kubernetes.first { $0.group == key[0] }
       let initial = cluster?.initialDeployments(of: groups[key[0]].plan) ?? 0
-      var exists = key[1] < initial + plan.kubernetesServices.count
+      var exists = key[1] < initial + services.count
       for own in related.sorted(by: { ($0.time ?? .zero, $0.step) < ($1.time ?? .zero, $1.step) }) {
         if exists == (own.change.action == .create) {
           findings.add(
@@ -124,13 +201,23 @@ extension PlanBuilder {
     }
   }
 
+  /// Returns whether a hub or Git manages the Deployment `name`.
+  func isDelivered(_ name: String) -> Bool {
+    if let created = createdDeployments[name] { return created < deliveredDeploymentCount }
+    return plan.gitOps != nil
+      || federation?.strategy.hasHub == true
+        && services.contains { $0.name == name && $0.replicas != nil }
+  }
+
   /// The rolling updates of the clusters whose Deployments no step changes.
   var defaultRollouts: [StepPlan] {
     let start = SimDuration.seconds(5)
-    return plan.kubernetes.filter { cluster in
+    let all: [StepPlan] = plan.kubernetes.filter { cluster in
       cluster.hasDefaultRollout && cluster.initialDeployments(of: groups[cluster.group].plan) > 0
         && plan.duration > start && cluster.services.isEmpty
-        && !steps.contains { $0.plan.isRollout && $0.plan.group == cluster.group }
+        && !steps.contains {
+          $0.plan.isRollout && ($0.plan.group == cluster.group || $0.plan.route != .direct)
+        }
     }.map { cluster in
       let change = DeploymentChange(.update, deployment: 0)
       var step = StepPlan(
@@ -139,5 +226,9 @@ extension PlanBuilder {
       step.text = stepText(step)
       return step
     }
+    guard plan.gitOps != nil, var commit = all.first else { return all }
+    (commit.route, commit.furtherRollouts) = (.git, all.dropFirst().flatMap(\.rollouts))
+    commit.text = stepText(commit)
+    return [commit]
   }
 }

@@ -169,7 +169,7 @@ extension PlanBuilder {
     let found = service(view.node("service"))
     if !plan.kubernetesServices.isEmpty {
       findings.add(
-        .conflictingKeys, "the fault \"endpoints\" applies only to a service in a federation",
+        .conflictingKeys, "the fault \"endpoints\" needs a service in a federation of \"groups\"",
         at: view.caret("kind"), help: "use the fault \"nodeLoss\" or the step \"scaleDeployment\"")
     }
     guard let number = found, let node = view.node("group"), let name = node.string,

@@ -27,7 +27,9 @@ extension PlanBuilder {
         at: own.caret, related: [(shared.caret, "the other list")], help: "merge the two lists")
     }
     let serviceOwner = root.node("services") == nil ? view : root
-    let services = readServices(serviceOwner)
+    // The services of Kubernetes clusters join the federation once their pods have been placed.
+    let hasKubernetes = root.node("kubernetes") != nil
+    let services = hasKubernetes ? [] : readServices(serviceOwner)
     guard let strategy, view.text("strategy") != "none" else { return warnOfUnused(view) }
     var plan = read(ScenarioSchema.federationKeys, from: view, onto: base(preset, strategy, view))
     plan.services = services
@@ -52,7 +54,7 @@ extension PlanBuilder {
     checkConflicts(plan, view)
     warnOfUnusedKeys(plan, view)
     checkFence(view, strategy)
-    connectServices(of: serviceOwner, view, strategy)
+    if !hasKubernetes { connectServices(of: serviceOwner, view, strategy) }
     warnOfLostEndpoints(view)
     readShares(view)
     if groups.count == 1 {
@@ -71,6 +73,13 @@ extension PlanBuilder {
     var plan = preset?.plan ?? .defaults
     plan.strategy = strategy
     if strategy != .snapshotDiff { plan.hub = nil }
+    if root.node("kubernetes") != nil {
+      // The replicas of a service are a total, as in every other design with Kubernetes clusters.
+      plan.placement.division = .divided
+      // Open Cluster Management cannot divide them, so each cluster has a number of its own.
+      plan.placement.hasFixedShares = preset == .ocm
+      plan.writesThroughAPIServer = preset?.writesThroughAPIServer ?? true
+    }
     if !strategy.hasHub { plan.health = FederationPlan.defaults.health }
     if view.text("health") != nil { plan.health.preset = .none }
     if strategy != .hubPull || view.has("health") || view.duration("failbackAfter") != nil {
@@ -186,10 +195,10 @@ extension PlanBuilder {
   }
 
   /// Warns if pods fail over while clients keep calling the endpoints of the failed cluster.
-  private mutating func warnOfLostEndpoints(_ view: ObjectView) {
+  mutating func warnOfLostEndpoints(_ view: ObjectView) {
     guard let federation, federation.health.evictAfter != nil, federation.staleEndpoints == .keep,
       federation.services.contains(where: {
-        $0.replicas != nil && !$0.hasVolumes && $0.globalBalancer == nil
+        $0.replicas != nil && !$0.hasVolumes && $0.globalBalancer == nil && $0.isExported
       }),
       view.node("staleEndpoints") == nil
     else { return }
@@ -264,7 +273,7 @@ extension PlanBuilder {
 
   private mutating func warnOfUnused(_ view: ObjectView) {
     guard view.text("strategy") == "none" else { return }
-    warnIfSet("services", in: root, "without a federation")
+    if root.node("kubernetes") == nil { warnIfSet("services", in: root, "without a federation") }
     let keys = view.object.fields.map(\.key).filter { $0 != "strategy" && view.node[$0] != nil }
     guard let first = keys.first else { return }
     findings.add(

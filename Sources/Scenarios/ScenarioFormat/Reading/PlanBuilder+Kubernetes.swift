@@ -36,13 +36,8 @@ extension PlanBuilder {
       plan.kubernetes.append(cluster)
       loads += cluster.serverLoads(of: groups[group].plan)
     }
-    guard let span = root.node("kubernetes")?.caret else { return }
-    if let federation = root.node("federation") {
-      findings.add(
-        .conflictingKeys, "\"kubernetes\" cannot be used with \"federation\"", at: federation.caret,
-        related: [(span, "\"kubernetes\" is given here")],
-        help: "write the federation as a scenario of its own, and use \"fedsim compare\"")
-    }
+    readFederatedClusters(views)
+    readGitOps()
   }
 
   /// Checks the totals of the Kubernetes clusters, once the machines that steps add are known.

@@ -10,6 +10,7 @@ extension PlanBuilder {
     -> KubernetesFault?
   {
     guard let target = target(view) else { return nil }
+    if component == .agent { return agentFault(view, on: target) }
     let isOnMachine = plan.kubernetes.contains { cluster in
       let etcd = groups[cluster.group].plan
       let machines = cluster.machines(of: etcd)

@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimFederation
 import FedsimJSON
 import FedsimPlans
 import FedsimText
@@ -45,7 +46,8 @@ extension PlanBuilder {
 
   private mutating func checkKeys(of service: ServicePlan, _ view: ObjectView) {
     for (key, help) in Self.federationServiceKeys {
-      rejectIfSet(key, in: view, "applies only to a service in a federation", help: help)
+      rejectIfSet(
+        key, in: view, "applies only to a service in a federation of \"groups\"", help: help)
     }
     if services.count(where: { $0.name == service.name }) > 1
       || service.name.hasPrefix("app-") && Int(service.name.dropFirst(4)) != nil
@@ -94,7 +96,7 @@ extension PlanBuilder {
   }
 
   /// Returns the number of nodes of `cluster` on which the pods of `service` may run.
-  private func workerCount(for service: ServicePlan, in cluster: KubernetesPlan) -> Int {
+  func workerCount(for service: ServicePlan, in cluster: KubernetesPlan) -> Int {
     let etcd = groups[cluster.group].plan
     let machines = cluster.settings.machineRole == .allRoles ? cluster.machines(of: etcd) : []
     let counts =
@@ -111,6 +113,10 @@ extension PlanBuilder {
       weights = zip(plan.kubernetes, weights).map { cluster, workers in
         service.backends.contains { $0.group == cluster.group } ? workers : 0
       }
+    }
+    if service.replicas != nil, let federation, federation.strategy.hasHub {
+      // This estimate serves the checks. The hub divides the replicas when the run begins.
+      weights = zip(plan.kubernetes, weights).map { isEligibleMember($0.group) ? $1 : 0 }
     }
     if service.hasVolumes { weights = weights.map { min($0, 1) } }
     let total = weights.reduce(0, +)
@@ -153,7 +159,8 @@ extension PlanBuilder {
 
   /// Warns if a cluster runs a service, but no pod of one that it has to call in the same cluster.
   private mutating func warnOfMissingDependencies(of index: Int, _ view: ObjectView) {
-    for other in services[index].dependencies where services[other].replication == nil {
+    for other in services[index].dependencies
+    where services[other].replication == nil && federation == nil {
       let lacking = plan.kubernetes.first {
         $0.services[index].replicas > 0 && $0.services[other].replicas == 0
       }
@@ -169,6 +176,9 @@ extension PlanBuilder {
   private mutating func checkPlacement(of index: Int, counts: [Int], _ view: ObjectView) {
     let service = services[index]
     let span = view.caret(service.replicas == nil ? "endpoints" : "replicas")
+    if service.replicas != nil, federation?.strategy.hasHub == true {
+      guard checkMembers(of: service, view) else { return }
+    }
     let lacksWorkers = zip(plan.kubernetes, counts).contains {
       $1 > 0 && workerCount(for: service, in: $0) == 0
     }
@@ -217,6 +227,8 @@ extension PlanBuilder {
 
   /// Checks a load that looks up or calls the services of Kubernetes clusters.
   mutating func checkEndUsers(_ load: LoadPlan, _ view: ObjectView) {
+    // The clients in a federation may look up the services that other clusters export.
+    if federation != nil, load.mix.map(\.operation) == [.resolve] { return }
     if load.mix.map(\.operation) != [.call] {
       findings.add(
         .conflictingKeys, "the users of a service in Kubernetes can only \"call\" it",

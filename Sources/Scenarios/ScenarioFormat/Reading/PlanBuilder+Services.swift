@@ -113,11 +113,6 @@ extension PlanBuilder {
         at: view.caret("replicas"),
         help: "use \"endpoints\" instead, or the strategy hubPull or hubPush")
     }
-    if service.replicas ?? 0 > 255 {
-      findings.add(
-        .outOfRange, "a hub can place at most 255 replicas of a service", at: view.caret("replicas")
-      )
-    }
     if service.replicas == nil {
       warnIfSet("startTime", in: view, "without \"replicas\"")
       if service.hasVolumes { warnIfSet("volumes", in: view, "without \"replicas\"") }

@@ -109,7 +109,9 @@ extension PlanBuilder {
   }
 
   /// The loads that use keys, rather than only services.
-  private var keyLoads: [LoadPlan] { loads.filter { !$0.mix.allSatisfy(\.operation.namesService) } }
+  private var keyLoads: [LoadPlan] {
+    loads.filter { !$0.mix.allSatisfy(\.operation.namesService) && $0.apiServerZone == nil }
+  }
 
   /// Returns the load with the most keys for each resource in each namespace. Loads share these
   /// keys, so that load determines how many each region has.
@@ -126,8 +128,12 @@ extension PlanBuilder {
     let clusters = groups.count
     let perRegion = largestLoadPerKeySpace(keyLoads).map(\.keyCount).reduce(0, +)
     let objects =
-      perRegion * Set(keyLoads.map(\.region)).count + federation.services.count * clusters
-    let maximum = (1 << 30) / (8 + 2 * clusters) - clusters
+      perRegion * Set(keyLoads.map(\.region)).count
+      + federation.services.reduce(0) { $0 + ($1.isExported ? clusters : 1) }
+    // Readiness takes two more keys, and Kubernetes clusters need room after those of the hub.
+    let maximum =
+      (federation.tracksReadiness ? (1 << 29) / (8 + 4 * clusters) : (1 << 30) / (8 + 2 * clusters))
+      - clusters
     guard objects > maximum else { return }
     findings.add(
       .outOfRange, "there are too many objects to simulate a hub with \(clusters) clusters",

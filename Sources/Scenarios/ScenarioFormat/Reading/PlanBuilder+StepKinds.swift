@@ -196,9 +196,11 @@ extension PlanBuilder {
     case .uncordonCluster(let group): "uncordon \(groups[group].plan.name)"
     case .changePlacement: "change placement"
     case .deployment(let group, let name, let change):
-      groups.count == 1 || !step.furtherRollouts.isEmpty
-        ? "\(change.action.rawValue) \(name)"
-        : "\(change.action.rawValue) \(groups[group].plan.name)/\(name)"
+      step.route == .direct && isDelivered(name)
+        ? "edit \(groups[group].plan.name)/\(name)"
+        : groups.count == 1 || !step.furtherRollouts.isEmpty || step.route != .direct
+          ? "\(change.action.rawValue) \(name)"
+          : "\(change.action.rawValue) \(groups[group].plan.name)/\(name)"
     }
   }
 

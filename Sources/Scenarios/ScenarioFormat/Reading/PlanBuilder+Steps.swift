@@ -5,10 +5,15 @@ import FedsimSimKernel
 extension PlanBuilder {
   /// Declares the members and Deployments that steps add, so that any fault or step may name them.
   mutating func readNewMembers() {
-    for view in root.views("steps") {
-      newcomers.append(newMembers(of: view))
-      guard view.text("do") == "createDeployment", let name = view.text("name") else { continue }
-      createdDeployments[name] = createdDeployments[name] ?? createdDeployments.count
+    for view in root.views("steps") { newcomers.append(newMembers(of: view)) }
+    for isDelivered in [true, false] {
+      for view in root.views("steps") where view.text("do") == "createDeployment" {
+        guard let name = view.text("name"), (route(of: view) != .direct) == isDelivered else {
+          continue
+        }
+        createdDeployments[name] = createdDeployments[name] ?? createdDeployments.count
+      }
+      if isDelivered { deliveredDeploymentCount = createdDeployments.count }
     }
   }
 
@@ -20,7 +25,9 @@ extension PlanBuilder {
       var plan = read(ScenarioSchema.stepKeys, from: view)
       (plan.kind, plan.start) = (kind, .event(start))
       if case .deployment(_, _, let change) = kind {
-        plan.furtherRollouts = Array(serviceRollouts(view, change.action).dropFirst())
+        plan.route = route(of: view)
+        plan.furtherRollouts = Array(rollouts(view, change.action).dropFirst())
+        if plan.route != .direct, !view.has("timeout") { plan.patience = self.plan.duration }
       }
       if !view.has("timeout") { plan.patience = plan.patience + plan.preparation }
       plan.text = view.text("id") ?? stepText(plan)

@@ -34,7 +34,8 @@ extension PlanBuilder {
       warnIfSet("lostWithRegion", in: view, "because no region is lost")
     }
     if let placement = root.view("federation")?.view("placement"),
-      !root.views("load").contains(where: { $0.flag("manualEdit") == true })
+      !root.views("load").contains(where: { $0.flag("manualEdit") == true }),
+      !steps.contains(where: { $0.plan.isRollout && $0.plan.route == .direct })
     {
       warnIfSet("correctDrift", in: placement, "because no load has \"manualEdit\"")
     }

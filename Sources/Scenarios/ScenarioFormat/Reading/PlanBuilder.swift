@@ -17,7 +17,9 @@ struct PlanBuilder {
   /// The top-level keys and the expectations. `build` adds the other parts at the end.
   var plan = Plan.defaults
   /// The services of the federation or of the Kubernetes clusters.
-  var services: [ServicePlan] { federation?.services ?? plan.kubernetesServices }
+  var services: [ServicePlan] {
+    plan.kubernetesServices.isEmpty ? federation?.services ?? [] : plan.kubernetesServices
+  }
   /// The length of the run, in nanoseconds.
   var duration: Int64 { plan.duration.nanoseconds }
   var regions: [RegionEntry] = []
@@ -42,6 +44,8 @@ struct PlanBuilder {
   var steps: [EventDraft<StepPlan>] = []
   /// The position of each Deployment's name among the steps that create one.
   var createdDeployments: [String: Int] = [:]
+  /// The number of those that are created at a hub or in Git. They come first.
+  var deliveredDeploymentCount: Int = 0
   /// Namespaces that `share` names.
   var sharedNamespaces: [(name: String, span: SourceSpan)] = []
   /// By step: the members that it brings in.
@@ -82,6 +86,8 @@ struct PlanBuilder {
     readFaults()
     readSteps()
     checkDeploymentSteps()
+    connectFederatedWorkloads()
+    connectGitOps()
     checkRecoveries()
     addRestoredMachines()
     checkKubernetesSizeLimits()

@@ -32,6 +32,7 @@ public struct ResolvedPlan {
     let services = list(ScenarioSchema.serviceKeys, plan.kubernetesServices)
     return sections + (plan.kubernetes.isEmpty ? [:] : ["kubernetes": clusters])
       + (plan.kubernetesServices.isEmpty ? [:] : ["services": services])
+      + (plan.gitOps.map { ["gitops": write(ScenarioSchema.gitOpsKeys, $0)] } ?? [:])
       + (plan.measuresOnceServing ? ["warmup": "until the clusters serve"] : [:])
   }
 

@@ -1,0 +1,62 @@
+import FedsimControlPlane
+import FedsimJSON
+import FedsimPlans
+
+extension GitOpsPlan: ScenarioSection {
+  static let defaults: GitOpsPlan = GitOpsPlan()
+}
+
+extension ScenarioSchema {
+  static let gitOpsKeys: KeyTable<GitOpsPlan> = KeyTable(
+    "gitops", "the GitOps settings", plural: "GitOps settings",
+    "The tool that applies Deployments from Git. A Deployment step without `group` is then a "
+      + "commit, and one with `group` is a manual edit of that cluster.",
+    refusals: [
+      "preset": "name the tool with \"tool\"",
+      "hub": "name Argo CD's management cluster with \"cluster\"",
+    ],
+    [
+      Key.stored(
+        "tool", \.settings.tool, .choice(), required: true,
+        "Argo CD writes to all clusters from one of them, and Flux runs in each. Neither moves "
+          + "replicas when a cluster is lost."),
+      Key.manual(
+        "repository", .region,
+        fallback: "a hosted service near the first cluster, which survives the loss of a region",
+        "The region of the Git server, which is lost together with that region."),
+      Key.stored(
+        "cluster", \.cluster, .optional(.cluster),
+        fallback: "the first cluster without workers, or else the first cluster",
+        "The management cluster, in which Argo CD runs."),
+      Key.stored(
+        "interval", \.settings.interval, .optional(.duration(.between("1s", "24h"))),
+        fallback: "2 to 3 min for Argo CD, and \"1m\" for Flux",
+        flag: "Argo CD timeout.reconciliation, or Flux GitRepository spec.interval",
+        "The time between two polls of Git. Flux varies it by 5%."),
+      Key.stored(
+        "webhook", \.settings.hasWebhook, .boolean,
+        "Whether Git announces each commit. A controller that misses this finds the commit at its "
+          + "next poll."),
+      Key.stored(
+        "selfHeal", \.settings.selfHeals, .boolean,
+        flag: "Argo CD Application spec.syncPolicy.automated.selfHeal",
+        "Whether Argo CD reverts manual edits without waiting for the next commit."),
+      Key.stored(
+        "wave", \.settings.wave, .optional(.integer(1...64)), fallback: "all clusters at once",
+        flag: "Argo CD ApplicationSet spec.strategy.rollingSync",
+        "The number of clusters that Argo CD syncs at a time, in the order of `kubernetes`. The "
+          + "next ones wait until those are healthy."),
+      Key.stored(
+        "workers", \.settings.workers, .integer(1...1_000),
+        flag: "argocd-application-controller --operation-processors",
+        "The number of clusters that Argo CD syncs at once. An unreachable one holds a worker "
+          + "until its calls fail."),
+      Key.stored(
+        "applyInterval", \.settings.applyInterval, .duration(.between("10s", "24h")),
+        flag: "Flux Kustomization spec.interval",
+        "The time after which Flux applies the same commit again, which reverts manual edits and "
+          + "retries a failed apply."),
+    ],
+    derived: { gitOps, resolved in ["repository": gitOps.repository.map(resolved.region) ?? .null] }
+  )
+}

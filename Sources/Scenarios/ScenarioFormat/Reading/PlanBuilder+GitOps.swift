@@ -1,0 +1,78 @@
+import FedsimControlPlane
+import FedsimFederation
+import FedsimJSON
+import FedsimPlans
+import FedsimText
+
+extension PlanBuilder {
+  /// The cluster in which Argo CD runs; nil for any other tool.
+  var managementCluster: Int? {
+    var whole = plan
+    whole.groups = groups.map(\.plan)
+    return whole.managementCluster
+  }
+
+  mutating func readGitOps() {
+    guard let view = root.view("gitops") else { return }
+    guard root.node("kubernetes") != nil else {
+      return findings.add(
+        .missingKey, "\"gitops\" needs Kubernetes clusters", at: root.caret("gitops"),
+        help: "add \"kubernetes\", or give \"groups\" the federation preset argocd or fleet")
+    }
+    if federation?.strategy.hasHub == true {
+      return findings.add(
+        .conflictingKeys, "\"gitops\" cannot be used with a federation that has a hub",
+        at: root.caret("gitops"),
+        related: [(root.caret("federation"), "this also places the pods")],
+        help: "write a scenario for each, and use \"fedsim compare\"")
+    }
+    var gitOps = read(ScenarioSchema.gitOpsKeys, from: view)
+    gitOps.repository = region(view.node("repository"))
+    if let cluster = gitOps.cluster, !plan.kubernetes.contains(where: { $0.group == cluster }) {
+      findings.add(
+        .unknownReference, "Argo CD must run in a cluster of \"kubernetes\"",
+        at: view.caret("cluster"))
+      gitOps.cluster = nil
+    }
+    plan.gitOps = gitOps
+    let isFlux = gitOps.settings.tool == .flux
+    for key in isFlux ? ["cluster", "selfHeal", "wave", "workers"] : ["applyInterval"] {
+      warnIfSet(key, in: view, isFlux ? "with Flux" : "with Argo CD")
+    }
+    if !isFlux, plan.kubernetes.count == 1 {
+      for key in ["wave", "workers"] { warnIfSet(key, in: view, "with only one cluster") }
+    }
+  }
+
+  /// Gives each Kubernetes cluster its managed Deployments and its part of the GitOps tool.
+  mutating func connectGitOps() {
+    guard let gitOps = plan.gitOps else { return }
+    let rollouts = (steps.map(\.plan) + defaultRollouts).flatMap(\.rollouts)
+    let manager = managementCluster
+    let managerRegions = plan.kubernetes.filter { $0.group == manager }.flatMap { cluster in
+      let etcd = groups[cluster.group].plan
+      return (cluster.machines(of: etcd) + cluster.restoredMachines).map { etcd.members[$0].region }
+    }
+    for (index, cluster) in plan.kubernetes.enumerated() {
+      let first = cluster.initialDeployments(of: groups[cluster.group].plan)
+      let firstLocal = first + cluster.services.count + deliveredDeploymentCount
+      let named = rollouts.filter { $0.group == cluster.group }.map(\.change.deployment)
+      let running = cluster.services.indices.filter { cluster.services[$0].replicas > 0 }
+      var addOns = cluster.addOns ?? AddOnSettings()
+      addOns.reservedDeployments = deliveredDeploymentCount
+      addOns.managedDeployments = Set(
+        named.filter { $0 < firstLocal } + running.map { first + $0 }
+          + (cluster.services.isEmpty && first > 0 ? [0] : [])
+      ).sorted()
+      addOns.remoteRegions = Set(managerRegions).sorted()
+      if manager ?? cluster.group == cluster.group { addOns.election = gitOps.settings.election }
+      plan.kubernetes[index].addOns = addOns
+    }
+    guard plan.kubernetes.allSatisfy({ $0.addOns?.managedDeployments.isEmpty == true }),
+      findings.errorCount == 0
+    else { return }
+    findings.add(
+      .withoutEffect, "\"gitops\" has no effect, because no cluster has a Deployment",
+      at: root.caret("gitops"), help: "add \"services\"")
+  }
+}
