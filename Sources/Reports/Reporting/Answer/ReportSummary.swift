@@ -12,7 +12,7 @@ struct ReportSummary {
   private(set) var totals: [String] = []
   /// Whether so much work was pending or lost at the end that `totals` must not be left out.
   private(set) var hasUnfinishedWork: Bool = false
-  /// The federation preset of each scenario that has one.
+  /// The federation preset and the assumptions about GitOps of each scenario that has any.
   let presets: [String]
   /// The range of the main numbers over the seeds; nil for one seed.
   private let seedRange: String?
@@ -50,7 +50,8 @@ struct ReportSummary {
     if let calls = [CallFacts](outcomes.map(\.completeOrAll)) {
       let findings = calls.enumerated().map {
         "\(letter($0)): "
-          + ($1.findings + $1.failureCauses.prefix(1).map { "Of the failed calls, " + $0 }).joined(
+          + ($1.findings + $1.failureCauses.prefix(1).map { "Of the failed calls, " + $0 }
+          + (KubernetesFacts($1.outcome)?.deliveryFindings ?? [])).joined(
             separator: " ")
       }
       let note = calls.lazy.compactMap { KubernetesFacts($0.outcome)?.seedNote }.first
@@ -83,7 +84,14 @@ struct ReportSummary {
   /// Creates the summary of Kubernetes scenarios, whose tables explain the causes. `others` are the
   /// findings of further scenarios.
   private init(_ outcomes: [Outcome], _ findings: [String], others: [String] = [], note: String?) {
-    (self.findings, causes, presets, self.others) = (findings, [], [], others)
+    (self.findings, causes, self.others) = (findings, [], others)
+    let clusters = outcomes.map(KubernetesFacts.init)
+    let notes = zip(outcomes, clusters).map { outcome, facts in
+      facts.map { ([outcome].federationPresets + $0.deliveryNotes).joined(separator: " ") } ?? ""
+    }
+    presets = notes.enumerated().filter { !$1.isEmpty }.map {
+      outcomes.count > 1 ? "\(letter($0)): \($1)" : $1
+    }
     (seedRange, warnings) = (note?.isEmpty == true ? nil : note, [])
     interruption = ReportCaveats.interruptionNotice(of: outcomes)
   }

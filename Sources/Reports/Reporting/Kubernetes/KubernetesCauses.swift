@@ -64,6 +64,18 @@ extension KubernetesFacts {
   private var rolloutCause: String? {
     let ranked = rollouts.map { ($0, typical(.rolloutTime, .max, $0.filter) ?? 0) }
     guard let (rollout, total) = ranked.max(by: { $0.1 < $1.1 }) else { return nil }
+    let prefix = rollouts.count > 1 ? "for \"\(rollout.step)\", " : ""
+    if occurs(.rolloutsUnfinished, rollout.filter.with(kind: "badVersion")) {
+      let waves = waveKey.map { " Later waves wait for them (`\($0)`)." } ?? ""
+      return prefix + "its new pods never become ready, so it stops with up to a quarter of a "
+        + "cluster's pods unavailable.\(waves)"
+    }
+    if let cause = undeliveredCause(of: rollout) { return prefix + cause }
+    if !occurs(.rolloutsUnfinished, rollout.filter),
+      let cause = deliveryCause(of: rollout, total: total)
+    {
+      return prefix + cause
+    }
     let reasons: KeyValuePairs<String, String> = [
       "lostNodes":
         "it waits for pods on nodes that are lost or cut off. New pods there are replaced only "
@@ -73,10 +85,10 @@ extension KubernetesFacts {
         "pods stay Pending, because no ready node has room (`nodes`) or no scheduler is active.",
       "fault": "it runs into a fault, and needs the API and both managers to go on.",
       "runEnded": "it is still in progress when the run ends; set a longer `duration`.",
+      "unconfirmed": "the hub waits for members that have not reported their pods as ready.",
       "superseded": "a later change of the Deployment replaces it.",
       "refused": "the Deployment does not exist then, or exists already.",
     ]
-    let prefix = rollouts.count > 1 ? "for \"\(rollout.step)\", " : ""
     let kinds = reasons.map(\.key)
     let isHeldUp = total > 3 * (typical(.rolloutThrottled, .max, rollout.filter) ?? 0)
     if let kind = mainKind(of: .rolloutsUnfinished, among: kinds, rollout.filter)

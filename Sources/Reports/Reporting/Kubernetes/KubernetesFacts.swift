@@ -17,7 +17,7 @@ struct KubernetesFacts {
 
   @Indirect var outcome: Outcome
   /// The only cluster that the figures cover; nil for all.
-  private var cluster: String?
+  private(set) var cluster: String?
 
   /// Returns nil if the scenario has no Kubernetes cluster.
   init?(_ outcome: Outcome) {
@@ -143,7 +143,13 @@ struct KubernetesFacts {
       let parts = all.filter { $0[.load] == step }.distinct
       guard let first = parts.first else { return nil }
       let filter = parts.count == 1 ? first : Labels(first.pairs.filter { $0.name != .cluster })
-      let pods = counted(parts.reduce(0) { $0 + (typical(.rolloutPods, .max, $1) ?? 0) }, "pod")
+      var count = parts.reduce(0) { $0 + (typical(.rolloutPods, .max, $1) ?? 0) }
+      // Only the hub counts the pods of its rollouts.
+      if count == 0 {
+        count =
+          outcome.value(.rolloutPods, .max, filter: Labels(.load, step)).present.upperMedian ?? 0
+      }
+      let pods = counted(count, "pod")
       return RolloutFacts(
         step: step, name: "\(nouns[filter[.operation] ?? ""] ?? "") \(pods)", filter: filter)
     }
@@ -211,12 +217,17 @@ struct KubernetesFacts {
     ]
   }
 
+  /// The stages before a cluster has the new spec.
+  static let deliveryStages: [String] = ["fetched", "placed", "applied"]
+
   private func rolloutItem(_ rollout: RolloutFacts) -> Item {
     let stages = [
-      ("created", "created"), ("bound", "bound"), ("ready", "ready"), ("inService", "in Service"),
+      ("fetched", "fetched"), ("placed", "placed"), ("applied", "applied"), ("created", "created"),
+      ("bound", "bound"), ("ready", "ready"), ("inService", "in Service"),
     ]
     return Item(
-      title: title(of: rollout), value: timeText(of: rollout) ?? "unfinished",
+      title: title(of: rollout),
+      value: occurs(.rolloutsUnfinished, rollout.filter) ? "unfinished" : timeText(of: rollout),
       details: stages.map {
         ($1, longestText(.rolloutStage, rollout.filter.with(kind: $0)))
       })

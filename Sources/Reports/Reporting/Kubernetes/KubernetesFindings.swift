@@ -25,12 +25,12 @@ extension KubernetesFacts {
     }
     let condition = DisruptionDescription(outcome: outcome).condition
     let effects = controlPlaneEffects + failedSteps + recoveryEffects + podEffects
-    guard condition != nil || !effects.isEmpty else { return sentences }
+    guard condition != nil || !effects.isEmpty else { return sentences + deliveryFindings }
     let first =
       effects.first
       ?? "the API stays available, the managers keep their Leases, and no node goes NotReady"
     return sentences + ["\(condition ?? "Even without a fault"), \(first)."]
-      + effects.dropFirst().map { $0.capitalizedFirst + "." }
+      + effects.dropFirst().map { $0.capitalizedFirst + "." } + deliveryFindings
   }
 
   /// The highest median write latency during a fault among the users whom it slows down by half or

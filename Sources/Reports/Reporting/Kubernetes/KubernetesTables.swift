@@ -13,9 +13,12 @@ extension KubernetesFacts {
     for (index, item) in items.enumerated() {
       let details = item.details.compactMap { title, text in text.map { "\(title) \($0)" } }
       if index < rollouts.count {
-        let stages =
-          details.isEmpty
-          ? "" : " Time until all new pods are " + details.joined(separator: ", ") + "."
+        let count = details.count { detail in Self.deliveryStages.contains(where: detail.hasPrefix)
+        }
+        let parts = [("the change is", details[..<count]), ("all new pods are", details[count...])]
+        let stages = parts.filter { !$1.isEmpty }.map {
+          " Time until \($0) \($1.joined(separator: ", "))."
+        }.joined()
         rolloutStages.append("\(item.title.capitalizedFirst): \(item.value ?? "").\(stages)")
       } else if !isQuiet, !item.isRare || item.value != "none" {
         events.addRow([item.title, item.value ?? "-", details.joined(separator: "; ")])
@@ -112,32 +115,54 @@ extension [KubernetesFacts] {
     let isQuiet = allSatisfy {
       !$0.outcome.isDisturbed && !$0.occurs(.nodesNotReady) && !$0.occurs(.managerLeaderless)
     }
+    var endOfRollouts = rows.count
     for title in (rollouts + items.joined().map(\.title)).distinct
     where !isQuiet || rollouts.contains(title) {
+      defer { if rollouts.contains(title) { endOfRollouts = rows.count } }
       let cells = items.map { $0.first { $0.title == title } }
       guard let any = cells.compactMap(\.self).first,
         !any.isRare || cells.contains(where: { $0?.value != "none" })
       else { continue }
       rows.append(Row(title: title, cells: cells.map { $0?.value }))
-      for (index, detail) in any.details.enumerated() where !rollouts.contains(title) {
+      // The stages of a rollout tell the designs apart if one has a hub or Git.
+      let isDelivered = cells.contains {
+        $0?.details.contains { $0.title == "applied" && $0.text != nil } == true
+      }
+      for (index, detail) in any.details.enumerated()
+      where !rollouts.contains(title)
+        || isDelivered && (KubernetesFacts.deliveryStages + ["ready"]).contains(detail.title)
+      {
         rows.append(
           Row(
             title: " " + detail.title.replacing(":", with: ""),
             cells: cells.map { $0?.details[index].text }))
       }
     }
-    if !isQuiet {
-      rows.insert(
-        Row(title: "time without API writes", cells: map { $0.timeText(.apiDowntime) }),
-        at: 3 + rollouts.count)
+    var effects: [Row] = []
+    if allSatisfy({ $0.cluster == nil }) {
+      if contains(where: { $0.badVersionText != nil }) {
+        effects.append(
+          Row(title: "bad version reaches", cells: map { $0.badVersionText ?? "none" }))
+      }
+      if !isQuiet {
+        effects.append(Row(title: "nothing can be deployed", cells: map(\.blockedText)))
+        effects.append(Row(title: "cannot be changed", cells: map(\.frozenText)))
+      }
     }
+    if !isQuiet {
+      effects.append(
+        Row(title: "time without API writes", cells: map { $0.timeText(.apiDowntime) }))
+    }
+    rows.insert(contentsOf: effects, at: endOfRollouts)
     return rows
   }
 
   /// What to keep in mind when one cluster is compared with several; nil for other comparisons.
   var comparisonNote: String? {
     let counts = map(\.clusters.count)
-    guard counts.distinct.count > 1, contains(where: \.outcome.isDisturbed) else { return nil }
+    guard counts.distinct.count > 1, contains(where: \.outcome.isDisturbed),
+      !contains(where: { $0.outcome.hasFederation })
+    else { return nil }
     return
       "Running pods keep serving without a control plane. A cluster restarts lost pods only on "
       + "its own nodes, so moving them between clusters needs a federation with a hub."

@@ -1,0 +1,132 @@
+import FedsimResults
+import FedsimText
+
+// How changes reach the clusters through a hub or through Git, and when they cannot.
+extension KubernetesFacts {
+  /// The name of the GitOps tool; nil without one.
+  private var gitOpsTool: String? {
+    outcome.settings["gitops.tool"].map { $0 == "flux" ? "Flux" : "Argo CD" }
+  }
+
+  private var hasHub: Bool { outcome.settings["federation.placement.division"] != nil }
+
+  private func blastRadius(_ kind: String) -> Int64 {
+    range(.blastRadius, Labels.none.with(kind: kind)).upperBound
+  }
+
+  /// The share of the application that gets a bad version; nil if none does.
+  var badVersionText: String? {
+    blastRadius("rollout") > 0 ? PlainNumber.share(blastRadius("rollout")) : nil
+  }
+
+  /// The time in which no change can reach any cluster; nil for a result of an older release.
+  var blockedText: String? {
+    outcome.hasData(.deployBlocked) ? timeText(.deployBlocked) : nil
+  }
+
+  /// The most of the application that cannot be changed, and for how long some of it cannot.
+  var frozenText: String? {
+    guard outcome.hasData(.deployPartlyBlocked) else { return nil }
+    let share = blastRadius("controlPlane")
+    return share == 0 ? "none" : "\(PlainNumber.share(share)), \(timeText(.deployPartlyBlocked))"
+  }
+
+  /// What the faults and bad versions do to deployments, and whether replicas move.
+  var deliveryFindings: [String] {
+    var sentences = [badVersionText].compactMap(\.self).map {
+      "The bad version reaches \($0) of the application."
+    }
+    guard hasHub || gitOpsTool != nil else { return sentences }
+    let (all, some) = (range(.deployBlocked), range(.deployPartlyBlocked))
+    if all.upperBound > 0 {
+      let rest =
+        some.upperBound * 4 > all.upperBound * 5
+        ? ", and some clusters take no change for \(timeText(.deployPartlyBlocked))" : ""
+      sentences.append("Nothing can be deployed for \(timeText(.deployBlocked))\(rest).")
+    } else if blastRadius("controlPlane") > 0 {
+      sentences.append(
+        "No change reaches up to \(PlainNumber.share(blastRadius("controlPlane"))) of the "
+          + "application for \(timeText(.deployPartlyBlocked)).")
+    }
+    if let failover = FailoverDescription(outcome: outcome).text { sentences.append(failover) }
+    guard clusters.count > 1 || hasHub, occurs(.podsStopped) else { return sentences }
+    if let gitOpsTool {
+      sentences.append("\(gitOpsTool) does not move replicas out of a lost cluster.")
+    } else if outcome.system?.failover == .off {
+      sentences.append("The hub does not move replicas out of a lost cluster (`evictAfter`).")
+    } else if outcome.settings["federation.placement.division"] != "divided",
+      outcome.settings["federation.placement.division"] != "aggregated"
+    {
+      sentences.append("The other clusters keep their numbers of replicas.")
+    }
+    return sentences
+  }
+
+  /// The preset of the federation, and what the scenario leaves to the defaults of GitOps.
+  var deliveryNotes: [String] {
+    guard let gitOpsTool else { return [] }
+    let settings = outcome.settings
+    let home = settings["gitops.cluster"].flatMap {
+      clusters.count > 1 ? " runs in \($0) and" : nil
+    }
+    let trigger =
+      settings["gitops.webhook"] == "true"
+      ? "gets a webhook from Git" : "polls Git every \(settings["gitops.interval"] ?? "")"
+    let place =
+      settings["gitops.repository"].map { "Git is in \(outcome.withoutProvider($0))" }
+      ?? "Git is a hosted service near "
+      + "\(outcome.withoutProvider(settings["gitops.hostedNear"] ?? "")) that survives the loss of "
+      + "that region"
+    let keys = (home == nil ? "" : "`gitops.cluster`, ") + "`gitops.repository`"
+    return ["Assumed: \(gitOpsTool)\(home ?? "") \(trigger), and \(place) (\(keys))."]
+  }
+
+  /// Returns why `rollout` does not reach some cluster; nil unless that is what stops it.
+  func undeliveredCause(of rollout: RolloutFacts) -> String? {
+    guard occurs(.rolloutsUnfinished, rollout.filter.with(kind: "notApplied")) else { return nil }
+    if occurs(.failedSyncs, Labels.none.with(kind: "abandoned")) {
+      return "Argo CD gives a cluster up after five retries, and leaves it on the old revision "
+        + "until the next commit."
+    }
+    if gitOpsTool == "Flux", occurs(.failedSyncs) {
+      return "Flux repeats a failed apply only after its interval (`gitops.applyInterval`)."
+    }
+    if let key = waveKey, occurs(.deployPartlyBlocked) || badVersionText != nil {
+      return "a later wave waits until the earlier ones are ready (`\(key)`)."
+    }
+    return occurs(.deployPartlyBlocked)
+      ? "the change does not reach every cluster, because a fault cuts its way from "
+        + "\(hasHub ? "the hub" : "Git")."
+      : "the change is still on its way when the run ends; set a longer `duration`."
+  }
+
+  /// The key that divides rollouts into waves; nil if the scenario has none.
+  var waveKey: String? {
+    ["gitops.wave", "federation.placement.wave"].first { outcome.settings[$0] != nil }
+  }
+
+  /// Returns what `rollout` waits for before the last cluster has it; nil if that is a small part
+  /// of its `total` time.
+  func deliveryCause(of rollout: RolloutFacts, total: Int64) -> String? {
+    func time(_ stage: String) -> Int64 {
+      typical(.rolloutStage, .max, rollout.filter.with(kind: stage)) ?? 0
+    }
+    let (fetched, applied) = (time("fetched"), time("applied"))
+    guard applied * 4 > total else { return nil }
+    let text = "the last cluster gets the change after \(PlainNumber.duration(applied))"
+    let isDisturbed =
+      occurs(.deployPartlyBlocked) && occurs(.rolloutsDisturbed, rollout.filter)
+    if fetched * 2 > applied {
+      return isDisturbed
+        ? "\(text), at the first poll of Git that the fault allows (`gitops.interval`)."
+        : "\(text), because it waits for the next poll of Git (`gitops.interval`, "
+          + "`gitops.webhook`)."
+    }
+    if isDisturbed {
+      return "\(text), because a fault cuts its way from \(hasHub ? "the hub" : "Git")."
+    }
+    return waveKey.map {
+      "\(text), because each wave waits until the one before is ready (`\($0)`)."
+    }
+  }
+}
