@@ -7,9 +7,18 @@ struct WorkController: Sendable {
   /// The Work that one member cluster should have.
   private typealias Assignment = (member: ClusterID, content: Value)
 
+  /// The replicas that each of a workload's clusters gets.
+  struct Division: Sendable {
+    var targets: [ClusterID]
+    var total: Int?
+    var shares: [Int]
+  }
+
   @Indirect var settings: HubSettings
   /// The time at which each object's next wave may begin. Never iterated.
   var soakEnds: [KeyID: SimTime] = [:]
+  /// The division of each workload whose Works are not all written yet. Never iterated.
+  var divisions: [KeyID: Division] = [:]
 
   /// Returns the transactions that can be made now, and whether all chosen clusters already have
   /// the right Work.
@@ -30,14 +39,23 @@ struct WorkController: Sendable {
     return (transactions, outdated.isEmpty)
   }
 
-  private func outdatedWorks(
+  private mutating func outdatedWorks(
     of object: KeyID, _ template: Value, _ scheduler: HubScheduler, _ context: AgentContext
   ) -> [Assignment] {
     let targets = scheduler.targets[object]
     let works = targets.map { context.record(.work($0), of: object)?.value }
     let isRebalanced = scheduler.rebalancing.contains(object)
     let running = works.map { isRebalanced ? 0 : $0?.replicas ?? 0 }
-    let wanted = contents(of: object, template, for: targets, running: running, scheduler.policy)
+    var wanted = contents(of: object, template, for: targets, running: running, scheduler.policy)
+    if settings.waitsForPods(of: object) {
+      // Dividing again after each wave would give the replicas of later waves to the earlier ones.
+      let total = template.totalReplicas
+      if let last = divisions[object], last.targets == targets, last.total == total, !isRebalanced {
+        wanted = zip(wanted, last.shares).map { $0.running($1) }
+      }
+      let division = Division(targets: targets, total: total, shares: wanted.map(\.replicas))
+      divisions[object] = works == wanted ? nil : division
+    }
     return targets.indices.filter { index in
       let awaitsRemoval =
         settings.rules.removesFirst && works[index]?.isRemoval == true

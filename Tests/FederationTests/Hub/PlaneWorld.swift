@@ -83,6 +83,9 @@ final class PlaneWorld {
     meet(cluster, .started(epoch: epoch, isSettled: false))
   }
 
+  /// Passes `input` to the agent of `cluster`, as its host would.
+  func send(_ input: FederationAgent.Input, to cluster: Int) { meet(cluster, input) }
+
   func run(for duration: SimDuration) {
     let end = now + duration
     defer { now = end }
