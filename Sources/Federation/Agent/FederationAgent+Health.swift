@@ -111,7 +111,7 @@ extension FederationAgent {
       return looks == true ? judge(peer, .wake, &context) : ()
     }
     guard let renewals = setup.placement?.health?.renewals,
-      nextRenewal ?? context.now == context.now
+      nextRenewal ?? context.now <= context.now
     else { return }
     let clock = context.now + (setup.clockOffsets[cluster] ?? .zero)
     readiness?.recordProbe(isServing: isServing, at: context.now)

@@ -21,6 +21,8 @@ final class PlaneWorld {
   var isCut: [Bool]
   /// Whether wakes come to nothing, as for processes that are down.
   var losesWakes = false
+  /// The time by which every timer fires late.
+  var wakeDelay: SimDuration = .zero
   private(set) var driftWakes = 0
   private(set) var commits: [Int]
   private(set) var sent: [TrafficCause: Int] = [:]
@@ -120,7 +122,8 @@ final class PlaneWorld {
         schedule(.deliver(message, from: cluster), after: Self.oneWay, Int(peer.index))
       case .commit(let token, let mutations, let work):
         schedule(.commit(token, mutations), after: work + Self.commitTime, cluster)
-      case .wake(let part, let time): schedule(.wake(part), after: max(.zero, time - now), cluster)
+      case .wake(let part, let time):
+        schedule(.wake(part), after: max(.zero, time - now) + wakeDelay, cluster)
       case .evicted(let member): evicted.append((member, now))
       case .stopped(let isDown): stops.append((cluster, isDown, now))
       case .observe, .judged, .refused, .ignoredWrite: break

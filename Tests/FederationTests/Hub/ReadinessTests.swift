@@ -121,6 +121,17 @@ final class ReadinessTests: XCTestCase {
     }
   }
 
+  func testANewLeaderSendsHeartbeatsAtTheUsualRateIfTimersFireLate() {
+    let world = world { $0.health = HealthRule(.karmadaPull, evictAfter: .seconds(1)) }
+    world.wakeDelay = .milliseconds(1)
+    world.send(.controllersStopped, to: 1)
+    world.send(.controllersStarted(epoch: 2), to: 1)
+    world.run(for: .seconds(300))
+    XCTAssertEqual(world.evicted.map(\.member), [])
+    // Three clusters renew their leases every 10 s.
+    XCTAssertEqual(world.sent[.heartbeat, default: 0], 90, accuracy: 5)
+  }
+
   func testAHubWithoutALeaderServesWatchesAndStoresHeartbeats() throws {
     let world = world { ($0.rollout, $0.health) = (nil, HealthRule(.karmadaPull)) }
     world.isCut[1] = true
