@@ -3,14 +3,17 @@ import FedsimSimKernel
 
 // A member cluster reverts manual edits to its copies of the hub's objects.
 extension FederationAgent {
-  /// Starts detecting manual edits to copies. Unless `isSettled`, it also scans the store's
-  /// uncompacted history for edits made while the agent was down.
-  mutating func startDriftDetection(isSettled: Bool, _ context: inout AgentContext) {
+  /// Starts detecting manual edits to copies. Unless the start is settled, it also scans the
+  /// store's uncompacted history for edits made while the agent was down.
+  mutating func startDriftDetection(_ start: Start, _ context: inout AgentContext) {
     guard let placement = setup.placement, let hub = setup.authority, hub != cluster,
       placement.correctsDrift, placement.deletion != .orphan
     else { return }
-    drift = DriftWatch()
-    guard !isSettled,
+    // A new leader would compare every copy with its Work. The edits that were recorded before the
+    // election stand for the result, because their history may have been compacted.
+    if start != .takeover || drift == nil { drift = DriftWatch() }
+    drift?.alarm = WakeTimer()
+    guard start != .settled,
       case .events(let events, _) = context.store.events(after: context.store.compactedRevision)
     else { return }
     scheduleDriftCorrections(events, &context)
@@ -31,6 +34,7 @@ extension FederationAgent {
   mutating func discardDriftAndRelist(_ context: inout AgentContext) {
     guard drift?.drifts.isEmpty == false, let i = ordersMirror else { return }
     drift?.forget { _ in true }
+    guard isLeader else { return }
     mirrors[i].listAgain(&context)
     step(mirror: i, .wake, &context)
   }
@@ -51,7 +55,7 @@ extension FederationAgent {
   /// Reverts the manual edits whose correction is due. In pull mode the agent restores the desired
   /// values itself; in push mode it asks the hub to write them again.
   mutating func correctDrift(_ context: inout AgentContext) {
-    guard drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
+    guard isLeader, drift?.drifts.isEmpty == false, let hub = setup.authority else { return }
     let now = context.now
     let retry = now + setup.agents.callTimeout
     let drifts = drift?.takeDue(at: now, retry: retry) ?? []

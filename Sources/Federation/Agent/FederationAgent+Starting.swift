@@ -28,7 +28,7 @@ extension FederationAgent {
     startHealth(start, &context)
     startPeers(isSettled: isSettled, &context)
     startGossip(isSettled: isSettled, &context)
-    startDriftDetection(isSettled: isSettled, &context)
+    startDriftDetection(start, &context)
     if start != .takeover { startServers(isSettled: isSettled, &context) }
     for i in mirrors.indices {
       let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))

@@ -184,7 +184,7 @@ public struct FederationAgent: Sendable {
     switch input {
     case .started(let epoch, let isSettled): start(epoch, isSettled ? .settled : .whole, &context)
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
-    case .controllersStopped: (isLeader, calls, drift, gossip, peers) = (false, nil, nil, nil, nil)
+    case .controllersStopped: (isLeader, calls, gossip, peers) = (false, nil, nil, nil)
     case .serversStarted:
       writer.restart()
       startServers(isSettled: false, &context)

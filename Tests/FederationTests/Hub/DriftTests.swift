@@ -20,6 +20,22 @@ final class DriftTests: XCTestCase {
     return world
   }
 
+  func testANewLeaderRevertsAnEditWhoseHistoryIsCompacted() {
+    for pushes in [false, true] {
+      for edit in [66, nil] as [UInt64?] {
+        let world = world(pushes: pushes)
+        world.send(.controllersStopped, to: 1)
+        world.edit(0, edit, in: 1)
+        world.run(for: .seconds(5))
+        XCTAssertEqual(world.value(of: 0, in: 1), edit, "Only a leader reverts edits.")
+        world.compact(1)
+        world.send(.controllersStarted(epoch: 2), to: 1)
+        world.run(for: .seconds(60))
+        XCTAssertEqual(world.value(of: 0, in: 1), 7, "pushes: \(pushes)")
+      }
+    }
+  }
+
   func testWhatWasChangedByHandIsUndoneByWhoeverHearsOfIt() {
     // Changes and deletions are undone.
     for pushes in [false, true] {

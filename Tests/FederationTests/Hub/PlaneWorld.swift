@@ -81,6 +81,9 @@ final class PlaneWorld {
     if isSeen { meet(cluster, .storeAdvanced) }
   }
 
+  /// Removes the whole history of the store of `cluster`.
+  func compact(_ cluster: Int) { _ = stores[cluster].compact(upTo: stores[cluster].revision) }
+
   func restart(_ cluster: Int, epoch: UInt32) {
     meet(cluster, .started(epoch: epoch, isSettled: false))
   }
