@@ -88,6 +88,9 @@ extension FederationAgent {
   ) {
     switch (calls?.purpose, meaning.role) {
     case (.copies, .work(let member)):
+      // A hub that syncs compares first, so a restart does not repeat the syncs that succeeded.
+      let compares = setup.watches.costs.sync != nil
+      if compares, context.hasApplied(meaning.object, in: member) { return }
       calls?.add(meaning.object, for: member, at: context.now)
     case (.reports, .object):
       guard let authority = setup.authority, context.catalogue.owner(of: key) == authority else {

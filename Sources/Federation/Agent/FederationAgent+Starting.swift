@@ -20,8 +20,10 @@ extension FederationAgent {
     fence?.start(epoch: epoch)
     hubCommits.removeAll()
     outbox.removeAll()
+    if !setup.watches.costs.limitsHubRecords { outbox = RateLimitedWriteQueue() }
     hubCommitCount = UInt64(epoch) << 32
     seen = context.store.revision
+    if setup.watches.costs.sync != nil { hub?.settings.controllers = .recordKeeping }
     hub?.start(isSettled: isSettled, context)
     startCalls(epoch, context)
     if !isSettled { queueAllCalls(context) }
@@ -49,7 +51,7 @@ extension FederationAgent {
   private mutating func startCalls(_ epoch: UInt32, _ context: AgentContext) {
     calls = nil
     if hub?.settings.pushes == true {
-      calls = RemoteCalls(.copies, setup.agents, epoch: epoch)
+      calls = RemoteCalls(.copies, setup.agents, sync: setup.watches.costs.sync, epoch: epoch)
     } else if setup.strategy == .hubPull, setup.center != cluster {
       calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
       reportLooks = setup.agents.reportEvery.map { period in

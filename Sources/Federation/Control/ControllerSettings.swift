@@ -25,6 +25,10 @@ public struct ControllerSettings: Equatable, Sendable {
   /// That, in parts of a thousand.
   public static let reportJitter: Int64 = 900
 
+  /// The settings with which a hub that has `CopyCosts.SyncCalls` writes bindings and Works. The
+  /// real system has no such records, so they must not wait for its workers or ever be dropped.
+  static let recordKeeping: ControllerSettings = ControllerSettings(workers: 100)
+
   public init(
     workers: Int = 5, processing: SimDuration = .milliseconds(5), limit: RateLimit? = .karmada,
     retry: RetryPolicy = .fedsim, callTimeout: SimDuration = .seconds(30)

@@ -15,6 +15,8 @@ extension RateLimit {
   public static let clusternet = RateLimit(perSecond: 50, burst: 100)
   /// Open Cluster Management, agent to hub: 50/s, burst 100.
   public static let ocm = RateLimit(perSecond: 50, burst: 100)
+  /// Each of Argo CD's clients (ARGOCD_K8S_CLIENT_QPS in cluster_constants.go).
+  public static let argoCD = RateLimit(perSecond: 50, burst: 100)
 }
 
 extension RetryPolicy {
@@ -44,6 +46,12 @@ extension RetryPolicy {
   /// (--event-requeue-limit of the service mirror).
   public static let linkerd = RetryPolicy(
     base: .milliseconds(5), longest: .seconds(1_000), giveUpAfter: 3)
+  /// Argo CD retries an automatic sync five times (autoSync in controller/appcontroller.go). The
+  /// delay is 5 s times 2 to the power of the retry's number, which starts at 1 (NextRetryAt).
+  public static let argoCD = RetryPolicy(
+    base: .seconds(10), longest: .seconds(180), giveUpAfter: 5)
+  /// Fleet keeps the default of controller-runtime 0.24, which has no overall limit.
+  public static let fleet = RetryPolicy(base: .milliseconds(5), longest: .seconds(1_000))
   /// The default: 50 ms doubling to 30 s, and reset when the member cluster reconnects.
   public static let fedsim = RetryPolicy(
     base: .milliseconds(50), longest: .seconds(30), resetsOnReconnect: true)

@@ -7,6 +7,15 @@ import FedsimSimKernel
 struct RemoteCalls: Sendable {
   enum Purpose: Sendable { case copies, reports }
 
+  /// The progress of one attempt, if it has `CopyCosts.SyncCalls`.
+  private enum SyncStage: Equatable, Sendable {
+    case idle, waitingForHubLimit, writing
+    case reading(remaining: Int)
+
+    /// Returns the stage in which `reads` are left before the write.
+    static func before(reads: Int) -> Self { reads > 0 ? .reading(remaining: reads) : .writing }
+  }
+
   /// One record that a target is to have. Its place is its number in the worklist.
   private struct Item: Sendable {
     var target: ClusterID
@@ -18,10 +27,14 @@ struct RemoteCalls: Sendable {
     var stamp = Revision(0)
     /// The instant at which its worker may call; nil if it did not have to wait.
     var allowedAt: SimTime?
+    var stage = SyncStage.idle
   }
 
   let purpose: Purpose
   private let settings: ControllerSettings
+  private let sync: CopyCosts.SyncCalls?
+  /// The limit on the calls that all syncs make to the hub's own API server; nil for no limit.
+  private var hubLimit: TokenBucket?
   private var worklist: ControllerQueue
   private var items: ContiguousArray<Item> = []
   /// By target and object; looked up only.
@@ -39,9 +52,14 @@ struct RemoteCalls: Sendable {
   private var gone = ClusterSet()
 
   /// Numbers of calls begin after those of earlier `epoch`s.
-  init(_ purpose: Purpose, _ settings: ControllerSettings, epoch: UInt32) {
+  init(
+    _ purpose: Purpose, _ settings: ControllerSettings, sync: CopyCosts.SyncCalls? = nil,
+    epoch: UInt32
+  ) {
     self.purpose = purpose
     self.settings = settings
+    self.sync = sync
+    if sync != nil { hubLimit = (settings.ownWrites ?? settings.limit).map { TokenBucket($0) } }
     worklist = ControllerQueue(workers: settings.workers, retry: settings.retry)
     calls = UInt64(epoch) << 32
   }
@@ -50,7 +68,10 @@ struct RemoteCalls: Sendable {
 
   /// What holds up the waiting calls; nil if none is waiting.
   var blocker: ProgressBlocker? {
-    if !held.isEmpty { return .callLimit }
+    if let first = held.first {
+      let isOwnLimit = items[first].stage == .waitingForHubLimit && settings.ownWrites != nil
+      return isOwnLimit ? .writeLimit : .callLimit
+    }
     return worklist.isSaturated ? .workers : worklist.waitingCount > 0 ? .retryBackoff : nil
   }
 
@@ -94,13 +115,14 @@ struct RemoteCalls: Sendable {
   ) {
     let item = items[number]
     if gone.contains(item.target) { return giveBack(number) { $0.fail(number, at: now) } }
-    let (content, stamp): (RemoteWrite.Content, Revision)
+    var (content, stamp): (RemoteWrite.Content, Revision)
     switch turn(item.object, item.target) {
     case .write(let wanted, let version): (content, stamp) = (wanted, version)
     case .nothing: return giveBack(number) { $0.finish(number, at: now) }
     case .later: return giveBack(number) { $0.fail(number, at: now) }
     }
-    if item.allowedAt == nil, let limit = settings.limit {
+    guard admitSync(number, at: now) else { return held.append(number) }
+    if items[number].allowedAt == nil, let limit = settings.limit {
       let time = limits[item.target, default: TokenBucket(limit)].reserve(at: now)
       if now < time {
         items[number].allowedAt = time
@@ -114,22 +136,48 @@ struct RemoteCalls: Sendable {
     items[number].deadline = now + settings.callTimeout
     items[number].stamp = stamp
     underway.append(number)
+    // A report stands for a read: a member cluster has no Works, so it responds without a commit.
+    if case .reading = items[number].stage { content = .report(item.object) }
     send(RemoteWrite(number: calls, content: content, stamp: stamp), item.target)
   }
 
+  /// Charges a new sync for its calls to the hub, and returns whether it may call its target now.
+  private mutating func admitSync(_ number: Int, at now: SimTime) -> Bool {
+    guard let sync else { return true }
+    switch items[number].stage {
+    case .reading, .writing: return true
+    case .waitingForHubLimit: break
+    case .idle:
+      let time = hubLimit?.reserve(at: now) ?? now
+      hubLimit?.take(sync.hub - 1, at: now)
+      if now < time {
+        (items[number].stage, items[number].allowedAt) = (.waitingForHubLimit, time)
+        return false
+      }
+    }
+    (items[number].stage, items[number].allowedAt) = (.before(reads: sync.memberReads), nil)
+    return true
+  }
+
   private mutating func giveBack(_ number: Int, _ end: (inout ControllerQueue) -> Void) {
-    items[number].allowedAt = nil
+    (items[number].stage, items[number].allowedAt) = (.idle, nil)
     end(&worklist)
   }
 
-  /// The answer to a call arrived: whose record holds what now. Nil if nobody waits for it.
+  /// The answer to a call arrived: whose record holds what now. Nil if nobody waits for it,
+  /// or if it was a read, after which `begin` makes the next call of its sync.
   mutating func answered(
     _ call: UInt64, at now: SimTime
   ) -> (target: ClusterID, object: KeyID, stamp: Revision)? {
     guard let place = underway.firstIndex(where: { items[$0].call == call }) else { return nil }
     let number = underway.remove(at: place)
     items[number].call = 0
-    worklist.finish(number, at: now)
+    if case .reading(let remaining) = items[number].stage {
+      items[number].stage = .before(reads: remaining - 1)
+      held.append(number)
+      return nil
+    }
+    giveBack(number) { $0.finish(number, at: now) }
     return (items[number].target, items[number].object, items[number].stamp)
   }
 
@@ -138,7 +186,7 @@ struct RemoteCalls: Sendable {
     guard let place = underway.firstIndex(where: { items[$0].call == call }) else { return }
     let number = underway.remove(at: place)
     items[number].call = 0
-    worklist.fail(number, at: now)
+    giveBack(number) { $0.fail(number, at: now) }
   }
 
   /// Gives up calls that had no answer in time; they are tried again later.
@@ -146,7 +194,7 @@ struct RemoteCalls: Sendable {
     while let number = underway.first, items[number].deadline <= now {
       underway.removeFirst()
       items[number].call = 0
-      worklist.fail(number, at: now)
+      giveBack(number) { $0.fail(number, at: now) }
     }
   }
 
