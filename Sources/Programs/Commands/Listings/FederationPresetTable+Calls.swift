@@ -18,11 +18,18 @@ extension FederationPresetTable {
       count == 0 ? nil : "\(count)" + (perMember > 0 ? ", and \(perMember) for each member" : "")
     }
     let order = costs.writesWorksInSequence ? "one after the other" : "all at once"
+    let changed = costs.sync.map { $0.memberReads + 1 } ?? costs.changed
+    let syncCalls = costs.sync.map { "\($0.hub) for each member" }
     return [
-      (.changedCalls, calls(costs.changed, exporter: costs.linkCalls?.changed)),
+      (
+        .changedCalls,
+        preset == .fleet
+          ? "\(changed) from each agent to the hub"
+          : calls(changed, exporter: costs.linkCalls?.changed)
+      ),
       (.unchangedCalls, calls(costs.unchanged, exporter: costs.linkCalls?.unchanged)),
       (.restartCalls, "a list, then as unchanged"),
-      (.hubCalls, hasHub ? hubCalls(2, perMember: 1) : nil),
+      (.hubCalls, hasHub ? syncCalls ?? hubCalls(2, perMember: preset == .fleet ? 2 : 1) : nil),
       (.newWork, hubCalls(costs.newObjectCalls, perMember: costs.newWorkWrites)),
       (.workloadStatus, hubCalls(costs.aggregationCalls, perMember: costs.workStatusWrites)),
       (.linkLimit, plan.controllers.exports.map { rateLimitText($0) }),
@@ -54,6 +61,8 @@ extension FederationPreset {
       "pkg/controllers/binding/common.go; pkg/util/objectwatcher"
     case .ocm: "pkg/work/spoke/apply/update_apply.go; pkg/work/hub/controllers"
     case .clusternet: "pkg/utils/deployer.go; pkg/agent/deployer"
+    case .argocd: "gitops-engine/pkg/sync/sync_context.go; kubectl pkg/cmd/apply"
+    case .fleet: "internal/cmd/agent/deployer/deployer.go; internal/manifest/lookup.go"
     case .kubefed: "pkg/controller/sync/controller.go"
     case .federationV1: "pkg/federation-controller/sync/controller.go"
     case .lighthouse: "admiral pkg/util/create_or_update.go; lighthouse pkg/agent/controller"
@@ -80,6 +89,14 @@ extension FederationPreset {
     case .clusternet:
       "Dual mode, in which the hub pushes; several objects per Description; that an update reports "
         + "no status"
+    case .argocd:
+      "the status patch of each periodic refresh and each change of health, which also spend the "
+        + "limit; the time to render and compare manifests; discovery calls; status processors; "
+        + "shards; hooks and sync waves; several objects per Application; that pruning is optional"
+    case .fleet:
+      "the time that Helm takes to render and apply a release; the round trip for the Content; "
+        + "repeated status patches; rollout partitions; that a pass creates at most 50 "
+        + "BundleDeployments; several objects per Bundle; the limit of 20/s on the hub up to 0.12"
     case .kubefed:
       "a worker for each type; replica preferences as a separate controller; the webhook"
     case .federationV1: "its health check every 40 s; the DNS provider's delay; Ingress"

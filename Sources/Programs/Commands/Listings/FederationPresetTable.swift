@@ -16,11 +16,12 @@ struct FederationPresetTable {
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
+    let remarks = preset.usageNotes + [(.omissions, preset.omissions)]
     return Listing(
       ["constant", "value", "system", "source"],
-      [head] + rows + [[FederationConstant.omissions.rawValue, preset.omissions, system, ""]],
+      [head] + rows + remarks.map { [$0.rawValue, $1, system, ""] },
       textColumns: [0, 1, 3],
-      notes: Set(files.values + [preset.omissions]))
+      notes: Set(files.values + remarks.map(\.1)))
   }
 
   /// The text of the source column for a setting that has no source file.
@@ -168,7 +169,9 @@ struct FederationPresetTable {
     let retry = controllers.retry
     let driftDelay =
       system.driftDelay > .zero ? "after \(timeText(system.driftDelay))" : "immediately"
+    let drift = system.driftLooks.map { "every \(rangeText($0))" } ?? driftDelay
     return [
+      (.checkIn, preset == .fleet ? "15m, not acted on" : nil),
       (.evictAfter, health.evictAfter.map(timeText) ?? "never"),
       (.evictUnreadyAfter, health.evictUnreadyAfter.map(timeText)),
       (.moves, system.keepsPlaces ? "divided replicas only" : "all objects"),
@@ -181,7 +184,7 @@ struct FederationPresetTable {
       (.evictionLasts, system.evictionLasts.map(timeText) ?? "none"),
       (.failbackAfter, health.failbackAfter.map(timeText) ?? "never"),
       (.fenceAfter, health.fenceAfter.map(timeText) ?? "never"),
-      (.calls, rateLimitText(controllers.limit)), (.writes, rateLimitText(controllers.ownWrites)),
+      (.calls, rateLimitText(controllers.limit)), (.writes, ownWritesText),
       (.workers, "\(controllers.workers)"), (.retry, rangeText(retry.base...retry.longest)),
       (.callTimeout, timeText(controllers.callTimeout)),
       (.retryOverall, rateLimitText(retry.overall)),
@@ -196,11 +199,17 @@ struct FederationPresetTable {
         }
           ?? "immediately"
       ),
-      (.drift, system.driftLooks.map { "every \(rangeText($0))" } ?? driftDelay),
+      (.drift, plan.placement.correctsDrift ? drift : "\(drift), if enabled"),
       (.ties, system.choosesByName ? "first by name" : "random for each object"),
       (.replicaTies, system.drawsReplicaTies ? "random for each object" : "first cluster"),
       (.division, plan.placement.division.rawValue), (.deletion, plan.placement.deletion.rawValue),
     ]
+  }
+
+  /// The limit on local writes. The calls of syncs fall back to the limit of `controllers.calls`.
+  private var ownWritesText: String {
+    let fallback = plan.watches.costs.sync == nil ? nil : plan.controllers.limit
+    return rateLimitText(plan.controllers.ownWrites ?? fallback)
   }
 
   func timeText(_ duration: SimDuration) -> String { duration.compactText }

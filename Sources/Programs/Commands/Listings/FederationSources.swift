@@ -60,6 +60,12 @@ enum FederationConstant: String {
   case debounce = "changes wait for"
   case apiTime = "time in the API server"
   case proxy = "retries by the proxy"
+  case checkIn = "agent check-in interval"
+  case git = "Git"
+  case callsKey = "controllers.calls"
+  case writesKey = "controllers.writes"
+  case workersKey = "controllers.workers"
+  case driftKey = "placement.correctDrift"
   case omissions = "not modeled"
 }
 
@@ -74,7 +80,7 @@ extension FederationPreset {
       .changedCalls, .unchangedCalls, .restartCalls, .linkLimit, .copyWorkers, .works, .newWork,
       .debounce, .hubCalls, .workloadStatus, .repair,
     ]
-    for constant in counted { files[constant] = callSources }
+    for constant in counted where files[constant] == nil { files[constant] = callSources }
     files[.singleAgentReports] = self == .ocm ? files[.reportEvery] : nil
     if self != .fedsim { files[.apiTime] = "measured; see Benchmarks/measurements/kubernetes" }
     return (system, files)
@@ -95,6 +101,8 @@ extension FederationPreset {
     case .ocm: ("Open Cluster Management 1.3", Self.informers + Self.ocm)
     case .clusternet: ("Clusternet 0.18", Self.informers + Self.clusternet)
     case .kubefed: ("KubeFed 0.10", Self.informers + Self.kubefed)
+    case .argocd: ("Argo CD 3.5", Self.informers + Self.argoCDSources)
+    case .fleet: ("Rancher Fleet 0.16", Self.informers + Self.fleetSources)
     case .lighthouse: ("Submariner 0.19", Self.informers + Self.lighthouse)
     case .linkerd: ("Linkerd edge-26.8", Self.informers + Self.linkerd)
     case .istio:

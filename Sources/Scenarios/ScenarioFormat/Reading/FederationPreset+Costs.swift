@@ -26,6 +26,20 @@ extension FederationPreset {
     case .clusternet:
       // The agent tries to create the object first, and reads it when that fails.
       (costs.changed, costs.unchanged, costs.workers) = (3, 2, 2)
+    case .argocd:
+      // An automatic sync makes eight calls with the client for Applications:
+      // - A status processor reads the Application and updates it with an operation
+      //   (SetAppOperation), and patches its status to OutOfSync (persistAppStatus).
+      // - An operation processor reads it again (processAppOperationQueueItem), and patches it for
+      //   the start, the history and the end (setOperationState, persistRevisionHistory).
+      // - A status processor patches the status to Synced.
+      // The four Events of a sync use another client, which has a limit of its own. In the member
+      // cluster, the dry run and the apply each read the object before the patch.
+      costs.sync = CopyCosts.SyncCalls(hub: 8, memberReads: 2)
+      costs.limitsHubRecords = false
+    case .fleet:
+      // Only the agent's read of the Content is limited. The hub's clients have no limit.
+      (costs.workers, costs.writesWorksInSequence, costs.limitsHubRecords) = (50, true, false)
     case .lighthouse:
       (costs.changed, costs.unchanged, costs.workers) = (2, 1, 1)
       costs.linkCalls = CopyCosts.LinkCalls(changed: 4, unchanged: 3)

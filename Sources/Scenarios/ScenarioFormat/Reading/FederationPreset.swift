@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimControllers
 import FedsimFederation
 import FedsimPlans
@@ -13,6 +14,8 @@ package enum FederationPreset: String, CaseIterable {
   case karmada111Operator = "karmada-1.11-operator"
   case ocm, clusternet, kubefed
   case federationV1 = "federation-v1"
+  /// Argo CD and Rancher Fleet. A write to the hub stands for a revision that has been fetched.
+  case argocd, fleet
   case lighthouse, clustermesh, linkerd, istio
   case consulPeering = "consul-peering"
   case consulWAN = "consul-wan"
@@ -30,6 +33,7 @@ package enum FederationPreset: String, CaseIterable {
     switch self {
     case .karmadaPush, .karmadaPull, .karmada111, .karmada111Operator: configureKarmada(&plan)
     case .ocm, .clusternet, .kubefed, .federationV1, .fedsim: configureHub(&plan)
+    case .argocd, .fleet: configureGitOps(&plan)
     case .lighthouse, .clustermesh, .linkerd, .istio: configureMesh(&plan)
     case .consulPeering, .consulWAN, .nomad, .serf: configureHashiCorp(&plan)
     case .makeMirror:
@@ -117,6 +121,32 @@ package enum FederationPreset: String, CaseIterable {
       plan.health = HealthRule(.karmadaPull, evictAfter: .seconds(60), fenceAfter: .seconds(30))
       plan.controllers.retry = .fedsim
       (plan.endpointChoice, plan.staleEndpoints) = (.locality, .withdraw)
+    }
+  }
+
+  private func configureGitOps(_ plan: inout FederationPlan) {
+    plan.watches.actAsInformers()
+    // Neither system moves objects between clusters, and drift correction is optional in both.
+    (plan.placement.division, plan.placement.correctsDrift) = (.duplicated, false)
+    if self == .argocd {
+      plan.strategy = .hubPush
+      // --operation-processors.
+      plan.controllers.workers = 10
+      (plan.controllers.limit, plan.controllers.retry) = (.argoCD, .argoCD)
+      // This declares that a change can be dropped, so that convergence is not an invariant.
+      plan.watches.copyRetry = .argoCD
+    } else {
+      plan.strategy = .hubPull
+      // The chart's controller.reconciler.workers.bundle.
+      plan.controllers.workers = 50
+      // The agent's clients of the hub keep client-go's default limit. One patches the status of
+      // BundleDeployments, and another reads the Content that each deployment needs.
+      (plan.controllers.limit, plan.controllers.ownWrites) = (.clientDefault, .clientDefault)
+      plan.controllers.retry = .fleet
+      // Before it writes a BundleDeployment, the hub tries to delete that target's options Secret.
+      plan.controllers.processing = APIServerCosts.read + APIServerCosts.write
+      // enqueueDelay in drift_controller.go.
+      plan.system.driftDelay = .seconds(5)
     }
   }
 
