@@ -123,6 +123,8 @@ extension FederationOracle {
     let table: [(preset: String, expected: Double, source: String)] = [
       ("karmada-push", 5, "Karmada options.go"), ("ocm", 5, "OCM pkg/work/hub/manager.go"),
       ("kubefed", 1, "KubeFed defaults.go"), ("clusternet", 10, "Clusternet pkg/known/constant.go"),
+      ("argocd", 10, "Argo CD argocd_application_controller.go"),
+      ("fleet", 50, "Fleet charts/fleet/values.yaml"),
     ]
     return table.map { row in
       OracleRow(
@@ -175,6 +177,11 @@ extension FederationOracle {
         (
           "Karmada", karmada, "5 ms doubling",
           [0.005, 0.01, 0.02, 0.04, 0.08, 0.16, 0.32, 0.64, 1.28, 2.56], "Karmada ratelimiterflag"
+        ),
+        (
+          "Argo CD", presetPlan("argocd").controllers.retry,
+          "10 s doubling to 160 s, then no more retries", [10, 20, 40, 80, 160],
+          "Argo CD appcontroller.go"
         ),
         (
           "Linkerd", presetPlan("linkerd").watches.copyRetry,

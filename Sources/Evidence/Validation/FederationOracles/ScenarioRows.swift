@@ -14,45 +14,6 @@ extension FederationOracle {
   }
 }
 
-/// A measurement of a scenario, and the range that the real system's rule predicts for it.
-private struct ScenarioCheck {
-  let name: String
-  let range: ClosedRange<Double>
-  let mean: Double
-  let unit: String
-  let rule: String
-  let source: String
-  let scenario: PresetScenario
-  let measure: (Outcome) -> Double
-
-  init(
-    _ name: String, _ range: ClosedRange<Double>, mean: Double? = nil, _ unit: String, rule: String,
-    source: String, _ scenario: PresetScenario, measure: @escaping (Outcome) -> Double
-  ) {
-    (self.name, self.range, self.unit, self.rule) = (name, range, unit, rule)
-    (self.source, self.scenario, self.measure) = (source, scenario, measure)
-    self.mean = mean ?? (range.lowerBound + range.upperBound) / 2
-  }
-
-  /// Simulates the scenario `runs` times. A run that fails or has a violation counts as infinite.
-  func runAndCompare(seed: UInt64, runs: Int) -> OracleRow {
-    let experiment = scenario.experiment
-    let values = (0..<runs).map { n -> Double in
-      var draws = FederationOracle.draws(seed, 700, n)
-      guard let run = try? experiment.run(seed: draws.next()), run.violations.isEmpty else {
-        return .infinity
-      }
-      return measure(experiment.plan.outcome(of: [run]))
-    }
-    // About 3.5 standard errors of a uniform distribution over the range.
-    let tolerance = (range.upperBound - range.lowerBound) / Double(min(runs, 16)).squareRoot()
-    return OracleRow(
-      name: name, rule: rule, unit: unit,
-      expected: .init(range: range, mean: mean, tolerance: tolerance, isAbsolute: true),
-      simulated: .init(values), source: source)
-  }
-}
-
 extension ScenarioCheck {
   private static let immediateEviction = #""evictAfter": "0s""#
   private static let onlyInA = #""placement": { "only": ["a"] }"#
@@ -79,6 +40,10 @@ extension ScenarioCheck {
   private static func writeBurstJSON(_ count: Int) -> String {
     #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
   }
+
+  /// Exactly 100 updates. `writeBurstJSON(100)` makes 99, because the end of `during` is excluded.
+  private static let hundredUpdatesJSON: String =
+    #""from": "hub", "arrivals": { "fixed": "100/s" }, "during": ["10s", "11005ms"]"# + manyKeys
 
   private static let manyKeys = #", "keys": { "count": 100000 }"#
 
@@ -221,6 +186,18 @@ extension ScenarioCheck {
         rule: "the last waits for (18 x 4 + 1 calls - 10) / 5 s, minus the 0.9 s since the first",
         source: "client-go rest/config.go",
         .init(preset: "lighthouse", load: writeBurstJSON(20) + manyKeys)
+      ) { $0.metricValue(.syncLag, .max) },
+      Self(
+        "maximum lag for 100 updates in 1 s: argocd", 44.5...46, "s",
+        rule: "the last of 300 Applications waits for (299 x 8 + 1 calls - 100) / 50 s, minus 1 s",
+        source: "Argo CD appcontroller.go",
+        .init(preset: "argocd", load: hundredUpdatesJSON, seconds: 60)
+      ) { $0.metricValue(.syncLag, .max) },
+      Self(
+        "maximum lag for 100 updates in 1 s: fleet", 16.5...17.5, "s",
+        rule: "each agent reads 100 Contents: (100 - 10) / 5 s, minus 1 s",
+        source: "Fleet agent/operator.go",
+        .init(preset: "fleet", load: hundredUpdatesJSON)
       ) { $0.metricValue(.syncLag, .max) },
       deadEndpointsCheck("karmada-pull", source: "Karmada endpointslice_collect_controller.go"),
       deadEndpointsCheck("clusternet", source: "Clusternet serviceexport_controller.go"),
