@@ -52,6 +52,14 @@ final class GitOpsPresetTests: XCTestCase {
     }
   }
 
+  /// `Outcome.ofScenario` fails if the status write at the end counts as one without a cause.
+  func testALongRolloutUnderArgoCDViolatesNoInvariant() throws {
+    let outcome = try run(
+      #""preset": "argocd", "controllers": { "calls": "10/s" }"#, objects: 1, clusters: 100,
+      seconds: 100)
+    XCTAssertEqual(longestLag(outcome), (99 * 8 + 1 - 15) / 10, accuracy: 0.5)
+  }
+
   func testAnArgoCDWorkerIsBusyForThreeRoundTrips() throws {
     let outcome = try run(
       #""preset": "argocd", "controllers": { "workers": 1 }"#, objects: 2, clusters: 10,

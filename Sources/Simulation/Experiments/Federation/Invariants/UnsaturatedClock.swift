@@ -61,6 +61,12 @@ struct UnsaturatedClock: Sendable {
   ) {
     let time = (oneWay * 2 + .milliseconds(20)) / Int64(setup.agents.workers)
     recordUse(.callers, of: cluster, for: time, at: now)
+    // Each call of a sync accounts for its share of the sync's calls to the hub.
+    if let sync = setup.watches.costs.sync, let limit = setup.agents.ownWrites ?? setup.agents.limit
+    {
+      let share = limit.interval * Int64(sync.hub) / Int64(sync.memberReads + 1)
+      recordUse(.writes, of: cluster, for: share, at: now)
+    }
   }
 
   /// Pauses the clock from `start` to `end`, merging that interval with those that it overlaps.
