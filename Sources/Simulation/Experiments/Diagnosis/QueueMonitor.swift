@@ -57,7 +57,8 @@ struct QueueMonitor: Sendable {
     for (queue, wait) in links { waits[queue, default: Histogram()].record(wait.nanoseconds) }
     for (cluster, loads) in clients {
       // A federation with one owner executes all writes in the owner's cluster.
-      let owner = plan.federation?.owner ?? cluster
+      let isLocal = loads.allSatisfy { plan.loads[$0].apiServerZone != nil }
+      let owner = isLocal ? cluster : plan.federation?.owner ?? cluster
       var queues = Self.memberQueueWaits(of: cluster, context)
       if owner != cluster { queues += Self.memberQueueWaits(of: owner, context) }
       for (queue, wait) in queues { waits[queue, default: Histogram()].record(wait.nanoseconds) }

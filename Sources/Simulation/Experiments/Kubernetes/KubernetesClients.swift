@@ -122,16 +122,19 @@ struct KubernetesClients: ClientKind {
       return false
     }
     let key = context.operations[id].key
-    let mutations: [Mutation]
+    let mutation: Mutation
     switch request.operation {
     case .read: return false
-    case .put(let value, nil): mutations = [.put(key, value)]
+    case .put(let value, nil): mutation = .put(key, value)
     case .put(let value, let expected?):
-      mutations = [.compareAndSwap(key, expected: expected, value)]
-    case .delete: mutations = [.delete(key)]
-    case .transaction(let all): mutations = all
+      mutation = .compareAndSwap(key, expected: expected, value)
+    case .delete: mutation = .delete(key)
+    case .transaction(let all):
+      // It stands for one call for each object, so etcd's limits on a request do not apply.
+      context.engine.propose(.mutations(all), request: id.request, at: member)
+      return true
     }
-    context.propose(.mutations(mutations), for: id, at: member)
+    context.propose(.mutations([mutation]), for: id, at: member)
     return true
   }
 
