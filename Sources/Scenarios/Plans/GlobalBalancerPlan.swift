@@ -48,6 +48,10 @@ public struct GlobalBalancerPlan: Equatable, Sendable {
 
   /// Whether it forwards calls itself, so that clients have no address to keep.
   public var isProxy: Bool { preset == .google }
+  /// The number of consecutive answered probes after which a failed site gets calls again.
+  public var recoveryThreshold: Int {
+    preset == .route53 || preset == .google ? check.threshold : 1
+  }
   /// Whether the interval counts from the end of a probe, and not from its start.
   public var pausesBetweenProbes: Bool { preset == .route53 }
   /// Whether a site is healthy while its Service lists a pod, even one that is dead.

@@ -16,6 +16,8 @@ struct HealthCheck: Sendable {
   let service: Int
   let target: Target
   var detector: HealthDetector
+  /// The number of consecutive probes that have passed.
+  var passes: Int = 0
 }
 
 /// What the entry of a site can do for a service.
@@ -147,20 +149,29 @@ extension ServiceClients {
           case .site(let site, let load): probe(site: site, for: service, from: load, context)
           case .node(let node): probe(node: node, for: service, context)
           }
+        checks[index].passes = passes == true ? checks[index].passes + 1 : 0
+        if case .site(let site, let load) = target,
+          checks[index].passes == services[service].globalBalancer?.recoveryThreshold
+        {
+          balancers[load][service]?.setHealthy(true, site, at: context.now)
+          context.endpoints.hasChanged = true
+        }
         guard let passes else { continue }
         runCheck(index, passes ? .probeAnswered(number) : .probeFailed(number), &context)
       case (.verdict(let verdict), .node(let node)):
         let site = context.endpoints.nodes[node].site
         healthyNodes[service][site].removeAll { $0 == node }
         if verdict == .good { healthyNodes[service][site].append(node) }
-      case (.verdict(let verdict), .site(let site, let load)):
-        if verdict == .bad, case (site, let since)? = balancers[load][service]?.failing {
+      // A site recovers by its number of passed probes.
+      case (.verdict(.good), .site), (.verdict(.unknown), .site): break
+      case (.verdict(.bad), .site(let site, let load)):
+        if case (site, let since)? = balancers[load][service]?.failing {
           let labels = Labels(
             context.engine.plan.labels(region: context.loads[load].plan.region).pairs
               + [.init(.service, services[service].name)])
           context.engine.emit(.sample(.callDetection, labels, (context.now - since).nanoseconds))
         }
-        balancers[load][service]?.setHealthy(verdict == .good, site, at: context.now)
+        balancers[load][service]?.setHealthy(false, site, at: context.now)
         context.endpoints.hasChanged = true
       }
     }
