@@ -2,7 +2,8 @@ extension Metric {
   /// The metrics that count only the calls of services, in the order of all output.
   static let callMetrics: [Metric] = [
     .callsOffered, .callsSucceeded, .callsFailed, .callsPending, .callOKRatio, .callFailures,
-    .callDowntime, .callDetection, .readyCapacity, .headroom, .peakPodRate, .neededReplicas,
+    .callDowntime, .callDetection, .readyCapacity, .capacityShortFor, .headroom, .peakPodRate,
+    .neededReplicas,
   ]
 
   /// The metric that tells of service calls what this one tells of all requests; nil if none does.
@@ -66,6 +67,12 @@ extension Metric {
     row: Row(rank: -97),
     meaning: "Lowest share of a service's initial replicas that were running in regions that the "
       + "users could reach. Results also hold it as a series over time.")
+  public static let capacityShortFor: Metric = Metric(
+    .scalar, "client.capacity.shortFor", "time with missing pods", .duration, .lower,
+    [.region, .service], needs: [.endUsers], aggregation: .maximum,
+    meaning:
+      "Total time in which the users could reach fewer running pods of a service than it had "
+      + "at the start, or than it has been scaled down to. A rolling update counts too.")
   public static let headroom: Metric = Metric(
     .scalar, "client.headroom", "headroom needed", .ratio, .lower, [.service],
     aliases: ["headroom"], needs: [.endUsers], aggregation: .maximum, row: Row(rank: -96),

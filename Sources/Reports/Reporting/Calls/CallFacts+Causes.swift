@@ -96,7 +96,8 @@ extension CallFacts {
     var sentences: [String] = []
     if outcome.isDisturbed, lowest < 1_000_000 {
       let share = lowest == 0 ? "none" : PlainNumber.share(lowest)
-      sentences.append("At worst, users can reach \(share) of the pods of \(service).")
+      let time = shortageText(filter).map { ", and pods are missing for \($0)" } ?? ""
+      sentences.append("At worst, users can reach \(share) of the pods of \(service)\(time).")
     }
     if lowest > 0, let headroom = typical(.headroom, filter), headroom >= 10_000 {
       let busy = partsPerMillion(1_000_000, of: 1_000_000 + headroom)

@@ -42,6 +42,11 @@ struct CallFacts {
     }
   }
 
+  /// Returns the time in which pods are missing; nil if none is, or for an older result.
+  func shortageText(_ filter: Labels = .none) -> String? {
+    typical(.capacityShortFor, filter).flatMap { $0 == 0 ? nil : PlainNumber.duration($0) }
+  }
+
   /// The objective as in "below 99%", or "their objective" if the loads differ in it.
   private var objective: String {
     outcome.settings["load.objective"].flatMap { $0.isEmpty ? nil : $0 } ?? "the objective"
@@ -153,6 +158,7 @@ extension [CallFacts] {
           $0 >= 1_000_000 ? "none" : PlainNumber.share(1_000_000 - $0)
         }
       },
+      row(" pods missing for") { $0.shortageText() },
       row("headroom needed") {
         $0.typical(.readyCapacity) == 0
           ? nil : $0.typical(.headroom).map { $0 == 0 ? "none" : PlainNumber.share($0) }

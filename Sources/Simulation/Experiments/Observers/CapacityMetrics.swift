@@ -48,6 +48,8 @@ struct CapacityMetrics: Sendable {
   private var lowest: [[Int?]]
   private var lowestBySteps: [[Int?]]
   private var demands: [Demand]
+  /// For each entry of `reach`, the time in which it had too few pods, in nanoseconds.
+  private var shortFor: [Int64]
 
   init(_ initial: CapacitySample, _ engine: borrowing Engine) {
     let (windows, steps) = (Windows(engine.plan), StepSeries.steps(until: engine.end))
@@ -56,6 +58,7 @@ struct CapacityMetrics: Sendable {
     lowestBySteps = initial.reach.prefix(Self.mostSeries).map { _ in
       Array(repeating: nil, count: steps.count)
     }
+    shortFor = initial.reach.map { _ in 0 }
     demands = zip(initial.podRates, initial.replicas).map { Demand(rate: $0, replicas: $1) }
   }
 
@@ -76,6 +79,9 @@ struct CapacityMetrics: Sendable {
     let (from, to) = (since.nanoseconds, now.nanoseconds)
     since = now
     for (index, reach) in current.reach.enumerated() where from < to {
+      if reach.pods < min(initial.replicas[reach.service], current.replicas[reach.service]) {
+        shortFor[index] += to - from
+      }
       for (number, window) in windows.all.enumerated()
       where window.map({ $0.from < to && from < $0.to }) ?? true {
         lowest[index][number] = min(lowest[index][number] ?? .max, reach.pods)
@@ -101,6 +107,7 @@ struct CapacityMetrics: Sendable {
       for (window, pods) in zip(windows.all, lowest[index]) {
         records.add(labels, [.readyCapacity: share(pods)], window: window)
       }
+      records.add(labels, [.capacityShortFor: shortFor[index]])
       guard index < lowestBySteps.count else { continue }
       series.append(
         SeriesRecord(
