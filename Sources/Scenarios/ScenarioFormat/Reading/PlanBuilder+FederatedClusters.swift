@@ -27,7 +27,7 @@ extension PlanBuilder {
       let hub = plan.kubernetes.firstIndex(where: { $0.group == federation.hub ?? 0 })
     else { return }
     if plan.kubernetes[hub].workerCount > 0, services.contains(where: { $0.replicas != nil }),
-      groups.count > 1, findings.errorCount == 0
+      groups.count > 1
     {
       findings.add(
         .withoutEffect, "a hub runs no pods of the services that it places",

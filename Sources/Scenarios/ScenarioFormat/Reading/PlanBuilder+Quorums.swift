@@ -24,7 +24,10 @@ extension PlanBuilder {
         let left = largestUnion(group, under: others + [number])
         let quorum = groups[group].quorum
         let isLost = left < quorum && largestUnion(group, under: others) >= quorum
-        return isLost ? (group, left) : nil
+        // The loss of a whole Kubernetes cluster is what a federation or GitOps is tried with.
+        let isExpected =
+          left == 0 && plan.kubernetes.count > 1 && (federation != nil || plan.gitOps != nil)
+        return isLost && !isExpected ? (group, left) : nil
       }
       guard let first = lost.first else { continue }
       let group = groups[first.group]
