@@ -122,14 +122,18 @@ final class ReadinessTests: XCTestCase {
   }
 
   func testANewLeaderSendsHeartbeatsAtTheUsualRateIfTimersFireLate() {
-    let world = world { $0.health = HealthRule(.karmadaPull, evictAfter: .seconds(1)) }
-    world.wakeDelay = .milliseconds(1)
-    world.send(.controllersStopped, to: 1)
-    world.send(.controllersStarted(epoch: 2), to: 1)
-    world.run(for: .seconds(300))
-    XCTAssertEqual(world.evicted.map(\.member), [])
-    // Three clusters renew their leases every 10 s.
-    XCTAssertEqual(world.sent[.heartbeat, default: 0], 90, accuracy: 5)
+    let heartbeats = [false, true].map { hasElection in
+      let world = world { $0.health = HealthRule(.karmadaPull, evictAfter: .seconds(1)) }
+      world.wakeDelay = .milliseconds(1)
+      if hasElection {
+        world.send(.controllersStopped, to: 1)
+        world.send(.controllersStarted(epoch: 2), to: 1)
+      }
+      world.run(for: .seconds(300))
+      XCTAssertEqual(world.evicted.map(\.member), [])
+      return world.sent[.heartbeat, default: 0]
+    }
+    XCTAssertEqual(heartbeats[1], heartbeats[0], accuracy: 5)
   }
 
   func testAHubWithoutALeaderServesWatchesAndStoresHeartbeats() throws {
