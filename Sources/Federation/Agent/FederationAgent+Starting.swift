@@ -61,9 +61,10 @@ extension FederationAgent {
       }
     } else if hub == nil, setup.placement?.tracksReadiness == true {
       // These calls stand for the hub's watch of the member's Deployments, so they are repeated
-      // with the backoff of an informer.
+      // with the backoff of a watch.
       var watch = setup.agents
-      watch.retry = RetryPolicy(base: .milliseconds(800), longest: .seconds(30))
+      let backoff = setup.watches.backoff
+      watch.retry = RetryPolicy(base: backoff.lowerBound, longest: backoff.upperBound)
       calls = RemoteCalls(.reports, watch, epoch: epoch)
     }
   }

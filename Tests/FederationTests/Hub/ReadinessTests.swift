@@ -121,6 +121,21 @@ final class ReadinessTests: XCTestCase {
     }
   }
 
+  func testReportsToAPushingHubAreRetriedWithTheBackoffOfWatches() throws {
+    var setup = world(pushes: true) { $0.rollout = nil }.setup
+    (setup.watches.backoff, setup.agents.callTimeout) = (.seconds(1) ... .seconds(1), .seconds(1))
+    let world = PlaneWorld(setup, objects: 1)
+    apply(version: 1, replicas: 6, in: world)
+    world.run(for: .seconds(1))
+    world.isCut[1] = true
+    runPods(in: world)
+    world.run(for: .seconds(60))
+    XCTAssertFalse(try isStatusComplete(in: world))
+    world.isCut[1] = false
+    world.run(for: .seconds(3))
+    XCTAssertTrue(try isStatusComplete(in: world))
+  }
+
   func testANewLeaderSendsHeartbeatsAtTheUsualRateIfTimersFireLate() {
     let heartbeats = [false, true].map { hasElection in
       let world = world { $0.health = HealthRule(.karmadaPull, evictAfter: .seconds(1)) }
