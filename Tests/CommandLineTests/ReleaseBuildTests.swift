@@ -79,7 +79,7 @@ final class ReleaseBuildTests: XCTestCase {
     XCTAssertEqual(result.status, 0, result.output)
     let found = try XCTUnwrap(result.output.firstMatch(of: /(\d+) of (\d+) mutants found/))
     XCTAssertEqual(found.output.1, found.output.2)
-    XCTAssertGreaterThanOrEqual(Int(found.output.1) ?? 0, 140)
+    XCTAssertGreaterThanOrEqual(Int(found.output.1) ?? 0, 142)
   }
 
   func testTheInstalledProgramsNeedNoToolchainAndUseEachOther() throws {

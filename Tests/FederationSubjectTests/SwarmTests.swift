@@ -54,6 +54,8 @@ final class SwarmTests: XCTestCase {
     .noSoak: (3_045_933_958_955_360, "K5"), .agentsKeepUnlisted: (6_717_404_888_216_029, "F21"),
     .unlimitedCalls: (3_926_827_224_394_122, "F20"), .numbersAnew: (3_045_933_958_955_360, "K7"),
     .forgetfulGossip: (7_902_454_437_570_247, "F2"),
+    .ignoredReadiness: (7_902_454_437_570_247, "K5"),
+    .staleReadiness: (6_069_618_087_842_749, "K1"),
   ]
 
   func testVariedTrialsFindEachFaultByItsPromise() throws {
@@ -71,6 +73,13 @@ final class SwarmTests: XCTestCase {
       XCTAssertEqual(finding.invariant, promise)
       XCTAssertEqual(verdicts[1], .pass, "\(sound)")
     }
+  }
+
+  func testAStatusThatIgnoresPodsIsFound() throws {
+    let trial = FederationCheck.trial(seed: 4_896_951_129_327_996)
+    let result = try FederationCheck.runner(FederationOptions(.init(.ignoredReadiness))).run(trial)
+    guard case .violation(let finding) = result.verdict else { return XCTFail("The trial passes.") }
+    XCTAssertEqual(finding.signature, "safety/K1/unready")
   }
 
   func testCarelessnessIsFound() throws {

@@ -16,6 +16,15 @@ enum ObserverReportKey {
   static let stopped = -5
   /// The index of a peer to which a frame was not resent in time.
   static let overdue = -6
+  /// A new status of a workload's pods, in two reports. The first is the identity of the copy that
+  /// is rolled out, or 0. The second is the identity that the hub's `readiness` record would have,
+  /// followed by one byte for the number of the object.
+  static let (rolledOut, readiness): (Int, Int) = (-7, -8)
+  /// 1 when the cluster's controllers stop while its store keeps running.
+  static let controllersStopped: Int = -9
+  /// The clusters that the hub has chosen for a workload, as a bit set, followed by one byte for
+  /// the number of the object.
+  static let targets: Int = -10
   /// The key `reflects - i` holds the time up to which the reporting cluster has replicated all
   /// changes of cluster `i`.
   static let reflects = -16

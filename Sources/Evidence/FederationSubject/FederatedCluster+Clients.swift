@@ -29,13 +29,25 @@ extension FederatedCluster {
     }
     // A deletion depends on whether the object exists, which a pending write can change.
     if hasPendingWrite(key) { return io.reply(.refused, to: request.id) }
-    // The lowest byte of a workload's identity holds its replica count.
-    let identity = UInt64(bitPattern: value) << (options.workload(number) == nil ? 0 : 8)
     let mutation: Mutation =
       value % (options.variation[.deletes] == nil ? 5 : 2) == 0
       ? setup.deletion(of: key, in: store, catalogue, at: io.now)
-      : .put(key, Value(identity: identity, sizeInBytes: 100))
+      : .put(key, content(ofObject: number, forWrittenValue: value))
     commit([mutation] + occasionalDrainToggle(forWrittenValue: value), .client(request.id), &io)
+  }
+
+  /// Returns what a client's put of `value` stores in the object `number`.
+  private func content(ofObject number: Int, forWrittenValue value: Int64) -> Value {
+    let isWorkload = options.workload(number) != nil
+    guard isWorkload, options.design.tracksReadiness else {
+      // The lowest byte of a workload's identity holds its replica count.
+      return Value(identity: UInt64(bitPattern: value) << (isWorkload ? 8 : 0), sizeInBytes: 100)
+    }
+    // The store's revision numbers the template, because `value` may need more than 16 bits.
+    return Value(
+      workloadOf: agent.cluster, number: Int(store.revision.rawValue % 0xFFFF) + 1,
+      replicas: value % 3 == 0 ? TrialVariation.scaledReplicas : TrialVariation.replicas,
+      sizeInBytes: 100)
   }
 
   /// Overwrites or deletes a random copy, which the federation must then restore.

@@ -52,6 +52,17 @@ extension FederatedCluster {
     }
   }
 
+  /// Reports the clusters chosen for the workload that a transaction of the hub is about.
+  func reportTargets(for mutations: [Mutation], _ io: inout NodeIO<AgentPayload>) {
+    guard options.design.tracksReadiness, let key = mutations.first?.key else { return }
+    let object = catalogue.meaning(of: key).object
+    let number = Int(object.index) - catalogue.clusterCount
+    guard number >= 0, options.workload(number) != nil else { return }
+    let targets = agent.intendedClusters(of: object, catalogue)
+    io.note(
+      .told(ObserverReportKey.targets, targets.reduce(UInt64(number)) { $0 | 256 << $1.index }))
+  }
+
   /// Resolves the service, checks one endpoint policy (F6), and reports the answer and the import.
   mutating func checkAndReportServiceLookup(_ io: inout NodeIO<AgentPayload>) {
     guard let service else { return }

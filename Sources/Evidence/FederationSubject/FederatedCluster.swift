@@ -38,6 +38,10 @@ public struct FederatedCluster: SimulatedNode {
   var health: HealthChecker?
   var calls: RemoteCallChecker
   var sends: ResendChecker
+  /// The pods of each workload; empty at the hub, and unless the design tracks readiness.
+  var pods: [Pods] = []
+  /// The epoch with which the controllers last started.
+  var epoch: UInt32 = 1
   /// By cluster, the instant from which a message of it may be lost again.
   private var nextLoss: [SimTime]
   private var effects: [AgentEffect] = []
@@ -99,9 +103,11 @@ public struct FederatedCluster: SimulatedNode {
       lagging = cache
       io.setTimer(Self.lagTimer, after: lag)
     }
-    let epoch = options.mutant == .numbersAnew ? 1 : UInt32(io.incarnation + 1)
+    let epochs = options.design.tracksReadiness ? Self.epochsPerIncarnation : 1
+    if options.mutant != .numbersAnew { epoch = UInt32(io.incarnation * epochs + 1) }
     stepAgent(.started(epoch: epoch, isSettled: false), &io, cache)
     stepAgent(.storeAdvanced, &io)
+    if options.design.tracksReadiness { startPodsAndElections(&io) }
     if options.variation[.byHand] != nil, options.design.correctsDrift, cluster != setup.center {
       editCopyManually(&io)
     }
@@ -169,21 +175,24 @@ public struct FederatedCluster: SimulatedNode {
       stepAgent(.storeAdvanced, &io)
     case .timer(Self.manualEditTimer): editCopyManually(&io)
     case .timer(Self.commitTimer): timeOutCommits(&io)
+    case .timer(Self.electionTimer): interruptOrElect(&io)
     case .timer(Self.serviceTimer):
       if isServiceWithdrawalDue(at: io.now) { deleteServiceExport(&io) }
       checkAndReportServiceLookup(&io)
       let isHub = agent.cluster == setup.center
-      if isHub || options.variation.usesSelfFencing(setup.strategy) {
+      if agent.isLeader, isHub || options.variation.usesSelfFencing(setup.strategy) {
         health?.checkSilentPeersAfterRound(isHub: isHub, &io)
       }
       io.setTimer(Self.serviceTimer, after: TrialService.interval)
     case .timer(let key):
-      guard let part = timerOwners[key.number] else { return }
+      guard let part = timerOwners[key.number] else { return completeRollout(key, &io) }
       let now = io.now
       wakes[part]?.removeAll { $0 <= now }
       setTimer(for: part, &io)
       stepAgent(.wake(part), &io)
-    case .disk(let ticket, .synced): applyCommits(syncedBy: ticket, &io)
+    case .disk(let ticket, .synced):
+      applyCommits(syncedBy: ticket, &io)
+      startRollouts(&io)
     case .disk(_, .failed): io.halt("its disk failed")
     case .disk: break
     case .client(let request): serve(request, &io)
@@ -210,7 +219,10 @@ public struct FederatedCluster: SimulatedNode {
         io.send(AgentPayload(message: message), to: NodeID(Int(peer.index)))
       case .commit(let token, let mutations, _):
         guard let mutations = mutated(mutations, of: token, at: io.now) else { continue }
-        if token.part == .hub { checkNewWorks(mutations, &io) }
+        if token.part == .hub {
+          checkNewWorks(mutations, &io)
+          reportTargets(for: mutations, &io)
+        }
         if options.mutant == .halfTransactions, case .mirror = token.part {
           // The cursor comes last.
           commit(mutations.suffix(1), .agent(token), &io)

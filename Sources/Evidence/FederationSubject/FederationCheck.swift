@@ -31,7 +31,9 @@ public enum FederationCheck {
     TrialRunner.of(FederatedCluster.self, options: options, configuration) { trial in
       BothObservers(
         BothObservers(ObjectInvariants(trial, options), ServiceInvariants(trial, options)),
-        BothObservers(WorkInvariants(trial, options), DelayInvariants(trial, options)))
+        BothObservers(
+          BothObservers(WorkInvariants(trial, options), DelayInvariants(trial, options)),
+          ReadinessInvariants(trial, options)))
     }
   }
 

@@ -10,6 +10,9 @@ public enum FederationDesign: String, CaseIterable, Sendable {
   /// A pulling or pushing hub like Karmada's. It limits its write rate, completes a removal before
   /// it creates the Work again, evicts unreachable clusters, and relays services.
   case karmada, pushedKarmada
+  /// `hubPull`, `hubPush`, `karmada` and `pushedKarmada` with a hub that waits for ready pods, and
+  /// with controllers that stop and start while their cluster's store keeps running.
+  case pods, pushedPods, karmadaPods, pushedKarmadaPods
 
   var strategy: FederationStrategy {
     switch self {
@@ -17,8 +20,10 @@ public enum FederationDesign: String, CaseIterable, Sendable {
     case .broker: .broker
     case .snapshotDiff: .snapshotDiff
     case .gossip: .gossip
-    case .hubPull, .finalizers, .orphans, .karmada: .hubPull
-    case .hubPush, .pushedFinalizers, .pushedOrphans, .pushedKarmada: .hubPush
+    case .hubPull, .finalizers, .orphans, .karmada, .pods, .karmadaPods: .hubPull
+    case .hubPush, .pushedFinalizers, .pushedOrphans, .pushedKarmada, .pushedPods,
+      .pushedKarmadaPods:
+      .hubPush
     }
   }
 
@@ -30,7 +35,14 @@ public enum FederationDesign: String, CaseIterable, Sendable {
     }
   }
 
-  var isKarmada: Bool { self == .karmada || self == .pushedKarmada }
+  var isKarmada: Bool {
+    self == .karmada || self == .pushedKarmada || self == .karmadaPods || self == .pushedKarmadaPods
+  }
+
+  /// Whether member clusters run pods and report their readiness.
+  var tracksReadiness: Bool {
+    self == .pods || self == .pushedPods || self == .karmadaPods || self == .pushedKarmadaPods
+  }
 
   /// Whether member clusters revert manual edits to their copies.
   var correctsDrift: Bool { strategy.hasHub && deletion != .orphan }

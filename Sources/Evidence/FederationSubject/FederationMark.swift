@@ -7,7 +7,7 @@ public enum FederationMark: Int, CaseIterable, Sendable {
   case commitLost, commitUnheard, commitTimedOut, commitRejected, newsCompacted, callRefused
   case listOfSeveralPages, copiesSwept, streamDead
   case watchCompacted, watchExpired, frameMissing
-  case copyChangedByHand, memberGivenUp
+  case copyChangedByHand, memberGivenUp, rolloutStuck, controllersStopped
 
   /// The names of all marks, indexed by raw value.
   public static var names: [String] { allCases.map { "\($0)" } }
@@ -26,6 +26,7 @@ public enum FederationMark: Int, CaseIterable, Sendable {
     case .watchCompacted, .watchExpired, .frameMissing: lists && design.strategy != .snapshotDiff
     case .copyChangedByHand: design.correctsDrift
     case .memberGivenUp: design.isKarmada
+    case .rolloutStuck, .controllersStopped: design.tracksReadiness
     }
   }
 

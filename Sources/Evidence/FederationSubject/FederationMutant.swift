@@ -15,6 +15,7 @@ public enum FederationMutant: String, CaseIterable, Sendable {
   case droppedTurns, unwrittenLeases, givenUpForGood, keptOnReturn, hubKeepsServices
   case wavesAtOnce, lostPod, endlessPatience, driftStays, neverFenced, lateResends
   case noSoak, agentsKeepUnlisted, unlimitedCalls, numbersAnew
+  case ignoredReadiness, staleReadiness
 
   /// The correct design that the bug is injected into, and a one-sentence description of the bug.
   var entry: (design: FederationDesign, summary: String) {
@@ -83,6 +84,10 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     case .agentsKeepUnlisted:
       (.hubPull, "Agents keep copies whose Work objects are missing from a relist.")
     case .lateResends: (.peerWatch, "Lost messages are resent only after several seconds.")
+    case .ignoredReadiness:
+      (.pods, "The hub treats an applied workload as running, without waiting for ready pods.")
+    case .staleReadiness:
+      (.pushedPods, "A delayed report of ready pods overwrites a newer one on the hub.")
     }
   }
 
@@ -91,6 +96,7 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     switch self {
     case .gullibleGossip, .gulliblePush: .acceptsStaleWrites
     case .forgetfulGossip: .expiresTombstones(after: .milliseconds(400))
+    case .staleReadiness: .acceptsStaleReadiness
     case .trustsCache: .trustsCache
     case .mirrorRunsAhead: .cursorRunsAhead
     default: nil
@@ -122,6 +128,7 @@ public enum FederationMutant: String, CaseIterable, Sendable {
     case .endlessPatience: setup.placement?.health?.evictAfter = nil
     case .driftStays: setup.placement?.correctsDrift = false
     case .neverFenced: setup.placement?.health?.fenceAfter = nil
+    case .ignoredReadiness where isHub: setup.placement?.tracksReadiness = false
     default: break
     }
     let retry = setup.agents.retry

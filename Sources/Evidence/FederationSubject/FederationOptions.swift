@@ -42,7 +42,13 @@ public struct FederationOptions: Sendable {
   public var compactEvery = SimDuration.seconds(2)
   var variation = TrialVariation()
 
-  public init(_ strategy: Strategy) { (design, mutant) = (strategy.design, strategy.mutant) }
+  public init(_ strategy: Strategy) {
+    (design, mutant) = (strategy.design, strategy.mutant)
+    guard design.tracksReadiness else { return }
+    // These are defaults, so a trial may still choose another division or wave size.
+    _ = variation.set(TrialVariation.Option.pods.rawValue, to: 1)
+    if !design.isKarmada { _ = variation.set(TrialVariation.Option.wave.rawValue, to: 1) }
+  }
 
   /// Returns these options with the variation that `trial` specifies.
   func varied(by trial: Trial) -> FederationOptions {
@@ -100,6 +106,7 @@ public struct FederationOptions: Sendable {
     hub.placement.clusters = slots...slots
     (hub.startTime, hub.deletion) = (.milliseconds(700), design.deletion)
     for number in 0..<objects { hub.workloads[KeyID(UInt32(count + number))] = workload(number) }
+    hub.tracksReadiness = design.tracksReadiness
     guard design.isKarmada else { return hub }
     hub.controllers.ownWrites = Self.writeLimit
     hub.health = HealthRule(

@@ -53,6 +53,14 @@ struct HealthChecker: Sendable {
     peers[Int(peer.index)].lastHeartbeat = now
   }
 
+  /// Records that the hub's controllers have started again, so that its timeouts begin anew.
+  mutating func recordElectionOfHub() {
+    for i in peers.indices {
+      peers[i].silentRounds = 0
+      if probes { peers[i].lastHeartbeat = nil }
+    }
+  }
+
   /// Checks that the agent's decision to resume, mark NotReady or evict is justified.
   mutating func check(_ effect: AgentEffect, _ io: inout NodeIO<AgentPayload>) {
     switch effect {

@@ -61,6 +61,8 @@ struct TrialVariation: Sendable {
 
   /// The replica count of every workload. It is prime, so that it never divides evenly.
   static let replicas = 7
+  /// The replica count of every third template, in designs that track readiness.
+  static let scaledReplicas: Int = 11
   /// The initial period in which store and connection errors are injected, by each cluster's clock.
   static let disturbedPeriod = SimDuration.seconds(12)
   static let soak = SimDuration.milliseconds(50)

@@ -28,6 +28,8 @@ struct WorkInvariants: WorldObserver {
   private var assignments: [[WorkAndCopyState]] = []
   /// For each object, the hub's revision that created it, and whether it is marked for deletion.
   private var templates: [(since: UInt64?, isMarked: Bool)] = []
+  /// The replicas of each workload whose template carries them. Never iterated.
+  private var totals: [Int: Int] = [:]
   /// The last revision that the hub has reported. A restarted hub repeats its reports.
   private var hubRevision: UInt64 = 0
   /// Whether objects may be moving between clusters, which rollout waves do not wait for.
@@ -71,6 +73,7 @@ struct WorkInvariants: WorldObserver {
     case .told(ObserverReportKey.stopped, let isDown):
       isFenced[node.index] = isDown == 1
       if isDown == 0 { checkResumeAfterFencing(node, at: time) }
+    case .told(ObserverReportKey.controllersStopped, _): stopped(node, at: time)
     case .told(0, let revision) where node.index > 0: checkCursor(revision, by: node, at: time)
     case .told(ObserverReportKey.manuallyDeleted, let object):
       assignments[Int(object)][node.index].copy = 0
@@ -108,6 +111,9 @@ struct WorkInvariants: WorldObserver {
     case .cluster: mayMove = true
     case .deletion: if value != 0 { templates[object].isMarked = true }
     case .object where templates.indices.contains(object):
+      if options.design.tracksReadiness {
+        totals[object] = Value(identity: UInt64(bitPattern: value), sizeInBytes: 0).totalReplicas
+      }
       guard value != 0 else { return checkAndRecordDeletion(ofObject: object, at: time) }
       templates[object].since = templates[object].since ?? hubRevision
     case .report(let member):
@@ -119,10 +125,12 @@ struct WorkInvariants: WorldObserver {
       assignments[object][Int(member.index)] = assignment
     case .work(let member):
       var assignment = assignments[object][Int(member.index)]
+      // A hub that waits for pods changes the replicas of a Work without waiting for a wave.
+      let isResized = options.design.tracksReadiness && assignment.work >> 8 == value >> 8
       (assignment.work, assignment.workRevision) = (value, hubRevision)
       (assignment.doneAt, assignment.workWrittenAt) = (nil, time)
       assignments[object][Int(member.index)] = assignment
-      guard value != 0, let wave = options.variation[.wave] else { return }
+      guard value != 0, !isResized, let wave = options.variation[.wave] else { return }
       witnessed.waves += 1
       if wave == 1 { checkSoak(of: object, value, at: time) }
       let open = assignments[object].count { $0.work != 0 && $0.reported < $0.workRevision }
@@ -227,7 +235,8 @@ struct WorkInvariants: WorldObserver {
       let pods = members.filter { $0.work != 0 }.map { Int($0.work & 0xFF) }
       guard let workload = options.workload(object), !pods.isEmpty else { continue }
       witnessed.workloads += 1
-      let wanted = workload.replicas * (workload.division == .duplicated ? pods.count : 1)
+      let total = totals[object] ?? workload.replicas
+      let wanted = total * (workload.division == .duplicated ? pods.count : 1)
       guard pods.reduce(0, +) != wanted else { continue }
       recordViolation(
         "K2", "pods", "k\(object) has \(pods) pods per cluster; expected \(wanted) in total", 0,

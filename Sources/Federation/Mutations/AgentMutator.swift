@@ -8,6 +8,8 @@ public struct AgentMutator: Sendable {
   public enum Bug: Equatable, Sendable {
     /// A remote write is applied even if the store has a newer version.
     case acceptsStaleWrites
+    /// A report of ready pods is stored even if the hub has a newer one.
+    case acceptsStaleReadiness
     /// A restarted hub acts on its cache without waiting until the cache is current.
     case trustsCache
     /// A mirror commits its cursor before the copies that the cursor covers.
@@ -27,6 +29,7 @@ public struct AgentMutator: Sendable {
     _ agent: inout FederationAgent, _ input: FederationAgent.Input, store: Store,
     catalogue: ObjectCatalogue, now: SimTime, into effects: inout [AgentEffect]
   ) {
+    guard agent.isLeader || input.needsNoLeader else { return }
     var context = AgentContext(store: store, catalogue: catalogue, now: now)
     let seen = agent.seen
     if bug == .cursorRunsAhead, let (i, input) = agent.mirrorInput(for: input, context) {
@@ -35,12 +38,14 @@ public struct AgentMutator: Sendable {
       agent.handle(input, &context)
     }
     switch bug {
-    case .acceptsStaleWrites: agent.applyIgnoredWrites(&context)
+    case .acceptsStaleWrites: agent.applyIgnoredWrites(&context) { _ in true }
+    case .acceptsStaleReadiness:
+      agent.applyIgnoredWrites(&context) { if case .readiness = $0 { true } else { false } }
     case .trustsCache: agent.hub?.skipCacheSyncWait(context)
     case .expiresTombstones(let age): expireTombstones(after: age, input, since: seen, &context)
     case .cursorRunsAhead: break
     }
-    agent.work(&context)
+    if agent.isLeader { agent.work(&context) }
     effects += context.effects
   }
 
@@ -71,12 +76,14 @@ public struct AgentMutator: Sendable {
 }
 
 extension FederationAgent {
-  /// Replaces each ignored write among the effects, and its acknowledgement, with a transaction.
-  fileprivate mutating func applyIgnoredWrites(_ context: inout AgentContext) {
+  /// Replaces each ignored write that `isAffected`, and its acknowledgement, with a transaction.
+  fileprivate mutating func applyIgnoredWrites(
+    _ context: inout AgentContext, where isAffected: (RemoteWrite.Content) -> Bool
+  ) {
     var original = context.effects[...]
     context.effects = []
     while let effect = original.popFirst() {
-      guard case .ignoredWrite(let write, let caller) = effect else {
+      guard case .ignoredWrite(let write, let caller) = effect, isAffected(write.content) else {
         context.effects.append(effect)
         continue
       }

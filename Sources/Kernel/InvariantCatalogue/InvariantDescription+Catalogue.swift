@@ -191,7 +191,9 @@ extension InvariantDescription {
       variants: (
         "K1",
         "An object's status on the hub refers only to a version that exists and that its member "
-          + "clusters have applied, and eventually refers to the latest one."
+          + "clusters have applied, and eventually refers to the latest one. If the hub waits for "
+          + "pods, it stores only pod statuses that a member cluster had, never reverts to an "
+          + "older one, and reports a version only after its pods were ready."
       ),
       by: .both),
     descriptions(
@@ -213,7 +215,8 @@ extension InvariantDescription {
     descriptions(
       "K5", title: "Rollout waves",
       "A rollout updates no more member clusters at a time than its wave size, and waits for the "
-        + "soak time between waves."
+        + "soak time between waves. If the hub waits for pods, a wave begins only after the pods "
+        + "of the earlier waves were ready."
     ),
     descriptions(
       "K6", title: "Eviction of unreachable clusters",
