@@ -82,6 +82,13 @@ final class SwarmTests: XCTestCase {
     XCTAssertEqual(finding.signature, "safety/K1/unready")
   }
 
+  /// In this trial, a report of ready pods commits just after the hub has deleted its Work.
+  func testTheHubCountsNoPodsOfADeletedWork() throws {
+    let trial = FederationCheck.trial(seed: 1_781_238_554_788_225)
+    let result = try FederationCheck.runner(FederationOptions(.init(.pods))).run(trial)
+    XCTAssertEqual(result.verdict, .pass)
+  }
+
   func testCarelessnessIsFound() throws {
     try LongRun.require()
     let seeds: [FederationMutant: UInt64] = [

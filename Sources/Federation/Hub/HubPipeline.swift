@@ -144,6 +144,8 @@ struct HubPipeline: Sendable {
       let barrier = MirrorCursor.watching(context.store.revision).value
       return [[.put(context.catalogue.cursorKey(of: hub), barrier)]]
     }
+    let strays = StatusController.deletionsOfStrayReadiness(of: object, settings, context)
+    if !strays.isEmpty { return [strays] }
     guard let template = context.store.record(of: object) else {
       return deletions.collectGarbage(of: object, &scheduler, works, context)
     }

@@ -15,6 +15,21 @@ enum StatusController {
     else { return nil }
     return .put(key, Value(identity: wanted, sizeInBytes: RemoteWrite.reportBytes))
   }
+
+  /// Returns the deletions of the pod statuses of `object` that have no Work. A first report leaves
+  /// one behind if it commits just after the deletion of its Work. O(member clusters).
+  static func deletionsOfStrayReadiness(
+    of object: KeyID, _ settings: HubSettings, _ context: AgentContext
+  ) -> [Mutation] {
+    guard settings.waitsForPods(of: object) else { return [] }
+    return settings.members.flatMap { member -> [Mutation] in
+      guard context.record(.rolledOut(member.id), of: object) != nil,
+        context.record(.work(member.id), of: object) == nil
+      else { return [] }
+      let roles: [ObjectRole] = [.readiness(member.id), .rolledOut(member.id)]
+      return roles.map { .delete(context.catalogue.key($0, of: object)) }
+    }
+  }
 }
 
 extension AgentContext {
