@@ -30,6 +30,18 @@ extension Templates {
     galleryTemplate(
       "ocm", "Open Cluster Management during a member cluster outage, then a hub outage.",
       PackageResources.ocm_json),
+    galleryTemplate(
+      "region-lost-stretched", "An application on one stretched Kubernetes cluster loses a region.",
+      PackageResources.region_lost_stretched_json),
+    galleryTemplate(
+      "region-lost-karmada", "The same application and fault with Karmada.",
+      PackageResources.region_lost_karmada_json),
+    galleryTemplate(
+      "region-lost-argocd", "The same application and fault with Argo CD.",
+      PackageResources.region_lost_argocd_json),
+    galleryTemplate(
+      "region-lost-flux", "The same application and fault with Flux.",
+      PackageResources.region_lost_flux_json),
   ]
 
   private static func galleryTemplate(_ name: String, _ summary: String, _ bytes: [UInt8])
