@@ -22,9 +22,19 @@ struct FailoverDescription {
   /// The times until detection, eviction, the last stage that was reached, and failback.
   private var progress: String? {
     guard let detected = timeText(until: .detected) else { return nil }
-    var text = "The failed cluster is detected \(detected) after the fault"
+    let center = outcome.system?.center
+    let isHubCutOff =
+      RegionalImpact(outcome) { $0 == center }.count(FailoverStage.detected) > 0
+      && RegionalImpact(outcome) { $0 != center }.count(FailoverStage.detected) == 0
+      && RegionalImpact(outcome).count(FailoverStage.detected) > 1
+    var text =
+      isHubCutOff
+      ? "The hub marks the clusters that it cannot reach as failed \(detected) after the fault"
+      : "The failed cluster is detected \(detected) after the fault"
     if let time = timeText(until: .evicted) {
-      text += " and its workloads are evicted " + (time == detected ? "at once" : "after \(time)")
+      text +=
+        " and \(isHubCutOff ? "their" : "its") workloads are evicted "
+        + (time == detected ? "at once" : "after \(time)")
     }
     let stages: [(FailoverStage, String)] = [
       (.reached, "clients reach the replacement pods"),

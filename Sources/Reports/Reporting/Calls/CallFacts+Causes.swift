@@ -94,10 +94,15 @@ extension CallFacts {
     let filter = Labels(.service, service)
     guard let lowest = typical(.readyCapacity, filter) else { return nil }
     var sentences: [String] = []
-    if outcome.isDisturbed, lowest < 1_000_000 {
+    if mayLosePods, lowest < 1_000_000 {
       let share = lowest == 0 ? "none" : PlainNumber.share(lowest)
       let time = shortageText(filter).map { ", and pods are missing for \($0)" } ?? ""
       sentences.append("At worst, users can reach \(share) of the pods of \(service)\(time).")
+      if let facts = KubernetesFacts(outcome), !facts.rollouts.isEmpty, lowest >= 750_000,
+        !facts.occurs(.podsStopped)
+      {
+        sentences.append("A rolling update alone can take up to a quarter of them.")
+      }
     }
     if lowest > 0, let headroom = typical(.headroom, filter), headroom >= 10_000 {
       let busy = partsPerMillion(1_000_000, of: 1_000_000 + headroom)

@@ -52,6 +52,9 @@ struct CallFacts {
     outcome.settings["load.objective"].flatMap { $0.isEmpty ? nil : $0 } ?? "the objective"
   }
 
+  /// Whether a fault or a bad version can take pods away.
+  var mayLosePods: Bool { outcome.isDisturbed || KubernetesFacts(outcome)?.badVersionText != nil }
+
   private var isBeforeFaults: Bool {
     outcome.isDisturbed && outcome.histogram(.callLatency, phase: .normal).count > 0
   }
@@ -150,9 +153,10 @@ extension [CallFacts] {
       row("time below the objective") { $0.downtimeText() },
       row("call, median\(isDisturbed ? " (no fault)" : "")") { $0.latencyText() },
     ]
-    guard isDisturbed else { return always }
-    return always + [
-      row("call, median (in fault)") { $0.latencyText(phase: .fault) },
+    guard contains(where: \.mayLosePods) else { return always }
+    let inFault =
+      isDisturbed ? [row("call, median (in fault)") { $0.latencyText(phase: .fault) }] : []
+    return always + inFault + [
       row("most capacity missing") {
         $0.typical(.readyCapacity).map {
           $0 >= 1_000_000 ? "none" : PlainNumber.share(1_000_000 - $0)

@@ -62,10 +62,9 @@ extension KubernetesFacts {
 
   /// What holds up the slowest rollout.
   private var rolloutCause: String? {
-    let ranked = rollouts.map { ($0, typical(.rolloutTime, .max, $0.filter) ?? 0) }
-    guard let (rollout, total) = ranked.max(by: { $0.1 < $1.1 }) else { return nil }
+    guard let (rollout, total) = slowestRollout else { return nil }
     let prefix = rollouts.count > 1 ? "for \"\(rollout.step)\", " : ""
-    if occurs(.rolloutsUnfinished, rollout.filter.with(kind: "badVersion")) {
+    if isStuck(rollout) || occurs(.rolloutsUnfinished, rollout.filter.with(kind: "badVersion")) {
       let waves = waveKey.map { " Later waves wait for them (`\($0)`)." } ?? ""
       return prefix + "its new pods never become ready, so it stops with up to a quarter of a "
         + "cluster's pods unavailable.\(waves)"
@@ -90,7 +89,14 @@ extension KubernetesFacts {
       "refused": "the Deployment does not exist then, or exists already.",
     ]
     let kinds = reasons.map(\.key)
-    let isHeldUp = total > 3 * (typical(.rolloutThrottled, .max, rollout.filter) ?? 0)
+    // A fault elsewhere, such as in a region without a cluster, holds nothing up.
+    let isAffected =
+      slowdown != nil
+      || [
+        Metric.deployPartlyBlocked, .apiDowntime, .apiFailed, .managerLeaderless, .nodesUnmanaged,
+        .podsStopped,
+      ].contains { occurs($0) }
+    let isHeldUp = isAffected && total > 3 * (typical(.rolloutThrottled, .max, rollout.filter) ?? 0)
     if let kind = mainKind(of: .rolloutsUnfinished, among: kinds, rollout.filter)
       ?? (isHeldUp ? mainKind(of: .rolloutsDisturbed, among: kinds, rollout.filter) : nil)
     {

@@ -31,12 +31,17 @@ extension KubernetesFacts {
     return share == 0 ? "none" : "\(PlainNumber.share(share)), \(timeText(.deployPartlyBlocked))"
   }
 
+  /// The time from a fault until pods that a hub has moved are ready; nil if it moves none.
+  var movedText: String? {
+    FailoverStage.started.medianTimeSinceFault(in: outcome).map(PlainNumber.duration)
+  }
+
   /// What the faults and bad versions do to deployments, and whether replicas move.
   var deliveryFindings: [String] {
     var sentences = [badVersionText].compactMap(\.self).map {
-      "The bad version reaches \($0) of the application."
+      "The bad version is deployed to \($0) of the application."
     }
-    guard hasHub || gitOpsTool != nil else { return sentences }
+    guard hasHub || gitOpsTool != nil || CallFacts(outcome) != nil else { return sentences }
     let (all, some) = (range(.deployBlocked), range(.deployPartlyBlocked))
     if all.upperBound > 0 {
       let rest =
@@ -45,8 +50,8 @@ extension KubernetesFacts {
       sentences.append("Nothing can be deployed for \(timeText(.deployBlocked))\(rest).")
     } else if blastRadius("controlPlane") > 0 {
       sentences.append(
-        "No change reaches up to \(PlainNumber.share(blastRadius("controlPlane"))) of the "
-          + "application for \(timeText(.deployPartlyBlocked)).")
+        "Up to \(PlainNumber.share(blastRadius("controlPlane"))) of the application cannot be "
+          + "changed for \(timeText(.deployPartlyBlocked)).")
     }
     if let failover = FailoverDescription(outcome: outcome).text { sentences.append(failover) }
     guard clusters.count > 1 || hasHub, occurs(.podsStopped) else { return sentences }
@@ -105,28 +110,40 @@ extension KubernetesFacts {
     ["gitops.wave", "federation.placement.wave"].first { outcome.settings[$0] != nil }
   }
 
-  /// Returns what `rollout` waits for before the last cluster has it; nil if that is a small part
-  /// of its `total` time.
+  /// Returns what `rollout` waits for on its way to the last cluster or back to the hub; nil if
+  /// that is a small part of its `total` time.
   func deliveryCause(of rollout: RolloutFacts, total: Int64) -> String? {
     func time(_ stage: String) -> Int64 {
       typical(.rolloutStage, .max, rollout.filter.with(kind: stage)) ?? 0
     }
     let (fetched, applied) = (time("fetched"), time("applied"))
+    let confirmation = total - time("ready")
+    if hasHub, time("ready") > 0, confirmation * 2 > total, !occurs(.deployPartlyBlocked) {
+      return
+        "after the new pods are ready, the hub waits \(PlainNumber.duration(confirmation)) for "
+        + "the status of all members (`federation.controllers.reportEvery`, "
+        + "`federation.controllers.calls`)."
+    }
     guard applied * 4 > total else { return nil }
     let text = "the last cluster gets the change after \(PlainNumber.duration(applied))"
     let isDisturbed =
       occurs(.deployPartlyBlocked) && occurs(.rolloutsDisturbed, rollout.filter)
     if fetched * 2 > applied {
+      let missed = outcome.settings["gitops.webhook"] == "true" ? "the webhook is lost, and " : ""
       return isDisturbed
-        ? "\(text), at the first poll of Git that the fault allows (`gitops.interval`)."
+        ? "\(text), because \(missed)it waits for a poll of Git after the fault "
+          + "(`gitops.interval`)."
         : "\(text), because it waits for the next poll of Git (`gitops.interval`, "
           + "`gitops.webhook`)."
     }
     if isDisturbed {
       return "\(text), because a fault cuts its way from \(hasHub ? "the hub" : "Git")."
     }
-    return waveKey.map {
-      "\(text), because each wave waits until the one before is ready (`\($0)`)."
+    if let waveKey {
+      return "\(text), because each wave waits until the one before is ready (`\(waveKey)`)."
     }
+    guard time("placed") * 2 > total else { return nil }
+    return "the hub needs \(PlainNumber.duration(time("placed"))) to write the Works of all "
+      + "members, one after the other (`federation.placement.clusters`)."
   }
 }

@@ -115,8 +115,9 @@ struct KubernetesFacts {
   /// Returns the name of a user's region, with the cluster if there are several.
   func name(of user: Labels) -> String {
     let region = outcome.withoutProvider(user[.region] ?? "")
+    let cluster = user[.cluster] ?? ""
     let isShared = users.count { $0[.region] == user[.region] } > 1
-    return isShared ? "\(region) (\(user[.cluster] ?? ""))" : region
+    return isShared && cluster != region ? "\(region) (\(cluster))" : region
   }
 
   // MARK: Events
@@ -153,6 +154,18 @@ struct KubernetesFacts {
       return RolloutFacts(
         step: step, name: "\(nouns[filter[.operation] ?? ""] ?? "") \(pods)", filter: filter)
     }
+  }
+
+  /// Returns whether the new pods of `rollout` never become ready.
+  func isStuck(_ rollout: RolloutFacts) -> Bool {
+    outcome.settings["steps.\(rollout.step).defect"] == "unready"
+      && occurs(.rolloutsUnfinished, rollout.filter)
+  }
+
+  /// The rollout that takes longest, with its time. A stuck one comes first even if it is replaced.
+  var slowestRollout: (rollout: RolloutFacts, time: Int64)? {
+    let timed = rollouts.map { ($0, typical(.rolloutTime, .max, $0.filter) ?? 0) }
+    return timed.first { isStuck($0.0) } ?? timed.max { $0.1 < $1.1 }
   }
 
   /// Returns the time that `rollout` takes; nil if it does not finish in every seed.

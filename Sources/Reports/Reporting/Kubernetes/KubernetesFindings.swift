@@ -10,14 +10,12 @@ extension KubernetesFacts {
         ?? "no write to the API succeeds"
     ]
     if let apply = latencyText(.kubectlApply) { normal.append("kubectl apply takes \(apply)") }
-    let slowest = rollouts.max {
-      typical(.rolloutTime, .max, $0.filter) ?? 0 < typical(.rolloutTime, .max, $1.filter) ?? 0
-    }
+
     var sentences = [
       ((isBeforeFaults ? "before the fault, " : "") + normal.joined(separator: ", and ") + ".")
         .capitalizedFirst
     ]
-    if let slowest {
+    if let slowest = slowestRollout?.rollout {
       let subject =
         rollouts.count > 1 ? "The slowest rollout, the \(slowest.name)," : "The \(slowest.name)"
       sentences.append(
@@ -44,6 +42,15 @@ extension KubernetesFacts {
     }.max()
   }
 
+  /// Returns a phrase such as " in the cluster hub"; empty if all clusters are affected.
+  private func placeText(where isAffected: (KubernetesFacts) -> Bool) -> String {
+    let names = clusters.filter { isAffected($0.facts) }.map(\.name)
+    if names.count == clusters.count { return "" }
+    return names.count > 3
+      ? " in \(names.count) clusters"
+      : " in the cluster\(names.count == 1 ? "" : "s") \(names.listed)"
+  }
+
   private var controlPlaneEffects: [String] {
     var clauses = [slowdown].compactMap(\.self).map {
       "a write typically takes \(PlainNumber.duration($0))"
@@ -51,17 +58,24 @@ extension KubernetesFacts {
     }
     let down = users.filter { occurs(.apiDowntime, $0) }
     if !down.isEmpty {
+      let isWhole = users.allSatisfy { user in
+        down.contains(user) || !down.contains { $0[.cluster] == user[.cluster] }
+      }
       let place =
         down.count == users.count
-        ? "" : down.count > 3 ? " in \(down.count) regions" : " in \(down.map(name).listed)"
+        ? ""
+        : isWhole
+          ? placeText { $0.occurs(.apiDowntime) }
+          : down.count > 3 ? " in \(down.count) regions" : " in \(down.map(name).listed)"
       clauses.append("nothing can be changed\(place) for \(timeText(.apiDowntime))")
     }
     if occurs(.managerLeaderless) {
       let hasController = !occurs(.managerLeaderless, Labels([.init(.kind, "controllerManager")]))
       let filter = Labels([.init(.kind, hasController ? "scheduler" : "controllerManager")])
       clauses.append(
-        "no \(hasController ? "scheduler" : "controller manager") is active for "
-          + "\(timeText(.managerLeaderless, filter))"
+        "no \(hasController ? "scheduler" : "controller manager") is active"
+          + placeText { $0.occurs(.managerLeaderless, filter) }
+          + " for \(timeText(.managerLeaderless, filter))"
       )
     }
     return clauses.isEmpty
@@ -150,7 +164,7 @@ extension KubernetesFacts {
         } ?? "none is replaced"
       effects.append(
         counted(.podsEvicted, "pod is", "pods are") + " evicted\(running), and \(replaced)")
-    } else if occurs(.podsTotal), occurs(.nodesNotReady) || occurs(.podsStopped) {
+    } else if occurs(.podsTotal), occurs(.nodesNotReady) || occurs(.podsStopped), movedText == nil {
       effects.append("no pod is evicted or started elsewhere in this run")
     }
     return effects

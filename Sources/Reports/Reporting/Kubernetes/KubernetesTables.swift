@@ -142,11 +142,14 @@ extension [KubernetesFacts] {
     if allSatisfy({ $0.cluster == nil }) {
       if contains(where: { $0.badVersionText != nil }) {
         effects.append(
-          Row(title: "bad version reaches", cells: map { $0.badVersionText ?? "none" }))
+          Row(title: "bad version deployed to", cells: map { $0.badVersionText ?? "none" }))
       }
       if !isQuiet {
-        effects.append(Row(title: "nothing can be deployed", cells: map(\.blockedText)))
+        effects.append(Row(title: "time without deployments", cells: map(\.blockedText)))
         effects.append(Row(title: "cannot be changed", cells: map(\.frozenText)))
+      }
+      if contains(where: { $0.movedText != nil }) {
+        effects.append(Row(title: "hub moves pods after", cells: map(\.movedText)))
       }
     }
     if !isQuiet {

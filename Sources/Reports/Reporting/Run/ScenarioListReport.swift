@@ -77,18 +77,29 @@ package struct ScenarioListReport: Exportable {
     if outcome.complete.runs.isEmpty {
       return [outcome.name, "interrupted", "-", "-", "-"].map { Span($0) }
     }
-    let facts = ClientExperience(outcome: outcome.complete)
+    let count = "\(judgement.metCount) of \(judgement.judgedCount) met"
+    return [
+      Span(outcome.name), judgement.exitCode == .done ? Span(count) : Span("FAIL " + count, .bad),
+    ] + figures(of: outcome.complete).map { Span($0) }
+  }
+
+  /// Returns the median write, the median read and the downtime. With Kubernetes, they are those of
+  /// kubectl, except for the downtime of a scenario with end users.
+  private func figures(of outcome: Outcome) -> [String] {
+    if let cluster = KubernetesFacts(outcome) {
+      return [
+        cluster.latencyText(.apiWrite, verb: "patch"), cluster.latencyText(.apiRead, verb: "get"),
+        CallFacts(outcome)?.downtimeText() ?? cluster.timeText(.apiDowntime),
+      ].map { $0 ?? "-" }
+    }
+    let facts = ClientExperience(outcome: outcome)
     let medians = [RequestKind.write, facts.kinds.contains(.read) ? .read : .staleRead].map {
       kind in
       facts.isOverloaded
         ? "overloaded" : facts.baselineLatencyRange(of: kind).map(PlainNumber.span) ?? "-"
     }
     let downtime = facts.gaps.first.map { PlainNumber.duration($0.time) }
-    let count = "\(judgement.metCount) of \(judgement.judgedCount) met"
-    return [
-      Span(outcome.name), judgement.exitCode == .done ? Span(count) : Span("FAIL " + count, .bad),
-    ]
-      + (medians + [downtime ?? (facts.users.isEmpty ? "-" : "none")]).map { Span($0) }
+    return medians + [downtime ?? (facts.users.isEmpty ? "-" : "none")]
   }
 
   /// The sentence that says which scenarios do not meet their expectations.

@@ -58,6 +58,9 @@ extension Plan {
     }
     for (key, values) in kubernetesSettings { recordSetting("kubernetes.\(key)", values) }
     for (key, values) in callSettings { recordSetting(key, values) }
+    for step in steps {
+      settings["steps.\(step.text).defect"] = step.rollouts.first?.change.defect?.rawValue
+    }
     if let gitOps {
       let pauses = gitOps.settings.pollPauses
       settings["gitops.tool"] = gitOps.settings.tool.rawValue

@@ -1,0 +1,50 @@
+import FedsimResults
+import FedsimRunner
+import XCTest
+
+/// The report names the setting that holds up a rollout through a hub or through Git.
+final class DeliveryReportTests: XCTestCase {
+  /// Runs an update under `design`, which is expected to take less than `limit`. Returns whether it
+  /// did, and the report on one line.
+  private func run(_ design: String, limit: String, _ options: [String]) throws -> (Bool, String) {
+    let clusters = [("hub", 0), ("one", 1), ("two", 1)].map { name, nodes in
+      """
+      { name: \(name), controlPlane: { a: 1 }, nodes: \(nodes), podsPerNode: 0, events: false,
+        etcd: { heartbeat: 1s, electionTimeout: 5s } }
+      """
+    }
+    let text = """
+      duration: 35s
+      regions: [a]
+      kubernetes: [\(clusters.joined(separator: ", "))]
+      \(design)
+      services: [{ name: shop, replicas: 2 }]
+      steps: [{ at: 1s, do: updateDeployment }]
+      expect: [{ metric: rollout, stat: max, below: \(limit) }]
+      """
+    let stage = Stage(simulator: .experiments)
+    var isMet = false
+    try withFolder { folder in
+      try text.write(toFile: "\(folder)/k.yaml", atomically: true, encoding: .utf8)
+      isMet = stage.run(["run", "\(folder)/k.yaml"] + options) == .done
+    }
+    let words = (stage.printed + stage.complained).split(whereSeparator: \.isWhitespace)
+    return (isMet, words.joined(separator: " "))
+  }
+
+  func testChangingTheSettingThatACauseNamesShortensTheRollout() throws {
+    let hub = "federation: { preset: karmada-pull, hub: hub, "
+    let cases: [(design: String, key: String, value: String)] = [
+      ("gitops: { tool: flux, interval: 25s }", "gitops.webhook", "true"),
+      (hub + "placement: { wave: 1 } }", "federation.placement.wave", "2"),
+      (hub + "controllers: { reportEvery: 15s } }", "federation.controllers.reportEvery", "100ms"),
+    ]
+    for (design, key, value) in cases {
+      let (isMet, report) = try run(design, limit: "3500ms", [])
+      XCTAssertFalse(isMet, report)
+      XCTAssertTrue(report.contains("`\(key)`"), report)
+      let changed = try run(design, limit: "3500ms", ["--set", "\(key)=\(value)"])
+      XCTAssertTrue(changed.0, changed.1)
+    }
+  }
+}
