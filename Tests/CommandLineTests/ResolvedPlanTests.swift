@@ -171,6 +171,7 @@ final class ResolvedPlanTests: XCTestCase {
           ]),
         to("kubernetes", \.kubernetes, [KubernetesPlan()]),
         to("kubernetesServices", \.kubernetesServices, [.defaults]),
+        to("gitOps", \.gitOps, GitOpsPlan()),
       ], unseen: ["warnings", "document", "hasImpliedDuration"])
     check(
       \.regions[0],
@@ -199,7 +200,7 @@ final class ResolvedPlanTests: XCTestCase {
       [
         to("kind", \.kind, .uncordonCluster(group: 1)),
         to("start", \.start, .event(.at(second))), to("patience", \.patience, second),
-        to("startsAfter", \.startsAfter, second),
+        to("startsAfter", \.startsAfter, second), to("route", \.route, .git),
         to(
           "furtherRollouts", \.furtherRollouts,
           [.init(group: 1, change: .init(.update, deployment: 0))]),
@@ -287,7 +288,9 @@ final class ResolvedPlanTests: XCTestCase {
         to("watchers", \.watchers, 2), to("conflicts", \.conflicts, .keepBoth),
         to("clocksAhead", \.clocksAhead, [.init(group: 0, by: second)]),
         to("shares", \.shares[0].groups, [1]), to("system", \.system.name, "other"),
-      ])
+      ],
+      // These follow from the preset and from the clusters.
+      unseen: ["writesThroughAPIServer", "tracksReadiness"])
     check(
       \.federation!.watches,
       [
@@ -343,7 +346,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("deletionGrace", \.deletionGrace, second), to("correctsDrift", \.correctsDrift, false),
         to("addedBytes", \.addedBytes, [1: 2]), to("division", \.division, .aggregated),
         to("weights", \.weights, [1: 2]), to("room", \.room, [1: 2]),
-      ])
+      ], unseen: ["hasFixedShares"])
     check(
       \.federation!.services[0],
       [
@@ -357,6 +360,8 @@ final class ResolvedPlanTests: XCTestCase {
         to("routes", \.routes, [IngressRoute(host: nil, path: "/", service: 1)]),
         to("affinity", \.affinity, second), to("ports", \.ports, [1: 81]),
         to("exportedAt", \.exportedAt, [1: second]),
-      ])
+      ],
+      // These follow from the steps, the loads and the other services.
+      unseen: ["isExported", "mostReplicas", "isCreatedByStep"])
   }
 }

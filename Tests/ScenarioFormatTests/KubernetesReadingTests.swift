@@ -79,7 +79,7 @@ final class KubernetesReadingTests: XCTestCase {
         #""controlPlane": { "us-east-1": 3 }, "nodes": 1, "distribution": "eks""#, #""seed": 1"#,
         "one region"
       ),
-      (Self.cluster, #""federation": { "strategy": "mirror" }"#, #"with "federation""#),
+
     ]
     for (keys, rest, message) in cases {
       let result = read(keys, rest)

@@ -19,7 +19,7 @@ public struct ObjectKey: Hashable, Sendable {
 /// Maps the names of a run's objects to integer keys, which are the same in every cluster's store.
 ///
 /// The first `clusterCount` keys are replication cursors, and the objects follow. Then come the
-/// keys derived from those, role by role (see `ObjectRole`). All later keys are free for other uses.
+/// keys derived from those, role by role (see `ObjectRole`). All later keys are free for others.
 public struct ObjectCatalogue: Sendable {
   /// A rule that restricts objects to some clusters. A nil kind or namespace matches all.
   private struct SharingRule: Sendable {

@@ -95,7 +95,8 @@ extension Metric {
   public static let rolloutPods: Metric = kubernetes(
     .distribution, "rollout.pods", "pods of a rollout", .count, [.operation, .load],
     better: .neither,
-    "Number of pods that a change of a Deployment adds, replaces or removes.")
+    "Number of pods that a change of a Deployment adds, replaces or removes. The pods of a hub's "
+      + "change are all counted at the hub, and none at its members.")
   public static let rolloutStage: Metric = kubernetes(
     .distribution, "rollout.stage", "time to a rollout stage", .duration,
     [.operation, .load, .kind],

@@ -36,10 +36,17 @@ final class IdleClusterTests: XCTestCase {
 
   func testNothingIsSkippedWhereAHeartbeatCouldMatter() throws {
     let stretched = #"{ "us-east-1": 2, "us-east-2": 1 }"#
-    let fault = #""faults": [{ "at": "50s", "kind": "crash", "target": "leader" }],"#
+    let fault = #""faults": [{ "at": "50s", "for": "5s", "kind": "pause", "target": "leader" }],"#
     let digests = try [true, false].map {
       try [run(skips: $0, regions: stretched), run(skips: $0, fault)].map(\.runs[0].digest)
     }
     XCTAssertEqual(digests[0], digests[1])
+  }
+
+  func testAnIdleClusterReplacesACrashedLeaderAfterAnElectionTimeout() throws {
+    let outcome = try run(
+      skips: true, #""faults": [{ "at": "50s", "kind": "crash", "target": "leader" }],"#)
+    XCTAssertEqual(outcome.sum(.elections), 1)
+    XCTAssertEqual(outcome.seconds(.leaderless, .value), 1.5, accuracy: 0.6)
   }
 }

@@ -137,8 +137,8 @@ extension ScenarioSchema {
         "skipIdleHeartbeats", \.skipsIdleHeartbeats, .optional(.boolean),
         fallback: "true in a scenario of more than 64 clusters",
         "Whether to save time by not simulating the heartbeats of an idle cluster. It applies only "
-          + "to a cluster within one region, in a scenario without faults, steps, leases or packet "
-          + "loss."),
+          + "to a cluster within one region that has no leases and no packet loss, and whose "
+          + "heartbeats no fault or step can delay."),
       Key.stored(
         "snapshotEvery", \.snapshotEvery, .integer(1...100_000_000),
         fallback: "{default}, or \(EtcdVersion(minor: 5, patch: 0).snapshotEvery) before etcd 3.6",

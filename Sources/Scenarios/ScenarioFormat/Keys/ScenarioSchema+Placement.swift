@@ -25,7 +25,8 @@ extension ScenarioSchema {
         "wave", \.wave, .optional(.integer(1...10_000), nilAs: "all"),
         fallback: "all clusters at once",
         "The number of member clusters in each wave of a staged rollout. The next wave starts "
-          + "after the current one has applied the change."),
+          + "after the current one has applied the change. With `kubernetes`, it also waits until "
+          + "the new pods are ready."),
       Key.stored(
         "soak", \.soak, .duration(.instant),
         "The time to wait after one wave of a rollout has applied a change before the next wave "
