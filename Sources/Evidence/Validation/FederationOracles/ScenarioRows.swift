@@ -41,9 +41,11 @@ extension ScenarioCheck {
     #""from": "hub", "arrivals": { "fixed": "\#(count)/s" }, "during": ["10s", "11s"]"#
   }
 
-  /// Exactly 100 updates. `writeBurstJSON(100)` makes 99, because the end of `during` is excluded.
+  /// Exactly 100 updates of different objects. `writeBurstJSON(100)` makes 99, because the end of
+  /// `during` is excluded, and two of its random keys can be the same.
   private static let hundredUpdatesJSON: String =
-    #""from": "hub", "arrivals": { "fixed": "100/s" }, "during": ["10s", "11005ms"]"# + manyKeys
+    #""from": "hub", "arrivals": { "fixed": "100/s" }, "during": ["10s", "11005ms"], "#
+    + #""keys": { "count": 100000, "choice": "sequential" }"#
 
   private static let manyKeys = #", "keys": { "count": 100000 }"#
 
