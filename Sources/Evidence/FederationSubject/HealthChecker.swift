@@ -57,7 +57,8 @@ struct HealthChecker: Sendable {
   mutating func recordElectionOfHub() {
     for i in peers.indices {
       peers[i].silentRounds = 0
-      if probes { peers[i].lastHeartbeat = nil }
+      // The new leader does not know the probes of the old one, whose responses can still arrive.
+      if probes { (peers[i].lastHeartbeat, peers[i].probes) = (nil, []) }
     }
   }
 
