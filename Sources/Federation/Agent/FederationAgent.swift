@@ -338,3 +338,8 @@ struct AgentContext {
     effects.append(.send(.stream(message), to: peer, cause))
   }
 }
+
+extension FederationAgent {
+  /// Returns the member clusters of a hub's `object`, in the order in which waves reach them.
+  public func rolloutOrder(of object: KeyID) -> [ClusterID] { hub?.scheduler.targets[object] ?? [] }
+}

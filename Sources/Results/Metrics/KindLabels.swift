@@ -121,5 +121,5 @@ public enum LeaseDelay: String, CaseIterable, Sendable {
 /// than the stages of a failover; the metric's description explains each.
 package enum FaultImpact: String, Sendable {
   case struck, failedCall, failedRequest, wrongAnswer, lostRun, doubleRun, lastCopyDeleted
-  case forgotten
+  case forgotten, fenced
 }

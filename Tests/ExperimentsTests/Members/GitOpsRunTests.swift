@@ -67,6 +67,22 @@ final class GitOpsRunTests: XCTestCase {
     XCTAssertEqual(outcome.sum(.rolloutsUnfinished, [.cluster: "two", .kind: "notApplied"]), 1)
   }
 
+  func testALostClusterBlocksTheWavesAfterItButNotThoseBeforeIt() throws {
+    let designs = [
+      "gitops: { tool: argocd, wave: 1 }",
+      "federation: { preset: karmada-pull, placement: { wave: 1 } }",
+    ]
+    for design in designs {
+      let shares = try ["b", "c"].map { region in
+        let outcome = try Small.run(
+          design, for: 8, faults: "{ at: 2s, kind: regionLoss, region: \(region) }")
+        XCTAssertEqual(outcome.sum(.nodesShort), 0)
+        return outcome.sum(.blastRadius, [.kind: "controlPlane"])
+      }
+      XCTAssertEqual(shares, [1_000_000, 500_000], design)
+    }
+  }
+
   func testAManualEditLastsUntilTheToolAppliesAgain() throws {
     let edit = "{ at: 3s, do: scaleDeployment, replicas: 1, group: one }"
     func drift(_ keys: String) throws -> Double {

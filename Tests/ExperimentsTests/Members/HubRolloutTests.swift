@@ -126,6 +126,16 @@ final class HubRolloutTests: XCTestCase {
     XCTAssertGreaterThan(stuck.seconds(.doubleRun), 10)
   }
 
+  func testPodsThatFencingStopsAreMissing() throws {
+    let outcome = try Small.run(
+      karmada(", evictAfter: 60s, fenceAfter: 15s"), for: 40,
+      faults: "{ at: 2s, kind: regionLoss, region: a }", users)
+    let fenced = outcome.value(.aftermath, .min, filter: Labels([.init(.kind, "fenced")])).merged
+    XCTAssertEqual(
+      outcome.seconds(.capacityShortFor, .value), 38 - Double(try XCTUnwrap(fenced)) / 1e9,
+      accuracy: 2)
+  }
+
   func testThePresetDecidesWhenAManualEditIsReverted() throws {
     let edit = "{ at: 3s, do: scaleDeployment, replicas: 1, group: one }"
     for (preset, seconds) in [("karmada-pull", 0.0), ("karmada-push", 0), ("kubefed", 10)] {

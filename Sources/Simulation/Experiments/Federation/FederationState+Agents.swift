@@ -207,6 +207,7 @@ extension FederationState {
     case .stopped(let isFenced):
       engine.markExercised(.fenced)
       guard failover.recordFencing(isFenced, of: cluster, at: engine.now) else { return }
+      if isFenced { engine.record(.impactSince(FaultImpact.fenced.rawValue, nil)) }
       fencePods(isFenced, in: cluster, &engine)
     case .refused(let count, let peer):
       countRefusedObjects(count, of: peer, engine)

@@ -41,7 +41,8 @@ struct DeliveryMeter: Sendable {
     _ clusters: [HostedCluster], _ gitOps: GitOpsHost?, _ context: borrowing ClientContext
   ) {
     guard context.engine.isMeasuring else { return }
-    var (blockedCount, blocked, defective) = (0, 0, 0)
+    var closed = ClusterSet()
+    var defective = 0
     for (cluster, index, weight) in targets {
       var isOpen = !hasHub || context.federation?.canDeliver(to: cluster, context.engine) == true
       var isDefective = context.federation?.pods.members.contains { $0[cluster].defect != nil }
@@ -52,12 +53,28 @@ struct DeliveryMeter: Sendable {
           && gitOps?.canDeliver(to: index, clusters, context.engine) != false
         isDefective = clusters[index].model.hasDefectiveDeployment
       }
-      if !isOpen { (blockedCount, blocked) = (blockedCount + 1, blocked + weight) }
+      if !isOpen { closed.insert(cluster) }
       if isDefective == true { defective += weight }
     }
-    if blockedCount > 0 { partlyBlockedSeconds += 1 }
-    if blockedCount > 0, blockedCount == targets.count { blockedSeconds += 1 }
+    for cluster in laterWaves(behind: closed, context) { closed.insert(cluster) }
+    let weights = targets.filter { closed.contains($0.cluster) }.map(\.weight)
+    let blocked = weights.reduce(0, +)
+    if !weights.isEmpty { partlyBlockedSeconds += 1 }
+    if !weights.isEmpty, weights.count == targets.count { blockedSeconds += 1 }
     (mostBlocked, mostDefective) = (max(mostBlocked, blocked), max(mostDefective, defective))
+  }
+
+  /// Returns the clusters whose waves of a rollout would wait for one of the `closed` clusters.
+  private func laterWaves(behind closed: ClusterSet, _ context: borrowing ClientContext)
+    -> ArraySlice<ClusterID>
+  {
+    let plan = context.engine.plan
+    guard let wave = plan.gitOps?.settings.wave ?? plan.federation?.placement.wave else {
+      return []
+    }
+    let order = (hasHub ? context.federation?.rolloutOrder : nil) ?? targets.map(\.cluster)
+    return order.firstIndex(where: closed.contains).map { order.dropFirst(($0 / wave + 1) * wave) }
+      ?? []
   }
 
   func finish(_ engine: borrowing Engine) {

@@ -11,6 +11,8 @@ struct NodePoolObserver: Sendable {
   private var replicas: Int
   private var poweredNodes: Int
   private var mostShort: Int = 0
+  /// The number of nodes that have been missing since the last change, and the time of that change.
+  private var shortage: (nodes: Int, since: SimTime) = (0, .zero)
 
   init(
     _ objects: ObjectCache, _ layout: KubernetesLayout, _ settings: KubernetesSettings,
@@ -26,7 +28,7 @@ struct NodePoolObserver: Sendable {
       if settings.autoscaler != nil { recorder.count(.nodesAdded, labels, 0) }
       if settings.deletesLostNodesAfter != nil { recorder.count(.nodesDeleted, labels, 0) }
     }
-    updateShortage()
+    updateShortage(at: .zero)
   }
 
   /// Handles `report`, which `objects` does not show yet.
@@ -44,7 +46,7 @@ struct NodePoolObserver: Sendable {
       for change in changes { observe(change, old: objects.version(of: change.id), &recorder) }
     default: return
     }
-    updateShortage()
+    updateShortage(at: recorder.now)
   }
 
   private mutating func observe(
@@ -59,11 +61,15 @@ struct NodePoolObserver: Sendable {
     recorder.count(new == nil ? .nodesDeleted : .nodesAdded, labels)
   }
 
-  private mutating func updateShortage() {
-    mostShort = max(mostShort, (replicas + settings.maxPods - 1) / settings.maxPods - poweredNodes)
+  /// A cluster that has lost all of its nodes has no use for further ones. They lose their power
+  /// one by one, so a shortage counts only if it lasts.
+  private mutating func updateShortage(at now: SimTime) {
+    if now > shortage.since { mostShort = max(mostShort, shortage.nodes) }
+    let needed = (replicas + settings.maxPods - 1) / settings.maxPods
+    shortage = (poweredNodes == 0 && !layout.workers.isEmpty ? 0 : needed - poweredNodes, now)
   }
 
   func finish(_ recorder: inout KubernetesRecorder) {
-    recorder.count(.nodesShort, recorder.labels(), Int64(mostShort))
+    recorder.count(.nodesShort, recorder.labels(), Int64(max(mostShort, shortage.nodes)))
   }
 }

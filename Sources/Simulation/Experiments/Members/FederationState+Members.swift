@@ -97,6 +97,12 @@ extension FederationState {
     stepAgent(cluster, .workloadChanged(object, status), &engine)
   }
 
+  /// The member clusters of the hub's first workload, in the order of its waves.
+  var rolloutOrder: [ClusterID] {
+    let object = pods.workloadServices.first.flatMap { pods.objects[$0] }
+    return object.map { transport.agents[setup.center].rolloutOrder(of: $0) } ?? []
+  }
+
   /// Returns whether a change that is made now could reach the member `cluster` through the hub.
   func canDeliver(to cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
     for end in [setup.center, cluster] {

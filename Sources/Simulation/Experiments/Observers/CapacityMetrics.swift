@@ -79,7 +79,7 @@ struct CapacityMetrics: Sendable {
     let (from, to) = (since.nanoseconds, now.nanoseconds)
     since = now
     for (index, reach) in current.reach.enumerated() where from < to {
-      if reach.pods < min(initial.replicas[reach.service], current.replicas[reach.service]) {
+      if reach.pods < min(initial.replicas[reach.service], current.intended[reach.service]) {
         shortFor[index] += to - from
       }
       for (number, window) in windows.all.enumerated()

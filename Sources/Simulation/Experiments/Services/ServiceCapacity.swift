@@ -1,3 +1,4 @@
+import FedsimFederation
 import FedsimPlans
 import FedsimSimEngine
 import FedsimSimKernel
@@ -36,6 +37,8 @@ struct CapacitySample: Equatable, Sendable {
   var podRates: [Double]
   /// For each service, the number of replicas that its clusters want.
   var replicas: [Int]
+  /// For each service, the number of replicas that its operators want.
+  var intended: [Int]
 }
 
 extension ServiceClients {
@@ -88,11 +91,15 @@ extension ServiceClients {
       }
     }
     for service in services.indices { spread(rates[service], over: service, isExternal: true) }
+    let replicas = context.endpoints.replicas.map { $0.reduce(0, +) }
     return CapacitySample(
       reach: reach,
       podRates: services.indices.map { service in
         zip(demand[service], running[service]).map { $0 / Double(max(1, $1)) }.max() ?? 0
-      }, replicas: context.endpoints.replicas.map { $0.reduce(0, +) })
+      }, replicas: replicas,
+      intended: replicas.enumerated().map {
+        context.federation?.intendedPods(of: ServiceID($0)) ?? $1
+      })
   }
 }
 
