@@ -6,7 +6,10 @@ import XCTest
 final class DeliveryReportTests: XCTestCase {
   /// Runs an update under `design`, which is expected to take less than `limit`. Returns whether it
   /// did, and the report on one line.
-  private func run(_ design: String, limit: String, _ options: [String]) throws -> (Bool, String) {
+  private func run(
+    _ design: String, limit: String, _ options: [String],
+    events: String = "steps: [{ at: 1s, do: updateDeployment }]"
+  ) throws -> (Bool, String) {
     let clusters = [("hub", 0), ("one", 1), ("two", 1)].map { name, nodes in
       """
       { name: \(name), controlPlane: { a: 1 }, nodes: \(nodes), podsPerNode: 0, events: false,
@@ -19,7 +22,7 @@ final class DeliveryReportTests: XCTestCase {
       kubernetes: [\(clusters.joined(separator: ", "))]
       \(design)
       services: [{ name: shop, replicas: 2 }]
-      steps: [{ at: 1s, do: updateDeployment }]
+      \(events)
       expect: [{ metric: rollout, stat: max, below: \(limit) }]
       """
     let stage = Stage(simulator: .experiments)
@@ -30,6 +33,27 @@ final class DeliveryReportTests: XCTestCase {
     }
     let words = (stage.printed + stage.complained).split(whereSeparator: \.isWhitespace)
     return (isMet, words.joined(separator: " "))
+  }
+
+  func testTheReportSaysWhatBecomesOfEditsBadVersionsAndOrphans() throws {
+    let edit = "steps: [{ at: 1s, do: scaleDeployment, group: one, replicas: 0 }]"
+    let cases: [(design: String, events: String, phrase: String)] = [
+      ("gitops: { tool: argocd }", edit, "not reverted in this run (`gitops.selfHeal`)"),
+      ("federation: { preset: karmada-pull }", edit, "A manual edit is reverted after"),
+      (
+        "gitops: { tool: flux, webhook: true }",
+        "steps: [{ at: 1s, do: updateDeployment, defect: unready },"
+          + " { at: 9s, do: updateDeployment }]", "its new pods never become ready"
+      ),
+      (
+        "federation: { preset: ocm, placement: { deletion: orphan } }",
+        "steps: [{ at: 1s, do: deleteDeployment }]", "the pods keep running"
+      ),
+    ]
+    for (design, events, phrase) in cases {
+      let report = try run(design, limit: "1h", [], events: events).1
+      XCTAssertTrue(report.contains(phrase), report)
+    }
   }
 
   func testChangingTheSettingThatACauseNamesShortensTheRollout() throws {

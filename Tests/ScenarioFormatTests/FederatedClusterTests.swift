@@ -59,6 +59,11 @@ final class FederatedClusterTests: XCTestCase {
       ("gitops: { tool: argocd, cluster: central }", "\"central\" is not declared"),
       ("gitops: { tool: flux, selfHeal: true }", "has no effect with Flux"),
       ("gitops: { webhook: true }", "tool"),
+      ("gitops: { tool: flux }\ngroups: [{ name: g, perRegion: 1 }]", "deploys nothing to"),
+      (
+        shop + "federation: { preset: ocm, placement: { capacity: { us: 1, eu: 2 } } }", "only 3 of"
+      ),
+      (shop + "federation: { preset: ocm, placement: { weights: { us: 0, eu: 0 } } }", "only 0 of"),
       ("federation: { preset: karmada-push }\n" + crash, "the target runs no agent"),
       ("gitops: { tool: argocd }\n" + crash, "the target runs no agent"),
       (karmada + crash.replacing("crash", with: "pause, for: 1s"), "cannot be paused"),

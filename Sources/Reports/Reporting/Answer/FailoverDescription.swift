@@ -10,13 +10,25 @@ struct FailoverDescription {
 
   /// All sentences that apply; nil if there are none.
   var text: String? {
-    let found = [progress, falseDetection, deletionsOnReconnect, rediscovery].compactMap(\.self)
+    let found = [fencing, progress, falseDetection, deletionsOnReconnect, rediscovery].compactMap(
+      \.self)
     return found.isEmpty ? nil : found.joined(separator: " ")
   }
 
   /// Returns the median time from the fault until `stage` as text; nil if it was never reached.
   private func timeText(until stage: FailoverStage) -> String? {
     stage.medianTimeSinceFault(in: outcome).map(PlainNumber.duration)
+  }
+
+  /// A sentence about the member clusters that stop their own workloads; nil if none does.
+  private var fencing: String? {
+    let impact = RegionalImpact(outcome)
+    guard let time = impact.shortestDuration(of: .fenced) else { return nil }
+    let count = impact.count(FaultImpact.fenced)
+    return "Without contact with the hub, "
+      + (count == 1
+        ? "one member cluster stops its" : "\(count.grouped) member clusters stop their")
+      + " own workloads \(PlainNumber.duration(time)) after the fault (`federation.fenceAfter`)."
   }
 
   /// The times until detection, eviction, the last stage that was reached, and failback.
@@ -83,9 +95,12 @@ struct FailoverDescription {
   /// A sentence about healthy clusters that the hub marked NotReady; nil if there were none.
   private var falseDetection: String? {
     guard timeText(until: .mistaken) != nil else { return nil }
-    let impact = RegionalImpact(outcome) { $0 == outcome.system?.center }
+    let atHub = RegionalImpact(outcome) { $0 == outcome.system?.center }
+    let isOnlyMistaken =
+      timeText(until: .detected) == nil && atHub.count(FailoverStage.evicted) == 0
+    let impact = isOnlyMistaken ? RegionalImpact(outcome) : atHub
     let count = impact.count(FailoverStage.evicted)
-    let missing = impact.longestDuration(of: .lostRun).map(PlainNumber.duration)
+    let missing = atHub.longestDuration(of: .lostRun).map(PlainNumber.duration)
     guard count > 0 else { return "The hub wrongly marks healthy clusters NotReady." }
     return "The hub wrongly marks healthy clusters NotReady and evicts \(count.grouped) of them"
       + (missing.map { ", so pods are missing for \($0)." } ?? ".")

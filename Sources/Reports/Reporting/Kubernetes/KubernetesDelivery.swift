@@ -36,11 +36,40 @@ extension KubernetesFacts {
     FailoverStage.started.medianTimeSinceFault(in: outcome).map(PlainNumber.duration)
   }
 
+  /// The time from a fault until a hub evicts the failed cluster; nil if it evicts none.
+  var evictionText: String? {
+    FailoverStage.evicted.medianTimeSinceFault(in: outcome).map(PlainNumber.duration)
+  }
+
+  /// When the longest-lived manual edit is reverted; nil without edits.
+  private var driftFinding: String? {
+    guard let time = outcome.value(.drift, .max).present.upperMedian else { return nil }
+    // An edit that is still in place counts until the end of the run.
+    let stays = outcome.steps.compactMap(\.start).contains {
+      abs(outcome.duration - $0 - time) < 2_000_000_000
+    }
+    let key =
+      gitOpsTool == nil
+      ? "federation.placement.correctDrift"
+      : gitOpsTool == "Flux" ? "gitops.applyInterval" : "gitops.selfHeal"
+    return stays
+      ? "A manual edit is not reverted in this run (`\(key)`)."
+      : "A manual edit is reverted after \(PlainNumber.duration(time))."
+  }
+
+  private var orphanFinding: String? {
+    outcome.settings["federation.placement.deletion"] == "orphan"
+      && rollouts.contains { $0.filter[.operation] == "delete" }
+      ? "The deletion removes only the hub's object, and the pods keep running "
+        + "(`federation.placement.deletion` is orphan)." : nil
+  }
+
   /// What the faults and bad versions do to deployments, and whether replicas move.
   var deliveryFindings: [String] {
     var sentences = [badVersionText].compactMap(\.self).map {
       "The bad version is deployed to \($0) of the application."
     }
+    sentences += [driftFinding, orphanFinding].compactMap(\.self)
     guard hasHub || gitOpsTool != nil || CallFacts(outcome) != nil else { return sentences }
     let (all, some) = (range(.deployBlocked), range(.deployPartlyBlocked))
     if all.upperBound > 0 {
@@ -53,15 +82,22 @@ extension KubernetesFacts {
         "Up to \(PlainNumber.share(blastRadius("controlPlane"))) of the application cannot be "
           + "changed for \(timeText(.deployPartlyBlocked)).")
     }
+    let isFixed = !["divided", "aggregated"].contains(
+      outcome.settings["federation.placement.division"])
+    if let time = evictionText, movedText == nil, occurs(.podsStopped) {
+      return sentences + [
+        "The hub gives the failed cluster up after \(time), but starts no pod elsewhere"
+          + (isFixed ? ", because each cluster has a fixed number of replicas." : ".")
+      ]
+    }
     if let failover = FailoverDescription(outcome: outcome).text { sentences.append(failover) }
     guard clusters.count > 1 || hasHub, occurs(.podsStopped) else { return sentences }
     if let gitOpsTool {
       sentences.append("\(gitOpsTool) does not move replicas out of a lost cluster.")
     } else if outcome.system?.failover == .off {
-      sentences.append("The hub does not move replicas out of a lost cluster (`evictAfter`).")
-    } else if outcome.settings["federation.placement.division"] != "divided",
-      outcome.settings["federation.placement.division"] != "aggregated"
-    {
+      let key = outcome.settings["federation.health"] == "none" ? "" : " (`federation.evictAfter`)"
+      sentences.append("The hub does not move replicas out of a lost cluster\(key).")
+    } else if isFixed {
       sentences.append("The other clusters keep their numbers of replicas.")
     }
     return sentences
@@ -118,7 +154,7 @@ extension KubernetesFacts {
     }
     let (fetched, applied) = (time("fetched"), time("applied"))
     let confirmation = total - time("ready")
-    if hasHub, time("ready") > 0, confirmation * 2 > total, !occurs(.deployPartlyBlocked) {
+    if hasHub, time("ready") > applied, confirmation * 2 > total, !occurs(.deployPartlyBlocked) {
       return
         "after the new pods are ready, the hub waits \(PlainNumber.duration(confirmation)) for "
         + "the status of all members (`federation.controllers.reportEvery`, "

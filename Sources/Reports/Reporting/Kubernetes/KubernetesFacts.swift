@@ -136,19 +136,15 @@ struct KubernetesFacts {
       "create": "creation of", "update": "rolling update of", "scale": "scaling by",
       "delete": "deletion of",
     ]
-    let all = outcome.wholeRunRecords(.rolloutPods).map(\.labels).filter {
-      $0.matches(scoped(.none))
-    }
+    let everywhere = outcome.wholeRunRecords(.rolloutPods).map(\.labels)
+    let all = everywhere.filter { $0.matches(scoped(.none)) }
     return outcome.steps.map(\.text).distinct.compactMap { step in
       // The rollout of a service happens in each of its clusters.
       let parts = all.filter { $0[.load] == step }.distinct
       guard let first = parts.first else { return nil }
       let filter = parts.count == 1 ? first : Labels(first.pairs.filter { $0.name != .cluster })
-      var count = parts.reduce(0) { $0 + (typical(.rolloutPods, .max, $1) ?? 0) }
-      // Only the hub counts the pods of its rollouts.
-      if count == 0 {
-        count =
-          outcome.value(.rolloutPods, .max, filter: Labels(.load, step)).present.upperMedian ?? 0
+      let count = everywhere.filter { $0[.load] == step }.distinct.reduce(0) {
+        $0 + (typical(.rolloutPods, .max, $1) ?? 0)
       }
       let pods = counted(count, "pod")
       return RolloutFacts(
@@ -238,11 +234,22 @@ struct KubernetesFacts {
       ("fetched", "fetched"), ("placed", "placed"), ("applied", "applied"), ("created", "created"),
       ("bound", "bound"), ("ready", "ready"), ("inService", "in Service"),
     ]
+    let applied = typical(.rolloutStage, .max, rollout.filter.with(kind: "applied")) ?? 0
+    // A stage is shown only if all clusters have reached it. Those of `groups` report no later one.
+    func isKnown(_ stage: String) -> Bool {
+      guard rollout.filter[.cluster] == nil else { return true }
+      if Self.deliveryStages.contains(stage) {
+        return !occurs(.rolloutsUnfinished, rollout.filter.with(kind: "notApplied"))
+          && !isStuck(rollout)
+      }
+      return !occurs(.rolloutsUnfinished, rollout.filter)
+        && typical(.rolloutStage, .max, rollout.filter.with(kind: stage)) ?? 0 >= applied
+    }
     return Item(
       title: title(of: rollout),
       value: occurs(.rolloutsUnfinished, rollout.filter) ? "unfinished" : timeText(of: rollout),
       details: stages.map {
-        ($1, longestText(.rolloutStage, rollout.filter.with(kind: $0)))
+        ($1, isKnown($0) ? longestText(.rolloutStage, rollout.filter.with(kind: $0)) : nil)
       })
   }
 }

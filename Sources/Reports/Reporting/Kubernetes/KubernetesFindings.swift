@@ -164,7 +164,9 @@ extension KubernetesFacts {
         } ?? "none is replaced"
       effects.append(
         counted(.podsEvicted, "pod is", "pods are") + " evicted\(running), and \(replaced)")
-    } else if occurs(.podsTotal), occurs(.nodesNotReady) || occurs(.podsStopped), movedText == nil {
+    } else if occurs(.podsTotal), occurs(.nodesNotReady) || occurs(.podsStopped),
+      evictionText == nil
+    {
       effects.append("no pod is evicted or started elsewhere in this run")
     }
     return effects

@@ -141,6 +141,13 @@ package struct SweepReport: Exportable, Sendable {
     {
       notes.append("Latencies are over all client regions and the whole run.")
     }
+    let stuck = points.filter { $0.outcome.total(.rolloutsUnfinished) > 0 }
+    if let point = stuck.first, measures.contains(where: { $0.metric == .rolloutTime }) {
+      let settings = settingAssignments(paths, point.values).joined(separator: ", ")
+      let others = stuck.count > 1 ? " and in \(counted(stuck.count - 1, "other row"))" : ""
+      notes.append(
+        "With \(settings)\(others), a rollout does not finish, which counts as at least 10 min.")
+    }
     let variesLoad = paths.contains { path in
       ["poisson", "fixed", "rate", "clients"].contains(where: path.hasSuffix)
     }

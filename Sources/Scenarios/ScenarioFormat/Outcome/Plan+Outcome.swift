@@ -68,7 +68,9 @@ extension Plan {
     var notes =
       changes.isEmpty ? " with default settings" : " with " + changes.joined(separator: ", ")
     if strategy.hasHub, !moves, !faults.isEmpty {
-      notes += "; failover is off because evictAfter is not set"
+      notes +=
+        "; failover is off because "
+        + (health.preset == .none ? "the hub checks no health" : "evictAfter is not set")
     }
     if strategy.hasHub, federation.services.contains(where: \.isExported),
       !federation.relaysServices

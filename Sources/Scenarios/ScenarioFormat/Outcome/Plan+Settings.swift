@@ -76,6 +76,8 @@ extension Plan {
     guard let federation else { return settings }
     if federation.tracksReadiness {
       let placement = federation.placement
+      settings["federation.placement.deletion"] = placement.deletion.rawValue
+      settings["federation.health"] = federation.health.preset.rawValue
       settings["federation.placement.wave"] = placement.wave.map { "\($0)" }
       settings["federation.placement.division"] =
         placement.hasFixedShares ? "fixed" : placement.division.rawValue

@@ -56,6 +56,7 @@ extension PlanBuilder {
     rejectIfSet(
       "regions", in: view, "cannot be used with a hub, which chooses the clusters",
       help: "set \"only\" in \"federation.placement\", or list the clusters in \"endpoints\"")
+    warnOfRoom(for: service, view)
     let empty = plan.kubernetes.first {
       isEligibleMember($0.group) && $0.podNodeCount(of: groups[$0.group].plan) == 0
     }

@@ -114,7 +114,9 @@ extension PlanBuilder {
     let placement = view.node("placement")
     let settings =
       keys.flatMap { view.node($0)?.leaves(at: $0) ?? [] }
-      + ["division", "deletion", "correctDrift"].flatMap { placement?[$0]?.leaves(at: $0) ?? [] }
+      + ["division", "deletion", "correctDrift", "wave", "soak"].flatMap {
+        placement?[$0]?.leaves(at: $0) ?? []
+      }
     return settings.map { "\($0.path) \($0.text)" }
   }
 

@@ -35,6 +35,12 @@ extension PlanBuilder {
       gitOps.cluster = nil
     }
     plan.gitOps = gitOps
+    if groups.count > plan.kubernetes.count, root.node("groups") != nil {
+      findings.add(
+        .withoutEffect, "\"gitops\" deploys nothing to the clusters of \"groups\"",
+        at: root.caret("gitops"), related: [(root.caret("groups"), "these are left out")],
+        help: "for a fleet, replace \"gitops\" with the federation preset argocd or fleet")
+    }
     let isFlux = gitOps.settings.tool == .flux
     for key in isFlux ? ["cluster", "selfHeal", "wave", "workers"] : ["applyInterval"] {
       warnIfSet(key, in: view, isFlux ? "with Flux" : "with Argo CD")

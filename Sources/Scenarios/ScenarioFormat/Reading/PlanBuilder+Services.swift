@@ -126,19 +126,23 @@ extension PlanBuilder {
     }
   }
 
-  /// Whether the clusters that a service can have have room for its pods.
-  private mutating func warnOfRoom(for service: ServicePlan, _ view: ObjectView) {
+  /// Warns if the `capacity` and the `weights` of a hub's placement leave pods of `service` out.
+  mutating func warnOfRoom(for service: ServicePlan, _ view: ObjectView) {
     guard let replicas = service.replicas, let placement = federation?.placement,
-      !placement.room.isEmpty, placement.division != .duplicated
+      !placement.room.isEmpty || !placement.weights.isEmpty, placement.division != .duplicated
     else { return }
     let hub = federation?.hub ?? 0
     let candidates = placement.allowed.isEmpty ? Array(groups.indices) : placement.allowed
-    let rooms = candidates.filter { $0 != hub }.map { placement.room[$0] ?? replicas }.sorted(by: >)
+    let rooms = candidates.filter { $0 != hub }.map {
+      placement.division == .divided && placement.weights[$0] == 0
+        ? 0 : placement.room[$0] ?? replicas
+    }.sorted(by: >)
     let room = rooms.prefix(placement.clusters ?? rooms.count).reduce(0, +)
     guard room < replicas else { return }
     findings.add(
       .withoutEffect, "the clusters have capacity for only \(room) of \(replicas) pods",
-      at: view.caret("replicas"))
+      at: view.caret("replicas"),
+      help: "raise \"capacity\" or \"weights\" in \"federation.placement\"")
   }
 
   /// Follows ExternalNames to their ends.
