@@ -86,7 +86,7 @@ extension KubernetesFacts {
       outcome.settings["federation.placement.division"])
     if let time = evictionText, movedText == nil, occurs(.podsStopped) {
       return sentences + [
-        "The hub gives the failed cluster up after \(time), but starts no pod elsewhere"
+        "The hub gives the failed cluster up after \(time), but no replacement pod becomes ready"
           + (isFixed ? ", because each cluster has a fixed number of replicas." : ".")
       ]
     }
