@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimSimKernel
+import FedsimStatistics
 import FedsimTestSupport
 import XCTest
 
@@ -124,6 +125,24 @@ final class HubRolloutTests: XCTestCase {
     let stuck = try Small.run(
       design, for: 75, faults: cut + ", { at: 5s, kind: crash, target: b }")
     XCTAssertGreaterThan(stuck.seconds(.doubleRun), 10)
+  }
+
+  func testNoPodIsMissingWhenAnEvictedClusterReturnsAndStopsItsDuplicates() throws {
+    for division in ["divided", "duplicated, clusters: 1, prefer: [b]"] {
+      let outcome = try simulate(
+        yaml: """
+          duration: 150s
+          \(Small.regions)
+          groups: [{ name: l, perRegion: 1, heartbeat: 1s, electionTimeout: 5s }]
+          federation: { preset: karmada-pull, hub: a, evictAfter: 0s,
+            placement: { division: \(division) }, services: [{ name: shop, replicas: 6 }] }
+          load: [{ from: c, operation: resolve, arrivals: { every: 5s } }]
+          faults: [{ at: 5s, for: 70s, kind: partition, isolate: b }]
+          """, seed: 1)
+      XCTAssertGreaterThan(outcome.seconds(.doubleRun), 10, division)
+      let losses = outcome.histogram(.aftermath, filter: Labels([.init(.kind, "lostRun")]))
+      XCTAssertEqual(losses.count, 0, division)
+    }
   }
 
   func testPodsThatFencingStopsAreMissing() throws {

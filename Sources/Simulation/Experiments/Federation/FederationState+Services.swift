@@ -28,7 +28,7 @@ extension FederationState {
     _ count: Int, of service: ServiceID, in cluster: ClusterID, _ engine: inout Engine
   ) {
     pods.setReady(count, of: service, in: cluster, at: engine.now)
-    impact.updateCapacity(of: service, pods, engine)
+    updateCapacity(of: service, engine)
     if tracedService == service { engine.trace(.running(pods: count), in: cluster) }
     checkDeletion(of: service, engine)
     reportPods(of: service, in: cluster, &engine)
@@ -133,6 +133,20 @@ extension FederationState {
       engine.trace(.stopped, in: cluster)
     }
     reconcilePods(in: cluster, &engine)
+  }
+
+  /// Starts or ends a loss of the capacity of `service`.
+  mutating func updateCapacity(of service: ServiceID, _ engine: borrowing Engine) {
+    var needed =
+      pods.objects[service] == nil ? nil : rollouts.latest(of: service).value.totalReplicas
+    if plan.placement.division == .duplicated {
+      let mayChange = engine.plan.steps.contains {
+        if case .changePlacement = $0.kind { true } else { false }
+      }
+      let copies = (mayChange ? nil : plan.placement.clusters) ?? engine.groups.count - 1
+      needed = needed.map { $0 * copies }
+    }
+    impact.updateCapacity(of: service, needed: needed, pods, engine)
   }
 
   /// Starts the missing pods of every service in `cluster`, and stops the surplus ones.

@@ -118,7 +118,7 @@ struct FederationState: Sendable {
   mutating func setRegion(_ region: Int, isLost: Bool, _ engine: inout Engine) {
     trace(isLost ? .lost : .back, inRegion: region, engine)
     if isLost { losePods(in: region, engine) } else { restartAgents(in: region, &engine) }
-    for service in ready.indices { impact.updateCapacity(of: service, pods, engine) }
+    for service in ready.indices { updateCapacity(of: service, engine) }
   }
 
   /// Runs the final checks, and records everything that is still unfinished at `end`.

@@ -40,10 +40,12 @@ struct FaultImpactMonitor: Sendable {
   }
 
   /// Starts timing a loss if `service` is below its normal capacity, and otherwise ends the loss.
-  mutating func updateCapacity(of service: ServiceID, _ pods: PodState, _ engine: borrowing Engine)
-  {
+  /// Pods beyond `needed`, such as those that an evicted cluster still runs, are not missed.
+  mutating func updateCapacity(
+    of service: ServiceID, needed: Int?, _ pods: PodState, _ engine: borrowing Engine
+  ) {
     guard let normal = normalCapacity[service] else { return }
-    if pods.capacity(of: service, engine) >= normal {
+    if pods.capacity(of: service, engine) >= min(normal, needed ?? normal) {
       endCapacityLoss(of: service, at: engine.now, engine)
     } else if capacityLosses[service] == nil {
       capacityLosses[service] = RegionalFault(region: currentFault?.region, at: engine.now)
