@@ -145,6 +145,21 @@ final class HubRolloutTests: XCTestCase {
     }
   }
 
+  func testADeletionAfterALongPauseIsACauseOfTheHubsWrites() throws {
+    let outcome = try simulate(
+      yaml: """
+        duration: 200s
+        \(Small.regions)
+        groups: [{ name: l, perRegion: 1, heartbeat: 1s, electionTimeout: 5s }]
+        federation: { preset: karmada-pull, hub: a, placement: { deletion: foreground },
+          services: [{ name: shop, replicas: 2 }] }
+        load: [{ from: c, operation: resolve, arrivals: { every: 5s } }]
+        steps: [{ at: 180s, do: deleteDeployment, name: shop }]
+        """, seed: 1)
+    XCTAssertEqual(outcome.runs[0].violations.map(\.text), [])
+    XCTAssertEqual(outcome.sum(.rolloutsUnfinished), 0)
+  }
+
   func testPodsThatFencingStopsAreMissing() throws {
     let outcome = try Small.run(
       karmada(", evictAfter: 60s, fenceAfter: 15s"), for: 40,

@@ -137,7 +137,9 @@ extension FederationState {
       if let service = pods.services[object] { recordStatus(change, of: service, engine) }
       checker.checkHubWriteHasCause(replication.ledger, engine)
     case .binding: checker.checkHubWriteHasCause(replication.ledger, engine)
-    case .deletion where change.identity != nil: changes.beginDeletion(of: object, at: engine.now)
+    case .deletion where change.identity != nil:
+      checker.recordHubInputChange(at: engine.now)
+      changes.beginDeletion(of: object, at: engine.now)
     case .deletion:
       engine.markExercised(.deleted)
       changes.endDeletion(of: object, engine)
