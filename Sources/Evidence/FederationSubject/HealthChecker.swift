@@ -53,7 +53,7 @@ struct HealthChecker: Sendable {
     peers[Int(peer.index)].lastHeartbeat = now
   }
 
-  /// Records that the hub's controllers have started again, so that its timeouts begin anew.
+  /// Records that the hub's controllers have started again, which resets its timeouts.
   mutating func recordElectionOfHub() {
     for i in peers.indices {
       peers[i].silentRounds = 0
