@@ -6,24 +6,6 @@ import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
 
-/// One quantity of a Kubernetes measurement beside its simulation.
-public struct KubernetesRow: Hashable, Sendable {
-  /// The heading under which the row appears, which names its unit.
-  public var section: String
-  public var title: String
-  public var measured: Double
-  /// The simulated value; nil if the event did not happen in the simulation.
-  public var simulated: Double?
-  /// The largest accepted difference; nil for a row that is shown but not judged.
-  public var tolerance: Double?
-  /// Why the row is not judged; empty if it is.
-  public var note: String = ""
-
-  public var isOutside: Bool {
-    tolerance.map { abs((simulated ?? .infinity) - measured) > $0 } ?? false
-  }
-}
-
 /// Repeats the trials of a Kubernetes measurement in the simulator.
 public struct KubernetesTrials: Sendable {
   /// A group of simulations that can run on its own.
@@ -35,8 +17,6 @@ public struct KubernetesTrials: Sendable {
     case regionLoss(member: Int)
     case quorumLoss(KubernetesMeasurement.QuorumLoss)
   }
-
-  private static let limitedByCPU: String = "limited by CPU"
 
   private let cluster: MeasuredCluster
   let measured: KubernetesMeasurement
@@ -50,6 +30,7 @@ public struct KubernetesTrials: Sendable {
   }
 
   public var name: String { cluster.measurement.name }
+  public var knownMisses: [KnownMiss] { cluster.measurement.knownMisses }
 
   public var batches: [Batch] {
     var batches = Self.distinct(measured.calls.map(\.action)).map(Batch.calls)
@@ -60,7 +41,7 @@ public struct KubernetesTrials: Sendable {
     return batches + measured.quorumLosses.map(Batch.quorumLoss)
   }
 
-  public func run(_ batch: Batch, seed: UInt64) throws(ExperimentError) -> [KubernetesRow] {
+  public func run(_ batch: Batch, seed: UInt64) throws(ExperimentError) -> [ComparisonRow] {
     switch batch {
     case .calls(let action): try calls(action, seed)
     case .watches: try watches(seed)
@@ -73,11 +54,6 @@ public struct KubernetesTrials: Sendable {
 
   private static func distinct<Element: Equatable>(_ all: [Element]) -> [Element] {
     all.reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
-  }
-
-  static func median(_ values: [Double]) -> Double? {
-    let sorted = values.sorted()
-    return sorted.isEmpty ? nil : (sorted[(sorted.count - 1) / 2] + sorted[sorted.count / 2]) / 2
   }
 
   /// Returns the network's share of an etcd request from `member`, in milliseconds: the round trip
@@ -137,13 +113,13 @@ public struct KubernetesTrials: Sendable {
   }
 
   private func calls(_ action: UserAction, _ seed: UInt64) throws(ExperimentError)
-    -> [KubernetesRow]
+    -> [ComparisonRow]
   {
+    let idleReads = measured.calls.filter { $0.action == action }.compactMap(\.idleReads)
     let outcome = try repeating(
       [.create, .delete].contains(action) ? [.create, .delete] : [action],
-      idleReads: Self.median(measured.calls.filter { $0.action == action }.compactMap(\.idleReads)),
-      seed)
-    var rows: [KubernetesRow] = []
+      idleReads: Quantile.three(of: idleReads)?.p50, seed)
+    var rows: [ComparisonRow] = []
     for call in measured.calls where call.action == action {
       let title = "\(call.name) in \(members[call.member])"
       func simulated(_ statistic: Statistic) -> Double? {
@@ -153,82 +129,64 @@ public struct KubernetesTrials: Sendable {
       }
       if action.isWrite, action != .delete {
         rows.append(
-          KubernetesRow(
+          ComparisonRow(
             section: "write latency, p50 in ms", title: title, measured: call.p50,
-            simulated: simulated(.p50), tolerance: max(10, call.p50 / 10)))
+            simulated: simulated(.p50), tolerance: max(10, call.p50 / 10),
+            exemption: call.exemption))
       } else {
         // A read waits for one or two rounds of ReadIndex, so its median is not stable.
-        let isLocal =
-          [.cachedGet, .cachedList].contains(action) || networkTime(from: call.member) < 10
         for (statistic, time) in [(Statistic.mean, call.mean), (.p90, call.p90)] {
-          var row = KubernetesRow(
-            section: "latency of calls that read, \(statistic.rawValue) in ms", title: title,
-            measured: time, simulated: simulated(statistic), tolerance: time / 4)
-          if isLocal { (row.tolerance, row.note) = (nil, Self.limitedByCPU) }
-          if statistic == .p90, row.isOutside, isSamplingError(call, outcome) {
-            (row.tolerance, row.note) = (nil, "too few samples")
-          }
-          rows.append(row)
+          rows.append(
+            ComparisonRow(
+              section: "latency of calls that read, \(statistic.rawValue) in ms", title: title,
+              measured: time, simulated: simulated(statistic), tolerance: time / 4,
+              exemption: call.exemption))
         }
       }
       for (kind, count) in zip(["read", "write"], call.requests ?? []) {
         let simulated = outcome.number(
           .apiEtcdRequests, .p50, [.operation: action.rawValue, .kind: kind])
-        let row = KubernetesRow(
+        let row = ComparisonRow(
           section: "etcd \(kind)s per call", title: call.name, measured: Double(count),
-          simulated: simulated, tolerance: 0)
+          simulated: simulated, tolerance: 0, exemption: call.exemption?.forCounts)
         if !rows.contains(row) { rows.append(row) }
       }
     }
     return rows
   }
 
-  /// Returns whether the p90 of so few calls could be the measured one by chance, within three
-  /// standard errors. That happens when about a tenth of the reads wait for a second round.
-  private func isSamplingError(_ call: KubernetesMeasurement.Call, _ outcome: Outcome) -> Bool {
-    let filter = Labels([
-      Labels.Pair(.region, "r\(call.member)"), .init(.operation, call.action.rawValue),
-    ])
-    let samples = outcome.histogram(call.action.isWrite ? .apiWrite : .apiRead, filter: filter)
-    let spread = Int64(3e6 * (0.09 / Double(call.count)).squareRoot())
-    let ends = [900_000 - spread, min(1_000_000, 900_000 + spread)].map {
-      Double(samples.quantile(partsPerMillion: $0)) / 1e6
-    }
-    return samples.count > 0 && ends[0] <= call.p90 * 1.25 && call.p90 * 0.75 <= ends[1]
-  }
-
-  private func watches(_ seed: UInt64) throws(ExperimentError) -> [KubernetesRow] {
+  private func watches(_ seed: UInt64) throws(ExperimentError) -> [ComparisonRow] {
     let outcome = try repeating([.create, .delete], seed)
     return measured.watches.map {
-      KubernetesRow(
+      ComparisonRow(
         section: "watch latency, p50 in ms",
         title: "create in \(members[$0.source]), seen in \(members[$0.watcher])",
-        measured: $0.quantiles.p50,
+        measured: $0.p50,
         simulated: outcome.number(
           .apiWatch, .p50, [.from: "r\($0.source)", .to: "r\($0.watcher)"], per: 1e6),
-        tolerance: max(10, $0.quantiles.p50 / 10))
+        tolerance: max(10, $0.p50 / 10), exemption: $0.exemption)
     }
   }
 
   private func idle(_ idle: KubernetesMeasurement.Idle, _ seed: UInt64) throws(ExperimentError)
-    -> [KubernetesRow]
+    -> [ComparisonRow]
   {
     let outcome = try simulate(nodes: idle.nodes, for: start + .seconds(300), seed)
     return [
-      KubernetesRow(
+      ComparisonRow(
         section: "idle writes per second", title: "\(idle.nodes) nodes",
         measured: idle.writesPerSecond,
         simulated: outcome.number(.objectWriteRate, .value, per: 1_000),
-        tolerance: idle.writesPerSecond / 20)
+        tolerance: idle.writesPerSecond / 20, exemption: idle.exemption)
     ]
   }
 
   private func chain(_ setup: KubernetesMeasurement.Chain.Setup, _ seed: UInt64)
-    throws(ExperimentError) -> [KubernetesRow]
+    throws(ExperimentError) -> [ComparisonRow]
   {
-    let all = measured.chains.filter { $0.setup == setup }
-    let trials = all.contains(where: \.wasAlone) ? all.filter(\.wasAlone) : all
-    guard let fastest = trials.min(by: { $0.time < $1.time }) else { return [] }
+    let trials = measured.chains.filter { $0.setup == setup }
+    guard let time = ComparisonRow.median(ofTrials: trials.map { ($0.time, $0.exemption) })
+    else { return [] }
     let allowance =
       .seconds(10) + slowest * 60 + SimDuration.milliseconds(150)
       * Int64(max(setup.replicas, setup.replicasBefore))
@@ -257,45 +215,41 @@ public struct KubernetesTrials: Sendable {
     let write = networkTime(from: setup.managers)
     let isOnePod = setup.action == .create && setup.replicas == 1
     let tolerance =
-      isOnePod ? 0.15 * fastest.time + write : fastest.time * (setup.replicas >= 50 ? 0.4 : 0.3)
-    let isLimited = fastest.writeTime ?? write + 10 > 1.25 * write
-    // Scaling down ends with the Deployment's status, which conflicts delay by whole retries.
-    let isIrregular = setup.action == .scale && !addsPods && trials.count == 1
-    let note = isLimited ? Self.limitedByCPU : isIrregular ? "too few samples" : ""
+      isOnePod ? 0.15 * time.value + write : time.value * (setup.replicas >= 50 ? 0.4 : 0.3)
     let size =
       setup.action == .scale ? "\(setup.replicasBefore) to \(setup.replicas)" : "\(setup.replicas)"
     let name = "\(setup.action.rawValue) \(size)"
     var rows = [
-      KubernetesRow(
-        section: "rollouts, fastest trial in ms",
+      ComparisonRow(
+        section: "rollouts, median in ms",
         title: name + (setup.podRegion.map { " in \(members[$0])" } ?? "")
           + ", managers in \(members[setup.managers])",
-        measured: fastest.time, simulated: simulated, tolerance: note.isEmpty ? tolerance : nil,
-        note: note)
+        measured: time.value, simulated: simulated, tolerance: tolerance,
+        exemption: time.exemption)
     ]
-    if let writes = trials.compactMap(\.podWrites).min() {
+    let counts = trials.compactMap { trial in
+      trial.podWrites.map { (Double($0), trial.exemption?.forCounts) }
+    }
+    if let writes = ComparisonRow.median(ofTrials: counts) {
       rows.append(
-        KubernetesRow(
-          section: "writes of pods", title: name, measured: Double(writes),
-          simulated: outcome.number(.objectWrites, .value, [.kind: "Pod"]), tolerance: 0))
+        ComparisonRow(
+          section: "writes of pods", title: name, measured: writes.value,
+          simulated: outcome.number(.objectWrites, .value, [.kind: "Pod"]), tolerance: 0,
+          exemption: writes.exemption))
     }
     return rows
   }
 }
 
 extension Outcome {
-  /// Keeps the runs whose chance events were as in a measured trial, unless there are none.
-  mutating func keepRuns(_ isLikeTrial: (SeedResult) -> Bool) {
-    if runs.contains(where: isLikeTrial) { runs = runs.filter(isLikeTrial) }
-  }
-
-  /// Returns the median of a statistic over the seeds, divided by `unit`; nil without data.
+  /// Returns the median of a statistic over all seeds, divided by `unit`. A run without the value
+  /// counts as the slowest, so the result is nil unless more than half of the runs have it.
   func number(
     _ metric: Metric, _ statistic: Statistic, _ labels: KeyValuePairs<LabelName, String> = [:],
     per unit: Double = 1
   ) -> Double? {
     let values = value(metric, statistic, filter: Labels(labels.map { .init($0, $1) })).present
       .sorted()
-    return values.isEmpty ? nil : Double(values[values.count / 2]) / unit
+    return runs.count / 2 < values.count ? Double(values[runs.count / 2]) / unit : nil
   }
 }

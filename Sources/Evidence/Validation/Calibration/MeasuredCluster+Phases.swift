@@ -59,7 +59,8 @@ extension MeasuredCluster {
       phases += (0..<min(Self.coldRuns, trials)).map { .coldStart(run: $0) }
     }
     if measurement.transferMilliseconds != nil {
-      for from in 1..<max(1, memberCount) {
+      let formerLeaders = measurement.formerLeader.map { [position[$0]] }
+      for from in formerLeaders ?? Array(1..<max(1, memberCount)) {
         phases += (0..<Self.transferRuns).map { .transfer(from: from, run: $0) }
       }
     }

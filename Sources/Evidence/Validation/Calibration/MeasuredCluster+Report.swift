@@ -19,6 +19,9 @@ extension MeasuredCluster {
     return report
   }
 
+  /// The quantiles that are shown for a row in which no simulated request succeeded.
+  private static let noSamples: CalibrationReport.Quantiles = .init(p50: 0, p90: 0, p99: 0)
+
   private var heading: String {
     let version = measurement.version.isEmpty ? "" : "etcd \(measurement.version), "
     return "\(version)\(memberCount) members, leader \(measurement.members[measurement.leader])"
@@ -27,29 +30,29 @@ extension MeasuredCluster {
   private func latencyRow(
     _ row: ClusterMeasurement.Latency, _ results: [Phase: PhaseResult]
   ) -> CalibrationReport.LatencyRow? {
-    guard let result = results[phase(of: row)],
-      let simulated = Quantile.three(of: result.samples[position[row.member]])
-    else { return nil }
+    guard let result = results[phase(of: row)] else { return nil }
+    let simulated = Quantile.three(of: result.samples[position[row.member]])
     let measured = Self.quantiles(row.quantiles)
     return CalibrationReport.LatencyRow(
       client: measurement.members[row.member], operation: row.operation,
-      kind: row.isDirect ? .direct : .local, measured: measured, simulated: simulated,
-      isOutsideP50: Floors.isOutsideP50(measured.p50, simulated.p50),
-      isOutsideP90: Floors.isOutsideP90(measured, simulated.p90))
+      kind: row.isDirect ? .direct : .local, measured: measured,
+      simulated: simulated ?? Self.noSamples,
+      isOutsideP50: simulated.map { Floors.isOutsideP50(measured.p50, $0.p50) } ?? true,
+      isOutsideP90: simulated.map { Floors.isOutsideP90(measured, $0.p90) } ?? true)
   }
 
   private func watchRow(
     _ row: ClusterMeasurement.Watch, _ results: [Phase: PhaseResult]
   ) -> CalibrationReport.LatencyRow? {
-    guard let result = results[.watch(source: position[row.source])],
-      let simulated = Quantile.three(of: result.samples[position[row.watcher]])
-    else { return nil }
+    guard let result = results[.watch(source: position[row.source])] else { return nil }
+    let simulated = Quantile.three(of: result.samples[position[row.watcher]])
     let measured = Self.quantiles(row.quantiles)
     return CalibrationReport.LatencyRow(
       client: measurement.members[row.watcher], operation: .put,
       kind: .watch(from: measurement.members[row.source]), measured: measured,
-      simulated: simulated,
-      isOutsideP50: Floors.isOutsideWatch(measured.p50, simulated.p50), isOutsideP90: false)
+      simulated: simulated ?? Self.noSamples,
+      isOutsideP50: simulated.map { Floors.isOutsideWatch(measured.p50, $0.p50) } ?? true,
+      isOutsideP90: false)
   }
 
   private func throughputRow(
@@ -72,7 +75,9 @@ extension MeasuredCluster {
 
   private func failover(_ results: [PhaseResult]) -> CalibrationReport.Failover? {
     let measured = measurement.trials.compactMap(\.firstWrite)
-    let simulated = results.compactMap { $0.samples.joined().min() }
+    var simulated = results.compactMap { $0.samples.joined().min() }
+    // The row must not disappear if no simulated cluster recovers.
+    if simulated.isEmpty { simulated = results.map { _ in Self.failoverLimit.nanoseconds } }
     guard let real = Quantile.three(of: measured), let sim = Quantile.three(of: simulated),
       let test = TwoSample(measured, simulated.map { Double($0) / 1e6 })
     else { return nil }
@@ -106,10 +111,8 @@ extension MeasuredCluster {
       rows.append(row(.coldStart, Double(leaders), simulated))
     }
     let transfers = pairs.compactMap { if case .transfer = $0 { $1.samples.first } else { nil } }
-    // The file does not say which member led before, and the time depends on that by several polls.
     if let measured = measurement.transferMilliseconds,
-      let simulated = transfers.compactMap({ Quantile.three(of: $0) })
-        .min(by: { abs($0.p50 - measured) < abs($1.p50 - measured) })
+      let simulated = Quantile.three(of: Array(transfers.joined()))
     {
       let heartbeat = Double(measurement.heartbeat.nanoseconds) / 1e6
       rows.append(

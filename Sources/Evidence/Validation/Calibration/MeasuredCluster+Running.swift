@@ -106,6 +106,9 @@ extension MeasuredCluster {
 
   // MARK: - Elections
 
+  /// The time for which a failover is simulated.
+  static let failoverLimit: SimDuration = .seconds(40)
+
   /// The leader dies or stops at a random phase of all ticks; puts go on every 20 ms.
   private func failover(_ places: [Int], seed: UInt64) throws(ExperimentError) -> PhaseResult {
     var draws = Draws(seed: seed, .federation, 1)
@@ -119,7 +122,7 @@ extension MeasuredCluster {
       text: "")
     let since = SimTime.zero + strike
     let probe = try Experiment(
-      plan: plan(duration: strike + .seconds(40), loads: loads, faults: [fault])
+      plan: plan(duration: strike + Self.failoverLimit, loads: loads, faults: [fault])
     ).watch(seed: seed, with: Probe(loadCount: loads.count, successSince: since))
     var result = PhaseResult()
     result.samples = Array(repeating: [], count: memberCount)
@@ -174,13 +177,11 @@ extension MeasuredCluster {
       plan: plan(duration: moment + length, leader: from, faults: [fault])
     ).watch(seed: seed, with: Probe(loadCount: 0))
     let since = SimTime.zero + moment
-    guard
-      let known = probe.leaders.first(where: {
-        $0.time >= since && $0.member == from && $0.leader == 0
-      })
-    else { return PhaseResult() }
+    let known = probe.leaders.first { $0.time >= since && $0.member == from && $0.leader == 0 }
+    // A transfer that does not finish counts with the time for which it was simulated.
+    let time = known.map { $0.time - since } ?? length
     let look = measurement.heartbeat + machine.wakeUp + MachinePlan.lateTimer
-    let looks = max(1, ((known.time - since).nanoseconds + look.nanoseconds - 1) / look.nanoseconds)
+    let looks = max(1, (time.nanoseconds + look.nanoseconds - 1) / look.nanoseconds)
     var result = PhaseResult()
     result.samples = [[(look * looks + machine.clientHop * 2).nanoseconds]]
     return result

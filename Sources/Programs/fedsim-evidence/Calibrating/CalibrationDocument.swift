@@ -7,7 +7,7 @@ import FedsimValidation
 /// A calibration as one JSON document.
 enum CalibrationDocument {
   static func text(
-    _ reports: [CalibrationReport], _ totals: CalibrationTotals, _ kubernetes: KubernetesCalibration
+    _ reports: [CalibrationReport], _ totals: CalibrationTotals, _ kubernetes: SystemCalibration
   ) -> String {
     let tree: JSONNode = [
       "format": "fedsim.calibration/1", "tool": ResultFile.tool, "files": .array(reports.map(file)),
@@ -16,8 +16,8 @@ enum CalibrationDocument {
       "failover": tally(totals.failover), "elections": tally(totals.elections),
       "floorsHold": .bool(totals.holds && kubernetes.holds && reports.allSatisfy(\.hasComparisons)),
     ]
-    return (tree + (kubernetes.files.isEmpty ? [:] : ["kubernetes": kubernetes.json])).text(.fitted)
-      + "\n"
+    let systems: JSONNode = kubernetes.files.isEmpty ? [:] : [kubernetes.system: kubernetes.json]
+    return (tree + systems).text(.fitted) + "\n"
   }
 
   private static func file(_ report: CalibrationReport) -> JSONNode {

@@ -6,18 +6,98 @@ import FedsimScenarioFormat
 import FedsimText
 import FedsimValidation
 
-/// The Kubernetes measurements of a calibration beside their simulation.
-struct KubernetesCalibration {
-  /// The rows of each file, grouped by section.
-  private(set) var files: [(name: String, rows: [KubernetesRow])] = []
-  private(set) var isInterrupted: Bool = false
+/// The measurements of one system beside their simulation.
+struct SystemCalibration {
+  /// The label that begins the closing line and is the key in the JSON document.
+  let system: String
+  /// The text that follows the name of each file.
+  let heading: String
+  var files: [ComparedFile] = []
+  var isInterrupted: Bool = false
 
+  /// Whether every row that is outside its tolerance is a known miss.
+  var holds: Bool { files.allSatisfy(\.holds) }
+
+  /// The warnings about known misses; empty after an interruption, which leaves rows out.
+  var warnings: [String] { isInterrupted ? [] : files.flatMap(\.warnings) }
+
+  /// The names of the files of which some row is judged.
+  var comparedNames: [String] { files.filter { $0.rows.contains(where: \.isJudged) }.map(\.name) }
+
+  /// Returns a table for each file and a line of totals; empty without files.
+  func text(isColored: Bool) -> String {
+    guard !files.isEmpty else { return "" }
+    var lines: [String] = []
+    for file in files {
+      lines.append("\(terminalSafe(file.name)): \(heading)")
+      for (index, row) in file.rows.enumerated() {
+        if index == 0 || file.rows[index - 1].section != row.section {
+          lines.append(Self.left("  " + row.section) + " measured simulated  tolerance")
+        }
+        lines += Self.lines(of: row, isColored: isColored)
+      }
+      lines.append("")
+    }
+    let rows = files.flatMap(\.rows)
+    let (judged, known) = (rows.count(where: \.isJudged), rows.count(where: \.isKnownMiss))
+    lines.append(
+      "\(system): \(rows.count(where: \.isOutside)) of \(judged) rows outside tolerance"
+        + (known == 0 ? "" : " (\(known) known)") + " | not judged: \(rows.count - judged)")
+    return lines.joined(separator: "\n") + "\n"
+  }
+
+  private static func lines(of row: ComparisonRow, isColored: Bool) -> [String] {
+    let values = left("    " + row.title) + right(row.measured, 9) + right(row.simulated, 10)
+    let line = values + (row.isJudged ? right(row.tolerance, 11) : "  " + terminalSafe(row.note))
+    let remark = row.recordedMiss.map {
+      row.isKnownMiss
+        ? "Known miss: \(terminalSafe($0.reason))"
+        : "The known miss has moved from its recorded value (\(number($0.simulated)))."
+    }
+    return [CalibrationText(isColored: isColored).marked(line, row.isOutside)]
+      + (remark?.folded(to: 80, head: "      ", indent: 6) ?? [])
+  }
+
+  private static func number(_ value: Double?) -> String {
+    value.map { $0.fixed($0 == $0.rounded() || $0 >= 100 ? 0 : $0 >= 10 ? 1 : 2) } ?? "never"
+  }
+
+  private static func right(_ value: Double?, _ width: Int) -> String {
+    let text = number(value)
+    return String(repeating: " ", count: max(1, width - text.count)) + text
+  }
+
+  private static func left(_ text: String) -> String {
+    let shown = terminalSafe(text).cut(to: 44)
+    return shown + String(repeating: " ", count: max(0, 44 - shown.columns))
+  }
+
+  var json: JSONNode {
+    .array(files.map { ["name": .string($0.name), "rows": .array($0.rows.map(Self.json))] })
+  }
+
+  private static func json(_ row: ComparisonRow) -> JSONNode {
+    func number(_ value: Double?) -> JSONNode { value.map { .verbatim($0.fixed(3)) } ?? .null }
+    let reason: String? = row.isKnownMiss ? row.recordedMiss?.reason : nil
+    return [
+      "section": .string(row.section), "title": .string(row.title),
+      "measured": number(row.measured), "simulated": number(row.simulated),
+      "tolerance": number(row.tolerance), "outside": .bool(row.isOutside),
+      "note": .string(row.note), "knownMiss": .string(reason),
+    ]
+  }
+}
+
+extension SystemCalibration {
   /// Simulates those of `models` that measured Kubernetes.
-  init(_ models: [MeasuredCluster], _ work: CalibrationWork) throws(CommandFailure) {
+  static func kubernetes(
+    _ models: [MeasuredCluster], _ work: CalibrationWork
+  ) throws(CommandFailure) -> SystemCalibration {
+    var result = SystemCalibration(system: "kubernetes", heading: "a Kubernetes control plane")
     let trials = models.compactMap(KubernetesTrials.init)
     let (batches, seed) = (trials.flatMap { file in file.batches.map { (file, $0) } }, work.seed)
-    guard !trials.isEmpty else { return }
-    let pool = WorkerPool(count: batches.count) { number throws(SimulatorBug) -> [KubernetesRow] in
+    guard !trials.isEmpty else { return result }
+    let pool = WorkerPool(count: batches.count) { number throws(SimulatorBug) -> [ComparisonRow] in
       do throws(ExperimentError) {
         return try batches[number].0.run(batches[number].1, seed: seed)
       } catch {
@@ -26,77 +106,15 @@ struct KubernetesCalibration {
     }
     let (results, isInterrupted) = try pool.run(
       label: "calibrate", threads: work.jobs, in: work.context)
-    self.isInterrupted = isInterrupted
+    result.isInterrupted = isInterrupted
     var rest = results[...]
-    for (name, batches) in trials.map({ ($0.name, $0.batches) }) {
-      var sections: [[KubernetesRow]] = []
-      for row in rest.prefix(batches.count).flatMap({ $0 ?? [] }) {
-        guard let index = sections.firstIndex(where: { $0[0].section == row.section }) else {
-          sections.append([row])
-          continue
-        }
-        if !sections[index].contains(row) { sections[index].append(row) }
-      }
-      files.append((name, Array(sections.joined())))
-      rest = rest.dropFirst(batches.count)
+    for file in trials {
+      let count = file.batches.count
+      let rows = rest.prefix(count).flatMap { $0 ?? [] }
+      result.files.append(
+        ComparedFile(name: file.name, rows: rows, knownMisses: file.knownMisses))
+      rest = rest.dropFirst(count)
     }
-  }
-
-  var holds: Bool { !files.contains { $0.rows.contains(where: \.isOutside) } }
-
-  /// The names of the files of which some row has a tolerance.
-  var comparedNames: [String] {
-    files.filter { $0.rows.contains { $0.tolerance != nil } }.map(\.name)
-  }
-
-  /// Returns a table for each file and a line of totals; empty without files.
-  func text(isColored: Bool) -> String {
-    guard !files.isEmpty else { return "" }
-    func number(_ value: Double?, _ width: Int) -> String {
-      let text =
-        value.map { $0.fixed($0 == $0.rounded() || $0 >= 100 ? 0 : $0 >= 10 ? 1 : 2) } ?? "never"
-      return String(repeating: " ", count: max(1, width - text.count)) + text
-    }
-    func left(_ text: String) -> String {
-      let shown = terminalSafe(text).cut(to: 44)
-      return shown + String(repeating: " ", count: max(0, 44 - shown.columns))
-    }
-    var lines: [String] = []
-    for (name, rows) in files {
-      lines.append("\(terminalSafe(name)): a Kubernetes control plane")
-      for (index, row) in rows.enumerated() {
-        if index == 0 || rows[index - 1].section != row.section {
-          lines.append(left("  " + row.section) + " measured simulated  tolerance")
-        }
-        let line =
-          left("    " + row.title) + number(row.measured, 9) + number(row.simulated, 10)
-          + (row.tolerance == nil ? "  " + row.note : number(row.tolerance, 11))
-        lines.append(CalibrationText(isColored: isColored).marked(line, row.isOutside))
-      }
-      lines.append("")
-    }
-    let rows = files.flatMap(\.rows)
-    let judged = rows.count { $0.tolerance != nil }
-    lines.append(
-      "kubernetes: \(rows.count(where: \.isOutside)) of \(judged) rows outside tolerance | not "
-        + "judged: \(rows.count - judged)"
-    )
-    return lines.joined(separator: "\n") + "\n"
-  }
-
-  var json: JSONNode {
-    func number(_ value: Double?) -> JSONNode { value.map { .verbatim($0.fixed(3)) } ?? .null }
-    return .array(
-      files.map { name, rows in
-        let rows: [JSONNode] = rows.map {
-          [
-            "section": .string($0.section), "title": .string($0.title),
-            "measured": number($0.measured),
-            "simulated": number($0.simulated), "tolerance": number($0.tolerance),
-            "outside": .bool($0.isOutside), "note": .string($0.note),
-          ]
-        }
-        return ["name": .string(name), "rows": .array(rows)]
-      })
+    return result
   }
 }

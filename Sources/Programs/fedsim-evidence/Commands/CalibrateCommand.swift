@@ -51,8 +51,8 @@ struct CalibrateCommand: Subcommand {
     overview:
       "Simulate the etcd cluster that each measurement file describes, and print the measured and "
       + "simulated latency, throughput, failover time and elections side by side. A file may also "
-      + "hold measurements of a Kubernetes control plane. A row that is "
-      + "outside its tolerance ends with '*' and makes the exit code 1.",
+      + "hold measurements of a Kubernetes control plane. A row that is outside its tolerance "
+      + "ends with '*' and makes the exit code 1, unless the file records it as a known miss.",
     usage: "[<options>] <measurement> ...",
     arguments: [
       .init("<measurement>", "A JSON file, a folder of JSON files, or '-' for standard input.")
@@ -86,7 +86,11 @@ struct CalibrateCommand: Subcommand {
           ),
           .init("split votes", "Within the 99% confidence interval of the measured rate."),
           .init("leaders elected", "Within a factor of 1.3, both while idle and at a cold start."),
-          .init("leader transfer", "Within one heartbeat interval."),
+          .init(
+            "leader transfer",
+            "Within one heartbeat interval of the simulated median. If the file does not name the "
+              + "former leader, the median is over all other members."
+          ),
           .init(
             "Kubernetes calls",
             "Write and watch p50 within 10% or 10 ms, and the mean and p90 of reads within 25%. "
@@ -95,23 +99,29 @@ struct CalibrateCommand: Subcommand {
           ),
           .init(
             "Kubernetes rollouts",
-            "One pod within 15% of the fastest trial plus one read, 50 replicas within 40%, and "
-              + "others "
-              + "within 30%. A trial whose writes took 25% longer than the network needs is "
-              + "limited by CPU and not checked."
+            "Against the median of the unmarked trials: one pod within 15% plus one read, 50 "
+              + "replicas within 40%, and others within 30%."
           ),
           .init(
             "Kubernetes faults",
             "Takeover within 5 s. NotReady and replacement within 8 s, or 12 s if the lost region "
-              + "led "
-              + "nothing. A quorum loss of 12 s or more must have the same outcome."),
+              + "led nothing. A quorum loss must have the same outcome, and writes must resume "
+              + "within 5 s of the measured time."
+          ),
+          .init(
+            "marks",
+            "A Kubernetes row is checked unless the file marks it \"cpu_limited\" or "
+              + "\"not_judged\". A row in \"known_misses\" counts as outside its tolerance, but "
+              + "fails only if its simulated value has moved by more than 5% or the tolerance, "
+              + "whichever is less."
+          ),
         ])
     ],
     note:
       "Where a tolerance has two values, the larger one applies. The last line counts the rows "
       + "that are outside their tolerance, out of those checked. The exit code is 1 if there are "
-      + "any, and 4 if a file has nothing to compare. Benchmarks/README.md describes "
-      + "the file format."
+      + "any besides the known misses, and 4 if a file has nothing to compare. "
+      + "Benchmarks/README.md describes the file format."
   )
   static let formats: [GlobalOptions.Format] = [.text, .json]
 
@@ -153,7 +163,7 @@ struct CalibrateCommand: Subcommand {
       return fit.isInterrupted ? .interrupted : .done
     }
     let (reports, isInterrupted) = try work.reports(models, trials: trialCount)
-    let kubernetes = try KubernetesCalibration(isInterrupted ? [] : all, work)
+    let kubernetes = try SystemCalibration.kubernetes(isInterrupted ? [] : all, work)
     let totals = CalibrationTotals(reports)
     try context.publish { format, isFile in
       if format == .json { return CalibrationDocument.text(reports, totals, kubernetes) }
@@ -163,6 +173,11 @@ struct CalibrateCommand: Subcommand {
         + (models.isEmpty ? "" : text.closing(totals))
     }
     if isInterrupted || kubernetes.isInterrupted { return .interrupted }
+    // The rows of etcd alone have no names, so no known miss can match them.
+    let unmatched = models.map(\.measurement).flatMap {
+      ComparedFile(name: $0.name, rows: [], knownMisses: $0.knownMisses).warnings
+    }
+    for warning in kubernetes.warnings + unmatched { context.warn(warning) }
     let compared = Set(reports.filter(\.hasComparisons).map(\.name) + kubernetes.comparedNames)
     let empty = all.map(\.measurement.name).filter { !compared.contains($0) }
     for name in empty {

@@ -23,7 +23,8 @@ import FedsimSimKernel
 ///   `pre_candidacies_ms`, `leader_elected_ms`: after the leader got the signal at 0, puts every
 ///   20 ms at those members.
 /// - `quiet`: `seconds`, `leaders_elected`; `cold_start`: `leaders`; `cold_start_to_healthy_s`;
-///   `leader_transfer.ms`.
+///   `leader_transfer`: `ms`, `from` (the former leader).
+/// - `known_misses[]`: `row`, `simulated`, `reason`.
 public struct ClusterMeasurement: Equatable, Sendable {
   public struct Quantiles: Equatable, Sendable {
     public var count: Int
@@ -122,6 +123,9 @@ public struct ClusterMeasurement: Equatable, Sendable {
   /// nil when they never did, or when not told.
   public var healthyAfterSeconds: Double?
   public var transferMilliseconds: Double?
+  /// The member that led before the transfer; nil if the file does not say.
+  public var formerLeader: Int?
+  public var knownMisses: [KnownMiss] = []
   /// What was measured of a Kubernetes control plane on this etcd; nil for etcd alone.
   public var kubernetes: KubernetesMeasurement?
   /// Sections that the file lacks, for people.

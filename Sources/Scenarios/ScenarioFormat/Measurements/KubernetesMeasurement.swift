@@ -10,7 +10,6 @@ public struct KubernetesMeasurement: Equatable, Sendable {
     public var name: String
     public var action: UserAction
     public var member: Int
-    public var count: Int
     public var p50: Double
     public var mean: Double
     public var p90: Double
@@ -18,6 +17,15 @@ public struct KubernetesMeasurement: Equatable, Sendable {
     public var requests: [Int]?
     /// The reads per second that the API server made for itself meanwhile.
     public var idleReads: Double?
+    public var exemption: Exemption?
+  }
+
+  /// The median time from the start of a create to its watch event, in milliseconds.
+  public struct Watch: Equatable, Sendable {
+    public var source: Int
+    public var watcher: Int
+    public var p50: Double
+    public var exemption: Exemption?
   }
 
   /// One trial of a change of a Deployment.
@@ -35,11 +43,8 @@ public struct KubernetesMeasurement: Equatable, Sendable {
     /// The time until all new pods were ready, a deleted Deployment's pods were gone, or else the
     /// Deployment was complete, in milliseconds.
     public var time: Double
-    /// The median time of a write by the managers during the trial, in milliseconds.
-    public var writeTime: Double?
     public var podWrites: Int?
-    /// Whether no other cluster shared the machine.
-    public var wasAlone: Bool
+    public var exemption: Exemption?
   }
 
   /// One trial of the loss of a region. Times are in seconds since the fault.
@@ -49,11 +54,10 @@ public struct KubernetesMeasurement: Equatable, Sendable {
     public var toleration: SimDuration
     /// The time of the takeover by `ManagerKind.allCases`; nil where the manager survived.
     public var takeovers: [Double?]
-    /// Whether the new controller manager ran beside etcd's new leader; nil without a takeover.
-    public var isBesideLeader: Bool?
     /// The times at which the lost nodes were marked, ascending.
     public var notReady: [Double]
     public var replaced: Double?
+    public var exemption: Exemption?
   }
 
   /// One trial of a loss of quorum.
@@ -65,11 +69,15 @@ public struct KubernetesMeasurement: Equatable, Sendable {
     public var nodesNotReady: Int
     /// The seconds from the start of the fault until every region could write.
     public var recovery: Double?
+    public var exemption: Exemption?
+    /// The mark of `managers`, which covers only `managerExits`.
+    public var managersExemption: Exemption?
   }
 
   public struct Idle: Equatable, Sendable {
     public var nodes: Int
     public var writesPerSecond: Double
+    public var exemption: Exemption?
   }
 
   public var version: KubernetesVersion
@@ -77,7 +85,7 @@ public struct KubernetesMeasurement: Equatable, Sendable {
   /// The number of nodes in the trials of chains and faults.
   public var nodes: Int = 9
   public var calls: [Call] = []
-  public var watches: [ClusterMeasurement.Watch] = []
+  public var watches: [Watch] = []
   public var chains: [Chain] = []
   public var idle: [Idle] = []
   public var regionLosses: [RegionLoss] = []
@@ -126,14 +134,13 @@ extension MeasurementReading {
           let p50 = time(watcher.value["p50"])
         else { continue }
         result.watches.append(
-          .init(source: from, watcher: to, quantiles: .init(count: 1, p50: p50, p90: p50, p99: p50))
-        )
+          .init(source: from, watcher: to, p50: p50, exemption: exemption(watcher.value)))
       }
     }
     for row in root["idle"]?.elements ?? [] {
       guard let nodes = count(row["nodes"], in: 0...5_000), let rate = time(row["writes_per_s"])
       else { continue }
-      result.idle.append(.init(nodes: nodes, writesPerSecond: rate))
+      result.idle.append(.init(nodes: nodes, writesPerSecond: rate, exemption: exemption(row)))
     }
     func trials(_ section: String) -> [JSONNode] { root[section]?["trials"]?.elements ?? [] }
     result.chains = trials("chains").compactMap { chain($0) }
@@ -166,8 +173,8 @@ extension MeasurementReading {
         let mean = time(latency?["mean"]), let p90 = time(latency?["p90"])
       else { return nil }
       var call = KubernetesMeasurement.Call(
-        name: operation.key, action: action, member: member,
-        count: count(latency?["count"], in: 1...1e9) ?? 100, p50: p50, mean: mean, p90: p90)
+        name: operation.key, action: action, member: member, p50: p50, mean: mean, p90: p90,
+        exemption: exemption(region.value))
       if let ranges = count(region.value["grpc_messages_at_member"]?["Range"]), window > 0 {
         let asked = (region.value["etcd_requests_by_api_server"]?.members ?? [])
           .filter { $0.key.hasPrefix("get") || $0.key.hasPrefix("list") }
@@ -202,9 +209,8 @@ extension MeasurementReading {
       setup: .init(
         action: action, replicas: replicas, replicasBefore: before, managers: managers,
         podRegion: trial["pod_region"].flatMap { $0.value == .null ? nil : member($0) }),
-      time: time, writeTime: self.time(trial["median_write_in_managers_region_ms"]),
-      podWrites: count(pods?["puts"]).map { $0 + (count(pods?["deletes"]) ?? 0) },
-      wasAlone: trial["alone"]?.value == .bool(true))
+      time: time, podWrites: count(pods?["puts"]).map { $0 + (count(pods?["deletes"]) ?? 0) },
+      exemption: exemption(trial))
   }
 
   private mutating func regionLoss(_ trial: JSONNode) -> KubernetesMeasurement.RegionLoss? {
@@ -216,10 +222,8 @@ extension MeasurementReading {
       takeovers: ["kube-controller-manager", "kube-scheduler"].map {
         time(trial["managers"]?[$0]?["new_leader_s"])
       },
-      isBesideLeader: trial["managers"]?["kube-controller-manager"]?["new_leader_in"]?.string.map {
-        $0 == trial["etcd_leaders_elected"]?.elements?.last?.elements?.last?.string
-      }, notReady: nodes.compactMap { time($0.value["not_ready_s"]) }.sorted(),
-      replaced: time(trial["stages_s"]?["all_replacements_ready"]))
+      notReady: nodes.compactMap { time($0.value["not_ready_s"]) }.sorted(),
+      replaced: time(trial["stages_s"]?["all_replacements_ready"]), exemption: exemption(trial))
   }
 
   private mutating func quorumLoss(_ trial: JSONNode) -> KubernetesMeasurement.QuorumLoss? {
@@ -233,6 +237,7 @@ extension MeasurementReading {
         $0.value["not_ready_s"] != nil
       },
       recovery: (trial["writes"]?.members ?? []).compactMap { time($0.value["first_write_ok_s"]) }
-        .max())
+        .max(),
+      exemption: exemption(trial), managersExemption: exemption(trial["managers"]))
   }
 }

@@ -50,7 +50,7 @@ struct MeasurementReading {
     "heartbeat_ms", "election_timeout_ms", "flags", "data_dir", "value_bytes", "latency_ms",
     "latency_ms_direct_to_leader", "regions_measured_in_parallel", "watch_ms", "throughput",
     "failover", "quiet", "cold_start", "cold_start_to_healthy_s", "leader_transfer",
-    "fdatasync_probe_ms",
+    "fdatasync_probe_ms", "known_misses",
   ]
   private static let told = [
     "key_bytes", "client_placement", "order", "ping", "ping_worst_avg_error_ms", "router_stats",
@@ -89,6 +89,7 @@ struct MeasurementReading {
       disk: disk(root), inParallel: root["regions_measured_in_parallel"]?.value == .bool(true))
     readSections(root, into: &result)
     result.kubernetes = kubernetes(root)
+    result.knownMisses = knownMisses(root)
     return result
   }
 

@@ -27,6 +27,12 @@ extension MeasurementReading {
     }
     if let node = section(root, "leader_transfer", &result), node["ok"]?.value != .bool(false) {
       result.transferMilliseconds = milliseconds(node, "ms", in: Self.anyTime)
+      result.formerLeader = node["from"].flatMap { member($0) }
+      if let from = node["from"], result.formerLeader == result.leader {
+        findings.add(
+          .outOfRange, "\"from\" must name the former leader, which cannot be \"leader\"",
+          at: from.caret)
+      }
     }
   }
 
