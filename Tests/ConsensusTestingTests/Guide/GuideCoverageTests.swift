@@ -3,12 +3,13 @@ import FedsimTestSupport
 import Foundation
 import XCTest
 
-/// The guide's reference sections name everything that a test can use.
+/// The guide and its reference page name everything that a test can use.
 final class GuideCoverageTests: XCTestCase {
   private func expect(_ names: [String], in heading: String, atLeast count: Int) throws {
-    let guide = try Repository.text(of: "Sources/Testing/Guide/README.md")
-    let section = try XCTUnwrap(
-      guide.components(separatedBy: "\n## ").first { $0.hasPrefix(heading + "\n") }, heading)
+    let sections = try ["README.md", "reference.md"].flatMap {
+      try Repository.text(of: "Sources/Testing/Guide/\($0)").components(separatedBy: "\n## ")
+    }
+    let section = try XCTUnwrap(sections.first { $0.hasPrefix(heading + "\n") }, heading)
     XCTAssertGreaterThanOrEqual(names.count, count, heading)
     for name in names where !section.contains("`\(name)`") {
       XCTFail("the section '\(heading)' of the guide does not name `\(name)`")
