@@ -25,8 +25,8 @@ struct PrimaryBackup: SimulatedNode {
     }
   }
 
-  private static let beat: TimerKey = 1
-  private static let patience: TimerKey = 2
+  private static let heartbeatTimer: TimerKey = 1
+  private static let failoverTimer: TimerKey = 2
 
   private let id: NodeID
   private let count: UInt64
@@ -53,16 +53,16 @@ struct PrimaryBackup: SimulatedNode {
       values[Int(record[1])] = Int64(bitPattern: record[2])
     }
     io.truncate("data", to: RecordLog.validLength(of: bytes))
-    io.setTimer(Self.beat, after: .milliseconds(50))
-    io.setTimer(Self.patience, after: .milliseconds(300))
+    io.setTimer(Self.heartbeatTimer, after: .milliseconds(50))
+    io.setTimer(Self.failoverTimer, after: .milliseconds(300))
   }
 
   mutating func step(_ event: NodeEvent<Payload>, io: inout NodeIO<Payload>) {
     switch event {
     case .client(let request): serve(request, &io)
-    case .timer(Self.beat):
-      if primary == id { tell(.heartbeat(view: view), &io) }
-      io.setTimer(Self.beat, after: .milliseconds(50))
+    case .timer(Self.heartbeatTimer):
+      if primary == id { broadcast(.heartbeat(view: view), &io) }
+      io.setTimer(Self.heartbeatTimer, after: .milliseconds(50))
     case .timer: takeOver(&io)
     case .disk(let ticket, .synced):
       for write in waiting where write.ticket == ticket { io.reply(.done, to: write.request.id) }
@@ -83,7 +83,7 @@ struct PrimaryBackup: SimulatedNode {
       store(key, value, &io)
       // The bug: the response waits only for the local disk.
       waiting.append((io.sync("data"), request))
-      tell(.copy(view: view, key: key, value: value), &io)
+      broadcast(.copy(view: view, key: key, value: value), &io)
     default: io.reply(.unsupported, to: request.id)
     }
   }
@@ -98,18 +98,18 @@ struct PrimaryBackup: SimulatedNode {
   ) -> Bool {
     guard view >= self.view else { return false }
     self.view = view
-    io.setTimer(Self.patience, after: .milliseconds(300))
+    io.setTimer(Self.failoverTimer, after: .milliseconds(300))
     return true
   }
 
   /// Moves to the next view after a heartbeat timeout.
   private mutating func takeOver(_ io: inout NodeIO<Payload>) {
     if primary != id { view += 1 }
-    if primary == id { tell(.heartbeat(view: view), &io) }
-    io.setTimer(Self.patience, after: .milliseconds(300))
+    if primary == id { broadcast(.heartbeat(view: view), &io) }
+    io.setTimer(Self.failoverTimer, after: .milliseconds(300))
   }
 
-  private func tell(_ payload: Payload, _ io: inout NodeIO<Payload>) {
+  private func broadcast(_ payload: Payload, _ io: inout NodeIO<Payload>) {
     for member in io.members where member != id { io.send(payload, to: member) }
   }
 }

@@ -21,7 +21,7 @@ struct QuorumRegister: SimulatedNode {
   }
 
   struct Payload: SimPayload {
-    enum Kind: String { case ask, tell, store, confirm }
+    enum Kind: String { case read, readReply, write, writeReply }
 
     var kind: Kind
     var round: UInt64
@@ -41,8 +41,8 @@ struct QuorumRegister: SimulatedNode {
     var request: ClientRequest
     var key: Int
     var newest = Stored()
-    var isStoring = false
-    var heard = NodeSet()
+    var isWriting = false
+    var responders = NodeSet()
   }
 
   private static let retry: TimerKey = 1
@@ -61,52 +61,52 @@ struct QuorumRegister: SimulatedNode {
     let bytes = image["data"] ?? []
     for record in RecordLog.records(in: bytes) {
       let value = Int64(bitPattern: record[3])
-      keep(Stored(count: record[1], writer: record[2], value: value), at: Int(record[0]))
+      storeIfNewer(Stored(count: record[1], writer: record[2], value: value), at: Int(record[0]))
     }
     io.truncate("data", to: RecordLog.validLength(of: bytes))
   }
 
   mutating func step(_ event: NodeEvent<Payload>, io: inout NodeIO<Payload>) {
     switch event {
-    case .client(let request): begin(request, &io)
+    case .client(let request): handleRequest(request, &io)
     case .timer:
       for (round, call) in calls { send(round, call, &io) }
       if !calls.isEmpty { io.setTimer(Self.retry, after: .milliseconds(100)) }
     case .disk(let ticket, .synced):
       for (_, round, node) in confirmations.filter({ $0.ticket == ticket }) {
-        io.send(Payload(kind: .confirm, round: round), to: node)
+        io.send(Payload(kind: .writeReply, round: round), to: node)
       }
       confirmations.removeAll { $0.ticket == ticket }
     case .disk: io.halt("the disk failed")
-    case .message(let message, let node): meet(message, node, &io)
+    case .message(let message, let node): handleMessage(message, node, &io)
     }
   }
 
-  private mutating func meet(
+  private mutating func handleMessage(
     _ message: Payload, _ node: NodeID, _ io: inout NodeIO<Payload>
   ) {
     let (round, stored) = (message.round, message.stored)
     switch message.kind {
-    case .ask:
+    case .read:
       let found = registers[message.key] ?? Stored()
-      io.send(Payload(kind: .tell, round: round, stored: found), to: node)
-    case .store:
-      keep(stored, at: message.key)
+      io.send(Payload(kind: .readReply, round: round, stored: found), to: node)
+    case .write:
+      storeIfNewer(stored, at: message.key)
       let value = UInt64(bitPattern: stored.value)
       io.append(
         RecordLog.record([UInt64(message.key), stored.count, stored.writer, value]), to: "data")
       confirmations.append((io.sync("data"), round, node))
-      if options.confirmsEarly { io.send(Payload(kind: .confirm, round: round), to: node) }
-    case .tell: hear(round, stored, node, &io)
-    case .confirm: hear(round, nil, node, &io)
+      if options.confirmsEarly { io.send(Payload(kind: .writeReply, round: round), to: node) }
+    case .readReply: handleResponse(round, stored, node, &io)
+    case .writeReply: handleResponse(round, nil, node, &io)
     }
   }
 
-  private mutating func keep(_ stored: Stored, at key: Int) {
+  private mutating func storeIfNewer(_ stored: Stored, at key: Int) {
     if stored.isNewer(than: registers[key]) { registers[key] = stored }
   }
 
-  private mutating func begin(_ request: ClientRequest, _ io: inout NodeIO<Payload>) {
+  private mutating func handleRequest(_ request: ClientRequest, _ io: inout NodeIO<Payload>) {
     switch request.command {
     case .get(let key), .put(let key, _):
       rounds += 1
@@ -118,25 +118,25 @@ struct QuorumRegister: SimulatedNode {
   }
 
   private func send(_ round: UInt64, _ call: Call, _ io: inout NodeIO<Payload>) {
-    let kind = call.isStoring ? Payload.Kind.store : .ask
+    let kind = call.isWriting ? Payload.Kind.write : .read
     let message = Payload(kind: kind, round: round, key: call.key, stored: call.newest)
-    for node in io.members where !call.heard.contains(node) { io.send(message, to: node) }
+    for node in io.members where !call.responders.contains(node) { io.send(message, to: node) }
   }
 
   /// Handles a response. `stored` is nil for the acknowledgment of a write.
-  private mutating func hear(
+  private mutating func handleResponse(
     _ round: UInt64, _ stored: Stored?, _ node: NodeID, _ io: inout NodeIO<Payload>
   ) {
-    guard let place = calls.firstIndex(where: { $0.round == round }),
-      calls[place].call.isStoring == (stored == nil)
+    guard let index = calls.firstIndex(where: { $0.round == round }),
+      calls[index].call.isWriting == (stored == nil)
     else { return }
-    var call = calls[place].call
-    call.heard.insert(node)
+    var call = calls[index].call
+    call.responders.insert(node)
     if let stored, stored.isNewer(than: call.newest) { call.newest = stored }
-    calls[place].call = call
-    guard call.heard.count > io.members.count / 2 else { return }
-    calls.remove(at: place)
-    if call.isStoring {
+    calls[index].call = call
+    guard call.responders.count > io.members.count / 2 else { return }
+    calls.remove(at: index)
+    if call.isWriting {
       let value = call.newest.count == 0 ? nil : call.newest.value
       let isWrite = call.request.command.written != nil
       return io.reply(isWrite ? .done : .value(value), to: call.request.id)
@@ -145,7 +145,7 @@ struct QuorumRegister: SimulatedNode {
       let writer = round * 64 + UInt64(io.id.index)
       call.newest = Stored(count: call.newest.count + 1, writer: writer, value: value)
     }
-    (call.isStoring, call.heard) = (true, NodeSet())
+    (call.isWriting, call.responders) = (true, NodeSet())
     rounds += 1
     calls.append((rounds, call))
     send(rounds, call, &io)
