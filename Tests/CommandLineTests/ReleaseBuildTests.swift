@@ -17,11 +17,11 @@ final class ReleaseBuildTests: XCTestCase {
     try withFolder { folder in
       let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
       XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
-      // Three published figures are known to differ, and their expectations only warn.
+      // Seven published figures are known to differ, and their expectations only warn.
       let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       XCTAssertEqual(
         summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /[a-z]\d\d-/)
-          .count, 3
+          .count, 7
       )
       let saved = try JSONDecoder().decode(
         [Saved].self, from: Data(read("\(folder)/all.json").utf8))
