@@ -23,7 +23,7 @@ enum OtherFile: Equatable {
     } else if syntax == .yaml || !Set(mistakes).isDisjoint(with: [.inputTooLarge, .toml]) {
       // Lines of YAML with commas can look like a matrix.
       return nil
-    } else if root?["rtt_ms"] != nil {
+    } else if root?["rtt_ms"] != nil || root.map(MeasuredValue.describesFederation) == true {
       self = .measurement
     } else if first != UInt8(ascii: "{"), first != UInt8(ascii: "["),
       let matrix = try? RoundTripMatrix(csv: bytes), matrix.names.count > 1

@@ -10,6 +10,11 @@ public struct ComparisonRow: Hashable, Sendable {
   public let simulated: Double?
   /// The largest accepted difference; nil for a row that is shown but not judged.
   public let tolerance: Double?
+  /// The range of the measured trials, if every value in it is accepted as well.
+  public let measuredRange: ClosedRange<Double>?
+  /// Whether the row compares outcomes. Its values are then 1 for yes and 0 for no, and `measured`
+  /// is the share of the trials that had the outcome.
+  public let isOutcome: Bool
   /// Why the row is not judged; empty if it is.
   public let note: String
   /// The entry of `known_misses` that names this row; nil without one, or if the row is no miss.
@@ -18,8 +23,9 @@ public struct ComparisonRow: Hashable, Sendable {
   /// Creates a row, which is judged unless the measurement file gives it an `exemption`.
   public init(
     section: String, title: String, measured: Double, simulated: Double?, tolerance: Double,
-    exemption: Exemption?
+    measuredRange: ClosedRange<Double>? = nil, isOutcome: Bool = false, exemption: Exemption?
   ) {
+    (self.measuredRange, self.isOutcome) = (measuredRange, isOutcome)
     (self.section, self.title) = (section, title)
     (self.measured, self.simulated) = (measured, simulated)
     self.tolerance = exemption == nil ? tolerance : nil
@@ -33,7 +39,9 @@ public struct ComparisonRow: Hashable, Sendable {
 
   /// Whether the row is judged and misses its tolerance. This includes known misses.
   public var isOutside: Bool {
-    tolerance.map { abs((simulated ?? .infinity) - measured) > $0 } ?? false
+    guard let tolerance else { return false }
+    guard let simulated else { return true }
+    return abs(simulated - measured) > tolerance && measuredRange?.contains(simulated) != true
   }
 
   /// Whether the row misses as the file records: the simulated value differs from the recorded one

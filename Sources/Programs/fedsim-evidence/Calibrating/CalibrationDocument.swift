@@ -7,17 +7,18 @@ import FedsimValidation
 /// A calibration as one JSON document.
 enum CalibrationDocument {
   static func text(
-    _ reports: [CalibrationReport], _ totals: CalibrationTotals, _ kubernetes: SystemCalibration
+    _ reports: [CalibrationReport], _ totals: CalibrationTotals, _ systems: [SystemCalibration]
   ) -> String {
+    let holds = totals.holds && systems.allSatisfy(\.holds)
     let tree: JSONNode = [
       "format": "fedsim.calibration/1", "tool": ResultFile.tool, "files": .array(reports.map(file)),
       "medianErrorPercent": totals.medianError.map { number($0 * 100, 3) } ?? .null,
       "p50": tally(totals.latency), "throughput": tally(totals.throughput),
       "failover": tally(totals.failover), "elections": tally(totals.elections),
-      "floorsHold": .bool(totals.holds && kubernetes.holds && reports.allSatisfy(\.hasComparisons)),
+      "floorsHold": .bool(holds && reports.allSatisfy(\.hasComparisons)),
     ]
-    let systems: JSONNode = kubernetes.files.isEmpty ? [:] : [kubernetes.system: kubernetes.json]
-    return (tree + systems).text(.fitted) + "\n"
+    let measured = systems.filter { !$0.files.isEmpty }.map { (key: $0.system, value: $0.json) }
+    return (tree + .object(measured)).text(.fitted) + "\n"
   }
 
   private static func file(_ report: CalibrationReport) -> JSONNode {

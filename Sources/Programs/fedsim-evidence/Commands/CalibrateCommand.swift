@@ -5,7 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimValidation
 
-/// `fedsim calibrate`: measurements of a real etcd beside their simulation.
+/// `fedsim calibrate`: measurements of real systems beside their simulation.
 struct CalibrateCommand: Subcommand {
   static let trials = ValueOption<Int>(
     "--trials <n>",
@@ -148,12 +148,14 @@ struct CalibrateCommand: Subcommand {
   }
 
   func run(in context: CommandContext) throws(CommandFailure) -> ExitCode {
-    let all = try measurements(in: context).map { MeasuredCluster($0, machine: machine) }
+    let files = try MeasurementFiles(arguments, in: context)
+    let all = files.clusters.map { MeasuredCluster($0, machine: machine) }
     let models = all.filter { $0.measurement.kubernetes == nil }
     let work = CalibrationWork(seed: seed, jobs: jobs, context: context)
     if isFitting {
-      guard models.count == all.count else {
-        context.printError("fedsim: --fit needs measurements of etcd alone, not of Kubernetes.\n")
+      guard models.count == all.count, files.federations.isEmpty else {
+        let other = files.federations.isEmpty ? "Kubernetes" : "a federation"
+        context.printError("fedsim: --fit needs measurements of etcd alone, not of \(other).\n")
         return .badInput
       }
       var search = FitWork(work, limit: evaluations)
@@ -164,52 +166,32 @@ struct CalibrateCommand: Subcommand {
     }
     let (reports, isInterrupted) = try work.reports(models, trials: trialCount)
     let kubernetes = try SystemCalibration.kubernetes(isInterrupted ? [] : all, work)
+    let federations = isInterrupted || kubernetes.isInterrupted ? [] : files.federations
+    let systems = try [kubernetes] + SystemCalibration.federations(federations, work)
     let totals = CalibrationTotals(reports)
     try context.publish { format, isFile in
-      if format == .json { return CalibrationDocument.text(reports, totals, kubernetes) }
+      if format == .json { return CalibrationDocument.text(reports, totals, systems) }
       let text = CalibrationText(isColored: context.reportOptions(isFile: isFile).color)
-      return kubernetes.text(isColored: text.isColored)
+      let tables = systems.filter { !$0.files.isEmpty }.map { $0.text(isColored: text.isColored) }
+      return tables.joined(separator: "\n")
         + reports.map { text.text($0) + "\n" }.joined()
         + (models.isEmpty ? "" : text.closing(totals))
     }
-    if isInterrupted || kubernetes.isInterrupted { return .interrupted }
+    if isInterrupted || systems.contains(where: \.isInterrupted) { return .interrupted }
     // The rows of etcd alone have no names, so no known miss can match them.
     let unmatched = models.map(\.measurement).flatMap {
       ComparedFile(name: $0.name, rows: [], knownMisses: $0.knownMisses).warnings
     }
-    for warning in kubernetes.warnings + unmatched { context.warn(warning) }
-    let compared = Set(reports.filter(\.hasComparisons).map(\.name) + kubernetes.comparedNames)
+    for warning in systems.flatMap(\.warnings) + unmatched { context.warn(warning) }
+    let compared = Set(
+      reports.filter(\.hasComparisons).map(\.name) + systems.flatMap(\.comparedNames))
     let empty = all.map(\.measurement.name).filter { !compared.contains($0) }
     for name in empty {
       context.warn("\(name) has nothing to compare; add latency_ms, throughput or failover to it")
     }
-    return !(totals.holds && kubernetes.holds)
-      ? .expectationFailed : empty.isEmpty ? .done : .undecided
-  }
-
-  private func measurements(
-    in context: CommandContext
-  ) throws(CommandFailure) -> [ClusterMeasurement] {
-    var paths: [String] = []
-    for argument in arguments {
-      paths +=
-        InputFile.isFolder(argument)
-        ? try InputFile.files(in: argument, extensions: ["json"])
-          .filter { !$0.dropFirst(argument.count + 1).contains("/") } : [argument]
-    }
-    var measurements: [ClusterMeasurement] = []
-    for path in paths {
-      let bytes = try InputFile.read(path, limit: .json, in: context.terminal)
-      let result = MeasurementReader.read(bytes: bytes, name: path == "-" ? "<stdin>" : path)
-      let errors = result.diagnostics.filter { $0.severity == .error }
-      let shown = context.options.isQuiet ? errors : result.diagnostics
-      context.printError(
-        Diagnostic.render(shown, of: path, as: .text, omitted: result.omittedErrors))
-      if let measurement = result.measurement { measurements.append(measurement) }
-    }
-    guard measurements.count == paths.count, !paths.isEmpty else {
-      throw CommandFailure(.badInput)
-    }
-    return measurements
+    let unjudged = federations.map(\.name).filter { !compared.contains($0) }
+    for name in unjudged { context.warn("\(name) has no row that can be judged") }
+    return !(totals.holds && systems.allSatisfy(\.holds))
+      ? .expectationFailed : empty.isEmpty && unjudged.isEmpty ? .done : .undecided
   }
 }

@@ -37,6 +37,12 @@ public enum MeasurementReader {
       measurement: findings.errorCount == 0 ? measurement : nil, diagnostics: diagnostics,
       omittedErrors: findings.errorCount - shown)
   }
+
+  /// Returns the name of a file without its folder and extension.
+  package static func stem(_ name: String) -> String {
+    let file = name.split(separator: "/").last.map(String.init) ?? name
+    return file.hasSuffix(".json") ? String(file.dropLast(5)) : file
+  }
 }
 
 /// One file on its way to a measurement.
@@ -79,7 +85,7 @@ struct MeasurementReading {
         at: (root["election_timeout_ms"] ?? root).caret)
     }
     var result = ClusterMeasurement(
-      name: root["run"]?.string ?? Self.stem(name),
+      name: root["run"]?.string ?? MeasurementReader.stem(name),
       version: root["etcd_version"]?.string ?? "", members: members, roundTrips: trips,
       jitter: Self.duration(milliseconds(root, "jitter_one_way_ms", in: 0...10_000) ?? 0),
       leader: leader, heartbeat: Self.duration(heartbeat),
@@ -221,10 +227,5 @@ struct MeasurementReading {
 
   static func duration(_ milliseconds: Double) -> SimDuration {
     SimDuration(nanoseconds: Int64((milliseconds * 1e6).rounded()))
-  }
-
-  private static func stem(_ name: String) -> String {
-    let file = name.split(separator: "/").last.map(String.init) ?? name
-    return file.hasSuffix(".json") ? String(file.dropLast(5)) : file
   }
 }
