@@ -32,7 +32,7 @@ package struct EvidenceProgram: Sendable {
         "--in-flight <n>", "--states <n>", "--mutant <name>",
       ]),
     outside(
-      "calibrate", .evidence, "Compare simulations with measurements of a real etcd.",
+      "calibrate", .evidence, "Compare simulations with measurements of real systems.",
       [
         "--trials <n>", "--seed <n>", "--preset <name>", "--set <name=time>", "--fit",
         "--evaluations <n>", "--threads <n>",

@@ -49,10 +49,11 @@ struct CalibrateCommand: Subcommand {
     name: "calibrate", purpose: .evidence,
     summary: EvidenceProgram.summary(of: "calibrate"),
     overview:
-      "Simulate the etcd cluster that each measurement file describes, and print the measured and "
-      + "simulated latency, throughput, failover time and elections side by side. A file may also "
-      + "hold measurements of a Kubernetes control plane. A row that is outside its tolerance "
-      + "ends with '*' and makes the exit code 1, unless the file records it as a known miss.",
+      "Simulate the system that each measurement file describes, and print the measured and "
+      + "simulated values side by side. A file measures etcd, a Kubernetes control plane, Karmada, "
+      + "Open Cluster Management or etcdctl make-mirror. A row that is outside its tolerance ends "
+      + "with '*' and makes the exit code 1, unless the file records it as a known miss. The "
+      + "options --trials, --preset, --set and --fit do not apply to federations.",
     usage: "[<options>] <measurement> ...",
     arguments: [
       .init("<measurement>", "A JSON file, a folder of JSON files, or '-' for standard input.")
@@ -62,7 +63,10 @@ struct CalibrateCommand: Subcommand {
       trials.spec, seed.spec, preset.spec, set.spec, fit.spec, evaluations.spec,
       CheckCommand.threads.spec,
     ],
-    examples: ["fedsim calibrate Benchmarks/measurements/g-1100ms-default-timeouts.json"],
+    examples: [
+      "fedsim calibrate Benchmarks/measurements/g-1100ms-default-timeouts.json",
+      "fedsim calibrate Benchmarks/federations/measurements/mirror-backlog.json",
+    ],
     tables: [
       .init(
         title: "TOLERANCES",
@@ -109,18 +113,40 @@ struct CalibrateCommand: Subcommand {
               + "within 5 s of the measured time."
           ),
           .init(
+            "Karmada changes",
+            "The p50 of single changes within 15% or 20 ms, and of the time until the hub shows a "
+              + "Deployment ready within 30%. These are checked unless the machine also ran other "
+              + "work. The last arrival of a burst and the calls per ConfigMap are within 20%."
+          ),
+          .init(
+            "Karmada faults",
+            "Within 15% or 10 s of the median of the unmarked trials, or of all trials if all are "
+              + "\"cpu_limited\"."
+          ),
+          .init("OCM", "The p50 of single changes, and the longest time in a burst, within 25%."),
+          .init(
+            "make-mirror",
+            "Lag, throughput, the first copy and catching up are inside the range of the trials, "
+              + "or within 25% of their median."
+          ),
+          .init(
+            "outcomes",
+            "Whether a process exits, a member is marked not ready or deleted keys stay must be "
+              + "the same as measured. If the trials disagree, either outcome passes."
+          ),
+          .init(
             "marks",
-            "A Kubernetes row is checked unless the file marks it \"cpu_limited\" or "
-              + "\"not_judged\". A row in \"known_misses\" counts as outside its tolerance, but "
-              + "fails only if its simulated value has moved by more than 5% or the tolerance, "
-              + "whichever is less."
+            "Other Kubernetes and federation rows are checked unless the file marks them "
+              + "\"cpu_limited\". The mark \"not_judged\" exempts any of their rows. "
+              + "A row in \"known_misses\" counts as outside its tolerance, but fails only if its "
+              + "simulated value has moved by more than 5% or the tolerance, whichever is less."
           ),
         ])
     ],
     note:
-      "Where a tolerance has two values, the larger one applies. The last line counts the rows "
-      + "that are outside their tolerance, out of those checked. The exit code is 1 if there are "
-      + "any besides the known misses, and 4 if a file has nothing to compare. "
+      "Where a tolerance has two values, the larger one applies. A line for each system counts "
+      + "the rows that are outside their tolerance, out of those checked. The exit code is 1 if "
+      + "there are any besides the known misses, and 4 if a file has nothing to compare. "
       + "Benchmarks/README.md describes the file format."
   )
   static let formats: [GlobalOptions.Format] = [.text, .json]
