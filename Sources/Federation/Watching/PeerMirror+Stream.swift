@@ -9,6 +9,7 @@ extension PeerMirror {
     stream = StreamID(epoch: epoch, attempt: attempts)
     let reason = listingReason
     reflector.open(isList: reason != nil, at: context.now)
+    if !hasConnection, let timeout = settings.dialTimeout { reflector.limitDial(to: timeout) }
     if let reason {
       resetInbox(after: cursor.floor)
       context.effects.append(.observe(.listing(reason), of: origin))

@@ -83,6 +83,12 @@ public struct PeerWatchSettings: Equatable, Sendable {
   /// for as long as it takes to find a stream dead.
   public var listsAfter: ClosedRange<SimDuration>?
 
+  /// The time after which an attempt to connect fails; nil if it takes `streamDeadAfter`.
+  public var dialTimeout: SimDuration?
+
+  /// The delay with which the server that answers a poll learns of a change; nil for none.
+  public var pollLag: ClosedRange<SimDuration>?
+
   /// Whether each of the waits is twice the one before, and none is drawn.
   public var waitsEvenly = false
 

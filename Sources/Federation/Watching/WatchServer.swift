@@ -46,6 +46,8 @@ public struct WatchServer: Sendable {
 
   // While listing, or waiting until there is news to list.
   var newsSince = Revision(0)
+  /// The time at which a waiting poll sees the latest changes (`PeerWatchSettings.pollLag`).
+  var newsAt: SimTime = .distantFuture
   var snapshot = ListSnapshot()
 
   enum Mode: Sendable { case idle, awaitingNews, listing, watching }
@@ -91,18 +93,25 @@ public struct WatchServer: Sendable {
     switch input {
     case .message(let message): receive(message, &context)
     case .storeAdvanced:
-      if mode == .awaitingNews { listNews(&context) }
+      if mode == .awaitingNews, let lag = settings.pollLag {
+        newsAt = min(newsAt, context.now + draws.duration(in: lag))
+      } else if mode == .awaitingNews {
+        listNews(&context)
+      }
       guard mode == .watching else { break }
       sendNews(&context)
     case .wake:
       alarm.recordWake(at: context.now)
       meetDeadlines(&context)
+      guard context.now >= newsAt else { break }
+      newsAt = .distantFuture
+      if mode == .awaitingNews { listNews(&context) }
     case .restarted:
       forget()
       (alarm, compareAt) = (WakeTimer(), .distantFuture)
     }
     alarm.scheduleWake(
-      .server(importer), at: nextDeadline(), now: context.now, into: &context.effects)
+      .server(importer), at: min(nextDeadline(), newsAt), now: context.now, into: &context.effects)
   }
 
   private mutating func receive(_ message: FederationMessage, _ context: inout AgentContext) {

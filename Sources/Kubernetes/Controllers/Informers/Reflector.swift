@@ -56,6 +56,9 @@ public struct Reflector: Sendable {
   /// The time from which a list is needed if the server stays unresponsive.
   private var relistAt = SimTime.distantFuture
   private var listsSinceWatch = 0
+  /// The timeout that applies until the stream's first message; nil for the idle timeout.
+  private var dialTimeout: SimDuration?
+  private var timeoutAt: SimTime { lastActivity + (dialTimeout ?? policy.idleTimeout) }
 
   /// Creates a stopped reflector.
   public init(_ policy: Policy, draws: Draws) {
@@ -76,15 +79,20 @@ public struct Reflector: Sendable {
 
   /// Records that the owner has opened a stream for a new list, or for a watch.
   public mutating func open(isList: Bool, at now: SimTime) {
-    (phase, lastActivity) = (isList ? .fetching : .opening, now)
+    (phase, lastActivity, dialTimeout) = (isList ? .fetching : .opening, now, nil)
     guard isList else { return }
     listsSinceWatch += 1
     list = PagedList()
   }
 
+  /// Makes the stream that was just opened time out if it has no first message after `timeout`.
+  public mutating func limitDial(to timeout: SimDuration) {
+    dialTimeout = min(timeout, policy.idleTimeout)
+  }
+
   /// Records a message on the stream. A refused connection is not `fromServer`.
   public mutating func recordMessage(fromServer: Bool, at now: SimTime) {
-    lastActivity = now
+    (lastActivity, dialTimeout) = (now, nil)
     if fromServer { (lastContact, relistAt) = (now, .distantFuture) }
   }
 
@@ -107,7 +115,9 @@ public struct Reflector: Sendable {
   /// Ends the list, which the owner has stored. With `pollAt`, waits until then before reopening.
   public mutating func finishList(pollAt: SimTime?) {
     (relistReason, list) = (nil, PagedList())
-    if let pollAt { phase = .backingOff(until: pollAt) }
+    guard let pollAt else { return }
+    phase = .backingOff(until: pollAt)
+    if policy.backoffResetsAfter == nil { backoff.reset() }
   }
 
   /// Handles a compacted history (410 Gone). Returns whether to list at once: only the first list
@@ -130,7 +140,7 @@ public struct Reflector: Sendable {
   /// The time at which `fireTimers` must next be called.
   public var nextDeadline: SimTime {
     if case .backingOff(let end) = phase { return min(end, relistAt) }
-    return isListening ? min(lastActivity + policy.idleTimeout, relistAt) : relistAt
+    return isListening ? min(timeoutAt, relistAt) : relistAt
   }
 
   /// Handles the timers that are due, and returns what the owner must do; nil for nothing.
@@ -140,7 +150,7 @@ public struct Reflector: Sendable {
       if phase == .opening { return .reopen }
     }
     if case .backingOff(let end) = phase, now >= end { return .reopen }
-    guard isListening, now >= lastActivity + policy.idleTimeout else { return nil }
+    guard isListening, now >= timeoutAt else { return nil }
     guard policy.relistsAfterTimeout, relistReason == nil, relistAt == .distantFuture else {
       return .timedOut
     }
