@@ -257,6 +257,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("namespace", \.namespace, "other"), to("valueSize", \.valueSize, 1),
         to("timeout", \.timeout, second), to("service", \.service, 1),
         to("request", \.request, "/"), to("endpointsIn", \.endpointsIn, 1),
+        to("consistency", \.consistency, .stale),
         to("addresses", \.addresses, 2),
         to("isByHand", \.isByHand, true), to("isLostWithRegion", \.isLostWithRegion, true),
         to("session", \.session, .wait), to("member", \.member, 1), to("chain", \.chain, 2),
@@ -302,7 +303,7 @@ final class ResolvedPlanTests: XCTestCase {
       // No scenario says these.
       unseen: [
         "retransmit", "windowFrames", "pageSize", "watchLifetime", "commitRetryAfter",
-        "fetchesLists", "keepsOrphans", "habits",
+        "fetchesLists", "keepsOrphans", "habits", "dialTimeout", "pollLag",
         "backoffLasts", "listsAfter", "copyRetry", "keepalive", "waitsEvenly", "costs",
       ])
     check(

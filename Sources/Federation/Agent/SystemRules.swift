@@ -16,6 +16,8 @@ public struct SystemRules: Equatable, Sendable {
   /// Whether services are not replicated, and lookups are forwarded to the cluster that has them
   /// (Consul and Nomad: forwardDC and forwardRegion in their rpc.go).
   public var forwardsLookups = false
+  /// How those lookups reach a server.
+  public var lookupRouting: LookupRouting = .consul
   /// Whether objects stay assigned to failed member clusters, so that only divided pods move
   /// (KubeFed: placement is a list of clusters, and a ReplicaSchedulingPreference counts the
   /// healthy ones).

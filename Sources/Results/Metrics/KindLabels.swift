@@ -27,6 +27,8 @@ public enum DowntimeStage: String, CaseIterable, Sendable {
   case backendBlocked
   /// A request was lost in a fault or with the old leader, and its client awaits the timeout.
   case lostRequest
+  /// Lookups of Consul or Nomad go to a lost server, or wait for their connection to recover.
+  case deadServer
   /// Calls go to service endpoints that are gone or unreachable.
   case deadEndpoints
   /// The service has no endpoint.

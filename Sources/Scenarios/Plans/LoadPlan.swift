@@ -68,6 +68,15 @@ public struct LoadPlan: Equatable, Sendable {
     /// It is answered, and counted.
     case accept
   }
+  /// The consistency mode of a lookup in Consul or Nomad.
+  public enum Consistency: String, CaseIterable, Hashable, Sendable {
+    /// The leader answers.
+    case `default`
+    /// Any server answers.
+    case stale
+    /// The leader answers after a majority has confirmed that it still leads.
+    case consistent
+  }
   /// The way in which clients choose among the members of their group.
   public enum MemberChoice: String, CaseIterable, Hashable, Sendable {
     /// The nearest that answers.
@@ -112,6 +121,8 @@ public struct LoadPlan: Equatable, Sendable {
   public static let defaultRequest: String = "/"
   /// The group whose endpoints alone are meant, by the names of a headless service's pods.
   public var endpointsIn: Int?
+  /// The consistency mode of its lookups; nil for the default of each operation.
+  public var consistency: Consistency?
   /// Client addresses that its calls come from; nil for one of each client, or, where operations
   /// start whoever waits, for `defaultAddressCount`.
   public var addresses: Int?
@@ -153,6 +164,12 @@ public struct LoadPlan: Equatable, Sendable {
 
   /// The index of the group that receives the requests; nil for the nearest group.
   public var group: Int? { if case .group(let index) = target { index } else { nil } }
+
+  /// Returns the consistency mode of the lookup that `operation` makes; nil if it makes none. By
+  /// default, a call resolves its name as DNS does.
+  public func consistency(of operation: Operation) -> Consistency? {
+    operation.namesService ? consistency ?? (operation == .call ? .stale : .default) : nil
+  }
 
   /// The number of client addresses that its calls come from, at least 1.
   public var addressCount: Int {

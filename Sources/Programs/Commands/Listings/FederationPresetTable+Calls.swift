@@ -111,9 +111,11 @@ extension FederationPreset {
         + "clusters; outlier detection"
     case .consulPeering: "messages that grow with the instances; mesh gateways"
     case .consulWAN:
-      "rewriting all entries after an error; ACLs; failover queries without ?stale, which need a "
-        + "local leader"
-    case .nomad: "the second call of each round; a loop for each kind"
+      "rewriting all entries after an error; ACLs; the agent's cache; blocking queries for "
+        + "services; more than one client agent in a region"
+    case .nomad:
+      "the second call of each round; a loop for each kind; blocking queries for services; more "
+        + "than one client agent in a region"
     case .serf: "the limits on the size and number of user events"
     case .makeMirror:
       "the distance from the tool to its target; a restart when it exits after a compaction; leases"

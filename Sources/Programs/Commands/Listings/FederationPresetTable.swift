@@ -69,7 +69,7 @@ struct FederationPresetTable {
       (.lookups, system.forwardsLookups ? "forwarded to that cluster" : "answered locally"),
       (.nameTTL, timeText(plan.nameTTL)),
     ]
-    return rows.compactMap { constant, value in value.map { (constant, $0) } }
+    return (rows + lookupRows).compactMap { constant, value in value.map { (constant, $0) } }
   }
 
   /// The condition under which a cluster lists all objects of a peer again.

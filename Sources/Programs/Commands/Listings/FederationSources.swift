@@ -45,7 +45,11 @@ enum FederationConstant: String {
   case division, deletion, endpointChoice, staleEndpoints
   case services = "endpoints are replicated"
   case lookups = "lookups of remote services"
-  case nameTTL
+  case nameTTL, electionTimeout
+  case leaderHold = "wait for a leader"
+  case remoteServer = "server in a remote cluster"
+  case dialTimeout = "dial timeout"
+  case followerLag = "commit lag of a follower"
   case changedCalls = "calls for a changed object"
   case unchangedCalls = "calls for an unchanged object"
   case restartCalls = "calls for a restart"
@@ -149,13 +153,14 @@ extension FederationPreset {
           .watchLifetime: "agent/grpc-external/services/peerstream/stream_resources.go",
           .backoff: "agent/consul/leader_peering.go",
           .backoffLasts: "agent/consul/leader_peering.go",
+          .electionTimeout: "agent/consul/config.go",
           .streamDeadAfter: "agent/consul/leader_peering.go", .nameTTL: "agent/config/runtime.go",
         ]
       )
     case .consulWAN:
       (
         "Consul 1.18",
-        Self.members + [
+        Self.members + Self.consulLookupSources + [
           .strategy: "agent/consul/replication.go", .listEvery: "agent/consul/config.go",
           .backoff: "agent/consul/replication.go", .lists: "agent/consul/replication.go",
           .writes: "agent/consul/config.go",
@@ -166,7 +171,7 @@ extension FederationPreset {
     case .nomad:
       (
         "Nomad 1.5",
-        Self.members + [
+        Self.members + Self.nomadLookupSources + [
           .strategy: "nomad/leader.go", .lists: "nomad/leader.go", .listEvery: "nomad/leader.go",
           .backoff: "nomad/config.go",
           .lookups: "nomad/service_registration_endpoint.go; nomad/rpc.go",

@@ -100,6 +100,7 @@ extension DowntimeStage {
     case .catchUp: "catch-up"
     case .backendBlocked: "a blocked backend"
     case .lostRequest: "lost requests"
+    case .deadServer: "lookups sent to lost servers"
     case .deadEndpoints: "dead endpoints"
     case .noEndpoints: "missing endpoints"
     case .rejected: "rejected requests"
@@ -158,6 +159,8 @@ extension DowntimeStage {
         : RootCause("defragmentation, which blocks the member's backend", "steps.takes")
     case .lostRequest:
       return RootCause("clients waiting for requests that were lost in the fault", "load.timeout")
+    case .deadServer:
+      return RootCause("lookups that wait for a lost server or a stalled connection", nil)
     case .noEndpoints:
       return settings["federation.evictAfter"] == nil
         ? RootCause("a service that has no endpoint left", "federation.services.endpoints")

@@ -93,7 +93,9 @@ extension ScenarioSchema {
         fallback: defaultTextUnlessPreset(GroupPlan.defaults.electionTimeout),
         flag: "etcd --election-timeout",
         "The minimum time without a message from the leader before a follower starts an election. "
-          + "It is rounded down to a multiple of `heartbeat`."),
+          + "It is rounded down to a multiple of `heartbeat`. The federation presets for Consul "
+          + "change the default to 11s, and the one for Nomad to 2.2s, which is 2.2s times "
+          + "`raft_multiplier`. That does not change the default of `requestTimeout`."),
       Key.stored(
         "preVote", \.preVote, .boolean, fallback: "{default}, or false for etcd 3.4",
         flag: "etcd --pre-vote",

@@ -171,6 +171,13 @@ extension ScenarioSchema {
         "Restricts `resolve` and `call` operations to the endpoints in this cluster, like the "
           + "per-cluster DNS names of a headless service."),
       Key.stored(
+        "consistency", \.consistency, .optional(.choice()),
+        fallback: "\"default\" for `resolve`, and \"stale\" for `call`",
+        "The consistency mode of lookups with the federation presets `consul-wan` and `nomad`. "
+          + "`default` needs the leader of each cluster that searches for the service. `stale` "
+          + "lets any server answer, as Consul's DNS does. `consistent` also makes the leader "
+          + "contact a majority."),
+      Key.stored(
         "addresses", \.addresses, .optional(.integer(1...1_000_000)),
         fallback: "the value of `clients`, or \(LoadPlan.defaultAddressCount) with `arrivals`",
         "The number of client IP addresses that `call` operations come from, for a service with "

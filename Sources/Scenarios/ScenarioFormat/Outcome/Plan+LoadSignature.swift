@@ -60,6 +60,7 @@ extension Plan {
     if let session = load.session { text += ", session \(session.rawValue)" }
     if let request = load.request { text += ", asks for \(request)" }
     if let cluster = load.endpointsIn { text += " in \(cluster)" }
+    if let mode = load.consistency { text += ", consistency \(mode.rawValue)" }
     if let addresses = load.addresses { text += ", of \(addresses) addresses" }
     if let span = load.during {
       text += " from \(span.start.nanoseconds) to \(span.end.nanoseconds)"

@@ -88,6 +88,7 @@ extension PlanBuilder {
     if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
     if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
     if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
+    if groups.allSatisfy({ $0.plan.members.count == 1 }) { plan.watches.pollLag = nil }
     // OCM's operator polls less often where it runs a single agent, which it does in a cluster with
     // one control-plane node (pkg/operator/helpers/helpers.go, DetermineReplica).
     if preset == .ocm, groups.count(where: { $0.voters.count > 1 }) <= 1 {

@@ -121,6 +121,10 @@ extension PlanBuilder {
     group.preferredLeader = group.members.firstIndex { $0.name == leader ?? "" && !$0.isLearner }
     group.preferredLeaderRegion =
       group.preferredLeader.map { group.members[$0].region } ?? leaderRegion(view, drafts)
+    let hasOwnTimeout =
+      view.node("electionTimeout") != nil
+      || preset.electionTimeout != GroupPreset.all[0].electionTimeout
+    if !hasOwnTimeout { applyFederationElectionTimeout(to: &group) }
     groupSpans[name] = span
     var draft = GroupDraft(
       plan: group, disks: disks, span: span, membersSpan: membersSpan,
@@ -129,6 +133,16 @@ extension PlanBuilder {
       writesHeartbeat: view.node("heartbeat") != nil, hasDoubtfulTiming: ticks == nil)
     for label in view.entries("labels") { draft.labels[label.key] = label.value.string }
     groups.append(draft)
+  }
+
+  /// Gives `group` the election timeout of the federation's own servers, if it has any. The group
+  /// keeps its request timeout, and starts with a leader because a first election would take long.
+  private func applyFederationElectionTimeout(to group: inout GroupPlan) {
+    let preset = root.view("federation")?.text("preset").flatMap(FederationPreset.init)
+    guard let timeout = preset?.electionTimeout, root.node("kubernetes") == nil else { return }
+    let ticks = Int(timeout.nanoseconds / group.heartbeat.nanoseconds)
+    group.electionTicks = max(group.electionTicks, ticks)
+    group.preferredLeaderRegion = group.preferredLeaderRegion ?? group.members.first?.region
   }
 
   private mutating func warnOfRefusedLearners(

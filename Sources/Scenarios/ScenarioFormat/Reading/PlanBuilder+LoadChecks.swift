@@ -71,6 +71,13 @@ extension PlanBuilder {
     {
       warnIfSet("addresses", in: view, "unless the load calls a service with \"affinity\"")
     }
+    if federation?.system.forwardsLookups != true || !plan.kubernetesServices.isEmpty {
+      warnIfSet(
+        "consistency", in: view, "unless the federation forwards lookups between its \"groups\"",
+        help: "only the presets \"consul-wan\" and \"nomad\" do")
+    } else if !operations.contains(where: \.namesService) {
+      warnIfSet("consistency", in: view, "unless the load uses \"resolve\" or \"call\"")
+    }
     if !load.keysExist, !operations.contains(where: \.writesValue) {
       warnIfSet("valueSize", in: view, "because the load writes no values")
     }

@@ -48,8 +48,6 @@ enum OperationStage: Sendable {
   case started
   /// The member is ready to serve the request. By default it executes the read or write.
   case admitted(MemberIndex)
-  /// The response to a forwarded request is back. By default it is relayed to the client.
-  case forwardedResponse
   /// The client has received the response. By default the operation succeeds.
   case responded
   /// The operation is about to fail with a timeout. By default its member is checked for health.

@@ -31,6 +31,14 @@ enum RequestFailure: Hashable, Sendable {
   case noEndpoint
   /// An ingress had no backend for the request.
   case unavailable
+  /// A server of Consul or Nomad has held a lookup, and still knows no leader.
+  case noClusterLeader
+  /// A connection on the path of a lookup was closed, or could not be opened in time.
+  case connectionClosed, dialTimeout
+  /// The gossip pool has marked all servers of the client's cluster failed.
+  case noServers
+  /// A lookup could not be answered by another cluster that it had to ask.
+  case clusterUnreachable
   /// The client's own timeout expired.
   case deadline
   /// The operation was still in flight at the end of the run, after a second or more.
@@ -78,6 +86,11 @@ enum RequestFailure: Hashable, Sendable {
     case .notFound: "not found"
     case .noEndpoint: "no such host"
     case .unavailable: "503 service unavailable"
+    case .noClusterLeader: "No cluster leader"
+    case .connectionClosed: "rpc error making call: EOF"
+    case .dialTimeout: "dial tcp: i/o timeout"
+    case .noServers: "no known servers"
+    case .clusterUnreachable: "Remote DC has no server currently reachable"
     case .deadline: "context deadline exceeded"
     case .unanswered: "unanswered at the end"
     case .etcd(let error): error.text

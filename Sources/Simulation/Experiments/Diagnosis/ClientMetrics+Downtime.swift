@@ -63,6 +63,9 @@ extension ClientContext {
       guard call.deadFor != nil else { return .unreachable }
       return hasReadyEndpoint(call.service) ? .deadEndpoints : .noEndpoints
     }
+    if request.kind.namesService, engine.plan.federation?.system.forwardsLookups == true {
+      return stage(ofRoutedLookup: request, clusters)
+    }
     let (member, load, entry) = (request.member, request.load, request.forwarder ?? request.member)
     let cluster = engine.cluster(of: member)
     let (peers, leader) = (engine.groups[cluster].members, engine.groups[cluster].reachableLeader)
@@ -71,10 +74,7 @@ extension ClientContext {
       other != entry && canServe(other, load, needsLeader: needsLeader)
     }
     if needsLeader, leader == nil, !(hasAlternative && loads[load].plan.failsOver) {
-      if peers.contains(where: { engine.reachesQuorum($0) }) {
-        return clusters.electionStage(of: cluster)
-      }
-      return peers.contains { engine.runtimes[$0].startsAt != nil } ? .startUp : .noQuorum
+      return leaderlessStage(of: cluster, clusters)
     }
     if !canServe(entry, load, needsLeader: needsLeader && entry == member) {
       if hasAlternative { return .clientTimeout }
@@ -96,6 +96,46 @@ extension ClientContext {
     }
     if request.failure != nil { return .clientPause }
     return request.sent < engine.disruptions.lastHeal ? .lostRequest : .slowRequests
+  }
+
+  private func leaderlessStage(of cluster: ClusterID, _ clusters: ClusterMetrics) -> DowntimeStage {
+    let peers = engine.groups[cluster].members
+    if peers.contains(where: { engine.reachesQuorum($0) }) {
+      return clusters.electionStage(of: cluster)
+    }
+    return peers.contains { engine.runtimes[$0].startsAt != nil } ? .startUp : .noQuorum
+  }
+
+  /// Returns what keeps a lookup of Consul or Nomad from succeeding.
+  private func stage(ofRoutedLookup request: RequestSnapshot, _ clusters: ClusterMetrics)
+    -> DowntimeStage
+  {
+    let (load, plan) = (request.load, loads[request.load].plan)
+    let (home, cluster) = (
+      engine.cluster(of: request.forwarder ?? request.member), engine.cluster(of: request.member)
+    )
+    let peers = engine.groups[cluster].members
+    let known = loads[load].endpoints.members
+    guard known.contains(where: { canServe($0, load, needsLeader: false) }) else {
+      return known.count < engine.groups[home].members.count ? .pinnedMember : .unreachable
+    }
+    let paths = [
+      federation?.path(from: home, to: cluster), federation?.path(from: cluster, to: home),
+    ]
+    let isCut = paths.contains { $0.map(engine.network.isCut) == true }
+    // The paths between clusters belong to their first members, which may be cut off alone.
+    let isClusterCut =
+      isCut && engine.reachesQuorum(peers[0])
+      && engine.reachesQuorum(engine.groups[home].firstMember)
+    if isClusterCut || !peers.contains(where: { engine.isRunning($0) }) {
+      let hasAlternative = plan.endpointsIn == nil && request.failure != .clusterUnreachable
+      return hasAlternative ? .deadServer : .unreachable
+    }
+    if plan.consistency(of: request.kind) != .stale, engine.groups[cluster].reachableLeader == nil {
+      return leaderlessStage(of: cluster, clusters)
+    }
+    if request.failure == .noClusterLeader { return .clientPause }
+    return engine.disruptions.hasOccurred ? .deadServer : .slowRequests
   }
 
   /// Returns whether `member` would answer a request of `load` now.

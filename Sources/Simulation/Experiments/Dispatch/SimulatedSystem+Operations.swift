@@ -14,7 +14,7 @@ extension SimulatedSystem {
     case .requestProcessed(let id): serve(id)
     case .responseReady(let id): context.sendResponse(id)
     case .forwardedResponseArrived(let id, let isFailure):
-      if !intercept(id, at: .forwardedResponse) { context.relayResponse(id, isFailure: isFailure) }
+      context.relayResponse(id, isFailure: isFailure)
     case .responseArrived(let id):
       if context.receiveResponse(id), !intercept(id, at: .responded) { complete(id, .succeeded) }
     case .failureArrived(let id): if !context.retryAfterFailure(id) { complete(id, .failed) }

@@ -12,8 +12,6 @@ extension ServiceClients {
     let client: DNSClient
     /// The result of the lookup; nil until there is one.
     var endpoints: [SiteEndpoints]?
-    /// The number of other clusters to which the lookup has been forwarded.
-    var clustersAsked: Int = 0
     /// The site that was called last.
     var site: Int?
     /// The number of the attempt, from 0.
@@ -34,20 +32,15 @@ extension ServiceClients {
     switch stage {
     case .started: preconditionFailure("an operation started twice")
     case .admitted(let member): serveLookup(id, of: call.service, at: member, &context)
-    case .forwardedResponse:
-      guard let member = context.operations[id].forwarder else { return false }
-      return context.engine.members[member].isUp && forwardLookup(id, from: member, &context)
     case .responded:
       guard let endpoints = call.endpoints else { return false }
-      let cache = resolvers[load].cache(of: call.client)
-      resolvers[load].names[cache].keep(
-        endpoints, of: call.service.number, isNegative: endpoints.isEmpty, at: now)
-      finishLookup(id, of: call.service, with: endpoints, &context)
+      receiveAnswer(endpoints, to: id, &context)
     case .timedOut:
       if let site = call.site {
         resolvers[load].chooser.outliers?.failed(site, at: now)
       } else {
-        context.avoidIfUnusable(context.operations[id].member, for: load)
+        let operation = context.operations[id]
+        context.avoidIfUnusable(operation.forwarder ?? operation.member, for: load)
         switchNameServer(of: load, &context)
       }
     }
@@ -92,7 +85,11 @@ extension ServiceClients {
       let endpoints = balancedEndpoints(for: id, context)
         ?? clusterIPRoutes(to: service, of: load, at: member, &context)
         ?? resolvers[load].names[cache].answer(of: service.number, at: now)
-    else { return context.send(id, to: member) }
+    else {
+      guard router != nil else { return context.send(id, to: member) }
+      router?.begin(id, of: service, at: member, &context)
+      return takeRoutedLookups(&context)
+    }
     context.operations[id].beginAttempt(at: member, now)
     finishLookup(id, of: service, with: endpoints, &context)
   }
@@ -121,47 +118,45 @@ extension ServiceClients {
     return endpoints
   }
 
-  /// Answers a lookup from what the member's cluster knows, or forwards it to another cluster.
+  /// Answers a lookup from what the member's cluster knows.
   private mutating func serveLookup(
     _ id: OperationID, of service: ServiceID, at member: MemberIndex, _ context: inout ClientContext
   ) {
-    let own = context.engine.cluster(of: member)
     let wanted = context.loads[context.operations[id].load].plan.endpointsIn.map { ClusterID($0) }
-    let forwards = context.engine.plan.federation?.system.forwardsLookups == true
-    calls[id]?.endpoints =
-      forwards && wanted ?? own != own
-      ? [] : context.knownEndpoints(of: service, at: member, in: forwards ? own : wanted)
-    if forwards, context.operations[id].forwarder == nil {
-      calls[id]?.clustersAsked = 0
-      if forwardLookup(id, from: member, &context) { return }
-    }
+    calls[id]?.endpoints = context.knownEndpoints(of: service, at: member, in: wanted)
     context.respond(to: id, from: member)
   }
 
-  /// Forwards a lookup that has found nothing to the next cluster: the one that the load names, or
-  /// the nearest that has the service and is not known to be down. Returns false if there is none.
-  private mutating func forwardLookup(
-    _ id: OperationID, from member: MemberIndex, _ context: inout ClientContext
-  ) -> Bool {
-    guard let call = calls[id], call.endpoints?.isEmpty != false else { return false }
-    let (own, service) = (
-      context.engine.cluster(of: member), resolveAlias(call.service)
-    )
-    let wanted = context.loads[context.operations[id].load].plan.endpointsIn
-    let candidates =
-      wanted.map { [ClusterID($0)].filter { $0 != own } }
-      ?? context.federation?.directory.clusters(of: service, beside: own) ?? []
-    let down =
-      context.engine.plan.federation?.staleEndpoints == .keep
-      ? nil : context.federation?.transport.agents[own].unreachableSources(at: context.now)
-    let remaining = candidates.indices.dropFirst(call.clustersAsked)
-    guard let next = remaining.first(where: { down?.contains(candidates[$0]) != true }) else {
-      return false
+  /// Passes the results of the router's lookups to the clients that still wait for them.
+  mutating func takeRoutedLookups(_ context: inout ClientContext) {
+    while let lookup = router?.finished.popLast() {
+      let (id, load) = (lookup.operation, lookup.load)
+      guard context.operations.contains(id) else { continue }
+      let entry = context.operations[id].forwarder ?? context.operations[id].member
+      if let failure = lookup.failure {
+        context.avoidIfUnusable(entry, for: load)
+        switchNameServer(of: load, &context)
+        context.operations[id].failure = failure
+        context.finishedOperations.append((id, .failed))
+      } else if context.operations[id].requestsLeft > 0 {
+        context.operations[id].requestsLeft -= 1
+        router?.begin(id, of: lookup.service, at: entry, &context)
+      } else {
+        receiveAnswer(lookup.endpoints, to: id, &context)
+      }
     }
-    calls[id]?.clustersAsked = next + 1
-    (context.operations[id].isAnswered, context.operations[id].failure) = (false, nil)
-    context.forward(id, from: member, to: candidates[next])
-    return true
+  }
+
+  /// Puts the answer of a server into the client's cache, and continues the operation with it.
+  private mutating func receiveAnswer(
+    _ endpoints: [SiteEndpoints], to id: OperationID, _ context: inout ClientContext
+  ) {
+    guard let call = calls[id] else { return }
+    let load = context.operations[id].load
+    let cache = resolvers[load].cache(of: call.client)
+    resolvers[load].names[cache].keep(
+      endpoints, of: call.service.number, isNegative: endpoints.isEmpty, at: context.now)
+    finishLookup(id, of: call.service, with: endpoints, &context)
   }
 
   /// Ends a lookup with its result, or continues a call with it.

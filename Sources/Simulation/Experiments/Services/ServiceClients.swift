@@ -21,6 +21,7 @@ struct ServiceClients: ClientKind {
     case check(Int)
     /// What follows from the pods and the network is brought up to date.
     case refresh
+    case lookup(LookupRouter.Event)
 
     var digestCode: UInt8 { 30 }
   }
@@ -34,6 +35,8 @@ struct ServiceClients: ClientKind {
   var resolvers: IndexedTable<LoadIndex, ServiceResolver> = IndexedTable()
   /// The lookups and calls in flight that are operations. Never iterated.
   var calls: [OperationID: Call] = [:]
+  /// The router of lookups; nil unless the federation forwards them.
+  var router: LookupRouter?
   var attempts: Slab<CallAttempt> = Slab()
   /// For each slot of `attempts`, the servers that wait for a dependency, outermost first.
   var callers: [[CallAttempt.Server]] = []
@@ -70,6 +73,11 @@ struct ServiceClients: ClientKind {
     for load in context.loads {
       resolvers.append(ServiceResolver(load, places: places, context.engine))
     }
+    if context.looksUpEndpoints, let system = context.engine.plan.federation?.system,
+      system.forwardsLookups
+    {
+      router = LookupRouter(system.lookupRouting, resolvers, &context)
+    }
     startBalancers(&context)
   }
 
@@ -81,10 +89,14 @@ struct ServiceClients: ClientKind {
       if calls[id]?.attempt == attempt { retryOrFail(id, isTimeout: true, &context) }
     case .check(let index): runCheck(index, .wake, &context)
     case .refresh: refresh(&context)
+    case .lookup(let event):
+      router?.handle(event, &context)
+      takeRoutedLookups(&context)
     }
   }
 
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
+    router?.handle(change, &context)
     switch change {
     case .faultChanged, .regionChanged: context.endpoints.hasChanged = true
     case .runEnded:

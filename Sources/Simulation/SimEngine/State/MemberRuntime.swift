@@ -44,7 +44,7 @@ public struct MemberRuntime: Sendable {
   /// Whether a start was requested while the member was held down.
   var isWaitingToStart: Bool = false
   /// Whether the host died with the process, so that connections time out and are not refused.
-  var isHostDown: Bool = false
+  public internal(set) var isHostDown: Bool = false
   /// The time at which the process last began to open its database.
   var launchedAt: SimTime = .zero
   /// The options for the next start; nil to keep the current ones.
