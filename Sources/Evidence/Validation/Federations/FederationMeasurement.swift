@@ -2,7 +2,7 @@ import FedsimScenarioFormat
 
 /// A federation system whose measurement files can be read.
 public enum MeasuredSystem: String, CaseIterable, Sendable {
-  case karmada, ocm
+  case karmada, ocm, consul
   case makeMirror = "make-mirror"
 
   /// The text that follows the name of each file in a report.
@@ -10,6 +10,7 @@ public enum MeasuredSystem: String, CaseIterable, Sendable {
     switch self {
     case .karmada: "Karmada"
     case .ocm: "the work agent of Open Cluster Management"
+    case .consul: "Consul"
     case .makeMirror: "etcdctl make-mirror"
     }
   }
@@ -19,6 +20,7 @@ public enum MeasuredSystem: String, CaseIterable, Sendable {
     switch self {
     case .karmada: "Karmada"
     case .ocm: "Open Cluster Management"
+    case .consul: "Consul"
     case .makeMirror: "etcdctl"
     }
   }
@@ -41,6 +43,7 @@ public enum MeasuredSystem: String, CaseIterable, Sendable {
     switch self {
     case .karmada: try KarmadaReader.read(root)
     case .ocm: try OCMReader.read(root)
+    case .consul: try ConsulReader.read(root)
     case .makeMirror: try MirrorReader.read(root)
     }
   }

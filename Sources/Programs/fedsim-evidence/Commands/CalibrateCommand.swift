@@ -51,9 +51,9 @@ struct CalibrateCommand: Subcommand {
     overview:
       "Simulate the system that each measurement file describes, and print the measured and "
       + "simulated values side by side. A file measures etcd, a Kubernetes control plane, Karmada, "
-      + "Open Cluster Management or etcdctl make-mirror. A row that is outside its tolerance ends "
-      + "with '*' and makes the exit code 1, unless the file records it as a known miss. The "
-      + "options --trials, --preset, --set and --fit do not apply to federations.",
+      + "Open Cluster Management, Consul or etcdctl make-mirror. A row that is outside its "
+      + "tolerance ends with '*' and makes the exit code 1, unless the file records it as a known "
+      + "miss. The options --trials, --preset, --set and --fit do not apply to federations.",
     usage: "[<options>] <measurement> ...",
     arguments: [
       .init("<measurement>", "A JSON file, a folder of JSON files, or '-' for standard input.")
@@ -124,6 +124,12 @@ struct CalibrateCommand: Subcommand {
               + "\"cpu_limited\"."
           ),
           .init("OCM", "The p50 of single changes, and the longest time in a burst, within 25%."),
+          .init(
+            "Consul",
+            "Latency, lag and the seconds of lookups that fail or take over 5 s are inside the "
+              + "measured range, or within 25% of the median. Trials marked \"disturbed\" are left "
+              + "out."
+          ),
           .init(
             "make-mirror",
             "Lag, throughput, the first copy and catching up are inside the range of the trials, "
