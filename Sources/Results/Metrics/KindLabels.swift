@@ -100,12 +100,21 @@ public enum LagCause: String, CaseIterable, Sendable {
   case copyWorkers
   /// An agent waits for a pause in the changes before it passes them on.
   case debounce
+  /// An agent calls the hub before it writes a copy, for example to add a finalizer.
+  case claims
+  /// An agent has exited after losing its Lease at the hub, and does not lead again yet.
+  case agentRestart
+  /// A mirror beside its source waits for the response to each write.
+  case writeRoundTrips
+
+  /// Whether nothing can be replicated at all.
+  public var isOutage: Bool { self == .outage || self == .agentRestart }
 
   /// Whether the cause limits throughput, so that too many changes overload it.
   public var limitsThroughput: Bool {
     switch self {
     case .hubWriteLimit, .callLimit, .copyWriteLimit, .workers, .batchLimit, .link, .gossip: true
-    case .exportLimit, .copyWorkers: true
+    case .exportLimit, .copyWorkers, .claims, .writeRoundTrips: true
     default: false
     }
   }

@@ -5,7 +5,7 @@ extension Metric {
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
-    .federationResyncs,
+    .federationResyncs, .statusLag, .apiCalls, .agentExits,
   ]
 
   public static let syncLag = Metric(
@@ -15,6 +15,27 @@ extension Metric {
     meaning: "Time from the commit of a write in its source cluster until the write is visible in "
       + "another cluster. A write that has not arrived by the end of the run counts with its lag "
       + "so far. The label `from` is the source region, and `to` is the destination.")
+  public static let statusLag: Metric = Metric(
+    .distribution, "federation.statusLag", "time until the hub has the status", .duration, .lower,
+    [], aliases: ["statusLag"], needs: [.federation],
+    meaning: "Time from the commit of a change at a hub until the hub knows that all chosen "
+      + "clusters have it, and that the pods of a workload are ready. Changes of one object that "
+      + "get their status together count once, from the first. A change without a status at the "
+      + "end of the run counts with its time so far.")
+  public static let apiCalls: Metric = Metric(
+    .scalar, "federation.apiCalls", "API calls of the federation", .count, .lower,
+    [.region, .kind],
+    aliases: ["apiCalls"], needs: [.federation],
+    meaning: "Number of API calls that a hub and its agents made for objects, without watches and "
+      + "heartbeats. The label `region` is the caller's. The label `kind` is local (to its own API "
+      + "server), remote (to another cluster), event (Events, which share the limit on calls to "
+      + "the hub) or other (by clients without a simulated limit, such as the scheduler).")
+  public static let agentExits: Metric = Metric(
+    .scalar, "federation.agentExits", "exits of agents", .count, .lower, [.region],
+    aliases: ["agentExits"], needs: [.federation],
+    meaning: "Number of times that an agent exited because it could not reach its Lease at the "
+      + "hub, or that a make-mirror exited with an error. The label `region` is that of the member "
+      + "cluster, or of the mirror's destination.")
   public static let lagShare = Metric(
     .scalar, "federation.lagShare", "share of replication lag", .ratio, .neither, [.kind],
     aliases: ["lagShare"], needs: [.federation],

@@ -87,15 +87,24 @@ extension LagCause {
       RootCause("the rate limit on the hub's own writes", "federation.controllers.writes")
     case .callLimit:
       RootCause(
-        "the rate limit on the hub's calls to a member cluster", "federation.controllers.calls")
+        "the rate limit on the calls between the hub and a member cluster",
+        "federation.controllers.calls")
     case .copyWriteLimit:
       RootCause(
-        "the rate limit on the copies that an agent writes", "federation.controllers.writes")
+        "the rate limit on the copies that an agent writes",
+        outcome.settings["federation.controllers.agentWrites"] == nil
+          ? "federation.controllers.writes" : "federation.controllers.agentWrites")
     case .exportLimit:
       RootCause(
         "the rate limit on the calls that export changes", "federation.controllers.exports")
     case .copyWorkers:
       RootCause("an agent that waits for each write before it begins the next", "federation.preset")
+    case .claims:
+      RootCause("the round trip to the hub that an agent makes before it writes a copy", "rtt")
+    case .agentRestart:
+      RootCause(
+        "the restart of an agent that exited when it lost its Lease at the hub",
+        "federation.controllers.electAtHub")
     case .debounce:
       RootCause("the importer waiting for a pause in the changes", "federation.preset")
     case .workers: RootCause("the hub's worker pool", "federation.controllers.workers")
@@ -122,7 +131,15 @@ extension LagCause {
     case .relist: RootCause("agents fetching full lists", "load.keys.count")
     case .listInterval: RootCause("the interval between full lists", "federation.listEvery")
     case .rollout: RootCause("the staged rollout", "federation.placement.soak")
-    case .mirrorStopped: RootCause("a mirror that has stopped", "federation.strategy")
+    case .mirrorStopped:
+      RootCause(
+        "a mirror that has exited",
+        outcome.settings["federation.restartAfter"] == nil
+          ? "federation.strategy" : "federation.restartAfter")
+    case .writeRoundTrips:
+      RootCause(
+        "a mirror beside its source, which copies one revision per round trip",
+        "federation.mirrorBeside")
     case .transit: RootCause("round trips and commits on the way", "rtt")
     }
   }
