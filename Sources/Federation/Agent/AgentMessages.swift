@@ -105,7 +105,7 @@ public enum AgentMessage: Equatable, Sendable {
     case .write(let write):
       switch write.content {
       case .copy(let key, _), .tombstone(let key): [key]
-      case .report, .readiness: []
+      case .report, .readiness, .claim, .condition: []
       }
     case .rumours(let writes):
       writes.compactMap { write in

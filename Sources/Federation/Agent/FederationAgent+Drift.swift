@@ -39,7 +39,7 @@ extension FederationAgent {
     step(mirror: i, .wake, &context)
   }
 
-  private var ordersMirror: Int? { mirrors.firstIndex(where: \.view.scope.hasWorks) }
+  var ordersMirror: Int? { mirrors.firstIndex(where: \.view.scope.hasWorks) }
 
   /// Gives the mirror of the hub's Works the manually deleted copies that are due to be restored.
   mutating func passDeletedCopies(toMirror i: Int, _ context: AgentContext) {

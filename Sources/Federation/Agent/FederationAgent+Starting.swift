@@ -19,11 +19,11 @@ extension FederationAgent {
     if start != .takeover { writer.restart() }
     fence?.start(epoch: epoch)
     hubCommits.removeAll()
-    outbox.removeAll()
-    if !setup.watches.costs.limitsHubRecords { outbox = RateLimitedWriteQueue() }
+    (outbox, rollouts) = (HubOutbox(), [:])
+    limits.restart()
     hubCommitCount = UInt64(epoch) << 32
     seen = context.store.revision
-    if setup.watches.costs.sync != nil { hub?.settings.controllers = .recordKeeping }
+    if costs?.syncsPairs == true { hub?.settings.controllers = .recordKeeping }
     hub?.start(isSettled: isSettled, context)
     startCalls(epoch, context)
     if !isSettled { queueAllCalls(context) }
@@ -33,6 +33,12 @@ extension FederationAgent {
     startDriftDetection(start, &context)
     if start != .takeover { startServers(isSettled: isSettled, &context) }
     for i in mirrors.indices {
+      // A make-mirror beside its source does not start with its destination.
+      if !isSettled, setup.watches.process?.isBesideSource == true,
+        mirrors[i].reflector.phase == .stopped
+      {
+        continue
+      }
       let cursor = context.store.record(of: context.catalogue.cursorKey(of: mirrors[i].origin))
       step(mirror: i, .started(cursor: cursor, epoch: epoch, isSettled: isSettled), &context)
       if isSettled { mirrors[i].beenRunning(at: context.now) }
@@ -48,12 +54,33 @@ extension FederationAgent {
     }
   }
 
+  /// Creates the rate limits of a hub or of its agent.
+  mutating func setUpCalls() {
+    guard cluster == setup.center else {
+      limits = CallLimits(remote: setup.agents.limit, eventsTo: setup.center)
+      guard let i = ordersMirror, let costs else { return }
+      (mirrors[i].claimsNew, mirrors[i].claimsChanged) = (
+        costs.new.before > 0, costs.changed.before > 0
+      )
+      return
+    }
+    let fallback = costs?.syncsPairs == true ? setup.agents.limit : nil
+    limits = CallLimits(
+      local: setup.placement?.controllers.ownWrites ?? fallback, remote: setup.agents.limit)
+    limits.eventTime = costs?.callTime ?? .zero
+    // Relayed copies spend the limit of the hub's controllers instead of one of their own.
+    if setup.relaysServices, costs?.relay != nil { copies = nil }
+  }
+
   private mutating func startCalls(_ epoch: UInt32, _ context: AgentContext) {
-    calls = nil
+    (calls, claims) = (nil, nil)
     if hub?.settings.pushes == true {
-      calls = RemoteCalls(.copies, setup.agents, sync: setup.watches.costs.sync, epoch: epoch)
+      calls = RemoteCalls(.copies, setup.agents, callTime: costs?.callTime ?? .zero, epoch: epoch)
     } else if setup.strategy == .hubPull, setup.center != cluster {
-      calls = RemoteCalls(.reports, setup.agents, epoch: epoch)
+      calls = RemoteCalls(.reports, setup.agents, workers: costs?.reportWorkers, epoch: epoch)
+      if let costs, costs.new.before > 0 {
+        claims = RemoteCalls(.claims, setup.agents, workers: costs.claimWorkers, epoch: epoch)
+      }
       reportLooks = setup.agents.reportEvery.map { period in
         PollSchedule(
           period: period, jitterPerMille: ControllerSettings.reportJitter,
@@ -79,7 +106,8 @@ extension FederationAgent.Input {
     case .message(.write, _), .message(.renewal, _), .message(.probe, _), .wake(.server): true
     case .committed(let token, _), .rejected(let token), .outcomeUnknown(let token):
       token.part == .writer
-    case .message, .wake, .workloadChanged, .controllersStopped: false
+    case .message, .wake, .workloadChanged, .controllersStopped, .mirrorExited, .mirrorRestarted:
+      false
     }
   }
 }

@@ -9,6 +9,8 @@ public enum ProgressBlocker: Sendable {
   case exportLimit, copyWorkers
   /// The mirror waits for a pause in the changes.
   case debounce
+  /// The agent waits for the calls to the hub that precede the write of a copy.
+  case claims
   /// The watch stream has delivered nothing since this time.
   case silence(since: SimTime)
 }
@@ -44,6 +46,12 @@ extension FederationAgent {
         ? .exportLimit : .writeLimit
     }
     if mirrors[i].debouncedUntil < .distantFuture { return .debounce }
+    if mirrors[i].waitsForClaim {
+      switch claims?.blocker {
+      case .callLimit: return .callLimit
+      default: return .claims
+      }
+    }
     switch mirrors[i].reflector.phase {
     case .stopped: return .stopped
     case .backingOff: return .reconnectBackoff
@@ -57,6 +65,21 @@ extension FederationAgent {
       let copies = (mirrors[i].pending?.mutations.count ?? 0) - 1
       return copies * 2 > mirrors[i].settings.batchLimit ? .batchLimit : nil
     }
+  }
+
+  /// The time until which a rate limit keeps the hub or the agent from making another call.
+  public var throttledUntil: SimTime { max(periodicWorkEnd, limits.exhaustedUntil) }
+
+  /// Returns the calls that the hub or the agent has made by `now` while `countsCalls` was set.
+  public func callCounts(at now: SimTime) -> CallCounts {
+    var limits = limits
+    limits.sendEvents(until: now)
+    return limits.counts
+  }
+
+  public var countsCalls: Bool {
+    get { limits.isCounting }
+    set { limits.isCounting = newValue }
   }
 
   /// Returns whether the mirror of `source` has a connection that has not failed.
@@ -90,4 +113,7 @@ extension FederationAgent {
     return chosen.isEmpty
       ? hub?.scheduler.choice(for: object, current: [], catalogue) ?? [] : chosen
   }
+
+  /// Returns the member clusters of a hub's `object`, in the order in which waves reach them.
+  public func rolloutOrder(of object: KeyID) -> [ClusterID] { hub?.scheduler.targets[object] ?? [] }
 }

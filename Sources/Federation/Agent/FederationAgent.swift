@@ -29,6 +29,9 @@ public struct FederationAgent: Sendable {
     case controllersStarted(epoch: UInt32)
     /// The API servers start, and have lost their watch streams.
     case serversStarted
+    /// The make-mirror process that copies from this cluster has exited elsewhere, or starts again.
+    case mirrorExited(ClusterID)
+    case mirrorRestarted(ClusterID)
   }
 
   public let cluster: ClusterID
@@ -49,6 +52,14 @@ public struct FederationAgent: Sendable {
   private var serverPlaces: ContiguousArray<UInt16>
   var hub: HubPipeline?
   var calls: RemoteCalls?
+  /// The calls that an agent makes to the hub before it writes a copy.
+  var claims: RemoteCalls?
+  var limits: CallLimits = CallLimits()
+  /// The calls of the real system; nil without a preset that has a hub.
+  let boxedCosts: Indirect<HubCosts?>
+  var costs: HubCosts? { @_transparent _read { yield boxedCosts.wrappedValue } }
+  /// The workloads whose status is still changing after a write of their copy. Never iterated.
+  var rollouts: [KeyID: (end: SimTime, interval: SimDuration)] = [:]
   /// The schedule on which an agent checks for reports to send, if not at once.
   var reportLooks: PollSchedule?
   var health: HealthWatch?
@@ -68,11 +79,11 @@ public struct FederationAgent: Sendable {
   let renewalPhases: Draws
   var writer = RemoteWriter()
   /// The copies that its mirrors may still write; nil for any number.
-  private var copies: TokenBucket?
+  var copies: TokenBucket?
   /// The time until which a periodic pass over all copies uses up a rate limit.
   public private(set) var periodicWorkEnd: SimTime = .zero
   /// A hub's transactions that wait until it may write them, the first first.
-  var outbox = RateLimitedWriteQueue()
+  var outbox: HubOutbox = HubOutbox()
   /// By number of a hub's transaction, its object; never iterated.
   var hubCommits: [UInt64: KeyID] = [:]
   var hubCommitCount: UInt64 = 0
@@ -86,6 +97,7 @@ public struct FederationAgent: Sendable {
   public init(_ cluster: ClusterID, _ setup: FederationSetup, seed: UInt64) {
     self.cluster = cluster
     self.setup = setup
+    boxedCosts = Indirect(wrappedValue: setup.placement?.rules.hubCosts)
     func draws(_ other: ClusterID, _ isServer: UInt64) -> Draws {
       Draws(
         seed: seed, .federation, UInt64(cluster.index) << 16 | UInt64(other.index), isServer)
@@ -129,9 +141,10 @@ public struct FederationAgent: Sendable {
       fence = setup.placement?.health?.fenceAfter.map { Fence(after: $0) }
       readiness = setup.placement?.health?.statusLasts.map { ReadinessReporter(threshold: $0) }
     }
+    if setup.authority != nil { setUpCalls() }
     if let placement = setup.placement, setup.authority == cluster {
       hub = HubPipeline(cluster, placement, inSequence: setup.watches.costs.writesWorksInSequence)
-      outbox = RateLimitedWriteQueue(placement.controllers.ownWrites)
+
       health = placement.health.map {
         HealthWatch(
           $0, clusterCount: setup.clusterCount,
@@ -162,6 +175,8 @@ public struct FederationAgent: Sendable {
     switch input {
     case .message(.stream(let message), let peer) where !message.isForServer:
       (component, result) = (.mirror(peer), .message(message))
+    case .mirrorExited(let origin): (component, result) = (.mirror(origin), .exited)
+    case .mirrorRestarted(let origin): (component, result) = (.mirror(origin), .restarted)
     case .wake(let woken): (component, result) = (woken, .wake)
     case .committed(let token, let at):
       (component, result) = (token.part, .committed(token, at: at))
@@ -184,7 +199,8 @@ public struct FederationAgent: Sendable {
     switch input {
     case .started(let epoch, let isSettled): start(epoch, isSettled ? .settled : .whole, &context)
     case .controllersStarted(let epoch): start(epoch, .takeover, &context)
-    case .controllersStopped: (isLeader, calls, gossip, peers) = (false, nil, nil, nil)
+    case .controllersStopped: (isLeader, calls, claims, gossip, peers) = (false, nil, nil, nil, nil)
+    case .mirrorExited, .mirrorRestarted: break
     case .serversStarted:
       writer.restart()
       startServers(isSettled: false, &context)
@@ -196,9 +212,12 @@ public struct FederationAgent: Sendable {
         step(server: i, .message(message), &context)
       }
     case .message(.write(let write), let peer):
+      noticeStatus(write, from: peer, context)
       carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
     case .message(.written(let number), _): answered(number, &context)
-    case .message(.unwritten(let number), _): calls?.refused(number, at: context.now)
+    case .message(.unwritten(let number), _):
+      calls?.refused(number, at: context.now)
+      claims?.refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
       // The hub's own clock says how old that is.
       renewLease(of: peer, sentAt: time - (setup.clockOffsets[cluster] ?? .zero), &context)
@@ -272,7 +291,9 @@ public struct FederationAgent: Sendable {
     let isDrifting = drift?.drifts.isEmpty == false && mirrors[i].view.scope.hasWorks
     if isDrifting { passDeletedCopies(toMirror: i, context) }
     defer { if isDrifting { mirrors[i].missing = [] } }
+    let firstEffect = context.effects.count
     mirrors[i].step(input, &context)
+    if setup.authority != nil { accountForCalls(ofMirror: i, from: firstEffect, &context) }
     copies = mirrors[i].allowance
     periodicWorkEnd = max(periodicWorkEnd, mirrors[i].periodicWorkEnd)
   }
@@ -290,6 +311,7 @@ public struct FederationAgent: Sendable {
     case .calls:
       alarms.calls.recordWake(at: context.now)
       calls?.meetDeadlines(at: context.now)
+      claims?.meetDeadlines(at: context.now)
     case .mirror, .writer: break
     case .health(let peer): wakeHealth(peer, &context)
     case .fence: lookAtFence(&context)
@@ -314,32 +336,9 @@ public struct FederationAgent: Sendable {
       let next = min(time, outbox.nextReleaseTime)
       alarms.hub.scheduleWake(.hub, at: next, now: context.now, into: &context.effects)
     }
-    if let time = calls?.nextDeadline() {
+    if var time = calls?.nextDeadline() {
+      time = min(time, claims?.nextDeadline() ?? time)
       alarms.calls.scheduleWake(.calls, at: time, now: context.now, into: &context.effects)
     }
   }
-}
-
-/// What the components of an agent read while they handle one input, and the effects they produce.
-struct AgentContext {
-  /// The store of the etcd member that the agent reads, which may lag.
-  let store: Store
-  let catalogue: ObjectCatalogue
-  let now: SimTime
-  var effects: [AgentEffect] = []
-
-  /// Returns the stored record that has `role` for `object`; nil if there is none.
-  func record(_ role: ObjectRole, of object: KeyID) -> Store.KeyRecord? {
-    store.record(of: catalogue.key(role, of: object))
-  }
-
-  /// Sends a message of a watch stream to `peer`.
-  mutating func send(_ message: FederationMessage, to peer: ClusterID, _ cause: TrafficCause) {
-    effects.append(.send(.stream(message), to: peer, cause))
-  }
-}
-
-extension FederationAgent {
-  /// Returns the member clusters of a hub's `object`, in the order in which waves reach them.
-  public func rolloutOrder(of object: KeyID) -> [ClusterID] { hub?.scheduler.targets[object] ?? [] }
 }

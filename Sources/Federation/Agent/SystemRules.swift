@@ -53,6 +53,8 @@ public struct SystemRules: Equatable, Sendable {
 
   /// How the callers' proxy retries a call; nil if there is none.
   public var proxy: ProxyRetries?
+  /// The API calls of the hub and its agents; nil for one call for each record that is written.
+  @Indirect public var hubCosts: HubCosts? = nil
 
   public init(name: String? = nil) { self.name = name }
 

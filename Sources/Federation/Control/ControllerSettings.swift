@@ -22,10 +22,12 @@ public struct ControllerSettings: Equatable, Sendable {
   /// The time between two checks of an agent for reports to send, each time up to 90 % later (Open
   /// Cluster Management: 10 s); nil for at once.
   public var reportEvery: SimDuration?
-  /// That, in parts of a thousand.
+  /// Whether an agent keeps its leader election Lease at the hub, and exits when it loses it.
+  public var electsAtHub: Bool = false
+  /// The jitter of `reportEvery`, in parts of a thousand.
   public static let reportJitter: Int64 = 900
 
-  /// The settings with which a hub that has `CopyCosts.SyncCalls` writes bindings and Works. The
+  /// The settings with which a hub with `HubCosts.syncsPairs` writes bindings and Works. The
   /// real system has no such records, so they must not wait for its workers or ever be dropped.
   static let recordKeeping: ControllerSettings = ControllerSettings(workers: 100)
 

@@ -14,18 +14,6 @@ public struct CopyCosts: Equatable, Sendable {
     }
   }
 
-  /// The calls of a hub that treats each pair of an object and a member cluster as a unit, as
-  /// Argo CD does with an Application. One worker makes them for each attempt to write the copy.
-  public struct SyncCalls: Equatable, Sendable {
-    /// The calls to the hub's own API server, at least 1. Those of all member clusters share one
-    /// rate limit: `ControllerSettings.ownWrites` if it is set, and otherwise `limit`.
-    public var hub: Int
-    /// The reads from the member cluster that precede the write. Each takes a round trip.
-    public var memberReads: Int
-
-    public init(hub: Int, memberReads: Int) { (self.hub, self.memberReads) = (hub, memberReads) }
-  }
-
   /// The importer's calls to its own cluster for an object that has changed.
   public var changed: Int = 1
   /// The same for an object that a list, a restart or a resync hands over again as it was.
@@ -52,17 +40,6 @@ public struct CopyCosts: Equatable, Sendable {
   public var readTime: SimDuration = .zero
   /// Whether a hub writes the Works of one object one after the other.
   public var writesWorksInSequence: Bool = false
-  /// The further writes to a hub's own store for each new Work that it pushes.
-  public var newWorkWrites: Int = 0
-  /// A hub's further calls to its own API server for a new object.
-  public var newObjectCalls: Int = 0
-  /// The same for each change of a workload: for each pushed Work, and to aggregate their status.
-  public var workStatusWrites: Int = 0
-  public var aggregationCalls: Int = 0
-  /// Whether a hub's writes of bindings, Works and status spend its rate limit.
-  public var limitsHubRecords: Bool = true
-  /// The calls for each copy that a hub pushes; nil for a single write.
-  public var sync: SyncCalls?
   /// The interval at which the importer rewrites the endpoints of every service; nil for never.
   public var repairEvery: SimDuration?
 

@@ -13,6 +13,8 @@ struct HubPipeline: Sendable {
   private(set) var scheduler: HubScheduler
   private(set) var works: WorkController
   private var deletions: DeletionController = DeletionController()
+  /// The controllers that follow the status of copies; nil if the status is written only once.
+  var aggregator: StatusAggregator?
   private var queue: ControllerQueue
   /// Whether the store that the hub reads is at least as new as the start of its process.
   private(set) var isCacheSynced: Bool = false
@@ -43,7 +45,9 @@ struct HubPipeline: Sendable {
 
   var areWorkersBusy: Bool { queue.isSaturated }
 
-  mutating func nextStart() -> SimTime { queue.nextStart() }
+  mutating func nextStart() -> SimTime {
+    min(queue.nextStart(), aggregator?.nextDeadline ?? .distantFuture)
+  }
 
   /// Returns whether transactions for `object` are in flight.
   func isReconciling(_ object: KeyID) -> Bool { inFlight[object] != nil }
@@ -55,6 +59,10 @@ struct HubPipeline: Sendable {
       workers: settings.controllers.workers, retry: settings.controllers.retry)
     (inFlight, waiting, resumable, uncertain) = ([:], [:], [], [])
     isCacheSynced = isSettled
+    if let costs = settings.rules.hubCosts, let aggregation = costs.aggregation {
+      aggregator = StatusAggregator(
+        aggregation, callTime: costs.callTime, workers: settings.controllers.workers)
+    }
     if isSettled {
       scheduler.load(context)
     } else {
@@ -75,9 +83,17 @@ struct HubPipeline: Sendable {
     scheduler.requeued.removeAll(keepingCapacity: true)
   }
 
-  /// Passes each transaction that can begin now to `commit`, with its object.
-  mutating func begin(_ context: AgentContext, commit: (KeyID, [Mutation]) -> Void) {
-    for object in resumable { waiting[object]?.popFirst().map { commit(object, $0) } }
+  /// Makes the status calls that are due, and queues the objects whose status is complete.
+  mutating func aggregate(_ limits: inout CallLimits, _ context: AgentContext) {
+    var finished: [KeyID] = []
+    aggregator?.advance(&limits, context) { finished.append($0) }
+    for object in finished { enqueue(object, context.catalogue, at: context.now) }
+  }
+
+  /// Passes each transaction that can begin now to `commit`, with its object and with whether it is
+  /// the first of a pass.
+  mutating func begin(_ context: AgentContext, commit: (KeyID, [Mutation], Bool) -> Void) {
+    for object in resumable { waiting[object]?.popFirst().map { commit(object, $0, false) } }
     resumable.removeAll()
     while let number = queue.take(at: context.now) {
       let object = KeyID(UInt32(number))
@@ -98,7 +114,7 @@ struct HubPipeline: Sendable {
       inFlight[object] = (transactions.count, false)
       let count = isSequential ? 1 : transactions.count
       if count < transactions.count { waiting[object] = transactions[count...] }
-      for transaction in transactions[..<count] { commit(object, transaction) }
+      for index in 0..<count { commit(object, transactions[index], index == 0) }
     }
   }
 
@@ -172,7 +188,7 @@ struct HubPipeline: Sendable {
       object, template.value, &scheduler, context)
     if !transactions.isEmpty { return transactions }
     if binding != current { return [[.put(bindingKey, current.value)]] }
-    guard areWorksCurrent else { return [] }
+    guard areWorksCurrent, aggregator?.isAggregating(object) != true else { return [] }
     return StatusController.reconcile(
       object, template, targets: scheduler.targets[object], settings, context
     ).map { [[$0]] } ?? []

@@ -98,7 +98,7 @@ extension HubPipeline {
   /// committed.
   fileprivate mutating func skipCacheSyncWait(_ context: AgentContext) {
     guard !isCacheSynced else { return }
-    begin(context) { _, _ in }
+    begin(context) { _, _, _ in }
     ended(context.catalogue.cursorKey(of: hub), succeeded: true, context)
   }
 }

@@ -87,6 +87,9 @@ public struct ObjectCatalogue: Sendable {
   /// Returns the name of the object `key`; nil for a key that is not an object's.
   public func object(_ key: KeyID) -> ObjectKey? { position(of: key).flatMap { tables.names[$0] } }
 
+  /// Returns whether the object `key` runs pods.
+  func isWorkload(_ key: KeyID) -> Bool { object(key)?.kind.isWorkload == true }
+
   /// Returns the cluster whose clients may write `key`; nil for a key that is not an object's.
   public func owner(of key: KeyID) -> ClusterID? {
     guard let position = position(of: key), tables.owners[position] != Self.noOwner else {

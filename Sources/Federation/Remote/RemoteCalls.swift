@@ -2,81 +2,103 @@ import FedsimControllers
 import FedsimKeyValue
 import FedsimSimKernel
 
-/// The writes that a cluster asks of others. A hub that pushes has its members' copies written; a
-/// member's agent has its reports written at the hub.
+/// A controller that writes to other clusters: a hub that pushes copies, or an agent that claims
+/// its Works and reports their status. A worker makes the calls for one record in sequence.
 struct RemoteCalls: Sendable {
-  enum Purpose: Sendable { case copies, reports }
+  enum Purpose: Sendable { case copies, reports, claims }
 
-  /// The progress of one attempt, if it has `CopyCosts.SyncCalls`.
-  private enum SyncStage: Equatable, Sendable {
-    case idle, waitingForHubLimit, writing
-    case reading(remaining: Int)
-
-    /// Returns the stage in which `reads` are left before the write.
-    static func before(reads: Int) -> Self { reads > 0 ? .reading(remaining: reads) : .writing }
+  /// The calls of one attempt, beside the write itself.
+  struct Script: Sendable {
+    /// The calls to the own cluster before the write, and those after it.
+    var localBefore: Int = 0
+    var localAfter: Int = 0
+    /// The calls to the target before the write. Each takes a round trip.
+    var remoteBefore: Int = 0
+    /// The calls that take a token but no time, because they overlap with another.
+    var conflicts: Int = 0
+    var events: Int = 0
+    /// Whether the write takes a token.
+    var isLimited: Bool = true
   }
 
-  /// One record that a target is to have. Its place is its number in the worklist.
+  /// What a worker finds when it looks at a record.
+  enum Turn: Sendable {
+    case write(RemoteWrite.Content, stamp: Revision, Script = Script())
+    case nothing
+    /// The content is not known yet, so the attempt fails.
+    case later
+  }
+
+  /// A write that its target has stored.
+  struct Completion: Sendable {
+    let target: ClusterID
+    let write: RemoteWrite
+    let sentAt: SimTime
+  }
+
+  /// The state of a worker.
+  private struct Attempt: Sendable {
+    /// The calls that are left.
+    var script: Script
+    let change: CopyChange?
+    /// The write, whose number is that of the call in flight; nil once it has succeeded.
+    var write: RemoteWrite?
+    /// Whether the write keeps its content instead of taking the newest one.
+    let isFixed: Bool
+    var sentAt: SimTime = .zero
+    /// The time from which the worker can continue, and the limit that it waits for.
+    var allowedAt: SimTime = .zero
+    var blocker: ProgressBlocker?
+    var hasToken: Bool = false
+  }
+
+  /// One record that a target is to have. Its index is its key in the work queue.
   private struct Item: Sendable {
-    var target: ClusterID
-    var object: KeyID
-    /// The call under way, 0 for none, and until when its answer is waited for.
-    var call: UInt64 = 0
-    var deadline = SimTime.distantFuture
-    /// The stamp of that call.
-    var stamp = Revision(0)
-    /// The instant at which its worker may call; nil if it did not have to wait.
-    var allowedAt: SimTime?
-    var stage = SyncStage.idle
+    let target: ClusterID
+    let object: KeyID
+    /// The change of the copy that no attempt has taken yet.
+    var change: CopyChange?
   }
 
   let purpose: Purpose
   private let settings: ControllerSettings
-  private let sync: CopyCosts.SyncCalls?
-  /// The limit on the calls that all syncs make to the hub's own API server; nil for no limit.
-  private var hubLimit: TokenBucket?
-  private var worklist: ControllerQueue
+  /// The time that a call to the own cluster takes.
+  private let callTime: SimDuration
+  private var queue: ControllerQueue
   private var items: ContiguousArray<Item> = []
-  /// By target and object; looked up only.
+  /// The items by target and object, and those of all targets by object. Never iterated.
   private var numbers: [UInt64: Int] = [:]
-  /// By object, the items of all its targets; looked up only.
   private var siblings: [KeyID: ContiguousArray<Int>] = [:]
-  /// By target; looked up only.
-  private var limits: [ClusterID: TokenBucket] = [:]
-  /// Items whose workers wait until they may call, as client-go's do.
-  private var held: ContiguousArray<Int> = []
-  /// Items with a call under way, in the order of their calls.
-  private var underway: ContiguousArray<Int> = []
-  private var calls: UInt64
-  /// Targets that are known to be gone: calls to them would fail.
-  private var gone = ClusterSet()
+  /// The attempts that wait for a token or for a local call.
+  private var held: ContiguousArray<(item: Int, attempt: Attempt)> = []
+  /// The attempts that wait for an answer, oldest first.
+  private var inFlight: ContiguousArray<(item: Int, attempt: Attempt)> = []
+  private var lastCall: UInt64
+  /// The targets that are known to be down. Attempts for them fail at once.
+  private var gone: ClusterSet = ClusterSet()
 
-  /// Numbers of calls begin after those of earlier `epoch`s.
+  /// Creates the controller. Its calls have other numbers than those of earlier `epoch`s.
   init(
-    _ purpose: Purpose, _ settings: ControllerSettings, sync: CopyCosts.SyncCalls? = nil,
-    epoch: UInt32
+    _ purpose: Purpose, _ settings: ControllerSettings, workers: Int? = nil,
+    callTime: SimDuration = .zero, epoch: UInt32
   ) {
-    self.purpose = purpose
-    self.settings = settings
-    self.sync = sync
-    if sync != nil { hubLimit = (settings.ownWrites ?? settings.limit).map { TokenBucket($0) } }
-    worklist = ControllerQueue(workers: settings.workers, retry: settings.retry)
-    calls = UInt64(epoch) << 32
+    (self.purpose, self.settings, self.callTime) = (purpose, settings, callTime)
+    queue = ControllerQueue(workers: workers ?? settings.workers, retry: settings.retry)
+    lastCall = UInt64(epoch) << 32 | (purpose == .claims ? 1 << 31 : 0)
   }
 
-  var waitingCount: Int { worklist.waitingCount + held.count }
+  var waitingCount: Int { queue.waitingCount + held.count { $0.attempt.blocker != nil } }
 
   /// What holds up the waiting calls; nil if none is waiting.
   var blocker: ProgressBlocker? {
-    if let first = held.first {
-      let isOwnLimit = items[first].stage == .waitingForHubLimit && settings.ownWrites != nil
-      return isOwnLimit ? .writeLimit : .callLimit
-    }
-    return worklist.isSaturated ? .workers : worklist.waitingCount > 0 ? .retryBackoff : nil
+    held.first { $0.attempt.blocker != nil }?.attempt.blocker
+      ?? (queue.isSaturated ? .workers : queue.waitingCount > 0 ? .retryBackoff : nil)
   }
 
-  /// `target` may lack the newest state of `object`.
-  mutating func add(_ object: KeyID, for target: ClusterID, at time: SimTime) {
+  /// Queues the record of `object` in `target`, which may be out of date.
+  mutating func add(
+    _ object: KeyID, for target: ClusterID, after change: CopyChange? = nil, at time: SimTime
+  ) {
     let name = UInt64(target.index) << 32 | UInt64(object.index)
     let number = numbers[name] ?? items.count
     if number == items.count {
@@ -84,131 +106,147 @@ struct RemoteCalls: Sendable {
       numbers[name] = number
       if settings.callsTogether { siblings[object, default: []].append(number) }
     }
-    worklist.add(number, at: time)
+    if let change { items[number].change = change.following(items[number].change) }
+    queue.add(number, at: time)
   }
 
-  /// The record that a target is to have.
-  enum Turn: Sendable {
-    case write(RemoteWrite.Content, stamp: Revision)
-    case nothing
-    /// It is not known yet.
-    case later
-  }
-
-  /// Begins what can begin now.
+  /// Makes the calls that can be made now. `turn` returns what a target is to have.
   mutating func begin(
-    at now: SimTime, _ turn: (KeyID, ClusterID) -> Turn, send: (RemoteWrite, ClusterID) -> Void
+    at now: SimTime, _ limits: inout CallLimits, _ turn: (KeyID, ClusterID, CopyChange?) -> Turn,
+    send: (RemoteWrite, ClusterID) -> Void
   ) {
-    while let place = held.firstIndex(where: { (items[$0].allowedAt ?? now) <= now }) {
-      call(held.remove(at: place), at: now, turn, send)
+    while let index = held.firstIndex(where: { $0.attempt.allowedAt <= now }) {
+      let (number, attempt) = held.remove(at: index)
+      advance(number, attempt, at: now, &limits, turn, send)
     }
-    while let number = worklist.take(at: now) {
+    while let number = queue.take(at: now) {
       let others = siblings[items[number].object] ?? []
-      let joined = others.filter { worklist.join($0, at: now) }
-      for number in [number] + joined { call(number, at: now, turn, send) }
+      for number in [number] + others.filter({ queue.join($0, at: now) }) {
+        advance(number, nil, at: now, &limits, turn, send)
+      }
     }
   }
 
-  private mutating func call(
-    _ number: Int, at now: SimTime, _ turn: (KeyID, ClusterID) -> Turn,
-    _ send: (RemoteWrite, ClusterID) -> Void
+  /// Begins an attempt at the item `number`, or makes the next call of the `current` one.
+  private mutating func advance(
+    _ number: Int, _ current: Attempt?, at now: SimTime, _ limits: inout CallLimits,
+    _ turn: (KeyID, ClusterID, CopyChange?) -> Turn, _ send: (RemoteWrite, ClusterID) -> Void
   ) {
+    guard var attempt = refreshed(current, of: number, at: now, turn) else { return }
+    let target = items[number].target
+    attempt.blocker = nil
+    if attempt.script.localBefore > 0 || attempt.write == nil && attempt.script.localAfter > 0 {
+      if attempt.write == nil {
+        attempt.script.localAfter -= 1
+      } else {
+        attempt.script.localBefore -= 1
+      }
+      let time = limits.reserve(at: now)
+      if now < time { attempt.blocker = settings.ownWrites == nil ? .callLimit : .writeLimit }
+      attempt.allowedAt = time + callTime
+      return held.append((number, attempt))
+    }
+    guard var write = attempt.write else { return queue.finish(number, at: now) }
+    if attempt.script.isLimited, !attempt.hasToken {
+      attempt.allowedAt = limits.reserve(for: target, at: now)
+      for _ in 0..<attempt.script.conflicts { _ = limits.reserve(for: target, at: now) }
+      attempt.script.conflicts = 0
+      if now < attempt.allowedAt {
+        (attempt.hasToken, attempt.blocker) = (true, .callLimit)
+        return held.append((number, attempt))
+      }
+    }
+    lastCall += 1
+    (write.number, write.isLimited) = (lastCall, attempt.script.isLimited)
+    (attempt.write, attempt.sentAt, attempt.hasToken) = (write, now, false)
+    inFlight.append((number, attempt))
+    if attempt.script.remoteBefore > 0 {
+      write.content = purpose == .reports ? .condition(write.object) : .claim(write.object)
+    }
+    send(write, target)
+  }
+
+  /// Returns `current` with the newest content, or else a new attempt. Returns nil after releasing
+  /// the worker if there is nothing that it can write.
+  private mutating func refreshed(
+    _ current: Attempt?, of number: Int, at now: SimTime,
+    _ turn: (KeyID, ClusterID, CopyChange?) -> Turn
+  ) -> Attempt? {
+    if let current, current.write == nil || current.isFixed { return current }
     let item = items[number]
-    if gone.contains(item.target) { return giveBack(number) { $0.fail(number, at: now) } }
-    var (content, stamp): (RemoteWrite.Content, Revision)
-    switch turn(item.object, item.target) {
-    case .write(let wanted, let version): (content, stamp) = (wanted, version)
-    case .nothing: return giveBack(number) { $0.finish(number, at: now) }
-    case .later: return giveBack(number) { $0.fail(number, at: now) }
+    switch gone.contains(item.target) ? .later : turn(item.object, item.target, item.change) {
+    case .write(let content, let stamp, let script):
+      let isFixed = purpose == .reports && script.remoteBefore > 0
+      var attempt = current ?? Attempt(script: script, change: item.change, isFixed: isFixed)
+      if current == nil { items[number].change = nil }
+      attempt.write = RemoteWrite(number: 0, content: content, stamp: stamp)
+      return attempt
+    case .nothing:
+      items[number].change = nil
+      queue.finish(number, at: now)
+    case .later: fail(number, current, at: now)
     }
-    guard admitSync(number, at: now) else { return held.append(number) }
-    if items[number].allowedAt == nil, let limit = settings.limit {
-      let time = limits[item.target, default: TokenBucket(limit)].reserve(at: now)
-      if now < time {
-        items[number].allowedAt = time
-        held.append(number)
-        return
-      }
-    }
-    items[number].allowedAt = nil
-    calls += 1
-    items[number].call = calls
-    items[number].deadline = now + settings.callTimeout
-    items[number].stamp = stamp
-    underway.append(number)
-    // A report stands for a read: a member cluster has no Works, so it responds without a commit.
-    if case .reading = items[number].stage { content = .report(item.object) }
-    send(RemoteWrite(number: calls, content: content, stamp: stamp), item.target)
+    return nil
   }
 
-  /// Charges a new sync for its calls to the hub, and returns whether it may call its target now.
-  private mutating func admitSync(_ number: Int, at now: SimTime) -> Bool {
-    guard let sync else { return true }
-    switch items[number].stage {
-    case .reading, .writing: return true
-    case .waitingForHubLimit: break
-    case .idle:
-      let time = hubLimit?.reserve(at: now) ?? now
-      hubLimit?.take(sync.hub - 1, at: now)
-      if now < time {
-        (items[number].stage, items[number].allowedAt) = (.waitingForHubLimit, time)
-        return false
-      }
-    }
-    (items[number].stage, items[number].allowedAt) = (.before(reads: sync.memberReads), nil)
-    return true
+  private mutating func fail(_ number: Int, _ attempt: Attempt?, at now: SimTime) {
+    items[number].change = items[number].change?.following(attempt?.change) ?? attempt?.change
+    queue.fail(number, at: now)
   }
 
-  private mutating func giveBack(_ number: Int, _ end: (inout ControllerQueue) -> Void) {
-    (items[number].stage, items[number].allowedAt) = (.idle, nil)
-    end(&worklist)
-  }
-
-  /// The answer to a call arrived: whose record holds what now. Nil if nobody waits for it,
-  /// or if it was a read, after which `begin` makes the next call of its sync.
-  mutating func answered(
-    _ call: UInt64, at now: SimTime
-  ) -> (target: ClusterID, object: KeyID, stamp: Revision)? {
-    guard let place = underway.firstIndex(where: { items[$0].call == call }) else { return nil }
-    let number = underway.remove(at: place)
-    items[number].call = 0
-    if case .reading(let remaining) = items[number].stage {
-      items[number].stage = .before(reads: remaining - 1)
-      held.append(number)
+  /// Handles the answer to `call`. Returns nil unless that was the write of an attempt.
+  mutating func answered(_ call: UInt64, at now: SimTime, _ limits: inout CallLimits)
+    -> Completion?
+  {
+    guard let index = inFlight.firstIndex(where: { $0.attempt.write?.number == call }),
+      let write = inFlight[index].attempt.write
+    else { return nil }
+    var (number, attempt) = inFlight.remove(at: index)
+    // An agent's Events take as long as its other calls to the hub.
+    if purpose != .copies { limits.eventTime = now - attempt.sentAt }
+    guard attempt.script.remoteBefore == 0 else {
+      attempt.script.remoteBefore -= 1
+      held.append((number, attempt))
       return nil
     }
-    giveBack(number) { $0.finish(number, at: now) }
-    return (items[number].target, items[number].object, items[number].stamp)
+    limits.record(events: attempt.script.events, at: now)
+    attempt.write = nil
+    if attempt.script.localAfter > 0 {
+      held.append((number, attempt))
+    } else {
+      queue.finish(number, at: now)
+    }
+    return Completion(target: items[number].target, write: write, sentAt: attempt.sentAt)
   }
 
-  /// A call was refused: it is made again after a wait.
+  /// Fails the attempt whose `call` was refused.
   mutating func refused(_ call: UInt64, at now: SimTime) {
-    guard let place = underway.firstIndex(where: { items[$0].call == call }) else { return }
-    let number = underway.remove(at: place)
-    items[number].call = 0
-    giveBack(number) { $0.fail(number, at: now) }
+    guard let index = inFlight.firstIndex(where: { $0.attempt.write?.number == call }) else {
+      return
+    }
+    let (number, attempt) = inFlight.remove(at: index)
+    fail(number, attempt, at: now)
   }
 
-  /// Gives up calls that had no answer in time; they are tried again later.
+  /// Fails the attempts whose call has timed out.
   mutating func meetDeadlines(at now: SimTime) {
-    while let number = underway.first, items[number].deadline <= now {
-      underway.removeFirst()
-      items[number].call = 0
-      giveBack(number) { $0.fail(number, at: now) }
+    while let (number, attempt) = inFlight.first, attempt.sentAt + settings.callTimeout <= now {
+      inFlight.removeFirst()
+      fail(number, attempt, at: now)
     }
   }
 
-  /// Nobody is to wait for `target` any more, until it is back.
+  /// Makes attempts for `target` fail at once until it is back.
   mutating func leave(_ target: ClusterID) { gone.insert(target) }
 
-  /// `target` answers again: what failed there is tried now, if the rule says so.
+  /// Allows calls to `target` again, and retries the failed ones if the policy says so.
   mutating func reconnect(_ target: ClusterID, at now: SimTime) {
     gone.remove(target)
-    worklist.reconnect(items.indices.filter { items[$0].target == target }, at: now)
+    queue.reconnect(items.indices.filter { items[$0].target == target }, at: now)
   }
 
   mutating func nextDeadline() -> SimTime {
-    let start = held.reduce(worklist.nextStart()) { min($0, items[$1].allowedAt ?? $0) }
-    return min(start, underway.first.map { items[$0].deadline } ?? .distantFuture)
+    let start = held.reduce(queue.nextStart()) { min($0, $1.attempt.allowedAt) }
+    return min(start, inFlight.first.map { $0.attempt.sentAt + settings.callTimeout } ?? start)
   }
 }

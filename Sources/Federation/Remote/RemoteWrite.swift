@@ -14,6 +14,10 @@ public struct RemoteWrite: Equatable, Sendable {
     case report(KeyID)
     /// The state of the caller's pods of the workload.
     case readiness(KeyID, WorkloadStatus)
+    /// A call that precedes the write of a copy, such as adding a finalizer. It stores nothing.
+    case claim(KeyID)
+    /// A write of a Work's status that a report will follow. It stores nothing.
+    case condition(KeyID)
   }
 
   /// Names the call at its caller.
@@ -22,10 +26,14 @@ public struct RemoteWrite: Equatable, Sendable {
   /// Of a copy the revision, at the caller, that it is from; of a report the revision, at the
   /// receiver, up to which all work is done.
   public var stamp: Revision
+  /// Whether the call has spent its caller's limit. A report that only fedsim needs has not.
+  public var isLimited: Bool = true
 
   var object: KeyID {
     switch content {
-    case .copy(let key, _), .tombstone(let key), .report(let key), .readiness(let key, _): key
+    case .copy(let key, _), .tombstone(let key), .report(let key), .readiness(let key, _),
+      .claim(let key), .condition(let key):
+      key
     }
   }
 
@@ -43,7 +51,7 @@ public struct RemoteWrite: Equatable, Sendable {
     let payload =
       switch content {
       case .copy(_, let value): Int(value?.sizeInBytes ?? 0)
-      case .report, .readiness: Int(Self.reportBytes)
+      case .report, .readiness, .claim, .condition: Int(Self.reportBytes)
       case .tombstone: 0
       }
     return FederationMessage.requestBytes + FederationMessage.keyBytes + payload

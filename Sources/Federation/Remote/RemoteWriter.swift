@@ -26,6 +26,10 @@ struct RemoteWriter: Sendable {
   mutating func receive(
     _ write: RemoteWrite, from caller: ClusterID, _ store: Store, _ catalogue: ObjectCatalogue
   ) -> Step {
+    switch write.content {
+    case .claim, .condition: return .answer(to: caller, number: write.number)
+    case .copy, .tombstone, .report, .readiness: break
+    }
     let stored = store.record(of: versionKey(of: write, from: caller, catalogue))?.value.identity
     let version = write.version
     return stored ?? 0 < version || stored == version && hasDrifted(from: write.content, store)
@@ -40,7 +44,7 @@ struct RemoteWriter: Sendable {
     var (mutations, size): ([Mutation], UInt32) = ([], MirrorCursor.sizeInBytes)
     switch write.content {
     case .copy(let key, let value): mutations = [value.map { .put(key, $0) } ?? .delete(key)]
-    case .tombstone: break
+    case .tombstone, .claim, .condition: break
     case .report(let key), .readiness(let key, _):
       // A deleted Work needs no report.
       guard store.record(of: catalogue.key(.work(caller), of: key)) != nil else {
@@ -92,7 +96,8 @@ struct RemoteWriter: Sendable {
     of write: RemoteWrite, from caller: ClusterID, _ catalogue: ObjectCatalogue
   ) -> KeyID {
     switch write.content {
-    case .report(let key): catalogue.key(.report(caller), of: key)
+    case .report(let key), .claim(let key), .condition(let key):
+      catalogue.key(.report(caller), of: key)
     case .readiness(let key, _): catalogue.key(.readiness(caller), of: key)
     case .copy(let key, _), .tombstone(let key): catalogue.key(.stamp, of: key)
     }

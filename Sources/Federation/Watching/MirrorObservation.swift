@@ -24,5 +24,10 @@ public enum MirrorObservation: Equatable, Sendable {
   /// The mirror's transaction failed because another writer changed its replication cursor; the
   /// mirror continues from the stored cursor.
   case commitRejected
+  /// The mirror's process has exited with an error.
+  case exited
+  /// A write of the make-mirror that runs beside this source has failed. The cluster of this
+  /// observation is the destination.
+  case remoteWriteFailed
 
 }

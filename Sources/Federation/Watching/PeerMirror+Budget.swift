@@ -12,7 +12,7 @@ extension PeerMirror {
   /// Returns the number of copies that the next transaction may hold. If that is zero although some
   /// are waiting, it sets the time at which to try again.
   mutating func budget(_ context: AgentContext) -> Int {
-    allowedAt = .distantFuture
+    (allowedAt, waitsForClaim) = (.distantFuture, false)
     chargeRepairs(context)
     let now = context.now
     if let (first, last) = waitingEvents, let debounce = costs.debounce, inbox.first != nil {
@@ -27,11 +27,15 @@ extension PeerMirror {
       allowance?.available(at: now) ?? .max, linkAllowance?.available(at: now) ?? .max
     )
     var (count, workers) = (0, costs.workers ?? .max)
-    if workers == .max, left.link == .max, costs == CopyCosts() || left.own == .max {
+    if claims.isEmpty, workers == .max, left.link == .max, costs == CopyCosts() || left.own == .max
+    {
       count = min(settings.batchLimit, left.own)
     } else {
       // Free copies take neither a worker nor a token. The last of the others may borrow tokens.
-      forEachWaitingCost(context) { cost in
+      var isUnclaimed = false
+      forEachWaitingCost(context) { key, cost in
+        isUnclaimed = !claims.isEmpty && key.flatMap { claims[$0] } == false
+        if isUnclaimed { return false }
         let isAllowed = (cost.own == 0 || left.own > 0) && (cost.link == 0 || left.link > 0)
         guard count < settings.batchLimit, cost == (0, 0) || isAllowed && workers > 0 else {
           return false
@@ -40,19 +44,20 @@ extension PeerMirror {
         (left, count) = ((left.own - cost.own, left.link - cost.link), count + 1)
         return true
       }
+      waitsForClaim = isUnclaimed && count == 0
     }
-    guard count == 0, hasWork else { return count }
+    guard count == 0, hasWork, !waitsForClaim else { return count }
     allowedAt = max(now, allowance?.nextToken ?? now, linkAllowance?.nextToken ?? now)
     // Bookmarks and the fences of lists have no copies, and need no token.
     if allowedAt == now { (allowedAt, count) = (.distantFuture, 1) }
     return count
   }
 
-  /// Calls `visit` with the cost of each waiting copy in order, until it returns false.
-  private func forEachWaitingCost(_ context: AgentContext, _ visit: (Cost) -> Bool) {
+  /// Calls `visit` with the key and the cost of each waiting copy in order, until it returns false.
+  private func forEachWaitingCost(_ context: AgentContext, _ visit: (KeyID?, Cost) -> Bool) {
     if reflector.list.hasPuts {
       for entry in reflector.list.remainingPuts
-      where !visit(cost(of: .put(entry.key, entry.value), at: nil, context)) { return }
+      where !visit(entry.key, cost(of: .put(entry.key, entry.value), at: nil, context)) { return }
     } else if reflector.list.revision == nil, missing.isEmpty {
       let events = inbox.waitingEvents
       let revision = costs.isByRevision ? events.first?.revision : nil
@@ -61,11 +66,11 @@ extension PeerMirror {
         // The other changes of a revision go into the transaction of its first.
         let isFree = event.revision == revision && index > 0
         guard revision ?? event.revision == event.revision,
-          visit(isFree ? (0, 0) : cost(of: copy, at: event.revision, context))
+          visit(event.key, isFree ? (0, 0) : cost(of: copy, at: event.revision, context))
         else { return }
       }
     } else {
-      while visit((max(1, costs.changed), costs.limitedLinkCalls.changed)) {}
+      while visit(nil, (max(1, costs.changed), costs.limitedLinkCalls.changed)) {}
     }
   }
 
@@ -92,14 +97,25 @@ extension PeerMirror {
     var total: Cost = (0, 0)
     for copy in commit.copies {
       let cost = cost(of: copy, at: revision, context)
+      if !claims.isEmpty { claims[copy.key] = nil }
       total = (total.own + cost.own, total.link + cost.link)
       // The system writes the newest version, so later changes that have arrived cost nothing.
       if costs.merges, revision != nil, cost != (0, 0) { mergedUpTo[copy.key] = inbox.received }
     }
     if inbox.first == nil { (mergedUpTo, waitingEvents) = ([:], nil) }
     allowance?.take(total.own, at: context.now)
+    uncountedCalls += total.own
     linkAllowance?.take(total.link, at: context.now)
     return total == (0, 0) ? .zero : costs.timeOfChange
+  }
+
+  /// Holds back the copy of `key` if the agent must call the hub before it writes `value`.
+  mutating func claimIfNeeded(_ key: KeyID, _ value: Value?, _ context: AgentContext) {
+    guard claims[key] == nil, context.catalogue.owner(of: key) == origin else { return }
+    let change = CopyChange(from: context.store.record(of: key)?.value, to: value)
+    guard change == .new || change == .changed && claimsChanged else { return }
+    claims[key] = false
+    newClaims.append(key)
   }
 
   /// Takes the tokens of a pass over all copies, unless earlier calls are still waiting.

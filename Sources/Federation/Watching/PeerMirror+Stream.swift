@@ -1,4 +1,5 @@
 import FedsimControllers
+import FedsimKeyValue
 import FedsimSimKernel
 
 extension PeerMirror {
@@ -84,23 +85,33 @@ extension PeerMirror {
       waitingEvents = (waitingEvents?.first ?? context.now, context.now)
     }
     let before = inbox.received
+    if claimsNew, frame.through > before {
+      for event in frame.events { claimIfNeeded(event.key, event.value, context) }
+    }
     inbox.accept(frame)
     if inbox.received == before {
       // Repeated or early: say again where we are, for the sender's timers.
       context.send(acknowledgement, to: origin, .control)
-      acknowledged = inbox.acknowledgeable
+      acknowledged = acknowledgeable
     }
   }
 
   /// Lets the sender go on if there is more to acknowledge than was.
   mutating func acknowledge(_ context: inout AgentContext) {
-    guard reflector.phase == .watching, inbox.acknowledgeable > acknowledged else { return }
-    acknowledged = inbox.acknowledgeable
+    guard reflector.phase == .watching, acknowledgeable > acknowledged else { return }
+    acknowledged = acknowledgeable
     context.send(acknowledgement, to: origin, .control)
   }
 
+  /// The revision to acknowledge. For a mirror beside its source, a frame stands for a write and
+  /// its acknowledgement for the response, which follows the commit.
+  private var acknowledgeable: Revision {
+    let isWriting = pending != nil || inbox.first != nil
+    return settings.isBesideSource && isWriting ? acknowledged : inbox.acknowledgeable
+  }
+
   private var acknowledgement: FederationMessage {
-    .acknowledge(stream, through: inbox.acknowledgeable, hasGap: inbox.hasGap)
+    .acknowledge(stream, through: acknowledgeable, hasGap: inbox.hasGap)
   }
 
   mutating func endStream() {

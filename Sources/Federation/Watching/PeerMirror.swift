@@ -25,6 +25,8 @@ public struct PeerMirror: Sendable {
     /// Nobody knows whether it was or will be applied (no leader, no answer).
     case outcomeUnknown(CommitToken)
     case wake
+    /// The process has exited beside the source, or is started again after an exit.
+    case exited, restarted
   }
 
   let view: WatchView
@@ -85,6 +87,17 @@ public struct PeerMirror: Sendable {
   /// Of an agent: the copies whose orders have ended, which leaves no trace in its store where
   /// others had deleted them. Nil until it has listed; looked up only.
   var withdrawn: Set<KeyID>?
+  /// Whether the agent must call the hub before it writes a new copy, and a changed one.
+  var claimsNew: Bool = false
+  var claimsChanged: Bool = false
+  /// For each waiting copy that needs such a call, whether it has been answered. Never iterated.
+  var claims: [KeyID: Bool] = [:]
+  /// The copies whose calls the agent has yet to queue.
+  var newClaims: [KeyID] = []
+  /// Whether the next copy waits for its call.
+  var waitsForClaim: Bool = false
+  /// The calls to the importer's own cluster that the agent has yet to count.
+  var uncountedCalls: Int = 0
 
   /// A mirror in `importer` of `origin`, whose backoff is drawn from `draws`. It does nothing
   /// before its first `started`.
@@ -141,7 +154,14 @@ public struct PeerMirror: Sendable {
       receive(message, &context)
     case .committed(let token, let revision): commitSucceeded(token, revision, &context)
     case .rejected(let token, let record): commitRejected(token, record, &context)
-    case .outcomeUnknown(let token): commitUnknown(token, context.now)
+    case .outcomeUnknown(let token):
+      if settings.process != nil, pending?.token == token {
+        exit(&context)
+      } else {
+        commitUnknown(token, context.now)
+      }
+    case .exited: if reflector.phase != .stopped { exit(&context) }
+    case .restarted: restart(&context)
     case .wake:
       alarm.recordWake(at: context.now)
       meetDeadlines(&context)
@@ -177,10 +197,29 @@ public struct PeerMirror: Sendable {
     (epoch, attempts) = (newEpoch, 0)
     reflector.restart(at: context.now)
     (pending, asOf, bookmark, comparison) = (nil, nil, nil, nil)
+    (claims, newClaims, waitsForClaim) = ([:], [], false)
     hasConnection = false
     adopt(record)
     if isSettled, view.scope.hasWorks { withdrawn = [] }
     if settings.habits.contains(.forgetsCursor), !isSettled { reflector.relistReason = .restarted }
+    connect(&context)
+  }
+
+  /// Ends the process after an error, as etcdctl make-mirror does.
+  private mutating func exit(_ context: inout AgentContext) {
+    endStream()
+    reflector.stop()
+    pending = nil
+    context.effects.append(.observe(.exited, of: origin))
+  }
+
+  /// Starts the process again, which copies everything that the source has now.
+  private mutating func restart(_ context: inout AgentContext) {
+    endStream()
+    pending = nil
+    reflector.restart(at: context.now)
+    adopt(context.store.record(of: context.catalogue.cursorKey(of: origin)))
+    reflector.relistReason = .restarted
     connect(&context)
   }
 
@@ -213,8 +252,7 @@ public struct PeerMirror: Sendable {
       receiveFrame(frame, &context)
     case .page(_, let page): receivePage(page, &context)
     case .gone where settings.habits.contains(.stopsWhenGone):
-      endStream()
-      reflector.stop()
+      exit(&context)
     case .gone:
       if reflector.handleCompaction() { connect(&context) } else { backOff(&context) }
     case .pong: quiet(context.now)

@@ -44,6 +44,9 @@ public struct PeerWatchSettings: Equatable, Sendable {
   public var costs: CopyCosts = CopyCosts()
   /// The steps that the importer leaves out; none except for `naiveMirror`.
   public var habits = MirrorHabits()
+  /// The process of a make-mirror, which exits after an error; nil for all other mirrors.
+  public var process: MirrorProcess?
+  var isBesideSource: Bool { process?.isBesideSource == true }
 
   public init(
     batchLimit: Int = 128,
@@ -124,7 +127,9 @@ public struct PeerWatchSettings: Equatable, Sendable {
 
   /// The part of these settings that configures a mirror's reflector.
   var reflectorPolicy: Reflector.Policy {
-    var policy = Reflector.Policy(backoff: backoff, idleTimeout: streamDeadAfter)
+    // The watch of a mirror beside its source is local, so the network cannot break it.
+    let idleTimeout = isBesideSource ? Self.endless.lowerBound : streamDeadAfter
+    var policy = Reflector.Policy(backoff: backoff, idleTimeout: idleTimeout)
     (policy.isBackoffJittered, policy.backoffResetsAfter) = (!waitsEvenly, backoffLasts)
     policy.relistsAfterFailure = habits.contains(.startsAfresh)
     policy.relistsAfterTimeout = habits.contains(.listsAfterSilence)
@@ -137,5 +142,7 @@ public struct PeerWatchSettings: Equatable, Sendable {
   public var keepaliveAfter: SimDuration { keepalive ?? streamDeadAfter * 2 / 3 }
   /// Silence after which a server forgets a stream; longer than the importer's patience, so that
   /// the importer is the one to decide.
-  public var serverForgetsAfter: SimDuration { streamDeadAfter * 2 }
+  public var serverForgetsAfter: SimDuration {
+    isBesideSource ? Self.endless.lowerBound : streamDeadAfter * 2
+  }
 }

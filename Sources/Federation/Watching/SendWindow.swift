@@ -13,7 +13,8 @@ struct SendWindow: Sendable {
   private var head = 0
   private var wait: DoublingBackoff
   private var gapReports = 0
-  private var isRecovering = false
+  /// Whether the timer has run out, and nothing has been acknowledged since.
+  private(set) var isRecovering = false
   /// The instant at which the first frame is sent again; never while nothing is under way.
   private(set) var retransmitAt = SimTime.distantFuture
 

@@ -20,8 +20,9 @@ extension WatchServer {
     _ store: Store, _ catalogue: ObjectCatalogue
   ) -> [WatchEvent]? {
     var found: [WatchEvent] = []
-    while scanned < store.revision, found.count < settings.batchLimit {
-      let room = settings.batchLimit - found.count
+    let limit = settings.isBesideSource ? 1 : settings.batchLimit
+    while scanned < store.revision, found.count < limit {
+      let room = limit - found.count
       guard case .events(let events, let through) = store.events(after: scanned, limit: room)
       else { return nil }
       let shown = events.compactMap { event in
@@ -43,6 +44,8 @@ extension WatchServer {
     sent = scanned
     bookmarkAt = context.now + settings.bookmarkEvery
     window.append(frame, now: context.now)
+    if settings.isBesideSource { writeDeadline = context.now + MirrorProcess.writeTimeout }
+    if isStalled { return }
     let message = Self.message(stream, frame)
     context.send(message, to: importer, message.cause)
   }
@@ -50,6 +53,10 @@ extension WatchServer {
   mutating func meetDeadlines(_ context: inout AgentContext) {
     guard mode != .idle, let stream else { return }
     if context.now >= lastHeard + settings.serverForgetsAfter { return forget() }
+    if context.now >= writeDeadline {
+      forget()
+      return context.effects.append(.observe(.remoteWriteFailed, of: importer))
+    }
     if context.now >= expiresAt {
       forget()
       context.send(.closed(stream, .expired), to: importer, .control)
@@ -81,8 +88,9 @@ extension WatchServer {
   /// life.
   private mutating func sendBookmark(_ context: inout AgentContext) {
     guard let stream else { return }
-    if scanned > sent, !window.isFull { return send([], &context) }
+    if scanned > sent, !window.isFull, !settings.isBesideSource { return send([], &context) }
     bookmarkAt = context.now + settings.bookmarkEvery
+    if isStalled { return }
     let isComplete = scanned == sent
     let frame = EventFrame(
       after: sent, through: sent, asOf: isComplete ? asOf(context.store, context.now) : nil,
@@ -99,6 +107,7 @@ extension WatchServer {
     guard mode != .idle else { return .distantFuture }
     let forgetting = lastHeard + settings.serverForgetsAfter
     let digest = mode == .watching ? compareAt : .distantFuture
-    return min(min(forgetting, expiresAt, digest), min(window.retransmitAt, bookmarkAt))
+    return min(
+      min(forgetting, expiresAt, digest), min(window.retransmitAt, bookmarkAt, writeDeadline))
   }
 }

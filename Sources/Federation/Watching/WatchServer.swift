@@ -43,6 +43,8 @@ public struct WatchServer: Sendable {
   var window: SendWindow
   var bookmarkAt = SimTime.distantFuture
   var expiresAt = SimTime.distantFuture
+  /// For a make-mirror beside this source, the time at which the write in flight fails.
+  var writeDeadline: SimTime = .distantFuture
 
   // While listing, or waiting until there is news to list.
   var newsSince = Revision(0)
@@ -63,8 +65,13 @@ public struct WatchServer: Sendable {
     view = WatchView(source: origin, importer: importer, scope: scope)
     self.settings = settings
     self.draws = draws
-    window = SendWindow(limit: settings.windowFrames, retransmit: settings.retransmit)
+    window = SendWindow(
+      limit: settings.isBesideSource ? 1 : settings.windowFrames, retransmit: settings.retransmit)
   }
+
+  /// Whether the connection of a make-mirror waits for a retransmission. TCP then sends nothing
+  /// else, not even the answer to a ping.
+  var isStalled: Bool { settings.process != nil && window.isRecovering }
 
   /// Whether a watch runs, as far as the server knows.
   public var isWatching: Bool { mode == .watching }
@@ -131,7 +138,9 @@ public struct WatchServer: Sendable {
       for frame in window.acknowledge(through: through, hasGap: hasGap, now: context.now) {
         resend(frame, &context)
       }
+      if window.isEmpty { writeDeadline = .distantFuture }
       sendNews(&context)
+    case .ping where isStalled: break
     case .ping: context.send(.pong(stream), to: importer, .heartbeat)
     case .open, .opened, .events, .bookmark, .page, .gone, .pong, .closed: break
     }
@@ -208,7 +217,8 @@ public struct WatchServer: Sendable {
     guard snapshot.revision >= context.store.compactedRevision else {
       return closeAsCompacted(stream, &context)
     }
-    guard let page = snapshot.page(index, size: settings.pageSize) else { return }
+    guard let page = snapshot.page(index, size: settings.isBesideSource ? 1 : settings.pageSize)
+    else { return }
     context.send(.page(stream, page), to: importer, .list)
   }
 
@@ -233,6 +243,6 @@ public struct WatchServer: Sendable {
     isBehind = false
     window.removeAll()
     snapshot = ListSnapshot()
-    (bookmarkAt, expiresAt) = (.distantFuture, .distantFuture)
+    (bookmarkAt, expiresAt, writeDeadline) = (.distantFuture, .distantFuture, .distantFuture)
   }
 }

@@ -14,12 +14,8 @@ extension FederationPresetTable {
       let export = preset == .linkerd ? nil : exporter.map { "\($0) to export, " }
       return (export ?? "") + "\(own) \(place)"
     }
-    func hubCalls(_ count: Int, perMember: Int) -> String? {
-      count == 0 ? nil : "\(count)" + (perMember > 0 ? ", and \(perMember) for each member" : "")
-    }
     let order = costs.writesWorksInSequence ? "one after the other" : "all at once"
-    let changed = costs.sync.map { $0.memberReads + 1 } ?? costs.changed
-    let syncCalls = costs.sync.map { "\($0.hub) for each member" }
+    let changed = costs.changed + (plan.system.hubCosts?.memberReads ?? 0)
     return [
       (
         .changedCalls,
@@ -28,10 +24,8 @@ extension FederationPresetTable {
           : calls(changed, exporter: costs.linkCalls?.changed)
       ),
       (.unchangedCalls, calls(costs.unchanged, exporter: costs.linkCalls?.unchanged)),
-      (.restartCalls, "a list, then as unchanged"),
-      (.hubCalls, hasHub ? syncCalls ?? hubCalls(2, perMember: preset == .fleet ? 2 : 1) : nil),
-      (.newWork, hubCalls(costs.newObjectCalls, perMember: costs.newWorkWrites)),
-      (.workloadStatus, hubCalls(costs.aggregationCalls, perMember: costs.workStatusWrites)),
+      (.restartCalls, restartCalls),
+    ] + hubCallRows + mirrorRows + [
       (.linkLimit, plan.controllers.exports.map { rateLimitText($0) }),
       (.copyWorkers, plan.strategy == .hubPush ? nil : costs.workers.map(String.init)),
       (.singleAgentReports, preset == .ocm ? "60s" : nil),
@@ -53,7 +47,63 @@ extension FederationPresetTable {
   }
 }
 
+extension FederationPresetTable {
+  private var restartCalls: String {
+    if plan.strategy == .hubPush { return "a list, and no write" }
+    let events = plan.system.hubCosts?.restartEvents ?? 0
+    return "a list, then as unchanged" + (events > 0 ? ", and \(events) Events" : "")
+  }
+
+  /// The calls to the hub's API server. Those for each member come from its agent, if it has one.
+  private var hubCallRows: [(FederationConstant, String?)] {
+    guard let costs = plan.system.hubCosts else { return [] }
+    func text(_ steps: [HubCosts.Step], _ delivery: HubCosts.Delivery) -> String {
+      let own = steps.reduce(0) { $0 + $1.calls + $1.otherCalls }
+      let each = costs.work.calls + costs.work.otherCalls + delivery.total
+      return "\(own), and \(each) for each member"
+    }
+    let isPull = plan.strategy == .hubPull
+    let claims = costs.claimWorkers.map { ", by \($0) worker" } ?? ""
+    return [
+      (.newWork, text([costs.newBinding, costs.scheduling, costs.status], costs.new)),
+      (.hubCalls, text([costs.changedBinding, costs.status], costs.changed)),
+      (.deletionCalls, text([costs.deletion], costs.removed)),
+      (
+        .workloadStatus,
+        costs.aggregation.map { "\($0.ofObject.calls); \($0.ofWorkload.calls) for a workload" }
+      ),
+      (.events, costs.new.events == 0 ? nil : "\(costs.new.events) for each member; same limit"),
+      (.relayCalls, costs.relay.map { "\($0.calls), and 1 for each importer" }),
+      (.claims, isPull ? "\(costs.new.before)\(claims)" : nil),
+      (.election, isPull ? plan.controllers.electsAtHub ? "at the hub" : "in its cluster" : nil),
+    ]
+  }
+
+  private var mirrorRows: [(FederationConstant, String?)] {
+    guard plan.watches.process != nil else { return [] }
+    return [
+      (.mirrorBeside, "destination"), (.restartAfter, "never"),
+      (.mirrorExit, "a failed write or a compaction"),
+      (.mirrorWriteTimeout, timeText(MirrorProcess.writeTimeout)),
+    ]
+  }
+}
+
 extension FederationPreset {
+  /// Whether the preset has been compared with a running system.
+  var evidence: String {
+    let compared = "; see 'fedsim help validation'"
+    return switch self {
+    case .karmadaPush, .karmadaPull: "measured, with Karmada 1.18.2" + compared
+    case .ocm:
+      "the agent is measured, with release 1.3.1, and the hub is read from source" + compared
+    case .consulWAN: "measured, with Consul 1.7.3" + compared
+    case .makeMirror: "measured, with etcdctl 3.5.16" + compared
+    case .fedsim: "not measured; it stands for no real system"
+    default: "read from source only; not measured"
+    }
+  }
+
   /// The files in which the calls were counted.
   var callSources: String? {
     switch self {
@@ -81,20 +131,21 @@ extension FederationPreset {
   var omissions: String {
     switch self {
     case .karmadaPush, .karmadaPull:
-      "Events and repeated aggregations, which also spend the hub's limit; overrides; webhooks"
+      "the scheduler's own limit and its single worker; standby agents; that a change can overtake "
+        + "a new Work whose agent is calling the hub; overrides; webhooks"
     case .karmada111, .karmada111Operator:
       "a separate hub limit for each kind; Work updates after a restart; overrides; webhooks"
     case .ocm:
-      "status polls, which also spend the agent's limit; rollout strategies; finalizer calls"
+      "status polls, which also spend the agent's limit; that a change can overtake a new Work "
+        + "that waits for its finalizer; rollout strategies"
     case .clusternet:
-      "Dual mode, in which the hub pushes; several objects per Description; that an update reports "
-        + "no status"
+      "Dual mode, in which the hub pushes; several objects per Description"
     case .argocd:
       "the status patch of each periodic refresh and each change of health, which also spend the "
         + "limit; the time to render and compare manifests; discovery calls; status processors; "
         + "shards; hooks and sync waves; several objects per Application; that pruning is optional"
     case .fleet:
-      "the time that Helm takes to render and apply a release; the round trip for the Content; "
+      "the time that Helm takes to render and apply a release; "
         + "repeated status patches; rollout partitions; that a pass creates at most 50 "
         + "BundleDeployments; several objects per Bundle; the limit of 20/s on the hub up to 0.12"
     case .kubefed:
@@ -105,7 +156,9 @@ extension FederationPreset {
     case .clustermesh:
       "pods and identities, which also spend the exporter's limit; the higher limit of the first "
         + "sync; the hop to each node"
-    case .linkerd: "repairs when the gateway's health changes; flat networks; the gateway hop"
+    case .linkerd:
+      "the status of the Link, which has a limit of its own; repairs when the gateway's health "
+        + "changes; flat networks; the gateway hop"
     case .istio:
       "calls on open connections, which hang; TCP, which is not retried; one debounce for all "
         + "clusters; outlier detection"
@@ -118,7 +171,7 @@ extension FederationPreset {
         + "than one client agent in a region"
     case .serf: "the limits on the size and number of user events"
     case .makeMirror:
-      "the distance from the tool to its target; a restart when it exits after a compaction; leases"
+      "the memory of a backlog beside the source, where a compaction ends it instead; leases"
     case .fedsim: "API servers"
     }
   }

@@ -16,7 +16,8 @@ struct FederationPresetTable {
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
-    let remarks = preset.usageNotes + [(.omissions, preset.omissions)]
+    let remarks =
+      preset.usageNotes + [(.evidence, preset.evidence), (.omissions, preset.omissions)]
     return Listing(
       ["constant", "value", "system", "source"],
       [head] + rows + remarks.map { [$0.rawValue, $1, system, ""] },
@@ -208,7 +209,7 @@ struct FederationPresetTable {
 
   /// The limit on local writes. The calls of syncs fall back to the limit of `controllers.calls`.
   private var ownWritesText: String {
-    let fallback = plan.watches.costs.sync == nil ? nil : plan.controllers.limit
+    let fallback = plan.system.hubCosts?.syncsPairs == true ? plan.controllers.limit : nil
     return rateLimitText(plan.controllers.ownWrites ?? fallback)
   }
 

@@ -9,7 +9,8 @@ extension FederationPreset {
     return [
       .strategy: "controller/sync.go", .calls: client, .writes: client, .callTimeout: client,
       .workers: "cmd/argocd-application-controller/commands",
-      .hubCalls: "\(controller); controller/state.go; util/argo/argo.go",
+      .hubCalls: "\(controller); controller/state.go; util/argo/argo.go", .newWork: controller,
+      .deletionCalls: controller,
       .unchangedCalls: controller, .restartCalls: controller, .works: controller,
       .copyRetry: controller, .retryOnReturn: controller, .drift: controller, .retry: types,
       .evictAfter: types, .division: types,
@@ -24,7 +25,8 @@ extension FederationPreset {
     let retry = "controller-runtime pkg/controller/controller.go"
     return [
       .strategy: agent, .reportEvery: agent, .calls: client, .writes: client, .workers: chart,
-      .copyWorkers: chart, .checkIn: chart, .hubCalls: bundles, .works: bundles,
+      .copyWorkers: chart, .checkIn: chart, .hubCalls: bundles, .newWork: bundles,
+      .deletionCalls: bundles, .election: "internal/cmd/agent/root.go", .works: bundles,
       .evictAfter: bundles, .division: bundles, .retry: retry, .retryOverall: retry,
       .retryOnReturn: retry, .drift: "internal/cmd/agent/controller/drift_controller.go",
     ]

@@ -58,8 +58,17 @@ enum FederationConstant: String {
   case linkLimit = "rate limit on exports"
   case copyWorkers = "copies written at once"
   case works = "Works of an object are written"
-  case newWork = "more of them for a new object"
-  case workloadStatus = "more of them for a workload"
+  case newWork = "hub calls for a new object"
+  case deletionCalls = "hub calls for a deletion"
+  case workloadStatus = "hub calls to aggregate a status"
+  case events = "Events for a new object"
+  case relayCalls = "hub calls for changed endpoints"
+  case claims = "round trips before a new copy"
+  case election = "Lease of the agent"
+  case mirrorBeside, restartAfter
+  case mirrorExit = "exits after"
+  case mirrorWriteTimeout = "a write fails after"
+  case evidence
   case repair = "calls to repair endpoints"
   case debounce = "changes wait for"
   case apiTime = "time in the API server"
@@ -82,7 +91,8 @@ extension FederationPreset {
     var (system, files) = settingSources
     let counted: [FederationConstant] = [
       .changedCalls, .unchangedCalls, .restartCalls, .linkLimit, .copyWorkers, .works, .newWork,
-      .debounce, .hubCalls, .workloadStatus, .repair,
+      .debounce, .hubCalls, .workloadStatus, .repair, .deletionCalls, .events, .relayCalls, .claims,
+      .election, .mirrorExit,
     ]
     for constant in counted where files[constant] == nil { files[constant] = callSources }
     files[.singleAgentReports] = self == .ocm ? files[.reportEvery] : nil
@@ -141,7 +151,8 @@ extension FederationPreset {
           .strategy: "etcdctl/ctlv3/command/make_mirror_command.go",
           .lists: "etcdctl/ctlv3/command/make_mirror_command.go",
           .watchLifetime: "server/etcdserver/api/v3rpc/watch.go",
-          .pageSize: "client/v3/mirror/syncer.go",
+          .pageSize: "client/v3/mirror/syncer.go", .mirrorWriteTimeout: "etcdctl/ctlv3/ctl.go",
+          .keepalive: "grpc-go internal/internal.go", .streamDeadAfter: "etcdctl/ctlv3/ctl.go",
         ]
       )
     case .consulPeering:
@@ -219,7 +230,10 @@ extension FederationPreset {
     let slices = "pkg/controllers/multiclusterservice"
     return [
       .strategy: "pkg/controllers/execution/execution_controller.go",
-      .renewEvery: "cmd/agent/app/options/options.go", .silence: manager, .lookEvery: manager,
+      .renewEvery: "cmd/agent/app/options/options.go", .election: "cmd/agent/app/agent.go",
+      .claims: "pkg/controllers/execution/execution_controller.go",
+      .workloadStatus: "pkg/util/helper/workstatus.go", .events: "client-go tools/record/event.go",
+      .relayCalls: "pkg/controllers/mcs", .silence: manager, .lookEvery: manager,
       .evictAfter: "pkg/features/features.go; pkg/controllers/cluster",
       .evictUnreadyAfter: "pkg/controllers/cluster/cluster_controller.go",
       .silenceFrom: "pkg/controllers/cluster/cluster_controller.go",
@@ -257,7 +271,8 @@ extension FederationPreset {
   ]
 
   private static let ocm: SourceFileBySetting = [
-    .strategy: "pkg/work/spoke/spokeagent.go",
+    .strategy: "pkg/work/spoke/spokeagent.go", .claims: "pkg/work/spoke/spokeagent.go",
+    .election: "pkg/cmd/spoke/work.go",
     .reportEvery: "pkg/work/spoke/options.go; manifests/klusterlet/management",
     .division: "pkg/work/hub/controllers/manifestworkreplicasetcontroller",
     .ties: "pkg/placement/plugins/balance/balance.go",
@@ -276,7 +291,8 @@ extension FederationPreset {
   ]
 
   private static let clusternet: SourceFileBySetting = [
-    .renewEvery: "pkg/agent/options/cluster_reg_options.go", .workers: "pkg/known/constant.go",
+    .renewEvery: "pkg/agent/options/cluster_reg_options.go", .election: "pkg/agent/agent.go",
+    .workers: "pkg/known/constant.go",
     .retry: "pkg/known/constant.go", .calls: "pkg/agent/agent.go", .writes: "pkg/utils/options.go",
     .silence: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",
     .silenceFrom: "pkg/controllers/clusters/clusterlifecycle/clusterlifecycle_controller.go",

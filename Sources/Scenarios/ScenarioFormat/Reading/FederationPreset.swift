@@ -41,8 +41,11 @@ package enum FederationPreset: String, CaseIterable {
       // An etcd server never ends a watch.
       plan.watches.watchLifetime = PeerWatchSettings.endless
       plan.watches.pageSize = 1_000
+      plan.watches.process = MirrorProcess()
+      // etcdctl's keepalive timeout is 6 s, and gRPC pings at most every 10 s.
+      (plan.watches.keepalive, plan.watches.streamDeadAfter) = (.seconds(10), .seconds(16))
     }
-    plan.watches.costs = copyCosts
+    (plan.watches.costs, plan.system.hubCosts) = (copyCosts, hubCosts)
     return plan
   }
 
@@ -51,6 +54,7 @@ package enum FederationPreset: String, CaseIterable {
     plan.watches.actAsInformers()
     // --kube-api-qps and --cluster-api-qps, with their bursts.
     plan.controllers.ownWrites = .karmada
+    plan.controllers.electsAtHub = self != .karmadaPush
     // Imported EndpointSlices have the service's own name, so kube-proxy treats all alike.
     plan.endpointChoice = .all
     // The propagated object is a template (pkg/apis/policy/v1alpha1/propagation_helper.go).
@@ -115,6 +119,7 @@ package enum FederationPreset: String, CaseIterable {
       // Each write to a member builds a new client, so only the hub's limit has an effect.
       (plan.controllers.limit, plan.controllers.ownWrites) = (nil, .kubefed)
       (plan.controllers.workers, plan.controllers.callsTogether) = (1, true)
+      plan.controllers.retry = RetryPolicy(base: .seconds(5), longest: .seconds(60))
       plan.nameTTL = .seconds(180)
     default:
       // No real system fences its member clusters.

@@ -161,7 +161,7 @@ extension FederationState {
       transport.step(cluster, .storeAdvanced, into: &effects, &engine)
     }
     transport.step(cluster, input, into: &effects, &engine)
-    let busyUntil = transport.agents[cluster].periodicWorkEnd
+    let busyUntil = transport.agents[cluster].throttledUntil
     if engine.now < busyUntil { checker.clock.pause(from: engine.now, to: busyUntil) }
     if effects.isEmpty { return }
     // An effect can cause a nested step, which needs an empty buffer.
@@ -179,8 +179,9 @@ extension FederationState {
     case .send(let message, let peer, let cause):
       checker.checkMessage(message, from: cluster, to: peer, engine)
       let arrival = transport.send(message, from: cluster, to: peer, cause, &engine)
-      if case .write = message, let arrival {
-        checker.clock.recordCall(from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
+      if case .write(let write) = message, let arrival {
+        checker.clock.recordCall(
+          write, from: cluster, oneWay: arrival - engine.now, setup, at: engine.now)
       }
     case .commit(let token, let mutations, let work):
       let isProposed = transport.propose(mutations, token, in: cluster, after: work, &engine)

@@ -71,7 +71,8 @@ struct FederationChecker: Sendable {
         .isolation, "\(receiver) was sent \(object), which is not shared with it")
     }
     let now = engine.now
-    guard case .write = message, let call = callRates[cluster]?.recordCall(to: peer, at: now)
+    guard case .write(let write) = message, write.isLimited,
+      let call = callRates[cluster]?.recordCall(to: peer, at: now)
     else { return }
     if now <= call.nextAllowed { engine.markExercised(.withinRate) }
     if now < call.nextAllowed { clock.pause(from: now, to: call.nextAllowed) }
@@ -190,6 +191,8 @@ struct FederationChecker: Sendable {
     time += setup.watches.streamDeadAfter + setup.watches.backoff.upperBound
     // A process of a Kubernetes cluster that has exited may wait five minutes for its restart.
     if !engine.plan.kubernetes.isEmpty { time += .seconds(300) + AgentLease.duration }
+    // So may an agent that has lost its Lease at the hub.
+    if setup.agents.electsAtHub { time += .seconds(330) + AgentLease.duration * 2 }
     // The delay before objects fail back, and the time for which both clusters then have them.
     time += setup.placement?.health?.failbackAfter.map { $0 + .seconds(20) } ?? .zero
     if setup.strategy == .gossip {

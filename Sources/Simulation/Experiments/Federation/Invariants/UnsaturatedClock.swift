@@ -44,8 +44,8 @@ struct UnsaturatedClock: Sendable {
     recordUse(
       .workers, of: commit.cluster, for: (now - commit.proposedAt) / Int64(workers), at: now)
     let costs = setup.watches.costs
-    let hubCalls = 1 + max(costs.newWorkWrites + costs.workStatusWrites, costs.aggregationCalls)
-    let calls = commit.token.part == .hub ? hubCalls : costs.changed
+
+    let calls = commit.token.part == .hub ? 1 : costs.changed
     let link = commit.token.part == .hub ? nil : costs.linkLimit
     let time = max(
       (limit?.interval ?? .zero) * Int64(calls),
@@ -57,16 +57,15 @@ struct UnsaturatedClock: Sendable {
 
   /// Records a call to another cluster, which occupies a worker for a round trip and a commit.
   mutating func recordCall(
-    from cluster: ClusterID, oneWay: SimDuration, _ setup: FederationSetup, at now: SimTime
+    _ write: RemoteWrite, from cluster: ClusterID, oneWay: SimDuration, _ setup: FederationSetup,
+    at now: SimTime
   ) {
-    let time = (oneWay * 2 + .milliseconds(20)) / Int64(setup.agents.workers)
-    recordUse(.callers, of: cluster, for: time, at: now)
-    // Each call of a sync accounts for its share of the sync's calls to the hub.
-    if let sync = setup.watches.costs.sync, let limit = setup.agents.ownWrites ?? setup.agents.limit
-    {
-      let share = limit.interval * Int64(sync.hub) / Int64(sync.memberReads + 1)
-      recordUse(.writes, of: cluster, for: share, at: now)
+    var workers = setup.agents.workers
+    if case .claim = write.content {
+      workers = setup.placement?.rules.hubCosts?.claimWorkers ?? workers
     }
+    recordUse(
+      .callers, of: cluster, for: (oneWay * 2 + .milliseconds(20)) / Int64(workers), at: now)
   }
 
   /// Pauses the clock from `start` to `end`, merging that interval with those that it overlaps.
