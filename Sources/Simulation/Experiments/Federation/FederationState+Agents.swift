@@ -15,6 +15,11 @@ extension FederationState {
       startAgent(cluster, as: { .started(epoch: $0, isSettled: true) }, &engine)
     }
     discovery.scheduleExports(&engine)
+    if setup.strategy == .naiveMirror || setup.strategy == .hubPull && setup.agents.electsAtHub {
+      for cluster in engine.groups.indices where cluster != setup.authority {
+        countExits(0, of: cluster, engine)
+      }
+    }
     for case .overreach(let group) in engine.plan.faults.map(\.kind) {
       countRefusedObjects(0, of: ClusterID(group), engine)
     }
@@ -34,6 +39,8 @@ extension FederationState {
       defer { if hasPods { reconcilePods(in: cluster, &engine) } }
       guard transport.region(of: cluster) == region else { continue }
       reconnectAgent(of: cluster, &engine)
+      transport.hubLeases[cluster].reset()
+      transport.recoveredAt[cluster] = engine.now
       checker.checkAllCursors(in: cluster, transport, engine)
       discovery.forgetRemoteServices(in: cluster, pods, at: engine.now)
       // The controllers of a Kubernetes cluster start when one of its candidates wins the Lease.
@@ -43,6 +50,8 @@ extension FederationState {
         startAgent(cluster, as: { .started(epoch: $0, isSettled: false) }, &engine)
         stopAgentIfCrashed(cluster, &engine)
       }
+      guard setup.watches.process?.isBesideSource == true else { continue }
+      for peer in setup.peers(of: cluster) { restartMirror(from: cluster, to: peer, &engine) }
     }
   }
 
@@ -63,7 +72,9 @@ extension FederationState {
   /// Delivers the message in packet slot `slot` to its agent, unless the agent is down.
   mutating func deliverMessage(_ slot: UInt32, _ engine: inout Engine) {
     let packet = transport.takePacket(slot, &engine)
-    guard transport.refreshAgentIfRunning(packet.to, engine) else { return }
+    guard transport.refreshAgentIfRunning(packet.to, engine) else {
+      return transport.scheduleRetransmission(of: packet, &engine)
+    }
     if transport.isFull[packet.to], !transport.agents[packet.to].isServing,
       let refusal = packet.message.refusal
     {
@@ -190,6 +201,9 @@ extension FederationState {
       engine.schedule(.wake(cluster, component), at: time, in: cluster)
     case .observe(.listing(let reason), let origin) where reason != .first && reason != .polled:
       replication.beginRelist(on: FederationLink(origin: origin, importer: cluster))
+    case .observe(.exited, let origin): mirrorExited(from: origin, to: cluster, &engine)
+    case .observe(.remoteWriteFailed, let destination):
+      stepAgent(destination, .mirrorExited(cluster), &engine)
     case .observe(.listed, let origin):
       replication.endRelist(on: FederationLink(origin: origin, importer: cluster))
       discovery.relearnServices(of: origin, in: cluster, at: engine.now, engine)

@@ -33,7 +33,7 @@ extension FederationState {
     let hasMoved = transport.move(cluster, to: region, member: member, engine)
     guard transport.refreshAgentIfRunning(cluster, engine) else { return }
     if hasMoved { stepAgent(cluster, .serversStarted, &engine) }
-    if isLeader, !transport.agents[cluster].isLeader {
+    if isLeader, !transport.agents[cluster].isLeader, transport.hubLeases[cluster].isLeading {
       startAgent(cluster, as: { .controllersStarted(epoch: $0) }, &engine)
     }
     notifyAgentOfStoreChange(transport.localMembers[cluster], &engine)
@@ -41,6 +41,7 @@ extension FederationState {
 
   /// Begins to follow the Leases of the clusters that span regions, because a fault begins.
   mutating func watchLeases(_ engine: inout Engine) {
+    watchHubLeases(&engine)
     for cluster in leases.indices where transport.network.spansRegions(cluster) {
       watchLease(of: cluster, &engine)
     }

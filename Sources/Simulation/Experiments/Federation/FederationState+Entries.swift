@@ -84,6 +84,7 @@ extension FederationState {
     checker.recordHubInputChange(at: engine.now)
     replication.recordWrite(change, transport, engine)
     changes.recordWrite(in: owner, engine)
+    if owner == setup.authority { statusLag.recordWrite(change, at: engine.now) }
   }
 
   /// Handles a change to a cluster's copy of an object that belongs to `owner`.
@@ -134,6 +135,7 @@ extension FederationState {
       checker.checkHubWriteHasCause(replication.ledger, engine)
     case .status:
       checker.checkStatus(change, of: object, engine)
+      statusLag.recordStatus(change, of: object, engine)
       if let service = pods.services[object] { recordStatus(change, of: service, engine) }
       checker.checkHubWriteHasCause(replication.ledger, engine)
     case .binding: checker.checkHubWriteHasCause(replication.ledger, engine)

@@ -20,6 +20,12 @@ enum FederationEvent: EventPayload {
   case leaseCheck(ClusterID)
   /// The user of a step checks that the hub has stored the change of a service.
   case submit(ServiceID, step: Int)
+  /// An agent is due to call the hub for its Lease.
+  case hubLeaseCall(ClusterID)
+  /// A make-mirror that has exited is started again.
+  case mirrorRestart(ClusterID, origin: ClusterID)
+  /// TCP repeats the hub's health probe in this slot.
+  case probeRetransmission(slot: UInt32)
 
   var digestCode: UInt8 {
     switch self {
@@ -31,6 +37,9 @@ enum FederationEvent: EventPayload {
     case .commitDue: 90
     case .leaseCheck: 91
     case .submit: 92
+    case .hubLeaseCall: 110
+    case .mirrorRestart: 111
+    case .probeRetransmission: 112
     }
   }
 }
@@ -54,6 +63,7 @@ struct FederationState: Sendable {
   var changes: ChangeCounter
   var failover: FailoverMonitor
   var impact = FaultImpactMonitor()
+  var statusLag: StatusLagMonitor = StatusLagMonitor()
   /// Nil if no client edits copies by hand.
   var drift: DriftMonitor?
   /// The updates of objects that all clusters write; nil if every object has a single writer.
@@ -80,6 +90,9 @@ struct FederationState: Sendable {
     case .exportDue(let service, let cluster): export(service, from: cluster, &engine)
     case .commitDue(let number): transport.sendCommit(number)
     case .leaseCheck(let cluster): checkLease(of: cluster, &engine)
+    case .hubLeaseCall(let cluster): callHubForLease(of: cluster, &engine)
+    case .mirrorRestart(let cluster, let origin): restartMirror(from: origin, to: cluster, &engine)
+    case .probeRetransmission(let slot): transport.retransmitProbe(slot, &engine)
     case .submit(let service, let step): submitTemplate(of: service, step: step, &engine)
     }
   }
@@ -130,6 +143,8 @@ struct FederationState: Sendable {
     for service in ready.indices { impact.endCapacityLoss(of: service, at: end, engine) }
     discovery.finish(at: end, transport, engine)
     drift?.finish(at: end, engine)
+    statusLag.finish(at: end, engine)
+    if setup.authority != nil { transport.emitCallCounts(at: end, engine) }
     if let shared {
       checker.checkMerges(shared, engine)
       replication.recordUpdates(shared, engine)

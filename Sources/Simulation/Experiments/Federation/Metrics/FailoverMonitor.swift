@@ -230,11 +230,12 @@ struct FailoverMonitor: Sendable {
       return max(.zero, end - since - excluded)
     }
     // The time before the eviction, and the time that the cluster was down or fenced, do not count.
-    let unfenced = runTime(
-      since: transport.startedAt[cluster], outside: fencedIntervals[cluster] ?? [])
+    let fenced = fencedIntervals[cluster] ?? []
+    let unfenced = runTime(since: transport.startedAt[cluster], outside: fenced)
     // The pods of a Kubernetes cluster stop only if its API lets the agent scale them down.
     let stopped = stoppedIntervals[ObjectInCluster(object: object, cluster: cluster)]
-    let time = stopped.map { runTime(since: .zero, outside: $0) } ?? unfenced
+    let time = runTime(
+      since: stopped == nil ? transport.recoveredAt[cluster] : .zero, outside: stopped ?? fenced)
     engine.emit(.sample(.doubleRun, .none, time.nanoseconds))
     if time > .zero { engine.record(.impact(FaultImpact.doubleRun.rawValue, time, of: cause)) }
     // An agent without a leader cannot fence its cluster, which is no fault of the protocol.

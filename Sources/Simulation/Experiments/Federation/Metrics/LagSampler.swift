@@ -52,7 +52,7 @@ struct LagSampler: Sendable {
       let cause = lagCause(on: link, transport, engine)
       missing[cause, default: 0] += Int64(count)
       copies += count
-      if cause != .outage { longestReachable = max(longestReachable, count) }
+      if !cause.isOutage { longestReachable = max(longestReachable, count) }
     }
     // Changes that a hub has not placed yet are missing too, though from no particular cluster.
     if let hub = setup.authority, undelivered > copies {
@@ -63,11 +63,11 @@ struct LagSampler: Sendable {
     for (cause, count) in ranked { waiting[cause, default: 0] += count }
     // The backlog of a lost cluster is not an overload. Neither are workers that wait for it, which
     // they do until their calls time out.
-    let cause = ranked.first { $0.key != .outage }?.key
+    let cause = ranked.first { !$0.key.isOutage }?.key
     areWorkersHeldByOutage =
       cause == .workers && engine.disruptions.hasOccurred
       && (areWorkersHeldByOutage || isAnyLinkInterrupted(transport, engine))
-    let hasOutage = missing[.outage] != nil
+    let hasOutage = missing[.outage] != nil || missing[.agentRestart] != nil
     let backlog = hasOutage ? longestReachable + max(0, undelivered - copies) : undelivered
     let isLimit = cause?.limitsThroughput == true && !areWorkersHeldByOutage
     let made = Int64(ledger.committedCount)
@@ -106,7 +106,10 @@ struct LagSampler: Sendable {
   private func lagCause(
     on link: FederationLink, _ transport: FederationTransport, _ engine: borrowing Engine
   ) -> LagCause {
-    if isInterrupted(link, transport, engine) { return .outage }
+    if isInterrupted(link, transport, engine) {
+      let isRestarting = !transport.hubLeases[link.importer].isLeading
+      return isRestarting && engine.disruptions.activeCount == 0 ? .agentRestart : .outage
+    }
     if link.origin == setup.authority, let cause = hubLagCause(transport) {
       return transport.hasCommitFromEarlierTerm(in: link.origin, engine) ? .lostCommit : cause
     }
@@ -151,6 +154,8 @@ struct LagSampler: Sendable {
     case .writeLimit: return .copyWriteLimit
     case .exportLimit: return .exportLimit
     case .debounce: return .debounce
+    case .claims: return .claims
+    case .callLimit: return .callLimit
     case .stopped: return .mirrorStopped
     case .reconnectBackoff:
       // A mirror of full lists also waits between two lists.
@@ -158,6 +163,7 @@ struct LagSampler: Sendable {
         ? .listInterval : .reconnectBackoff
     case _ where isCongested: return .link
     case _ where transport.hasCommitFromEarlierTerm(in: to, engine): return .lostCommit
+    case _ where setup.watches.process?.isBesideSource == true: return .writeRoundTrips
     case .batchLimit: return .batchLimit
     case .copyWorkers: return .copyWorkers
     case .listing where setup.strategy != .snapshotDiff: return .relist

@@ -3,6 +3,7 @@ import FedsimKeyValue
 import FedsimPlans
 import FedsimRaftCore
 import FedsimRaftHost
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -14,6 +15,8 @@ struct FederationTransport: Sendable {
     let from: ClusterID
     let to: ClusterID
     let message: AgentMessage
+    /// For a hub's health probe, the time after which TCP repeats it if it is lost.
+    var retransmitAfter: SimDuration?
   }
 
   /// A transaction whose outcome an agent is waiting for.
@@ -32,11 +35,17 @@ struct FederationTransport: Sendable {
   private(set) var localMembers: IndexedTable<ClusterID, MemberIndex>
   /// The time at which each agent last started.
   private(set) var startedAt: IndexedTable<ClusterID, SimTime>
+  /// The time at which each cluster last came back as a whole. Its pods outlive its agent.
+  var recoveredAt: IndexedTable<ClusterID, SimTime>
   /// The most objects that have waited for the hub's controllers at once; nil without a hub.
   private(set) var largestBacklog: Int?
   /// The number of times that each agent has started.
   private var epochs: IndexedTable<ClusterID, UInt32>
   private(set) var network: AgentNetwork
+  /// The process of each agent, if its Lease is at the hub.
+  var hubLeases: IndexedTable<ClusterID, HubLease>
+  /// The hub; nil if there is none.
+  private let hub: ClusterID?
   /// The Kubernetes clusters, and whether each cluster is one.
   let fullClusters: [ClusterID]
   let isFull: IndexedTable<ClusterID, Bool>
@@ -70,6 +79,9 @@ struct FederationTransport: Sendable {
       sites.indices.map { FederationAgent($0, full.contains($0) ? setupOfFull : setup, seed: seed) }
     )
     startedAt = IndexedTable(repeating: .zero, count: count)
+    (hub, recoveredAt) = (setup.authority, startedAt)
+    hubLeases = IndexedTable(
+      (0..<count).map { HubLease(draws: Draws(seed: seed, .federation, UInt64($0), 7)) })
     epochs = IndexedTable(repeating: 0, count: count)
     deadlines = IndexedTable(repeating: DeadlineQueue(), count: count)
     network = AgentNetwork(setup, sites: sites, &engine)
@@ -135,6 +147,7 @@ struct FederationTransport: Sendable {
     _ cluster: ClusterID, _ input: FederationAgent.Input, into effects: inout [AgentEffect],
     _ engine: inout Engine
   ) {
+    agents[cluster].countsCalls = engine.isMeasuring
     agents[cluster].step(
       input, store: engine.members[localMembers[cluster]].store, catalogue: engine.keys.catalogue,
       now: engine.now, into: &effects)
@@ -152,6 +165,22 @@ struct FederationTransport: Sendable {
     return first
   }
 
+  /// Emits the number of API calls that the hub and each agent have made.
+  func emitCallCounts(at end: SimTime, _ engine: borrowing Engine) {
+    for cluster in agents.indices {
+      let counts = agents[cluster].callCounts(at: end)
+      let region = engine.plan.regions[engine.region(of: cluster)].name
+      let kinds: KeyValuePairs<String, Int> = [
+        "local": counts.local, "remote": counts.remote, "event": counts.events,
+        "other": counts.other,
+      ]
+      for (kind, count) in kinds where count > 0 {
+        let labels = Labels([.init(.region, region), .init(.kind, kind)])
+        engine.emit(.count(.apiCalls, labels, Int64(count)))
+      }
+    }
+  }
+
   // MARK: Messages
 
   /// Returns the network path between the agents of two clusters; nil if they are not peers.
@@ -165,13 +194,37 @@ struct FederationTransport: Sendable {
     _ message: AgentMessage, from a: ClusterID, to b: ClusterID, _ cause: TrafficCause,
     _ engine: inout Engine
   ) -> SimTime? {
+    var packet = Envelope(from: a, to: b, message: message)
+    if a == hub, case .probe = message { packet.retransmitAfter = .milliseconds(200) }
+    return send(packet, cause, &engine)
+  }
+
+  /// Sends the probe in `slot` again, unless the hub is down.
+  mutating func retransmitProbe(_ slot: UInt32, _ engine: inout Engine) {
+    guard let packet = packets.remove(slot), !isDown(packet.from, engine) else { return }
+    _ = send(packet, .heartbeat, &engine)
+  }
+
+  /// Repeats a lost `packet` if it is a hub's probe. The wait doubles until no probe lasts as long.
+  mutating func scheduleRetransmission(of packet: Envelope, _ engine: inout Engine) {
+    guard let wait = packet.retransmitAfter, wait < .seconds(16) else { return }
+    var packet = packet
+    packet.retransmitAfter = wait * 2
+    engine.schedule(
+      .probeRetransmission(slot: packets.insert(packet)), at: engine.now + wait, in: packet.from)
+  }
+
+  private mutating func send(_ packet: Envelope, _ cause: TrafficCause, _ engine: inout Engine)
+    -> SimTime?
+  {
+    let (a, b, message) = (packet.from, packet.to, packet.message)
     guard let path = path(from: a, to: b) else { return nil }
     let copies = if case .stream = message { watchers } else { 1 }
     let bytes = message.wireBytes * copies
     if let arrival = engine.send(
       bytes: bytes, on: path, as: .federation(cause), connections: copies)
     {
-      scheduleArrival(Envelope(from: a, to: b, message: message), at: arrival, &engine)
+      scheduleArrival(packet, at: arrival, &engine)
       return arrival
     }
     let stations = network.stations
@@ -179,6 +232,8 @@ struct FederationTransport: Sendable {
       let oneWay = SimDuration(nanoseconds: engine.plan.delay(from: stations[a], to: stations[b]))
       scheduleArrival(
         Envelope(from: b, to: a, message: refusal), at: engine.now + oneWay * 2, &engine)
+    } else {
+      scheduleRetransmission(of: packet, &engine)
     }
     return nil
   }
