@@ -298,7 +298,8 @@ final class ResolvedPlanTests: XCTestCase {
         to("batchLimit", \.batchLimit, 2), to("backoff", \.backoff, .zero...second),
         to("streamDeadAfter", \.streamDeadAfter, second),
         to("bookmarkEvery", \.bookmarkEvery, second), to("listEvery", \.listEvery, second),
-        to("compareEvery", \.compareEvery, second), to("writes", \.writes, .ocm),
+        to("compareEvery", \.compareEvery, second), to("process", \.process, MirrorProcess()),
+        to("writes", \.writes, .ocm),
       ],
       // No scenario says these.
       unseen: [
@@ -323,7 +324,7 @@ final class ResolvedPlanTests: XCTestCase {
       \.federation!.controllers,
       [
         to("workers", \.workers, 1), to("limit", \.limit, nil),
-        to("ownWrites", \.ownWrites, .ocm),
+        to("ownWrites", \.ownWrites, .ocm), to("electsAtHub", \.electsAtHub, true),
         to("retry", \.retry, .clusternet), to("reportEvery", \.reportEvery, second),
       ], unseen: ["processing", "callTimeout", "callsTogether"])
     check(

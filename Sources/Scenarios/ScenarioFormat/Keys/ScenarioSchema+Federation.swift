@@ -144,6 +144,14 @@ extension ScenarioSchema {
         "listEvery", \.watches.listEvery, .duration(.wait), fallback: defaultTextUnlessPreset(),
         "The minimum interval between two full lists that a cluster fetches from another. It "
           + "applies to `snapshotDiff`."),
+      Key.manual(
+        "mirrorBeside", .choice(["destination", "source"]), default: "destination",
+        "The cluster beside which make-mirror runs. Beside the source, it copies one revision per "
+          + "round trip, and exits when a write gets no response. It applies to `naiveMirror`."),
+      Key.manual(
+        "restartAfter", .either([.duration(.wait), .choice(["never"])]), default: "never",
+        "The time after which a make-mirror that has exited is started again. It then copies all "
+          + "keys, but leaves those that were deleted meanwhile. It applies to `naiveMirror`."),
     ],
     resolvedOrder: [
       "preset", "strategy", "hub", "placement", "controllers", "health", "evictAfter",
@@ -188,7 +196,12 @@ extension ScenarioSchema {
         "writes", \.ownWrites, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         flag: "karmada-controller-manager --kube-api-qps", resolvedName: "writesPerSecond",
         "The rate limit on writes by controllers to their own cluster. All controllers of a hub "
-          + "share one limit, and each agent that writes copies has its own."),
+          + "share one limit, and each agent that writes copies has its own (see `agentWrites`)."),
+      Key.manual(
+        "agentWrites", .either([.rate, .choice(["unlimited"])]), fallback: "the value of `writes`",
+        flag: "karmada-agent --cluster-api-qps",
+        "The rate limit on each agent's calls to its own cluster, if it differs from the hub's. It "
+          + "applies to `hubPull`."),
       Key.stored(
         "exports", \.exports, .either(.rate, or: "unlimited"), fallback: defaultTextUnlessPreset(),
         resolvedName: "exportsPerSecond",
@@ -202,6 +215,12 @@ extension ScenarioSchema {
         fallback: defaultTextUnlessPreset("status is reported immediately"),
         "The interval at which agents poll for status changes to report to the hub, plus up to 90% "
           + "jitter. It applies to `hubPull`."),
+      Key.stored(
+        "electAtHub", \.electsAtHub, .boolean, fallback: defaultTextUnlessPreset(),
+        flag: "karmada-agent --leader-elect",
+        "Whether each agent keeps its leader election Lease at the hub. It then exits 10 to 12 s "
+          + "after it loses the hub, and restarts with the kubelet's backoff. It applies to "
+          + "`hubPull`."),
       Key.stored(
         "resetBackoffOnReconnect", \.retry.resetsOnReconnect, .boolean,
         fallback: defaultTextUnlessPreset(),
@@ -274,6 +293,12 @@ extension ResolvedPlan {
       "headlessChoice": .string(federation.headlessChoice.rawValue),
       "services": list(ScenarioSchema.serviceKeys, federation.services),
     ]
+    if let process = watches.process {
+      values += [
+        "mirrorBeside": process.isBesideSource ? "source" : "destination",
+        "restartAfter": process.restartAfter.map(JSONNode.duration) ?? "never",
+      ]
+    }
     if strategy.hasCenter { values += ["hub": cluster(federation.hub ?? 0)] }
     if !strategy.hasHub { values += ["placement": .null, "controllers": .null] }
     if health.preset == .none { values += ["health": .null] }

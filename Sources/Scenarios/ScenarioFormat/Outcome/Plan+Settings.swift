@@ -91,6 +91,16 @@ extension Plan {
     )
     recordSetting(
       "federation.controllers.exports", controllers.exports.map { ["\($0.perSecondText)/s"] } ?? [])
+    if federation.watches.writes != controllers.ownWrites {
+      settings["federation.controllers.agentWrites"] =
+        federation.watches.writes.map { "\($0.perSecondText)/s" } ?? "unlimited"
+    }
+    if controllers.electsAtHub { settings["federation.controllers.electAtHub"] = "true" }
+    if let process = federation.watches.process {
+      settings["federation.mirrorBeside"] = process.isBesideSource ? "source" : "destination"
+      settings["federation.restartAfter"] =
+        process.restartAfter.map { durationText($0.nanoseconds) } ?? "never"
+    }
     recordSetting("federation.controllers.retry.max", [controllers.retry.longest])
     recordSetting("federation.batchLimit", ["\(federation.watches.batchLimit)"])
     recordSetting("federation.backoff.max", [federation.watches.backoff.upperBound])

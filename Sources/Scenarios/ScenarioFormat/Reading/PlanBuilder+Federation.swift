@@ -35,6 +35,7 @@ extension PlanBuilder {
     plan.services = services
     plan.headlessChoice = view.choice("endpointChoice") ?? plan.headlessChoice
     plan.watches.writes = plan.controllers.ownWrites
+    readProcesses(view, into: &plan)
     plan.watches.costs.linkLimit = strategy.hasHub ? nil : plan.controllers.exports
     plan.watches.backoff = backoff(view.view("backoff"), default: plan.watches.backoff)
     if strategy != .peerWatch, strategy != .broker { plan.watches.compareEvery = nil }
@@ -85,6 +86,11 @@ extension PlanBuilder {
     if strategy != .hubPull || view.has("health") || view.duration("failbackAfter") != nil {
       plan.health.fenceAfter = nil
     }
+    // An agent that has exited could not fence its cluster.
+    if view.duration("fenceAfter") != nil || strategy != .hubPull {
+      plan.controllers.electsAtHub = false
+    }
+    if strategy != .naiveMirror { plan.watches.process = nil }
     if view.duration("fenceAfter") != nil { plan.health.failbackAfter = nil }
     if view.has("evictAfter") { plan.health.evictUnreadyAfter = nil }
     if view.has("streamDeadAfter") { plan.watches.keepalive = nil }
@@ -101,12 +107,28 @@ extension PlanBuilder {
     return plan
   }
 
+  /// Reads the keys of agents and of make-mirror that no table stores.
+  private mutating func readProcesses(_ view: ObjectView, into plan: inout FederationPlan) {
+    if plan.strategy == .hubPull, let controllers = view.view("controllers"),
+      controllers.has("agentWrites")
+    {
+      plan.watches.writes = rateLimit(controllers, "agentWrites")
+    }
+    guard plan.strategy == .naiveMirror, view.has("mirrorBeside") || view.has("restartAfter") else {
+      return
+    }
+    var process = MirrorProcess()
+    process.isBesideSource = view.text("mirrorBeside") == "source"
+    process.restartAfter = view.duration("restartAfter")
+    plan.watches.process = process
+  }
+
   /// Returns the preset's settings that the scenario overrides, such as "controllers.writes 100/s".
   private static func presetChanges(_ view: ObjectView) -> [String] {
     let leading = [
       "strategy", "controllers", "health", "evictAfter", "failbackAfter", "fenceAfter",
       "endpointChoice", "staleEndpoints", "nameTTL", "backoff", "streamDeadAfter", "listEvery",
-      "compareEvery", "watchers", "batchLimit", "bookmarkEvery",
+      "compareEvery", "watchers", "batchLimit", "bookmarkEvery", "mirrorBeside", "restartAfter",
     ]
     let others = view.object.fields.filter {
       $0.fallback.contains(ScenarioSchema.defaultTextUnlessPreset(""))
@@ -172,7 +194,8 @@ extension PlanBuilder {
     let applies: KeyValuePairs<String, Bool> = [
       "hub": strategy.hasCenter || strategy == .snapshotDiff, "placement": strategy.hasHub,
       "controllers": strategy != .gossip, "health": strategy.hasHub,
-      "watchers": strategy == .peerWatch, "listEvery": strategy == .snapshotDiff,
+      "watchers": strategy == .peerWatch, "mirrorBeside": strategy == .naiveMirror,
+      "restartAfter": strategy == .naiveMirror, "listEvery": strategy == .snapshotDiff,
       "compareEvery": strategy == .peerWatch || strategy == .broker,
     ]
     for (key, isUsed) in applies where !isUsed { warnIfSet(key, in: view, reason) }
@@ -189,7 +212,9 @@ extension PlanBuilder {
       warnIfSet("exports", in: controllers, reason)
     }
     if strategy == .hubPush, let controllers = view.view("controllers") {
-      warnIfSet("reportEvery", in: controllers, "\(reason), which has no agents")
+      for key in ["reportEvery", "agentWrites", "electAtHub"] {
+        warnIfSet(key, in: controllers, "\(reason), which has no agents")
+      }
     }
     if plan.conflicts == nil, !hasHealth, plan.services.allSatisfy(\.ports.isEmpty) {
       warnIfSet(
