@@ -119,12 +119,16 @@ struct FederationState: Sendable {
   /// Attributes the impact that follows to the loss of `region`. Call it before that has any
   /// effect.
   mutating func prepareForLoss(of region: Int, _ engine: borrowing Engine) {
-    impact.attributeImpact(to: RegionalFault(region: region, at: engine.now), pods, engine)
+    impact.attributeImpact(
+      to: RegionalFault(region: region, at: engine.now), pods, hub: transport.agents[setup.center],
+      engine)
   }
 
   /// Attributes the impact that follows to the newest active fault, after a fault began or ended.
   mutating func attributeToNewestFault(_ engine: borrowing Engine) {
-    impact.attributeImpact(to: impact.newestFault(hub: setup.center, engine), pods, engine)
+    impact.attributeImpact(
+      to: impact.newestFault(hub: setup.center, engine), pods, hub: transport.agents[setup.center],
+      engine)
   }
 
   /// Stops the pods of a lost region, or restarts its agents and pods when it is back.

@@ -28,14 +28,20 @@ struct FaultImpactMonitor: Sendable {
     return newest ?? currentFault ?? RegionalFault(at: engine.now)
   }
 
-  /// Attributes new impact to `fault`, and takes the present capacities as normal.
+  /// Attributes new impact to `fault`, and takes the present capacities as normal. Pods in clusters
+  /// that the `hub` has evicted do not raise them.
   mutating func attributeImpact(
-    to fault: RegionalFault, _ pods: PodState, _ engine: borrowing Engine
+    to fault: RegionalFault, _ pods: PodState, hub: FederationAgent, _ engine: borrowing Engine
   ) {
     currentFault = fault
     engine.record(.faultBegan(fault))
     for service in pods.ready.indices where capacityLosses[service] == nil {
-      normalCapacity[service] = pods.capacity(of: service, engine)
+      var capacity = pods.capacity(of: service, engine)
+      if let object = pods.objects[service], let before = normalCapacity[service] {
+        let chosen = hub.intendedClusters(of: object, engine.keys.catalogue)
+        capacity = max(min(before, capacity), chosen.reduce(0) { $0 + pods.ready[service][$1] })
+      }
+      normalCapacity[service] = capacity
     }
   }
 
