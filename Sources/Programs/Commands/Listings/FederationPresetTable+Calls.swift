@@ -51,7 +51,7 @@ extension FederationPresetTable {
   private var restartCalls: String {
     if plan.strategy == .hubPush { return "a list, and no write" }
     let events = plan.system.hubCosts?.restartEvents ?? 0
-    return "a list, then as unchanged" + (events > 0 ? ", and \(events) Events" : "")
+    return events > 0 ? "a list, and \(events) Events each" : "a list, then as unchanged"
   }
 
   /// The calls to the hub's API server. Those for each member come from its agent, if it has one.
@@ -72,8 +72,8 @@ extension FederationPresetTable {
         .workloadStatus,
         costs.aggregation.map { "\($0.ofObject.calls); \($0.ofWorkload.calls) for a workload" }
       ),
-      (.events, costs.new.events == 0 ? nil : "\(costs.new.events) for each member; same limit"),
-      (.relayCalls, costs.relay.map { "\($0.calls), and 1 for each importer" }),
+      (.events, costs.new.events == 0 ? nil : "\(costs.new.events) for each member"),
+      (.relayCalls, costs.relay.map { "\($0.calls), and 1 per importer" }),
       (.claims, isPull ? "\(costs.new.before)\(claims)" : nil),
       (.election, isPull ? plan.controllers.electsAtHub ? "at the hub" : "in its cluster" : nil),
     ]
@@ -90,17 +90,16 @@ extension FederationPresetTable {
 }
 
 extension FederationPreset {
-  /// Whether the preset has been compared with a running system.
-  var evidence: String {
-    let compared = "; see 'fedsim help validation'"
+  /// Whether the preset has been compared with a running system, and with which release.
+  var evidence: (kind: String, source: String) {
+    func measured(_ release: String) -> String { "\(release); see the manual's page Validation" }
     return switch self {
-    case .karmadaPush, .karmadaPull: "measured, with Karmada 1.18.2" + compared
-    case .ocm:
-      "the agent is measured, with release 1.3.1, and the hub is read from source" + compared
-    case .consulWAN: "measured, with Consul 1.7.3" + compared
-    case .makeMirror: "measured, with etcdctl 3.5.16" + compared
-    case .fedsim: "not measured; it stands for no real system"
-    default: "read from source only; not measured"
+    case .karmadaPush, .karmadaPull: ("measured", measured("Karmada 1.18.2"))
+    case .ocm: ("measured (agent only)", measured("Work agent 1.3.1; the hub is read from source"))
+    case .consulWAN: ("measured", measured("Consul 1.7.3"))
+    case .makeMirror: ("measured", measured("etcdctl 3.5.16"))
+    case .fedsim: ("no real system", "not measured")
+    default: ("only read from source", "not measured")
     }
   }
 

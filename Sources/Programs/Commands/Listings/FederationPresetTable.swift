@@ -12,17 +12,19 @@ struct FederationPresetTable {
 
   var listing: Listing {
     let (system, files) = preset.sources
+    let evidence = preset.evidence
     let head = ["system", system, system, files.isEmpty ? unsourced : "modeled version"]
     let rows = constants.map { constant, value in
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
     let remarks =
-      preset.usageNotes + [(.evidence, preset.evidence), (.omissions, preset.omissions)]
+      preset.usageNotes + [(.omissions, preset.omissions)]
     return Listing(
       ["constant", "value", "system", "source"],
-      [head] + rows + remarks.map { [$0.rawValue, $1, system, ""] },
+      [head, [FederationConstant.evidence.rawValue, evidence.kind, system, evidence.source]] + rows
+        + remarks.map { [$0.rawValue, $1, system, ""] },
       textColumns: [0, 1, 3],
-      notes: Set(files.values + remarks.map(\.1)))
+      notes: Set(files.values + remarks.map(\.1) + [evidence.source]).subtracting(["not measured"]))
   }
 
   /// The text of the source column for a setting that has no source file.
