@@ -59,7 +59,9 @@ extension FederationAgent {
     var isPolled = true
     if let costs {
       let hasPods = context.catalogue.isWorkload(object) && (change == .new || change == .changed)
-      if hasPods, let changes = costs.aggregation?.statusChanges(after: change) {
+      // An agent that polls does not see the intermediate statuses.
+      if hasPods, reportLooks == nil, let changes = costs.aggregation?.statusChanges(after: change)
+      {
         rollouts[object] = (context.now + changes.time, changes.interval)
       }
       // Without reports of its pods, the report of a workload stands for them as well.
@@ -104,6 +106,12 @@ extension FederationAgent {
     calls?.begin(at: view.now, &limits, { agent.turn(of: $0, for: $1, $2, view) }, send: send)
 
     context.effects += effects
+  }
+
+  /// Handles a call whose connection was refused.
+  mutating func refused(_ number: UInt64, at now: SimTime) {
+    calls?.refused(number, at: now)
+    claims?.refused(number, at: now)
   }
 
   /// Handles the answer to a call. A copy that a hub has pushed counts as reported by its member.

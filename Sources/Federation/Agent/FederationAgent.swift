@@ -215,9 +215,7 @@ public struct FederationAgent: Sendable {
       noticeStatus(write, from: peer, context)
       carryOut(writer.receive(write, from: peer, context.store, context.catalogue), &context)
     case .message(.written(let number), _): answered(number, &context)
-    case .message(.unwritten(let number), _):
-      calls?.refused(number, at: context.now)
-      claims?.refused(number, at: context.now)
+    case .message(.unwritten(let number), _): refused(number, at: context.now)
     case .message(.renewal(let time), let peer):
       // The hub's own clock says how old that is.
       renewLease(of: peer, sentAt: time - (setup.clockOffsets[cluster] ?? .zero), &context)

@@ -1,11 +1,12 @@
 extension Metric {
   /// The metrics of federations, in the order of all output.
   static let federationMetrics: [Metric] = [
-    .syncLag, .lagShare, .changesMade, .changesDelivered, .changesLost, .changesPending,
+    .syncLag, .statusLag, .apiCalls, .agentExits, .lagShare, .changesMade, .changesDelivered,
+    .changesLost, .changesPending,
     .deletionsPending, .failover, .aftermath, .doubleRun, .deletion, .backlog, .drift,
     .sharedUpdates, .lostUpdates, .lostUpdateRatio, .updateConflicts, .exportConflicts, .staleness,
     .behindSession, .refused, .staleReadRatio, .versionsBehind, .convergence, .federationUnseen,
-    .federationResyncs, .statusLag, .apiCalls, .agentExits,
+    .federationResyncs,
   ]
 
   public static let syncLag = Metric(
@@ -16,14 +17,14 @@ extension Metric {
       + "another cluster. A write that has not arrived by the end of the run counts with its lag "
       + "so far. The label `from` is the source region, and `to` is the destination.")
   public static let statusLag: Metric = Metric(
-    .distribution, "federation.statusLag", "time until the hub has the status", .duration, .lower,
+    .distribution, "federation.statusLag", "status lag", .duration, .lower,
     [], aliases: ["statusLag"], needs: [.federation],
     meaning: "Time from the commit of a change at a hub until the hub knows that all chosen "
       + "clusters have it, and that the pods of a workload are ready. Changes of one object that "
       + "get their status together count once, from the first. A change without a status at the "
       + "end of the run counts with its time so far.")
   public static let apiCalls: Metric = Metric(
-    .scalar, "federation.apiCalls", "API calls of the federation", .count, .lower,
+    .scalar, "federation.apiCalls", "federation API calls", .count, .lower,
     [.region, .kind],
     aliases: ["apiCalls"], needs: [.federation],
     meaning: "Number of API calls that a hub and its agents made for objects, without watches and "

@@ -22,10 +22,10 @@ struct ServerList: Sendable {
   private var candidates: [Int]?
 
   init(count: Int, draws: inout Draws) {
-    (order, absences) = (Self.shuffled(count, &draws), Array(repeating: nil, count: count))
+    (order, absences) = (Self.randomOrder(count, &draws), Array(repeating: nil, count: count))
   }
 
-  private static func shuffled(_ count: Int, _ draws: inout Draws) -> [Int] {
+  private static func randomOrder(_ count: Int, _ draws: inout Draws) -> [Int] {
     var order = Array(0..<count)
     for index in order.indices.dropFirst() {
       order.swapAt(index, Int(draws.below(UInt64(index + 1))))
@@ -75,7 +75,7 @@ struct ServerList: Sendable {
   /// Returns the next server that the rebalance pings, and begins one if none is in progress.
   /// Returns nil if all have been tried, which takes the cluster offline.
   mutating func nextToPing(draws: inout Draws) -> Int? {
-    if candidates == nil { candidates = Self.shuffled(order.count, &draws) }
+    if candidates == nil { candidates = Self.randomOrder(order.count, &draws) }
     if let server = candidates?.popLast() { return server }
     (candidates, isOffline) = (nil, true)
     return nil
