@@ -37,11 +37,16 @@ final class SystemHabitTests: XCTestCase {
   }
 
   /// A hub of Open Cluster Management that was away judges by the time that its store has
-  /// (pkg/registration/hub/lease), Karmada's by what it has seen itself.
+  /// (pkg/registration/hub/lease), and Karmada's by what it has seen itself. Karmada's agents have
+  /// exited by then, however, and wait for their restart unless they elect no leader.
   func testWhoseHubTakesHealthyMembersForLostWhenItIsBack() throws {
-    for (preset, isMistaken) in [("ocm", true), ("karmada-pull", false), ("karmada-push", false)] {
+    let noElection = #""controllers": { "electAtHub": false }, "#
+    for (preset, keys, isMistaken) in [
+      ("ocm", "", true), ("karmada-pull", "", true), ("karmada-pull", noElection, false),
+      ("karmada-push", "", false),
+    ] {
       let result = try run(
-        "\"preset\": \"\(preset)\", \"hub\": \"aws:eu-west-1\"",
+        keys + "\"preset\": \"\(preset)\", \"hub\": \"aws:eu-west-1\"",
         faults: """
           { "at": "90s", "for": "6m", "kind": "regionLoss", "region": "aws:eu-west-1" }
           """, for: "500s")
@@ -73,7 +78,7 @@ final class SystemHabitTests: XCTestCase {
   /// Whether the run ends within the backlog or long after it.
   func testABacklogBehindALimitBreaksNoPromise() throws {
     for preset in ["karmada-pull", "karmada-push", "ocm", "consul-wan"] {
-      for duration in ["25s", "320s"] {
+      for duration in ["25s", preset == "karmada-push" ? "1000s" : "320s"] {
         let result = try run(
           #""preset": "\#(preset)", "controllers": { "writes": "1/s" }"#, for: duration,
           load: #""arrivals": { "fixed": "25/s" }, "during": ["3s", "4s"]"#)

@@ -57,14 +57,16 @@ final class GitOpsPresetTests: XCTestCase {
     let outcome = try run(
       #""preset": "argocd", "controllers": { "calls": "10/s" }"#, objects: 1, clusters: 100,
       seconds: 100)
-    XCTAssertEqual(longestLag(outcome), (99 * 8 + 1 - 15) / 10, accuracy: 0.5)
+    // Each of the ten workers still has three calls to make after its last copy.
+    XCTAssertEqual(longestLag(outcome), (100 * 8 - 10 * 3 - 15) / 10, accuracy: 0.5)
   }
 
   func testAnArgoCDWorkerIsBusyForThreeRoundTrips() throws {
     let outcome = try run(
       #""preset": "argocd", "controllers": { "workers": 1 }"#, objects: 2, clusters: 10,
       rtt: "200ms", seconds: 20)
-    XCTAssertEqual(longestLag(outcome), 20 * 3 * 0.2 - 0.5, accuracy: 0.5)
+    // The worker also makes eight calls of 7 ms to the hub.
+    XCTAssertEqual(longestLag(outcome), 20 * (3 * 0.2 + 8 * 0.007) - 0.5, accuracy: 0.5)
   }
 
   /// Six attempts time out after 30 s each, and the five delays between them add up to 310 s.

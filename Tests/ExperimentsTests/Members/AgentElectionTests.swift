@@ -8,7 +8,8 @@ final class AgentElectionTests: XCTestCase {
 
   /// Writes from all regions, and the lag of those in the two minutes from 10 s on.
   private let writes: String = """
-    load: [{ from: [a, b, c], to: hub, operation: put, arrivals: { poisson: 1/s } }]
+    load: [{ from: [a, b, c], to: hub, operation: put, arrivals: { poisson: 1/s },
+      keys: { exist: true } }]
     expect: [{ metric: federation.syncLag, stat: p50, during: [10s, 130s], below: 5s }]
     """
   private let lightHub: String =

@@ -25,7 +25,8 @@ final class HubRolloutTests: XCTestCase {
       XCTAssertEqual(times, times.sorted(), mode)
       XCTAssertEqual(times[1] - times[0], 0.04, accuracy: 0.02, mode)
       XCTAssertEqual(times[3] - times[1], local.seconds(.rolloutTime), accuracy: 0.15, mode)
-      XCTAssertEqual(times[4] - times[3], 0.06, accuracy: 0.04, mode)
+      // The status returns, and the hub makes three to ten calls of 7 ms to aggregate it.
+      XCTAssertEqual(times[4] - times[3], 0.085, accuracy: 0.04, mode)
     }
   }
 
@@ -128,7 +129,10 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testNoPodIsMissingWhenAnEvictedClusterReturnsAndStopsItsDuplicates() throws {
-    for division in ["divided", "duplicated, clusters: 1, prefer: [b]"] {
+    let divisions = [
+      "divided", "duplicated, clusters: 1, prefer: [b]", "duplicated, regions: 1, prefer: [b]",
+    ]
+    for division in divisions {
       let outcome = try simulate(
         yaml: """
           duration: 150s

@@ -101,7 +101,8 @@ extension ScenarioCheck {
       rule: rule, source: source,
       .init(
         preset: preset, keys: keys + [onlyInA, onePod], faults: [.partition("a", for: seconds)],
-        seconds: seconds + 140)
+        // An agent that has exited can wait five minutes for its restart.
+        seconds: seconds + 360)
     ) { $0.faultImpactCount(of: "lostRun") }
   }
 
@@ -170,10 +171,10 @@ extension ScenarioCheck {
       backlogDrainCheck(
         "ocm", callsEach: 2, rate: 50, burst: 100, source: "OCM pkg/common/options"),
       Self(
-        "maximum lag for 100 objects created in 1 s: karmada-push", 7.5...16, "s",
+        "maximum lag for 100 objects created in 1 s: karmada-push", 17.5...25.5, "s",
         rule:
-          "each object needs 4 writes before its copy (claim, binding, scheduling result, Work) "
-          + "and 3 for its status: (400 to 700 - 60) / 40 s, minus up to 1 s",
+          "each object needs 3 calls until it has a Work, 4 for the Work's status and 1 or 2 for the "
+          + "binding's: (800 to 900 - 60) / 40 s, plus up to a fifth for Events, minus up to 1 s",
         source: "Karmada controllermanager.go",
         .init(preset: "karmada-push", keys: [onlyInA], load: writeBurstJSON(100) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
@@ -190,8 +191,9 @@ extension ScenarioCheck {
         .init(preset: "lighthouse", load: writeBurstJSON(20) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
       Self(
-        "maximum lag for 100 updates in 1 s: argocd", 44.5...46, "s",
-        rule: "the last of 300 Applications waits for (299 x 8 + 1 calls - 100) / 50 s, minus 1 s",
+        "maximum lag for 100 updates in 1 s: argocd", 44.4...45.1, "s",
+        rule: "300 Applications make 8 calls each, and 1 to 10 workers have 3 left at the end: "
+          + "(2,370 to 2,397 - 100) / 50 s, minus 1 s, plus three round trips",
         source: "Argo CD appcontroller.go",
         .init(preset: "argocd", load: hundredUpdatesJSON, seconds: 60)
       ) { $0.metricValue(.syncLag, .max) },
