@@ -58,7 +58,7 @@ final class GitOpsPresetTests: XCTestCase {
       #""preset": "argocd", "controllers": { "calls": "10/s" }"#, objects: 1, clusters: 100,
       seconds: 100)
     // Each of the ten workers still has three calls to make after its last copy.
-    XCTAssertEqual(longestLag(outcome), (100 * 8 - 10 * 3 - 15) / 10, accuracy: 0.5)
+    XCTAssertEqual(longestLag(outcome), (800.0 - 30 - 15) / 10, accuracy: 0.5)
   }
 
   func testAnArgoCDWorkerIsBusyForThreeRoundTrips() throws {
@@ -66,7 +66,7 @@ final class GitOpsPresetTests: XCTestCase {
       #""preset": "argocd", "controllers": { "workers": 1 }"#, objects: 2, clusters: 10,
       rtt: "200ms", seconds: 20)
     // The worker also makes eight calls of 7 ms to the hub.
-    XCTAssertEqual(longestLag(outcome), 20 * (3 * 0.2 + 8 * 0.007) - 0.5, accuracy: 0.5)
+    XCTAssertEqual(longestLag(outcome), 20 * (0.6 + 0.056) - 0.5, accuracy: 0.5)
   }
 
   /// Six attempts time out after 30 s each, and the five delays between them add up to 310 s.

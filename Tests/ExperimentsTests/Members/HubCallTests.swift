@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimStatistics
 import XCTest
 
 /// The calls that hubs and their agents make, and what follows from them.

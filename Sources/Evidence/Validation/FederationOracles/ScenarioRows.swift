@@ -173,8 +173,9 @@ extension ScenarioCheck {
       Self(
         "maximum lag for 100 objects created in 1 s: karmada-push", 17.5...25.5, "s",
         rule:
-          "each object needs 3 calls until it has a Work, 4 for the Work's status and 1 or 2 for the "
-          + "binding's: (800 to 900 - 60) / 40 s, plus up to a fifth for Events, minus up to 1 s",
+          "each object needs 3 calls until it has a Work, 4 for the Work's status and 1 or 2 for "
+          + "the binding's: (800 to 900 - 60) / 40 s, plus up to a fifth for Events, minus "
+          + "up to 1 s",
         source: "Karmada controllermanager.go",
         .init(preset: "karmada-push", keys: [onlyInA], load: writeBurstJSON(100) + manyKeys)
       ) { $0.metricValue(.syncLag, .max) },
