@@ -51,17 +51,41 @@ extension KarmadaReader {
           series.key, objects, of: kind,
           arrivals: evenArrivals(objects, every: pause, from: Self.start))
       ])
-    let (mode, change) = (mode, "\(kind) \(series.key)")
+    let ready = try stages["template_status_complete"].map(median)
+    let calls = kind == "ConfigMap" ? try hubCalls(in: series) : nil
+    let (mode, change, suffix) = (mode, "\(kind) \(series.key)", isPlaced ? " alone" : "")
+    let title = change + (isPlaced ? " in \(arrivals.map(\.member.name).commaSeparated) alone" : "")
     try list.add(text, for: series) { outcome in
-      let rows = arrivals.map { member, time in
-        time.row(
-          "\(mode), one object, p50 in ms",
-          "\(change) in \(member.name)\(isPlaced ? " alone" : "")",
-          simulated: outcome.number(.syncLag, .p50, [.from: "hub", .to: member.region], per: 1e6)
-            .map { $0 + request }, within: 0.15, or: 20)
+      let lags = arrivals.map { member, time in
+        let lag = outcome.number(.syncLag, .p50, [.from: "hub", .to: member.region], per: 1e6)
+        return time.row(
+          "\(mode), one object, p50 in ms", "\(change) in \(member.name)\(suffix)",
+          simulated: lag.map { $0 + request }, within: 0.15, or: 20)
       }
-      return rows
+      let status = ready?.row(
+        "\(mode), ready on the hub, p50 in ms", title,
+        simulated: outcome.number(.statusLag, .p50, per: 1e6).map { $0 + request }, within: 0.3)
+      let total = outcome.number(.apiCalls, .value, [.region: "hub", .kind: "local"]).map {
+        $0 + (outcome.number(.apiCalls, .value, [.region: "hub", .kind: "event"]) ?? 0)
+      }
+      let count = calls?.row(
+        "\(mode), calls to the hub per object", title,
+        simulated: total.map { $0 / Double(objects) }, within: 0.2)
+      return lags + [status, count].compactMap(\.self)
     }
+  }
+
+  /// Returns the controller manager's calls to the hub for each object, including Events.
+  private func hubCalls(in series: MeasuredValue) throws(MeasurementProblem) -> MeasuredSample? {
+    guard let entries = try series["calls_per_object"]?.elements() else { return nil }
+    var total = 0.0
+    for entry in entries {
+      let server = try entry.required("server").text()
+      if try entry.required("component").text() == Self.manager, server == "hub" {
+        total += try entry.number("calls", in: 0...1e6)
+      }
+    }
+    return MeasuredSample(total, exemption: try series.exemption()?.forCounts)
   }
 
   /// Reads a burst of changes.

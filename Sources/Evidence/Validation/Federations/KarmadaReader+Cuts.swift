@@ -176,6 +176,9 @@ private struct CutResults: Sendable {
       marks?.outcomeRow(
         section, "a member is marked not ready",
         simulated: outcome.mostly { timeToMark($0) != nil }),
+      (hasAgents ? exits : nil)?.outcomeRow(
+        section, "an agent exits",
+        simulated: outcome.mostly { $0.number(.agentExits, .value) ?? 0 > 0 }),
       time("until it is marked", detection, outcome.median(of: timeToMark)),
       time("largest lag of healthy members", healthyLag, lag),
       time("catching up after the heal", catchingUp, outcome.catchingUp),

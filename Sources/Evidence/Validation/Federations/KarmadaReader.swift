@@ -105,6 +105,8 @@ struct KarmadaReader {
               throw flag.problem("the flag needs a rate from 1 to 100000, as in \(parts[0])=80")
             }
             settings[parts[0] == "--kube-api-qps" ? "writes" : "calls"] = #""\#(rate.plain)/s""#
+          case ("karmada-agent", "--leader-elect"):
+            settings["electAtHub"] = mode == "pull" && parts.last == "false" ? "false" : nil
           default: list.omit("the flag \(try flag.text()) of \(process)")
           }
         }

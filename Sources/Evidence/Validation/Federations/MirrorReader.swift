@@ -172,7 +172,7 @@ struct MirrorReader {
       [
         exits?.outcomeRow(
           section, "\(cut), exits",
-          simulated: outcome.mostly { $0.number(.changesLost, .value) ?? 0 > 0 }),
+          simulated: outcome.mostly { $0.number(.agentExits, .value) ?? 0 > 0 }),
         leftovers?.outcomeRow(
           section, "\(cut), deleted keys stay",
           simulated: outcome.mostly { $0.number(.federationUnseen, .value) ?? 0 > 0 }),
@@ -217,7 +217,8 @@ struct MirrorReader {
     return """
       { "duration": "\(seconds.plain)s", "warmup": "5s",
         \(twoClusters("source", "destination", members: 3, roundTrip: setup.site.roundTrip, keys)),
-        "federation": { "preset": "make-mirror" },
+        "federation": { "preset": "make-mirror", "mirrorBeside": "\(setup.site.place)",
+          "restartAfter": "\((setup.seconds + 20).plain)s" },
         "load": [\(loads)], "faults": [\(faults)] }
       """
   }

@@ -73,7 +73,7 @@ enum OCMReader {
     { "duration": "\(seconds.plain)s", "warmup": "5s",
       \(twoClusters("hub", "member", members: 1, roundTrip: setup.roundTrip)),
       "federation": { "preset": "ocm", "hub": "hub", "controllers": {
-        "reportEvery": "10s" } },
+        "writes": "unlimited", "agentWrites": "50/s", "reportEvery": "10s" } },
       "load": [{ "from": "hub", "operation": "\(operation == "delete" ? "delete" : "put")",
         \(evenArrivals(setup.objects, every: interval, from: start)),
         "keys": { "count": \(setup.objects), "choice": "sequential",

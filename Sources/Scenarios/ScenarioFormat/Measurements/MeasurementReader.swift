@@ -24,7 +24,10 @@ public enum MeasurementReader {
       findings = Findings()
       findings.add(
         other.finding(of: name, at: document.root?.span.opening, wanted: "a measurement"))
-    } else if document.isReliable, let root = document.root {
+    } else if document.isReliable, let root = document.root,
+      // A federation's file comes here for its syntax errors, and lacks all keys of a cluster.
+      findings.errorCount == 0 || !MeasuredValue.describesFederation(root)
+    {
       var reading = MeasurementReading(findings: findings)
       measurement = reading.measurement(root, name: name)
       findings = reading.findings
