@@ -5,6 +5,9 @@ extension WatchServer {
   /// Sends what the store has that was not sent, as far as the window allows.
   mutating func sendNews(_ context: inout AgentContext) {
     guard mode == .watching, let stream else { return }
+    if settings.isBesideSource, !bufferNews(context.store, context.catalogue) {
+      return closeAsCompacted(stream, &context)
+    }
     while !window.isFull, scanned < context.store.revision {
       guard let events = nextEvents(context.store, context.catalogue) else {
         return closeAsCompacted(stream, &context)
@@ -19,22 +22,44 @@ extension WatchServer {
   private mutating func nextEvents(
     _ store: Store, _ catalogue: ObjectCatalogue
   ) -> [WatchEvent]? {
+    if settings.isBesideSource {
+      let next = buffered.popFirst()
+      scanned = next?.through ?? store.revision
+      return next?.events ?? []
+    }
     var found: [WatchEvent] = []
-    let limit = settings.isBesideSource ? 1 : settings.batchLimit
+    let limit = settings.batchLimit
     while scanned < store.revision, found.count < limit {
       let room = limit - found.count
       guard case .events(let events, let through) = store.events(after: scanned, limit: room)
       else { return nil }
-      let shown = events.compactMap { event in
-        view.arrival(of: event.key, catalogue).map {
-          WatchEvent(revision: event.revision, key: $0, value: event.value)
-        }
-      }
+      let shown = visible(events, catalogue)
       if !found.isEmpty, shown.count > room { break }
       found.append(contentsOf: shown)
       scanned = max(scanned, through)
     }
     return found
+  }
+
+  /// Adds each new revision to `buffered`. Returns false if one has been compacted.
+  private mutating func bufferNews(_ store: Store, _ catalogue: ObjectCatalogue) -> Bool {
+    while bufferedThrough < store.revision {
+      guard case .events(let events, let through) = store.events(after: bufferedThrough, limit: 1)
+      else { return false }
+      let shown = visible(events, catalogue)
+      if !shown.isEmpty { buffered.append((shown, through)) }
+      bufferedThrough = through
+    }
+    return true
+  }
+
+  /// Returns the events that the importer may see, with the keys that they have there.
+  private func visible(_ events: [WatchEvent], _ catalogue: ObjectCatalogue) -> [WatchEvent] {
+    events.compactMap { event in
+      view.arrival(of: event.key, catalogue).map {
+        WatchEvent(revision: event.revision, key: $0, value: event.value)
+      }
+    }
   }
 
   private mutating func send(_ events: [WatchEvent], _ context: inout AgentContext) {

@@ -45,6 +45,10 @@ public struct WatchServer: Sendable {
   var expiresAt = SimTime.distantFuture
   /// For a make-mirror beside this source, the time at which the write in flight fails.
   var writeDeadline: SimTime = .distantFuture
+  /// For such a mirror, the revisions that its client library has received and not yet handed over.
+  /// The library buffers without a limit, so a compaction cannot take them away.
+  var buffered: ArraySlice<(events: [WatchEvent], through: Revision)> = []
+  var bufferedThrough: Revision = Revision(0)
 
   // While listing, or waiting until there is news to list.
   var newsSince = Revision(0)
@@ -80,6 +84,7 @@ public struct WatchServer: Sendable {
   /// that it need not look itself: where many watches read one store, each change is for few.
   public mutating func passOver(to revision: Revision) {
     if mode == .watching, !isBehind { scanned = max(scanned, revision) }
+    bufferedThrough = max(bufferedThrough, revision)
   }
 
   /// A revision after which `store` has nothing for the importer.
@@ -196,7 +201,7 @@ public struct WatchServer: Sendable {
 
   private mutating func beginWatch(after revision: Revision, _ now: SimTime) {
     mode = .watching
-    (sent, scanned) = (revision, revision)
+    (sent, scanned, bufferedThrough) = (revision, revision, revision)
     bookmarkAt = now + firstWait(of: .bookmark, every: settings.bookmarkEvery)
     if compareAt == .distantFuture, let period = settings.compareEvery {
       compareAt = now + firstWait(of: .digest, every: period)
@@ -242,6 +247,7 @@ public struct WatchServer: Sendable {
     mode = .idle
     isBehind = false
     window.removeAll()
+    buffered = []
     snapshot = ListSnapshot()
     (bookmarkAt, expiresAt, writeDeadline) = (.distantFuture, .distantFuture, .distantFuture)
   }
