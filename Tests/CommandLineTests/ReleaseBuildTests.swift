@@ -17,11 +17,11 @@ final class ReleaseBuildTests: XCTestCase {
     try withFolder { folder in
       let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
       XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
-      // Seven published figures are known to differ, and their expectations only warn.
+      // Six published figures are known to differ, and their expectations only warn.
       let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
       XCTAssertEqual(
         summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /[a-z]\d\d-/)
-          .count, 7
+          .count, 6
       )
       let saved = try JSONDecoder().decode(
         [Saved].self, from: Data(read("\(folder)/all.json").utf8))
@@ -34,12 +34,15 @@ final class ReleaseBuildTests: XCTestCase {
 
   /// The command exits with 1 for a row outside its tolerance that is not a known deviation.
   func testTheCalibrationKeepsTheAccuracyThatTheManualStates() throws {
-    for folder in ["Benchmarks/measurements", "Benchmarks/measurements/kubernetes"] {
-      let result = try Programs.release().run("fedsim calibrate \(folder)")
+    for folder in ["measurements", "measurements/kubernetes", "federations/measurements"] {
+      let result = try Programs.release().run("fedsim calibrate Benchmarks/\(folder)")
       XCTAssertEqual(result.status, 0, result.output)
-      let last = String(try XCTUnwrap(result.output.split(separator: "\n").last))
-      XCTAssertTrue(
-        try Repository.text(of: "Sources/Documentation/validation.md").contains(last), last)
+      let totals = result.output.split(separator: "\n").filter {
+        $0.first != " " && $0.contains("rows outside tolerance")
+      }
+      XCTAssertFalse(totals.isEmpty, folder)
+      let manual = try Repository.text(of: "Sources/Documentation/validation.md")
+      for line in totals { XCTAssertTrue(manual.contains(line), String(line)) }
     }
   }
 

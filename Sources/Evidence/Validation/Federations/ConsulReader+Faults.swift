@@ -64,6 +64,7 @@ extension ConsulReader {
   ) throws(MeasurementProblem) -> [Probe] {
     var probes: [Probe] = []
     let names = try Self.cases(of: trials)
+    var simulated: [(name: String, keys: String, unanswered: MeasuredSample)] = []
     for name in names {
       guard let unanswered = try Self.sample(trials, name, "no_answer_within_5s_s") else {
         continue
@@ -76,11 +77,14 @@ extension ConsulReader {
         list.omit("failover queries that try a farther datacenter first")
         continue
       }
+      simulated.append((name, keys, unanswered))
+    }
+    for (name, keys, unanswered) in simulated {
       let calls = try Self.sample(trials, name, "calls")?.median ?? seconds
       let count = Int(min(max(1, calls), 10 * seconds).rounded())
       let (interval, load) = (seconds / Double(count), "probe\(probes.count)")
       // The probes are spread over one interval, and the first lookup follows the fault.
-      let phase = (Double(probes.count) + 0.5) / Double(names.count)
+      let phase = (Double(probes.count) + 0.5) / Double(simulated.count)
       let text = """
         { "name": "\(load)", "from": "dc1", "operation": "resolve", "timeout": "150s", \(keys),
           \(evenArrivals(count, every: interval, from: Self.faultStart - interval * (1 - phase))) }
