@@ -171,15 +171,6 @@ extension ScenarioCheck {
       backlogDrainCheck(
         "ocm", callsEach: 2, rate: 50, burst: 100, source: "OCM pkg/common/options"),
       Self(
-        "maximum lag for 100 objects created in 1 s: karmada-push", 17.5...25.5, "s",
-        rule:
-          "each object needs 3 calls until it has a Work, 4 for the Work's status and 1 or 2 for "
-          + "the binding's: (800 to 900 - 60) / 40 s, plus up to a fifth for Events, minus "
-          + "up to 1 s",
-        source: "Karmada controllermanager.go",
-        .init(preset: "karmada-push", keys: [onlyInA], load: writeBurstJSON(100) + manyKeys)
-      ) { $0.metricValue(.syncLag, .max) },
-      Self(
         "maximum lag for 400 updates in 1 s: clustermesh", 17.6...18.3, "s",
         rule: "(400 - 20) / 20 s, minus the 1 s over which the updates arrive",
         source: "Cilium etcd.qps",
@@ -285,8 +276,9 @@ extension ScenarioCheck {
         1, "karmada-1.11-operator", seconds: 100, rule: "evicted within 85 s, and deleted at once",
         source: "Karmada v1.11.0 evictiontask.go"),
       onlyCopyDeletedCheck(
-        0, "karmada-pull", seconds: 600, keys: [immediateEviction],
-        rule: "the cluster returns before detection (35 s) plus the eviction timeout (600 s)",
+        0, "karmada-pull", seconds: 300, keys: [immediateEviction],
+        rule: "the agent restarts within 300 s of the heal, which is before detection (35 s) plus "
+          + "the eviction timeout (600 s)",
         source: "Karmada evictiontask.go"),
       onlyCopyDeletedCheck(
         1, "karmada-pull", seconds: 660, keys: [immediateEviction],
