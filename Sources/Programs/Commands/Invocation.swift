@@ -24,8 +24,8 @@ package struct Invocation: Sendable {
   package static let root = CommandSpec(
     name: "", summary: "",
     overview:
-      "fedsim is a deterministic simulator that compares one etcd cluster stretched over several "
-      + "regions with a federation of local clusters.",
+      "fedsim is a deterministic simulator that compares one Kubernetes or etcd cluster stretched "
+      + "over several regions with a federation of local clusters.",
     usage: "<subcommand>",
     examples: [
       "fedsim run builtin:three-regions",
