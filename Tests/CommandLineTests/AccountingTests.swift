@@ -111,7 +111,7 @@ final class AccountingTests: XCTestCase {
 
   /// Counts the objects of which some cluster has another version than the owner, by comparing the
   /// stores. Returns nil if a member is down, or if there is no federation.
-  private func outdatedObjects(in world: borrowing Simulation) -> Int64? {
+  private func outdatedObjects(in world: Simulation) -> Int64? {
     let (groups, members) = (world.system.engine.groups, world.system.engine.members)
     let firsts = groups.map(\.members[0])
     guard world.system.context.federation != nil, firsts.allSatisfy({ members[$0].isUp }) else {

@@ -14,9 +14,7 @@ import FedsimSimKernel
 ///
 /// A call that runs a member's Raft node leaves the result in `output`. The caller must dispatch it
 /// and call `finishStep` before the next such call.
-///
-/// The engine is noncopyable, so the compiler never retains all of its properties to pass it.
-public struct Engine: ~Copyable {
+public struct Engine {
   /// The bytes of TCP and transport headers that each packet adds to its message (assumed).
   public static let frameBytes: Int = 100
   /// The bytes of a client request or response, not counting its value (assumed).

@@ -2,7 +2,7 @@ import FedsimFederation
 import FedsimSimKernel
 
 /// One cluster watched by one detector without network delay, until it has crashed and is detected.
-struct DetectionTrial: ~Copyable {
+struct DetectionTrial {
   enum Fault { case refused, blackHoled }
 
   private enum Event {

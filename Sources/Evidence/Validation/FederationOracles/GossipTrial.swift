@@ -3,7 +3,7 @@ import FedsimKeyValue
 import FedsimSimKernel
 
 /// One update spread by gossip among clusters one delay apart.
-struct GossipTrial: ~Copyable {
+struct GossipTrial {
   private enum Event { case wake, arrival }
 
   private var agents: [GossipAgent] = []

@@ -3,7 +3,7 @@ import FedsimSimKernel
 
 /// Clusters that write one key each as a Poisson process, reading before they write, and the share
 /// of acknowledged writes that are no ancestors of what shows in the end.
-struct LostUpdateTrial: ~Copyable {
+struct LostUpdateTrial {
   private enum Event {
     case write
     case arrival(KeyState)

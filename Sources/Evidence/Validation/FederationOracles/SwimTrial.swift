@@ -2,7 +2,7 @@ import FedsimFederation
 import FedsimSimKernel
 
 /// A SWIM group of which one member crashes; everything else is reachable without delay.
-struct SwimTrial: ~Copyable {
+struct SwimTrial {
   private enum Event { case wake, crash }
 
   private let victim: ClusterID

@@ -7,7 +7,7 @@ import FedsimSimKernel
 
 /// Everything that a kind of client works with: the engine, the federation, and the path that a
 /// request takes from etcd's client library (folder `Clients`) through a member (folder `Serving`).
-struct ClientContext: ~Copyable {
+struct ClientContext {
   var engine: Engine
   var federation: FederationState?
   /// Whether the plan has a federation.

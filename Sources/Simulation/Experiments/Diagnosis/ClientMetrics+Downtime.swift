@@ -29,7 +29,7 @@ extension ClientMetrics {
   private static let shortestGap: SimDuration = .milliseconds(100)
 
   /// Updates the stage of every region whose clients have been without an answer for a while.
-  mutating func sampleDowntime(_ context: borrowing ClientContext, _ clusters: ClusterMetrics) {
+  mutating func sampleDowntime(_ context: ClientContext, _ clusters: ClusterMetrics) {
     let now = context.now
     for load in (0..<loads.count).lazy.map(LoadIndex.init) {
       let (cluster, region) = (loads[load].cluster, loads[load].region)

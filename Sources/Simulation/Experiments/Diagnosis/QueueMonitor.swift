@@ -50,7 +50,7 @@ struct QueueMonitor: Sendable {
   /// Records the longest queues of the clusters that have clients, and of all links. While
   /// `isUnderMaintenance`, a busy disk is the operator's doing and does not count as an overload.
   mutating func sample(
-    _ context: borrowing ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
+    _ context: ClientContext, _ metrics: ClientMetrics, isUnderMaintenance: Bool
   ) {
     let plan = context.engine.plan
     let links = Self.linkQueueWaits(context.engine)
@@ -95,7 +95,7 @@ struct QueueMonitor: Sendable {
   /// members that are `absent` or catch up, so it counts only if the load alone could fill it.
   private func capacityQueues(
     among links: [QueueWait], of cluster: ClusterID, absent: [MemberIndex],
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) -> [QueueWait] {
     guard !links.isEmpty, engine.groups[cluster].reachableLeader != nil else { return [] }
     let members = engine.groups[cluster].members
@@ -137,8 +137,7 @@ struct QueueMonitor: Sendable {
 
   /// Returns false if a fault or a step has stopped `member`, or has left it without a leader or
   /// behind the others.
-  private static func isKeepingUp(_ member: MemberIndex, _ context: borrowing ClientContext) -> Bool
-  {
+  private static func isKeepingUp(_ member: MemberIndex, _ context: ClientContext) -> Bool {
     guard context.engine.disruptions.hasOccurred else { return true }
     return context.engine.isRunning(member) && context.engine.members[member].knownLeader != .none
       && context.engine.runtimes[member].catchUp == nil
@@ -146,7 +145,7 @@ struct QueueMonitor: Sendable {
 
   /// Returns the queues of a millisecond or more at the running members of `cluster`.
   private static func memberQueueWaits(
-    of cluster: ClusterID, _ context: borrowing ClientContext
+    of cluster: ClusterID, _ context: ClientContext
   ) -> [QueueWait] {
     var queues: [QueueWait] = []
     let (now, applyCost) = (context.now, context.engine.plan.groups[cluster].machine.apply)
@@ -170,7 +169,7 @@ struct QueueMonitor: Sendable {
   }
 
   /// Returns the queues of a millisecond or more on all links.
-  private static func linkQueueWaits(_ engine: borrowing Engine) -> [QueueWait] {
+  private static func linkQueueWaits(_ engine: Engine) -> [QueueWait] {
     let (now, count) = (engine.now, engine.network.regionCount)
     guard now < engine.network.congestion.end else { return [] }
     let kinds: [([Congestion.DelayCause], QueueKind)] = [

@@ -4,7 +4,7 @@ import FedsimSimKernel
 
 /// The engine together with its clients and federation. It passes every event, member output and
 /// finished operation to its owner, and notifies the owners when members or regions fail.
-struct SimulatedSystem: ~Copyable {
+struct SimulatedSystem {
   /// All kinds of client that need more than the plain reads and writes of a load.
   private static let clientKinds: [any ClientKind.Type] = [
     LeaseClients.self, WatchClients.self, KubernetesClients.self, ServiceClients.self,

@@ -5,7 +5,7 @@ import FedsimSimEngine
 import FedsimSimKernel
 
 /// One run of a plan: the simulated system, the operators that act on it, and its observers.
-struct Simulation: ~Copyable {
+struct Simulation {
   var system: SimulatedSystem
   var operators: Operators
   var observers: Observers

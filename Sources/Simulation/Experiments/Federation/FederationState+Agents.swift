@@ -26,8 +26,7 @@ extension FederationState {
   }
 
   /// Counts the objects that `cluster` requested although they are not shared with it.
-  private func countRefusedObjects(_ count: Int, of cluster: ClusterID, _ engine: borrowing Engine)
-  {
+  private func countRefusedObjects(_ count: Int, of cluster: ClusterID, _ engine: Engine) {
     let labels = engine.plan.labels(region: engine.region(of: cluster))
     engine.emit(.count(.refused, labels, Int64(count)))
   }

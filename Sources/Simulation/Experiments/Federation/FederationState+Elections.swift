@@ -54,7 +54,7 @@ extension FederationState {
   }
 
   /// Returns the members beside which a fault on `target` crashes the candidates of an agent.
-  func agentHosts(matching target: ScenarioFault.MemberTarget, _ engine: borrowing Engine)
+  func agentHosts(matching target: ScenarioFault.MemberTarget, _ engine: Engine)
     -> [MemberIndex]
   {
     guard case .leader(let group) = target else { return engine.members(matching: target) }

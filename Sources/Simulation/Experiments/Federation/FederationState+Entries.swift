@@ -20,7 +20,7 @@ extension FederationState {
     notifyAgentOfStoreChange(m, &engine)
   }
 
-  private func isForeign(_ entry: MemberOutput.AppliedEntry, _ engine: borrowing Engine) -> Bool {
+  private func isForeign(_ entry: MemberOutput.AppliedEntry, _ engine: Engine) -> Bool {
     var mutations = AppliedMutations(entry)
     guard let first = mutations.next() else { return !entry.changed }
     return Int(first.key.index) >= engine.keys.catalogue.firstForeignKey

@@ -65,7 +65,7 @@ extension FederationState {
     }
   }
 
-  func countExits(_ count: Int64, of cluster: ClusterID, _ engine: borrowing Engine) {
+  func countExits(_ count: Int64, of cluster: ClusterID, _ engine: Engine) {
     engine.emit(.count(.agentExits, engine.plan.labels(region: engine.region(of: cluster)), count))
   }
 }

@@ -52,7 +52,7 @@ extension FederationState {
   /// Returns the answer of member `m` to a lookup of `service`. With a `cluster`, the lookup is for
   /// the pods in that cluster only.
   mutating func endpoints(
-    of service: ServiceID, at m: MemberIndex, in cluster: ClusterID?, _ engine: borrowing Engine
+    of service: ServiceID, at m: MemberIndex, in cluster: ClusterID?, _ engine: Engine
   ) -> ServiceAnswer {
     let (local, service) = (engine.cluster(of: m), engine.resolveAlias(service))
     if let cluster {
@@ -90,7 +90,7 @@ extension FederationState {
   }
 
   /// Removes the pods of a failed region, which cannot publish that change.
-  mutating func losePods(in region: Int, _ engine: borrowing Engine) {
+  mutating func losePods(in region: Int, _ engine: Engine) {
     for cluster in engine.groups.indices
     where engine.region(of: cluster) == region && !transport.isFull[cluster] {
       for service in pods.workloadServices where ready[service][cluster] > 0 {
@@ -136,7 +136,7 @@ extension FederationState {
   }
 
   /// Starts or ends a loss of the capacity of `service`.
-  mutating func updateCapacity(of service: ServiceID, _ engine: borrowing Engine) {
+  mutating func updateCapacity(of service: ServiceID, _ engine: Engine) {
     var needed =
       pods.objects[service] == nil ? nil : rollouts.latest(of: service).value.totalReplicas
     if plan.placement.division == .duplicated {

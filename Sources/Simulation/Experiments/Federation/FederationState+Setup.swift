@@ -62,7 +62,7 @@ extension FederationState {
   /// Returns each cluster's store as writes, as it would be if `objects`, the workloads and the
   /// exports of services had long been replicated. It also starts the workloads' pods.
   mutating func initialContents(
-    _ objects: [(KeyID, Value)], _ engine: borrowing Engine
+    _ objects: [(KeyID, Value)], _ engine: Engine
   ) -> IndexedTable<ClusterID, [Mutation]> {
     let (catalogue, revision) = (engine.keys.catalogue, Revision(2))
     var contents = IndexedTable<ClusterID, [Mutation]>(repeating: [], count: setup.clusterCount)

@@ -13,7 +13,7 @@ extension FederationState {
 
   /// Returns the object that stands for `service` in a timeline: its workload, or else its
   /// endpoints in an exporting cluster, preferably the first that a fault affects.
-  func objectToTrace(for service: ServiceID, _ engine: borrowing Engine) -> KeyID? {
+  func objectToTrace(for service: ServiceID, _ engine: Engine) -> KeyID? {
     if plan.services[service].replicas != nil { return pods.objects[service] }
     let exporters = plan.services[service].backends.map { ClusterID($0.group) }
     let affected: [ClusterID] = engine.plan.faults.compactMap { fault in
@@ -27,7 +27,7 @@ extension FederationState {
   }
 
   /// Starts the timeline of the object in `keys` with the pods or endpoints that it has at first.
-  mutating func startTracing(_ keys: [KeyID], _ engine: borrowing Engine) {
+  mutating func startTracing(_ keys: [KeyID], _ engine: Engine) {
     replication.tracedKeys = keys
     if let wanted = tracedService.map({ pods.wanted[$0] }) {
       for cluster in wanted.indices where wanted[cluster] > 0 {
@@ -42,13 +42,12 @@ extension FederationState {
   }
 
   /// Adds `event` to the timeline if the traced object is a workload.
-  func traceWorkload(_ event: ObjectStory.Event, in cluster: ClusterID, _ engine: borrowing Engine)
-  {
+  func traceWorkload(_ event: ObjectStory.Event, in cluster: ClusterID, _ engine: Engine) {
     if tracedService != nil { engine.trace(event, in: cluster) }
   }
 
   /// Adds `event` to the timeline for each cluster in `region` that may have the traced object.
-  func trace(_ event: ObjectStory.Event, inRegion region: Int, _ engine: borrowing Engine) {
+  func trace(_ event: ObjectStory.Event, inRegion region: Int, _ engine: Engine) {
     guard tracedObject != nil else { return }
     for cluster in engine.groups.indices
     where engine.region(of: cluster) == region
@@ -59,15 +58,14 @@ extension FederationState {
   }
 
   /// Adds an operator's action on `hub` to the timeline, if that hub owns the traced object.
-  func traceOperatorAction(_ event: ObjectStory.Event, _ hub: ClusterID, _ engine: borrowing Engine)
-  {
+  func traceOperatorAction(_ event: ObjectStory.Event, _ hub: ClusterID, _ engine: Engine) {
     guard let key = tracedObject, engine.keys.catalogue.owner(of: key) == hub else { return }
     engine.trace(event, in: hub)
   }
 
   /// Adds `change` to the timeline if it concerns the traced object. `StoryTeller` numbers the
   /// versions, and `ReplicationMonitor` reports the copies.
-  func trace(_ change: AppliedChange, _ engine: borrowing Engine) {
+  func trace(_ change: AppliedChange, _ engine: Engine) {
     let (catalogue, cluster) = (engine.keys.catalogue, change.cluster)
     let (role, object) = catalogue.meaning(of: change.key)
     guard replication.tracedKeys.contains(object) else { return }

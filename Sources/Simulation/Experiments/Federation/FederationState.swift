@@ -111,21 +111,21 @@ struct FederationState: Sendable {
   /// Checks the staleness that a read of `key` at member `m` observed against what the member's
   /// cluster reports (F8).
   func checkReportedStaleness(
-    of key: KeyID, observed age: SimDuration, at m: MemberIndex, _ engine: borrowing Engine
+    of key: KeyID, observed age: SimDuration, at m: MemberIndex, _ engine: Engine
   ) {
     checker.checkReportedStaleness(of: key, observed: age, at: m, transport, engine)
   }
 
   /// Attributes the impact that follows to the loss of `region`. Call it before that has any
   /// effect.
-  mutating func prepareForLoss(of region: Int, _ engine: borrowing Engine) {
+  mutating func prepareForLoss(of region: Int, _ engine: Engine) {
     impact.attributeImpact(
       to: RegionalFault(region: region, at: engine.now), pods, hub: transport.agents[setup.center],
       engine)
   }
 
   /// Attributes the impact that follows to the newest active fault, after a fault began or ended.
-  mutating func attributeToNewestFault(_ engine: borrowing Engine) {
+  mutating func attributeToNewestFault(_ engine: Engine) {
     impact.attributeImpact(
       to: impact.newestFault(hub: setup.center, engine), pods, hub: transport.agents[setup.center],
       engine)
@@ -139,7 +139,7 @@ struct FederationState: Sendable {
   }
 
   /// Runs the final checks, and records everything that is still unfinished at `end`.
-  mutating func finish(at end: SimTime, _ engine: borrowing Engine) {
+  mutating func finish(at end: SimTime, _ engine: Engine) {
     replication.markUnrelayedDeletionsDelivered(transport, engine)
     for run in failover.finish(at: end, transport, replication.ledger, engine) {
       checker.checkFencing(run, engine)

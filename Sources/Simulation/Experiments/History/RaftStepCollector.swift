@@ -13,7 +13,7 @@ struct RaftStepCollector: Sendable {
 
   init(cluster: ClusterID) { self.cluster = cluster }
 
-  mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     switch observation {
     case .raft(let member, let activity):
       let event: GroupStep.Event =

@@ -18,7 +18,7 @@ struct DeliveryMeter: Sendable {
   private var mostBlocked: Int = 0
   private var mostDefective: Int = 0
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     let plan = context.engine.plan
     let wanted = context.federation?.pods.wanted
     hasHub = context.federation?.pods.services.isEmpty == false
@@ -38,7 +38,7 @@ struct DeliveryMeter: Sendable {
   }
 
   mutating func sample(
-    _ clusters: [HostedCluster], _ gitOps: GitOpsHost?, _ context: borrowing ClientContext
+    _ clusters: [HostedCluster], _ gitOps: GitOpsHost?, _ context: ClientContext
   ) {
     guard context.engine.isMeasuring else { return }
     var closed = ClusterSet()
@@ -65,7 +65,7 @@ struct DeliveryMeter: Sendable {
   }
 
   /// Returns the clusters whose waves of a rollout would wait for one of the `closed` clusters.
-  private func laterWaves(behind closed: ClusterSet, _ context: borrowing ClientContext)
+  private func laterWaves(behind closed: ClusterSet, _ context: ClientContext)
     -> ArraySlice<ClusterID>
   {
     let plan = context.engine.plan
@@ -77,7 +77,7 @@ struct DeliveryMeter: Sendable {
       ?? []
   }
 
-  func finish(_ engine: borrowing Engine) {
+  func finish(_ engine: Engine) {
     guard !targets.isEmpty else { return }
     let total = targets.reduce(0) { $0 + $1.weight }
     engine.emit(.count(.deployBlocked, .none, blockedSeconds * 1_000_000_000))

@@ -142,13 +142,13 @@ struct GitOpsHost: Sendable {
   }
 
   /// Returns the path from the controller in `cluster` to Git; nil if it is down or cut off.
-  private func repositoryPath(of cluster: Int, _ engine: borrowing Engine) -> RoundTripPath? {
+  private func repositoryPath(of cluster: Int, _ engine: Engine) -> RoundTripPath? {
     guard let instance = instances[cluster], let machine = instance.machine else { return nil }
     return engine.isCut(instance.paths[machine]) ? nil : instance.paths[machine]
   }
 
   /// Returns whether a commit that is made now could reach the cluster with this index.
-  func canDeliver(to index: Int, _ clusters: [HostedCluster], _ engine: borrowing Engine) -> Bool {
+  func canDeliver(to index: Int, _ clusters: [HostedCluster], _ engine: Engine) -> Bool {
     guard let target = targets.first(where: { $0.cluster == index }) else { return true }
     guard repositoryPath(of: target.home, engine) != nil else { return false }
     return remoteLocation(of: target, clusters).map {
@@ -274,14 +274,14 @@ struct GitOpsHost: Sendable {
     }
   }
 
-  private func recordDrift(in cluster: Int, since: SimTime, _ engine: borrowing Engine) {
+  private func recordDrift(in cluster: Int, since: SimTime, _ engine: Engine) {
     let region = engine.region(of: ClusterID(engine.plan.kubernetes[cluster].group))
     let time = engine.now - since
     engine.emit(.sample(.drift, engine.plan.labels(region: region), time.nanoseconds))
   }
 
   /// Records the manual edits that are still in place at the end of the run.
-  func finish(_ engine: borrowing Engine) {
+  func finish(_ engine: Engine) {
     for target in targets {
       for case let since? in target.editedSince {
         recordDrift(in: target.cluster, since: since, engine)

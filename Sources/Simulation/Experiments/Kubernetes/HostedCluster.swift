@@ -186,7 +186,7 @@ struct HostedCluster: Sendable {
   }
 
   /// Returns whether a client at `location` can reach an API server that is ready.
-  func isReachable(from location: Int, _ engine: borrowing Engine) -> Bool {
+  func isReachable(from location: Int, _ engine: Engine) -> Bool {
     loads.indices.contains { server in
       let path = pathIndex(location: location, server: server)
       return model.isServerReady(on: server, at: engine.now)

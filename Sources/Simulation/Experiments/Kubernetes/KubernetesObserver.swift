@@ -61,7 +61,7 @@ struct KubernetesObserver: Sendable {
     rollouts.recordDisruption()
   }
 
-  mutating func consume(_ report: ClusterReport, _ engine: borrowing Engine) {
+  mutating func consume(_ report: ClusterReport, _ engine: Engine) {
     let now = engine.now
     recorder.now = now
     nodePool.consume(report, pods.objects, &recorder)
@@ -131,7 +131,7 @@ struct KubernetesObserver: Sendable {
 
   private mutating func recordCall(
     _ action: UserAction, by user: Int, began: SimTime, _ response: APIResponse,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     if action.isWrite { recordWrite(by: user, engine) }
     if action.isWrite, let since = recoveringSince.removeValue(forKey: user) {
@@ -148,14 +148,14 @@ struct KubernetesObserver: Sendable {
   }
 
   private mutating func recordLatency(
-    _ metric: Metric, _ labels: Labels, began: SimTime, _ engine: borrowing Engine
+    _ metric: Metric, _ labels: Labels, began: SimTime, _ engine: Engine
   ) {
     recorder.sample(metric, labels, since: began)
     let phase = engine.phase(ofRequestFrom: began)
     recorder.records.sample(metric, labels, (recorder.now - began).nanoseconds, phase: phase)
   }
 
-  private mutating func recordWrite(by user: Int, _ engine: borrowing Engine) {
+  private mutating func recordWrite(by user: Int, _ engine: Engine) {
     guard engine.isMeasuring else { return }
     // Slow writes still end at their usual intervals, except for the first.
     if let last = lastWrites[user], recorder.now - last > Self.downtimeThreshold {
@@ -177,7 +177,7 @@ struct KubernetesObserver: Sendable {
   var series: [SeriesRecord] { recorder.series.records }
 
   /// Closes the measurements that are in progress at `end`, and returns all records.
-  mutating func finish(at end: SimTime, _ engine: borrowing Engine) -> RunRecords {
+  mutating func finish(at end: SimTime, _ engine: Engine) -> RunRecords {
     recorder.now = end
     rollouts.finish(&recorder) { [pods] in pods.obstacle(to: $0, at: end) }
     pods.finish(&recorder)

@@ -20,13 +20,13 @@ struct LeaseObserver: Sendable {
   /// The clusters that have lease holders, ascending.
   private let clusters: [ClusterID]
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     let loads = context.loads.filter { LeaseClients.isUsed(by: $0.plan) }
     clusters = Set(loads.map(\.cluster)).ordered()
   }
 
   mutating func consume(
-    _ observation: LeaseObservation, _ engine: borrowing Engine, into results: inout RunRecords
+    _ observation: LeaseObservation, _ engine: Engine, into results: inout RunRecords
   ) {
     switch observation {
     case .renewed(let lease, let ttl): leases[lease] = (ttl, engine.now)
@@ -49,7 +49,7 @@ struct LeaseObserver: Sendable {
   }
 
   /// Records the leases that have expired but have not been revoked when the run ends.
-  func finish(at end: SimTime, _ engine: borrowing Engine, into results: inout RunRecords) {
+  func finish(at end: SimTime, _ engine: Engine, into results: inout RunRecords) {
     let expired = leases.filter { $0.value.renewed + $0.value.ttl < end }.keys
       .ordered { $0.rawValue < $1.rawValue }
     for cluster in clusters {
@@ -64,7 +64,7 @@ struct LeaseObserver: Sendable {
 
   /// Records that `lease` lasted until `end`, and why it outlived its TTL.
   private func recordExpiry(
-    of lease: KeyLeaseID, in cluster: ClusterID, at end: SimTime, _ engine: borrowing Engine,
+    of lease: KeyLeaseID, in cluster: ClusterID, at end: SimTime, _ engine: Engine,
     into results: inout RunRecords
   ) {
     guard let (ttl, renewed) = leases[lease] else { return }

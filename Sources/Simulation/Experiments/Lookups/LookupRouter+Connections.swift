@@ -13,11 +13,11 @@ extension LookupRouter {
     let server: Int
   }
 
-  func server(of hop: Hop, _ engine: borrowing Engine) -> MemberIndex {
+  func server(of hop: Hop, _ engine: Engine) -> MemberIndex {
     engine.groups[routes[hop.route].cluster].member(at: hop.server)
   }
 
-  private func peer(of hop: Hop, _ engine: borrowing Engine) -> Connection.Peer {
+  private func peer(of hop: Hop, _ engine: Engine) -> Connection.Peer {
     let member = server(of: hop, engine)
     if engine.isCut(routes[hop.route].paths[hop.server]) {
       let (from, to) = (routes[hop.route].station, engine.runtimes[member].station)

@@ -152,7 +152,7 @@ extension LookupRouter {
   /// The cluster's election timeout stands for about two heartbeat timeouts of hashicorp/raft. A
   /// leader without a majority steps down after half of one (LeaderLeaseTimeout). A follower
   /// forgets a silent leader after one and a half, or after the 5 s that the LAN pool needs.
-  private func leader(knownTo server: MemberIndex, _ engine: borrowing Engine) -> MemberIndex? {
+  private func leader(knownTo server: MemberIndex, _ engine: Engine) -> MemberIndex? {
     let (cluster, id) = (engine.cluster(of: server), engine.members[server].knownLeader)
     guard id != .none else { return nil }
     let leader = engine.groups[cluster].member(of: id)
@@ -167,7 +167,7 @@ extension LookupRouter {
   }
 
   /// Returns the round trip from `leader` to a majority of the voters; nil if it reaches none.
-  private func confirmationTime(of leader: MemberIndex, _ route: Int, _ engine: borrowing Engine)
+  private func confirmationTime(of leader: MemberIndex, _ route: Int, _ engine: Engine)
     -> SimDuration?
   {
     guard engine.reachesQuorum(leader) else { return nil }
@@ -219,7 +219,7 @@ extension LookupRouter {
   }
 
   /// Returns the position of a server in another cluster; nil if that cluster is offline.
-  private mutating func chooseRemoteServer(on route: Int, _ context: borrowing ClientContext)
+  private mutating func chooseRemoteServer(on route: Int, _ context: ClientContext)
     -> Int?
   {
     var position: Int?

@@ -104,7 +104,7 @@ extension FederationState {
   }
 
   /// Returns whether a change that is made now could reach the member `cluster` through the hub.
-  func canDeliver(to cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+  func canDeliver(to cluster: ClusterID, _ engine: Engine) -> Bool {
     for end in [setup.center, cluster] {
       guard transport.isLeading(end, engine), engine.groups[end].reachableLeader != nil else {
         return false

@@ -17,7 +17,7 @@ struct Attributor {
   private let watchRoutes: [(key: WriteToWatcherPath, value: Int64)]
 
   init(
-    _ context: borrowing ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
+    _ context: ClientContext, _ clients: ClientMetrics, _ clusters: ClusterMetrics,
     watchRoutes: [WriteToWatcherPath: Int64]
   ) {
     (plan, groups, runtimes) = (context.engine.plan, context.engine.groups, context.engine.runtimes)

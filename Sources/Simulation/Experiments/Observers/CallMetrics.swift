@@ -31,7 +31,7 @@ struct CallMetrics: Sendable {
   private var series: StepSeries?
 
   /// Returns nil if no load calls a service.
-  init?(_ context: borrowing ClientContext) {
+  init?(_ context: ClientContext) {
     let plan = context.engine.plan
     let windows = Windows(plan)
     self.windows = windows

@@ -51,7 +51,7 @@ struct CapacityMetrics: Sendable {
   /// For each entry of `reach`, the time in which it had too few pods, in nanoseconds.
   private var shortFor: [Int64]
 
-  init(_ initial: CapacitySample, _ engine: borrowing Engine) {
+  init(_ initial: CapacitySample, _ engine: Engine) {
     let (windows, steps) = (Windows(engine.plan), StepSeries.steps(until: engine.end))
     (self.windows, step, self.initial, current) = (windows, steps.length, initial, initial)
     lowest = initial.reach.map { _ in windows.all.map { _ in nil } }
@@ -62,7 +62,7 @@ struct CapacityMetrics: Sendable {
     demands = zip(initial.podRates, initial.replicas).map { Demand(rate: $0, replicas: $1) }
   }
 
-  mutating func record(_ sample: CapacitySample, _ engine: borrowing Engine) {
+  mutating func record(_ sample: CapacitySample, _ engine: Engine) {
     guard sample != current else { return }
     extendCurrentSample(to: engine.now)
     current = sample

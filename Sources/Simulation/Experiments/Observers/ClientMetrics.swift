@@ -74,7 +74,7 @@ struct ClientMetrics: Sendable {
   private var offeredIn: [RunPhase] = []
 
   /// Creates empty metrics. `clusters` is the cluster that each load uses.
-  init(_ engine: borrowing Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
+  init(_ engine: Engine, clusters: IndexedTable<LoadIndex, ClusterID>) {
     let (plan, windows) = (engine.plan, Windows(engine.plan))
     self.plan = plan
     (self.windows, measuredFrom) = (windows, engine.measuredFrom)
@@ -120,7 +120,7 @@ struct ClientMetrics: Sendable {
 
   mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     let (load, now, isRead) = (operation.load, engine.now, operation.kind.isRead)
     let (cluster, region, latency) = (
@@ -221,7 +221,7 @@ struct ClientMetrics: Sendable {
 
   /// Closes the operations, outages and absences that last until `end`. An operation in flight has
   /// failed if it has waited long enough to count as an outage, and is pending otherwise.
-  mutating func finish(at end: SimTime, _ context: borrowing ClientContext) {
+  mutating func finish(at end: SimTime, _ context: ClientContext) {
     for load in loads.indices {
       let threshold = outages[loads[load].cluster][loads[load].region].all.threshold
       for id in context.loads[load].deadlines.all where context.operations.contains(id) {

@@ -36,7 +36,7 @@ struct ClusterMetrics: Sendable {
   private var timeAsLeader: IndexedTable<MemberIndex, SimDuration>
   private var measuredFrom: SimTime
 
-  init(_ engine: borrowing Engine) {
+  init(_ engine: Engine) {
     let plan = engine.plan
     let disks = plan.regions.map { _ in (syncs: Histogram(), commits: Histogram()) }
     clusters = IndexedTable(
@@ -62,7 +62,7 @@ struct ClusterMetrics: Sendable {
   }
 
   mutating func consume(
-    _ observation: EngineObservation, _ engine: borrowing Engine, into records: inout RunRecords
+    _ observation: EngineObservation, _ engine: Engine, into records: inout RunRecords
   ) {
     let now = engine.now
     switch observation {
@@ -93,14 +93,14 @@ struct ClusterMetrics: Sendable {
     }
   }
 
-  mutating func recordAcknowledged(_ write: Operation, _ engine: borrowing Engine) {
+  mutating func recordAcknowledged(_ write: Operation, _ engine: Engine) {
     let cluster = engine.cluster(of: write.member)
     clusters[cluster].recovery.recordAcknowledgedWrite(
       index: write.times.commit.index, at: engine.now)
   }
 
   private mutating func countRoleChange(
-    _ change: MemberOutput.RoleChange, of member: MemberIndex, _ engine: borrowing Engine,
+    _ change: MemberOutput.RoleChange, of member: MemberIndex, _ engine: Engine,
     into records: inout RunRecords
   ) {
     let cluster = engine.cluster(of: member)
@@ -136,7 +136,7 @@ struct ClusterMetrics: Sendable {
 
   /// Closes the periods that last until `end`, and adds the metrics of all clusters.
   mutating func finish(
-    at end: SimTime, _ engine: borrowing Engine, into records: inout RunRecords
+    at end: SimTime, _ engine: Engine, into records: inout RunRecords
   ) {
     let plan = engine.plan
     for id in clusters.indices {
@@ -189,7 +189,7 @@ private struct ElectionTracker: Sendable {
   /// Updates the stage after `member` changed its role while `leader` was the reachable leader.
   mutating func update(
     _ change: MemberOutput.RoleChange, of member: MemberIndex, _ leader: MemberIndex?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     switch (change, leader) {
     case (.leader, _): self = ElectionTracker(stage: .detection)

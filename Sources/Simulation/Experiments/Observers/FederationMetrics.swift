@@ -71,7 +71,7 @@ struct FederationMetrics: Sendable {
     impacts[known ?? impacts.count - 1].times.record(duration.nanoseconds)
   }
 
-  mutating func sampleLag(_ context: borrowing ClientContext) {
+  mutating func sampleLag(_ context: ClientContext) {
     guard let federation = context.federation else { return }
     if lagCauses == nil { lagCauses = LagSampler(federation) }
     lagCauses?.sample(federation.transport, federation.replication.ledger, context.engine)
@@ -86,7 +86,7 @@ struct FederationMetrics: Sendable {
     }
   }
 
-  func addMetrics(_ context: borrowing ClientContext, to records: inout RunRecords) {
+  func addMetrics(_ context: ClientContext, to records: inout RunRecords) {
     let plan = context.engine.plan
     lagCauses?.addMetrics(to: &records)
     for (window, pairs) in zip(windows.all, lag) {

@@ -31,7 +31,7 @@ struct Observers: Sendable {
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
     clusters = ClusterMetrics(context.engine)
     clients = ClientMetrics(context.engine, clusters: IndexedTable(loadClusters))
@@ -49,7 +49,7 @@ struct Observers: Sendable {
     queues = QueueMonitor(clusterCount: plan.groups.count, clusters: IndexedTable(loadClusters))
   }
 
-  mutating func consume(_ observation: RunObservation, _ context: borrowing ClientContext) {
+  mutating func consume(_ observation: RunObservation, _ context: ClientContext) {
     let now = context.now
     switch observation {
     case .engine(let observation): consume(observation, context.engine)
@@ -96,7 +96,7 @@ struct Observers: Sendable {
     }
   }
 
-  mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
     follower?.consume(observation, engine)
@@ -129,7 +129,7 @@ struct Observers: Sendable {
 
   private mutating func recordEnd(
     _ id: OperationID, _ operation: Operation, succeeded: Bool, _ update: GuardedUpdate?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     clients.recordEnd(id, operation, succeeded: succeeded, update, engine)
     probe?.recordEnd(of: operation, succeeded: succeeded, at: engine.now)
@@ -147,7 +147,7 @@ struct Observers: Sendable {
 
   /// Samples what waiting clients are waiting for, and at each interval also the queues and the
   /// causes of replication lag.
-  mutating func sample(_ context: borrowing ClientContext, isUnderMaintenance: Bool) {
+  mutating func sample(_ context: ClientContext, isUnderMaintenance: Bool) {
     hasStateChanged = false
     guard context.engine.isMeasuring else { return }
     clients.sampleDowntime(context, clusters)
@@ -159,7 +159,7 @@ struct Observers: Sendable {
 
   /// Closes all measurements at `end`, and returns the result of the run.
   mutating func result(
-    of context: borrowing ClientContext, at end: SimTime, isComplete: Bool
+    of context: ClientContext, at end: SimTime, isComplete: Bool
   ) -> SeedResult {
     let plan = context.engine.plan
     clients.finish(at: end, context)
@@ -200,7 +200,7 @@ struct Observers: Sendable {
   }
 
   /// Adds the traffic between regions, and checks that it accounts for all that the links carried.
-  private mutating func addTraffic(at end: SimTime, _ engine: borrowing Engine) {
+  private mutating func addTraffic(at end: SimTime, _ engine: Engine) {
     let (plan, traffic) = (engine.plan, engine.traffic)
     if traffic.measured.allSatisfy({ $0.allSatisfy { $0.messages == 0 } }) {
       records.add(.none, [.wanBytes: 0, .wanMessages: 0])

@@ -72,7 +72,7 @@ public struct Probe: Sendable {
     return now >= agreed + agreementAndThen
   }
 
-  mutating func consume(_ observation: EngineObservation, _ engine: borrowing Engine) {
+  mutating func consume(_ observation: EngineObservation, _ engine: Engine) {
     let now = engine.now
     if views.isEmpty { views = Array(repeating: (nil, false), count: engine.members.count) }
     func addRole(_ kind: Role.Kind, _ member: MemberIndex, _ term: Term) {

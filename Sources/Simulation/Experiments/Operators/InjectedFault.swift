@@ -112,7 +112,7 @@ struct InjectedFault: Sendable {
   }
 
   /// Returns the regions in which the fault may stop something or cut it off.
-  private func affectedRegions(_ engine: borrowing Engine) -> [Int] {
+  private func affectedRegions(_ engine: Engine) -> [Int] {
     switch plan.kind {
     case .regionLoss(let region): [region]
     case .partition(let sources, _, _):

@@ -46,7 +46,7 @@ struct CallNetwork: Sendable {
   }
 
   /// Returns whether packets pass between two places in both directions.
-  func connects(_ one: Int, _ other: Int, _ engine: borrowing Engine) -> Bool {
+  func connects(_ one: Int, _ other: Int, _ engine: Engine) -> Bool {
     !engine.isCut((path(from: one, to: other), path(from: other, to: one)))
   }
 }

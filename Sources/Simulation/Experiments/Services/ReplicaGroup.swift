@@ -26,7 +26,7 @@ struct ReplicaGroup: Sendable {
   }
 
   /// Begins, ends or abandons a failover, according to the current pods and network.
-  mutating func update(_ table: EndpointTable, _ network: CallNetwork, _ engine: borrowing Engine) {
+  mutating func update(_ table: EndpointTable, _ network: CallNetwork, _ engine: Engine) {
     let members = table.podsByService[service].filter(table.isRunning)
     let majority = table.replicas[service].reduce(0, +) / 2 + 1
     /// Returns the time that `pod` would need for a commit; nil if it could not answer.

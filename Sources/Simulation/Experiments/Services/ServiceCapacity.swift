@@ -43,7 +43,7 @@ struct CapacitySample: Equatable, Sendable {
 
 extension ServiceClients {
   /// Returns the capacity and the demand as they will be once all routes have followed the pods.
-  func sampleCapacity(_ context: borrowing ClientContext) -> CapacitySample {
+  func sampleCapacity(_ context: ClientContext) -> CapacitySample {
     let sites = context.endpoints.sites
     var running = services.map { _ in sites.map { _ in 0 } }
     for service in services.indices {

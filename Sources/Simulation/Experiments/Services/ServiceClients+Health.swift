@@ -82,7 +82,7 @@ extension ServiceClients {
   }
 
   /// Returns the sites at which users can call `service`.
-  private func sites(of service: Int, _ context: borrowing ClientContext) -> [Int] {
+  private func sites(of service: Int, _ context: ClientContext) -> [Int] {
     let (own, plan, table) = (services[service], context.engine.plan, context.endpoints)
     guard let federation = plan.federation, context.looksUpEndpoints else {
       // A hub can move pods to any member, where a global balancer finds them.
@@ -99,7 +99,7 @@ extension ServiceClients {
     return plan.groups.indices.filter { $0 != federation.hub ?? 0 }
   }
 
-  private func place(ofSite site: Int, _ context: borrowing ClientContext) -> Int {
+  private func place(ofSite site: Int, _ context: ClientContext) -> Int {
     context.looksUpEndpoints ? site : context.endpoints.sites[site].place
   }
 
@@ -178,7 +178,7 @@ extension ServiceClients {
   }
 
   /// Returns whether a probe of `node` passes; nil if it gets no answer.
-  private func probe(node: Int, for service: Int, _ context: borrowing ClientContext) -> Bool? {
+  private func probe(node: Int, for service: Int, _ context: ClientContext) -> Bool? {
     guard context.endpoints.nodes[node].hasPower else { return nil }
     return context.endpoints.nodes[node].runsPods
       && (services[service].routing != .local
@@ -187,7 +187,7 @@ extension ServiceClients {
 
   /// Returns whether the global balancer's probe of `site` passes; nil if it gets no answer.
   private func probe(
-    site: Int, for service: Int, from load: LoadIndex, _ context: borrowing ClientContext
+    site: Int, for service: Int, from load: LoadIndex, _ context: ClientContext
   )
     -> Bool?
   {
@@ -200,7 +200,7 @@ extension ServiceClients {
   }
 
   private func state(
-    of site: Int, for service: Int, from load: LoadIndex, _ context: borrowing ClientContext
+    of site: Int, for service: Int, from load: LoadIndex, _ context: ClientContext
   )
     -> SiteState
   {
@@ -212,7 +212,7 @@ extension ServiceClients {
   }
 
   /// Returns why `call` went to a site that has failed while another one works; nil if it did not.
-  func misdirection(of call: CallAttempt, _ context: borrowing ClientContext) -> CallFailure? {
+  func misdirection(of call: CallAttempt, _ context: ClientContext) -> CallFailure? {
     func works(_ site: Int) -> Bool {
       state(of: site, for: call.service, from: call.load, context) == .serving
     }

@@ -55,7 +55,7 @@ extension ServiceClients {
   }
 
   /// Returns the site that a global balancer gives the operation `id`; nil if there is no balancer.
-  func balancedEndpoints(for id: OperationID, _ context: borrowing ClientContext)
+  func balancedEndpoints(for id: OperationID, _ context: ClientContext)
     -> [SiteEndpoints]?
   {
     let load = context.operations[id].load

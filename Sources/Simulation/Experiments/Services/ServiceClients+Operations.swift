@@ -11,7 +11,7 @@ extension ServiceClients {
     connectTimeout: .seconds(1), retries: 1)
 
   /// Returns the retries of the load's clients, or else those of their proxy; nil for none.
-  private func retries(of load: LoadIndex, _ context: borrowing ClientContext) -> ProxyRetries? {
+  private func retries(of load: LoadIndex, _ context: ClientContext) -> ProxyRetries? {
     let count = context.loads[load].plan.retries
     if count > 0 {
       return ProxyRetries(connectTimeout: context.loads[load].attemptTimeout, retries: count)

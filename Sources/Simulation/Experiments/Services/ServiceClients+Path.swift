@@ -72,7 +72,7 @@ extension ServiceClients {
 
   /// Returns the node to which the load balancer of `site` passes a call. It uses all nodes if none
   /// is healthy. Where any node will do, it is taken to know which of them run.
-  private mutating func entryNode(of service: Int, at site: Int, _ context: borrowing ClientContext)
+  private mutating func entryNode(of service: Int, at site: Int, _ context: ClientContext)
     -> Int
   {
     let healthy =
@@ -157,7 +157,7 @@ extension ServiceClients {
     schedule(&call, slot, at: arrival + delay, &context)
   }
 
-  private func answers(_ server: CallAttempt.Server, _ context: borrowing ClientContext) -> Bool {
+  private func answers(_ server: CallAttempt.Server, _ context: ClientContext) -> Bool {
     if let pod = server.pod { return context.endpoints.answers(pod, at: context.now) }
     return context.readyEndpoints(of: ServiceID(server.service), at: server.place) > 0
   }
@@ -285,7 +285,7 @@ extension ServiceClients {
   /// Records the first failure of `call`, at its server unless another `service` is given.
   private func fail(
     _ call: inout CallAttempt, _ cause: CallFailure, of service: Int? = nil,
-    _ context: borrowing ClientContext
+    _ context: ClientContext
   ) {
     guard call.failure == nil else { return }
     let service = service ?? call.server.service

@@ -138,7 +138,7 @@ struct CallRecord: Sendable {
 
   init(
     _ load: LoadIndex, from began: SimTime, to ended: SimTime, _ outcome: Outcome,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     (self.load, self.began, self.ended, self.outcome) = (load, began, ended, outcome)
     phase = engine.phase(ofRequestFrom: began)

@@ -96,7 +96,7 @@ struct ServiceResolver: Sendable {
   private var clients: Draws
 
   /// Creates the state of `load`, whose calls can go to `places`.
-  init(_ load: Load, places: [Station], _ engine: borrowing Engine) {
+  init(_ load: Load, places: [Station], _ engine: Engine) {
     let (plan, station) = (engine.plan, load.station)
     let (all, used) = (plan.services, plan.services(of: load.plan))
     services = used.isEmpty ? [0] : used

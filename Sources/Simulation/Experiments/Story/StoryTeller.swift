@@ -18,7 +18,7 @@ struct StoryTeller: Sendable {
 
   init(keys: [KeyID]) { self.keys = keys }
 
-  mutating func consume(_ observation: FederationObservation, _ engine: borrowing Engine) {
+  mutating func consume(_ observation: FederationObservation, _ engine: Engine) {
     switch observation {
     case .story(let event, let cluster): add(event, in: cluster, engine)
     case .lookup(let omits, let cluster) where omittingClusters.contains(cluster) != omits:
@@ -31,7 +31,7 @@ struct StoryTeller: Sendable {
   /// Records a read that `member` served to a client in `region`.
   mutating func recordRead(
     of key: KeyID, _ staleness: Staleness, at member: MemberIndex, in region: Int,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     if staleness.age > stalestRead?.age ?? .zero { stalestRead = (key, staleness.age) }
     guard keys.contains(key), staleness.age > .zero else { return }
@@ -44,7 +44,7 @@ struct StoryTeller: Sendable {
   /// Appends `event`, with the next version number if it is a write. A popular object has a long
   /// timeline, of which only the beginning is kept.
   private mutating func add(
-    _ event: ObjectStory.Event, in cluster: ClusterID, _ engine: borrowing Engine
+    _ event: ObjectStory.Event, in cluster: ClusterID, _ engine: Engine
   ) {
     var event = event
     switch event {

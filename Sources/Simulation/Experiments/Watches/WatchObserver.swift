@@ -67,7 +67,7 @@ struct WatchObserver: Sendable {
   private let windows: Windows
   private let isByLoad: Bool
 
-  init(_ context: borrowing ClientContext) {
+  init(_ context: ClientContext) {
     (windows, isByLoad) = (Windows(context.engine.plan), context.engine.plan.needsMetricsByLoad)
     logs = IndexedTable(repeating: nil, count: context.engine.groups.count)
     for load in context.loads where WatchClients.isUsed(by: load.plan) {
@@ -95,7 +95,7 @@ struct WatchObserver: Sendable {
 
   /// Records a revision that `member` was the first to apply.
   mutating func recordNewRevision(
-    _ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: borrowing Engine
+    _ origin: ChangeLog.Origin, at member: MemberIndex, _ engine: Engine
   ) {
     let (cluster, previous) = (engine.cluster(of: member), Revision(origin.revision.rawValue - 1))
     guard logs[cluster] != nil else { return }
@@ -120,19 +120,19 @@ struct WatchObserver: Sendable {
   }
 
   mutating func recordApplied(
-    _ revision: Revision, by member: MemberIndex, _ engine: borrowing Engine
+    _ revision: Revision, by member: MemberIndex, _ engine: Engine
   ) {
     logs[engine.cluster(of: member)]?.applied(
       revision, by: engine.position(of: member), at: engine.now)
   }
 
-  mutating func recordCompaction(at member: MemberIndex, _ engine: borrowing Engine) {
+  mutating func recordCompaction(at member: MemberIndex, _ engine: Engine) {
     logs[engine.cluster(of: member)]?.compacted(
       upTo: engine.members[member].store.compactedRevision)
   }
 
   mutating func consume(
-    _ observation: WatchObservation, of watcher: Int, _ context: borrowing ClientContext,
+    _ observation: WatchObservation, of watcher: Int, _ context: ClientContext,
     _ clients: inout ClientMetrics, into results: inout RunRecords
   ) {
     if case .created(let load, let range) = observation {
@@ -177,7 +177,7 @@ struct WatchObserver: Sendable {
   /// Records how long the change at `revision` took from its writer to `watcher`.
   private mutating func recordEventLatency(
     _ revision: Revision, in log: ChangeLog, of watcher: Int, from member: MemberIndex,
-    _ sent: SimTime, _ engine: borrowing Engine, _ clients: inout ClientMetrics
+    _ sent: SimTime, _ engine: Engine, _ clients: inout ClientMetrics
   ) {
     guard let origin = log.origin(of: revision), let writer = origin.writer,
       origin.intended >= engine.measuredFrom
@@ -210,7 +210,7 @@ struct WatchObserver: Sendable {
 
   /// Counts each event that has not been received by `end` with its delay so far, so that a watcher
   /// that has fallen behind does not look fast.
-  private mutating func recordPendingEvents(at end: SimTime, _ engine: borrowing Engine) {
+  private mutating func recordPendingEvents(at end: SimTime, _ engine: Engine) {
     for (index, watcher) in watchers.enumerated() {
       guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
       else { continue }
@@ -231,7 +231,7 @@ struct WatchObserver: Sendable {
 
   /// Adds the watch metrics.
   mutating func finish(
-    at end: SimTime, _ engine: borrowing Engine, into results: inout RunRecords
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
   ) {
     recordPendingEvents(at: end, engine)
     for region in Set(tallies.map(\.region)).ordered() {

@@ -8,7 +8,7 @@ import FedsimSimKernel
 // The invariants of the copies that a cluster has of other clusters' objects.
 extension FederationChecker {
   /// Checks that a transaction that wrote copies in `cluster` came from its agent (F10).
-  func checkCopiesWrittenByAgent(in cluster: ClusterID, isAgent: Bool, _ engine: borrowing Engine) {
+  func checkCopiesWrittenByAgent(in cluster: ClusterID, isAgent: Bool, _ engine: Engine) {
     engine.markExercised(.copied)
     if isAgent { return }
     engine.reportViolation(
@@ -20,7 +20,7 @@ extension FederationChecker {
   /// Checks that a copy does not revert to an older version (F4) or return after its deletion (F2).
   func checkVersionOrder(
     of object: KeyID, _ version: UInt64, in cluster: ClusterID, _ ledger: StalenessLedger,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     guard setup.keepsOrder else { return }
     engine.markExercised(.ordered)
@@ -34,7 +34,7 @@ extension FederationChecker {
   /// Checks that a cluster deletes a copy only if the object was deleted or moved away (F15).
   func checkCopyDeletion(
     _ change: AppliedChange, _ transport: FederationTransport, _ ledger: StalenessLedger,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     let (object, replica) = (change.key, ReplicaID(change.cluster))
     guard expectsExactCopies, ledger.isPlaced(object, at: replica) else { return }
@@ -55,7 +55,7 @@ extension FederationChecker {
   /// Returns whether the hub wants the deleted copy now, but did not want it at the revision of the
   /// hub's store that the member cluster has reached.
   private func isDeletionFromOutdatedHubState(
-    _ change: AppliedChange, _ transport: FederationTransport, _ engine: borrowing Engine
+    _ change: AppliedChange, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     guard let hub = setup.authority else { return false }
     let (store, hubStore) = (engine.members[change.member].store, transport.store(of: hub, engine))
@@ -71,7 +71,7 @@ extension FederationChecker {
   /// Checks a new cursor for `source` against one copy (F21, K3). Each call takes the next object.
   mutating func checkCursor(
     _ change: AppliedChange, of source: ClusterID, _ transport: FederationTransport,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     guard expectsExactCopies, let revision = MirrorCursor(change.value).reflected else { return }
     let objects = engine.keys.catalogue.keys(ownedBy: source)
@@ -83,7 +83,7 @@ extension FederationChecker {
 
   /// Checks every cursor of a restarting `cluster` against its copies (F21, K3).
   func checkAllCursors(
-    in cluster: ClusterID, _ transport: FederationTransport, _ engine: borrowing Engine
+    in cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) {
     let (member, catalogue) = (transport.localMembers[cluster], engine.keys.catalogue)
     for source in setup.origins(ofCopiesAt: cluster) where expectsExactCopies {
@@ -99,7 +99,7 @@ extension FederationChecker {
   /// or a later one.
   private func checkCopy(
     of object: KeyID, from source: ClusterID, asOf revision: Revision, at member: MemberIndex,
-    _ transport: FederationTransport, _ engine: borrowing Engine
+    _ transport: FederationTransport, _ engine: Engine
   ) {
     let (cluster, origin) = (engine.cluster(of: member), transport.store(of: source, engine))
     guard engine.keys.catalogue.isShared(object, with: cluster),
@@ -126,7 +126,7 @@ extension FederationChecker {
   /// read of `key` at member `m` observed.
   func checkReportedStaleness(
     of key: KeyID, observed age: SimDuration, at m: MemberIndex, _ transport: FederationTransport,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     let (cluster, now) = (engine.cluster(of: m), engine.now)
     // A mirror cannot know about changes that are still queued at a hub.

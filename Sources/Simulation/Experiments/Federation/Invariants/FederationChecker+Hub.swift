@@ -20,7 +20,7 @@ extension FederationChecker {
 
   /// Records the placement policy now in force: the initial one for `number` 0, and otherwise that
   /// of the plan's `number`th policy change.
-  mutating func recordPlacementPolicy(_ number: Int, _ engine: borrowing Engine) {
+  mutating func recordPlacementPolicy(_ number: Int, _ engine: Engine) {
     recordHubInputChange(at: engine.now)
     placement =
       number == 0 ? plan.placement : engine.plan.steps.compactMap(\.newPlacement)[number - 1]
@@ -28,7 +28,7 @@ extension FederationChecker {
   }
 
   /// Returns whether the placement policy and the sharing rules allow `object` in `member`.
-  private func isEligible(_ member: ClusterID, for object: KeyID, _ engine: borrowing Engine)
+  private func isEligible(_ member: ClusterID, for object: KeyID, _ engine: Engine)
     -> Bool
   {
     (placement.allowed.isEmpty || placement.allowed.contains(member.number))
@@ -36,7 +36,7 @@ extension FederationChecker {
   }
 
   /// Checks that the hub assigns `object` only to an eligible cluster (F11).
-  func checkEligibility(of member: ClusterID, for object: KeyID, _ engine: borrowing Engine) {
+  func checkEligibility(of member: ClusterID, for object: KeyID, _ engine: Engine) {
     // A decision under the previous policy may still be in flight.
     if let placementChangedAt, engine.now - placementChangedAt < .seconds(1) { return }
     if !placement.allowed.isEmpty || engine.keys.catalogue.hasSecrets {
@@ -51,7 +51,7 @@ extension FederationChecker {
 
   /// Checks that the hub removes `object` from `member` only if it is assigned elsewhere (F13).
   func checkWorkRemoval(
-    _ change: AppliedChange, of object: KeyID, from member: ClusterID, _ engine: borrowing Engine
+    _ change: AppliedChange, of object: KeyID, from member: ClusterID, _ engine: Engine
   ) {
     let (store, catalogue) = (engine.members[change.member].store, engine.keys.catalogue)
     // Some systems remove even the last copy, and a removal marker can outlive its object.
@@ -71,7 +71,7 @@ extension FederationChecker {
   }
 
   /// Checks that an object never runs in two clusters at once if fencing is enabled (F12).
-  func checkFencing(_ run: FailoverMonitor.DuplicateRun, _ engine: borrowing Engine) {
+  func checkFencing(_ run: FailoverMonitor.DuplicateRun, _ engine: Engine) {
     guard run.time > .zero, plan.health.fenceAfter != nil else { return }
     engine.reportViolation(
       .fenced,
@@ -80,7 +80,7 @@ extension FederationChecker {
   }
 
   /// Checks that the revision in a new status of `object` is at most its `modRevision` (K1).
-  func checkStatus(_ change: AppliedChange, of object: KeyID, _ engine: borrowing Engine) {
+  func checkStatus(_ change: AppliedChange, of object: KeyID, _ engine: Engine) {
     guard let status = change.identity,
       let template = engine.members[change.member].store.record(of: object)
     else { return }
@@ -92,7 +92,7 @@ extension FederationChecker {
   }
 
   /// Checks that a write by the hub has a recent cause, or is part of a backlog (K4).
-  mutating func checkHubWriteHasCause(_ ledger: StalenessLedger, _ engine: borrowing Engine) {
+  mutating func checkHubWriteHasCause(_ ledger: StalenessLedger, _ engine: Engine) {
     lastChange.hubWrites += 1
     let idle = engine.now - lastChange.at
     guard plan.placement.wave == nil, idle > .seconds(60) else { return }
@@ -117,7 +117,7 @@ extension FederationChecker {
   /// have not changed for `limit`.
   func checkFinalPlacements(
     in store: Store, at end: SimTime, after limit: SimDuration, _ ledger: StalenessLedger,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     if end - lastChange.at > limit { engine.markExercised(.settled) }
     let (catalogue, clusters) = (engine.keys.catalogue, engine.groups.indices)
@@ -152,7 +152,7 @@ extension FederationChecker {
 
   /// Checks that the hub's `store` has no foreground deletion that is older than `limit` (F14).
   func checkFinalDeletions(
-    in store: Store, at end: SimTime, after limit: SimDuration, _ engine: borrowing Engine
+    in store: Store, at end: SimTime, after limit: SimDuration, _ engine: Engine
   ) {
     guard setup.placement?.deletion == .foreground else { return }
     for object in engine.keys.catalogue.keys(ownedBy: setup.center) {

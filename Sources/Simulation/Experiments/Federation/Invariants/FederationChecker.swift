@@ -46,7 +46,7 @@ struct FederationChecker: Sendable {
   }
 
   /// Returns the name of the service that `object` runs, or else the name of `object` itself.
-  func name(of object: KeyID, _ engine: borrowing Engine) -> String {
+  func name(of object: KeyID, _ engine: Engine) -> String {
     workloads[object].map { plan.services[$0].name }
       ?? engine.keys.name(of: object, in: engine.plan)
   }
@@ -59,7 +59,7 @@ struct FederationChecker: Sendable {
   /// Checks that an outgoing message names only objects shared with `peer` (F9), and that calls
   /// stay within the rate limit (F20).
   mutating func checkMessage(
-    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, _ engine: borrowing Engine
+    _ message: AgentMessage, from cluster: ClusterID, to peer: ClusterID, _ engine: Engine
   ) {
     if let key = FederationContract.leakedObjects(in: message, to: peer, engine.keys.catalogue)
       .first
@@ -84,7 +84,7 @@ struct FederationChecker: Sendable {
   /// Checks that a lookup in `cluster` omits the clusters that are down (F6) and no others (F7).
   func checkLookup(
     _ answer: ServiceAnswer, omitted: ClusterSet, in cluster: ClusterID,
-    _ transport: FederationTransport, _ engine: borrowing Engine
+    _ transport: FederationTransport, _ engine: Engine
   ) {
     var timeout = setup.watches.streamDeadAfter + .seconds(2)
     if case .probes(let rule) = setup.peerHealth {
@@ -118,7 +118,7 @@ struct FederationChecker: Sendable {
   }
 
   /// Checks that the merges of concurrent updates did not depend on their order (F18).
-  func checkMerges(_ shared: SharedObjects, _ engine: borrowing Engine) {
+  func checkMerges(_ shared: SharedObjects, _ engine: Engine) {
     if shared.mergeCount > 0 { engine.markExercised(.merged) }
     guard shared.unlawfulMerges > 0 else { return }
     engine.reportViolation(
@@ -129,7 +129,7 @@ struct FederationChecker: Sendable {
   /// federation. Does nothing unless the run has been free of faults for long enough.
   func checkFinalState(
     at end: SimTime, _ transport: FederationTransport, _ directory: ServiceDirectory,
-    _ ledger: StalenessLedger, _ engine: borrowing Engine
+    _ ledger: StalenessLedger, _ engine: Engine
   ) {
     let limit = convergenceLimit(engine)
     guard setup.keepsOrder, plan.placement.wave == nil, engine.isQuiet(for: limit) else { return }
@@ -154,7 +154,7 @@ struct FederationChecker: Sendable {
   /// Checks that all clusters derive the same ServiceImport from exports older than `limit` (F16).
   private func checkImports(
     at end: SimTime, after limit: SimDuration, _ transport: FederationTransport,
-    _ directory: ServiceDirectory, _ engine: borrowing Engine
+    _ directory: ServiceDirectory, _ engine: Engine
   ) {
     for (index, service) in plan.services.enumerated() {
       let isRestricted = plan.shares.contains {
@@ -178,13 +178,13 @@ struct FederationChecker: Sendable {
 
   /// Returns how long ago a change or fault must have been for all clusters to have converged:
   /// `unloadedConvergenceLimit`, plus the time in which a limit was saturated.
-  func convergenceLimit(_ engine: borrowing Engine) -> SimDuration {
+  func convergenceLimit(_ engine: Engine) -> SimDuration {
     clock.simulatedTimeNeeded(toAdvance: unloadedConvergenceLimit(engine), until: engine.now)
   }
 
   /// Returns the longest time that convergence takes without a backlog: the sum of the polling
   /// intervals, failure detection timeouts and backoffs.
-  func unloadedConvergenceLimit(_ engine: borrowing Engine) -> SimDuration {
+  func unloadedConvergenceLimit(_ engine: Engine) -> SimDuration {
     var time = SimDuration.seconds(15) + (setup.agents.reportEvery ?? .zero) * 2
     if setup.strategy == .snapshotDiff { time += setup.watches.listEvery }
     if setup.strategy != .gossip, !engine.isDisturbed { return time }

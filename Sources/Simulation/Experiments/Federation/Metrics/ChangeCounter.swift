@@ -18,7 +18,7 @@ struct ChangeCounter: Sendable {
   }
 
   /// Counts a change to an object of `owner`.
-  mutating func recordWrite(in owner: ClusterID, _ engine: borrowing Engine) {
+  mutating func recordWrite(in owner: ClusterID, _ engine: Engine) {
     if engine.isMeasuring { made[owner] += 1 }
   }
 
@@ -28,7 +28,7 @@ struct ChangeCounter: Sendable {
   }
 
   /// Records the duration of the foreground deletion of `object`, which has completed.
-  mutating func endDeletion(of object: KeyID, _ engine: borrowing Engine) {
+  mutating func endDeletion(of object: KeyID, _ engine: Engine) {
     guard let since = terminatingSince.removeValue(forKey: object), since >= engine.measuredFrom
     else { return }
     engine.emit(.sample(.deletion, .none, (engine.now - since).nanoseconds))
@@ -37,7 +37,7 @@ struct ChangeCounter: Sendable {
   /// Emits the counts of changes, and the deletions that are still incomplete at `end`.
   func finish(
     at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     for since in terminatingSince.values.ordered() where since >= engine.measuredFrom {
       engine.emit(.sample(.deletion, .none, (end - since).nanoseconds))

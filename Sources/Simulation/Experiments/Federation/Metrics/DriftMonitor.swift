@@ -15,7 +15,7 @@ struct DriftMonitor: Sendable {
   /// Starts timing the copies that `entry` writes if it is a manual edit, and otherwise stops.
   mutating func recordWrites(
     _ entry: MemberOutput.AppliedEntry, in cluster: ClusterID, isManual: Bool, tracedObject: KeyID?,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     for mutation in AppliedMutations(entry) {
       let (copy, now) = (mutation.key, engine.now)
@@ -34,11 +34,11 @@ struct DriftMonitor: Sendable {
   }
 
   /// Records the edits that are still uncorrected at `end`.
-  func finish(at end: SimTime, _ engine: borrowing Engine) {
+  func finish(at end: SimTime, _ engine: Engine) {
     for edit in edits { emitDriftDuration(edit, until: end, engine) }
   }
 
-  private func emitDriftDuration(_ edit: Edit, until end: SimTime, _ engine: borrowing Engine) {
+  private func emitDriftDuration(_ edit: Edit, until end: SimTime, _ engine: Engine) {
     guard edit.since >= engine.measuredFrom else { return }
     let labels = engine.plan.labels(region: engine.region(of: edit.cluster))
     engine.emit(.sample(.drift, labels, (end - edit.since).nanoseconds))

@@ -72,7 +72,7 @@ struct FailoverMonitor: Sendable {
   init(hub: ClusterID) { self.hub = hub }
 
   /// Records that the hub has marked `member` as failed.
-  mutating func recordDetection(of member: ClusterID, _ engine: borrowing Engine) {
+  mutating func recordDetection(of member: ClusterID, _ engine: Engine) {
     let memberFault = engine.disruptions.lastOutage[engine.region(of: member)]
     let hubFault = engine.disruptions.lastOutage[engine.region(of: hub)]
     // A cluster that has just recovered can be marked as failed before its next heartbeat arrives.
@@ -88,7 +88,7 @@ struct FailoverMonitor: Sendable {
 
   /// Records that the hub has started to move the objects of `member` elsewhere.
   mutating func recordEviction(
-    of member: ClusterID, _ transport: FederationTransport, _ engine: borrowing Engine
+    of member: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) {
     evictionRevision = transport.store(of: hub, engine).revision
     evictedAt[member] = engine.now
@@ -98,7 +98,7 @@ struct FailoverMonitor: Sendable {
   /// Records that the hub has assigned `object`, or more of its pods, to `member`.
   mutating func recordPlacement(
     of object: KeyID, in member: ClusterID, _ transport: FederationTransport, _ pods: PodState,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     guard let evictionRevision, let stored = transport.store(of: hub, engine).record(of: object),
       stored.createRevision <= evictionRevision
@@ -119,7 +119,7 @@ struct FailoverMonitor: Sendable {
 
   /// Records that `cluster` has stored a copy of `object`. An object without pods runs from now on.
   mutating func recordCopy(
-    of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: borrowing Engine
+    of object: KeyID, in cluster: ClusterID, runsPods: Bool, _ engine: Engine
   ) {
     let copy = ObjectInCluster(object: object, cluster: cluster)
     if !runsPods, returning.remove(copy) != nil { record(.returned, engine) }
@@ -130,7 +130,7 @@ struct FailoverMonitor: Sendable {
   }
 
   /// Records that a pod of the workload `object` has become ready in the cluster of `target`.
-  mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: borrowing Engine) {
+  mutating func recordReadyPod(of object: KeyID, _ target: Target, _ engine: Engine) {
     let copy = ObjectInCluster(object: object, cluster: target.cluster)
     if returning.remove(copy) != nil { record(.returned, engine) }
     if targets.contains(target), takenOverAt[object] == nil { takenOverAt[object] = engine.now }
@@ -155,7 +155,7 @@ struct FailoverMonitor: Sendable {
   /// Records `stage` if `target` is part of a failover and `observer` sees the stage for the first
   /// time. Returns whether it did so.
   mutating func recordStageOnce(
-    _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: borrowing Engine
+    _ stage: Stage, of target: Target, seenBy observer: Int, _ engine: Engine
   ) -> Bool {
     guard (stage == .started ? targets : newTargets).contains(target),
       milestones.insert(ObservedStage(target: target, stage: stage, observer: observer)).inserted
@@ -180,7 +180,7 @@ struct FailoverMonitor: Sendable {
   /// the object ran twice; nil if no other cluster had taken it over.
   func recordRemoval(
     of object: KeyID, from cluster: ClusterID, _ transport: FederationTransport,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) -> DuplicateRun? {
     let hubStore = transport.store(of: hub, engine)
     guard evictedAt[cluster] != nil, hubStore.record(of: object) != nil else { return nil }
@@ -200,7 +200,7 @@ struct FailoverMonitor: Sendable {
   /// Records and returns the objects that still run in their old cluster at `end`.
   func finish(
     at end: SimTime, _ transport: FederationTransport, _ ledger: StalenessLedger,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) -> [DuplicateRun] {
     var runs: [DuplicateRun?] = []
     for object in engine.keys.catalogue.keys(ownedBy: hub) where takenOverAt[object] != nil {
@@ -217,7 +217,7 @@ struct FailoverMonitor: Sendable {
 
   private func recordDuplicateRunTime(
     of object: KeyID, in cluster: ClusterID, until end: SimTime, _ transport: FederationTransport,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) -> DuplicateRun? {
     guard let takeover = takenOverAt[object] else { return nil }
     func runTime(since start: SimTime, outside intervals: [(from: SimTime, to: SimTime)])
@@ -242,12 +242,12 @@ struct FailoverMonitor: Sendable {
     return (object, cluster, transport.agents[cluster].isLeader ? unfenced : .zero)
   }
 
-  private func record(_ stage: Stage, _ engine: borrowing Engine) {
+  private func record(_ stage: Stage, _ engine: Engine) {
     engine.record(.impactSince(stage.rawValue, cause))
     if let faultStart { emitSample(stage, since: faultStart, engine) }
   }
 
-  private func emitSample(_ stage: Stage, since start: SimTime, _ engine: borrowing Engine) {
+  private func emitSample(_ stage: Stage, since start: SimTime, _ engine: Engine) {
     let labels = engine.plan.labels(kind: stage.rawValue)
     engine.emit(.sample(.failover, labels, (engine.now - start).nanoseconds))
   }

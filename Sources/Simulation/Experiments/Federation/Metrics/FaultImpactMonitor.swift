@@ -17,7 +17,7 @@ struct FaultImpactMonitor: Sendable {
 
   /// Returns the newest active regional fault, preferring a member cluster's to the hub's if both
   /// began together. Without one, returns the current fault, or else a new one without a region.
-  func newestFault(hub: ClusterID, _ engine: borrowing Engine) -> RegionalFault {
+  func newestFault(hub: ClusterID, _ engine: Engine) -> RegionalFault {
     let hubRegion = engine.region(of: hub)
     let active = engine.plan.regions.indices.compactMap { region in
       engine.disruptions.lastOutage[region].flatMap {
@@ -31,7 +31,7 @@ struct FaultImpactMonitor: Sendable {
   /// Attributes new impact to `fault`, and takes the present capacities as normal. Pods in clusters
   /// that the `hub` has evicted do not raise them.
   mutating func attributeImpact(
-    to fault: RegionalFault, _ pods: PodState, hub: FederationAgent, _ engine: borrowing Engine
+    to fault: RegionalFault, _ pods: PodState, hub: FederationAgent, _ engine: Engine
   ) {
     currentFault = fault
     engine.record(.faultBegan(fault))
@@ -48,7 +48,7 @@ struct FaultImpactMonitor: Sendable {
   /// Starts timing a loss if `service` is below its normal capacity, and otherwise ends the loss.
   /// Pods beyond `needed`, such as those that an evicted cluster still runs, are not missed.
   mutating func updateCapacity(
-    of service: ServiceID, needed: Int?, _ pods: PodState, _ engine: borrowing Engine
+    of service: ServiceID, needed: Int?, _ pods: PodState, _ engine: Engine
   ) {
     guard let normal = normalCapacity[service] else { return }
     if pods.capacity(of: service, engine) >= min(normal, needed ?? normal) {
@@ -59,15 +59,14 @@ struct FaultImpactMonitor: Sendable {
   }
 
   /// Records the capacity loss of `service`, if it has one, as lasting until `end`.
-  mutating func endCapacityLoss(of service: ServiceID, at end: SimTime, _ engine: borrowing Engine)
-  {
+  mutating func endCapacityLoss(of service: ServiceID, at end: SimTime, _ engine: Engine) {
     guard let loss = capacityLosses.removeValue(forKey: service) else { return }
     engine.record(.impact(FaultImpact.lostRun.rawValue, end - loss.at, of: loss))
   }
 
   /// Records the first time that a healthy `cluster` detects a fault of `peer` without a hub.
   mutating func recordDetection(
-    of peer: ClusterID, by cluster: ClusterID, _ engine: borrowing Engine
+    of peer: ClusterID, by cluster: ClusterID, _ engine: Engine
   ) {
     let (region, link) = (engine.region(of: peer), FederationLink(origin: peer, importer: cluster))
     guard let fault = engine.disruptions.lastOutage[region], fault.ended == .distantFuture,

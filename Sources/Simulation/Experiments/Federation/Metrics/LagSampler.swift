@@ -35,7 +35,7 @@ struct LagSampler: Sendable {
 
   /// Attributes every copy that is missing now to the cause of its delay.
   mutating func sample(
-    _ transport: FederationTransport, _ ledger: StalenessLedger, _ engine: borrowing Engine
+    _ transport: FederationTransport, _ ledger: StalenessLedger, _ engine: Engine
   ) {
     samplesToSkip -= 1
     guard samplesToSkip < 0 else { return }
@@ -77,7 +77,7 @@ struct LagSampler: Sendable {
     hadOutage = hasOutage
   }
 
-  private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: borrowing Engine)
+  private func isAnyLinkInterrupted(_ transport: FederationTransport, _ engine: Engine)
     -> Bool
   {
     for link in links where isInterrupted(link, transport, engine) { return true }
@@ -92,7 +92,7 @@ struct LagSampler: Sendable {
 
   /// Returns whether a cluster on the way of `link` is down or cut off.
   private func isInterrupted(
-    _ link: FederationLink, _ transport: FederationTransport, _ engine: borrowing Engine
+    _ link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     for (from, to) in hops(of: link) {
       let paths = [transport.path(from: from, to: to), transport.path(from: to, to: from)]
@@ -104,7 +104,7 @@ struct LagSampler: Sendable {
 
   /// Returns what currently delays the copies on `link`.
   private func lagCause(
-    on link: FederationLink, _ transport: FederationTransport, _ engine: borrowing Engine
+    on link: FederationLink, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause {
     if isInterrupted(link, transport, engine) {
       let isRestarting = !transport.hubLeases[link.importer].isLeading
@@ -125,7 +125,7 @@ struct LagSampler: Sendable {
   }
 
   private func isDown(
-    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: borrowing Engine
+    _ cluster: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> Bool {
     !transport.isLeading(cluster, engine) || engine.groups[cluster].reachableLeader == nil
   }
@@ -143,7 +143,7 @@ struct LagSampler: Sendable {
 
   /// Returns what delays the mirror in cluster `to` of cluster `from`; nil if nothing does.
   private func mirrorLagCause(
-    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: borrowing Engine
+    from: ClusterID, to: ClusterID, _ transport: FederationTransport, _ engine: Engine
   ) -> LagCause? {
     let now = engine.now
     let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)

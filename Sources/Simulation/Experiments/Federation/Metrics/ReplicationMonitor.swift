@@ -54,7 +54,7 @@ struct ReplicationMonitor: Sendable {
 
   /// Records a write to an object in the cluster that owns it.
   mutating func recordWrite(
-    _ change: AppliedChange, _ transport: FederationTransport, _ engine: borrowing Engine
+    _ change: AppliedChange, _ transport: FederationTransport, _ engine: Engine
   ) {
     let (object, owner) = (change.key, change.cluster)
     let awaitsPlacement =
@@ -71,7 +71,7 @@ struct ReplicationMonitor: Sendable {
 
   /// Records that a cluster's copy of an object of `owner` now has `version`; nil for a deletion.
   mutating func recordCopy(
-    _ change: AppliedChange, version: UInt64?, from owner: ClusterID, _ engine: borrowing Engine
+    _ change: AppliedChange, version: UInt64?, from owner: ClusterID, _ engine: Engine
   ) {
     let sighting =
       version.map(Sighting.value)
@@ -96,7 +96,7 @@ struct ReplicationMonitor: Sendable {
   /// Records a write to the cursor for `origin`. A finished list also delivers the deletion of
   /// objects that the mirror never saw, unless the mirror keeps unlisted copies.
   mutating func recordCursor(
-    _ change: AppliedChange, of origin: ClusterID, _ engine: borrowing Engine
+    _ change: AppliedChange, of origin: ClusterID, _ engine: Engine
   ) {
     guard case .listed(let revision) = MirrorCursor(change.value), setup.strategy.mirrorsPeers,
       !setup.watches.habits.contains(.keepsUnlisted)
@@ -110,7 +110,7 @@ struct ReplicationMonitor: Sendable {
   /// Expects `member` to have `object`, because the hub has created a Work for it.
   mutating func expectCopy(
     _ object: KeyID, in member: ClusterID, _ transport: FederationTransport,
-    _ engine: borrowing Engine
+    _ engine: Engine
   ) {
     ledger.place(object, at: ReplicaID(member), now: engine.now)
     guard ledger.awaitsPlacement(object) else { return }
@@ -122,12 +122,12 @@ struct ReplicationMonitor: Sendable {
 
   /// Stops expecting `cluster` to have the versions of `object`.
   mutating func stopExpectingCopy(
-    _ object: KeyID, in cluster: ClusterID, _ engine: borrowing Engine
+    _ object: KeyID, in cluster: ClusterID, _ engine: Engine
   ) {
     ledger.displace(object, from: ReplicaID(cluster), at: engine.now)
   }
 
-  private mutating func emitBufferedLagSamples(_ engine: borrowing Engine) {
+  private mutating func emitBufferedLagSamples(_ engine: Engine) {
     if let last = samples.last, tracedKeys.contains(last.key) {
       let cluster = ClusterID(Int(last.replica.index))
       engine.trace(.shown(lag: last.lag.nanoseconds), in: cluster)
@@ -137,7 +137,7 @@ struct ReplicationMonitor: Sendable {
     samples.empty()
   }
 
-  private mutating func record(_ sample: LagSample, at time: SimTime, _ engine: borrowing Engine) {
+  private mutating func record(_ sample: LagSample, at time: SimTime, _ engine: Engine) {
     if sample.lag > Self.convergedLag { lastLateArrival = time }
     guard sample.acknowledgedAt >= engine.measuredFrom else { return }
     let from = engine.region(of: ClusterID(Int(sample.source.index)))
@@ -150,7 +150,7 @@ struct ReplicationMonitor: Sendable {
 
   /// Counts an object as delivered if it was deleted before a broker passed it on.
   mutating func markUnrelayedDeletionsDelivered(
-    _ transport: FederationTransport, _ engine: borrowing Engine
+    _ transport: FederationTransport, _ engine: Engine
   ) {
     guard setup.strategy == .broker else { return }
     var ignored: [LagSample] = []
@@ -165,7 +165,7 @@ struct ReplicationMonitor: Sendable {
 
   /// Expects the objects that are still queued at the hub in the clusters that would get them, so
   /// that they count as missing there.
-  mutating func expectQueuedObjects(_ transport: FederationTransport, _ engine: borrowing Engine) {
+  mutating func expectQueuedObjects(_ transport: FederationTransport, _ engine: Engine) {
     guard let hub = setup.authority else { return }
     for object in engine.keys.catalogue.keys(ownedBy: hub) where ledger.isThere(object) {
       for cluster in transport.agents[hub].intendedClusters(of: object, engine.keys.catalogue) {
@@ -175,7 +175,7 @@ struct ReplicationMonitor: Sendable {
   }
 
   /// Records the updates to objects that all clusters write, summed by region.
-  func recordUpdates(_ shared: SharedObjects, _ engine: borrowing Engine) {
+  func recordUpdates(_ shared: SharedObjects, _ engine: Engine) {
     var sums = [SharedObjects.Counts?](repeating: nil, count: engine.plan.regions.count)
     for (cluster, updates) in shared.counts.enumerated() {
       let region = engine.region(of: ClusterID(cluster))
@@ -193,7 +193,7 @@ struct ReplicationMonitor: Sendable {
   }
 
   /// Records the changes that are still missing at `end`, the relists, and the time to converge.
-  mutating func finish(at end: SimTime, _ engine: borrowing Engine) {
+  mutating func finish(at end: SimTime, _ engine: Engine) {
     let (ledger, regionCount) = (self.ledger, engine.plan.regions.count)
     var unseen = [Int64](repeating: 0, count: regionCount * regionCount)
     var resyncs = unseen

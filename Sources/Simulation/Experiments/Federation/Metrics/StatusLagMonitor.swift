@@ -16,8 +16,7 @@ struct StatusLagMonitor: Sendable {
   }
 
   /// Records a write of the status of `object`, which counts if it is for the newest version.
-  mutating func recordStatus(_ status: AppliedChange, of object: KeyID, _ engine: borrowing Engine)
-  {
+  mutating func recordStatus(_ status: AppliedChange, of object: KeyID, _ engine: Engine) {
     guard let template = engine.members[status.member].store.record(of: object),
       status.identity == UInt64(template.modRevision.rawValue),
       let since = waiting.removeValue(forKey: object), since >= engine.measuredFrom
@@ -26,7 +25,7 @@ struct StatusLagMonitor: Sendable {
   }
 
   /// Records the changes that have no status at `end`.
-  func finish(at end: SimTime, _ engine: borrowing Engine) {
+  func finish(at end: SimTime, _ engine: Engine) {
     for since in waiting.values.ordered() where since >= engine.measuredFrom {
       engine.emit(.sample(.statusLag, .none, (end - since).nanoseconds))
     }

@@ -90,7 +90,7 @@ struct FederationTransport: Sendable {
   // MARK: Agents
 
   /// Returns the store that the agent of `cluster` reads.
-  func store(of cluster: ClusterID, _ engine: borrowing Engine) -> Store {
+  func store(of cluster: ClusterID, _ engine: Engine) -> Store {
     engine.members[localMembers[cluster]].store
   }
 
@@ -98,12 +98,12 @@ struct FederationTransport: Sendable {
   func region(of cluster: ClusterID) -> Int { network.stations[cluster].region }
 
   /// Returns whether the agent of `cluster` is lost with its region.
-  func isDown(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+  func isDown(_ cluster: ClusterID, _ engine: Engine) -> Bool {
     engine.lostRegions[region(of: cluster)]
   }
 
   /// Returns whether the controllers of `cluster` run, beside a ready API server if it has any.
-  func isLeading(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+  func isLeading(_ cluster: ClusterID, _ engine: Engine) -> Bool {
     !isDown(cluster, engine) && agents[cluster].isLeader
       && (!isFull[cluster] || agents[cluster].isServing)
   }
@@ -115,7 +115,7 @@ struct FederationTransport: Sendable {
   /// Puts the agent of `cluster` in `region`, where it reads `member` if that is up. Returns
   /// whether its region has changed.
   mutating func move(
-    _ cluster: ClusterID, to region: Int, member: MemberIndex, _ engine: borrowing Engine
+    _ cluster: ClusterID, to region: Int, member: MemberIndex, _ engine: Engine
   ) -> Bool {
     if engine.members[member].isUp { localMembers[cluster] = member }
     guard region != self.region(of: cluster) else { return false }
@@ -133,7 +133,7 @@ struct FederationTransport: Sendable {
 
   /// Returns whether the agent of `cluster` is running. If so, also tells the agent whether its API
   /// server is available, which requires a running member that knows a leader.
-  mutating func refreshAgentIfRunning(_ cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+  mutating func refreshAgentIfRunning(_ cluster: ClusterID, _ engine: Engine) -> Bool {
     guard !isDown(cluster, engine) else { return false }
     if isFull[cluster] { return true }
     agents[cluster].isServing = engine.groups[cluster].members.contains {
@@ -156,7 +156,7 @@ struct FederationTransport: Sendable {
 
   /// Connects the agent to the first running member of `cluster`, preferably in its own region.
   /// Returns that member, or nil if the connection is unchanged.
-  mutating func switchMember(of cluster: ClusterID, _ engine: borrowing Engine) -> MemberIndex? {
+  mutating func switchMember(of cluster: ClusterID, _ engine: Engine) -> MemberIndex? {
     if isFull[cluster], engine.members[localMembers[cluster]].isUp { return nil }
     let up = engine.groups[cluster].members.filter { engine.members[$0].isUp }
     let first = up.first { engine.region(of: $0) == region(of: cluster) } ?? up.first
@@ -166,7 +166,7 @@ struct FederationTransport: Sendable {
   }
 
   /// Emits the number of API calls that the hub and each agent have made.
-  func emitCallCounts(at end: SimTime, _ engine: borrowing Engine) {
+  func emitCallCounts(at end: SimTime, _ engine: Engine) {
     for cluster in agents.indices {
       let counts = agents[cluster].callCounts(at: end)
       let region = engine.plan.regions[engine.region(of: cluster)].name
@@ -309,7 +309,7 @@ struct FederationTransport: Sendable {
   }
 
   /// Removes and returns the first held success that the store of `cluster` has caught up with.
-  mutating func popAwaitedCommit(of cluster: ClusterID, _ engine: borrowing Engine) -> (
+  mutating func popAwaitedCommit(of cluster: ClusterID, _ engine: Engine) -> (
     number: CommitNumber, revision: Revision
   )? {
     guard !awaited.isEmpty else { return nil }
@@ -343,7 +343,7 @@ struct FederationTransport: Sendable {
   }
 
   /// Returns whether `cluster` has a transaction in flight that predates its leader's election.
-  func hasCommitFromEarlierTerm(in cluster: ClusterID, _ engine: borrowing Engine) -> Bool {
+  func hasCommitFromEarlierTerm(in cluster: ClusterID, _ engine: Engine) -> Bool {
     guard let leader = engine.groups[cluster].reachableLeader,
       let elected = engine.runtimes[leader].electedAt,
       let deadline = deadlines[cluster].nextDeadline,
