@@ -8,13 +8,15 @@ func module(_ name: String) -> String {
 }
 
 /// The settings of every target. A newer compiler may add warnings, so they are errors only in CI.
+/// Even there, the release build is left as it is, so that it can be shared.
 let settings: [SwiftSetting] =
   [
     .enableUpcomingFeature("ExistentialAny"),
     .enableUpcomingFeature("MemberImportVisibility"),
     .strictMemorySafety(),
   ]
-  + (Context.environment["FEDSIM_WARNINGS_AS_ERRORS"] == "1" ? [.treatAllWarnings(as: .error)] : [])
+  + (Context.environment["FEDSIM_WARNINGS_AS_ERRORS"] == "1"
+    ? [.treatAllWarnings(as: .error, .when(configuration: .debug))] : [])
 
 // These frontend options shorten the release build of the programs. They are not a stable
 // interface, so only the system and the compiler version that CI runs get them. With one LLVM
@@ -61,11 +63,25 @@ enum Build {
     resources: folders.map { .embedInCode($0) }, swiftSettings: settings(for: build))
 }
 
+/// `.ci/install` links the Swift runtime into the programs. Unlike `--static-swift-stdlib`, this
+/// changes only the link step, so the objects of the usual release build are reused. The variable
+/// names an object file that tells the linker which static libraries Foundation needs.
+let linking: [LinkerSetting] =
+  Context.environment["FEDSIM_STATIC_RUNTIME"].map { [.unsafeFlags(["-static-stdlib", $0])] } ?? []
+
 @MainActor func program(_ name: String, path: String? = nil, needs dependencies: [String]) -> Target
 {
   .executableTarget(
     name: module(name), dependencies: dependencies.map { .target(name: module($0)) },
-    path: path ?? "Sources/Programs/\(name)", swiftSettings: settings(for: .optimized))
+    path: path ?? "Sources/Programs/\(name)", swiftSettings: settings(for: .optimized),
+    linkerSettings: linking)
+}
+
+/// Declares a library in `Tests` that several test targets share.
+@MainActor func support(_ name: String, needs dependencies: [String]) -> Target {
+  .target(
+    name: module(name), dependencies: dependencies.map { .target(name: module($0)) },
+    path: "Tests/\(name)", swiftSettings: settings)
 }
 
 /// `exclude` names folders of files that tests read by their place in the repository.
@@ -214,10 +230,10 @@ let package = Package(
         "Text", "SimKernel", "Statistics", "RaftCore", "Plans", "ScenarioFormat", "Results",
         "Experiments", "ConsensusTesting", "HostileWorld", "RaftSubject", "Commands", "Histories",
       ]),
-    .target(
-      name: module("TestSupport"), dependencies: [.target(name: module("SimKernel"))],
-      path: "Tests/TestSupport",
-      swiftSettings: settings),
+    support("TestSupport", needs: ["SimKernel"]),
+    support(
+      "SimulationSupport",
+      needs: ["TestSupport", "Experiments", "Plans", "Results", "ScenarioFormat"]),
     tests("SimKernelTests", needs: ["SimKernel", "TestSupport"]),
     tests("StatisticsTests", needs: ["Statistics", "TestSupport"]),
     tests("RaftCoreTests", needs: ["RaftCore", "RaftText", "TestSupport"]),
@@ -258,7 +274,7 @@ let package = Package(
       "TopologiesTests",
       needs: [
         "Topologies", "Experiments", "Plans", "Regions", "Results", "ScenarioFormat", "SimKernel",
-        "Statistics", "TestSupport",
+        "Statistics", "TestSupport", "SimulationSupport",
       ]),
     tests(
       "RaftHostTests", needs: ["RaftHost", "RaftCore", "KeyValue", "SimKernel", "TestSupport"]),
@@ -275,7 +291,7 @@ let package = Package(
       exclude: ["testdata"]),
     tests(
       "PagesTests",
-      needs: ["Reporting", "Results", "ScenarioFormat", "Experiments", "TestSupport"]),
+      needs: ["Reporting", "Results", "ScenarioFormat", "SimulationSupport", "TestSupport"]),
     tests(
       "ConformanceTests", needs: ["Conformance", "RaftCore", "RaftText", "TestSupport"],
       exclude: ["Scripts"]),
@@ -284,6 +300,7 @@ let package = Package(
       needs: [
         "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel", "SimEngine",
         "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue", "ControlPlane",
+        "SimulationSupport",
       ], exclude: ["testdata"]),
     tests(
       "CommandLineTests",
@@ -291,7 +308,8 @@ let package = Package(
         "Commands", "fedsim", "fedsim-evidence", "TestSupport", "RaftSubject", "Experiments",
         "Plans", "Federation", "ScenarioFormat", "Results", "Reporting", "SimKernel", "JSON",
         "Text", "Regions", "KeyValue", "RaftHost", "SimEngine", "CSV", "ClusterImport",
-      ], exclude: ["Releases"]),
-    tests("TidyTests", needs: ["TestSupport"], exclude: ["testdata"]),
+        "SimulationSupport",
+      ], exclude: ["Releases", "testdata"]),
+    tests("TidyTests", needs: ["TestSupport"]),
   ]
 )

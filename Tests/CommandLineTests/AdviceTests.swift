@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -78,8 +78,7 @@ final class AdviceTests: XCTestCase {
           "mix": { "put": 1, "linearizableGet": 1 } }] }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "advice", overrides: overrides)
-    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+    let outcome = try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
     return try XCTUnwrap(
       WhySplit.all(of: outcome, one.operation).first { $0.region == one.region })
   }

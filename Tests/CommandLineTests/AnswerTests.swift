@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -90,8 +90,7 @@ final class AnswerTests: XCTestCase {
     for one in cases {
       let read = ScenarioReader.read(bytes: Array("{ \(one.scenario) }".utf8), name: "answer")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)", line: one.line)
-      let experiment = Experiment(plan: plan)
-      let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+      let outcome = try plan.simulated()
       let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions(width: 120)
       )

@@ -59,7 +59,7 @@ final class AwkwardNameTests: XCTestCase {
       run: { plan, seed, control throws(SimulatorBug) in
         let key = plan.digestText
         if let known = cache.withLock({ $0[key] }) { return known }
-        let result = try Simulator.experiments.run(plan, seed, control)
+        let result = try Simulator.fastest.run(plan, seed, control)
         cache.withLock { $0[key] = result }
         return result
       }, outcome: Simulator.experiments.outcome)

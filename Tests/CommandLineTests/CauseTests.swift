@@ -1,6 +1,6 @@
-import FedsimExperiments
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -19,8 +19,7 @@ final class CauseTests: XCTestCase {
 
   private func outcome(_ overrides: [String]) throws -> Outcome {
     let read = ScenarioReader.read(bytes: Array(Self.base.utf8), name: "a", overrides: overrides)
-    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
   }
 
   /// Checks that the scenario's summary names `setting`, and that `--set setting=value` at least

@@ -14,14 +14,18 @@ final class DocumentedCommandTests: XCTestCase {
     var output: String?
   }
 
-  func testTheReadme() throws { try run(page: "README.md") }
+  /// The results of the commands that `run(_:in:)` need not repeat.
+  private var results: [String: (status: Int32, output: String)] = [:]
 
-  func testTheTutorial() throws { try run(page: "Sources/Documentation/tutorial.md") }
+  func testThePages() throws {
+    for page in Repository.pages { try run(page: page) }
+  }
 
-  func testTheOtherPages() throws {
-    for page in Repository.pages where page != "README.md" && !page.hasSuffix("tutorial.md") {
-      try run(page: page)
-    }
+  func testAQuotationFollowsChangedNumbersAndLines() {
+    let quotation = Quotation("...\nIt takes 5 s\nin all.\n...\nThe end.")
+    XCTAssertEqual(
+      quotation.text(following: "Title\nIt takes 12 s\nand more\nin all.\nOther\nThe end.\n"),
+      "...\nIt takes 12 s\nand more\nin all.\n...\nThe end.")
   }
 
   func testTheHelpPages() throws {
@@ -74,23 +78,32 @@ final class DocumentedCommandTests: XCTestCase {
           XCTAssertEqual(try usageErrors(in: command, folder: folder), [], "\(source): \(command)")
           continue
         }
-        let (status, output) = try Programs.release().run(command, in: folder)
+        let (status, output) = try run(command, in: folder)
         let stated = command.firstMatch(of: /# exits with (\d+)/).flatMap { Int32($0.output.1) }
         XCTAssertTrue(
           (stated.map { $0...$0 } ?? statuses).contains(status),
           "\(source): `\(command)` exits with \(status)\n\(output)")
-        var rest = output[...]
-        for part in example.output?.components(separatedBy: "...\n") ?? [] {
-          let text = part.hasSuffix("...") ? String(part.dropLast(3)) : part
-          guard
-            let found = text.isEmpty ? rest.startIndex..<rest.startIndex : rest.firstRange(of: text)
-          else {
-            XCTFail("\(source): `\(command)` does not print\n\(text)\nbut\n\(output)")
-            break
-          }
-          rest = rest[found.upperBound...]
+        guard let quoted = example.output else { continue }
+        let current = Quotation(quoted).text(following: output)
+        guard Pinned.isUpdating else {
+          XCTAssertEqual(quoted, current, "\(source): `\(command)` has changed. Run .ci/update.")
+          continue
         }
+        let page = try Repository.text(of: source)
+        try Pinned.write(page.replacing(quoted, with: current, maxReplacements: 1), to: source)
       }
     }
+  }
+
+  /// Runs `command` with the release build. A command that reads only the gallery and writes no
+  /// file has the same result on every page, so it runs once.
+  private func run(_ command: String, in folder: String) throws -> (status: Int32, output: String) {
+    if let known = results[command] { return known }
+    let result = try Programs.release().run(command, in: folder)
+    let readsGallery = command.contains(/^fedsim \w+ (builtin:|scenarios\/)/)
+    if readsGallery, !command.contains(/\s(-o|>|--(keep|save|html|export))/) {
+      results[command] = result
+    }
+    return result
   }
 }

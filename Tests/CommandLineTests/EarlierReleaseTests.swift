@@ -14,30 +14,42 @@ final class EarlierReleaseTests: XCTestCase {
 
   private func releases() throws -> [URL] {
     let names = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 3)
+    XCTAssertGreaterThanOrEqual(names.count, 4)
     return names.map { Self.folder.appending(path: $0) }
   }
 
   func testCommandsKeepTheirExitCodesKeysAndColumns() throws {
     for release in try releases() {
       try run(release) { folder in
-        let names = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/saved")
-        for name in names where name.hasSuffix(".json") || name.hasSuffix(".csv") {
-          let (old, new) = (try read("\(folder)/saved/\(name)"), try read("\(folder)/out/\(name)"))
-          if name.hasSuffix(".csv") {
-            XCTAssertTrue(new.hasPrefix(old.prefix { $0 != "\n" }), name)
-          } else if !name.contains("failure") {
-            XCTAssertEqual(
-              try keys(old).subtracting(keys(new)), [], "\(release.lastPathComponent) \(name)")
-          }
+        try checkKeysAndColumns(in: folder, of: release.lastPathComponent)
+        guard release.lastPathComponent == "0f295fa7" else { return }
+        // This release's commands write every kind of file, and each must record its version.
+        let files = try FileManager.default.subpathsOfDirectory(atPath: "\(folder)/out")
+        for name in files where name.hasSuffix(".json") && !name.hasPrefix("new") {
+          let text = try read("\(folder)/out/\(name)")
+          XCTAssertTrue(
+            text.contains("\"\(Tool.version)\"") && text.contains("\"traceFormat\""), name)
         }
       }
     }
   }
 
   func testTheExternalCommandLinesKeepTheirExitCodes() throws {
-    for release in ["0f295fa7", "0c287166"] {
+    for release in ["0f295fa7", "0c287166", "c937fb30"] {
       try run(SharedFolder.item(at: "released/\(release)")) { _ in }
+    }
+  }
+
+  /// Checks that each file in `out` has the keys or columns of its namesake in `saved`.
+  private func checkKeysAndColumns(in folder: String, of release: String) throws {
+    let names = try FileManager.default.contentsOfDirectory(atPath: "\(folder)/saved")
+    for name in names where name.hasSuffix(".json") || name.hasSuffix(".csv") {
+      let (old, new) = (try read("\(folder)/saved/\(name)"), try read("\(folder)/out/\(name)"))
+      if name.hasSuffix(".csv") {
+        XCTAssertTrue(new.hasPrefix(old.prefix { $0 != "\n" }), name)
+      } else if !name.contains("failure") {
+        XCTAssertEqual(try keys(old).subtracting(keys(new)), [], "\(release) \(name)")
+      }
     }
   }
 
@@ -82,17 +94,6 @@ final class EarlierReleaseTests: XCTestCase {
     XCTAssertGreaterThanOrEqual(count, 6)
   }
 
-  func testEverySavedFileRecordsTheVersionAndTheTraceFormat() throws {
-    try run(Self.folder.appending(path: "0f295fa7")) { folder in
-      let files = try FileManager.default.subpathsOfDirectory(atPath: "\(folder)/out")
-      for name in files where name.hasSuffix(".json") && !name.hasPrefix("new") {
-        let text = try read("\(folder)/out/\(name)")
-        XCTAssertTrue(
-          text.contains("\"\(Tool.version)\"") && text.contains("\"traceFormat\""), name)
-      }
-    }
-  }
-
   /// A lookup by `id`, `stat` and `labels` that takes the first match gets the whole run.
   func testTheRowOfTheWholeRunComesBeforeThoseOfItsPhases() throws {
     let saved = Self.folder.appending(path: "0f295fa7/saved/outage.result.json").path
@@ -122,9 +123,11 @@ final class EarlierReleaseTests: XCTestCase {
       _ = try programs.run("cp -R '\(release.path)'/. . && chmod -R u+w . && mkdir out", in: folder)
       for (status, command) in try commandLines(in: folder) {
         let result = try programs.run("REPO='\(Repository.root.path)'; \(command)", in: folder)
-        // Release 0c287166 refused kubectl's default table, which `import` now reads.
-        let expected = command == "fedsim import cluster/table.txt" ? "0" : status
-        XCTAssertEqual("\(result.status)", expected, "\(command)\n\(result.output.suffix(600))")
+        // An input that the release refused as invalid may be accepted now.
+        let accepted = status == "65" ? [status, "0"] : [status]
+        XCTAssertTrue(
+          accepted.contains("\(result.status)"),
+          "`\(command)` exits with \(result.status), not \(status)\n\(result.output.suffix(600))")
       }
       try check(folder)
     }

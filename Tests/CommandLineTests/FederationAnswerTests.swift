@@ -1,8 +1,8 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimScorecards
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -23,8 +23,7 @@ final class FederationAnswerTests: XCTestCase {
           { "at": "120s", "for": "5s", "kind": "regionLoss", "region": "aws:us-east-1" }] }
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "karmada-pull")
-    let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+    return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
   }
 
   private func report(of outcome: Outcome) -> String {
@@ -53,8 +52,7 @@ final class FederationAnswerTests: XCTestCase {
     ] {
       let file = try Repository.text(of: "scenarios/\(name).json")
       let read = ScenarioReader.read(bytes: Array(file.utf8), name: name)
-      let experiment = Experiment(plan: try XCTUnwrap(read.plan))
-      let text = report(of: experiment.plan.outcome(of: [try experiment.run(seed: 1)]))
+      let text = report(of: try XCTUnwrap(read.plan).simulated())
       XCTAssertTrue(text.contains(words), text)
       // The calls have two different latencies, and the median can be either.
       XCTAssertFalse(text.contains("from then on"), text)

@@ -3,6 +3,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimScorecards
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -85,8 +86,7 @@ final class FirstScreenTests: XCTestCase {
           "faults": [{ "at": "10s", "for": "30s", \(Self.faults[0]) }] }
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: ["today", "stretched"][number])
-      let experiment = Experiment(plan: try XCTUnwrap(read.plan, "\(read.diagnostics)"))
-      return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+      return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
     }
     let story = ReportSummary(outcomes).headline().joined(separator: "\n")
     let medians = outcomes.map {

@@ -36,6 +36,14 @@ final class KnownMissTests: XCTestCase {
     }
   }
 
+  func testAnUpdateRecordsTheValueOfAMissThatHasMoved() throws {
+    let moved = stage(recorded: 4)
+    XCTAssertEqual(moved.run("calibrate", "-", "--format", "json"), .expectationFailed)
+    let text = String(decoding: moved.input, as: UTF8.self)
+    let updated = Stage(input: try KnownMisses.updated(text, from: moved.printed))
+    XCTAssertEqual(updated.run("calibrate", "-"), .done, updated.printed + updated.complained)
+  }
+
   func testAMissFailsIfItIsUnknownOrHasMoved() {
     let (moved, misnamed) = (stage(recorded: 4), stage(recorded: 3, row: "pods"))
     for stage in [stage(recorded: nil), moved, misnamed] {

@@ -10,7 +10,7 @@ final class KubernetesReportTests: XCTestCase {
       { "duration": "50s", \(events), "kubernetes": { \(keys) "controlPlane": "aws:us-east-1",
         "nodes": 3, "podsPerNode": 2, "etcd": { "heartbeat": "200ms" } } }
       """
-    let stage = Stage(simulator: .experiments)
+    let stage = Stage(simulator: .fastest)
     try withFolder { folder in
       try text.write(toFile: "\(folder)/k.json", atomically: true, encoding: .utf8)
       XCTAssertEqual(stage.run(["run", "\(folder)/k.json"] + options), .done, stage.complained)

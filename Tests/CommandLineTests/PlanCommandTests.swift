@@ -36,7 +36,7 @@ final class PlanCommandTests: XCTestCase {
   private func plan(
     _ words: [String], in folder: String, exits expected: ExitCode = .done, line: UInt = #line
   ) -> String {
-    let stage = Stage(simulator: .experiments)
+    let stage = Stage(simulator: .fastest)
     let small = [
       "--client-timeout", "2s", "--outage", "20s", "--rate", "40", "--seeds", "1", "--chart", "why",
     ]
@@ -96,7 +96,7 @@ final class PlanCommandTests: XCTestCase {
       XCTAssertFalse(strict.contains("--allow-wait"), strict)
       let waiting = plan(words + ["--allow-wait"], in: folder, exits: .expectationFailed)
       XCTAssertTrue(waiting.contains("--allow-wait has no effect"), waiting)
-      let run = Stage(simulator: .experiments).run("run", "\(folder)/plan/current.json")
+      let run = Stage(simulator: .fastest).run("run", "\(folder)/plan/current.json")
       XCTAssertEqual(run, .expectationFailed)
     }
   }

@@ -1,8 +1,8 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -82,6 +82,6 @@ struct RandomDesign {
     let read = ScenarioReader.read(
       bytes: Array(text.utf8), name: "random.yaml", overrides: overrides)
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(text)")
-    return plan.outcome(of: [try Experiment(plan: plan).run(seed: seed)])
+    return try plan.simulated(seed: seed)
   }
 }

@@ -4,6 +4,7 @@ import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import Foundation
 import Synchronization
 import XCTest
@@ -80,6 +81,16 @@ extension Interrupt {
 }
 
 extension Simulator {
+  /// The real simulator, in the release build if there is one. It cannot be interrupted.
+  static let fastest: Simulator = Simulator(
+    run: { plan, seed, _ throws(SimulatorBug) in
+      do {
+        return try plan.simulated(seed: seed).runs[0]
+      } catch {
+        throw SimulatorBug(scenario: plan.name, seed: seed, reason: "\(error)")
+      }
+    }, outcome: Simulator.experiments.outcome)
+
   /// Ends at once; seed n has n failed operations and n ms of write p50.
   static let quick = Simulator(
     run: { plan, seed, control throws(SimulatorBug) in

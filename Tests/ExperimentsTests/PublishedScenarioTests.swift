@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
@@ -19,8 +19,7 @@ final class PublishedScenarioTests: XCTestCase {
       XCTAssertFalse(plan.published?.source.isEmpty ?? true, plan.name)
       XCTAssertFalse(plan.rules.isEmpty, plan.name)
       guard ["f23-"].contains(where: plan.name.hasPrefix) else { continue }
-      let experiment = Experiment(plan: plan)
-      let outcome = experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+      let outcome = try plan.simulated()
       for item in Judgement(outcome).items {
         XCTAssertEqual(item.verdict, .met, "\(plan.name) line \(item.rule.line)")
       }

@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimTestSupport
 import Foundation
 import XCTest
@@ -113,8 +113,7 @@ final class ScenarioStoryTests: XCTestCase {
   }
 
   private static func outcome(of plan: Plan) throws -> Outcome {
-    let experiment = Experiment(plan: plan)
-    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+    return try plan.simulated()
   }
 
   // By letters, so that several processes can share the work.

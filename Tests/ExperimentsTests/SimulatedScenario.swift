@@ -1,15 +1,5 @@
-import FedsimExperiments
-import FedsimPlans
 import FedsimResults
-import FedsimScenarioFormat
-import XCTest
-
-/// Reads the scenario `yaml` with `overrides`, and simulates it once.
-func simulate(yaml: String, _ overrides: [String] = [], seed: UInt64 = 1) throws -> Outcome {
-  let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "test.yaml", overrides: overrides)
-  let plan = try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))\n\(yaml)")
-  return plan.outcome(of: [try Experiment(plan: plan).run(seed: seed)])
-}
+@_exported import FedsimSimulationSupport
 
 extension Outcome {
   /// Returns a scalar of the whole run; 0 if the run has none.

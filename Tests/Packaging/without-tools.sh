@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Runs the tests that call outside programs as on a machine that has only Swift, and requires that
-# each one skips. FOLDER is the FEDSIM_TOOL_USERS of an earlier `swift test --parallel`.
+# each one skips. FOLDER is the FEDSIM_TOOL_USERS of an earlier `swift test --parallel`, and
+# BUILD is the folder of its test program.
 set -euo pipefail
-if [ $# -ne 1 ]; then
-  echo "Usage: Tests/Packaging/without-tools.sh FOLDER" >&2
+if [ $# -ne 2 ]; then
+  echo "Usage: Tests/Packaging/without-tools.sh FOLDER BUILD" >&2
   exit 64
 fi
 tests=$(find "$1" -type f -printf '%f\n' | tr : / | sort)
@@ -11,8 +12,8 @@ if [ -z "$tests" ]; then
   echo "No test is recorded in $1." >&2
   exit 1
 fi
+runner=$(cd "$2" && pwd -P)/fedsimPackageTests.xctest
 cd "$(dirname "$0")/../.."
-runner=$(swift build --show-bin-path)/fedsimPackageTests.xctest
 path=$(mktemp -d)
 trap 'rm -rf "$path"' EXIT
 for program in sh bash cat cp ls mkdir; do ln -s "$(command -v "$program")" "$path"; done

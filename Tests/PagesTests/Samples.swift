@@ -1,9 +1,9 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimTopologies
 import XCTest
 
@@ -47,7 +47,6 @@ enum Samples {
   }
 
   private static func simulate(_ plan: Plan) throws -> Outcome {
-    let experiment = Experiment(plan: plan)
-    return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
+    return try plan.simulated()
   }
 }

@@ -1,9 +1,10 @@
 import FedsimResults
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
 
-/// Whole reports against files in testdata/. `FEDSIM_UPDATE_GOLDEN=1` rewrites them; the difference
+/// Whole reports against files in testdata/. `.ci/update` rewrites them; the difference
 /// is reviewed like code.
 final class SnapshotTests: XCTestCase {
   private static let widths = [40, 80, 120]
@@ -44,7 +45,7 @@ final class SnapshotTests: XCTestCase {
     }
     let file = URL(filePath: #filePath).deletingLastPathComponent()
       .appending(path: "testdata/\(name).txt")
-    if ProcessInfo.processInfo.environment["FEDSIM_UPDATE_GOLDEN"] == "1" {
+    if Pinned.isUpdating {
       try text.write(to: file, atomically: true, encoding: .utf8)
     }
     let expected = try String(contentsOf: file, encoding: .utf8)

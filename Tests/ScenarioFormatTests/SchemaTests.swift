@@ -21,9 +21,9 @@ final class SchemaTests: XCTestCase {
   }
 
   func testTheSchemaIsTheOneOnFileAndTheAnnotatedTemplateShowsEveryKey() throws {
-    // `FEDSIM_UPDATE_GOLDEN=1` rewrites the file.
+    // `.ci/update` rewrites the file.
     let path = "Tests/ScenarioFormatTests/Fixtures/fedsim-scenario.schema.json"
-    if ProcessInfo.processInfo.environment["FEDSIM_UPDATE_GOLDEN"] == "1" {
+    if Pinned.isUpdating {
       let url = Repository.root.appending(path: path)
       try Data(ScenarioSchema.jsonSchema.utf8).write(to: url)
     }

@@ -1,7 +1,7 @@
 import Foundation
 import XCTest
 
-/// A file of run digests, which may change only together with the trace format.
+/// A file of run digests, which may change only under a trace format that has not been released.
 public struct PinnedDigests {
   private let path: String
   public private(set) var traceFormat: Int = 0
@@ -27,21 +27,21 @@ public struct PinnedDigests {
     try PinnedDigests(path: "Tests/ExperimentsTests/testdata/scenario-digests.txt")
   }
 
-  /// Asserts that `current` are the pinned digests. `FEDSIM_UPDATE_GOLDEN=1` rewrites the file
-  /// instead, but replaces a digest only if the trace format has been raised.
+  /// Asserts that `current` are the pinned digests. An update rewrites the file instead, but
+  /// replaces a digest only while the trace format is newer than that of the latest release.
   public func check(_ current: [String: String], traceFormat: Int) throws {
     let changed = current.keys.filter { digests[$0] ?? current[$0] != current[$0] }.sorted()
-    guard changed.isEmpty || traceFormat > self.traceFormat else {
-      return XCTFail("these runs have changed, so raise the trace format: \(changed)")
+    guard changed.isEmpty || traceFormat > Pinned.releasedTraceFormat else {
+      return XCTFail("These runs have changed, so raise Release.traceFormat: \(changed)")
     }
-    guard ProcessInfo.processInfo.environment["FEDSIM_UPDATE_GOLDEN"] == "1" else {
-      XCTAssertEqual(traceFormat, self.traceFormat, "\(path) is out of date")
-      XCTAssertEqual(
-        Set(current.keys).symmetricDifference(digests.keys), [], "\(path) is out of date")
+    guard Pinned.isUpdating else {
+      let advice = "\(path) is out of date. If that is intended, run .ci/update."
+      XCTAssertEqual(changed, [], advice)
+      XCTAssertEqual(traceFormat, self.traceFormat, advice)
+      XCTAssertEqual(Set(current.keys).symmetricDifference(digests.keys), [], advice)
       return
     }
     let lines = ["traceFormat \(traceFormat)"] + current.map { "\($0) \($1)" }.sorted()
-    try (lines.joined(separator: "\n") + "\n")
-      .write(to: Repository.root.appending(path: path), atomically: true, encoding: .utf8)
+    try Pinned.write(lines.joined(separator: "\n") + "\n", to: path)
   }
 }

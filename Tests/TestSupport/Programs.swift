@@ -10,7 +10,8 @@ public struct Programs {
     guard let folder = ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] else {
       throw missing("this test needs a release build; FEDSIM_PROGRAMS names its folder")
     }
-    return Programs(folder: folder)
+    let url = URL(filePath: folder, relativeTo: Repository.root.appending(path: "/"))
+    return Programs(folder: url.resolvingSymlinksInPath().path)
   }
 
   /// The build that the running tests belong to.
@@ -43,12 +44,29 @@ public struct Programs {
     process.executableURL = URL(filePath: "/usr/bin/env")
     process.arguments = ["bash", "-c", "cd \"$0\" || exit 99\n\(command)", directory]
     process.environment = ["PATH": "\(folder):\(path)", "HOME": directory]
+    process.environment?["FEDSIM_PROGRAMS"] = (try? Self.release())?.folder
     process.standardInput = FileHandle.nullDevice
     (process.standardOutput, process.standardError) = (pipe, pipe)
     try process.run()
     let output = pipe.fileHandleForReading.readDataToEndOfFile()
     process.waitUntilExit()
     return (process.terminationStatus, String(decoding: output, as: UTF8.self))
+  }
+
+  /// Runs `fedsim` with `arguments` and `input` on standard input, and returns its standard output.
+  /// Throws unless the exit status is a verdict, such as a failed expectation.
+  public func output(of arguments: [String], input: String = "") throws -> [UInt8] {
+    struct Failure: Error { let arguments: [String], message: String }
+    let base = FileManager.default.temporaryDirectory.appending(path: "fedsim-\(UUID())")
+    try FileManager.default.createDirectory(at: base, withIntermediateDirectories: true)
+    defer { try? FileManager.default.removeItem(at: base) }
+    try Data(input.utf8).write(to: base.appending(path: "in"))
+    let words = arguments.map { "'" + $0.replacing("'", with: #"'\''"#) + "'" }
+    let result = try run("fedsim \(words.joined(separator: " ")) <in >out", in: base.path)
+    guard (0...4).contains(result.status) else {
+      throw Failure(arguments: arguments, message: result.output)
+    }
+    return try Array(Data(contentsOf: base.appending(path: "out")))
   }
 
   private final class Marker {}

@@ -11,8 +11,8 @@ enum Manifest {
 
   /// Returns the targets by the names that their declarations give.
   static func targets() throws -> [String: Target] {
-    var targets = ["TestSupport": Target(dependencies: ["SimKernel"], isStandard: false)]
-    let declaration = /\n    (?:library|program|tests)\(\s*"([\w-]+)"([^)]*)\)/
+    var targets: [String: Target] = [:]
+    let declaration = /\n    (?:library|program|support|tests)\(\s*"([\w-]+)"([^)]*)\)/
     for match in try Repository.text(of: "Package.swift").matches(of: declaration) {
       let needs = match.output.2.firstMatch(of: /needs: \[([^\]]*)\]/)?.output.1 ?? ""
       targets[String(match.output.1)] = Target(

@@ -24,8 +24,8 @@ final class SizeTests: XCTestCase {
       let text = try Repository.text(of: file.path)
       XCTAssertNil(unsafe strchr(text, 9), "\(file.path) has a tab")
     }
-    try Offenders.check("long lines", long, limit: 0)
-    try Offenders.check("long files", sizes, limit: 400)
+    XCTAssertEqual(long, [:], "These files have lines of more than 100 columns.")
+    XCTAssertEqual(sizes.filter { $0.value > 400 }, [:], "These files are too long.")
   }
 
   func testFunctionsHaveAtMost70Lines() throws {
@@ -37,6 +37,6 @@ final class SizeTests: XCTestCase {
       }
     }
     XCTAssertGreaterThan(found.count, 500, "the functions were not found")
-    try Offenders.check("long functions", found, limit: 70)
+    XCTAssertEqual(found.filter { $0.value > 70 }, [:], "These functions are too long.")
   }
 }

@@ -1,9 +1,9 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimRegions
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -39,17 +39,8 @@ final class PlannerTests: XCTestCase {
     return request
   }
 
-  /// Simulates seed 1 of each plan. It uses the release build if there is one, which is far faster.
   private func simulate(_ plans: [Plan]) throws -> [Outcome] {
-    try plans.map { plan in
-      guard Programs.hasRelease else {
-        let experiment = Experiment(plan: plan)
-        return experiment.plan.outcome(of: [try experiment.run(seed: 1)])
-      }
-      let command = "fedsim run - --seeds 1..1 --format json 2>/dev/null <<'END'"
-      let result = try Programs.release().run("\(command)\n\(plan.document)\nEND").output
-      return try ResultFile.decode(Array(result.utf8))
-    }
+    try plans.map { try $0.simulated() }
   }
 
   /// The saved scenario is read again, and the single outages are checked on their raw metrics.

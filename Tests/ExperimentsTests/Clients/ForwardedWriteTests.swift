@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import XCTest
 
 /// Operations of several requests, each of which the client's own cluster forwards to a hub.
@@ -16,7 +16,7 @@ final class ForwardedWriteTests: XCTestCase {
         """
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: "forwarded")
       let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-      let outcome = plan.outcome(of: [try Experiment(plan: plan).run(seed: 1)])
+      let outcome = try plan.simulated()
       XCTAssertEqual(outcome.value(.operationsFailed, .value).merged, 0, operation)
       let metric: Metric = operation.contains("update") ? .updateLatency : .writeLatency
       let median = try XCTUnwrap(outcome.value(metric, .p50).merged, operation)

@@ -1,7 +1,7 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimSimulationSupport
 import FedsimStatistics
 import XCTest
 
@@ -10,9 +10,9 @@ extension Outcome {
   static func ofScenario(_ keys: String) throws -> Outcome {
     let read = ScenarioReader.read(bytes: Array("{ \(keys) }".utf8), name: "test.json")
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(keys)")
-    let run = try Experiment(plan: plan).run(seed: 1)
-    XCTAssertEqual(run.violations, [], keys)
-    return plan.outcome(of: [run])
+    let outcome = try plan.simulated()
+    XCTAssertEqual(outcome.runs[0].violations, [], keys)
+    return outcome
   }
 
   /// Returns a statistic of a duration in milliseconds; NaN if there is no sample.

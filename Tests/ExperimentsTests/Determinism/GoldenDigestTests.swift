@@ -10,7 +10,7 @@ import Synchronization
 import XCTest
 
 /// Runs give the digests that are pinned in the repository, on any machine. A change that is meant
-/// to alter runs raises `Release.traceFormat`; `FEDSIM_UPDATE_GOLDEN=1` then rewrites the digests.
+/// to alter runs needs an unreleased `Release.traceFormat`; `.ci/update` then rewrites the digests.
 final class GoldenDigestTests: XCTestCase {
   func testRunsGiveTheirPinnedDigests() throws {
     let runs = Family.allCases.flatMap { family in

@@ -128,7 +128,7 @@ final class ClusterShapeTests: XCTestCase {
         "forceNewCluster, target: b-a", "restoreSnapshot, savedEvery: \(draws.int(in: 2...7))s",
       ])
       let yaml = scenario(
-        110, "controlPlane: { a: 1, b: 1, c: 1 }, nodes: 3, podsPerNode: 3",
+        200, "controlPlane: { a: 1, b: 1, c: 1 }, nodes: 3, podsPerNode: 3",
         """
         faults: [{ at: \(draws.int(in: 1...9))s, for: 20s, kind: partition, isolate: b }]
         steps:

@@ -1,8 +1,8 @@
-import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimStatistics
 import FedsimTestSupport
 import XCTest
@@ -22,7 +22,7 @@ final class KubernetesRunTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "test.json")
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)\n\(text)")
-    return plan.outcome(of: [try Experiment(plan: plan).run(seed: seed)])
+    return try plan.simulated(seed: seed)
   }
 
   private func randomFault(_ draws: inout Draws) -> String {

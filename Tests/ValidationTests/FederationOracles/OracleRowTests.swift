@@ -3,27 +3,8 @@ import XCTest
 
 @testable import FedsimValidation
 
-/// Every oracle row is met, and a row can fail.
+/// The rows are deterministic and can fail. `ValidationPageTests` checks that all of them are met.
 final class OracleRowTests: XCTestCase {
-  /// `ReleaseBuildTests` checks the rows with their full number of samples.
-  func testFewSamplesDoNotCauseAMiss() throws {
-    try LongRun.require()
-    for (seed, samples): (UInt64, Int) in [(1, 20), (2, 5), (3, 2)] {
-      for row in FederationOracle.rows(seed: seed, samples: samples) {
-        XCTAssertTrue(row.isMet(samples: samples), "\(row.name): \(row.simulated), \(row.expected)")
-      }
-    }
-  }
-
-  func testPresetsConductThemselvesAsTheirSystems() throws {
-    try LongRun.require()
-    for row in FederationOracle.conduct(seed: 1, samples: 1) {
-      XCTAssertTrue(
-        row.isMet(samples: FederationOracle.defaultSamples),
-        "\(row.name): \(row.simulated.mean); rule: \(row.rule)")
-    }
-  }
-
   func testRowsAreAFunctionOfTheSeed() {
     let rows = FederationOracle.rows(seed: 3, samples: 1)
     XCTAssertEqual(rows, FederationOracle.rows(seed: 3, samples: 1))

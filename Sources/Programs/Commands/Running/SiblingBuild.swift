@@ -43,7 +43,9 @@ struct SiblingBuild {
   /// inside the package.
   private var package: String? {
     let files = FileManager.default
-    guard files.fileExists(atPath: "\(folder)/description.json"),
+    // `swift test` locks the build folder, so a build that a test starts would wait forever.
+    guard ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] != folder,
+      files.fileExists(atPath: "\(folder)/description.json"),
       files.fileExists(atPath: "\(folder.folderName.folderName)/workspace-state.json")
     else { return nil }
     let source = (0..<5).reduce(#filePath) { path, _ in path.folderName }

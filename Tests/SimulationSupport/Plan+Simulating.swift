@@ -1,0 +1,30 @@
+import FedsimExperiments
+import FedsimPlans
+import FedsimResults
+import FedsimScenarioFormat
+import FedsimTestSupport
+import XCTest
+
+extension Plan {
+  /// Simulates the plan once. If `FEDSIM_PROGRAMS` names a release build, that program does the
+  /// work, about 15 times as fast. The plan must be as `ScenarioReader` returned it.
+  ///
+  /// Only the low 53 bits of `seed` are used, because the command line accepts no more.
+  public func simulated(seed: UInt64 = 1) throws -> Outcome {
+    let seed = seed & (1 << 53 - 1)
+    guard Programs.hasRelease else {
+      return outcome(of: [try Experiment(plan: self).run(seed: seed)])
+    }
+    let arguments = ["run", "-", "--seeds", "\(seed)..\(seed)", "--format", "json"]
+    let saved = try ResultFile.decode(Programs.release().output(of: arguments, input: document))
+    XCTAssertEqual(saved.scenarioDigest, scenarioDigest, "The release build ran another scenario.")
+    return outcome(of: saved.runs)
+  }
+}
+
+/// Reads the scenario `yaml`, which may also be JSON, with `overrides`, and simulates it once.
+public func simulate(yaml: String, _ overrides: [String] = [], seed: UInt64 = 1) throws -> Outcome {
+  let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "test.yaml", overrides: overrides)
+  return try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))\n\(yaml)").simulated(
+    seed: seed)
+}
