@@ -11,6 +11,26 @@ extension FigureReader {
     whole > 0 ? max(min(part, 1), Int64(clamping: Int128(part) * 1_000_000 / whole)) : nil
   }
 
+  /// Returns the age up to which a change or event with this usual delay is merely in flight.
+  private func usualAge(_ delay: ScoreFigure?) -> Int64 { min(delay?.value ?? 0, .max / 3) * 3 }
+
+  /// Returns the share of the requests that failed during the fault, in the worst region.
+  private func shareInFault(_ failed: Metric, of all: Metric) -> ScoreFigure? {
+    worstRegion(of: all) { filter in
+      var figure = computed(failed, filter) { run in
+        func sum(_ metric: Metric) -> Int64 {
+          let records = run.records(of: metric, byPhase: true).filter {
+            $0.phase == .fault && $0.labels.matches(filter)
+          }
+          return Int64(clamping: records.reduce(Int128(0)) { $0 + Int128($1.value.scalar ?? 0) })
+        }
+        return share(sum(failed), of: Int128(sum(all)))
+      }
+      figure?.phase = .fault
+      return figure
+    }
+  }
+
   /// Returns a latency. A kubectl user can have several clusters, whose calls are not mixed.
   private func slowestCluster(
     _ metric: Metric, _ statistic: Statistic, _ phase: RunPhase, _ filter: Labels
@@ -46,7 +66,7 @@ extension FigureReader {
       ]
       card[.watchMedian] =
         latency(.watchDelay, .p50, .normal, by: .to) ?? latency(.watchDelay, .p50, nil, by: .to)
-      card[.watchLongest] = longest(.watchDelay, by: .to)
+      card[.watchLongest] = longest(.watchDelay, by: .to, usualAge: usualAge(card[.watchMedian]))
     }
     for (row, (metric, filter), statistic) in normal {
       card[row] = slowestCluster(metric, statistic, .normal, filter)
@@ -70,12 +90,14 @@ extension FigureReader {
       }
     }
     card[.callDowntime] = longest(.callDowntime)
+    card[.callsFailedInOutage] = longest(.callOutageShare)
     card[.leasesLost] = total(.leasesLost)
     card[.stepsFailed] = total(.stepsFailed)
     card[.deployBlocked] = total(.deployBlocked)
     card[.deployPartlyBlocked] = total(.deployPartlyBlocked)
     guard !isKubernetes else {
       card[.apiDowntime] = longest(.apiDowntime)
+      card[.requestsFailedInFault] = shareInFault(.apiFailed, of: .apiCommands)
       card[.requestsFailed] = worstRegion(of: .apiCommands) { filter in
         computed(.apiFailed, filter) {
           share(
@@ -96,12 +118,19 @@ extension FigureReader {
       }
     }
     guard card[.requestsFailed] != nil else { return }
+    if card[.callsFailed] == nil {
+      card[.requestsFailedInFault] = shareInFault(.operationsFailed, of: .operationsOffered)
+    }
     let byOperation = ["write", "read"].map { longest(.unserved, Labels([.init(.operation, $0)])) }
     let any = card[.callsFailed] == nil ? longest(.unserved) : nil
     // Results of the first release have only the longest gap.
     card[.apiDowntime] =
       (byOperation + [any]).reduce(nil, ScoreFigure.worse)
       ?? (outcome.hasData(.unserved) ? nil : longest(.outage))
+    let isShared = byOperation.allSatisfy {
+      $0?.value ?? 0 > (card[.apiDowntime]?.value ?? 0) / 10 * 9
+    }
+    card[.apiDowntime]?.affectsAllRequests = isShared
   }
 
   func countRegionsWithDowntime(into card: inout Scorecard) {
@@ -148,13 +177,15 @@ extension FigureReader {
     card[.healthyNotReady] = total(.nodesHealthyNotReady)
     card[.healthyEvicted] = total(.podsHealthyEvicted)
     card[.doubleRun] = total(.doubleRun)
-    // An ordinary rolling update takes pods away too, but that is not a failure.
     guard isDisturbed || card[.badVersion] != nil else { return }
     if outcome.hasData(.readyCapacity) {
-      card[.podsDown] = computed(.readyCapacity) {
-        $0.number(.readyCapacity).map { 1_000_000 - min(max($0, 0), 1_000_000) }
-      }
-      card[.podsMissingFor] = total(.capacityShortFor)
+      // Results before 0.4 have only the capacity that each region's users can reach.
+      card[.podsDown] =
+        total(.capacityLost)
+        ?? computed(.readyCapacity) {
+          $0.number(.readyCapacity).map { 1_000_000 - min(max($0, 0), 1_000_000) }
+        }
+      card[.podsMissingFor] = total(.capacityLostFor) ?? total(.capacityShortFor)
       if card[.podsDown]?.value != 1_000_000 { card[.headroom] = total(.headroom) }
     } else if isKubernetes {
       card[.podsDown] = computed(.podsStopped) { run in
@@ -178,7 +209,7 @@ extension FigureReader {
     for (row, statistic) in [(ScoreRow.lagMedian, Statistic.p50), (.lagTail, .p99)] {
       card[row] = latency(.syncLag, statistic, .normal, by: .to)
     }
-    card[.lagLongest] = longest(.syncLag, by: .to)
+    card[.lagLongest] = longest(.syncLag, by: .to, usualAge: usualAge(card[.lagTail]))
     card[.drift] = longest(.drift)
     guard region == nil else { return }
     card[.lostWrites] = total(.lostWrites) ?? total(.changesLost)

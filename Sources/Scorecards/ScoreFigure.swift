@@ -15,18 +15,32 @@ package struct ScoreFigure: Equatable, Sendable {
   package var region: String?
   /// Whether the best region is within a twentieth of the worst.
   package var isEverywhere: Bool = false
+  /// Whether a downtime of reads or of writes is nearly the same for all requests.
+  var affectsAllRequests: Bool = false
   /// The number for each run; nil for a run without data.
   package var bySeed: [Int64?] = []
+  /// The index of a run that ended during the outage; nil if the outage ended in all runs.
+  package var unrecoveredRun: Int?
 
   package init(value: Int64?, metric: Metric? = nil) { (self.value, self.metric) = (value, metric) }
 
-  /// The index of the run with the highest number.
-  package var worstRun: Int { bySeed.indices.max { bySeed[$0] ?? -1 < bySeed[$1] ?? -1 } ?? 0 }
+  /// Whether the outage had not ended with the run, so that `value` is only a lower bound.
+  package var isUnrecovered: Bool { unrecoveredRun != nil }
 
-  /// Returns the higher of two figures, or `one` if they are equal.
+  /// The number by which designs are compared; nil if it has no upper bound.
+  package var bound: Int64? { isUnrecovered ? nil : value }
+
+  /// The index of the run that the figure is taken from.
+  package var worstRun: Int {
+    unrecoveredRun ?? bySeed.indices.max { bySeed[$0] ?? -1 < bySeed[$1] ?? -1 } ?? 0
+  }
+
+  /// Returns the worse of two figures, or `one` if they are equal. An outage that has not ended is
+  /// worse than any that has.
   package static func worse(_ one: ScoreFigure?, _ other: ScoreFigure?) -> ScoreFigure? {
     guard let one, let other else { return one ?? other }
-    return other.value ?? .max > one.value ?? .max ? other : one
+    return (other.bound ?? .max, other.value ?? .max) > (one.bound ?? .max, one.value ?? .max)
+      ? other : one
   }
 }
 
@@ -57,10 +71,11 @@ struct FigureReader {
   }
 
   /// Returns a scalar, or the maximum of a distribution, in the worst seed and the worst region.
-  func longest(_ metric: Metric, _ filter: Labels = .none, by label: LabelName = .region)
-    -> ScoreFigure?
-  {
-    worstRegion(of: metric, filter, by: label) { worstSeed(metric, $0) }
+  /// What is still in flight at the end counts as an outage only if it is older than `usualAge`.
+  func longest(
+    _ metric: Metric, _ filter: Labels = .none, by label: LabelName = .region, usualAge: Int64 = 0
+  ) -> ScoreFigure? {
+    worstRegion(of: metric, filter, by: label) { worstSeed(metric, $0, usualAge: usualAge) }
   }
 
   /// Returns a scalar, or the maximum of a distribution, over all regions in the worst seed.
@@ -79,12 +94,22 @@ struct FigureReader {
     return figure
   }
 
-  private func worstSeed(_ metric: Metric, _ filter: Labels) -> ScoreFigure? {
+  private func worstSeed(_ metric: Metric, _ filter: Labels, usualAge: Int64 = 0) -> ScoreFigure? {
     let isScalar = metric.entry.kind == .scalar
-    var figure = computed(metric, filter) { run in
-      isScalar ? run.number(metric, filter) : run.histogram(metric, filter: filter)?.value(of: .max)
-    }
-    figure?.statistic = isScalar ? .value : .max
+    guard
+      var figure = computed(
+        metric, filter,
+        number: { run in
+          isScalar
+            ? run.number(metric, filter) : run.histogram(metric, filter: filter)?.value(of: .max)
+        })
+    else { return nil }
+    figure.statistic = isScalar ? .value : .max
+    let mark = Labels(filter.pairs.filter { $0.name != .kind }).with(kind: metric.rawValue)
+    figure.unrecoveredRun = outcome.runs.indices.filter {
+      outcome.runs[$0].number(.unrecovered, mark) ?? 0 > usualAge && figure.bySeed[$0] ?? 0 > 0
+    }.max { figure.bySeed[$0] ?? 0 < figure.bySeed[$1] ?? 0 }
+    if let run = figure.unrecoveredRun { figure.value = figure.bySeed[run] }
     return figure
   }
 
@@ -100,7 +125,10 @@ struct FigureReader {
     guard regions.count > 1, let value = worst.value, value > 0 else { return worst }
     worst.region = worst.filter[label]
     worst.isEverywhere =
-      all.count == regions.count && all.allSatisfy { $0.value ?? 0 >= value - value / 20 }
+      all.count == regions.count
+      && all.allSatisfy {
+        $0.value ?? 0 >= value - value / 20 && $0.isUnrecovered == worst.isUnrecovered
+      }
     return worst
   }
 }

@@ -1,21 +1,8 @@
 /// A row of the scorecard. Lower is better in every row.
 ///
-/// The rows of normal operation come before those of failures. Within both, the order is: what
-/// users see, what operators can do, the latency of changes, capacity, data, and cost.
-package enum ScoreRow: String, CaseIterable, Sendable {
-  case callMedian, callTail, lookupMedian, readMedian, serializableReadMedian
-  case writeMedian, writeTail, updateMedian, keepAliveMedian, watchMedian, rollout
-  case lagMedian, lagTail, staleReads, traffic, cost
-
-  case callsFailed, callDowntime, callTailInFault, leasesLost
-  case requestsFailed, apiDowntime, regionsDown, deployBlocked, deployPartlyBlocked, stepsFailed,
-    badVersion
-  case readTailInFault, writeMedianInFault, writeTailInFault, writeMedianAfter, watchLongest
-  case rolloutInFault
-  case nodesLost, nodesUnmanaged, healthyNotReady, healthyEvicted, podsDown, podsMissingFor
-  case doubleRun, headroom
-  case lostWrites, dataLossWindow, lostUpdates, lagLongest, drift
-
+/// Each row is declared once, in `ScoreRow+Normal` or `ScoreRow+Failures`, and named in the list at
+/// the top of that file. Tables, sentences, JSON and advice all derive from that declaration.
+package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConvertible {
   package enum Unit: String, Sendable {
     case nanoseconds = "ns"
     case partsPerMillion = "ppm"
@@ -24,45 +11,90 @@ package enum ScoreRow: String, CaseIterable, Sendable {
     case microdollars = "microUSD"
   }
 
+  package enum Trait: Sendable {
+    /// The row is among the first to be left out when a report is too long.
+    case minor
+    /// The row is shown even if it is zero, or else only if it shows harm.
+    case alwaysShown, shownIfHarmed
+    /// The row belongs in a short report even if it shows no harm.
+    case essential
+    /// A lower figure does not make a design better, so no winner is named. This holds for the
+    /// latency of successful requests in a fault, which favors a design whose slow ones fail.
+    case unranked
+  }
+
+  /// When a figure with a bound means that users or operators were harmed.
+  struct Harm: Sendable {
+    /// The position among all harms; the most serious has the lowest.
+    let rank: Int
+    /// Decides from the figure, that of the row's baseline, and the whole scorecard.
+    var applies: @Sendable (_ value: Int64, _ usual: Int64, Scorecard) -> Bool = { value, _, _ in
+      value > 0
+    }
+  }
+
+  package struct Declaration: Sendable {
+    /// The name in JSON.
+    let id: String
+    let unit: Unit
+    /// The label in a table, and the noun phrase by which designs are compared.
+    package let title: String
+    package let subject: String
+    let harm: Harm?
+    /// The row of normal operation with which this latency is compared.
+    let baseline: ScoreRow?
+    /// The row that tells of the same failure, and comes first if both show harm.
+    package let main: ScoreRow?
+    /// The row that is shown in place of this one whenever it is above zero.
+    package let replacement: ScoreRow?
+    let traits: [Trait]
+    /// The text of a figure that has no bound.
+    package let unbounded: String
+    /// Returns the clause that states the figure of a single design.
+    package let clause: @Sendable (Phrasing) -> String
+  }
+
+  private final class Storage: Sendable {
+    let declaration: Declaration
+    init(_ declaration: Declaration) { self.declaration = declaration }
+  }
+
+  private let storage: Storage
+
+  /// Declares a row; `Declaration` describes the parameters.
+  init(
+    _ id: String, _ unit: Unit, _ title: String, _ subject: String, harm: Harm? = nil,
+    baseline: ScoreRow? = nil, main: ScoreRow? = nil, replacement: ScoreRow? = nil,
+    traits: [Trait] = [], unbounded: String = "no recovery",
+    clause: @escaping @Sendable (Phrasing) -> String
+  ) {
+    storage = Storage(
+      Declaration(
+        id: id, unit: unit, title: title, subject: subject, harm: harm, baseline: baseline,
+        main: main, replacement: replacement, traits: traits, unbounded: unbounded, clause: clause))
+  }
+
+  /// The rows of normal operation, and then those of failures. Within both, the order is: what
+  /// users see, what operators can do, the latency of changes, capacity, data, and cost.
+  package static let allCases: [ScoreRow] = normalRows + failureRows
+
   /// The rows that can show harm, the most serious first.
-  package static let bySeverity: [ScoreRow] = [
-    .callDowntime, .callsFailed, .lostWrites, .lostUpdates, .apiDowntime, .leasesLost,
-    .podsMissingFor, .deployBlocked, .requestsFailed, .stepsFailed, .badVersion, .healthyNotReady,
-    .healthyEvicted, .podsDown, .deployPartlyBlocked, .nodesUnmanaged, .rolloutInFault, .rollout,
-    .writeMedianInFault, .callTailInFault, .writeTailInFault, .readTailInFault, .writeMedianAfter,
-    .doubleRun, .lagMedian, .lagLongest, .watchMedian, .watchLongest, .drift,
-  ]
+  package static let bySeverity: [ScoreRow] = allCases.filter { $0.declaration.harm != nil }
+    .sorted { $0.declaration.harm?.rank ?? 0 < $1.declaration.harm?.rank ?? 0 }
 
-  private static let normalRows: [ScoreRow] = Array(allCases.prefix { $0 != .callsFailed })
-
+  package var declaration: Declaration { storage.declaration }
+  package var rawValue: String { declaration.id }
+  package var description: String { rawValue }
+  package var unit: Unit { declaration.unit }
+  package var title: String { declaration.title }
+  package var subject: String { declaration.subject }
+  package var baseline: ScoreRow? { declaration.baseline }
   /// Whether the row describes normal operation.
   package var isNormal: Bool { Self.normalRows.contains(self) }
 
-  /// The row of normal operation with which this latency is compared; nil for any other row.
-  package var baseline: ScoreRow? {
-    switch self {
-    case .callTailInFault: .callTail
-    case .readTailInFault: .readMedian
-    case .writeMedianInFault, .writeMedianAfter: .writeMedian
-    case .writeTailInFault: .writeTail
-    case .watchLongest: .watchMedian
-    case .lagLongest: .lagTail
-    default: nil
-    }
-  }
+  package func has(_ trait: Trait) -> Bool { declaration.traits.contains(trait) }
 
-  package var unit: Unit {
-    switch self {
-    case .staleReads, .callsFailed, .requestsFailed, .badVersion, .podsDown, .headroom:
-      .partsPerMillion
-    case .leasesLost, .stepsFailed, .nodesLost, .nodesUnmanaged, .healthyNotReady, .healthyEvicted,
-      .lostWrites, .lostUpdates, .regionsDown:
-      .count
-    case .traffic: .bytesPerSecond
-    case .cost: .microdollars
-    default: .nanoseconds
-    }
-  }
+  package static func == (one: ScoreRow, other: ScoreRow) -> Bool { one.storage === other.storage }
 
   /// Returns whether `high` exceeds `low` by enough to matter: by a tenth, and by at least 1 ms or
   /// 0.1 percentage points. A nil value has no bound.
@@ -72,4 +104,17 @@ package enum ScoreRow: String, CaseIterable, Sendable {
     let least: Int128 = unit == .nanoseconds ? 1_000_000 : unit == .partsPerMillion ? 1_000 : 0
     return Int128(high) - Int128(low) > max(least, Int128(low) / 10)
   }
+}
+
+extension ScoreRow.Harm {
+  /// Returns the harm of a duration that is at least `milliseconds` long, and more than `factor`
+  /// times its baseline.
+  static func rank(_ rank: Int, atLeast milliseconds: Int64, factor: Double = 0) -> Self {
+    Self(rank: rank) { value, usual, _ in
+      value >= milliseconds * 1_000_000 && Double(value) > factor * Double(usual)
+    }
+  }
+
+  /// Returns the harm of any figure above zero.
+  static func rank(_ rank: Int) -> Self { Self(rank: rank) }
 }

@@ -6,7 +6,9 @@ extension Scorecard {
 
   /// The JSON form, which lists every row in order. It is written but never read.
   package static var codec: JSONCodec<Scorecard> {
-    let status = "measured, notSimulated, or unbounded (as for a rollout that did not finish)."
+    let status =
+      "measured; notSimulated; unbounded, as for a rollout that did not finish; or notRecovered, "
+      + "for an outage that had not ended with the run, whose value is a lower bound."
     let text = JSONCodec<String?>.nullable(.string)
     let cells = JSONCodec<[Cell]>.list(
       .object([
@@ -15,7 +17,9 @@ extension Scorecard {
           $0.row.isNormal ? "normal" : "fault"
         },
         .computed("status", .string.described(status)) {
-          $0.figure.map { $0.value == nil ? "unbounded" : "measured" } ?? "notSimulated"
+          guard let figure = $0.figure else { return "notSimulated" }
+          return figure.value == nil
+            ? "unbounded" : figure.isUnrecovered ? "notRecovered" : "measured"
         },
         .computed("value", .nullable(JSONCodec<Int64>.integer)) { $0.figure?.value },
         .computed("unit", .string) { $0.row.unit.rawValue },

@@ -5,8 +5,8 @@ import FedsimResults
 /// A scorecard depends only on its own outcome. Percentiles pool the samples of all seeds, and the
 /// other figures are those of the worst seed.
 package struct Scorecard: Sendable {
-  /// The figures by row. Never iterated.
-  private var figures: [ScoreRow: ScoreFigure] = [:]
+  /// The figures by the name of their row. Never iterated.
+  private var figures: [String: ScoreFigure] = [:]
 
   /// Reads the figures of the worst regions from `outcome`, or those of one `region`.
   package init(_ outcome: Outcome, region: String? = nil) {
@@ -22,8 +22,8 @@ package struct Scorecard: Sendable {
 
   /// The figure of `row`; nil if the scenario does not simulate it.
   package subscript(row: ScoreRow) -> ScoreFigure? {
-    get { figures[row] }
-    set { figures[row] = newValue }
+    get { figures[row.rawValue] }
+    set { figures[row.rawValue] = newValue }
   }
 
   /// Takes each row of failures from `other` where that is worse.
@@ -36,24 +36,14 @@ package struct Scorecard: Sendable {
   /// The rows in which users or operators were harmed, the most serious first.
   package var harms: [ScoreRow] { ScoreRow.bySeverity.filter(showsHarm) }
 
+  /// Whether a rollout does not finish.
+  var hasUnfinishedRollout: Bool {
+    [self[.rollout], self[.rolloutInFault]].contains { $0 != nil && $0?.value == nil }
+  }
+
   private func showsHarm(_ row: ScoreRow) -> Bool {
-    guard let figure = self[row] else { return false }
+    guard let figure = self[row], let harm = row.declaration.harm else { return false }
     guard let value = figure.value else { return true }
-    let second: Int64 = 1_000_000_000
-    let usual = row.baseline.flatMap { self[$0]?.value } ?? 0
-    switch row {
-    case .rollout: return false
-    case .rolloutInFault: return value > 60 * second
-    case .stepsFailed:
-      return value > 0
-        && ![self[.rollout], self[.rolloutInFault]].contains { $0 != nil && $0?.value == nil }
-    case .lagMedian, .watchMedian, .drift: return value >= second
-    case .writeMedianInFault, .writeMedianAfter:
-      return value - value / 4 > usual && value > second / 100
-    case .deployPartlyBlocked: return value > self[.deployBlocked]?.value ?? 0
-    case .callTailInFault, .writeTailInFault: return value / 2 > usual && value > second / 10
-    case .readTailInFault, .lagLongest, .watchLongest: return value / 3 > usual && value >= second
-    default: return value > 0
-    }
+    return harm.applies(value, row.baseline.flatMap { self[$0]?.value } ?? 0, self)
   }
 }

@@ -51,7 +51,7 @@ final class AdviseCommandTests: XCTestCase {
     let text = run([
       "--advise", "--set", "faults=[]", "--set", "disk=local-nvme", "--set", "duration=5s",
     ]).printed
-    XCTAssertTrue(text.contains("None of the"), text)
+    XCTAssertTrue(text.contains("Nothing clearly reduces"), text)
   }
 
   func testItNeedsOneScenario() {

@@ -46,7 +46,7 @@ final class AnswerTests: XCTestCase {
         "groups": [{ "name": "etcd", "members": { "a": 3 } }],
         "load": [{ "from": "b", "arrivals": { "fixed": "20/s" }, "operation": "put" }],
         "steps": [{ "at": "10s", "do": "loseForever", "target": "a" }]
-        """, says: ["a is permanently lost. No write succeeds for 10 s"]),
+        """, says: ["a is permanently lost.", "No write succeeds for 10 s"]),
     Case(
       scenario: """
         "duration": "20s", "regions": ["a"],

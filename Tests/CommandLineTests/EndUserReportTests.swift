@@ -25,8 +25,8 @@ final class EndUserReportTests: XCTestCase {
         XCTAssertEqual(stage.run("run", "\(folder)/shop.yaml"), .done)
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         XCTAssertTrue(text.contains("call, median 1"), text)
-        XCTAssertTrue(text.contains("s of downtime, in which fewer than 99%"), text)
-        XCTAssertTrue(text.contains("due to more calls than the pods of shop can serve"), text)
+        XCTAssertTrue(text.contains("Users are down for"), text)
+        XCTAssertTrue(text.contains("due to the overload of the pods of shop"), text)
       }
     }
   }

@@ -93,8 +93,8 @@ final class FirstScreenTests: XCTestCase {
       ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
     }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
-    XCTAssertTrue(story.hasPrefix("Before the fault, the median write latency"), story)
-    XCTAssertTrue(story.contains("API downtime in the worst region is 31 s in A"), story)
+    XCTAssertTrue(story.contains("Before the fault, the median write latency"), story)
+    XCTAssertTrue(story.hasPrefix("The API downtime in the worst region is 31 s in A"), story)
   }
 
   private func check(_ outcome: Outcome, _ screen: String, _ met: [Met], _ story: String) throws {

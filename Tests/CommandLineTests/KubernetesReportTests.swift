@@ -24,7 +24,7 @@ final class KubernetesReportTests: XCTestCase {
     let cases: [(events: String, phrases: [String])] = [
       (
         fault(#""kind": "nodeLoss", "count": 1, "for": "10s""#),
-        ["It takes 12 s until all pods are ready", "10 s is due to its node having no power"]
+        ["Pods are missing for 12 s", "10 s is due to the wait for a node that returns"]
       ),
       (
         fault(#""kind": "crash", "process": "apiServer", "target": "us-east-1""#),
@@ -36,7 +36,7 @@ final class KubernetesReportTests: XCTestCase {
       ),
       (
         #""steps": [{ "at": "1s", "do": "createDeployment", "name": "a", "replicas": 400 }]"#,
-        ["rollout does not finish", "for lack of a node with room"]
+        ["rollout does not finish", "the lack of a ready node with room"]
       ),
     ]
     for (events, phrases) in cases {
@@ -51,7 +51,7 @@ final class KubernetesReportTests: XCTestCase {
       let text = try report(
         fault(#""kind": "nodeLoss", "count": 1"#), keys: keys, "--format", format)
       for phrase in [
-        "33% of the pods are unavailable", "The last lost pod is replaced after",
+        "33% of the pods are unavailable", "The last lost pod is missing for",
         "`kubernetes.nodeGrace` is 12 s", "dead nodes",
       ] {
         XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)")

@@ -6,30 +6,50 @@ import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-/// A small random scenario of any design, with or without a fault.
+/// A small random scenario of any design, with up to two faults. Some never end.
 struct RandomDesign {
-  let text: String
+  /// A fault that is too slight to do any harm.
+  static let harmlessFault: String =
+    "{ at: 8s, for: 6s, kind: slowDisk, target: '\(regions[0])', extra: 100us }"
+
   let seed: UInt64
+  /// The length of the run in seconds.
+  let duration: Int
+  let faults: [String]
+  private let design: String
 
   private static let regions: [String] = ["aws:us-east-1", "aws:us-west-2", "aws:eu-west-1"]
 
   init(_ draws: inout Draws) {
     seed = UInt64(draws.int(in: 1...1_000))
-    let isKubernetes = draws.oneIn(2)
+    let isKubernetes = !draws.oneIn(3)
+    duration = isKubernetes ? 130 : 45
+    design = isKubernetes ? Self.kubernetes(&draws) : Self.etcd(&draws)
     let (region, other) = (Self.regions[draws.int(in: 0...1)], Self.regions[2])
-    let faults = [
+    var kinds = [
       "kind: regionLoss, region: '\(region)'", "kind: partition, isolate: '\(region)'",
       "kind: slowDisk, target: '\(Self.regions[0])', extra: 300ms",
       "kind: linkLoss, between: ['\(Self.regions[0])', '\(other)'], loss: 20%",
     ]
-    let length = isKubernetes ? draws.int(in: 30...45) : draws.int(in: 4...14)
-    let fault = draws.oneIn(5) ? "" : "{ at: 10s, for: \(length)s, \(draws.pick(faults)) }"
-    text = """
-      duration: \(isKubernetes ? 70 : 30)s
-      regions: \(Self.regions)
-      \(isKubernetes ? Self.kubernetes(&draws) : Self.etcd(&draws))
-      faults: [\(fault)]
-      """
+    let isHarmless = draws.oneIn(3)
+    if isHarmless { kinds.remove(at: 2) }
+    let count = draws.pick(isHarmless ? [0, 1] : [0, 1, 1, 1, 2])
+    faults =
+      (isHarmless ? [Self.harmlessFault] : [])
+      + (0..<count).map { index in
+        let length = isKubernetes ? draws.int(in: 50...65) : draws.int(in: 4...14)
+        let kind = kinds.remove(at: draws.int(in: 0...kinds.count - 1))
+        return "{ at: \(10 + 4 * index)s, \(draws.oneIn(4) ? "" : "for: \(length)s, ")\(kind) }"
+      }
+  }
+
+  var text: String {
+    """
+    duration: \(duration)s
+    regions: \(Self.regions)
+    \(design)
+    faults: [\(faults.joined(separator: ", "))]
+    """
   }
 
   private static func members(_ draws: inout Draws) -> String {

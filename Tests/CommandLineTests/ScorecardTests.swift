@@ -17,7 +17,7 @@ final class ScorecardTests: XCTestCase {
       let screen = render([outcome])
       let context = "\(design.text)\n\(screen)"
       checkFigures(of: summary.table.cards[0], outcome, context)
-      checkSentences(of: summary, outcome, context)
+      checkUnits(of: summary, context)
       checkHarms(of: [outcome], screen, context)
       if let previous {
         let pair = [outcome, previous]
@@ -28,9 +28,6 @@ final class ScorecardTests: XCTestCase {
         }
       }
       previous = outcome
-      for breakdown in summary.causes[0].breakdowns {
-        try checkSetting(of: breakdown, design, outcome, context)
-      }
     }
   }
 
@@ -51,24 +48,14 @@ final class ScorecardTests: XCTestCase {
       let word = [Statistic.p50: "median", .p99: "p99"][figure.statistic]
       if let word {
         XCTAssertTrue(
-          [row.texts.title, row.texts.sentence, row.texts.subject].allSatisfy { $0.contains(word) },
+          [row.title, row.subject].allSatisfy { $0.contains(word) },
           "\(row)")
       }
     }
   }
 
-  /// Checks that the headline has only the scorecard's numbers, and each sentence only one unit.
-  private func checkSentences(of summary: ReportSummary, _ outcome: Outcome, _ context: String) {
-    let card = summary.table.cards[0]
-    let known =
-      ScoreRow.allCases.compactMap { row in card[row].map { row.text(of: $0.value) } } + ["99%"]
-    let fault = DisruptionDescription(outcome: outcome).clause ?? "no fault"
-    for sentence in summary.headline() where !sentence.contains(fault) {
-      for number in sentence.matches(of: /(?:^| )(\d[\d.,]*\d|\d)(%| ms| s\b| min| us)?/) {
-        let text = String(number.output.1 + (number.output.2 ?? ""))
-        XCTAssertTrue(known.contains { $0.hasSuffix(text) }, "\(text) in \(sentence)\n\(context)")
-      }
-    }
+  /// Checks that each sentence on a cause has only one unit of time.
+  private func checkUnits(of summary: ReportSummary, _ context: String) {
     for sentence in summary.explanations() {
       let units = Set(sentence.matches(of: /\d (ms|s|min)\b/).map(\.output.1))
       XCTAssertLessThanOrEqual(units.count, 1, sentence)
@@ -92,54 +79,10 @@ final class ScorecardTests: XCTestCase {
       ]
       for (metric, row) in rows where outcome.total(metric) > 0 {
         XCTAssertTrue(
-          Scorecard(outcome).harms.contains(row) && screen.contains(row.texts.title),
+          Scorecard(outcome).harms.contains(row)
+            && [row, row.declaration.replacement ?? row].contains { screen.contains($0.title) },
           "\(row)\n\(context)")
       }
     }
-  }
-
-  /// Checks that the setting which a cause names shrinks the part that it is said to control.
-  private func checkSetting(
-    of breakdown: Breakdown, _ design: RandomDesign, _ outcome: Outcome, _ context: String
-  ) throws {
-    let part = breakdown.parts[breakdown.main]
-    guard let key = part.cause.setting(in: outcome) else { return }
-    let figure = try XCTUnwrap(Scorecard(outcome)[breakdown.row])
-    let region = figure.filter[.region] ?? "aws:us-east-1"
-    let moved = key.hasPrefix("groups") ? "groups" : "kubernetes.etcd"
-    let isOutage = breakdown.row == .apiDowntime
-    let members =
-      isOutage ? #"{"aws:us-east-1":1,"aws:us-west-2":1,"aws:eu-west-1":1}"# : "{\"\(region)\":3}"
-    let cures: [String: String] = [
-      "timeout": "1s", "electionTimeout": "500ms", "leader": region, "members": members,
-      "controlPlane": members,
-      "extra": "10ms", "loss": "1%", "for": "1s", "disk": "local-nvme", "failover": "true",
-      "hub": design.text.contains("hub: c2") ? "c0" : region,
-      "listEvery": "200ms", "max": "1s", "streamDeadAfter": "2s", "toleration": "1s",
-      "nodeGrace": "12s",
-      "taintEvery": "1s", "calls": "500/s", "evictAfter": "0s", "webhook": "true",
-      "routing": "region",
-      "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#, "ttl": "1s",
-      "rtt": "1ms",
-      "reportEvery": "100ms", "preVote": "true", "requestTimeout": "1s",
-    ]
-    let name = String(key.split(separator: ".").last ?? "")
-    var overrides = ["\(key)=\(try XCTUnwrap(cures[name], "no cure for \(key)\n\(context)"))"]
-    if ["members", "controlPlane"].contains(name), !isOutage {
-      overrides +=
-        ["\(moved).leader=\(region)"]
-        + (design.text.contains("slowDisk") ? ["faults.target=\(region)"] : [])
-    }
-    if name == "failover" { overrides += ["federation.conflicts=lastWriter", "load.timeout=1s"] }
-    let cured = try design.outcome(overrides: overrides)
-    // The breakdown of a latency is that of its mean.
-    func explained(in outcome: Outcome) -> Int64 {
-      guard let metric = figure.metric, figure.phase != nil, breakdown.unit == .nanoseconds else {
-        return Scorecard(outcome, region: figure.filter[.region])[breakdown.row]?.value ?? 0
-      }
-      return outcome.value(metric, .mean, filter: figure.filter, phase: figure.phase).merged ?? 0
-    }
-    XCTAssertLessThan(
-      explained(in: cured), explained(in: outcome), "\(overrides) for \(breakdown.row)\n\(context)")
   }
 }

@@ -20,13 +20,15 @@ final class ReportPageTests: XCTestCase {
     html.split(separator: "<").map { $0.drop { $0 != ">" }.dropFirst() }.joined()
   }
 
-  func testAPageOpensWithTheHeadlineTheScorecardAndTheOutage() throws {
+  func testAPageOpensWithTheVerdictTheKeyFiguresAndTheOutage() throws {
     let report = try comparison()
-    XCTAssertEqual(report.cover().title, "Stretched cluster vs. federation")
-    let headline = ReportSummary(try Samples.outcomes.get()).headline().joined(separator: " ")
-    XCTAssertEqual(report.cover().summary[0], headline)
+    let cover = report.cover()
+    XCTAssertEqual(cover.title, "Stretched cluster vs. federation")
+    XCTAssertEqual(cover.summary[0], ReportSummary(try Samples.outcomes.get()).headline()[0])
+    XCTAssertEqual(cover.tiles.first?.label, "API downtime")
+    XCTAssertEqual([cover.tiles.count, cover.pictures.count], [4, 1])
     let titles = report.sections.filter { !$0.blocks(in: .html).isEmpty }.map(\.title)
-    XCTAssertEqual(titles.prefix(3), ["Scorecard", "What happens", "Causes"])
+    XCTAssertEqual(titles.prefix(2), ["Scorecard", "Causes"])
   }
 
   func testAWinnerIsMarkedOnlyWhereTheDesignsAreComparable() throws {

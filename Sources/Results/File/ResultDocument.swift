@@ -36,6 +36,10 @@ struct ResultDocument {
       reportField(
         "scorecard", "array", "One entry for each row of the scorecard, as in 'fedsim schema plan'."
       ),
+      reportField("harms", "array", "The ids of the rows that show harm, the most serious first."),
+      reportField("verdict", "array", "The sentences of the report's verdict."),
+      reportField(
+        "causes", "array", "The measured parts of each poor figure, with their settings."),
       reportField("advice", "object", "With --advise, the scorecard of each rerun."),
       .stored("runs", \.outcome.runs, runs),
       perRunListField("violations", \.violations),

@@ -106,6 +106,8 @@ public enum LagCause: String, CaseIterable, Sendable {
   case agentRestart
   /// A mirror beside its source waits for the response to each write.
   case writeRoundTrips
+  /// A lost packet is being retransmitted, and holds up the changes behind it.
+  case retransmission
 
   /// Whether nothing can be replicated at all.
   public var isOutage: Bool { self == .outage || self == .agentRestart }

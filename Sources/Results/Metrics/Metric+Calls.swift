@@ -2,7 +2,8 @@ extension Metric {
   /// The metrics that count only the calls of services, in the order of all output.
   static let callMetrics: [Metric] = [
     .callsOffered, .callsSucceeded, .callsFailed, .callsPending, .callOKRatio, .callFailures,
-    .callDowntime, .callDetection, .readyCapacity, .capacityShortFor, .headroom, .peakPodRate,
+    .callDowntime, .callOutageShare, .callDetection, .readyCapacity, .capacityShortFor,
+    .capacityLost, .capacityLostFor, .headroom, .peakPodRate,
     .neededReplicas,
   ]
 
@@ -56,6 +57,10 @@ extension Metric {
       + "Calls are judged in consecutive groups of at least 200. A period runs from the first "
       + "failed call of a group that misses the objective to the last failed call before a group "
       + "that meets it. Without a filter, the worst region is reported.")
+  public static let callOutageShare: Metric = Metric(
+    .scalar, "client.call.failedInOutage", "calls failed in the outage", .ratio, .lower,
+    [.region, .load], needs: [.calls], aggregation: .maximum,
+    meaning: "Share of the calls that failed during client.call.downtime.")
   public static let callDetection: Metric = Metric(
     .distribution, "client.call.detection", "balancer detection time", .duration, .lower,
     [.region, .service], needs: [.calls],
@@ -73,6 +78,16 @@ extension Metric {
     meaning:
       "Total time in which the users could reach fewer running pods of a service than it had "
       + "at the start, or than it has been scaled down to. A rolling update counts too.")
+  public static let capacityLost: Metric = Metric(
+    .scalar, "client.capacity.lost", "share of pods lost", .ratio, .lower, [.service],
+    needs: [.endUsers], aggregation: .maximum,
+    meaning: "Highest share of a service's replicas that were missing after a fault, an eviction "
+      + "or a bad version. A pod that users of any region can reach is not missing, and neither is "
+      + "one that an ordinary rolling update replaces.")
+  public static let capacityLostFor: Metric = Metric(
+    .scalar, "client.capacity.lostFor", "time with lost pods", .duration, .lower, [.service],
+    needs: [.endUsers], aggregation: .maximum,
+    meaning: "Longest period in which client.capacity.lost was above zero.")
   public static let headroom: Metric = Metric(
     .scalar, "client.headroom", "headroom needed", .ratio, .lower, [.service],
     aliases: ["headroom"], needs: [.endUsers], aggregation: .maximum, row: Row(rank: -96),

@@ -259,7 +259,8 @@ extension Metric {
     .scalar, "pods.replacementStage", "stage of last replacement", .duration, [.kind],
     hasWindows: false,
     "The parts of the longest time until a pod was replaced. `kind` is takeover, grace, "
-      + "markingQueue, taintQueue, restart, toleration, evictionQueue, nodeDeletion or startup.")
+      + "markingQueue, taintQueue, restart, toleration, evictionQueue, nodeDeletion or startup. "
+      + "Time in which something else held the pod up has a kind of client.call.rootCauses.")
   public static let nodesShort: Metric = kubernetes(
     .scalar, "nodes.short", "nodes short", .count, [], hasWindows: false,
     "Highest number of further nodes that would have been needed to give the replicas of all "

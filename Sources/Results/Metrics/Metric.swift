@@ -45,7 +45,7 @@ public struct Metric: RawRepresentable, CaseIterable, Hashable, Sendable, Custom
   /// All metrics, in the order of listings, result files and exports.
   public static let allCases: [Metric] =
     clientMetrics + callMetrics + outageMetrics + clusterMetrics + federationMetrics
-    + kubernetesMetrics + [.unfinishedRuns]
+    + kubernetesMetrics + causeMetrics + [.unfinishedRuns]
 
   /// The full names of all metrics, followed by their aliases.
   public static let allNames: [String] =

@@ -15,7 +15,7 @@ extension Assessment {
     for (row, value) in judged {
       var figure = card[row] ?? ScoreFigure(value: nil)
       if row == .apiDowntime, figure.value != value { figure.region = nil }
-      figure.value = value
+      (figure.value, figure.unrecoveredRun) = (value, nil)
       card[row] = figure
     }
     return card

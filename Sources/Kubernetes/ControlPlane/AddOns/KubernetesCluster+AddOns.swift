@@ -16,14 +16,12 @@ extension KubernetesCluster {
     servers[machine].isReady(at: now) && !isFaulty(server(on: machine))
   }
 
-  /// Returns whether both managers run their controllers, beside an API server that is ready.
-  public func canRollOut(at now: SimTime) -> Bool {
-    ManagerKind.allCases.allSatisfy { kind in
-      guard let machine = leaderMachine(of: kind) else { return false }
-      let id = manager(kind, on: machine)
-      return managers[id.index].runsControllers && !isFaulty(id)
-        && isServerReady(on: machine, at: now)
-    }
+  /// Returns whether a manager of `kind` runs its controllers, beside an API server that is ready.
+  public func runsControllers(of kind: ManagerKind, at now: SimTime) -> Bool {
+    guard let machine = leaderMachine(of: kind) else { return false }
+    let id = manager(kind, on: machine)
+    return managers[id.index].runsControllers && !isFaulty(id)
+      && isServerReady(on: machine, at: now)
   }
 
   /// Closes the connection of `role`, which fails its calls, and opens one from `location` unless

@@ -18,31 +18,43 @@ struct Advisor {
   func advise(on plan: Plan, _ outcome: Outcome, in context: CommandContext) throws(CommandFailure)
     -> Advice?
   {
-    var baseline = outcome
-    // The worst seed shows the problem, which the first ones may not.
+    // The worst seed shows the problem, which the first one may not.
     let card = Scorecard(outcome)
-    let worst = card.harms.first.flatMap { card[$0]?.worstRun } ?? 0
-    let first = max(0, min(worst, outcome.runs.count - Advice.maxSeeds))
-    baseline.runs = Array(outcome.runs[first...].prefix(Advice.maxSeeds))
-    let seeds = baseline.runs.map(\.seed)
-    let targets = Advice.targets(of: Scorecard(baseline))
+    var baseline = outcome
+    baseline.runs = [outcome.runs[card.harms.first.flatMap { card[$0]?.worstRun } ?? 0]]
+    let (seed, concerns) = (baseline.runs[0].seed, Advice.concerns(of: Scorecard(baseline)))
     var variants: [(remedy: Remedy, plan: Plan)] = []
-    for remedy in Remedy.candidates(for: plan, baseline, targets: targets)
-    where variants.count < Advice.maxRuns / seeds.count {
+    for remedy in Remedy.candidates(for: plan, baseline, targets: concerns)
+    where variants.count < Advice.maxChanges {
       if let variant = variant(of: plan, with: remedy) { variants.append(variant) }
     }
-    let runs = SimulationRuns(variants.map(\.plan), seeds: seeds)
+    guard let reruns = try simulate(variants.map(\.plan), seeds: [seed], in: context) else {
+      return nil
+    }
+    var advice = Advice(baseline, reruns: Array(zip(variants.map(\.remedy), reruns)))
+    guard !advice.finalists.isEmpty else { return advice }
+    // Seeds have 53 bits.
+    let others = (1...UInt64(Advice.confirmationSeedCount)).map { (seed + $0) % (1 << 53) }.sorted()
+    let plans = [plan] + advice.finalists.map { variants[$0].plan }
+    guard let checks = try simulate(plans, seeds: others, in: context) else { return nil }
+    advice.confirm(against: checks[0], reruns: Array(checks.dropFirst()))
+    return advice
+  }
+
+  /// Returns the outcome of each of `plans`; nil if the runs were interrupted.
+  private func simulate(_ plans: [Plan], seeds: [UInt64], in context: CommandContext)
+    throws(CommandFailure) -> [Outcome]?
+  {
+    let runs = SimulationRuns(plans, seeds: seeds)
     let (results, _) = try runs.simulate(label: "advise", noun: "runs", threads: jobs, in: context)
     guard runs.unfinishedCount(results) == 0 else {
       context.note("interrupted before all changes were tried, so there is no advice")
       return nil
     }
-    return Advice(
-      baseline,
-      reruns: zip(variants, results).map { ($0.remedy, context.simulator.outcome($0.plan, $1)) })
+    return zip(plans, results).map(context.simulator.outcome)
   }
 
-  /// Returns the scenario with `remedy`; nil if that is invalid, has no effect, or changes nothing.
+  /// Returns the scenario with `remedy`; nil if that is invalid, unwise, or changes nothing.
   private func variant(of plan: Plan, with remedy: Remedy) -> (remedy: Remedy, plan: Plan)? {
     var remedy = remedy
     var result = source.read(bytes, overrides: overrides + remedy.overrides)
@@ -51,9 +63,12 @@ struct Advisor {
       remedy.overrides.append("duration=\(durationText(plan.duration.nanoseconds))")
       result = source.read(bytes, overrides: overrides + remedy.overrides)
     }
+    // A change must not draw a warning of a kind that the scenario does not have already.
+    let known = source.read(bytes, overrides: overrides).diagnostics
     let isRefused = result.diagnostics.contains { found in
-      [.withoutEffect, .refusedByEtcd, .timersMustFail].contains(found.code)
-        && !plan.warnings.contains { $0.hasPrefix(found.message) }
+      found.code == .withoutEffect
+        ? !known.contains { $0.message == found.message }
+        : !known.contains { $0.code == found.code }
     }
     guard let changed = result.plan, !isRefused,
       ResolvedPlan(plan: changed).text != ResolvedPlan(plan: plan).text

@@ -92,13 +92,3 @@ struct DisruptionDescription {
     return (faults + steps).map(\.element).sorted { ($0.start ?? .max) < ($1.start ?? .max) }
   }
 }
-
-extension Outcome {
-  /// Returns `text` with the words for an operator's step if this scenario has no fault.
-  func namingTheEvent(in text: String) -> String {
-    guard faults.isEmpty else { return text }
-    return text.replacing("during the fault", with: "once the step has begun")
-      .replacing("after the fault", with: "once the step is over")
-      .replacing("before the fault", with: "before the operator's step")
-  }
-}

@@ -4,54 +4,96 @@ import FedsimText
 import FedsimTopologies
 
 extension Advice {
-  /// Returns the tested causes and the changes that help most.
+  /// Returns the tested causes, and a table of the changes that help most.
   func blocks(provider: String, in frame: ReportFrame) -> [ReportBlock] {
+    func withoutProvider(_ text: String) -> String {
+      provider.isEmpty ? text : text.replacing(provider, with: "")
+    }
     let causes = trials.filter(\.remedy.removesFault).compactMap { trial in
-      let fault =
-        provider.isEmpty ? trial.remedy.field : trial.remedy.field.replacing(provider, with: "")
-      return trial.improved.first.map {
-        "Without the fault in which \(fault), \(change(of: $0, in: trial))."
+      trial.improved.first.map {
+        "Without the fault in which \(withoutProvider(trial.remedy.field)), "
+          + "\(Self.change(of: $0, from: baseline[$0], to: trial.card[$0]))."
       }
     }
-    let count = trials.count { !$0.remedy.removesFault }
-    let seeds = (self.seeds.count == 1 ? "seed " : "seeds ") + seedText(self.seeds)
-    let introduction =
-      best.isEmpty
-      ? "None of the \(counted(count, "change")) that were tried with \(seeds) clearly helps. "
-        + "To try other layouts, use `fedsim plan --current`."
-      : "Of the \(counted(count, "change")) that were tried with \(seeds), "
-        + "\(best.count == 1 ? "this one helps" : "these help most"):"
-    return [.group(ReportBlock.paragraphs(causes + [introduction]))]
-      + best.map { trial in
-        let options = trial.remedy.overrides.map { "--set \(shellQuoted($0))" }.joined(
-          separator: " ")
-        let gains = trial.improved.prefix(2).map {
-          change(of: $0, in: trial).capitalizedFirst + "."
+    let opening = ReportBlock.group(ReportBlock.paragraphs(causes + [introduction]))
+    guard !best.isEmpty else { return [opening] }
+    let rows = best.map { trial -> [String] in
+      let row = trial.improved[0]
+      let figures = row.texts(ofFigures: [baseline[row], trial.card[row]], as: .compactCell)
+      let losses =
+        trial.worsened.prefix(2).map { Self.change(of: $0, from: baseline[$0], to: trial.card[$0]) }
+        + trial.regionalLosses.map {
+          "in \(withoutProvider($0.region)), "
+            + Self.change(of: $0.row, from: $0.before, to: $0.after)
         }
-        let losses = trial.worsened.prefix(2).map { "In return, \(change(of: $0, in: trial))." }
-        let risk =
-          trial.remedy.risk.isEmpty
-          ? "" : "The risk is that \(trial.remedy.risk.uncapitalizedFirst)"
-        let text =
-          ["On a real system, this corresponds to \(trial.remedy.field)."] + gains
-          + (losses.isEmpty ? ["No row of the table above gets noticeably worse."] : losses) + [
-            risk
-          ]
-        let body = text.filter { !$0.isEmpty }.joined(separator: " ")
-        // The options are never wrapped, so that they can be copied.
-        return frame.format == .terminal
-          ? .group([
-            .rendered(terminalSafe(options) + "\n"), .lines(frame.wrapped(body, indent: 2)),
-          ])
-          : .paragraph("`\(options)`: \(body)")
+      let cost = (losses.map { $0.capitalizedFirst + "." } + [trial.remedy.risk]).filter {
+        !$0.isEmpty
+      }
+      return [
+        trial.remedy.overrides.map { "--set \(shellQuoted($0))" }.joined(separator: " "),
+        trial.remedy.field + (targets.count > 1 ? " (\(row.subject))" : ""), figures[0], figures[1],
+        cost.isEmpty ? "None was measured." : cost.joined(separator: " "),
+      ]
+    }
+    let isCutShort = best.contains { baseline[$0.improved[0]]?.isUnrecovered == true }
+    let note = ReportBlock.paragraphs(
+      isCutShort ? ["+ means not recovered when the run ends."] : [])
+    guard frame.format != .terminal else {
+      return [opening, .group(terminalTable(rows, frame) + note)]
+    }
+    var table = ReportTable("Change")
+    table.columns += [.number("Before"), .number("After"), .text("Cost"), .text("To simulate it")]
+    for row in rows { table.addRow(row.dropFirst() + [row[0]]) }
+    return [opening, .table(table)] + note
+  }
+
+  private var introduction: String {
+    let count = trials.count { !$0.remedy.removesFault }
+    let goal = targets.count == 1 ? "the \(targets[0].subject)" : "the latency"
+    let tried = "\(counted(count, "change").capitalizedFirst) \(count == 1 ? "was" : "were") tried."
+    guard !best.isEmpty else {
+      let scope = finalists.isEmpty ? "" : " on other seeds too"
+      return "\(tried) Nothing clearly reduces \(goal)\(scope). To try other designs, use "
+        + "`fedsim plan --current`."
+    }
+    return "\(tried) \(best.count == 1 ? "This one reduces" : "These reduce") \(goal) with seed "
+      + "\(seedText(seeds)), and also with seeds \(confirmationSeeds.map(String.init).listed):"
+  }
+
+  /// Returns a table with wrapped cells. Each row is followed by its options, which are never
+  /// wrapped, so that they can be copied.
+  private func terminalTable(_ rows: [[String]], _ frame: ReportFrame) -> [ReportBlock] {
+    let titles = ["Change", "Before", "After", "Cost"]
+    let numbers = (rows.flatMap { $0[2...3] } + titles[1...2]).width
+    let rest = max(16, frame.width - 2 * numbers - 6)
+    let widths = [rest * 9 / 20, numbers, numbers, rest - rest * 9 / 20]
+    func lines(_ cells: [String], _ style: Style = .plain) -> [Line] {
+      let columns = zip(cells, widths).map { $0.wrapped(to: $1) }
+      return (0..<(columns.map(\.count).max() ?? 0)).map { line in
+        let texts = columns.indices.map { index in
+          let text = columns[index].dropFirst(line).first ?? ""
+          return (1...2).contains(index)
+            ? text.paddedLeft(to: widths[index]) : text.paddedRight(to: widths[index])
+        }
+        return Line(texts.joined(separator: "  "), style)
+      }
+    }
+    return [.lines(lines(titles, .title))]
+      + rows.flatMap { row -> [ReportBlock] in
+        [
+          .lines([.rule(frame.width)] + lines(Array(row.dropFirst()))),
+          .rendered("  \(terminalSafe(row[0]))\n"),
+        ]
       }
   }
 
-  /// Returns a clause with the figure of `row` before and after the change.
-  private func change(of row: ScoreRow, in trial: Trial) -> String {
-    let values = [baseline, trial.card].map { $0[row].map(\.value) ?? 0 }
-    let texts = row.texts(of: values).map { $0 == "none" ? "zero" : $0 }
-    let verb = values[1] ?? .max < values[0] ?? .max ? "falls" : "rises"
-    return "the \(row.texts.subject) \(verb) from \(texts[0]) to \(texts[1])"
+  /// Returns a clause with the figure of `row` before and after a change.
+  private static func change(of row: ScoreRow, from old: ScoreFigure?, to new: ScoreFigure?)
+    -> String
+  {
+    let texts = row.texts(ofFigures: [old, new], as: .sentence)
+    let bounds = [old, new].map { ($0.map(\.bound) ?? 0) ?? .max }
+    let verb = bounds[1] < bounds[0] ? "falls" : "rises"
+    return "the \(row.subject) \(verb) from \(texts[0]) to \(texts[1])"
   }
 }

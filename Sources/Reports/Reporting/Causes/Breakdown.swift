@@ -1,3 +1,4 @@
+import FedsimJSON
 import FedsimResults
 import FedsimScorecards
 import FedsimText
@@ -27,9 +28,11 @@ struct Breakdown {
   let parts: [Part]
   /// The index of the part to name.
   var main: Int
-  /// The index of the run in which the parts follow each other from the first fault on; nil if they
+  /// The index of the run in which the parts follow each other during an outage; nil if they
   /// are not stages of a recovery.
   var recoveryRun: Int?
+  /// The time at which those stages begin; nil if it was not measured.
+  var recoveryStart: Int64?
 
   /// Fails if no part has a positive amount.
   init?(
@@ -73,6 +76,20 @@ struct Breakdown {
     )
     let share = whole == own ? "All of that" : isWhole ? "Almost all of that" : "Of that, \(own)"
     return "\(subject.replacing("@", with: whole).capitalizedFirst). \(share) is due to \(cause)."
+  }
+
+  /// Returns the entry in the key "causes" of a result file.
+  func encoded(in outcome: Outcome) -> JSONNode {
+    let all = parts.map { part -> JSONNode in
+      [
+        "cause": .string(part.cause.text), "setting": .string(part.cause.setting(in: outcome)),
+        "amount": .number(part.amount),
+      ]
+    }
+    return [
+      "row": .string(row.rawValue), "unit": .string(unit.rawValue), "main": .number(main),
+      "sentence": .string(sentence(in: outcome)), "parts": .array(all),
+    ]
   }
 
   /// The title of a table or chart of the parts, without its unit.

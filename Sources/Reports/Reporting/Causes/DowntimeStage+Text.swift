@@ -38,7 +38,10 @@ extension DowntimeStage {
       }
     }
     switch self {
-    case .noQuorum where settings["load.failover"] != nil:
+    // Clients that are cut off could not reach another cluster either.
+    case .noQuorum
+    where settings["load.failover"] != nil
+      && !facts.outcome.faults.contains { $0.text.hasPrefix("cut ") }:
       return RootCause(
         "the loss of quorum in their own cluster, from which they cannot fail over", "load.failover"
       )

@@ -64,6 +64,10 @@ extension LagCause {
       RootCause(
         "a mirror beside its source, which copies one revision per round trip",
         "federation.mirrorBeside")
+    case .retransmission:
+      RootCause(
+        "the retransmission of lost packets",
+        outcome.faults.contains { $0.text.contains(" loses ") } ? "faults.loss" : "loss")
     case .transit: RootCause("round trips and commits on the way", "rtt")
     }
   }

@@ -25,12 +25,10 @@ struct LatencyCauses {
       }
     }
     let origin = figure.region.map { " from \(outcome.withoutProvider($0))" } ?? ""
+    let words = PeriodWords(outcome)
     let period =
       outcome.isDisturbed
-      ? outcome.namingTheEvent(
-        in: phase == .fault
-          ? "during the fault, " : phase == .after ? "after the fault, " : "before the fault, ")
-      : ""
+      ? "\(phase == .fault ? words.during : phase == .after ? words.after : words.before), " : ""
     let (local, remote) = (split(phase), nearestAPIServer(operation))
     guard let own = local ?? remote?.split else { return nil }
     let isTail = row == .writeTail

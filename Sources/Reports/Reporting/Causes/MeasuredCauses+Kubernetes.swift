@@ -5,9 +5,20 @@ import FedsimStatistics
 // The breakdowns of failed calls, of missing pods and of rollouts.
 extension MeasuredCauses {
   func failedCalls(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
-    let parts = counts(of: .callFailures, like: figure).compactMap { labels, count in
-      labels[.kind].flatMap(CallFailure.init).map { failure -> Breakdown.Part in
-        let cause = cause(of: failure, at: labels[.service] ?? "")
+    // Results before 0.4 have no root causes.
+    let causes = counts(of: .callRootCauses, like: figure)
+    let parts = (causes.isEmpty ? counts(of: .callFailures, like: figure) : causes).compactMap {
+      labels, count -> Breakdown.Part? in
+      let (kind, service) = (labels[.kind] ?? "", labels[.service] ?? "")
+      if var part = Blocker(rawValue: kind)?.part(count, service: service, in: outcome) {
+        if Blocker(rawValue: kind)?.stopsAPI == true {
+          part.cause.brief = part.cause.text
+          part.cause.text += ", which leaves dead pods in the Service \(service)"
+        }
+        return part
+      }
+      return CallFailure(rawValue: kind).map { failure in
+        let cause = cause(of: failure, at: service)
         return .init(cause.text, cause, count)
       }
     }
@@ -38,57 +49,76 @@ extension MeasuredCauses {
     case .deadNode:
       RootCause("dead nodes that the load balancer still uses", "services.\(service).nodeCheck")
     case .deadPod:
-      RootCause("dead pods that the Service \(service) still lists", "kubernetes.nodeGrace")
+      RootCause("dead pods that the Service \(service) still lists", nil)
     case .noEndpoint: RootCause("the Service \(service) having no ready pod", nil)
     case .badVersion: RootCause("a bad version of \(service) that passes its readiness probe", nil)
-    case .overload: RootCause("more calls than the pods of \(service) can serve", key("podRate"))
+    case .overload: RootCause("the overload of the pods of \(service)", key("podRate"))
     case .noLeader: RootCause("\(service) having no leader or primary", nil)
     case .timeout: RootCause("responses that take longer than the users wait", nil)
     case .lookup: RootCause("failed lookups of the name \(service)", nil)
     }
   }
 
-  /// Returns the stages until a cluster has replaced its last pod; nil if pods stay missing longer.
-  func replacement(_ figure: ScoreFigure) -> Breakdown? {
-    let run = outcome.runs[figure.worstRun]
-    guard
-      let slowest = run.wholeRunRecords(.podsReplacedAfter).max(by: {
-        $0.samples?.max ?? 0 < $1.samples?.max ?? 0
-      }),
-      let time = slowest.samples?.max, time >= (figure.value ?? 0) / 10 * 8
-    else { return nil }
-    let stages: [(kind: String, title: String, text: String, key: String?)] = [
-      ("takeover", "new manager", "the wait for a new controller manager", nil),
-      (
-        "grace", "grace period", "the grace period before a silent node is marked NotReady",
-        "nodeGrace"
-      ),
-      (
-        "markingQueue", "marking pods", "the rate limit at which pods are marked as not ready",
-        "calls"
-      ),
-      ("taintQueue", "taint queue", "the rate at which dead nodes are tainted", "taintEvery"),
-      ("restart", "manager restart", "timers that a new controller manager starts again", nil),
-      ("toleration", "toleration", "the pods' toleration of an unreachable node", "toleration"),
-      ("evictionQueue", "eviction queue", "the rate limit on evictions", "calls"),
-      (
-        "nodeDeletion", "node deletion", "the wait until the cloud deletes the Node",
-        "deleteLostNodesAfter"
-      ),
-      ("startup", "pod start", "scheduling and starting the new pod", nil),
-    ]
-    let cluster = Labels(.cluster, slowest.labels[.cluster] ?? "")
-    let parts = stages.map { kind, title, text, key in
-      Breakdown.Part(
-        title, text, key.map { "kubernetes.\($0)" },
-        run.number(.replacementStage, cluster.with(kind: kind)) ?? 0)
+  /// Returns the parts of the time without deployments, which the metric `parts` has by cause.
+  func blockedDeployments(_ row: ScoreRow, _ figure: ScoreFigure, parts: Metric) -> Breakdown? {
+    let all = counts(of: parts, like: figure).compactMap { labels, time in
+      labels[.kind].flatMap(Blocker.init)?.part(time, cluster: labels[.cluster], in: outcome)
     }
-    return Breakdown(
-      .podsMissingFor, "the last lost pod is replaced after @", run: figure.worstRun, parts)
+    let subject = row == .deployBlocked ? "nothing can be deployed" : "a cluster cannot deploy"
+    return Breakdown(row, "\(subject) for \(figure.isUnrecovered ? "at least " : "")@", all)
+  }
+
+  /// Returns the stages of the outage of pods whose length is closest to `figure`: those in their
+  /// own cluster, or those of a hub's failover. Returns nil if neither accounts for most of it.
+  func missingPods(_ figure: ScoreFigure) -> Breakdown? {
+    let (run, length) = (outcome.runs[figure.worstRun], figure.value ?? 0)
+    // Results before 0.4 have only the stages of a replacement.
+    let metric: Metric = outcome.hasData(.podOutageStage) ? .podOutageStage : .replacementStage
+    let clusters = run.wholeRunRecords(metric).compactMap { $0.labels[.cluster] }.distinct
+    let all =
+      [figure.isUnrecovered ? nil : hubFailover(figure)]
+      + clusters.map { stages(of: metric, in: $0, figure) }
+    return all.compactMap(\.self).filter { $0.total >= length / 10 * 8 }.min {
+      ($0.total &- length).magnitude < ($1.total &- length).magnitude
+    }
+  }
+
+  /// Returns the stages of a lost pod of `cluster`, in the order in which a pod passes them.
+  private func stages(of metric: Metric, in cluster: String, _ figure: ScoreFigure) -> Breakdown? {
+    let (run, labels) = (outcome.runs[figure.worstRun], Labels(.cluster, cluster))
+    func time(_ kind: String) -> Int64 { run.number(metric, labels.with(kind: kind)) ?? 0 }
+    func parts(_ blockers: Blocker...) -> [Breakdown.Part] {
+      blockers.map { $0.part(time($0.rawValue), cluster: cluster, in: outcome) }
+    }
+    func part(_ kind: String, _ title: String, _ text: String, _ key: String? = nil)
+      -> [Breakdown.Part]
+    {
+      [Breakdown.Part(title, text, key.map { "kubernetes.\($0)" }, time(kind))]
+    }
+    let all = [
+      parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers),
+      part("takeover", "new manager", "the wait for a new controller manager"),
+      parts(.grace, .markingQueue, .taintsRestricted),
+      part("taintQueue", "taint queue", "the rate at which dead nodes are tainted", "taintEvery"),
+      part("restart", "manager restart", "timers that a new controller manager starts again"),
+      part("toleration", "toleration", "the pods' toleration of an unreachable node", "toleration"),
+      part("evictionQueue", "eviction queue", "the rate limit on evictions", "calls"),
+      part(
+        "nodeDeletion", "node deletion", "the wait until the cloud deletes the Node",
+        "deleteLostNodesAfter"),
+      parts(.oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode),
+      part("startup", "pod start", "scheduling and starting the new pod"), parts(.podRestart),
+    ]
+    var found = Breakdown(
+      .podsMissingFor,
+      "the last lost pod is missing for \(figure.isUnrecovered ? "at least " : "")@",
+      run: figure.worstRun, Array(all.joined()))
+    found?.recoveryStart = run.number(.podOutageStart, labels)
+    return found
   }
 
   /// Returns the stages until a hub has moved the last pod; nil if it moves none.
-  func hubFailover(_ figure: ScoreFigure) -> Breakdown? {
+  private func hubFailover(_ figure: ScoreFigure) -> Breakdown? {
     let run = outcome.runs[figure.worstRun]
     func time(_ stage: FailoverStage) -> Int64? {
       run.histogram(.failover, filter: stage.filter)?.value(of: .max)
@@ -108,23 +138,6 @@ extension MeasuredCauses {
       Self.differences(stages, until: end))
   }
 
-  /// Returns the parts of the longest time that a pod waited for its own node.
-  func restart(_ figure: ScoreFigure) -> Breakdown? {
-    let run = outcome.runs[figure.worstRun]
-    guard let time = run.histogram(.podsStoppedFor)?.value(of: .max) else { return nil }
-    let delay = min(time, run.histogram(.podsRestartDelay)?.value(of: .max) ?? 0)
-    let parts: [Breakdown.Part] = [
-      .init(
-        "no power", "its node having no power",
-        nil, time - delay),
-      .init(
-        "restart", "the wait until its restarted kubelet reaches an API server", nil,
-        delay),
-    ]
-    return Breakdown(
-      .podsMissingFor, "the last pod to return is down for @", run: figure.worstRun, parts)
-  }
-
   /// Returns the stages of the rollout of `figure`; nil if it does not finish.
   func rollout(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     guard let total = figure.value else { return nil }
@@ -135,7 +148,9 @@ extension MeasuredCauses {
     let (applied, hasHub) = (
       max(time("applied"), time("fetched")), settings["federation.placement.division"] != nil
     )
-    let throttled = run.histogram(.rolloutThrottled, filter: figure.filter)?.value(of: .max) ?? 0
+    let throttled =
+      run.number(.rolloutWaits, figure.filter.with(kind: Blocker.rateLimit.rawValue))
+      ?? run.histogram(.rolloutThrottled, filter: figure.filter)?.value(of: .max) ?? 0
     let ready = hasHub && time("ready") > applied ? time("ready") : total
     let wave = ["gitops.wave", "federation.placement.wave"].first { settings[$0] != nil }
     let isNormal = row.isNormal
@@ -157,7 +172,17 @@ extension MeasuredCauses {
         "status", "the wait for the clusters' status at the hub",
         isNormal ? "federation.controllers.reportEvery" : nil, total),
     ]
-    return Breakdown(row, "the longest rollout takes @", Self.differences(stages, until: total))
+    var parts = Self.differences(stages, until: total)
+    // A wait for a fault to end has passed within the longest of those stages.
+    for blocker in Blocker.allCases where blocker != .rateLimit {
+      guard let wait = run.number(.rolloutWaits, figure.filter.with(kind: blocker.rawValue)),
+        let longest = stages.indices.max(by: { parts[$0].amount < parts[$1].amount })
+      else { continue }
+      let time = min(wait, parts[longest].amount)
+      parts[longest].amount -= time
+      parts.append(blocker.part(time, in: outcome))
+    }
+    return Breakdown(row, "the longest rollout takes @", parts)
   }
 
   /// Turns the times at which consecutive `stages` end into their lengths.

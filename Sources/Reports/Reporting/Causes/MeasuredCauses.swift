@@ -8,26 +8,63 @@ struct MeasuredCauses {
   @Indirect var outcome: Outcome
   let card: Scorecard
   /// The breakdowns of the harms and of high latency, the most serious first.
+  private(set) var allBreakdowns: [Breakdown] = []
+  /// The first of them for each main cause.
   private(set) var breakdowns: [Breakdown] = []
 
   init(_ outcome: Outcome, _ card: Scorecard) {
     (self.outcome, self.card) = (outcome, card)
     let slow: [(ScoreRow, Int64)] = [
       (.writeMedian, 20_000_000), (.updateMedian, 20_000_000), (.writeTail, 500_000_000),
-      (.readMedian, 20_000_000), (.keepAliveMedian, 20_000_000), (.rollout, 0),
+      (.readMedian, 20_000_000), (.keepAliveMedian, 20_000_000), (.rollout, 1_000_000_000),
     ]
     let rows = card.harms + slow.filter { card[$0]?.value ?? 0 > $1 }.map(\.0)
-    for row in rows.distinct {
-      guard let figure = card[row], let found = breakdown(of: row, figure),
-        !breakdowns.contains(where: { $0.parts[$0.main].cause == found.parts[found.main].cause })
-      else { continue }
-      breakdowns.append(found)
+    // The failed calls and requests of an outage are explained with its downtime.
+    let repeated: [ScoreRow] =
+      (rows.contains(.callDowntime) ? [.callsFailed] : [])
+      + (rows.contains(.apiDowntime) && card[.apiDowntime]?.metric == .apiDowntime
+        ? [.requestsFailed, .requestsFailedInFault] : [])
+    allBreakdowns = rows.distinct.filter { !repeated.contains($0) }.compactMap { row in
+      card[row].flatMap { breakdown(of: row, $0) }
     }
+    for found in allBreakdowns {
+      let cause = found.parts[found.main].cause
+      let isKnown = breakdowns.contains {
+        let known = $0.parts[$0.main].cause
+        return known.brief ?? known.text == cause.brief ?? cause.text
+      }
+      if !isKnown { breakdowns.append(found) }
+    }
+  }
+
+  /// Returns the words that give the main cause of `row`, such as "mainly because of the
+  /// partition"; nil if no cause was measured.
+  func reason(for row: ScoreRow) -> String? {
+    if card[row]?.value == nil { return events.unfinishedRollout }
+    if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),
+      Overload(ofRequestsIn: outcome) != nil
+    {
+      return "because of an overload"
+    }
+    guard let found = allBreakdowns.first(where: { $0.row == row }) else { return nil }
+    let part = found.parts[found.main]
+    guard part.cause != LatencyCauses.unexplained else { return nil }
+    let degree =
+      part.amount >= found.total / 10 * 9
+      ? "" : part.amount >= found.total / 2 ? "mainly " : "partly "
+    return "\(degree)because of \(part.cause.brief ?? part.cause.text)"
+  }
+
+  private var events: MeasuredEvents {
+    MeasuredEvents(
+      outcome: outcome, card: card,
+      isDiskAtFault: outcome.faults.count + outcome.steps.count == 1
+        || breakdowns.contains { $0.parts[$0.main].cause.setting == "faults.extra" })
   }
 
   /// One sentence for each cause, the most serious first.
   var sentences: [String] {
-    let events = MeasuredEvents(outcome: outcome, card: card)
+    let events = events
     let overloads = [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(
       \.?.sentence)
     let explained = breakdowns.filter { $0.parts[$0.main].cause != LatencyCauses.unexplained }
@@ -45,8 +82,11 @@ struct MeasuredCauses {
     case .callDowntime, .callsFailed: failedCalls(row, figure)
     case .apiDowntime where figure.metric == .unserved: downtime(figure)
     case .apiDowntime: failedRequests(row, figure)
-    case .requestsFailed where figure.value ?? 0 >= 10_000: failedRequests(row, figure)
-    case .podsMissingFor: replacement(figure) ?? hubFailover(figure) ?? restart(figure)
+    case .requestsFailed, .requestsFailedInFault:
+      figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil
+    case .deployBlocked: blockedDeployments(row, figure, parts: .deployBlockedBy)
+    case .deployPartlyBlocked: blockedDeployments(row, figure, parts: .deployPartlyBlockedBy)
+    case .podsMissingFor: missingPods(figure)
     case .rollout, .rolloutInFault: rollout(row, figure)
     case .lagMedian, .lagLongest: lag(row)
     case .writeMedian, .writeTail, .writeMedianInFault, .writeTailInFault, .writeMedianAfter:
@@ -82,7 +122,9 @@ struct MeasuredCauses {
       return .init(stage.title, cause, own.reduce(0) { $0 &+ $1.scalar })
     }
     return Breakdown(
-      .apiDowntime, "the API downtime\(place(of: figure)) lasts @", run: figure.worstRun, parts)
+      .apiDowntime,
+      "the API downtime\(place(of: figure)) lasts \(figure.isUnrecovered ? "at least " : "")@",
+      run: figure.worstRun, parts)
   }
 
   /// Returns the counts of `metric` by their `kind` label, in the run and the region of `figure`.
@@ -92,7 +134,7 @@ struct MeasuredCauses {
       $0.labels.matches(filter) && $0.scalar > 0
     }
     func key(_ record: MetricRecord) -> Labels {
-      Labels(record.labels.pairs.filter { $0.name == .kind || $0.name == .service })
+      Labels(record.labels.pairs.filter { [.kind, .service, .cluster].contains($0.name) })
     }
     return records.map(key).distinct.map { labels in
       (labels, records.filter { key($0) == labels }.reduce(0) { $0 &+ $1.scalar })
@@ -103,21 +145,18 @@ struct MeasuredCauses {
     let isKubernetes = figure.metric == .apiFailed || figure.metric == .apiDowntime
     let isFull =
       ClientExperience(outcome: outcome).mainError?.contains("database space exceeded") == true
-    let isCutOff =
-      figure.region.map { region in
-        outcome.faults.contains {
-          $0.text.hasPrefix("cut ") && region.hasSuffix($0.text.dropFirst(4))
-        }
-      } == true
-      && outcome.total(.apiRestarts) == 0
-    let parts = counts(of: isKubernetes ? .apiFailed : .errors, like: figure).map {
-      labels, count -> Breakdown.Part in
+    // Results before 0.4 have no root causes.
+    let causes = isKubernetes ? counts(of: .apiRootCauses, like: figure) : []
+    let all =
+      causes.isEmpty ? counts(of: isKubernetes ? .apiFailed : .errors, like: figure) : causes
+    let parts = all.map { labels, count -> Breakdown.Part in
       let kind = labels[.kind] ?? ""
+      if isKubernetes, let blocker = Blocker(rawValue: kind) {
+        return blocker.part(count, cluster: labels[.cluster], in: outcome)
+      }
       let cause: RootCause =
         switch kind {
         case _ where !isKubernetes: RootCause(error: kind)
-        case "unreachable" where isCutOff:
-          RootCause("the partition between that region and the API servers", nil)
         case "unreachable": RootCause("API servers that are down or unreachable", nil)
         case "rejected": RootCause("API servers that have no free seats", "kubernetes.seats")
         default:

@@ -8,6 +8,8 @@ import FedsimText
 struct MeasuredEvents {
   @Indirect var outcome: Outcome
   let card: Scorecard
+  /// Whether a disk that a fault has slowed down is the main cause of a harm, or the only fault.
+  let isDiskAtFault: Bool
 
   /// Returns a scalar in the worst seed.
   private func worst(_ metric: Metric, _ filter: Labels = .none) -> Int64 {
@@ -32,7 +34,7 @@ struct MeasuredEvents {
     guard !harms.isEmpty else { return found }
     let (stall, elections) = (outcome.histogram(.walFsync).max, worst(.elections))
     if outcome.settings["faults.extra"] != nil {
-      if stall >= 100_000_000, harms.contains(where: { $0.baseline == nil }) {
+      if stall >= 100_000_000, isDiskAtFault, harms.contains(where: { $0.baseline == nil }) {
         found.append(
           "The slowed-down disk needs up to \(PlainNumber.duration(stall)) for one fsync "
             + "(`faults.extra`)."
@@ -57,7 +59,10 @@ struct MeasuredEvents {
   /// What the control plane went through, and what it did not do.
   var effects: [String] {
     let harms = card.harms
-    var found = [unfinishedRollout, newQuorum].compactMap(\.self) + federationEvents
+    // The verdict gives the reason if the unfinished rollout is the worst harm.
+    let isInVerdict = harms.first.map { card[$0]?.value == nil } == true
+    let rollout = isInVerdict ? nil : unfinishedRollout.map { "The rollout does not finish \($0)." }
+    var found = [rollout, newQuorum].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
     if harms.contains(.leasesLost) {
       let cause = RootCause("keepalives that do not get through within the TTL", "load.lease.ttl")
@@ -147,7 +152,6 @@ struct MeasuredEvents {
           + "the others wait for their nodes."
       )
     }
-    if worst(.podsMissing) > 0 { found.append("Some pods are still missing when the run ends.") }
     if worst(.nodesShort) > 0, worst(.podsEvicted) > 0 {
       found.append(
         "The surviving nodes lack room for all pods, which would need "
@@ -157,8 +161,8 @@ struct MeasuredEvents {
     return found
   }
 
-  /// The recorded reason why a rollout does not finish; nil if all do.
-  private var unfinishedRollout: String? {
+  /// The recorded reason why a rollout does not finish, from "because" on; nil if all do.
+  var unfinishedRollout: String? {
     let figures = [card[.rollout], card[.rolloutInFault]].compactMap(\.self)
     guard let filter = figures.first(where: { $0.value == nil })?.filter else { return nil }
     let reasons: KeyValuePairs<String, String> = [
@@ -172,10 +176,23 @@ struct MeasuredEvents {
       "superseded": "a later change of the Deployment replaces it",
       "refused": "the Deployment is missing, or exists already",
     ]
+    if worst(.rolloutsUnfinished, filter.with(kind: "notApplied")) > 0,
+      worst(.failedSyncs, Labels(.kind, "abandoned")) > 0
+    {
+      return "because Argo CD has used up its retries for the commit"
+    }
+    if worst(.rolloutsUnfinished, filter.with(kind: "unscheduled")) > 0,
+      let blocker = [Blocker.spread, .volumeZone, .newNode, .noRoom].first(where: {
+        worst(.rolloutWaits, filter.with(kind: $0.rawValue)) > 0
+      })
+    {
+      let cause = blocker.part(0, in: outcome).cause.textWithSetting(in: outcome)
+      return "because of \(cause), so that its pods stay Pending"
+    }
     let isStuck = outcome.settings["steps.\(filter[.load] ?? "").defect"] == "unready"
     let reason =
       isStuck
       ? reasons[0] : reasons.first { worst(.rolloutsUnfinished, filter.with(kind: $0.key)) > 0 }
-    return reason.map { "The rollout does not finish because \($0.value)." }
+    return reason.map { "because \($0.value)" }
   }
 }

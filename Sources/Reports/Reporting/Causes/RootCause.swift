@@ -6,6 +6,8 @@ struct RootCause: Equatable {
   var text: String
   /// The path of the setting as `--set` accepts it; nil if no setting controls the cause.
   var setting: String?
+  /// A shorter phrase for the verdict; nil if `text` serves there too.
+  var brief: String?
 
   init(_ text: String, _ setting: String?) { (self.text, self.setting) = (text, setting) }
 
@@ -40,6 +42,7 @@ struct RootCause: Equatable {
   func textWithSetting(in outcome: Outcome, scale: Quantity.Scale? = nil) -> String {
     guard let key = setting(in: outcome) else { return text }
     guard var value = outcome.settings[key], !value.isEmpty else { return "\(text) (`\(key)`)" }
+    if value == "0ns" { value = "0s" }
     if let scale, let time = outcome.duration(ofSetting: key) {
       guard time >= scale.size / 10 else { return "\(text) (`\(key)`)" }
       value = PlainNumber.duration(time, in: scale)

@@ -11,7 +11,10 @@ struct FaultLanes {
   func lanes(atMost count: Int = 4) -> [String] {
     var lanes: [[Character?]] = []
     var named: [String] = []
-    for start in run.timeline where start.startsDisruption {
+    var starts = run.timeline.filter(\.startsDisruption)
+    // In a single lane, the name of a short fault must not cover the bar of a long one.
+    if count == 1 { starts.sort { barText(for: $0).text.count > barText(for: $1).text.count } }
+    for start in starts {
       let span = barText(for: start)
       let name = named.contains(start.text) ? "" : start.text.singleWidth
       named.append(start.text)

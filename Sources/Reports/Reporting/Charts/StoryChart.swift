@@ -136,9 +136,9 @@ struct StoryChart {
 
   /// The stages of the recovery that take at least a fiftieth of it, on the time axis of the run.
   private var stages: [(title: String, start: Int64, end: Int64)] {
-    guard let recovery, var time = runs[0].timeline.first(where: \.startsDisruption)?.time else {
-      return []
-    }
+    let starts = runs[0].timeline.filter(\.startsDisruption).map(\.time).distinct
+    guard let recovery, var time = recovery.recoveryStart ?? (starts.count == 1 ? starts[0] : nil)
+    else { return [] }
     return recovery.parts.map { part in
       defer { time &+= part.amount }
       return (title: part.title, start: time, end: time &+ part.amount)
@@ -231,6 +231,6 @@ struct StoryChart {
     return LineChart(
       title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
       yTicks: ticks,
-      curves: lines, height: 200, bands: faults)
+      curves: lines, height: 170, bands: faults)
   }
 }

@@ -44,11 +44,12 @@ extension DesignReport {
         $0.survives && DesignRanking.separates(best, above: $0, in: row)
       }
       guard let rival = better.first else { return nil }
-      let texts = row.texts(of: [best, rival].map { $0.card[row]?.value }).map {
-        $0 == "none" ? "zero" : $0 == "no recovery" ? "the whole outage" : $0
+      let figures = [best, rival].map { $0.card[row] }
+      let texts = zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
+        $0?.value == nil && !row.isNormal ? "the whole outage" : $1
       }
       let name = "\(letter(of: rival)) (\(rival.design.kind.rawValue))"
-      return "the \(row.texts.subject) is \(texts[0]) in A but \(texts[1]) in \(name)."
+      return "the \(row.subject) is \(texts[0]) in A but \(texts[1]) in \(name)."
     }.prefix(2).enumerated().map { ($0 == 0 ? "The drawback is that " : "Also, ") + $1 }
   }
 

@@ -8,6 +8,8 @@ enum Style: Hashable, Sendable {
   case series(Int)
   /// A verdict that something is worse or failed.
   case bad
+  /// A figure that shows harm to users or operators.
+  case harm
   /// A verdict that nothing changed.
   case faint
   /// A requirement that is met, or the recommended layout (HTML only).

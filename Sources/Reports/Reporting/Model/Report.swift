@@ -23,7 +23,11 @@ struct PageCover {
   var alerts: [String] = []
   /// The opening sentence, followed by the paragraphs that come after the tiles.
   var summary: [String]
+  /// Whether the opening sentence is a short verdict, which is emphasized.
+  var isLeadEmphasized: Bool = false
   var tiles: [KeyFigureTile] = []
+  /// The pictures between the tiles and the further paragraphs.
+  var pictures: [ReportBlock] = []
   /// The result of the scenarios' expectations; nil if they have none. A failure is shown as an
   /// alert. A success is shown only in the footer, because a scenario that passes may still have
   /// downtime.
@@ -58,6 +62,8 @@ struct ReportSection {
 enum ReportBlock {
   /// Running text in which backticks mark code. Markdown escapes the backticks if `isLiteral`.
   case paragraph(String, isLiteral: Bool = false)
+  /// A short paragraph in bold.
+  case emphasized(String)
   case list([String])
   /// A list that says what each letter stands for.
   case legend([BadgedName])

@@ -14,15 +14,21 @@ struct ScenarioPage {
 
   private var outcomes: [Outcome] { report.shown }
   private var judgements: [Judgement] { report.judgements }
+  private var storyChart: StoryChart? { StoryChart(outcomes, verdict.causes) }
 
   // MARK: Cover
 
   var cover: PageCover {
-    let headline = verdict.headline().filter { $0 != verdict.interruption }.joined(separator: " ")
+    let headline = verdict.headline().filter { $0 != verdict.interruption }
     var cover = PageCover(
       title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
       alerts: [verdict.interruption].compactMap(\.self),
-      summary: [headline, verdict.explanations(limit: 4).joined(separator: " ")],
+      summary: [
+        headline[0], headline.dropFirst().joined(separator: " "),
+        verdict.explanations(limit: 4).joined(separator: " "),
+      ], isLeadEmphasized: true, tiles: verdict.table.keyFigures,
+      pictures: storyChart.map { [.lineChart($0.pageChart)] }
+        ?? PageCharts(outcomes: outcomes).percentiles,
       footer: outcomes.pageFooter)
     if judgements.violationCount > 0 {
       let count = counted(judgements.violationCount, "invariant violation")
@@ -51,12 +57,9 @@ struct ScenarioPage {
 
   // MARK: Sections
 
-  /// The picture of the outage or of the lag, and the parts of each poor figure.
+  /// The parts of each poor figure, and the figures of each region.
   var story: [ReportSection] {
     [
-      ReportSection(
-        "What happens", in: [.html],
-        StoryChart(outcomes, verdict.causes).map { [.lineChart($0.pageChart)] } ?? []),
       ReportSection(
         "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: verdict.causes)),
       ReportSection("Results by region", in: [.html], report.regionTable),
@@ -66,7 +69,9 @@ struct ScenarioPage {
   /// The sections between the story and the expectations.
   var chartSections: [ReportSection] {
     let charts = PageCharts(outcomes: outcomes)
-    let percentiles = ReportSection("Latency by percentile", in: [.html], charts.percentiles)
+    // Without a story, this chart is on the cover.
+    let percentiles = ReportSection(
+      "Latency by percentile", in: [.html], storyChart == nil ? [] : charts.percentiles)
     var sections = [
       ReportSection("Timeline", in: [.html], replays),
       ReportSection("Where the time goes", in: [.html], charts.breakdowns),

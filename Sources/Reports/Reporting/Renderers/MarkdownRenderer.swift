@@ -15,6 +15,7 @@ package enum MarkdownRenderer {
   private static func text(of block: ReportBlock) -> String? {
     switch block {
     case .paragraph(let text, let isLiteral): markdownEscaped(text, keepsCode: !isLiteral) + "\n"
+    case .emphasized(let text): "**\(markdownEscaped(text, keepsCode: true))**\n"
     case .list(let items): items.map { "- \(markdownEscaped($0, keepsCode: true))\n" }.joined()
     case .legend(let names):
       names.map { "- **\($0.letter)** \(markdownEscaped($0.text))\n" }.joined()

@@ -31,6 +31,7 @@ struct TerminalRenderer {
     switch block {
     case .paragraph(let text, _):
       frame.wrapped(text)
+    case .emphasized(let text): frame.wrapped(text, .title)
     case .list(let items): items.flatMap { listItemLines($0, marker: "- ") }
     case .legend(let names): names.flatMap { listItemLines($0.text, marker: $0.letter + " ") }
     case .table(let table):
@@ -76,6 +77,7 @@ struct TerminalRenderer {
     case .title: "1"
     case .faint: "2"
     case .series(let number): sgrColorCode(ofSeries: number)
+    case .harm: sgrColorCode(ofSeries: 3)
     case .bad: sgrColorCode(ofSeries: 3).map { "1;\($0)" } ?? "1"
     }
   }

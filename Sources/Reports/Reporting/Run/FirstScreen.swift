@@ -48,11 +48,11 @@ struct FirstScreen {
     var blocks: [ReportBlock] = []
     for layout in Self.layouts {
       let remarks = ReportBlock.paragraphs(Array(notes.prefix(layout.notes))) + [.lines(failures)]
-      let text = verdict.paragraphs(rows: layout.headlineRows, causes: layout.causes)
+      let text = verdict.blocks(rows: layout.headlineRows, causes: layout.causes)
       blocks = [
         .group([legend] + verdict.table.blocks(layout.detail, in: frame) + remarks),
         .group(
-          ReportBlock.paragraphs(text) + [.lines(lastLines(isShortened: layout.detail > .all))]),
+          text + [.lines(lastLines(isShortened: layout.detail > .all))]),
       ]
       let spare = limit - frame.height(of: blocks) - (layout.hasChart ? smallest.count + 1 : 0)
       guard spare >= 0 else { continue }

@@ -1,3 +1,4 @@
+import FedsimJSON
 import FedsimResults
 import FedsimScorecards
 import FedsimText
@@ -29,7 +30,7 @@ struct ReportSummary {
   /// Returns the sentences about at most `limit` rows of the scorecard.
   func headline(limit: Int = 5) -> [String] {
     [interruption].compactMap(\.self) + violations
-      + Headline(table: table, outcomes: outcomes).sentences(limit: limit)
+      + Headline(table: table, causes: causes).sentences(limit: limit)
   }
 
   /// Returns at most `limit` sentences on causes. A comparison has one for each design.
@@ -45,6 +46,23 @@ struct ReportSummary {
     [headline(limit: rows), explanations(limit: causes)].map { $0.joined(separator: " ") }.filter {
       !$0.isEmpty
     }
+  }
+
+  /// Returns the first sentence with emphasis, followed by the rest of `paragraphs(rows:causes:)`.
+  func blocks(rows: Int = 5, causes: Int = .max) -> [ReportBlock] {
+    let headline = headline(limit: rows)
+    return [.emphasized(headline[0])]
+      + ReportBlock.paragraphs(
+        [Array(headline.dropFirst()), explanations(limit: causes)].map { $0.joined(separator: " ") }
+      )
+  }
+
+  /// The keys of a single scenario's result file that say what went wrong, and why.
+  var encoded: JSONNode {
+    [
+      "harms": .strings(table.cards[0].harms.map(\.rawValue)), "verdict": .strings(headline()),
+      "causes": .array(causes[0].allBreakdowns.map { $0.encoded(in: outcomes[0]) }),
+    ]
   }
 
   /// The warnings about the measurement, and the totals if much was unfinished at the end.

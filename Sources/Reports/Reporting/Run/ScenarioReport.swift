@@ -28,12 +28,13 @@ package struct ScenarioReport: Exportable {
     return exitCode ?? (isInterrupted ? .interrupted : .combined(judgements.map(\.exitCode)))
   }
 
-  /// Returns the result file of `outcome`, with its scorecard and any `advice`.
+  /// Returns the result file of `outcome`, with its scorecard, its verdict and any `advice`.
   package static func resultFile(
     _ outcome: Outcome, exitCode: ExitCode? = nil, advice: Advice? = nil
   ) -> String {
+    let summary = ReportSummary([outcome])
     let extra: JSONNode =
-      ["scorecard": Scorecard.codec.encode(Scorecard(outcome.completeOrAll))]
+      ["scorecard": Scorecard.codec.encode(summary.table.cards[0])] + summary.encoded
       + (advice.map { ["advice": $0.encoded] } ?? [:])
     return String(
       decoding: ResultFile.encode(outcome, exitCode: exitCode, adding: extra), as: UTF8.self)
@@ -61,7 +62,7 @@ package struct ScenarioReport: Exportable {
     var sections = [
       ReportSection(in: [.terminal], terminalBlocks(verdict, frame)),
       ReportSection(
-        in: [.markdown], markdownHeading + ReportBlock.paragraphs(verdict.paragraphs())),
+        in: [.markdown], markdownHeading + verdict.blocks()),
       ReportSection(in: [.html], page.violations),
       ReportSection("Scorecard", in: [.markdown, .html], verdict.table.blocks(in: frame) + notes),
     ]
@@ -84,11 +85,11 @@ package struct ScenarioReport: Exportable {
       return FirstScreen(report: self, verdict: verdict, frame: frame).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let text = verdict.paragraphs(causes: kinds.contains(.why) ? 0 : .max)
+    let text = verdict.blocks(causes: kinds.contains(.why) ? 0 : .max)
     return kinds.flatMap { blocks(for: $0, verdict, frame) } + [
       .group(ReportBlock.paragraphs(verdict.warnings + verdict.assumptions)),
       .lines(judgements.flatMap { $0.violationLines(frame) }), .lines(checks.lines(isBrief: false)),
-      .group(ReportBlock.paragraphs(text) + [.lines(effectiveExitCode.lines)]),
+      .group(text + [.lines(effectiveExitCode.lines)]),
     ]
   }
 
@@ -119,14 +120,14 @@ package struct ScenarioReport: Exportable {
     var table = ReportTable(
       "By region",
       labels: rows.map {
-        $0.texts.title + ($0.baseline != nil && $0 != .writeMedianAfter ? " (fault)" : "")
+        $0.title + ($0.baseline != nil && $0 != .writeMedianAfter ? " (fault)" : "")
       })
     for region in outcome.regions.prefix(24) {
       let card = Scorecard(outcome, region: region)
       guard rows.contains(where: { card[$0] != nil }) else { continue }
       table.add(
         .number(outcome.withoutProvider(region), gap: 2),
-        rows.map { row in card[row].map { row.text(of: $0.value) } ?? "-" })
+        rows.map { row in card[row].map { row.texts(ofFigures: [$0])[0] } ?? "-" })
     }
     return [.table(table)]
   }

@@ -2,38 +2,39 @@ import FedsimResults
 import FedsimScorecards
 import FedsimText
 
-/// The sentences that state the result. Each has the figures of one row of the scorecard.
+/// The sentences that state the result. Each has the figures of one row of the scorecard, and the
+/// first is about the worst harm and its cause.
 struct Headline {
   let table: ScorecardTable
-  let outcomes: [Outcome]
+  let causes: [MeasuredCauses]
+
+  private var outcomes: [Outcome] { causes.map(\.outcome) }
+  /// The scenario whose faults or steps give the periods of a run their names.
+  private var disturbed: Outcome { outcomes.first { !$0.faults.isEmpty } ?? outcomes[0] }
 
   /// The rows that the sentences are about, the most important first.
   private func rows(limit: Int) -> [ScoreRow] {
-    let cards = table.cards
-    let harms = cards.flatMap(\.harms)
-    var rows = ScoreRow.bySeverity.filter(harms.contains)
+    let (cards, harms) = (table.cards, table.harms)
     // A second figure of the same failure comes after the first figures of other failures.
-    let seconds: [(ScoreRow, ScoreRow)] = [
-      (.requestsFailed, .apiDowntime), (.podsDown, .podsMissingFor),
-      (.nodesUnmanaged, .healthyNotReady),
-      (.writeTailInFault, .writeMedianInFault),
-    ]
-    let repeated = seconds.filter { rows.contains($0) && rows.contains($1) }.map(\.0)
-    rows.removeAll(where: repeated.contains)
+    let repeated = harms.filter { $0.declaration.main.map(harms.contains) == true }
+    var rows = harms.filter { !repeated.contains($0) }
     if cards.count > 1, differs(in: .regionsDown), !rows.isEmpty {
       rows.insert(.regionsDown, at: 1)
     }
     rows =
-      rows.filter { $0.baseline == nil } + repeated.filter { $0.baseline == nil }
+      rows.prefix(1) + rows.filter { $0.baseline == nil } + repeated.filter { $0.baseline == nil }
       + rows.filter { $0.baseline != nil }
-    let latency = ScoreRow.leadingLatencies.first { row in cards.contains { $0[row] != nil } }
     let others = [
       ScoreRow.callMedian, .rollout, .lagMedian, .staleReads, .readMedian, .cost, .traffic,
     ].filter { row in
       cards.count > 1 ? differs(in: row) : row != .traffic && cards[0][row]?.value ?? 0 > 0
     }
-    let all = [latency].compactMap(\.self) + rows + others.prefix(max(0, 2 - rows.count))
-    return Array(all.distinct.prefix(limit))
+    rows = rows.distinct
+    let latency = [table.leadingLatency].compactMap(\.self)
+    // The latency of normal operation is the price of a design, so it keeps the last place.
+    let all =
+      rows.prefix(max(1, limit - latency.count)) + latency + others.prefix(max(0, 2 - rows.count))
+    return Array(Array(all).distinct.prefix(limit))
   }
 
   private func differs(in row: ScoreRow) -> Bool {
@@ -41,30 +42,46 @@ struct Headline {
     return row.isClearlyWorse(values.max(), than: values.min())
   }
 
-  /// Returns the sentences about at most `limit` rows: normal operation, the faults, their effects
-  /// and, in a comparison, which design does better.
+  /// Returns the sentences about at most `limit` rows: the worst harm, the faults, their other
+  /// effects, normal operation and, in a comparison, which design does better.
   func sentences(limit: Int = 5) -> [String] {
-    let rows = rows(limit: limit)
-    var namesWorstRegion = true
     func sentence(_ row: ScoreRow) -> String {
-      table.cards.count > 1 ? comparison(of: row) : statement(of: row, &namesWorstRegion)
+      table.cards.count > 1 ? comparison(of: row) : statement(of: row)
     }
+    let worst = table.harms.first
+    let rows = rows(limit: limit).filter { $0 != worst }
     var normal = rows.filter(\.isNormal).map(sentence)
     if !normal.isEmpty, outcomes.contains(where: \.isDisturbed) {
-      normal[0] = "before the fault, " + normal[0]
+      normal[0] = "\(PeriodWords(disturbed).before), \(normal[0])"
     }
-    var effects = rows.filter { !$0.isNormal }.map(sentence)
-    if let unharmed { effects.insert(unharmed, at: 0) }
+    let effects = rows.filter { !$0.isNormal }.map(sentence)
+    let unharmed = [unharmed].compactMap(\.self)
     // A row for which there is no room must not disappear from the verdict.
-    let verdict = ranking(self.rows(limit: .max))
-    let all =
-      normal + faults(follow: !normal.isEmpty) + effects + [verdict].compactMap(\.self)
-    return all.isEmpty
-      ? ["No request ended in the measured time."]
-      : all.map { clause in
-        (outcomes.first { !$0.faults.isEmpty } ?? outcomes[0]).namingTheEvent(in: clause)
-          .capitalizedFirst + "."
+    let verdict = [ranking(self.rows(limit: .max))].compactMap(\.self)
+    let all: [[String]] =
+      if let worst {
+        [[sentence(worst) + reason(for: worst)], faults, unharmed, effects, normal, verdict]
+      } else if outcomes.contains(where: \.isDisturbed) {
+        [unharmed, faults, effects, normal, verdict]
+      } else {
+        [normal, faults, unharmed, effects, verdict]
       }
+    let clauses = all.joined()
+    return clauses.isEmpty
+      ? ["No request ended in the measured time."] : clauses.map { $0.capitalizedFirst + "." }
+  }
+
+  /// Returns the words that name the cause of `row` in the design that it harms most; empty if the
+  /// cause was not measured.
+  private func reason(for row: ScoreRow) -> String {
+    let figures = table.cards.map { $0[row] }
+    let worst = figures.reduce(nil, ScoreFigure.worse)
+    guard let index = figures.firstIndex(of: worst), let reason = causes[index].reason(for: row)
+    else { return "" }
+    guard figures.count > 1 else { return ", \(reason)" }
+    let isShared =
+      table.best(in: row).isEmpty && causes.allSatisfy { $0.reason(for: row) == reason }
+    return isShared ? ", \(reason)" : "; in \(letter(index)), that is \(reason)"
   }
 
   /// A clause that says that no request failed; nil if any did, or if none was made.
@@ -78,58 +95,32 @@ struct Headline {
       ? "no request fails\(scope)" : nil
   }
 
-  /// Returns a clause on the faults that all designs share, or one for each design.
-  private func faults(follow: Bool) -> [String] {
+  /// A clause on the faults that all designs share, or one for each design.
+  private var faults: [String] {
     let events = outcomes.map { DisruptionDescription(outcome: $0) }
     let clauses = events.map(\.clause)
     if let shared = clauses.common(\.self) {
-      return [
-        shared.map { (follow ? "then " : "in this run, ") + $0 } ?? events[0].endedEarlyClause
-      ].compactMap(\.self)
+      return [shared.map { "in this run, \($0)" } ?? events[0].endedEarlyClause].compactMap(\.self)
     }
     return clauses.groupedByText.map { "in \($1.listed), \($0)" }
   }
 
   /// Returns the clause about one row of a single design.
-  private func statement(of row: ScoreRow, _ namesWorstRegion: inout Bool) -> String {
-    guard let figure = table.cards[0][row] else { return "" }
+  private func statement(of row: ScoreRow) -> String {
+    guard let figure = table.cards[0][row] else { preconditionFailure("\(row) has no figure") }
     guard figure.value != nil else { return "a rollout does not finish" }
-    var (place, origin) = ("", "")
-    if figure.isEverywhere {
-      (place, origin) = (" in every region", " from each region")
-    } else if let region = figure.region {
-      let name = region.trimmingPrefix(table.provider)
-      place = " in \(namesWorstRegion ? "the worst region, " : "")\(name)"
-      origin = " sent from \(name)"
-      namesWorstRegion = false
-    }
-    var template = row.texts.sentence
-    if row == .apiDowntime,
-      let operation = figure.metric == .apiDowntime ? "write" : figure.filter[.operation]
-    {
-      template = "no \(figure.metric == .apiDowntime ? "API " : "")\(operation) succeeds for @#"
-      if figure.isEverywhere { place = " in any region" }
-    } else if row == .callDowntime, let objective = outcomes[0].settings["load.objective"],
-      !objective.isEmpty
-    {
-      template =
-        "users# have @ of downtime, in which fewer than \(objective) of their calls succeed"
-      place = place.replacing("the worst region, ", with: "")
-    } else if row == .staleReads, outcomes[0].hasFederation {
-      template = "@ of the reads of other regions' objects are stale"
-    } else if figure.metric == .apiWrite {
-      template = template.replacing("write", with: "API write")
-    }
-    template.replace(/\[(.*)\|(.*)\]/) { figure.value == 1 ? $0.output.1 : $0.output.2 }
-    return template.replacing("@", with: row.text(of: figure.value)).replacing("#", with: place)
-      .replacing("^", with: origin)
+    let phrasing = Phrasing(
+      figure, value: row.text(of: figure.value),
+      region: figure.region.map { String($0.trimmingPrefix(table.provider)) }, in: outcomes[0])
+    return row.declaration.clause(phrasing)
+      + (figure.isUnrecovered ? ", with no recovery by the end of the run" : "")
   }
 
   /// Returns the clause that compares the designs in one row.
   private func comparison(of row: ScoreRow) -> String {
     let figures = table.cards.map { $0[row] }
-    let texts = zip(figures, row.texts(of: figures.map { $0.map(\.value) ?? 0 })).map {
-      $0 == nil ? nil : $1 == "none" ? "zero" : $1 as String?
+    let texts = zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
+      $0 == nil ? nil : $1 as String?
     }
     let groups = texts.groupedByText
     let absent = figures.indices.filter { figures[$0] == nil }.map(letter)
@@ -139,7 +130,7 @@ struct Headline {
       : groups.map { "\($0) in \($1.listed)" }.joined(
         separator: groups.count == 2 && texts.count == 2 ? " and " : ", ")
     let hasRegions = figures.contains { $0?.region != nil && $0?.isEverywhere == false }
-    return "the \(row.texts.subject)\(hasRegions ? " in the worst region" : "") is \(list)"
+    return "the \(row.subject)\(hasRegions ? " in the worst region" : "") is \(list)"
       + (absent.isEmpty ? "" : ", and it is not simulated in \(absent.listed)")
   }
 
@@ -157,7 +148,7 @@ struct Headline {
       decided.first { Set($1).isDisjoint(with: decided[0].1) } ?? decided[decided.count - 1]
     return
       "the choice is a trade-off: \(subject(decided[0].1)) \(word) on the "
-      + "\(decided[0].0.texts.subject), and "
-      + "\(other.1.map(letter).listed) on the \(other.0.texts.subject)"
+      + "\(decided[0].0.subject), and "
+      + "\(other.1.map(letter).listed) on the \(other.0.subject)"
   }
 }

@@ -18,22 +18,36 @@ struct ScorecardTable {
   var isComparable: (normal: Bool, failures: Bool) = (false, false)
   /// The rows to show unless all are wanted; nil to choose them by what happened.
   var decidingRows: [ScoreRow]?
-  var costTitle: String = ScoreRow.cost.texts.title
+  var costTitle: String = ScoreRow.cost.title
 
   /// Returns the indexes of the designs that are clearly best in `row`. There are none unless all
   /// designs measured the same thing under the same conditions.
   func best(in row: ScoreRow) -> [Int] {
     let figures = cards.compactMap { $0[row] }
-    // The latency of the requests that succeed favors a design in which the slow ones fail.
-    let isOfSurvivors = [
-      .callTailInFault, .readTailInFault, .writeMedianInFault, .writeTailInFault,
-    ].contains(row)
-    guard row.isNormal ? isComparable.normal : isComparable.failures, !isOfSurvivors,
+    guard row.isNormal ? isComparable.normal : isComparable.failures, !row.has(.unranked),
       figures.count == cards.count, figures.filter({ $0.value != nil }).common(\.metric) != nil
     else { return [] }
-    let least = figures.compactMap(\.value).min()
-    let best = figures.indices.filter { !row.isClearlyWorse(figures[$0].value, than: least) }
+    let least = figures.compactMap(\.bound).min()
+    let best = figures.indices.filter { !row.isClearlyWorse(figures[$0].bound, than: least) }
     return best.count < figures.count ? best : []
+  }
+
+  /// The rows in which any design shows harm, the most serious first.
+  var harms: [ScoreRow] {
+    let all = cards.flatMap(\.harms)
+    return ScoreRow.bySeverity.filter { all.contains($0) && !isReplaced($0) }
+  }
+
+  /// The latency with which a summary of normal operation begins.
+  var leadingLatency: ScoreRow? {
+    ScoreRow.leadingLatencies.first { row in cards.contains { $0[row] != nil } }
+  }
+
+  /// Returns whether another row shows the failures of `row` in every design that has any.
+  private func isReplaced(_ row: ScoreRow) -> Bool {
+    guard let other = row.declaration.replacement else { return false }
+    let failing = cards.filter { $0[row]?.value ?? 0 > 0 }
+    return !failing.isEmpty && failing.allSatisfy { $0[other]?.value ?? 0 > 0 }
   }
 
   /// Returns the rows to show.
@@ -41,25 +55,19 @@ struct ScorecardTable {
     if let decidingRows, detail > .all {
       return decidingRows.filter { row in cards.contains { $0[row] != nil } }
     }
-    let harms = cards.flatMap(\.harms)
-    let latency = ScoreRow.leadingLatencies.first { row in cards.contains { $0[row] != nil } }
+    let (harms, latency) = (harms, leadingLatency)
     return ScoreRow.allCases.filter { row in
-      let figures = cards.compactMap { $0[row] }
-      guard figures.contains(where: { row.isAlwaysShown || $0.value != 0 }) else { return false }
-      if [.writeMedianAfter, .watchLongest, .lagLongest].contains(row), !harms.contains(row) {
-        return false
-      }
+      let isAlwaysShown = row.isNormal || row.has(.alwaysShown)
+      guard cards.compactMap({ $0[row] }).contains(where: { isAlwaysShown || $0.value != 0 }),
+        !isReplaced(row), !row.has(.shownIfHarmed) || harms.contains(row)
+      else { return false }
       return switch detail {
       case .all: true
-      case .major: !row.isMinor || harms.contains(row)
-      case .brief:
-        harms.contains(row)
-          || [
-            .cost, .rollout, .callMedian, .staleReads, .lagMedian, .dataLossWindow, .nodesLost,
-            .regionsDown, latency,
-          ].contains(row)
+      case .major: !row.has(.minor) || harms.contains(row)
+      case .brief: harms.contains(row) || row.has(.essential) || row == latency
       case .harms:
-        harms.contains(row) && !row.isMinor || harms.first == row || row == latency || row == .cost
+        harms.contains(row) && !row.has(.minor) || harms.first == row || row == latency
+          || row == .cost
       }
     }
   }
@@ -99,19 +107,21 @@ struct ScorecardTable {
       table.add(.init(title: title, gap: 2, style: name.style, pageName: name))
     }
     var (regions, places): ([String], [[String]]) = ([], [])
+    let harms = cards.map(\.harms)
     for (index, row) in rows.enumerated() {
       if !row.isNormal, index > 0, rows[index - 1].isNormal {
         table.rows.append([Span(failureTitle, .title)] + cards.map { _ in Span("") })
         places.append(cards.map { _ in "" })
       }
       let (figures, best) = (cards.map { $0[row] }, best(in: row))
-      let texts = row.texts(of: figures.map { $0.map(\.value) ?? 0 })
+      let texts = row.texts(ofFigures: figures, as: isCompact ? .compactCell : .cell)
       table.rows.append(
-        [Span(" " + (row == .cost ? costTitle : row.texts.title))]
+        [Span(" " + (row == .cost ? costTitle : row.title))]
           + figures.indices.map {
             figures[$0] == nil
               ? Span(isCompact ? "n/a" : "not simulated", .faint)
-              : Span(texts[$0], best.contains($0) ? .best : .plain)
+              : Span(
+                texts[$0], best.contains($0) ? .best : harms[$0].contains(row) ? .harm : .plain)
           })
       places.append(
         figures.map { figure in
@@ -133,15 +143,38 @@ struct ScorecardTable {
     guard isCompact else { return (table, []) }
     let legend = regions.enumerated().map { "[\($0 + 1)] \($1)" }.joined(separator: ", ")
     let hasGaps = rows.contains { row in cards.contains { $0[row] == nil } }
+    let isCutShort = rows.contains { row in
+      cards.contains { $0[row]?.isUnrecovered == true && $0[row]?.value != nil }
+    }
     return (
       table,
       (legend.isEmpty ? [] : ["Worst region: \(legend)."])
         + (hasGaps ? ["n/a means not simulated."] : [])
+        + (isCutShort ? ["+ means not recovered when the run ends."] : [])
     )
   }
 }
 
 extension ScorecardTable {
+  /// The figures for the top of a web page: the worst harms, and then those of normal operation.
+  var keyFigures: [KeyFigureTile] {
+    let normal = [leadingLatency].compactMap(\.self) + [.callMedian, .rollout, .lagMedian, .cost]
+    let rows = (harms.prefix(3) + normal + harms).distinct.filter { row in
+      cards.contains { $0[row] != nil }
+    }
+    return rows.prefix(4).map { row in
+      let figures = cards.map { $0[row] }
+      let texts = row.texts(ofFigures: figures)
+      return KeyFigureTile(
+        label: (row == .cost ? costTitle : row.subject).capitalizedFirst,
+        values: cards.indices.map {
+          BadgedName(
+            figures[$0] == nil ? "not simulated" : texts[$0], letter: names[$0].letter,
+            style: names[$0].style)
+        }, note: "")
+    }
+  }
+
   /// Creates the table of `outcomes`. `price` is that of a gigabyte between regions, in millionths
   /// of a dollar; nil for no row of costs.
   init(_ outcomes: [Outcome], price: Int64? = nil) {

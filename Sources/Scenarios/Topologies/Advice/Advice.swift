@@ -2,30 +2,46 @@ import FedsimJSON
 import FedsimResults
 import FedsimScorecards
 
-/// The results of rerunning a scenario with one change at a time, and the same seeds.
+/// The results of rerunning a scenario with each of several changes. The changes are chosen on the
+/// worst seed, and then have to hold on other seeds.
 package struct Advice: Sendable {
-  /// One rerun.
+  /// One change and its effect on the seed that chose it.
   package struct Trial: Sendable {
     package let remedy: Remedy
     package let card: Scorecard
-    /// The target rows that clearly improve, the most serious first.
+    /// The rows that clearly improve, the most serious first.
     package let improved: [ScoreRow]
     /// The rows that clearly get worse.
     package let worsened: [ScoreRow]
-    /// The weighted relative gain in the target rows, less the new harm.
+    /// The figures of single regions that clearly get worse, in rows that are not `worsened`.
+    package let regionalLosses: [RegionalLoss]
+    /// The relative gain; 0 unless the change improves a target without a more serious harm.
     let score: Double
+    /// Whether the gain holds on other seeds; nil if that was not tried.
+    var isConfirmed: Bool?
   }
 
-  /// The most runs that advice may take, and the most seeds that it uses.
-  package static let maxRuns: Int = 30
-  package static let maxSeeds: Int = 2
+  package struct RegionalLoss: Sendable {
+    package let row: ScoreRow
+    package let region: String
+    package let before: ScoreFigure
+    package let after: ScoreFigure
+  }
+
+  /// With these limits, advice takes at most 30 runs.
+  package static let maxChanges: Int = 18
+  package static let maxFinalists: Int = 5
+  package static let confirmationSeedCount: Int = 2
 
   package let baseline: Scorecard
+  /// The rows of which a change must improve one: the worst harm, or else the latencies.
+  package let targets: [ScoreRow]
   package let seeds: [UInt64]
-  package let trials: [Trial]
+  package private(set) var confirmationSeeds: [UInt64] = []
+  package private(set) var trials: [Trial]
 
-  /// Returns the rows to improve: the harms, or else the latencies and the rollout.
-  package static func targets(of card: Scorecard) -> [ScoreRow] {
+  /// Returns the rows of interest: the harms, or else the latencies and the rollout.
+  package static func concerns(of card: Scorecard) -> [ScoreRow] {
     let normal: [ScoreRow] = [
       .writeMedian, .writeTail, .readMedian, .updateMedian, .callMedian, .rollout, .lagMedian,
     ]
@@ -35,45 +51,64 @@ package struct Advice: Sendable {
   /// `outcome` must have the same seeds as each of the `reruns`.
   package init(_ outcome: Outcome, reruns: [(Remedy, Outcome)]) {
     let baseline = Scorecard(outcome)
-    let targets = Self.targets(of: baseline)
-    (self.baseline, seeds) = (baseline, outcome.runs.map(\.seed))
+    let concerns = Self.concerns(of: baseline)
+    let targets = baseline.harms.isEmpty ? concerns : [concerns[0]]
+    let byRegion = outcome.regions.map { Scorecard(outcome, region: $0) }
+    (self.baseline, self.targets, seeds) = (baseline, targets, outcome.runs.map(\.seed))
     trials = reruns.map { remedy, rerun in
-      let card = Scorecard(rerun)
-      // A row disappears if nothing of its kind happens any more.
-      func values(_ row: ScoreRow) -> (before: Int64?, after: Int64?) {
-        (baseline[row].map(\.value) ?? 0, card[row].map(\.value) ?? 0)
-      }
-      let improved = targets.filter { row in
-        (card[row] != nil || row.baseline == nil && !row.isNormal)
-          && row.isClearlyWorse(values(row).before, than: values(row).after)
-      }
-      let worsened = ScoreRow.allCases.filter { row in
-        (card.harms.contains(row)
-          || [.callMedian, .writeMedian, .readMedian, .rollout].contains(row)
-            && baseline[row] != nil)
-          && row.isClearlyWorse(values(row).after, than: values(row).before)
-      }
+      let effect = ChangeEffect(from: outcome, baseline, to: rerun)
+      let (improved, worsened) = (concerns.filter(effect.improves), effect.worsenedRows)
       let gain = improved.reduce(0.0) { sum, row in
-        let share = values(row).before.map { 1 - Double(values(row).after ?? 0) / Double($0) } ?? 1
-        return sum + share / Double(1 + (targets.firstIndex(of: row) ?? 0))
+        let weight = targets == [row] ? 10 : 1 / Double(1 + (concerns.firstIndex(of: row) ?? 0))
+        return sum + weight * effect.relativeGain(in: row)
       }
       // A change must not buy its gain with something more serious.
-      let isBackfiring = worsened.contains { row in
-        guard let rank = ScoreRow.bySeverity.firstIndex(of: row) else { return false }
-        return rank < improved.first.flatMap(ScoreRow.bySeverity.firstIndex) ?? .max
+      let limit = improved.first.flatMap(ScoreRow.bySeverity.firstIndex) ?? .max
+      let isBackfiring = worsened.contains {
+        ScoreRow.bySeverity.firstIndex(of: $0) ?? .max < limit
       }
+      let helps = improved.contains(where: targets.contains) && !isBackfiring
       return Trial(
-        remedy: remedy, card: card, improved: improved, worsened: worsened,
-        score: isBackfiring ? 0 : gain)
+        remedy: remedy, card: effect.after, improved: improved, worsened: worsened,
+        regionalLosses: helps
+          ? effect.regionalLosses(since: byRegion).filter { !worsened.contains($0.row) } : [],
+        score: helps ? gain : 0)
     }
   }
 
-  /// The few changes that help most, the best first.
+  /// The indexes in `trials` of the changes that help most, the best first. Of several values for
+  /// the same settings, only the best is among them.
+  package var finalists: [Int] {
+    let helpful = trials.indices.filter { !trials[$0].remedy.removesFault && trials[$0].score > 0 }
+    let ranked = helpful.sorted { (trials[$1].score, $0) < (trials[$0].score, $1) }
+    let distinct = ranked.filter { index in
+      ranked.first { trials[$0].remedy.keys == trials[index].remedy.keys } == index
+    }
+    return Array(distinct.prefix(Self.maxFinalists))
+  }
+
+  /// Keeps the finalists that also help on other seeds, and harm on none. `outcome` has the
+  /// unchanged scenario with those seeds, and `reruns` have the finalists.
+  package mutating func confirm(against outcome: Outcome, reruns: [Outcome]) {
+    precondition(reruns.count == finalists.count, "each finalist needs a rerun")
+    confirmationSeeds = outcome.runs.map(\.seed)
+    for (index, rerun) in zip(finalists, reruns) {
+      let effects = zip(outcome.runs, rerun.runs).map { old, new in
+        var (before, after) = (outcome, rerun)
+        (before.runs, after.runs) = ([old], [new])
+        return ChangeEffect(from: before, Scorecard(before), to: after)
+      }
+      let row = trials[index].improved[0]
+      let affected = effects.filter { Self.concerns(of: $0.before).contains(row) || row.isNormal }
+      trials[index].isConfirmed =
+        !affected.isEmpty && affected.allSatisfy { $0.improves(row) }
+        && !effects.contains { $0.worsenedRows.contains(row) }
+    }
+  }
+
+  /// The few changes that help most and hold on other seeds, the best first.
   package var best: [Trial] {
-    let helpful = trials.enumerated().filter { !$1.remedy.removesFault && $1.score > 0 }
-    return helpful.sorted { ($1.element.score, $0.offset) < ($0.element.score, $1.offset) }.prefix(
-      4
-    ).map(\.element)
+    Array(finalists.map { trials[$0] }.filter { $0.isConfirmed == true }.prefix(4))
   }
 
   /// Every rerun with its scorecard, for the key "advice" of a result.
@@ -86,10 +121,17 @@ package struct Advice: Sendable {
         "improved": .strings(trial.improved.map(\.rawValue)),
         "worsened": .strings(trial.worsened.map(\.rawValue)),
         "scorecard": Scorecard.codec.encode(trial.card),
+        "confirmed": trial.isConfirmed.map { .bool($0) } ?? .null,
+        "worsenedRegions": .array(
+          trial.regionalLosses.map {
+            ["id": .string($0.row.rawValue), "region": .string($0.region)]
+          }
+        ),
       ]
     }
     return [
       "seeds": .numbers(seeds), "baseline": Scorecard.codec.encode(baseline), "reruns": .array(all),
+      "confirmationSeeds": .numbers(confirmationSeeds),
     ]
   }
 }

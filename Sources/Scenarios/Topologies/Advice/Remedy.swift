@@ -19,22 +19,41 @@ package struct Remedy: Sendable {
     (self.overrides, self.field, self.risk) = (overrides, field, risk)
   }
 
+  /// The paths of the settings that the change sets.
+  var keys: [Substring] { overrides.map { $0.prefix { $0 != "=" } } }
+
   /// Returns the changes that could improve the rows `targets`, the most promising first. A change
   /// that the scenario does not accept is dropped when it is read.
   package static func candidates(for plan: Plan, _ outcome: Outcome, targets: [ScoreRow])
     -> [Remedy]
   {
-    func wants(_ rows: ScoreRow...) -> Bool { rows.contains(where: targets.contains) }
+    // A change has to improve the worst harm, so no other is worth a rerun.
+    let worst = Scorecard(outcome).harms.isEmpty ? targets : Array(targets.prefix(1))
+    func wants(_ rows: ScoreRow...) -> Bool { rows.contains(where: worst.contains) }
     let catalog = RemedyCatalog(plan: plan, outcome: outcome)
+    // No timer cures an overload, although one may hide it for the length of a run.
+    if plan.faults.isEmpty,
+      outcome.runs.contains(where: { $0.records.contains(where: \.isRequestOverload) })
+    {
+      return catalog.forLatency
+    }
+    let hasFailedCalls = wants(.callDowntime, .callsFailed)
     let groups: [(Bool, [Remedy])] = [
       (plan.faults.count > 1 && targets.contains { !$0.isNormal }, catalog.withoutEachFault),
-      (wants(.callDowntime, .callsFailed, .callTailInFault, .callMedian), catalog.forCalls),
-      (wants(.callDowntime, .podsMissingFor, .podsDown), catalog.forLostPods),
+      (hasFailedCalls || wants(.callTailInFault, .callMedian), catalog.forCalls),
+      (targets.contains(.badVersion), catalog.forBadVersions),
+      (hasFailedCalls && targets.contains(.apiDowntime), catalog.otherPlacements),
+      (hasFailedCalls || wants(.podsMissingFor, .podsDown), catalog.forLostPods),
+      (wants(.podsMissingFor), catalog.otherPlacements),
       (wants(.healthyNotReady, .healthyEvicted, .nodesUnmanaged), catalog.forHealthyNodes),
-      (wants(.apiDowntime, .requestsFailed, .deployBlocked, .leasesLost), catalog.forDowntime),
+      (
+        wants(.apiDowntime, .requestsFailed, .requestsFailedInFault, .deployBlocked, .leasesLost),
+        catalog.forDowntime
+      ),
+      (hasFailedCalls && targets.contains(.healthyNotReady), catalog.forHealthyNodes),
       (wants(.lagMedian, .lagLongest), catalog.forLag),
       (wants(.rollout, .rolloutInFault), catalog.forRollouts),
-      (true, catalog.forLatency),
+      (!hasFailedCalls, catalog.forLatency),
     ]
     return groups.filter(\.0).flatMap(\.1).reduce(into: []) { kept, remedy in
       if !kept.contains(where: { $0.overrides == remedy.overrides }) { kept.append(remedy) }

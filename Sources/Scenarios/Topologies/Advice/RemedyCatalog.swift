@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimFederation
 import FedsimJSON
 import FedsimPlans
+import FedsimRegions
 import FedsimResults
 import FedsimSimKernel
 
@@ -61,12 +62,15 @@ struct RemedyCatalog {
           risk: "A short partition then removes healthy endpoints."),
       ] + hubFailover
     }
-    return all
-      + ["region", "zone"].map {
-        Remedy(
-          "\(path).routing=\($0)", field: "Service spec.trafficDistribution",
-          risk: "The load on the pods becomes uneven.")
-      }
+    let uneven = "The load on the pods becomes uneven."
+    return all + [
+      Remedy(
+        "\(path).routing=zone", field: "Service spec.trafficDistribution: PreferSameZone",
+        risk: uneven),
+      Remedy(
+        "\(path).routing=region", field: "a service mesh, or a Service for each region",
+        risk: uneven),
+    ]
   }
 
   private var hubFailover: [Remedy] {
@@ -148,7 +152,7 @@ struct RemedyCatalog {
     ]
     let isFull = outcome.labelValues(.kind, of: .errors).contains { $0.contains("space exceeded") }
     let quota = isFull ? [Remedy("\(etcd).quota=8GiB", field: "etcd --quota-backend-bytes")] : []
-    guard !isKubernetes else { return quota + threeRegions + [allEtcdServers] + timers }
+    guard !isKubernetes else { return quota + otherPlacements + [allEtcdServers] + timers }
     var clients = [
       Remedy(
         "load.timeout=2s", field: "the clients' request timeout", risk: "Slow requests then fail.")
@@ -163,28 +167,75 @@ struct RemedyCatalog {
           "load.lease.ttl=60s", field: "the TTL of the lease",
           risk: "The keys of dead clients then stay longer."))
     }
-    return quota + threeRegions + clients + timers
+    return quota + otherPlacements + clients + timers
   }
 
-  /// The only cluster's voters in three of the scenario's regions, if they are in fewer.
-  private var threeRegions: [Remedy] {
-    guard plan.groups.count == 1, plan.regions.count >= 3 else { return [] }
-    let used = Set(plan.groups[0].members.filter { !$0.isLearner }.map(\.region))
-    let home = plan.groups[0].members[0].region
-    guard used.count < 3 else { return [] }
-    let nearest = plan.regions.indices.sorted {
-      (used.contains($0) ? 0 : 1, plan.roundTrip(home, $0), $0) < (
-        used.contains($1) ? 0 : 1, plan.roundTrip(home, $1), $1
-      )
+  /// The voters of the only cluster, or of the hub, in three regions, if they are in fewer. The
+  /// further regions are the nearest ones, whichever region a fault hits.
+  var otherPlacements: [Remedy] {
+    let hub =
+      plan.federation?.strategy.hasHub == true ? plan.federation?.hub ?? 0 : plan.managementCluster
+    guard let group = plan.groups.count == 1 ? 0 : isKubernetes ? hub : nil else { return [] }
+    let sites = plan.sites
+    var voters = plan.groups[group].members.filter { !$0.isLearner }.reduce(into: [Site]()) {
+      if !$0.contains(sites[$1.region]) { $0.append(sites[$1.region]) }
     }
-    return [members(nearest.prefix(3).map { ($0, 1) }, risk: "Every write then crosses regions.")]
+    guard voters.count < 3 else { return [] }
+    let home = plan.groups[group].members[0].region
+    let own = sites.indices.sorted {
+      (plan.roundTrip(home, $0), $0) < (plan.roundTrip(home, $1), $1)
+    }
+    for site in own.map({ sites[$0] }) + nearestRegions(to: sites[home])
+    where voters.count < 3 && !voters.contains(site) {
+      voters.append(site)
+    }
+    guard voters.count == 3 else { return [] }
+    let index = plan.groups.count == 1 ? nil : plan.kubernetes.firstIndex { $0.group == group }
+    var remedy = members(
+      voters.map { ($0.name, 1) }, of: index, risk: "Every write then crosses regions.")
+    // etcd's tuning guide asks for an election timeout of at least ten round trips.
+    let map = SiteMap(scenario: plan)
+    let trips = voters.flatMap { one in
+      voters.compactMap { map.roundTrip(between: one, and: $0)?.time }
+    }
+    if let slowest = trips.max(), slowest * 10 > plan.groups[group].electionTimeout {
+      let path = index.map { "kubernetes.\($0).etcd" } ?? etcd
+      let heartbeat = (slowest.nanoseconds / 50_000_000 + 1) * 50
+      remedy.overrides += [
+        "\(path).heartbeat=\(heartbeat)ms", "\(path).electionTimeout=\(heartbeat * 10)ms",
+      ]
+    }
+    return [remedy]
   }
 
-  private func members(_ counts: [(region: Int, count: Int)], risk: String) -> Remedy {
-    let object = JSONNode.object(counts.map { (plan.regions[$0].name, .number($1)) })
+  /// Returns the other regions of the cloud provider of `site`, the nearest first.
+  private func nearestRegions(to site: Site) -> [Site] {
+    // A scenario that lists its regions would refuse a further one.
+    guard document?["regions"] == nil else { return [] }
+    let map = SiteMap()
+    let regions = RegionCatalogue.builtIn.regions.filter { $0.provider == site.cloud?.provider }
+    return regions.map(Site.init).filter { !$0.isNear(site) }.compactMap { other in
+      map.roundTrip(between: site, and: other).map { (site: other, time: $0.time) }
+    }.sorted { ($0.time, $0.site.name) < ($1.time, $1.site.name) }.map(\.site)
+  }
+
+  /// Returns the change that moves the members of the only cluster, or of the one at `index`.
+  private func members(_ counts: [(region: String, count: Int)], of index: Int? = nil, risk: String)
+    -> Remedy
+  {
+    let object = JSONNode.object(counts.map { ($0, .number($1)) })
+    let key =
+      isKubernetes ? "kubernetes.\(index.map { "\($0)." } ?? "")controlPlane" : "groups.members"
     return Remedy(
-      "\(isKubernetes ? "kubernetes.controlPlane" : "groups.members")=\(object.text(.compact))",
-      field: "the placement of the etcd members", risk: risk)
+      "\(key)=\(object.text(.compact))",
+      field: "the placement of \(index == nil ? "the" : "the hub's") etcd members", risk: risk)
+  }
+
+  var forBadVersions: [Remedy] {
+    let key = plan.gitOps == nil ? "federation.placement.wave" : "gitops.wave"
+    return forRollouts + [
+      Remedy("\(key)=1", field: "a rollout to one cluster at a time", risk: "Rollouts take longer.")
+    ]
   }
 
   var forLag: [Remedy] {
@@ -224,7 +275,8 @@ struct RemedyCatalog {
         risk: "A local disk is lost with its machine."),
       Remedy("\(etcd).diskThroughput=1GB/s", field: "the provisioned throughput of etcd's volume"),
     ]
-    guard plan.groups.count == 1 else { return disks }
+    // With a fault, a move of the leader or of all members could rely on knowing its region.
+    guard plan.groups.count == 1, plan.faults.isEmpty else { return disks }
     let voters = Set(plan.groups[0].members.filter { !$0.isLearner }.map(\.region)).sorted()
     guard voters.count > 1 else { return disks }
     let leader = plan.groups[0].preferredLeaderRegion
@@ -234,7 +286,9 @@ struct RemedyCatalog {
         risk: "An election moves the leader again.")
     }
     return disks + moves + [
-      members([(leader ?? voters[0], 3)], risk: "The loss of that region then stops the cluster.")
+      members(
+        [(plan.regions[leader ?? voters[0]].name, 3)],
+        risk: "The loss of that region then stops the cluster.")
     ]
   }
 }

@@ -25,7 +25,9 @@ package struct DesignAssessment: Sendable {
           .reduce(nil, ScoreFigure.worse)
       }
       for row in [ScoreRow.callDowntime, .deployBlocked, .podsMissingFor]
-      where trial.kind == .outage && card[row]?.value ?? 0 > request.longestRecovery {
+      where trial.kind == .outage
+        && (card[row]?.isUnrecovered == true || card[row]?.value ?? 0 > request.longestRecovery)
+      {
         card[row]?.value = nil
       }
       return (trial, outcome, card)

@@ -73,6 +73,7 @@ struct Simulation {
   mutating func result(isComplete: Bool) -> SeedResult {
     let end = isComplete ? system.engine.end : system.engine.now
     operators.countUnfinishedStepsAsFailed(&system.engine)
+    observers.isClosing = true
     system.finish(at: end)
     finishEvent()
     return observers.result(of: system.context, at: end, isComplete: isComplete)

@@ -7,13 +7,25 @@ import FedsimSimKernel
 
 /// Measures once a second which clusters a new change could reach, and which run a bad version.
 struct DeliveryMeter: Sendable {
+  private struct BlockedTime: Sendable {
+    /// The total, and the length of the period in progress, in nanoseconds.
+    private(set) var total: Int64 = 0
+    private(set) var current: Int64 = 0
+
+    mutating func record(isBlocked: Bool) {
+      current = isBlocked ? current + 1_000_000_000 : 0
+      if isBlocked { total += 1_000_000_000 }
+    }
+  }
+
   /// The clusters that can run pods, each with its index among the Kubernetes clusters and its
   /// share of the application at the start.
   private var targets: [(cluster: ClusterID, index: Int?, weight: Int)] = []
   /// Whether changes go through a hub.
   private let hasHub: Bool
-  private var blockedSeconds: Int64 = 0
-  private var partlyBlockedSeconds: Int64 = 0
+  /// The time in which no cluster, and in which not every cluster, could be reached.
+  private var whole: BlockedTime = BlockedTime()
+  private var partly: BlockedTime = BlockedTime()
   /// The highest weights of the clusters that no change could reach, and that had a bad version.
   private var mostBlocked: Int = 0
   private var mostDefective: Int = 0
@@ -37,31 +49,42 @@ struct DeliveryMeter: Sendable {
     for position in targets.indices { targets[position].weight = 1 }
   }
 
+  /// Takes one sample, and returns the clusters that a change could not reach.
   mutating func sample(
     _ clusters: [HostedCluster], _ gitOps: GitOpsHost?, _ context: ClientContext
-  ) {
-    guard context.engine.isMeasuring else { return }
+  ) -> [(cluster: Int?, blocker: Blocker)] {
+    guard context.engine.isMeasuring else { return [] }
     var closed = ClusterSet()
+    var found: [(cluster: ClusterID, blocker: Blocker)] = []
     var defective = 0
     for (cluster, index, weight) in targets {
-      var isOpen = !hasHub || context.federation?.canDeliver(to: cluster, context.engine) == true
+      var blocker = hasHub ? context.federation?.deliveryBlocker(of: cluster, context.engine) : nil
       var isDefective = context.federation?.pods.members.contains { $0[cluster].defect != nil }
       if let index {
-        isOpen =
-          isOpen && context.engine.groups[cluster].reachableLeader != nil
-          && clusters[index].model.canRollOut(at: context.now)
-          && gitOps?.canDeliver(to: index, clusters, context.engine) != false
+        blocker =
+          clusters[index].blocker(context.engine) ?? blocker
+          ?? gitOps?.deliveryBlocker(of: index, clusters, context.engine)
         isDefective = clusters[index].model.hasDefectiveDeployment
       }
-      if !isOpen { closed.insert(cluster) }
+      if let blocker {
+        closed.insert(cluster)
+        found.append((cluster, blocker))
+      }
       if isDefective == true { defective += weight }
     }
     for cluster in laterWaves(behind: closed, context) { closed.insert(cluster) }
-    let weights = targets.filter { closed.contains($0.cluster) }.map(\.weight)
-    let blocked = weights.reduce(0, +)
-    if !weights.isEmpty { partlyBlockedSeconds += 1 }
-    if !weights.isEmpty, weights.count == targets.count { blockedSeconds += 1 }
-    (mostBlocked, mostDefective) = (max(mostBlocked, blocked), max(mostDefective, defective))
+    let blocked = targets.filter { closed.contains($0.cluster) }
+    mostBlocked = max(mostBlocked, blocked.reduce(0) { $0 + $1.weight })
+    mostDefective = max(mostDefective, defective)
+    partly.record(isBlocked: !blocked.isEmpty)
+    whole.record(isBlocked: !blocked.isEmpty && blocked.count == targets.count)
+    guard let first = found.first else { return [] }
+    let labels = context.engine.plan.labels(cluster: first.cluster, kind: first.blocker.rawValue)
+    context.engine.emit(.count(.deployPartlyBlockedBy, labels, 1_000_000_000))
+    if whole.current > 0 { context.engine.emit(.count(.deployBlockedBy, labels, 1_000_000_000)) }
+    return blocked.map { target in
+      (target.index, (found.first { $0.cluster == target.cluster } ?? first).blocker)
+    }
   }
 
   /// Returns the clusters whose waves of a rollout would wait for one of the `closed` clusters.
@@ -80,8 +103,11 @@ struct DeliveryMeter: Sendable {
   func finish(_ engine: Engine) {
     guard !targets.isEmpty else { return }
     let total = targets.reduce(0) { $0 + $1.weight }
-    engine.emit(.count(.deployBlocked, .none, blockedSeconds * 1_000_000_000))
-    engine.emit(.count(.deployPartlyBlocked, .none, partlyBlockedSeconds * 1_000_000_000))
+    for (metric, time) in [(Metric.deployBlocked, whole), (.deployPartlyBlocked, partly)] {
+      engine.emit(.count(metric, .none, time.total))
+      guard time.current > 0 else { continue }
+      engine.emit(.count(.unrecovered, Labels.none.with(kind: metric.rawValue), time.current))
+    }
     for (kind, weight) in [("controlPlane", mostBlocked), ("rollout", mostDefective)] {
       engine.emit(
         .count(.blastRadius, engine.plan.labels(kind: kind), Int64(weight * 1_000_000 / total)))

@@ -147,13 +147,13 @@ struct GitOpsHost: Sendable {
     return engine.isCut(instance.paths[machine]) ? nil : instance.paths[machine]
   }
 
-  /// Returns whether a commit that is made now could reach the cluster with this index.
-  func canDeliver(to index: Int, _ clusters: [HostedCluster], _ engine: Engine) -> Bool {
-    guard let target = targets.first(where: { $0.cluster == index }) else { return true }
-    guard repositoryPath(of: target.home, engine) != nil else { return false }
-    return remoteLocation(of: target, clusters).map {
-      clusters[index].isReachable(from: $0, engine)
-    } ?? true
+  /// Returns what would keep a new commit from the cluster with this index; nil if nothing would.
+  func deliveryBlocker(of index: Int, _ clusters: [HostedCluster], _ engine: Engine) -> Blocker? {
+    guard let target = targets.first(where: { $0.cluster == index }) else { return nil }
+    guard instances[target.home]?.machine != nil else { return .gitOpsController }
+    guard repositoryPath(of: target.home, engine) != nil else { return .repository }
+    guard let location = remoteLocation(of: target, clusters) else { return nil }
+    return clusters[index].isReachable(from: location, engine) ? nil : .partition
   }
 
   // MARK: The controllers

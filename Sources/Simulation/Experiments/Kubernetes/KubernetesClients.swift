@@ -82,7 +82,8 @@ struct KubernetesClients: ClientKind {
     }
     guard index == 0 else { return }
     gitOps?.push(&clusters, &context)
-    meter.sample(clusters, gitOps, context)
+    let blocked = meter.sample(clusters, gitOps, context)
+    if !blocked.isEmpty { context.emit(.deliveryBlocked(blocked)) }
   }
 
   /// Carries out what the cluster `index` has asked for.

@@ -23,6 +23,9 @@ struct KubernetesObserver: Sendable {
   /// The time at which each manager last renewed its Lease. Never iterated.
   private var lastRenewals: [ManagerKind: SimTime] = [:]
   private var rollouts: RolloutObserver
+  private var state: ControlPlaneState = ControlPlaneState()
+  /// The commands of each user that began during a fault, and how many of them failed.
+  private var commandsInFault: [(all: Int64, failed: Int64)]
   /// The measured writes and their bytes, by `APIObject.kindIndex`.
   private var writes: [(count: Int64, bytes: Int64)] = APIObject.kindNames.map { _ in (0, 0) }
 
@@ -33,6 +36,7 @@ struct KubernetesObserver: Sendable {
     nodePool = NodePoolObserver(objects, layout, plan.settings, &recorder)
     rollouts = RolloutObserver(stepNames: whole.steps.map(\.text))
     lastWrites = plan.userRegions.map { _ in nil }
+    commandsInFault = plan.userRegions.map { _ in (0, 0) }
     for metric in [Metric.apiRestarts, .informerLists, .informerListBytes] {
       recorder.count(metric, recorder.labels(), 0)
     }
@@ -61,9 +65,19 @@ struct KubernetesObserver: Sendable {
     rollouts.recordDisruption()
   }
 
+  mutating func record(_ state: ControlPlaneState, at now: SimTime) {
+    self.state = state
+    guard let obstacle = pods.sample(state.blocker, at: now), state.blocker == nil else { return }
+    rollouts.recordWait(for: obstacle)
+  }
+
+  /// Records one second in which `blocker` keeps changes from the cluster.
+  mutating func recordBlockedDelivery(by blocker: Blocker) { rollouts.recordWait(for: blocker) }
+
   mutating func consume(_ report: ClusterReport, _ engine: Engine) {
     let now = engine.now
     recorder.now = now
+    rollouts.advance(to: now, arePodsStarting: pods.arePodsStarting)
     nodePool.consume(report, pods.objects, &recorder)
     switch report {
     case .routesChanged, .scanSkipped: break
@@ -97,15 +111,8 @@ struct KubernetesObserver: Sendable {
     case .callEnded(let user, let action, let began, let response):
       if response.status.isAnswer { recordCall(action, by: user, began: began, response, engine) }
     case .commandEnded(let user, let isApply, let began, let failure):
-      let labels = recorder.labels(region: plan.userRegions[user])
       guard began >= engine.measuredFrom else { return }
-      recorder.count(.apiCommands, labels)
-      recorder.series.add(1, to: .apiCommands, labels, at: began)
-      if let failure {
-        recorder.count(.apiFailed, labels.with(kind: failure.rawValue))
-        recorder.series.add(1, to: .apiFailed, labels, at: began)
-      }
-      if failure == nil, isApply { recordLatency(.kubectlApply, labels, began: began, engine) }
+      recordCommand(of: user, isApply: isApply, began: began, failure, engine)
     case .callRejected(let lacksSeats):
       recorder.count(.apiRejected, recorder.labels([.kind: lacksSeats ? "seats" : "cache"]))
     case .serverExited: recorder.count(.apiRestarts, recorder.labels())
@@ -122,11 +129,30 @@ struct KubernetesObserver: Sendable {
     case .controllersStarted(let kind, let machine):
       let region = layout.locations[machine].region
       recorder.count(.managerTakeovers, recorder.labels(region: region, [.kind: kind.rawValue]))
-      if kind == .controllerManager { pods.lastTakeover = now }
+      if kind == .controllerManager { pods.recordTakeover(at: now) }
     case .throttled, .rolloutBegan, .rolloutReached, .rolloutEnded, .rolloutExpected,
       .rolloutDropped:
       rollouts.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &recorder)
     }
+  }
+
+  private mutating func recordCommand(
+    of user: Int, isApply: Bool, began: SimTime, _ failure: CommandFailureKind?, _ engine: Engine
+  ) {
+    let labels = recorder.labels(region: plan.userRegions[user])
+    let isInFault = engine.phase(ofRequestFrom: began) == .fault
+    recorder.count(.apiCommands, labels)
+    recorder.series.add(1, to: .apiCommands, labels, at: began)
+    if isInFault { commandsInFault[user].all += 1 }
+    guard let failure else {
+      if isApply { recordLatency(.kubectlApply, labels, began: began, engine) }
+      return
+    }
+    recorder.count(.apiFailed, labels.with(kind: failure.rawValue))
+    recorder.series.add(1, to: .apiFailed, labels, at: began)
+    if isInFault { commandsInFault[user].failed += 1 }
+    let cause = state.cause(ofFailureFor: user)?.rawValue ?? failure.rawValue
+    recorder.count(.apiRootCauses, labels.with(kind: cause))
   }
 
   private mutating func recordCall(
@@ -183,8 +209,15 @@ struct KubernetesObserver: Sendable {
     pods.finish(&recorder)
     nodePool.finish(&recorder)
     for user in lastWrites.indices {
-      lastWrites[user] = lastWrites[user] ?? min(engine.measuredFrom, end)
-      recordWrite(by: user, engine)
+      let labels = recorder.labels(region: plan.userRegions[user])
+      let last = lastWrites[user] ?? min(engine.measuredFrom, end)
+      if end - last > Self.downtimeThreshold {
+        recorder.count(.apiDowntime, labels, (end - last).nanoseconds)
+        recorder.records.markUnrecovered(.apiDowntime, labels, age: end - last)
+      }
+      let (all, failed) = commandsInFault[user]
+      guard all > 0 else { continue }
+      recorder.records.add(labels, [.apiCommands: all, .apiFailed: failed], phase: .fault)
     }
     for kind in ManagerKind.allCases
     where end - (lastRenewals[kind] ?? .zero) > plan.settings.election(of: kind).leaseDuration {

@@ -4,7 +4,7 @@ import FedsimSimKernel
 
 // What the observer remembers about each node and each eviction.
 extension PodObserver {
-  /// The way of a silent node to the eviction of its pods.
+  /// The times at which a node fell silent, was marked NotReady and was tainted.
   struct Incident: Sendable {
     var began: SimTime = .zero
     /// The last takeover of the controller manager before the node was marked.
@@ -36,9 +36,15 @@ extension PodObserver {
   struct Eviction: Sendable {
     let pod: ObjectID
     let node: Int
-    let incident: Incident
-    /// The time from which its toleration counted, and the time of its deletion.
-    let toleratedFrom: SimTime
-    let time: SimTime
+    var course: PodOutages.Course
+  }
+
+  /// A pod that has stopped with its node, and that is neither replaced nor running again.
+  struct StoppedPod: Sendable {
+    let node: Int
+    let deployment: ObjectID
+    let since: SimTime
+    /// Its history up to its eviction; nil until it is evicted.
+    var course: PodOutages.Course?
   }
 }

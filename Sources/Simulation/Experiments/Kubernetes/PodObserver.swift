@@ -7,38 +7,39 @@ import FedsimSimKernel
 /// them after a fault, and checks the invariants of binding and eviction.
 struct PodObserver: Sendable {
   /// The gap between heartbeats from which a running node counts as out of contact.
-  private static let contactLimit: SimDuration = .seconds(25)
+  static let contactLimit: SimDuration = .seconds(25)
 
   /// The kinds of object whose lost changes matter after a recovery. A Deployment's is its spec.
   private static let countedKinds: [String] = ["Pod", "Deployment"]
 
   private(set) var objects: ObjectCache
-  var lastTakeover: SimTime = .zero
-  private let layout: KubernetesLayout
-  private let settings: KubernetesSettings
-  private var nodes: [NodeHistory]
+  private(set) var lastTakeover: SimTime = .zero
+  let layout: KubernetesLayout
+  let settings: KubernetesSettings
+  var nodes: [NodeHistory]
   private var restrictions: (reasons: [TaintRestriction], since: SimTime) = ([], .zero)
-  /// The parts of the longest replacement so far.
-  private var slowest: [(name: String, time: SimDuration)] = []
+  var outages: PodOutages
+  /// The number of nodes for pods that have power.
+  private var poweredNodes: Int
   // These are by pod, and never iterated.
   private var createdAt: [ObjectID: SimTime] = [:]
   /// The eviction that each new pod makes up for.
-  private var replacing: [ObjectID: Eviction] = [:]
+  var replacing: [ObjectID: Eviction] = [:]
   private var leftService: Set<ObjectID> = []
-  /// The pods that stopped with their node, and that are neither replaced nor running again.
-  private var stopped: Set<ObjectID> = []
+  var stopped: [ObjectID: StoppedPod] = [:]
   /// The evicted pods that are still running, with the start of their node's trouble.
-  private var runningAfterEviction: [ObjectID: (node: Int, since: SimTime)] = [:]
+  var runningAfterEviction: [ObjectID: (node: Int, since: SimTime)] = [:]
   // These are by Deployment, and never iterated.
   /// The pods that have stopped serving, but that their EndpointSlice still lists.
-  private var unpublished: [ObjectID: [(pod: ObjectID, node: Int, revision: Revision)]] = [:]
-  private var evictions: [ObjectID: ArraySlice<Eviction>] = [:]
+  var unpublished: [ObjectID: [(pod: ObjectID, node: Int, revision: Revision)]] = [:]
+  var evictions: [ObjectID: ArraySlice<Eviction>] = [:]
 
   init(
     _ objects: ObjectCache, _ layout: KubernetesLayout, _ settings: KubernetesSettings,
     _ recorder: inout KubernetesRecorder
   ) {
     (self.objects, self.layout, self.settings) = (objects, layout, settings)
+    (outages, poweredNodes) = (PodOutages(layout, settings), layout.workers.count)
     nodes = layout.nodes.indices.map {
       NodeHistory(offSince: layout.spareNodes.contains($0) ? .zero : nil)
     }
@@ -62,7 +63,20 @@ struct PodObserver: Sendable {
     }
   }
 
-  private func labels(of node: Int, _ recorder: KubernetesRecorder) -> Labels {
+  /// Whether some pod has been created and is not ready yet.
+  var arePodsStarting: Bool { !createdAt.isEmpty }
+
+  /// Records the state of the control plane, and returns what keeps a Pending pod from a node.
+  mutating func sample(_ blocker: Blocker?, at now: SimTime) -> Blocker? {
+    outages.sample(blocker, hasNodes: poweredNodes > 0, objects, at: now)
+  }
+
+  mutating func recordTakeover(at now: SimTime) {
+    lastTakeover = now
+    outages.recordTakeover(at: now)
+  }
+
+  func labels(of node: Int, _ recorder: KubernetesRecorder) -> Labels {
     recorder.labels(region: layout.location(ofNode: node).region)
   }
 
@@ -85,10 +99,14 @@ struct PodObserver: Sendable {
     case (.pod(let new), _): observe(change, old: old?.pod, new: new, &recorder)
     case (.endpointSlice(let deployment, _, let asOf), _):
       publish(deployment, asOf: asOf, &recorder)
+    case (.deployment(let new), _) where new.spec.replicas < old?.deployment?.spec.replicas ?? 0:
+      forgetEvictions(of: change.id, beyond: new.spec.replicas, &recorder)
     case (nil, let node?): nodes[node].wasDeleted = true
     case (nil, _):
       createdAt[change.id] = nil
-      if let node = old?.pod?.node { endStop(of: change.id, on: node, &recorder) }
+      if old?.deployment != nil { forgetEvictions(of: change.id, beyond: 0, &recorder) }
+      // An evicted pod is missing until its replacement is ready.
+      if stopped[change.id]?.course == nil { endStop(of: change.id, &recorder) }
     default: break
     }
   }
@@ -122,7 +140,7 @@ struct PodObserver: Sendable {
   }
 
   /// Records the gap since the last contact of `node`, if it is running and the gap is long.
-  private mutating func endSilence(of node: Int, _ recorder: inout KubernetesRecorder) {
+  mutating func endSilence(of node: Int, _ recorder: inout KubernetesRecorder) {
     let since = nodes[node].lastContact
     nodes[node].lastContact = recorder.now
     guard nodes[node].offSince == nil, recorder.now - since > Self.contactLimit else { return }
@@ -133,6 +151,7 @@ struct PodObserver: Sendable {
   mutating func setPower(of node: Int, isOn: Bool, _ recorder: inout KubernetesRecorder) {
     endSilence(of: node, &recorder)
     nodes[node].offSince = isOn ? nil : recorder.now
+    if layout.podNodes.contains(node) { poweredNodes += isOn ? 1 : -1 }
     if isOn {
       nodes[node].onSince = recorder.now
       return
@@ -141,35 +160,12 @@ struct PodObserver: Sendable {
     nodes[node].podsStoppedSince = nodes[node].podsStoppedSince ?? recorder.now
     for id in objects.pods(on: node) {
       recordStop(ofEvicted: id, &recorder)
-      guard let pod = objects[id]?.pod, pod.hasRun, !pod.isTerminating, stopped.insert(id).inserted
+      guard let pod = objects[id]?.pod, pod.hasRun, !pod.isTerminating, stopped[id] == nil
       else { continue }
+      stopped[id] = StoppedPod(node: node, deployment: pod.deployment, since: recorder.now)
       recorder.count(.podsStopped, labels(of: node, recorder))
       recorder.series.add(1, to: .podsStopped, recorder.labels(), at: recorder.now, isLevel: true)
     }
-  }
-
-  /// Records that the pods of `node` are no longer down, because they run again or the run ends.
-  mutating func endStops(on node: Int, _ recorder: inout KubernetesRecorder) {
-    for id in objects.pods(on: node) where stopped.contains(id) {
-      guard let pod = objects[id]?.pod else { continue }
-      if pod.isServing || unpublished[pod.deployment]?.contains(where: { $0.pod == id }) == true {
-        recorder.count(.podsDeadInService, labels(of: node, recorder))
-      }
-      endStop(of: id, on: node, &recorder)
-    }
-    nodes[node].podsStoppedSince = nil
-  }
-
-  private mutating func endStop(
-    of pod: ObjectID, on node: Int, _ recorder: inout KubernetesRecorder
-  ) {
-    guard stopped.remove(pod) != nil else { return }
-    recorder.series.add(-1, to: .podsStopped, recorder.labels(), at: recorder.now, isLevel: true)
-    guard let since = nodes[node].podsStoppedSince else { return }
-    if nodes[node].offSince == nil {
-      recorder.sample(.podsRestartDelay, labels(of: node, recorder), since: nodes[node].onSince)
-    }
-    recorder.sample(.podsStoppedFor, labels(of: node, recorder), since: since)
   }
 
   mutating func setRestrictions(_ reasons: [TaintRestriction], _ recorder: inout KubernetesRecorder)
@@ -179,6 +175,8 @@ struct PodObserver: Sendable {
       recorder.count(.nodesTaintsRestricted, recorder.labels([.kind: reason.rawValue]), time)
     }
     restrictions = (reasons, recorder.now)
+    let name = reasons.isEmpty ? nil : Blocker.taintsRestricted.rawValue
+    outages.restrictedTaints.enter(name, at: recorder.now)
   }
 
   // MARK: Pods
@@ -189,7 +187,11 @@ struct PodObserver: Sendable {
   ) {
     guard let old else {
       createdAt[change.id] = recorder.now
-      replacing[change.id] = evictions[new.deployment]?.popFirst()
+      outages.pending.append(change.id)
+      guard var eviction = evictions[new.deployment]?.popFirst() else { return }
+      eviction.course.created = recorder.now
+      replacing[change.id] = eviction
+      stopped[eviction.pod]?.course = eviction.course
       return
     }
     // A replacement that is deleted before it has run passes its part to the next new pod.
@@ -209,7 +211,7 @@ struct PodObserver: Sendable {
     if isEvicted {
       recordEviction(of: change.id, new, on: node, &recorder)
     } else if new.isTerminating, !new.isDisrupted {
-      endStop(of: change.id, on: node, &recorder)
+      endStop(of: change.id, &recorder)
     }
     if new.isDisrupted, !old.isDisrupted, !nodes[node].wasDeleted,
       nodes[node].firstTaint.map({ recorder.now - $0 < settings.toleration }) ?? true
@@ -253,10 +255,15 @@ struct PodObserver: Sendable {
       runningAfterEviction[id] = (node, incident.began)
     }
     recorder.sample(.podsEvictedAfter, labels, since: incident.began)
-    evictions[pod.deployment, default: []].append(
-      Eviction(
-        pod: id, node: node, incident: incident, toleratedFrom: max(incident.tainted, lastTakeover),
-        time: recorder.now))
+    var course = course(on: node, of: pod.deployment, since: incident.began)
+    course.evicted = recorder.now
+    // A taint that was removed too late for the eviction leaves no time in the incident.
+    if course.incident.tainted == .distantFuture, !course.isNodeDeleted {
+      course.incident.tainted = incident.marked
+      course.toleratedFrom = max(incident.marked, lastTakeover)
+    }
+    stopped[id]?.course = course
+    evictions[pod.deployment, default: []].append(Eviction(pod: id, node: node, course: course))
   }
 
   /// Records that `pod` has stopped, if it was running when it was evicted.
@@ -282,85 +289,24 @@ struct PodObserver: Sendable {
       if new?.node?.isTainted == true, let node = layout.node(of: change.id) {
         nodes[node].firstTaint = nodes[node].firstTaint ?? recorder.now
       }
-      guard let pod = old?.pod else { continue }
-      if new?.pod?.isTerminating != true { runningAfterEviction[change.id] = nil }
+      guard old?.pod != nil else { continue }
+      if new?.pod?.isTerminating != true {
+        runningAfterEviction[change.id] = nil
+        stopped[change.id]?.course = nil
+      }
       guard new == nil else { continue }
       (createdAt[change.id], replacing[change.id]) = (nil, nil)
-      if let node = pod.node { endStop(of: change.id, on: node, &recorder) }
+      endStop(of: change.id, &recorder)
     }
   }
 
   private mutating func recordReplacement(
     of eviction: Eviction, _ recorder: inout KubernetesRecorder
   ) {
-    let (labels, incident) = (labels(of: eviction.node, recorder), eviction.incident)
+    let labels = labels(of: eviction.node, recorder)
     recorder.count(.podsReplaced, labels)
-    recorder.sample(.podsReplacedAfter, labels, since: incident.began)
-    endStop(of: eviction.pod, on: eviction.node, &recorder)
-    guard recorder.now - incident.began > slowest.reduce(.zero, { $0 + $1.time }) else { return }
-    // The grace period ends with the next pass of the node controller, at most 10 s later.
-    let isQueued = incident.marked - incident.takeover > settings.nodeGrace + .seconds(10)
-    var ends: KeyValuePairs<String, SimTime> = [
-      "takeover": incident.takeover,
-      "grace": isQueued ? incident.takeover + settings.nodeGrace : incident.marked,
-      "markingQueue": incident.marked, "taintQueue": incident.tainted,
-      "restart": eviction.toleratedFrom,
-      "toleration": eviction.toleratedFrom + settings.toleration, "evictionQueue": eviction.time,
-      "startup": recorder.now,
-    ]
-    if objects[layout.nodeID(eviction.node)] == nil {
-      ends = [
-        "takeover": incident.takeover, "grace": incident.marked, "nodeDeletion": eviction.time,
-        "startup": recorder.now,
-      ]
-    }
-    var start = incident.began
-    slowest = ends.map { name, time in
-      let end = min(max(start, time), recorder.now)
-      defer { start = end }
-      return (name, end - start)
-    }
-  }
-
-  /// Returns what keeps pods of `deployment` from starting or ending: "badVersion", "lostNodes" or
-  /// "unscheduled"; nil for none of them.
-  func obstacle(to deployment: ObjectID, at now: SimTime) -> String? {
-    let pods = (0..<objects.idLimit).compactMap { objects[$0]?.pod }.filter {
-      $0.deployment == deployment && !$0.isServing
-    }
-    if pods.contains(where: { $0.defect == .unready }) { return "badVersion" }
-    if pods.contains(where: { $0.node == nil }) { return "unscheduled" }
-    let isLost = pods.compactMap(\.node).contains {
-      nodes[$0].offSince != nil || now - nodes[$0].lastContact > Self.contactLimit
-    }
-    return isLost ? "lostNodes" : nil
-  }
-
-  /// Closes the measurements that are in progress at the end of the run.
-  mutating func finish(_ recorder: inout KubernetesRecorder) {
-    var missing = 0
-    for id in 0..<objects.idLimit {
-      guard let deployment = objects[id]?.deployment else { continue }
-      let ready = objects.pods(of: id).count {
-        objects[$0]?.pod.map {
-          $0.isServing && $0.node.flatMap { nodes[$0].podsStoppedSince } == nil
-        }
-          ?? false
-      }
-      missing += abs(deployment.spec.replicas - ready)
-    }
-    recorder.count(.podsMissing, recorder.labels(), Int64(missing))
-    for node in nodes.indices {
-      endSilence(of: node, &recorder)
-      if nodes[node].podsStoppedSince != nil { endStops(on: node, &recorder) }
-      for pod in objects.pods(on: node) where runningAfterEviction[pod] != nil {
-        recorder.count(.podsStillRunning, labels(of: node, recorder))
-        recordStop(ofEvicted: pod, &recorder)
-      }
-    }
-    setRestrictions([], &recorder)
-    for (name, time) in slowest {
-      recorder.count(.replacementStage, recorder.labels([.kind: name]), time.nanoseconds)
-    }
+    recorder.sample(.podsReplacedAfter, labels, since: eviction.course.incident.began)
+    endStop(of: eviction.pod, &recorder)
+    outages.recordReplacement(eviction.course, at: recorder.now)
   }
 }

@@ -10,6 +10,10 @@ struct RolloutObserver: Sendable {
     let labels: Labels
     let began: SimTime
     var throttled: SimDuration = .zero
+    /// The part of `throttled` in which pods were starting too.
+    var throttledWhileStarting: SimDuration = .zero
+    /// One entry for each thing that has held the rollout up, with its number of seconds.
+    var waits: [(blocker: Blocker, seconds: Int64)] = []
     var isOpen: Bool = true
     /// Whether the change is still on its way from Git or from a hub's template.
     var isExpected: Bool = false
@@ -28,11 +32,33 @@ struct RolloutObserver: Sendable {
   private var rollouts: [Timing] = []
   /// The end of the latest wait for a rate limit that concerns rollouts.
   private var throttledUntil: SimTime = .zero
+  /// The time up to which `throttledWhileStarting` is complete.
+  private var accountedUntil: SimTime = .zero
 
   init(stepNames: [String]) { names = stepNames }
 
   mutating func recordDisruption() {
     for index in rollouts.indices where rollouts[index].isOpen { rollouts[index].metFault = true }
+  }
+
+  /// Accounts for the time since the last call, in which pods were starting or not.
+  mutating func advance(to now: SimTime, arePodsStarting: Bool) {
+    defer { accountedUntil = now }
+    guard arePodsStarting, throttledUntil > accountedUntil else { return }
+    for index in rollouts.indices where rollouts[index].isOpen {
+      rollouts[index].throttledWhileStarting += min(now, throttledUntil) - accountedUntil
+    }
+  }
+
+  /// Records one second in which `blocker` holds up the open rollouts.
+  mutating func recordWait(for blocker: Blocker) {
+    for index in rollouts.indices where rollouts[index].isOpen {
+      if let known = rollouts[index].waits.firstIndex(where: { $0.blocker == blocker }) {
+        rollouts[index].waits[known].seconds += 1
+      } else {
+        rollouts[index].waits.append((blocker, 1))
+      }
+    }
   }
 
   /// Records that a pod of `deployment` has been evicted.
@@ -96,6 +122,12 @@ struct RolloutObserver: Sendable {
     for rollout in rollouts {
       for metric in [Metric.rolloutsUnfinished, .rolloutsDisturbed] {
         recorder.count(metric, rollout.labels.with(kind: "fault"), 0)
+      }
+      let throttled = (rollout.throttled - rollout.throttledWhileStarting / 2).nanoseconds
+      for (blocker, time) in rollout.waits.map({ ($0, $1 * 1_000_000_000) }) + [
+        (.rateLimit, max(0, throttled))
+      ] {
+        recorder.count(.rolloutWaits, rollout.labels.with(kind: blocker.rawValue), time)
       }
     }
     for rollout in rollouts where rollout.isOpen {

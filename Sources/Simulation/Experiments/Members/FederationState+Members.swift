@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -103,17 +104,16 @@ extension FederationState {
     return object.map { transport.agents[setup.center].rolloutOrder(of: $0) } ?? []
   }
 
-  /// Returns whether a change that is made now could reach the member `cluster` through the hub.
-  func canDeliver(to cluster: ClusterID, _ engine: Engine) -> Bool {
-    for end in [setup.center, cluster] {
-      guard transport.isLeading(end, engine), engine.groups[end].reachableLeader != nil else {
-        return false
-      }
-    }
+  /// Returns what would keep a new change at the hub from the member `cluster`; nil if nothing.
+  func deliveryBlocker(of cluster: ClusterID, _ engine: Engine) -> Blocker? {
+    guard transport.isLeading(setup.center, engine),
+      engine.groups[setup.center].reachableLeader != nil
+    else { return .hub }
+    guard engine.groups[cluster].reachableLeader != nil else { return .noQuorum }
     guard let out = path(from: setup.center, to: cluster),
-      let back = path(from: cluster, to: setup.center)
-    else { return false }
-    return !engine.isCut((out, back))
+      let back = path(from: cluster, to: setup.center), !engine.isCut((out, back))
+    else { return .partition }
+    return transport.isLeading(cluster, engine) ? nil : .agent
   }
 }
 

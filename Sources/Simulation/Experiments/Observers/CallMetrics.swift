@@ -97,7 +97,14 @@ struct CallMetrics: Sendable {
       guard var own = measurements else { continue }
       let region = plan.labels(region: own.region).pairs
       let labels = Labels(region + [.init(.load, load.name)])
-      records.add(labels, [.callDowntime: own.meter.finish().nanoseconds])
+      let outage = own.meter.finish()
+      records.add(
+        labels,
+        [
+          .callDowntime: outage.downtime.nanoseconds,
+          .callOutageShare: outage.downtime > .zero ? outage.failed * 1_000_000 / outage.calls : 0,
+        ])
+      records.markUnrecovered(.callDowntime, Labels(region), age: outage.unrecovered)
       for (phase, latency) in zip(RunPhase.allCases, own.latencies) where series != nil {
         records.add(.callLatency, labels, latency, phase: phase)
         own.counts[0].latency.merge(latency)
@@ -126,6 +133,9 @@ struct CallMetrics: Sendable {
             .init(.service, plan.services[failure.service].name),
           ]
           records.count(.callFailures, Labels(region + pairs), count, window: window)
+          guard window == nil, count > 0 else { continue }
+          let cause = failure.blocker?.rawValue ?? failure.cause.rawValue
+          records.count(.callRootCauses, Labels(region + [pairs[1]]).with(kind: cause), count)
         }
       }
     }

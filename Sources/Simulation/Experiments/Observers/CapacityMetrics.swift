@@ -50,6 +50,7 @@ struct CapacityMetrics: Sendable {
   private var demands: [Demand]
   /// For each entry of `reach`, the time in which it had too few pods, in nanoseconds.
   private var shortFor: [Int64]
+  private var losses: [PodLossMeter]
 
   init(_ initial: CapacitySample, _ engine: Engine) {
     let (windows, steps) = (Windows(engine.plan), StepSeries.steps(until: engine.end))
@@ -58,6 +59,7 @@ struct CapacityMetrics: Sendable {
     lowestBySteps = initial.reach.prefix(Self.mostSeries).map { _ in
       Array(repeating: nil, count: steps.count)
     }
+    losses = initial.replicas.enumerated().map { PodLossMeter($0, initialReplicas: $1) }
     shortFor = initial.reach.map { _ in 0 }
     demands = zip(initial.podRates, initial.replicas).map { Demand(rate: $0, replicas: $1) }
   }
@@ -66,6 +68,7 @@ struct CapacityMetrics: Sendable {
     guard sample != current else { return }
     extendCurrentSample(to: engine.now)
     current = sample
+    for index in losses.indices { losses[index].record(sample, at: engine.now) }
     for (index, new) in zip(sample.podRates, sample.replicas).enumerated()
     where new != (demands[index].rate, demands[index].replicas) {
       demands[index].end(at: engine.now)
@@ -98,6 +101,9 @@ struct CapacityMetrics: Sendable {
     -> [SeriesRecord]
   {
     extendCurrentSample(to: end)
+    for (index, service) in plan.services.enumerated() {
+      losses[index].finish(at: end, Labels([.init(.service, service.name)]), into: &records)
+    }
     var series: [SeriesRecord] = []
     for (index, reach) in initial.reach.enumerated() {
       let service = plan.services[reach.service]

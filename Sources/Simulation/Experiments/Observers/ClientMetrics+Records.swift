@@ -127,6 +127,7 @@ extension ClientMetrics {
     for (kind, meter) in [(nil, found.all), ("read", found.reads), ("write", found.writes)] {
       let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
       records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
+      records.markUnrecovered(.unserved, Labels(pairs), age: meter.unrecovered)
       for (wait, time) in meter.stages.total {
         let stage = [
           Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),

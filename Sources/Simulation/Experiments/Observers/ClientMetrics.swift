@@ -240,7 +240,7 @@ struct ClientMetrics: Sendable {
     phases.finish(at: end)
     for load in loads.indices {
       setLost(false, load, at: end)
-      outages[loads[load].cluster][loads[load].region].endGaps(at: end)
+      outages[loads[load].cluster][loads[load].region].finish(at: end)
     }
   }
 }

@@ -11,6 +11,20 @@ struct ObjectiveMeter: Sendable {
     var failed: Int64 = 0
     var firstFailure: SimTime = .distantFuture
     var lastFailure: SimTime = .zero
+    /// The calls of the seconds before the first failure, and of those after the last.
+    var before: Int64 = 0
+    var after: Int64 = 0
+
+    /// The calls from the second of the first failure to that of the last.
+    var spanned: Int64 { calls - before - after }
+
+    /// Adds the calls of a later time.
+    mutating func append(_ other: Tally) {
+      let (first, last) = (failed == 0 ? calls + other.before : before, after)
+      add(other)
+      guard failed > 0 else { return }
+      (before, after) = (first, other.failed > 0 ? other.after : last + other.calls)
+    }
 
     mutating func add(_ other: Tally) {
       (calls, failed) = (calls + other.calls, failed + other.failed)
@@ -19,7 +33,20 @@ struct ObjectiveMeter: Sendable {
     }
   }
 
+  struct Result: Sendable {
+    /// The total time below the objective.
+    var downtime: SimDuration = .zero
+    /// The calls of that time, and how many of them failed.
+    var calls: Int64 = 0
+    var failed: Int64 = 0
+    /// The length of the last period if it has not ended, and otherwise zero.
+    var unrecovered: SimDuration = .zero
+  }
+
   private static let leastCalls: Int64 = 200
+  /// A period counts as ended once this many calls would have failed at its rate, and none has.
+  /// The chance of that during the period is below 1%.
+  private static let missedFailures: Int64 = 5
 
   /// The share of calls that should succeed, in parts per million.
   private let objective: Int64
@@ -29,7 +56,7 @@ struct ObjectiveMeter: Sendable {
   private var group: Tally = Tally()
   /// The groups that have missed the objective since the last that met it.
   private var period: Tally = Tally()
-  private var total: SimDuration = .zero
+  private var result: Result = Result()
 
   init(objective: Int64) { self.objective = objective }
 
@@ -46,29 +73,47 @@ struct ObjectiveMeter: Sendable {
   mutating func close(before time: SimTime) {
     let count = max(0, Int(time.nanoseconds / 1_000_000_000) - firstSecond)
     for second in seconds.prefix(count) {
-      group.add(second)
+      group.append(second)
       if group.calls >= Self.leastCalls { judgeGroup() }
     }
     seconds.removeFirst(min(count, seconds.count))
     firstSecond += count
   }
 
+  private func misses(failed: Int64, of calls: Int64) -> Bool {
+    failed * 1_000_000 > calls * (1_000_000 - objective)
+  }
+
   private mutating func judgeGroup() {
-    if group.failed * 1_000_000 > group.calls * (1_000_000 - objective) {
-      period.add(group)
+    if misses(failed: group.failed, of: max(group.calls, Self.leastCalls)) {
+      period.append(group)
     } else {
-      if period.failed > 0 { total += period.lastFailure - period.firstFailure }
-      period = Tally()
+      endPeriod()
     }
     group = Tally()
   }
 
-  /// Judges the remaining calls, and returns the total time below the objective.
-  mutating func finish() -> SimDuration {
+  private mutating func endPeriod() {
+    defer { period = Tally() }
+    guard period.failed > 0 else { return }
+    result.downtime += period.lastFailure - period.firstFailure
+    (result.calls, result.failed) = (result.calls + period.spanned, result.failed + period.failed)
+  }
+
+  /// Judges the remaining calls. If the failures have stopped, the last group is judged as a longer
+  /// run would judge it.
+  mutating func finish() -> Result {
     close(before: .zero + .seconds(Int64(firstSecond + seconds.count)))
-    judgeGroup()
-    // An empty group ends the last period.
-    judgeGroup()
-    return total
+    var last = period
+    last.append(group)
+    if period.failed > 0 || misses(failed: group.failed, of: group.calls),
+      last.after * last.failed < Self.missedFailures * last.spanned
+    {
+      (period, result.unrecovered) = (last, last.lastFailure - last.firstFailure)
+    } else {
+      judgeGroup()
+    }
+    endPeriod()
+    return result
   }
 }

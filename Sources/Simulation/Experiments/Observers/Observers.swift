@@ -30,6 +30,8 @@ struct Observers: Sendable {
   private var nextSample: SimTime = .zero
   /// Whether a leader, a role or a fault has changed since downtime was last sampled.
   private var hasStateChanged: Bool = false
+  /// Whether the run is over, so that the durations which are still reported have been cut short.
+  var isClosing: Bool = false
 
   init(_ context: ClientContext) {
     let (plan, loadClusters) = (context.engine.plan, context.loads.map(\.cluster))
@@ -93,6 +95,12 @@ struct Observers: Sendable {
       let plan = context.engine.plan
       kubernetes.append(KubernetesObserver(plan.kubernetes[cluster], objects: objects, in: plan))
     case .kubernetes(let cluster, let report): kubernetes[cluster].consume(report, context.engine)
+    case .controlPlaneSampled(let cluster, let state): kubernetes[cluster].record(state, at: now)
+    case .deliveryBlocked(let blocked):
+      for case (let cluster?, let blocker) in blocked {
+        kubernetes[cluster].recordBlockedDelivery(by: blocker)
+      }
+      hubRollouts?.observer.recordWait(for: blocked[0].blocker)
     }
   }
 
@@ -100,6 +108,7 @@ struct Observers: Sendable {
     clusters.consume(observation, engine, into: &records)
     probe?.consume(observation, engine)
     follower?.consume(observation, engine)
+    if isClosing { markUnrecovered(observation, engine.plan) }
     switch observation {
     case .measuringBegan: clients.beginMeasuring(at: engine.now)
     case .roleChanged, .reachableLeaderChanged: hasStateChanged = true
@@ -123,6 +132,21 @@ struct Observers: Sendable {
       hub.recorder.now = engine.now
       hub.observer.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &hub.recorder)
       hubRollouts = hub
+    default: break
+    }
+  }
+
+  /// Marks the duration in `observation`, which the end of the run has cut short, if it is a harm.
+  private mutating func markUnrecovered(_ observation: EngineObservation, _ plan: Plan) {
+    switch observation {
+    case .sample(let metric, let labels, let value) where metric == .drift || metric == .doubleRun:
+      records.markUnrecovered(metric, labels, age: SimDuration(nanoseconds: value))
+    case .custom(let observation as FederationObservation):
+      if case .replicated(_, let to, let age, _) = observation, age >= OutageMeter.shortestOutage {
+        records.markUnrecovered(.syncLag, Labels([.init(.to, plan.regions[to].name)]), age: age)
+      } else if case .impact(FaultImpact.lostRun.rawValue, let age, _) = observation {
+        records.markUnrecovered(.aftermath, .none, age: age)
+      }
     default: break
     }
   }

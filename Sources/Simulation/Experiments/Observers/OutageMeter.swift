@@ -14,6 +14,8 @@ struct OutageMeter: Sendable {
   private(set) var longestGap: SimDuration = .zero
   /// The sum of the gaps that counted as outages.
   private(set) var downtime: SimDuration = .zero
+  /// The length of the outage that was in progress at the end of the run; zero if none was.
+  private(set) var unrecovered: SimDuration = .zero
   /// The gaps that counted as outages.
   private var gaps: [ExpectRule.Window] = []
   /// The division of `downtime` into stages.
@@ -57,6 +59,13 @@ struct OutageMeter: Sendable {
     typicalLatency = latency > typicalLatency ? typicalLatency + step : typicalLatency - step
   }
 
+  /// Ends the current gap because the run is over.
+  mutating func finish(at end: SimTime) {
+    let before = downtime
+    endGap(at: end)
+    unrecovered += downtime - before
+  }
+
   /// Ends the current gap, if there is one, and counts it as an outage if it is long enough.
   mutating func endGap(at time: SimTime) {
     guard let gapStart else { return }
@@ -94,6 +103,8 @@ struct RegionOutages: Sendable {
     meters[2].recordSuccess(at: time, latency: latency)
   }
 
-  /// Ends the current gaps because the clients are lost or the run is over.
+  /// Ends the current gaps because the clients are lost.
   mutating func endGaps(at time: SimTime) { for i in meters.indices { meters[i].endGap(at: time) } }
+
+  mutating func finish(at end: SimTime) { for i in meters.indices { meters[i].finish(at: end) } }
 }

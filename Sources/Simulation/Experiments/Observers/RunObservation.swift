@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimFederation
 import FedsimKeyValue
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -43,4 +44,8 @@ enum RunObservation: Sendable {
   /// A Kubernetes cluster, by its index in the plan, began with these objects or reports something.
   indirect case kubernetesBegan(cluster: Int, ObjectCache)
   indirect case kubernetes(cluster: Int, ClusterReport)
+  /// These two are emitted once a second. The second says that a change could not reach the
+  /// clusters with these indexes, of which a cluster without Kubernetes has none.
+  indirect case controlPlaneSampled(cluster: Int, ControlPlaneState)
+  case deliveryBlocked([(cluster: Int?, blocker: Blocker)])
 }

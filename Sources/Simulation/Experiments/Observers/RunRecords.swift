@@ -26,6 +26,13 @@ struct RunRecords: Sendable {
     counters[MetricSeriesKey(metric: metric, labels: labels, window: window), default: 0] += amount
   }
 
+  /// Records that an outage which `metric` measures has lasted for `age` when the run ends.
+  mutating func markUnrecovered(_ metric: Metric, _ labels: Labels, age: SimDuration) {
+    guard age > .zero else { return }
+    let key = MetricSeriesKey(metric: .unrecovered, labels: labels.with(kind: metric.rawValue))
+    counters[key] = max(counters[key] ?? 0, age.nanoseconds)
+  }
+
   /// Adds one value to a distribution.
   mutating func sample(
     _ metric: Metric, _ labels: Labels, _ value: Int64, window: ExpectRule.Window? = nil,

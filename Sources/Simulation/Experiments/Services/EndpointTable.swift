@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimFederation
 import FedsimKeyValue
 import FedsimPlans
+import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -26,12 +27,15 @@ struct EndpointTable: Sendable {
     var hasPower: Bool
     /// Whether its kubelet has started the node's pods since it last got power.
     var runsPods: Bool
+    /// Whether etcd shows its Node as not ready.
+    var isMarked: Bool = false
   }
 
   struct Pod: Sendable {
     let node: Int
     var hasStarted: Bool = false
     var isTerminating: Bool = false
+    var isEvicted: Bool = false
     /// Whether it answers every call with an error.
     var isFaulty: Bool = false
     /// Whether etcd now shows the pod as ready and not terminating.
@@ -72,6 +76,12 @@ struct EndpointTable: Sendable {
   private(set) var podsByService: [[Int]]
   /// The number of replicas that each cluster wants of each service.
   private(set) var replicas: [[Int]]
+  /// For each service and cluster, whether all replicas were taken away and none is ready again.
+  private(set) var wasEmptied: [[Bool]]
+  /// The number of times that each service has lost a pod to a fault, an eviction or a bad version.
+  private(set) var losses: [Int]
+  /// What keeps the control plane of each Kubernetes cluster from working.
+  private(set) var blockers: [Blocker?] = []
   /// Whether anything has changed since the reader last reset this.
   var hasChanged: Bool = true
 
@@ -92,6 +102,7 @@ struct EndpointTable: Sendable {
   init(_ services: [ServicePlan]) {
     routing = services.map(\.routing)
     (podsByService, replicas) = (services.map { _ in [] }, services.map { _ in [] })
+    (wasEmptied, losses) = (services.map { _ in [] }, services.map { _ in 0 })
     (routes, latestRoutes) = (services.map { _ in [] }, services.map { _ in [] })
   }
 
@@ -105,6 +116,7 @@ struct EndpointTable: Sendable {
     let (cluster, firstSite, firstPlace) = (layouts.count, sites.count, places.count)
     layouts.append(layout)
     groups.append(group)
+    blockers.append(nil)
     nodeOffsets.append(nodes.count - layout.podNodes.lowerBound)
     podNumbers.append([:])
     for node in layout.podNodes {
@@ -131,10 +143,15 @@ struct EndpointTable: Sendable {
       routes[service] += layout.podNodes.map { _ in Routes(asOf: objects.revision) }
       latestRoutes[service] += places[firstPlace...].map { _ in Routes() }
       replicas[service].append(layout.services[service].replicas)
+      wasEmptied[service].append(false)
       for id in objects.pods(of: layout.deploymentID(ofService: service)) {
         observe(id, objects.version(of: id), in: cluster, at: .zero)
       }
     }
+  }
+
+  mutating func setBlocker(_ blocker: Blocker?, of cluster: Int) {
+    if !routing.isEmpty { blockers[cluster] = blocker }
   }
 
   mutating func consume(_ report: ClusterReport, of cluster: Int, at now: SimTime) {
@@ -156,6 +173,9 @@ struct EndpointTable: Sendable {
   }
 
   private mutating func setRunning(_ isRunning: Bool, _ node: Int, at now: SimTime) {
+    for (pod, service) in podsByNode[node] where !isRunning && self.isRunning(pod) {
+      losses[service] += 1
+    }
     (nodes[node].runsPods, hasChanged) = (isRunning, true)
     let site = nodes[node].site
     sites[site].runningNodes.removeAll { $0 == node }
@@ -172,7 +192,15 @@ struct EndpointTable: Sendable {
     if let deployment = version.object?.deployment,
       let service = layouts[cluster].service(ofDeployment: id)
     {
+      if deployment.spec.replicas == 0 ? replicas[service][cluster] > 0 : deployment.readyPods > 0 {
+        wasEmptied[service][cluster] = deployment.spec.replicas == 0
+      }
       replicas[service][cluster] = deployment.spec.replicas
+    }
+    if let object = version.object?.node, let node = layouts[cluster].node(of: id),
+      layouts[cluster].podNodes.contains(node)
+    {
+      nodes[nodeOffsets[cluster] + node].isMarked = !object.isReady
     }
     let object = version.object?.pod
     guard object != nil || version.object == nil else { return }
@@ -184,6 +212,7 @@ struct EndpointTable: Sendable {
       podsByNode[nodeOffsets[cluster] + node].append((pods.count, service))
       pods.append(Pod(node: nodeOffsets[cluster] + node, isFaulty: object.defect == .errors))
       readinessChanges.append([])
+      if object.defect == .unready { losses[service] += 1 }
     }
     guard let number = podNumbers[cluster][id] else { return }
     var pod = pods[number]
@@ -193,6 +222,12 @@ struct EndpointTable: Sendable {
     }
     pod.hasStarted = pod.hasStarted || object?.hasRun == true
     pod.isTerminating = object?.isTerminating ?? true
+    if object == nil, pod.isEvicted, isRunning(number),
+      let service = podsByNode[pod.node].first(where: { $0.pod == number })?.service
+    {
+      losses[service] += 1
+    }
+    pod.isEvicted = object?.isDisrupted == true
     // A kubelet deletes the object when it begins the shutdown. Only a restore of etcd undoes that.
     if object == nil {
       pod.stopsAt = min(pod.stopsAt, nodes[pod.node].runsPods ? now + Self.gracePeriod : now)
@@ -218,12 +253,14 @@ struct EndpointTable: Sendable {
     for service in routing.indices {
       routes[service].append(Routes(pods: []))
       replicas[service].append(0)
+      wasEmptied[service].append(false)
     }
   }
 
   /// Gives a site that `addLightCluster` has added the pods in `counts`, by service.
   mutating func updateLightSite(_ site: Int, isUp: Bool, _ counts: [LightPods]) {
     let node = sites[site].nodes[0]
+    for (pod, service) in podsByNode[node] where !isUp && isRunning(pod) { losses[service] += 1 }
     (nodes[node].hasPower, nodes[node].runsPods, hasChanged) = (isUp, isUp, true)
     sites[site].runningNodes = isUp ? [node] : []
     for (service, count) in counts.enumerated() {

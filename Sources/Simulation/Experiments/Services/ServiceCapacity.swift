@@ -39,6 +39,11 @@ struct CapacitySample: Equatable, Sendable {
   var replicas: [Int]
   /// For each service, the number of replicas that its operators want.
   var intended: [Int]
+  /// For each service, the running pods that some users can reach, and `EndpointTable.losses`.
+  var serving: [Int] = []
+  var losses: [Int] = []
+  /// For each service, whether pods run that no user can reach.
+  var hasUnreachablePods: [Bool] = []
 }
 
 extension ServiceClients {
@@ -74,9 +79,11 @@ extension ServiceClients {
     }
     var (reach, regions): ([CapacitySample.Reach], [Int]) = ([], [])
     var rates = demand
+    var isUsed = sites.map { _ in false }
     for load in context.loads.indices where !balancers[load].isEmpty {
       let (plan, called) = (context.loads[load].plan, resolvers[load].services)
       let isReached = sites.map { !context.engine.isCut(network.paths(of: load, to: $0.place)) }
+      isUsed = zip(isUsed, isReached).map { $0 || $1 }
       for service in called {
         let targets = balancers[load][service]?.currentSites ?? []
         for site in targets where isReached[site] && !sites[site].runningNodes.isEmpty {
@@ -92,6 +99,7 @@ extension ServiceClients {
     }
     for service in services.indices { spread(rates[service], over: service, isExternal: true) }
     let replicas = context.endpoints.replicas.map { $0.reduce(0, +) }
+    let serving = running.map { zip($0, isUsed).reduce(0) { $0 + ($1.1 ? $1.0 : 0) } }
     return CapacitySample(
       reach: reach,
       podRates: services.indices.map { service in
@@ -99,7 +107,8 @@ extension ServiceClients {
       }, replicas: replicas,
       intended: replicas.enumerated().map {
         context.federation?.intendedPods(of: ServiceID($0)) ?? $1
-      })
+      }, serving: serving, losses: context.endpoints.losses,
+      hasUnreachablePods: zip(running, serving).map { $0.reduce(0, +) > $1 })
   }
 }
 

@@ -28,6 +28,8 @@ struct CallAttempt: Sendable {
   struct Failure: Hashable, Sendable {
     var cause: CallFailure
     let service: Int
+    /// What the system was waiting for before it could remove the cause; nil if nothing.
+    var blocker: Blocker?
   }
 
   let load: LoadIndex
@@ -295,6 +297,9 @@ extension ServiceClients {
       let isVacant = replicaGroups[service]?.isServing == false
       call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
     }
+    guard !context.looksUpEndpoints else { return }
+    let found = blocker(of: call, context)
+    call.failure?.blocker = found
   }
 }
 

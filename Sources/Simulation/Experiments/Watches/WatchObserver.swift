@@ -210,7 +210,9 @@ struct WatchObserver: Sendable {
 
   /// Counts each event that has not been received by `end` with its delay so far, so that a watcher
   /// that has fallen behind does not look fast.
-  private mutating func recordPendingEvents(at end: SimTime, _ engine: Engine) {
+  private mutating func recordPendingEvents(
+    at end: SimTime, _ engine: Engine, into results: inout RunRecords
+  ) {
     for (index, watcher) in watchers.enumerated() {
       guard let next = watcher.checker?.nextRevision, let log = logs[tallies[watcher.tally].cluster]
       else { continue }
@@ -225,6 +227,9 @@ struct WatchObserver: Sendable {
         // An event that has only just left says nothing about the delay yet.
         guard end - origin.intended >= OutageMeter.shortestOutage else { continue }
         recordDelay(of: origin, from: writer.load, to: index, until: end, engine.plan)
+        let region = engine.plan.regions[tallies[watcher.tally].region].name
+        results.markUnrecovered(
+          .watchDelay, Labels([.init(.to, region)]), age: end - origin.intended)
       }
     }
   }
@@ -233,7 +238,7 @@ struct WatchObserver: Sendable {
   mutating func finish(
     at end: SimTime, _ engine: Engine, into results: inout RunRecords
   ) {
-    recordPendingEvents(at: end, engine)
+    recordPendingEvents(at: end, engine, into: &results)
     for region in Set(tallies.map(\.region)).ordered() {
       func sum(_ count: (WatchMeasurements) -> Int64) -> Int64 {
         tallies.filter { $0.region == region }.reduce(0) { $0 + count($1) }

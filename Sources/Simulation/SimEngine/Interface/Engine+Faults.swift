@@ -162,3 +162,8 @@ extension Engine {
     return filter
   }
 }
+
+extension Engine {
+  /// The indexes in the plan of the faults that now change the delay or loss of links.
+  public var activeLinkFaults: [Int] { networkFaults.linkChanges }
+}

@@ -39,10 +39,13 @@ struct HTMLRenderer {
     ]
     if !cover.legend.isEmpty { parts.append(markup(.legend(cover.legend))) }
     parts += (cover.alerts + expectationSentences(ifPassed: false)).map { paragraph($0, "alert") }
-    parts += cover.summary.prefix(1).map { paragraph($0, "lead") }
+    parts += cover.summary.prefix(1).map {
+      paragraph($0, cover.isLeadEmphasized ? "lead verdict" : "lead")
+    }
     if !cover.tiles.isEmpty {
       parts.append(Markup("dl", class: "tiles", cover.tiles.map(\.markup)))
     }
+    parts += cover.pictures.map(markup)
     return Markup("header", parts + cover.summary.dropFirst().map { paragraph($0) })
   }
 
@@ -79,6 +82,7 @@ struct HTMLRenderer {
   private func markup(_ block: ReportBlock) -> Markup {
     switch block {
     case .paragraph(let text, _): Markup("p", prose: text)
+    case .emphasized(let text): Markup("p", [Markup("strong", prose: text)])
     case .smallPrint(let text): Markup("p", class: "note", prose: text)
     case .list(let items): Markup("ul", class: "plain", items.map { Markup("li", prose: $0) })
     case .legend(let names): Markup("ul", class: "key", names.map { Markup("li", [$0.markup]) })

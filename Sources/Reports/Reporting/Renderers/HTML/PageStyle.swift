@@ -32,6 +32,8 @@ enum PageStyle {
     p.note, footer p { max-width: 62em; }
     .lead { font-size: clamp(17px, .5vw + 15px, 21px); line-height: 1.45; margin: 22px 0;
       max-width: 44em; text-wrap: pretty; }
+    .lead.verdict { font-weight: 700; line-height: 1.3; margin: 16px 0; }
+    header > figure { margin-bottom: 24px; } .tile .note:empty { margin: 0; }
     .alert { margin: 16px 0; padding: 10px 14px; border-left: 4px solid var(--bad);
       background: var(--face); font-weight: 600; }
     .key, .legend, .sites { list-style: none; margin: 0; padding: 0; }
@@ -78,6 +80,7 @@ enum PageStyle {
     thead th { color: var(--soft); font-size: 13px; vertical-align: bottom; }
     .n { text-align: right; }
     td.good, td.bad { color: var(--c); } td.bad { font-weight: 600; }
+    td.harm { color: var(--bad); }
     .scroll td.bad { white-space: nowrap; } th.part { padding-left: 14px; }
     .heading th { padding-top: 18px; font-weight: 700; }
     .chosen, .chosen th { background: var(--tint) !important; }
@@ -182,7 +185,8 @@ enum PageStyle {
     @media (max-width: 760px) {
       main { padding: 24px 16px 40px; } body { font-size: 15px; }
       .tiles { grid-auto-flow: row; grid-template-columns: 1fr 1fr; gap: 0 8px; }
-      .tile { padding: 12px 10px; margin-bottom: 8px; }
+      .tile { padding: 8px 10px; margin-bottom: 8px; } .tiles { margin-bottom: 8px; }
+      .tile dt { margin-bottom: 2px; font-size: 13px; } h1 { font-size: 20px; }
       .tile:nth-child(odd):last-child { grid-column: span 2; }
       .tile .note { font-size: 12px; } .value { font-size: 14px; gap: 6px; }
       table, .bars td { font-size: 13px; } th, td { padding-inline: 5px; }

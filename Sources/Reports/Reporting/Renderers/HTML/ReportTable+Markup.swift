@@ -38,6 +38,7 @@ extension ReportTable {
       switch cell.style {
       case .good: "good"
       case .bad: "bad"
+      case .harm: "harm"
       case .faint: "faint"
       case .shade(let level): "s\(level)"
       case .plain, .title, .series, .best: nil

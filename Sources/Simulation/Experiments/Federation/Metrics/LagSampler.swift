@@ -170,7 +170,15 @@ struct LagSampler: Sendable {
     case .silence(let since)
     where since < engine.disruptions.lastHeal && now - since > ReplicationMonitor.convergedLag:
       return .deadStream
+    case _ where isRetransmitting(between: from, and: to, engine): return .retransmission
     default: return nil
+    }
+  }
+
+  private func isRetransmitting(between a: ClusterID, and b: ClusterID, _ engine: Engine) -> Bool {
+    [(a, b), (b, a)].contains { from, to in
+      let link = engine.region(of: from) * engine.network.regionCount + engine.region(of: to)
+      return engine.network.congestion.backlog(by: .loss, on: link, at: engine.now) > .zero
     }
   }
 

@@ -1,0 +1,79 @@
+import FedsimResults
+
+extension Blocker {
+  /// Returns the label of the blocker in a table, and its cause. `cluster` and `service` are the
+  /// names of those that were waiting, if they are known.
+  func part(
+    _ amount: Int64, cluster: String? = nil, service: String = "", in outcome: Outcome
+  ) -> Breakdown.Part {
+    let settings = outcome.settings
+    let isHub =
+      cluster != nil && [settings["federation.hub"], settings["gitops.cluster"]].contains(cluster)
+    let place =
+      isHub && settings["gitops.tool"] == nil
+      ? " in the hub"
+      : outcome.clusters.count > 1 ? cluster.map { " in the cluster \($0)" } ?? "" : ""
+    let (title, text, key) = words(place: place, service: service, settings)
+    return Breakdown.Part(title, text, key, amount)
+  }
+
+  private func words(place: String, service: String, _ settings: [String: String])
+    -> (title: String, text: String, setting: String?)
+  {
+    let tool = settings["gitops.tool"] == "flux" ? "Flux" : "Argo CD"
+    let ofService = service.isEmpty ? "services" : "services.\(service)"
+    return switch self {
+    case .controlPlaneDown:
+      (
+        "no control plane", "the loss of the whole control plane\(place), and so of etcd's quorum",
+        "groups.members"
+      )
+    case .noQuorum: ("no quorum", "the loss of etcd's quorum\(place)", "groups.members")
+    case .slowDisk: ("slow disk", "the slowed-down disk", "faults.extra")
+    case .etcdElection: ("etcd election", "the election of an etcd leader\(place)", nil)
+    case .apiServers: ("no API server", "API servers that are down or restarting\(place)", nil)
+    case .manager: ("new manager", "the wait for a new controller manager\(place)", nil)
+    case .scheduler: ("new scheduler", "the wait for a new scheduler\(place)", nil)
+    case .partition: ("partition", "the partition", "faults.for")
+    case .packetLoss: ("packet loss", "packet loss between regions", "faults.loss")
+    case .linkDelay: ("link delay", "the delay that the fault adds to a link", "faults.rtt")
+    case .hub: ("hub down", "the outage of the federation's hub", nil)
+    case .agent: ("agent down", "the wait for the hub's agent\(place)", nil)
+    case .gitOpsController: ("\(tool) down", "the outage of \(tool)'s controller", nil)
+    case .repository: ("no Git", "a Git repository that \(tool) cannot reach", nil)
+    case .rateLimit: ("rate limit", "the rate limit of the controllers", "kubernetes.calls")
+    case .evictedByHub:
+      (
+        "eviction by the hub", "the hub's eviction of a running cluster, which removes its pods",
+        "federation.evictAfter"
+      )
+    case .grace:
+      (
+        "grace period", "the grace period before a silent node is marked NotReady",
+        "kubernetes.nodeGrace"
+      )
+    case .markingQueue:
+      ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
+    case .endpoints: ("stale endpoints", "the wait until kube-proxy drops the dead pods", nil)
+    case .noPower: ("no power", "the wait for a node that returns before its pods are evicted", nil)
+    case .podRestart: ("pod restart", "the wait until a restarted node runs its pods again", nil)
+    case .failover: ("failover", "the failover of \(service)", "\(ofService).failoverTime")
+    case .taintsRestricted:
+      ("taints held back", "the rule that holds back evictions while most of a zone is down", nil)
+    case .noNodes: ("no nodes", "the loss of every node\(place)", nil)
+    case .oldPod:
+      (
+        "old pod", "the StatefulSet's wait until its pod on the dead node is deleted",
+        "kubernetes.deleteLostNodesAfter"
+      )
+    case .newNode: ("new node", "the wait for the autoscaler to add a node", nil)
+    case .noRoom: ("no room", "the lack of a ready node with room", "kubernetes.maxPods")
+    case .spread:
+      (
+        "spread constraint", "a hard spread constraint that requires a zone without ready nodes",
+        "\(ofService).spread"
+      )
+    case .volumeZone: ("zone of the volume", "a volume in a zone without ready nodes", nil)
+    }
+  }
+}

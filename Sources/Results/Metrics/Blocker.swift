@@ -1,0 +1,51 @@
+/// Something that the system was waiting for, according to the state of the simulation at that
+/// time. These are `kind` labels of the metrics that give the root causes of a harm.
+public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
+  /// No etcd member of the cluster runs.
+  case controlPlaneDown
+  /// Some members run, but no majority of them is connected.
+  case noQuorum
+  /// A quorum needs a disk that a fault has slowed to half of the election timeout or more.
+  case slowDisk
+  case etcdElection
+  /// etcd has a leader, but no API server is ready.
+  case apiServers
+  /// No controller manager, or no scheduler, runs its controllers.
+  case manager, scheduler
+
+  case partition, packetLoss, linkDelay
+
+  /// The hub of a federation, a member's agent or a GitOps controller does not run.
+  case hub, agent, gitOpsController
+  /// The Git repository is down or cannot be reached.
+  case repository
+  /// A controller's calls wait for its client-side rate limit.
+  case rateLimit
+  /// The hub has moved a service's pods out of a cluster that still runs.
+  case evictedByHub
+
+  /// A dead node is not marked NotReady yet, or its pods are not.
+  case grace, markingQueue
+  /// A pod is marked as not ready, but a kube-proxy still routes to it.
+  case endpoints
+  /// A node has no power, and returns before Kubernetes would replace its pods.
+  case noPower
+  /// A node has power again, but has not started its pods.
+  case podRestart
+  /// A replicated service is promoting a new leader or primary.
+  case failover
+  /// The node controller slows or stops its taints, because much of a zone is down.
+  case taintsRestricted
+  /// No node of the cluster that could run pods has power.
+  case noNodes
+  /// A StatefulSet waits until the object of its old pod is gone.
+  case oldPod
+  /// A Pending pod waits for the autoscaler, for room on any node, for a node that its spread
+  /// constraint allows, or for a node in the zone of its volume.
+  case newNode, noRoom, spread, volumeZone
+
+  /// Whether the cluster's API takes no writes.
+  public var stopsAPI: Bool {
+    [.controlPlaneDown, .noQuorum, .slowDisk, .etcdElection, .apiServers].contains(self)
+  }
+}

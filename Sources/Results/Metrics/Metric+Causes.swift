@@ -1,0 +1,48 @@
+extension Metric {
+  /// The metrics that say why a harm lasted and whether it ended, in the order of all output.
+  static let causeMetrics: [Metric] = [
+    .unrecovered, .callRootCauses, .apiRootCauses, .deployBlockedBy, .deployPartlyBlockedBy,
+    .rolloutWaits, .podOutageStage, .podOutageStart,
+  ]
+
+  public static let unrecovered: Metric = Metric(
+    .scalar, "run.unrecovered", "outage at the end", .duration, .lower,
+    [.cluster, .region, .operation, .to, .kind], aggregation: .maximum,
+    meaning: "Age of an outage that was still in progress when the run ended. `kind` is the name "
+      + "of the metric that measures it, whose value is then only a lower bound. The metric is "
+      + "absent if everything has recovered.")
+  public static let callRootCauses: Metric = Metric(
+    .scalar, "client.call.rootCauses", "failed calls by root cause", .count, .lower,
+    [.region, .kind, .service], needs: [.calls],
+    meaning: "Number of failed service calls, by what the system was waiting for when they "
+      + "failed. `kind` is a cause of client.call.failures, or one of "
+      + Blocker.allCases.map(\.rawValue).joined(separator: ", ") + ".")
+  public static let apiRootCauses: Metric = Metric(
+    .scalar, "kubernetes.api.rootCauses", "API failures by root cause", .count, .lower,
+    [.cluster, .region, .kind], needs: [.kubernetes],
+    meaning: "Number of failed kubectl commands, by the state of the control plane. `kind` is as "
+      + "in client.call.rootCauses, or else as in kubernetes.api.failed.")
+  public static let deployBlockedBy: Metric = Metric(
+    .scalar, "kubernetes.deploy.blockedBy", "no deployments, by cause", .duration, .lower,
+    [.cluster, .kind], needs: [.kubernetes],
+    meaning: "The parts of kubernetes.deploy.blocked, by the first cluster that a change could not "
+      + "reach and by what it would have waited for. `kind` is as in client.call.rootCauses.")
+  public static let deployPartlyBlockedBy: Metric = Metric(
+    .scalar, "kubernetes.deploy.partlyBlockedBy", "frozen cluster, by cause", .duration, .lower,
+    [.cluster, .kind], needs: [.kubernetes],
+    meaning: "The parts of kubernetes.deploy.partlyBlocked, as in kubernetes.deploy.blockedBy.")
+  public static let rolloutWaits: Metric = Metric(
+    .scalar, "kubernetes.rollout.waits", "waits of a rollout", .duration, .lower,
+    [.cluster, .operation, .load, .kind], needs: [.kubernetes], aggregation: .maximum,
+    meaning: "Time for which a rollout was held up. `kind` is as in client.call.rootCauses. A wait "
+      + "for a rate limit counts by half while pods are also starting.")
+  public static let podOutageStage: Metric = Metric(
+    .scalar, "kubernetes.pods.outageStage", "stage of the pod outage", .duration, .lower,
+    [.cluster, .kind], needs: [.kubernetes],
+    meaning: "The parts of the longest kubernetes.pods.stoppedFor, of a service's pod if any "
+      + "stopped. `kind` is as in kubernetes.pods.replacementStage.")
+  public static let podOutageStart: Metric = Metric(
+    .scalar, "kubernetes.pods.outageStart", "start of the pod outage", .duration, .neither,
+    [.cluster], needs: [.kubernetes], aggregation: .maximum,
+    meaning: "Time at which the pod of kubernetes.pods.outageStage stopped.")
+}

@@ -1,0 +1,69 @@
+import FedsimResults
+import FedsimScorecards
+
+/// What one change of a scenario does to its scorecard, with the same seeds.
+struct ChangeEffect {
+  let before: Scorecard
+  let after: Scorecard
+  private let original: Outcome
+  private let changed: Outcome
+
+  /// `before` is the scorecard of `original`.
+  init(from original: Outcome, _ before: Scorecard, to changed: Outcome) {
+    (self.original, self.changed) = (original, changed)
+    (self.before, after) = (before, Scorecard(changed))
+  }
+
+  /// Returns the figures of `row`. A row disappears if nothing of its kind happens any more.
+  private func bounds(_ row: ScoreRow) -> (before: Int64?, after: Int64?) {
+    (before[row].map(\.bound) ?? 0, after[row].map(\.bound) ?? 0)
+  }
+
+  /// Returns whether `row` clearly improves, and not only because a gap falls below the threshold
+  /// from which it counts as downtime.
+  func improves(_ row: ScoreRow) -> Bool {
+    guard after[row] != nil || row.baseline == nil && !row.isNormal,
+      row.isClearlyWorse(bounds(row).before, than: bounds(row).after)
+    else { return false }
+    if row == .callDowntime { return relativeGain(in: .callsFailed) > 0.1 }
+    guard row == .apiDowntime, bounds(row).after == 0 else { return true }
+    if before[row]?.metric == .apiDowntime { return relativeGain(in: .requestsFailed) > 0.5 }
+    let gaps = [original, changed].map { $0.value(.outage, .value).present.max() ?? 0 }
+    return gaps[1] < gaps[0] / 3
+  }
+
+  /// Returns the share of the figure that the change removes.
+  func relativeGain(in row: ScoreRow) -> Double {
+    let (old, new) = bounds(row)
+    guard let old else { return 1 }
+    return old == 0 ? 0 : 1 - Double(new ?? old) / Double(old)
+  }
+
+  /// The harms and the usual latencies that clearly get worse.
+  var worsenedRows: [ScoreRow] {
+    let harms = after.harms
+    return ScoreRow.allCases.filter { row in
+      // A shorter outage can have a higher share of failures.
+      row != .callsFailedInOutage
+        && (harms.contains(row) || Self.latencies.contains(row) && before[row] != nil)
+        && row.isClearlyWorse(bounds(row).after, than: bounds(row).before)
+    }
+  }
+
+  private static let latencies: [ScoreRow] = [.callMedian, .writeMedian, .readMedian, .rollout]
+
+  /// Returns the downtimes and latencies of single regions that clearly get worse. `cards` are the
+  /// scorecards of the original scenario's regions.
+  func regionalLosses(since cards: [Scorecard]) -> [Advice.RegionalLoss] {
+    zip(original.regions, cards).flatMap { region, old in
+      let new = Scorecard(changed, region: region)
+      return ([.callDowntime, .apiDowntime] + Self.latencies).compactMap {
+        row -> Advice.RegionalLoss? in
+        guard let before = old[row], let after = new[row],
+          row.isClearlyWorse(after.bound, than: before.bound)
+        else { return nil }
+        return Advice.RegionalLoss(row: row, region: region, before: before, after: after)
+      }
+    }
+  }
+}

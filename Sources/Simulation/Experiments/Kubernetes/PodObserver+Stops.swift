@@ -1,0 +1,114 @@
+import FedsimControlPlane
+import FedsimKeyValue
+import FedsimResults
+import FedsimSimKernel
+
+// The time for which the pods of a lost node are missing.
+extension PodObserver {
+  /// Records that the pods of `node` run again, except those that have been evicted.
+  mutating func endStops(on node: Int, _ recorder: inout KubernetesRecorder) {
+    for id in objects.pods(on: node) where stopped[id] != nil {
+      guard let pod = objects[id]?.pod else { continue }
+      if pod.isServing || unpublished[pod.deployment]?.contains(where: { $0.pod == id }) == true {
+        recorder.count(.podsDeadInService, labels(of: node, recorder))
+      }
+      if stopped[id]?.course == nil { endStop(of: id, &recorder) }
+    }
+    nodes[node].podsStoppedSince = nil
+  }
+
+  mutating func endStop(of id: ObjectID, _ recorder: inout KubernetesRecorder) {
+    guard let pod = stopped.removeValue(forKey: id) else { return }
+    let (labels, node) = (labels(of: pod.node, recorder), nodes[pod.node])
+    recorder.series.add(-1, to: .podsStopped, recorder.labels(), at: recorder.now, isLevel: true)
+    recorder.sample(.podsStoppedFor, labels, since: pod.since)
+    var course = pod.course ?? course(on: pod.node, of: pod.deployment, since: pod.since)
+    course.incident.began = pod.since
+    if pod.course == nil, node.offSince == nil {
+      recorder.sample(.podsRestartDelay, labels, since: node.onSince)
+      course.nodeReturned = node.onSince
+    }
+    let isOfService = layout.service(ofDeployment: pod.deployment) != nil
+    outages.recordOutage(course, isOfService: isOfService, at: recorder.now)
+  }
+
+  /// Returns how far a pod of `deployment` on `node` has got toward its eviction since `start`.
+  func course(on node: Int, of deployment: ObjectID, since start: SimTime)
+    -> PodOutages.Course
+  {
+    var incident = nodes[node].incident
+    if incident.marked < start, objects[layout.nodeID(node)]?.node?.isReady == true {
+      incident = Incident(began: start, takeover: max(start, lastTakeover), marked: .distantFuture)
+    }
+    let isNodeDeleted = objects[layout.nodeID(node)] == nil
+    if incident.tainted < incident.marked { incident.tainted = .distantFuture }
+    return PodOutages.Course(
+      incident: incident, toleratedFrom: max(incident.tainted, lastTakeover),
+      isNodeDeleted: isNodeDeleted,
+      isStateful: layout.service(ofDeployment: deployment).map { layout.services[$0].isStateful }
+        ?? false)
+  }
+
+  /// Stops waiting for the replacements that a Deployment with this many `replicas` does not need.
+  mutating func forgetEvictions(
+    of deployment: ObjectID, beyond replicas: Int, _ recorder: inout KubernetesRecorder
+  ) {
+    guard !stopped.isEmpty else { return }
+    let pods = objects.pods(of: deployment)
+    let waiting = pods.compactMap { replacing[$0] } + (evictions[deployment] ?? [])
+    let running = pods.count { objects[$0]?.pod?.isServing == true && stopped[$0] == nil }
+    for eviction in waiting.dropFirst(max(0, replicas - running)) {
+      endStop(of: eviction.pod, &recorder)
+    }
+  }
+
+  /// Returns what keeps pods of `deployment` from starting or ending: "badVersion", "lostNodes" or
+  /// "unscheduled"; nil for none of them.
+  func obstacle(to deployment: ObjectID, at now: SimTime) -> String? {
+    let pods = (0..<objects.idLimit).compactMap { objects[$0]?.pod }.filter {
+      $0.deployment == deployment && !$0.isServing
+    }
+    if pods.contains(where: { $0.defect == .unready }) { return "badVersion" }
+    if pods.contains(where: { $0.node == nil }) { return "unscheduled" }
+    let isLost = pods.compactMap(\.node).contains {
+      nodes[$0].offSince != nil || now - nodes[$0].lastContact > Self.contactLimit
+    }
+    return isLost ? "lostNodes" : nil
+  }
+
+  /// Closes the measurements that are in progress at the end of the run.
+  mutating func finish(_ recorder: inout KubernetesRecorder) {
+    var missing = 0
+    // The pods of these Deployments are not all running. Never iterated.
+    var incomplete: Set<ObjectID> = []
+    for id in 0..<objects.idLimit {
+      guard let deployment = objects[id]?.deployment else { continue }
+      let ready = objects.pods(of: id).count {
+        objects[$0]?.pod.map {
+          $0.isServing && $0.node.flatMap { nodes[$0].podsStoppedSince } == nil
+        }
+          ?? false
+      }
+      missing += abs(deployment.spec.replicas - ready)
+      if ready < deployment.spec.replicas { incomplete.insert(id) }
+    }
+    let lost = (0..<objects.idLimit).filter { stopped[$0] != nil }
+    let open = lost.compactMap { stopped[$0] }.filter { incomplete.contains($0.deployment) }
+    if let since = open.map(\.since).min() {
+      recorder.records.markUnrecovered(
+        .podsStoppedFor, recorder.labels(), age: recorder.now - since)
+    }
+    recorder.count(.podsMissing, recorder.labels(), Int64(missing))
+    for node in nodes.indices {
+      endSilence(of: node, &recorder)
+      if nodes[node].podsStoppedSince != nil { endStops(on: node, &recorder) }
+      for pod in objects.pods(on: node) where runningAfterEviction[pod] != nil {
+        recorder.count(.podsStillRunning, labels(of: node, recorder))
+        recordStop(ofEvicted: pod, &recorder)
+      }
+    }
+    for id in lost { endStop(of: id, &recorder) }
+    setRestrictions([], &recorder)
+    outages.finish(&recorder)
+  }
+}

@@ -1,0 +1,130 @@
+import FedsimControlPlane
+import FedsimResults
+import FedsimSimKernel
+
+/// Divides the time until a pod runs again into stages. A timer's stage has only the time in which
+/// the control plane could have acted on it.
+struct PodOutages: Sendable {
+  /// The times of a lost pod's history. Those that it has not reached are the distant future.
+  struct Course: Sendable {
+    var incident: PodObserver.Incident
+    var toleratedFrom: SimTime
+    var evicted: SimTime = .distantFuture
+    /// The creation of its replacement.
+    var created: SimTime = .distantFuture
+    /// The time at which its node got power back, if the pod has waited for that.
+    var nodeReturned: SimTime = .distantFuture
+    var isNodeDeleted: Bool = false
+    var isStateful: Bool = false
+  }
+
+  private let settings: KubernetesSettings
+  private let diagnosis: SchedulingDiagnosis
+  var restrictedTaints: BlockedPeriods = BlockedPeriods()
+  private var controlPlane: BlockedPeriods = BlockedPeriods()
+  private var scheduling: BlockedPeriods = BlockedPeriods()
+  private var withoutNodes: BlockedPeriods = BlockedPeriods()
+  /// The pods that had no node at the last sample, or were created since.
+  var pending: [ObjectID] = []
+  /// The stages of the slowest replacement, and of the longest outage of a stopped pod.
+  private var slowest: [OutageStage] = []
+  private var longest: (isOfService: Bool, stages: [OutageStage]) = (false, [])
+
+  init(_ layout: KubernetesLayout, _ settings: KubernetesSettings) {
+    (self.settings, diagnosis) = (settings, SchedulingDiagnosis(layout, settings))
+  }
+
+  /// Records the state of the cluster, and returns what keeps its newest Pending pod from a node.
+  mutating func sample(
+    _ blocker: Blocker?, hasNodes: Bool, _ objects: ObjectCache, at now: SimTime
+  ) -> Blocker? {
+    pending.removeAll { objects[$0]?.pod.map { $0.node != nil || $0.isTerminating } ?? true }
+    let pod = pending.last.flatMap { objects[$0]?.pod }
+    let obstacle: Blocker? =
+      switch pod.flatMap({ diagnosis.obstacle(to: $0, in: objects) }) {
+      case .noRoom: settings.autoscaler == nil ? .noRoom : .newNode
+      case .spread: .spread
+      case .volumeZone: .volumeZone
+      case nil: nil
+      }
+    let isTakeover = blocker == .manager || blocker == .etcdElection
+    controlPlane.enter(
+      isTakeover ? "takeover" : blocker == .scheduler ? nil : blocker?.rawValue, at: now)
+    scheduling.enter((obstacle ?? (blocker == .scheduler ? blocker : nil))?.rawValue, at: now)
+    withoutNodes.enter(hasNodes ? nil : Blocker.noNodes.rawValue, at: now)
+    return obstacle
+  }
+
+  /// Records that a new controller manager has started its controllers.
+  mutating func recordTakeover(at now: SimTime) { controlPlane.enter(nil, at: now) }
+
+  mutating func recordReplacement(_ course: Course, at now: SimTime) {
+    if now - course.incident.began > Self.length(of: slowest) {
+      slowest = stages(course, until: now)
+    }
+  }
+
+  mutating func recordOutage(_ course: Course, isOfService: Bool, at now: SimTime) {
+    guard
+      isOfService == longest.isOfService
+        ? now - course.incident.began > Self.length(of: longest.stages) : isOfService
+    else { return }
+    longest = (isOfService, stages(course, until: now))
+  }
+
+  private static func length(of stages: [OutageStage]) -> SimDuration {
+    stages.reduce(.zero) { $0 + ($1.to - $1.from) }
+  }
+
+  private func stages(_ course: Course, until now: SimTime) -> [OutageStage] {
+    let (incident, end) = (course.incident, min(now, course.nodeReturned))
+    // No setting by itself would have had a pod replaced whose node returns this soon.
+    if end < now, incident.tainted > end,
+      end - incident.began <= settings.nodeGrace + settings.toleration
+    {
+      return [
+        OutageStage(name: Blocker.noPower.rawValue, from: incident.began, to: end),
+        OutageStage(name: Blocker.podRestart.rawValue, from: end, to: now),
+      ]
+    }
+    let marked = min(incident.marked, end)
+    // The grace period ends with the next pass of the node controller, at most 10 s later.
+    let isQueued = marked - incident.takeover > settings.nodeGrace + .seconds(10)
+    let untilEviction: [(String, SimTime)] =
+      course.isNodeDeleted
+      ? [("takeover", incident.takeover), ("grace", marked), ("nodeDeletion", course.evicted)]
+      : [
+        ("takeover", incident.takeover),
+        ("grace", isQueued ? incident.takeover + settings.nodeGrace : marked),
+        ("markingQueue", marked), ("taintQueue", incident.tainted),
+        ("restart", course.toleratedFrom),
+        ("toleration", min(course.toleratedFrom, end) + settings.toleration),
+        ("evictionQueue", course.evicted),
+      ]
+    let ends =
+      untilEviction + (course.isStateful ? [(Blocker.oldPod.rawValue, course.created)] : [])
+      + [("startup", end)]
+    var start = incident.began
+    var stages = ends.map { name, time in
+      let stage = OutageStage(name: name, from: start, to: max(start, min(time, end)))
+      start = stage.to
+      return stage
+    }
+    if start < now { stages.append(.init(name: Blocker.podRestart.rawValue, from: start, to: now)) }
+    stages = restrictedTaints.overlaid(on: stages, only: "taintQueue")
+    stages = scheduling.overlaid(on: stages, only: "startup")
+    return withoutNodes.overlaid(on: controlPlane.overlaid(on: stages))
+  }
+
+  func finish(_ recorder: inout KubernetesRecorder) {
+    for (metric, stages) in [(Metric.replacementStage, slowest), (.podOutageStage, longest.stages)]
+    {
+      for stage in stages {
+        let time = (stage.to - stage.from).nanoseconds
+        recorder.count(metric, recorder.labels([.kind: stage.name]), time)
+      }
+    }
+    guard let start = longest.stages.first?.from else { return }
+    recorder.count(.podOutageStart, recorder.labels(), start.nanoseconds)
+  }
+}

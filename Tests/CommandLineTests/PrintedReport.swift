@@ -1,0 +1,55 @@
+import FedsimTestSupport
+import Foundation
+import XCTest
+
+/// What `fedsim run` says about one scenario, in the terminal and in its result file.
+struct PrintedReport: Decodable {
+  struct Cell: Decodable {
+    let id: String
+    let status: String
+    let unit: String
+    let value: Int64?
+  }
+
+  struct Cause: Decodable {
+    struct Part: Decodable {
+      let cause: String
+      let setting: String?
+      let amount: Int64
+    }
+
+    let row: String
+    let unit: String
+    let main: Int
+    let sentence: String
+    let parts: [Part]
+
+    var total: Int64 { parts.reduce(0) { $0 + $1.amount } }
+  }
+
+  let scorecard: [Cell]
+  let harms: [String]
+  let verdict: [String]
+  let causes: [Cause]
+  /// The default terminal report.
+  private(set) var screen: String = ""
+
+  private enum CodingKeys: CodingKey { case scorecard, harms, verdict, causes }
+
+  /// Runs the scenario `yaml` with the fastest build that is available.
+  static func of(_ yaml: String, _ overrides: [String] = [], seed: UInt64 = 1) throws -> Self {
+    let path = FileManager.default.temporaryDirectory.appending(path: "\(UUID()).json")
+    defer { try? FileManager.default.removeItem(at: path) }
+    let arguments =
+      ["run", "-", "--seeds", "\(seed)..\(seed)", "--export", "json=\(path.path)"]
+      + overrides.flatMap { ["--set", $0] }
+    let screen = try Programs.fastest().output(of: arguments, input: yaml)
+    var report = try JSONDecoder().decode(Self.self, from: Data(contentsOf: path))
+    report.screen = String(decoding: screen, as: UTF8.self)
+    return report
+  }
+
+  subscript(id: String) -> Cell? { scorecard.first { $0.id == id } }
+
+  func cause(of row: String) -> Cause? { causes.first { $0.row == row } }
+}

@@ -1,0 +1,171 @@
+import FedsimSimKernel
+import FedsimTestSupport
+import Foundation
+import XCTest
+
+/// What a report says must hold up when the scenario is changed and run again. CI tries 300 random
+/// scenarios, in parts that can run in parallel.
+final class ReportPropertyTests: XCTestCase {
+  func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
+  func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
+  func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
+
+  private func checkScenarios(part: UInt64) throws {
+    for seed in Seeds.range(LongRun.choose(quick: 1, long: 100)) {
+      var draws = Draws(seed: seed, .operations, part)
+      let design = RandomDesign(&draws)
+      let report = try PrintedReport.of(design.text, seed: design.seed)
+      let context =
+        "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)\n\(report.screen)"
+      XCTAssertLessThanOrEqual(report.screen.count { $0 == "\n" }, 40, context)
+      checkNumbers(in: report, context)
+      try checkLongerRun(of: design, report, context)
+      try checkHarmlessFault(of: design, report, context)
+      try checkSetting(of: design, report, context)
+    }
+  }
+
+  /// A longer run changes no duration that was reported as ended.
+  private func checkLongerRun(of design: RandomDesign, _ report: PrintedReport, _ context: String)
+    throws
+  {
+    let outages = [
+      "callDowntime", "apiDowntime", "deployBlocked", "deployPartlyBlocked", "podsMissingFor",
+      "doubleRun",
+    ]
+    let ended = outages.compactMap { report[$0] }.filter {
+      $0.status == "measured" && $0.value != 0
+    }
+    // Packet loss or a slow disk that never ends can cause a further outage at any time.
+    let isErratic = design.faults.contains {
+      !$0.contains("for:") && $0.contains(/linkLoss|slowDisk/)
+    }
+    guard !ended.isEmpty, !isErratic else { return }
+    let longer = try PrintedReport.of(
+      design.text, ["duration=\(design.duration * 3 / 2)s"], seed: design.seed)
+    for cell in ended {
+      XCTAssertEqual(longer[cell.id]?.value, cell.value, cell.id + context)
+      XCTAssertEqual(longer[cell.id]?.status, "measured", cell.id + context)
+    }
+  }
+
+  /// A harmless fault is not named as a cause, and adds no harm.
+  private func checkHarmlessFault(
+    of design: RandomDesign, _ report: PrintedReport, _ context: String
+  ) throws {
+    guard design.faults.contains(RandomDesign.harmlessFault) else { return }
+    XCTAssertFalse(report.screen.contains(/slowed-down|faults\.extra/), context)
+    // Beside another fault, it shifts the phases of timers as another seed would.
+    guard design.faults.count == 1 else { return }
+    let calm = try PrintedReport.of(design.text, ["faults=[]"], seed: design.seed)
+    XCTAssertEqual(Set(report.harms).subtracting(calm.harms), [], context)
+  }
+
+  /// Changing the setting that the first cause names reduces the figure that it explains.
+  private func checkSetting(of design: RandomDesign, _ report: PrintedReport, _ context: String)
+    throws
+  {
+    guard let cause = report.causes.first(where: { $0.parts[$0.main].setting != nil }),
+      let key = cause.parts[cause.main].setting
+    else { return }
+    let overrides = try XCTUnwrap(Cure(of: cause, in: design).overrides(for: key), key + context)
+    let cured = try PrintedReport.of(design.text, overrides, seed: design.seed)
+    let message = "\(overrides) for \(cause.row)\(context)\n\(cured.screen)"
+    guard let after = cured.cause(of: cause.row) else {
+      return XCTAssertLessThan(
+        cured[cause.row]?.value ?? 0, report[cause.row]?.value ?? .max, message)
+    }
+    // Moving members or a hub toward the worst region can make another region the worst.
+    let origins = [cause, after].map { $0.sentence.firstMatch(of: /[a-z]+-[a-z]+-\d/)?.output }
+    let hasMoved = origins[0] != origins[1]
+    if key.contains(/leader|hub|members|controlPlane/), hasMoved { return }
+    guard report[cause.row]?.status == "notRecovered" || cause.unit == "ppm" || hasMoved else {
+      return XCTAssertLessThan(after.total, cause.total, message)
+    }
+    // Shares always add up to the same, an outage that outlasts the run may do so again, and
+    // another region has another total. The named part must shrink in any case.
+    let part = cause.parts[cause.main]
+    let remaining = after.parts.first { $0.cause == part.cause }?.amount ?? 0
+    XCTAssertLessThan(remaining, part.amount, message)
+  }
+
+  /// Every number in the verdict is the value of a cell, and every number in the sentence of a
+  /// cause is that of a part or of the total.
+  private func checkNumbers(in report: PrintedReport, _ context: String) {
+    let cells = report.scorecard.compactMap { cell in cell.value.map { ($0, cell.unit) } }
+    // One sentence repeats the scenario's faults.
+    for sentence in report.verdict where !sentence.hasPrefix("In this run") {
+      check(sentence, hasOnly: cells, context)
+    }
+    for cause in report.causes {
+      let amounts = [cause.total] + cause.parts.map(\.amount)
+      let values =
+        cause.unit == "ns"
+        ? amounts.map { ($0, "ns") } : amounts.map { ($0 * 1_000_000 / cause.total, "ppm") }
+      let sentence = cause.sentence.replacing(/\(`[^)]*\)|slowest 1%/, with: "")
+      check(sentence, hasOnly: values, context)
+    }
+  }
+
+  private func check(_ sentence: String, hasOnly values: [(Int64, String)], _ context: String) {
+    let units: [Substring: (name: String, size: Double)] = [
+      "%": ("ppm", 1e4), " us": ("ns", 1e3), " ms": ("ns", 1e6), " s": ("ns", 1e9),
+      " min": ("ns", 6e10), "": ("count", 1),
+    ]
+    let text = sentence.replacing(/under 0\.1%|over 99\.9%/, with: "").replacing(",", with: "")
+    for match in text.matches(of: /(?:^| )(\d+)(?:\.(\d+))?(%| us| ms| s\b| min|)/) {
+      let (_, whole, decimals, suffix) = match.output
+      guard let number = Double("\(whole).\(decimals ?? "0")"), let unit = units[suffix] else {
+        return XCTFail("\(match.output.0) is no number")
+      }
+      let tolerance = 0.501 / pow(10, Double(decimals?.count ?? 0))
+      XCTAssertTrue(
+        values.contains { $1 == unit.name && abs(Double($0) / unit.size - number) <= tolerance },
+        "\(match.output.0) in '\(sentence)'\(context)")
+    }
+  }
+}
+
+/// The change of a named setting that should reduce a cause: a shorter timer, a higher limit, a
+/// slighter fault, or members in the right place.
+private struct Cure {
+  private static let values: [String: String] = [
+    "timeout": "500ms", "electionTimeout": "500ms", "extra": "1ms", "loss": "0.1%",
+    "disk": "local-nvme", "listEvery": "200ms", "max": "1s", "streamDeadAfter": "2s",
+    "toleration": "1s", "nodeGrace": "11s", "taintEvery": "1s", "calls": "500/s",
+    "evictAfter": "1h", "webhook": "true", "routing": "region", "ttl": "1s", "maxPods": "250",
+    "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
+    "reportEvery": "100ms", "preVote": "true", "workers": "50",
+  ]
+
+  private let cause: PrintedReport.Cause
+  private let design: RandomDesign
+
+  init(of cause: PrintedReport.Cause, in design: RandomDesign) {
+    (self.cause, self.design) = (cause, design)
+  }
+
+  /// Returns the values of `--set`; nil if no cure is known for `key`.
+  func overrides(for key: String) -> [String]? {
+    let name = String(key.split(separator: ".").last ?? "")
+    let etcd = key.hasPrefix("groups") ? "groups" : "kubernetes.etcd"
+    let region =
+      "aws:" + (cause.sentence.firstMatch(of: /from ([a-z]+-[a-z]+-\d)/)?.output.1 ?? "us-east-1")
+    let isOutage = !cause.row.contains(/Median|Tail/)
+    switch name {
+    case "members", "controlPlane":
+      // No fault of `RandomDesign` takes eu-west-1 away.
+      let home = isOutage ? "aws:eu-west-1" : region
+      return ["\(key)={\"\(home)\":3}", "\(etcd).leader=\(home)"]
+        + design.faults.indices.filter { design.faults[$0].contains("slowDisk") }.map {
+          "faults.\($0).target=\(home)"
+        }
+    case "for": return design.faults.indices.map { "faults.\($0).for=1s" }
+    case "leader": return ["\(key)=\(region)"]
+    case "hub": return ["\(key)=\(design.text.contains("hub: c2") ? "c0" : region)"]
+    case "failover": return ["\(key)=true", "federation.conflicts=lastWriter", "load.timeout=1s"]
+    case "evictAfter" where cause.row == "podsMissingFor": return ["\(key)=0s"]
+    default: return Self.values[name].map { ["\(key)=\($0)"] }
+    }
+  }
+}
