@@ -26,6 +26,20 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
 
   /// A dead node is not marked NotReady yet, or its pods are not.
   case grace, markingQueue
+  /// The pods of a dead node have not been evicted yet.
+  case toleration
+  /// Pods run, but have left their Service because their nodes are marked NotReady.
+  case markedNodes
+  /// A pod's containers have crashed.
+  case podCrash
+  /// A kept connection leads to a pod or a site that no longer answers.
+  case keptConnection
+  /// A horizontal pod autoscaler has yet to add pods, or their nodes are not there yet.
+  case podAutoscaler
+  /// The lock of a lost primary has not expired yet.
+  case lockExpiry
+  /// A volume is still attached to a dead node.
+  case volumeDetach
   /// A pod is marked as not ready, but a kube-proxy still routes to it.
   case endpoints
   /// A node has no power, and returns before Kubernetes would replace its pods.

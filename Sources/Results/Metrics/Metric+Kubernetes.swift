@@ -15,7 +15,8 @@ extension Metric {
     .podsHealthyOutOfService, .podsOutOfServiceAfter, .podsDeadInService, .podsEvicted,
     .podsHealthyEvicted, .podsEvictedAfter, .podsTerminatedAfter, .podsStillRunning, .podsReplaced,
     .podsReplacedAfter, .replacementStage,
-    .nodesShort, .nodesAdded, .nodesDeleted, .autoscalerStopped, .podsMissing, .apiRecoveredAfter,
+    .podsAutoscaled, .nodesShort, .nodesAdded, .nodesDeleted, .autoscalerStopped, .podsMissing,
+    .apiRecoveredAfter,
     .objectsLost, .objectWriteRate, .objectWrites, .objectBytes,
   ]
 
@@ -205,7 +206,7 @@ extension Metric {
     "Number of pods when the run began.")
   public static let podsStopped: Metric = kubernetes(
     .scalar, "pods.stopped", "pods stopped", .count, [.region],
-    "Number of running pods whose node lost power.")
+    "Number of running pods that crashed, or whose node lost power.")
   public static let podsStoppedFor: Metric = kubernetes(
     .distribution, "pods.stoppedFor", "time that a pod is down", .duration, [.region],
     "Time from a node's loss of power until its pod's replacement was ready, the node's kubelet "
@@ -259,8 +260,13 @@ extension Metric {
     .scalar, "pods.replacementStage", "stage of last replacement", .duration, [.kind],
     hasWindows: false,
     "The parts of the longest time until a pod was replaced. `kind` is takeover, grace, "
-      + "markingQueue, taintQueue, restart, toleration, evictionQueue, nodeDeletion or startup. "
+      + "markingQueue, taintQueue, restart, toleration, evictionQueue, nodeDeletion, outOfService "
+      + "or startup. "
       + "Time in which something else held the pod up has a kind of client.call.rootCauses.")
+  public static let podsAutoscaled: Metric = kubernetes(
+    .scalar, "pods.autoscaled", "pods added by autoscaling", .count, [], better: .neither,
+    hasWindows: false,
+    "Highest number of replicas that horizontal pod autoscalers had added to the declared ones.")
   public static let nodesShort: Metric = kubernetes(
     .scalar, "nodes.short", "nodes short", .count, [], hasWindows: false,
     "Highest number of further nodes that would have been needed to give the replicas of all "

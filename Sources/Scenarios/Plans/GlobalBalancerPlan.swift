@@ -32,6 +32,8 @@ public struct GlobalBalancerPlan: Equatable, Sendable {
   public var check: HealthCheckPlan
   /// The time for which clients keep an answer; zero for a proxy, whose verdict applies at once.
   public var timeToLive: SimDuration
+  /// Whether a probe fails if the application answers with an error, or lacks a dependency.
+  public var seesErrors: Bool = false
 
   public init(_ preset: Preset) {
     switch preset {

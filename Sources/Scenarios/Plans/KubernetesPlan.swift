@@ -103,11 +103,13 @@ public struct KubernetesFault: Equatable, Sendable {
     case component(Component, on: ScenarioFault.MemberTarget)
     /// All machines in a zone, including the members of etcd clusters without Kubernetes.
     case zone(region: Int, zone: Int)
+    /// Running pods of a service. A crash hits the pods, and any other fault their nodes.
+    case pods(service: Int, group: Int?, count: Int)
 
     /// The only cluster that the target is in; nil if it is in all clusters.
     var group: Int? {
       switch self {
-      case .nodes(let group, _, _, _): group
+      case .nodes(let group, _, _, _), .pods(_, let group, _): group
       case .component(_, let target): target.group
       case .zone: nil
       }

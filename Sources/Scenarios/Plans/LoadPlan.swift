@@ -132,6 +132,11 @@ public struct LoadPlan: Equatable, Sendable {
   public var retries: Int = 0
   /// The share of clients that keep the first address that they get, in parts per million.
   public var ignoresTimeToLive: Int64 = 0
+  /// How end users connect, and the number of connections that they keep in each region.
+  public var connection: UserConnection = .new
+  public var connectionCount: Int = 20
+  /// Whether the callers are pods of the cluster in their region, which need no load balancer.
+  public var isInCluster: Bool = false
   /// The share of calls that should succeed, in parts per million.
   public var objective: Int64 = 990_000
   /// The time for which end users wait for the response to a call, unless `timeout` is set.

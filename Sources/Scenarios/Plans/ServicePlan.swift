@@ -50,6 +50,10 @@ public struct ServicePlan: Equatable, Sendable {
   /// How the replicas of a StatefulSet depend on one another; nil if each answers by itself.
   public var replication: Replication?
   public var failoverTime: SimDuration = .seconds(10)
+  /// The most replicas that a horizontal pod autoscaler gives it in each cluster; nil without one.
+  public var maxReplicas: Int?
+  /// The share of `podRate` at which that autoscaler keeps the pods, in parts per million.
+  public var targetUtilization: Int64 = 800_000
   /// The services that a pod calls, one after the other, before it answers.
   public var dependencies: [Int] = []
 
@@ -57,13 +61,11 @@ public struct ServicePlan: Equatable, Sendable {
   public enum Routing: String, CaseIterable, Hashable, Sendable {
     /// All ready pods of the cluster.
     case any
-    /// The ready pods in the caller's zone or region, or all if there is none.
+    /// The ready pods in the caller's zone or region, or all if there is none. Kubernetes itself
+    /// has no field for the region.
     case zone, region
     /// The pods on the node at which a user's call enters (externalTrafficPolicy: Local).
     case local
-
-    /// Whether it matters at which node a user's call enters.
-    public var checksNodes: Bool { self == .zone || self == .local }
   }
 
   public enum Spread: String, CaseIterable, Hashable, Sendable { case soft, hard }
@@ -73,6 +75,8 @@ public struct ServicePlan: Equatable, Sendable {
     case quorum
     /// A primary answers, and an operator promotes a replica once Kubernetes has marked it.
     case primary
+    /// A primary answers while it renews a lock in the Kubernetes API, as under Patroni.
+    case lock
   }
 
   public struct Backend: Equatable, Sendable {

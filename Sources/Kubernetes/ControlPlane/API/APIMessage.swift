@@ -24,7 +24,7 @@ public enum Caller: String, CaseIterable, Sendable {
   /// An API server's own background work, its probes, and the filling of its cache.
   case background, probe, cacheFill
   // The position of a case seeds its random streams, so new ones go last.
-  case statefulSet, cloudNodeLifecycle, podGarbageCollector, autoscaler, addOn
+  case statefulSet, cloudNodeLifecycle, podGarbageCollector, autoscaler, addOn, podAutoscaler
 }
 
 /// A call to an API server.

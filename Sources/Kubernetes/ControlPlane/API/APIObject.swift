@@ -88,16 +88,21 @@ public enum APIObject: Hashable, Sendable {
     }
 
     public var spec: Spec
+    /// The replicas that a horizontal pod autoscaler has set. They are kept apart from the declared
+    /// ones, because a manifest in Git leaves out the field that an autoscaler owns.
+    var autoscaledReplicas: Int = 0
     /// The only region in which the pods may run; nil for any.
     var region: Int?
     var status: Status = Status()
 
     public var readyPods: Int { status.ready }
+    /// The number of pods that it is to have. A Deployment without replicas is not autoscaled.
+    public var replicas: Int { spec.replicas == 0 ? 0 : max(spec.replicas, autoscaledReplicas) }
 
     /// Whether `kubectl rollout status` would report success.
     public var isComplete: Bool {
       status.observed == spec
-        && [status.replicas, status.updated, status.ready].allSatisfy { $0 == spec.replicas }
+        && [status.replicas, status.updated, status.ready].allSatisfy { $0 == replicas }
     }
   }
 
@@ -191,6 +196,7 @@ enum ObjectEdit: Sendable {
   /// The NoSchedule taint, which follows a Node's readiness and has no effect of its own here.
   case noScheduleTaint
   case deploymentSpec(APIObject.Deployment.Spec)
+  case autoscale(replicas: Int)
 
   /// Whether the edit changes a field that `APIObject` leaves out.
   var alwaysWrites: Bool {
@@ -229,6 +235,9 @@ enum ObjectEdit: Sendable {
     case (.noScheduleTaint, .node): return object
     case (.deploymentSpec(let spec), .deployment(var deployment)):
       deployment.spec = spec
+      return .deployment(deployment)
+    case (.autoscale(let replicas), .deployment(var deployment)):
+      deployment.autoscaledReplicas = replicas
       return .deployment(deployment)
     default: preconditionFailure("an edit does not match the kind of its object")
     }

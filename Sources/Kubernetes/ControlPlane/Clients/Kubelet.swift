@@ -11,7 +11,7 @@ struct Kubelet: Sendable {
   private let node: Int
   var client: APIClient
   private var informer: Informer
-  private var pods: PodStatusReporter
+  var pods: PodStatusReporter
   private var events: EventRecorder = EventRecorder()
   private var draws: Draws
 

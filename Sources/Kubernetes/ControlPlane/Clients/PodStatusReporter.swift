@@ -9,7 +9,9 @@ struct PodStatusReporter: Sendable {
     let id: ObjectID
     /// The newest known version of the pod.
     var version: StoredObject
-    let readyAt: SimTime
+    var readyAt: SimTime
+    /// Whether its containers have crashed, which its object does not show yet.
+    var isCrashUnreported: Bool = false
     /// The time from which a report is due; the distant future while one is in flight.
     var dueAt: SimTime
   }
@@ -45,11 +47,36 @@ struct PodStatusReporter: Sendable {
     guard let pod = change.version.object?.pod, !pod.isServing else { return false }
     // A pod that has run before is still running, unless the node has restarted.
     var readyAt = pod.hasRun ? runningFrom ?? now + podStart : now + podStart
-    if pod.defect == .unready { readyAt = now + Self.never }
+    let lacksVolume = context.heldVolumes.contains {
+      $0.set == pod.deployment && $0.ordinal == pod.ordinal
+    }
+    if pod.defect == .unready || lacksVolume { readyAt = now + Self.never }
     let dueAt = context.settings.hasFakeKubelets && !pod.isTerminating ? max(now, readyAt) : now
     pending.append(
       PendingPod(id: change.id, version: change.version, readyAt: readyAt, dueAt: dueAt))
     return !pod.hasRun && !pod.isTerminating
+  }
+
+  /// Reports `pod` as not ready, and keeps it so until `start` is called.
+  mutating func crash(_ pod: ObjectChange, at now: SimTime) {
+    nextReport = now
+    if !pending.contains(where: { $0.id == pod.id }) {
+      pending.append(PendingPod(id: pod.id, version: pod.version, readyAt: now, dueAt: now))
+    }
+    for index in pending.indices where pending[index].id == pod.id {
+      (pending[index].readyAt, pending[index].isCrashUnreported) = (now + Self.never, true)
+    }
+  }
+
+  /// Starts a pod that has crashed, or that has waited for its volume.
+  mutating func start(_ id: ObjectID, _ context: ClusterContext) {
+    guard let index = pending.firstIndex(where: { $0.id == id }),
+      pending[index].version.object?.pod?.defect != .unready
+    else { return }
+    (pending[index].readyAt, nextReport) = (context.now + context.settings.podStart, context.now)
+    if pending[index].dueAt != .distantFuture {
+      pending[index].dueAt = min(pending[index].dueAt, pending[index].readyAt)
+    }
   }
 
   private func needsStart(_ version: StoredObject) -> Bool {
@@ -62,7 +89,11 @@ struct PodStatusReporter: Sendable {
   }
 
   private mutating func beginReports(_ context: ClusterContext) {
-    pending.removeAll { $0.dueAt != .distantFuture && $0.version.object?.pod?.isServing != false }
+    pending.removeAll {
+      $0.dueAt != .distantFuture
+        && ($0.version.object == nil
+          || $0.version.object?.pod?.isServing != false && !$0.isCrashUnreported)
+    }
     nextReport = .distantFuture
     let isFake = context.settings.hasFakeKubelets
     while isFake || reportsInFlight == 0,
@@ -75,7 +106,9 @@ struct PodStatusReporter: Sendable {
       (pending[index].dueAt, reportsInFlight) = (.distantFuture, reportsInFlight + 1)
       let isTerminating = pending[index].version.object?.pod?.isTerminating == true
       let fake: APIRequest.Verb =
-        isTerminating ? .delete(isFinal: true) : .patch(.podStatus(isReady: true))
+        isTerminating
+        ? .delete(isFinal: true)
+        : .patch(.podStatus(isReady: context.now >= pending[index].readyAt))
       calls.add(
         APIRequest(isFake ? fake : .get, pending[index].id, by: .podStatus), at: context.now)
     }
@@ -90,6 +123,7 @@ struct PodStatusReporter: Sendable {
     if response.status.isAnswer, response.version.revision >= pending[index].version.revision {
       pending[index].version = response.version
     }
+    if response.isOK, request.verb.isMutating { pending[index].isCrashUnreported = false }
     let (entry, pod) = (pending[index], pending[index].version.object?.pod)
     var next: APIRequest.Verb?
     switch (request.verb, response.isOK ? pod : nil) {

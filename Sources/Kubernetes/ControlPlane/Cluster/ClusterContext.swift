@@ -15,6 +15,10 @@ struct ClusterContext: Sendable {
   private(set) var replicaSetIDs: [ObjectID: [ObjectID]] = [:]
   /// The latest pod of each StatefulSet and ordinal, which stands for its name. Never iterated.
   var statefulPodIDs: [[Int]: ObjectID] = [:]
+  /// The volumes that are still attached to a node without power, although their pods are gone.
+  var heldVolumes: [HeldVolume] = []
+  /// The latest metrics of each service's pods. Never iterated.
+  var podUsage: [Int: PodUsage] = [:]
   private(set) var nextID: ObjectID
   private var connectionCount: Int = 0
 
@@ -28,6 +32,14 @@ struct ClusterContext: Sendable {
   }
 
   mutating func report(_ report: ClusterReport) { effects.append(.report(report)) }
+
+  /// Returns whether `node` has been without power for long enough to be marked out of service.
+  func isOutOfService(_ node: Int) -> Bool {
+    guard let delay = settings.outOfServiceAfter, let since = cloud.offSince[node] else {
+      return false
+    }
+    return now - since >= delay
+  }
 
   /// Returns a random stream that belongs to one `purpose` of `process`.
   func draws(for process: ProcessID, _ purpose: Caller) -> Draws {

@@ -20,6 +20,8 @@ public enum ClusterReport: Sendable {
   case nodePower(node: Int, isOn: Bool)
   /// After a loss of power, a kubelet has learned its pods from an API server and started them.
   case podsRestarted(node: Int)
+  /// The containers of a pod have crashed, or may start again.
+  case podCrashed(ObjectID, Bool)
   /// A kubelet has seen that a pod is evicted, and has stopped it.
   case evictedPodStopped(ObjectID)
   /// The kube-proxy of a node now routes to the pods that were ready at the revision `asOf`.

@@ -9,6 +9,8 @@ public enum ProcessFault: String, Hashable, Sendable {
   case powerLoss
   /// The process stays up, but none of its messages pass.
   case silence
+  /// As `silence`, for a kubelet whose kube-proxy still reaches the API.
+  case kubeletSilence
 }
 
 extension KubernetesCluster {
@@ -38,6 +40,11 @@ extension KubernetesCluster {
     !self[process].isRunning || self[process].freezes > 0
   }
 
+  /// Returns whether a fault keeps the pods of `node` from the API, and not only its kubelet.
+  public func isCutOff(_ node: Int) -> Bool {
+    self[kubelet(of: node)].freezes > self[kubelet(of: node)].kubeletFreezes
+  }
+
   /// Returns the processes on the machines and nodes at the locations that `isIncluded` accepts.
   public func processes(at isIncluded: (_ location: Int) -> Bool) -> [ProcessID] {
     servers.indices.filter(isIncluded).flatMap { machine in
@@ -56,6 +63,10 @@ extension KubernetesCluster {
     case .crash: self[process].crashes += change
     case .powerLoss: self[process].outages += change
     case .silence: self[process].freezes += change
+    case .kubeletSilence:
+      self[process].freezes += change
+      self[process].kubeletFreezes += change
+      kubeletFreezes += change
     }
     let after = self[process]
     if before.isRunning, !after.isRunning {

@@ -16,6 +16,8 @@ public struct KubernetesCluster: Sendable {
     var crashes: Int = 0
     var outages: Int = 0
     var freezes: Int = 0
+    /// Those of `freezes` that spare the kube-proxy of a node.
+    var kubeletFreezes: Int = 0
     var restarts: RestartBackoff = RestartBackoff()
 
     var isRunning: Bool { crashes == 0 && outages == 0 }
@@ -38,6 +40,8 @@ public struct KubernetesCluster: Sendable {
   var managerStarts: Int = 0
   /// The time since which each server's etcd member has had no leader.
   private var leaderlessSince: [SimTime?]
+  /// The sum of `Host.kubeletFreezes`.
+  var kubeletFreezes: Int = 0
   var rollouts: Rollouts = Rollouts()
   /// The changes of Deployments that have failed, and that are submitted again in a second.
   private var unsubmitted: [APIRequest] = []
@@ -175,6 +179,11 @@ public struct KubernetesCluster: Sendable {
     let change = etcd.commit(id, identity.map(object), at: revision)
     context.report(.committed(change))
     if case .lease = old { return }
+    if change.version.object == nil, let pod = old?.pod { holdVolume(of: pod) }
+    if case .endpointSlice(let deployment, _, let asOf) = change.version.object, kubeletFreezes > 0
+    {
+      updateProxies(of: deployment, asOf: asOf)
+    }
     rollouts.observe(change, old: old, etcd.latest, &context)
   }
 
@@ -231,6 +240,7 @@ public struct KubernetesCluster: Sendable {
     while let node = context.cloud.takeDueMachine(at: now) {
       inject(.powerLoss, into: kubelet(of: node), begins: false, at: now)
     }
+    detachVolumes()
     etcd.forget(through: servers.compactMap(\.cache.neededRevision).min() ?? etcd.latest.revision)
     let requests = unsubmitted.filter { rollouts.isActive($0.key) }
     unsubmitted = []

@@ -90,10 +90,15 @@ struct ControllerSet: Sendable {
     }
     if let delay = io.settings.deletesLostNodesAfter {
       controllers.append(CloudNodeController(deletingAfter: delay, at: io.now, &draws))
+    }
+    if io.settings.deletesLostNodesAfter != nil || io.settings.outOfServiceAfter != nil {
       controllers.append(PodGarbageCollector(at: io.now, &draws))
     }
     if let settings = io.settings.autoscaler {
       controllers.append(ClusterAutoscaler(settings, io, &draws))
+    }
+    if io.layout.services.contains(where: { $0.maxReplicas != nil }) {
+      controllers.append(PodAutoscaler(io, &draws))
     }
     return controllers
   }

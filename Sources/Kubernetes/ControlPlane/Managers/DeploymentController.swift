@@ -46,7 +46,8 @@ struct DeploymentController: Controller {
     -> [APIRequest]
   {
     guard var deployment = cache[id]?.deployment else { return [] }
-    let spec = deployment.spec
+    var spec = deployment.spec
+    spec.replicas = deployment.replicas
     var old: [Member] = cache.dependents(of: id).compactMap { id in
       cache[id]?.replicaSet.map { (id, $0) }
     }
@@ -63,7 +64,7 @@ struct DeploymentController: Controller {
     let all = [(id: newID, set: new)] + old
     let ready = all.reduce(0) { $0 + $1.set.status.ready }
     deployment.status = APIObject.Deployment.Status(
-      observed: spec, replicas: all.reduce(0) { $0 + $1.set.status.replicas },
+      observed: deployment.spec, replicas: all.reduce(0) { $0 + $1.set.status.replicas },
       updated: new.status.replicas, ready: ready,
       unavailable: max(0, all.reduce(0) { $0 + $1.set.replicas } - ready))
     let wanted = all.map { ($0.id, APIObject.replicaSet($0.set)) } + [(id, .deployment(deployment))]

@@ -4,11 +4,9 @@ import FedsimSimKernel
 /// One process of the controller manager or the scheduler. It uses the API server on its own
 /// machine, and runs its controllers only while it leads.
 struct ManagerProcess: Sendable {
-  /// The time from winning the election until a controller manager's informers start (measured).
-  private static let startTime: SimDuration = .seconds(2)
   /// The reads that a controller manager makes in turn for the service accounts of its controllers
-  /// before the node controller runs, fitted to one measurement at a round trip of 300 ms.
-  private static let serviceAccountReads: Int = 60
+  /// before they run, as counted in the audit log of Kubernetes 1.34.
+  private static let serviceAccountReads: Int = 48
 
   private let kind: ManagerKind
   var client: APIClient
@@ -77,9 +75,8 @@ struct ManagerProcess: Sendable {
     }
     if !hasBegunLeading {
       hasBegunLeading = true
-      let isControllerManager = kind == .controllerManager
-      nextStartStep = context.now + (isControllerManager ? Self.startTime : .zero)
-      if isControllerManager, context.settings.usesServiceAccounts {
+      nextStartStep = context.now
+      if kind == .controllerManager, context.settings.usesServiceAccounts {
         accountsToFetch = Self.serviceAccountReads
       }
     }

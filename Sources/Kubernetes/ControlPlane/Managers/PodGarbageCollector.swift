@@ -1,7 +1,8 @@
 import FedsimSimKernel
 
 /// Removes the pods of deleted Nodes one after the other, with a patch and a forced delete each.
-/// Neither a toleration nor a zone's rate applies (pkg/controller/podgc, gcOrphaned).
+/// Neither a toleration nor a zone's rate applies (pkg/controller/podgc, gcOrphaned). The pods of a
+/// node that is out of service are removed in the same way (gcTerminating).
 struct PodGarbageCollector: Controller {
   /// The pause between two passes, and the time for which a Node has to be missing.
   private static let pause: SimDuration = .seconds(20)
@@ -25,6 +26,9 @@ struct PodGarbageCollector: Controller {
     guard io.now >= nextDeadline else { return }
     nextDeadline = .distantFuture
     for node in io.layout.podNodes {
+      if io.cache[io.layout.nodeID(node)]?.node?.isReady == false, context.isOutOfService(node) {
+        orphans += io.cache.pods(on: node)
+      }
       let pods = io.cache[io.layout.nodeID(node)] == nil ? io.cache.pods(on: node) : []
       missedAt[node] = pods.isEmpty ? nil : missedAt[node] ?? io.now
       if let since = missedAt[node], io.now - since >= Self.quarantine { orphans += pods }

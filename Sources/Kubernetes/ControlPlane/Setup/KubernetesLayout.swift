@@ -52,6 +52,10 @@ public struct KubernetesLayout: Equatable, Sendable {
     public var hasHardSpread: Bool = false
     /// Whether the pods form a StatefulSet, in which each has a volume in one zone.
     public var isStateful: Bool = false
+    /// The limit of its horizontal pod autoscaler; nil without one.
+    public var maxReplicas: Int?
+    /// The utilization that the autoscaler aims at, in parts per million.
+    public var targetUtilization: Int64 = 800_000
 
     public init(replicas: Int) { self.replicas = replicas }
   }

@@ -69,6 +69,8 @@ public struct KubernetesSettings: Equatable, Sendable {
   public var autoscaler: Autoscaling?
   /// The time without power after which the cloud reports a machine as deleted; nil for never.
   public var deletesLostNodesAfter: SimDuration?
+  /// The time without power after which a node gets the out-of-service taint; nil for never.
+  public var outOfServiceAfter: SimDuration?
   /// The replicas of each Deployment that exists when the run begins.
   public var podsPerDeployment: Int = 100
   /// The time from a kubelet's first sight of a pod until the pod is ready.

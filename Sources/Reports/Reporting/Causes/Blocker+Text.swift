@@ -21,7 +21,6 @@ extension Blocker {
     -> (title: String, text: String, setting: String?)
   {
     let tool = settings["gitops.tool"] == "flux" ? "Flux" : "Argo CD"
-    let ofService = service.isEmpty ? "services" : "services.\(service)"
     return switch self {
     case .controlPlaneDown:
       (
@@ -54,6 +53,39 @@ extension Blocker {
       )
     case .markingQueue:
       ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
+    default: wordsAboutPods(place: place, service: service)
+    }
+  }
+
+  private func wordsAboutPods(place: String, service: String) -> (
+    title: String, text: String, setting: String?
+  ) {
+    let ofService = service.isEmpty ? "services" : "services.\(service)"
+    return switch self {
+    case .toleration:
+      ("toleration", "the pods' toleration of an unreachable node", "kubernetes.toleration")
+    case .markedNodes:
+      (
+        "nodes NotReady", "nodes that are marked NotReady, whose running pods leave the Service",
+        nil
+      )
+    case .podCrash: ("crash", "the crash of a pod", nil)
+    case .keptConnection:
+      (
+        "kept connections", "connections that stay with a dead or unreachable pod",
+        "load.connection"
+      )
+    case .podAutoscaler:
+      (
+        "autoscaling", "the time that the autoscalers need to add pods and nodes",
+        "\(ofService).targetUtilization"
+      )
+    case .lockExpiry: ("lock", "the wait until the lock of the primary of \(service) expires", nil)
+    case .volumeDetach:
+      (
+        "volume", "the wait before a volume is detached from a dead node",
+        "kubernetes.outOfServiceAfter"
+      )
     case .endpoints: ("stale endpoints", "the wait until kube-proxy drops the dead pods", nil)
     case .noPower: ("no power", "the wait for a node that returns before its pods are evicted", nil)
     case .podRestart: ("pod restart", "the wait until a restarted node runs its pods again", nil)
@@ -74,6 +106,7 @@ extension Blocker {
         "\(ofService).spread"
       )
     case .volumeZone: ("zone of the volume", "a volume in a zone without ready nodes", nil)
+    default: preconditionFailure("\(self) has no words")
     }
   }
 }

@@ -13,7 +13,10 @@ extension MeasuredCauses {
       if var part = Blocker(rawValue: kind)?.part(count, service: service, in: outcome) {
         if Blocker(rawValue: kind)?.stopsAPI == true {
           part.cause.brief = part.cause.text
-          part.cause.text += ", which leaves dead pods in the Service \(service)"
+          let holdsLock = outcome.settings["services.\(service).replication"] == "lock"
+          part.cause.text +=
+            holdsLock
+            ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
         }
         return part
       }
@@ -101,12 +104,15 @@ extension MeasuredCauses {
       parts(.grace, .markingQueue, .taintsRestricted),
       part("taintQueue", "taint queue", "the rate at which dead nodes are tainted", "taintEvery"),
       part("restart", "manager restart", "timers that a new controller manager starts again"),
-      part("toleration", "toleration", "the pods' toleration of an unreachable node", "toleration"),
+      parts(.toleration, .podCrash),
       part("evictionQueue", "eviction queue", "the rate limit on evictions", "calls"),
       part(
         "nodeDeletion", "node deletion", "the wait until the cloud deletes the Node",
         "deleteLostNodesAfter"),
-      parts(.oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode),
+      part(
+        "outOfService", "out of service", "the wait for the out-of-service taint",
+        "outOfServiceAfter"),
+      parts(.oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode, .volumeDetach),
       part("startup", "pod start", "scheduling and starting the new pod"), parts(.podRestart),
     ]
     var found = Breakdown(

@@ -32,7 +32,7 @@ struct RootCause: Equatable {
       return nil
     }
     guard let setting, outcome.hasData(.nodesTotal) else { return setting }
-    if setting.hasPrefix("load.") { return nil }
+    if setting.hasPrefix("load.") { return setting == "load.connection" ? setting : nil }
     return setting == "groups.members"
       ? "kubernetes.controlPlane" : setting.replacing("groups.", with: "kubernetes.etcd.")
   }

@@ -60,7 +60,10 @@ struct Headline {
     let verdict = [ranking(self.rows(limit: .max))].compactMap(\.self)
     let all: [[String]] =
       if let worst {
-        [[sentence(worst) + reason(for: worst)], faults, unharmed, effects, normal, verdict]
+        [
+          [sentence(worst) + reason(for: worst)], faults, clients, unharmed, effects, normal,
+          verdict,
+        ]
       } else if outcomes.contains(where: \.isDisturbed) {
         [unharmed, faults, effects, normal, verdict]
       } else {
@@ -82,6 +85,19 @@ struct Headline {
     let isShared =
       table.best(in: row).isEmpty && causes.allSatisfy { $0.reason(for: row) == reason }
     return isShared ? ", \(reason)" : "; in \(letter(index)), that is \(reason)"
+  }
+
+  /// A clause on how the users connect, on which their downtime depends; empty if they have none.
+  private var clients: [String] {
+    guard table.harms.contains(where: { $0 == .callDowntime || $0 == .callsFailed }),
+      let kind = outcomes.common({ $0.settings["load.connection"] }) ?? nil
+    else { return [] }
+    let habits = [
+      "new": "open a new connection for each call", "pool": "keep a pool of HTTP/1.1 connections",
+      "http2": "keep HTTP/2 connections without pings",
+      "http2Pings": "keep HTTP/2 connections with pings",
+    ]
+    return habits[kind].map { ["users \($0)"] } ?? []
   }
 
   /// A clause that says that no request failed; nil if any did, or if none was made.

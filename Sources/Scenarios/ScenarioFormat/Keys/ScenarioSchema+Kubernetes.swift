@@ -124,6 +124,11 @@ extension ScenarioSchema {
       "The time without power after which the cloud reports a machine as deleted. Its Node is then "
         + "deleted once it is not ready, and its pods about a minute later."),
     Key.stored(
+      "outOfServiceAfter", \.settings.outOfServiceAfter, .either(.duration(.instant), or: "never"),
+      flag: "the Node taint node.kubernetes.io/out-of-service",
+      "The time without power after which a node that is not ready gets the out-of-service taint. "
+        + "Its pods are then deleted within 20 s, and their volumes are detached without a wait."),
+    Key.stored(
       "podsOnControlPlane", \.settings.hasPodsOnControlPlane, .boolean,
       fallback: "{default}, but true for k3s, RKE2 and OpenShift without workers",
       "Whether the control-plane machines are workers too, and run `podsPerNode` pods each."),
@@ -286,8 +291,22 @@ extension ScenarioSchema {
       ]),
     .init("nodeLoss", "Switches off Kubernetes nodes, which stops their pods.", nodeSelection),
     .init(
-      "nodePartition", "Cuts kubelets off from all API servers, while their pods keep running.",
-      nodeSelection),
+      "nodePartition", "Cuts nodes off from all API servers, while their pods keep running.",
+      nodeSelection + [
+        Key.manual(
+          "kubeletsOnly", .boolean, fallback: "false",
+          "Whether kube-proxy still reaches the API. It then drops the pods that are marked as not "
+            + "ready, so a cut of all kubelets empties the Services.")
+      ]),
+    .init(
+      "podCrash", "Crashes pods of a service, which their kubelets report and later restart.",
+      [
+        Key.manual(
+          "service", .service, required: true,
+          "The service of the pods. The leader or primary of a replicated one is hit first."),
+        Key.manual("count", .integer(1...10_000), fallback: "1", "The number of pods."),
+        Key.manual("group", .cluster, fallback: "all clusters", "The cluster of the pods."),
+      ]),
   ]
 
   private static let nodeSelection: [Key<ScenarioFault>] = [
@@ -297,6 +316,10 @@ extension ScenarioSchema {
     Key.manual("region", .region, fallback: "all regions", "The region of the nodes."),
     Key.manual("zone", .integer(0...25), fallback: "all zones", "The zone of the nodes, from 0."),
     Key.manual("group", .cluster, fallback: "all clusters", "The cluster of the nodes."),
+    Key.manual(
+      "service", .service, fallback: "any nodes",
+      "Hits the nodes of `count` pods of this service, by default of one. The leader or primary of a "
+        + "replicated service comes first."),
   ]
 
   static let kindsOfDeploymentStep: [KeyTable<StepPlan>.Variant] = {

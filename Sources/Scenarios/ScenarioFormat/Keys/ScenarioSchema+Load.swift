@@ -131,6 +131,19 @@ extension ScenarioSchema {
         "The share of clients that ignore the TTL of a DNS answer, and keep their first address "
           + "for the whole run."),
       Key.stored(
+        "connection", \.connection, .choice(),
+        "How the users of a service in Kubernetes connect: with a `new` connection for each call, an "
+          + "HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its site "
+          + "and its pod until the protocol ends it."),
+      Key.stored(
+        "connectionCount", \.connectionCount, .integer(1...100_000),
+        "The number of connections that the users of each region keep to a service. Requires "
+          + "`connection`."),
+      Key.stored(
+        "inCluster", \.isInCluster, .boolean,
+        "Whether the callers of a service run inside the Kubernetes cluster of their region. They "
+          + "then use no load balancer, and are lost with their region's nodes."),
+      Key.stored(
         "objective", \.objective, .percentage,
         "The share of calls that should succeed. `client.call.downtime` is the time for which "
           + "fewer did."),

@@ -21,15 +21,17 @@ extension ScenarioSchema {
         + "for `google`."),
     Key.stored(
       "routing", \.routing, .choice(),
-      flag: "Kubernetes Service spec.trafficDistribution and spec.externalTrafficPolicy",
+      flag:
+        "Kubernetes Service spec.trafficDistribution (zone), spec.externalTrafficPolicy (local)",
       "The ready pods among which kube-proxy chooses: `any` in the cluster, those in the same "
-        + "`zone` or `region` while it has one, or with `local` those on the node at which a "
-        + "user's call enters. Requires `kubernetes`."),
+        + "`zone` while it has one, or with `local` those on the node at which a user's call enters. "
+        + "`region` is like `zone` for a region, and in reality needs a service mesh or a Service "
+        + "for each region. Requires `kubernetes`."),
     Key.manual(
       "nodeCheck", .object(healthCheckKeys.object),
       fallback: "every 10 s, with three timeouts of 10 s, or two of 6 s under `local`",
       "The health check with which a site's load balancer finds the nodes that can take calls. "
-        + "Requires the routing `zone` or `local`."),
+        + "Requires `kubernetes`."),
     Key.stored(
       "podRate", \.podRate, .optional(.rate, nilAs: "unlimited"), fallback: "unlimited",
       "The rate of calls that one pod can serve. Calls above that rate fail."),
@@ -53,7 +55,18 @@ extension ScenarioSchema {
       "replication", \.replication, .optional(.choice()), fallback: "every replica answers alone",
       "Makes the service a replicated database with `volumes`. With `quorum`, a leader answers "
         + "while it reaches a majority of the replicas. With `primary`, one replica answers, and "
-        + "another is promoted once Kubernetes has marked it as not ready. Requires `kubernetes`."),
+        + "another is promoted once Kubernetes has marked it as not ready. With `lock`, the primary "
+        + "also has to renew a lock in the Kubernetes API, as under Patroni. Requires `kubernetes`."
+    ),
+    Key.stored(
+      "maxReplicas", \.maxReplicas, .optional(.integer(1...10_000)), fallback: "no autoscaling",
+      flag: "Kubernetes HorizontalPodAutoscaler spec.maxReplicas",
+      "Gives the service a horizontal pod autoscaler in each cluster, which can raise that cluster's "
+        + "replicas to this number. Requires `podRate` and `kubernetes`."),
+    Key.stored(
+      "targetUtilization", \.targetUtilization, .percentage,
+      flag: "Kubernetes HorizontalPodAutoscaler spec.metrics[].resource.target.averageUtilization",
+      "The share of `podRate` at which the autoscaler keeps the pods. Requires `maxReplicas`."),
     Key.stored(
       "failoverTime", \.failoverTime, .duration(.instant),
       "The time that electing a new leader or promoting a new primary takes. Requires "
@@ -86,7 +99,11 @@ extension ScenarioSchema {
       SchemaField(
         "ttl", .duration(.between("0s", "24h")),
         fallback: "`federation.nameTTL` if that is given, and otherwise set by the preset",
-        "The time for which clients keep a DNS answer. It does not apply to an anycast proxy.")
+        "The time for which clients keep a DNS answer. It does not apply to an anycast proxy."),
+      SchemaField(
+        "seesErrors", .boolean, fallback: "false",
+        "Whether a probe gets the same answer as a user, so that it fails for a bad version or a "
+          + "missing dependency. Requires `kubernetes`."),
     ])
 }
 
@@ -98,9 +115,12 @@ extension ResolvedPlan {
       let settings: JSONNode = [
         "preset": .string(balancer.preset.rawValue), "ttl": .duration(balancer.timeToLive),
       ]
-      values += ["globalBalancer": settings + write(ScenarioSchema.healthCheckKeys, balancer.check)]
+      let probe: JSONNode = balancer.seesErrors ? ["seesErrors": .bool(true)] : [:]
+      values += [
+        "globalBalancer": settings + write(ScenarioSchema.healthCheckKeys, balancer.check) + probe
+      ]
     }
-    if service.routing.checksNodes || service.nodeCheck != .defaults {
+    if [.zone, .local].contains(service.routing) || service.nodeCheck != .defaults {
       values += ["nodeCheck": write(ScenarioSchema.healthCheckKeys, service.nodeCheck)]
     }
     if !service.dependencies.isEmpty {

@@ -4,11 +4,12 @@ import FedsimText
 
 extension KubernetesFault {
   /// Returns a short name for charts, such as "lose 5 nodes", and a clause for reports, such as
-  /// "5 nodes lose power". The closures name a region, a cluster and a machine.
+  /// "5 nodes lose power". The closures name a region, a cluster, a service and a machine.
   func words(
-    region: (Int) -> String, cluster: (Int) -> String,
+    region: (Int) -> String, cluster: (Int) -> String, service: (Int) -> String,
     machine: (ScenarioFault.MemberTarget) -> String
   ) -> (name: String, clause: String) {
+    let kubelets = effect == .kubeletSilence ? "the kubelets of " : ""
     switch target {
     case .zone(let index, let zone):
       return ("lose \(region(index)) zone \(zone)", "zone \(zone) of \(region(index)) is lost")
@@ -19,7 +20,17 @@ extension KubernetesFault {
         + (index.map { " in \(region($0))" } ?? "") + (zone.map { " in zone \($0)" } ?? "")
       return effect == .powerLoss
         ? ("lose \(nodes)", "\(nodes) \(count == 1 ? "loses" : "lose") power")
-        : ("cut \(nodes)", "\(nodes) cannot reach an API server")
+        : ("cut \(nodes)", "\(kubelets)\(nodes) cannot reach an API server")
+    case .pods(let index, let group, let count):
+      let pods =
+        "\(counted(count, "pod")) of \(service(index))" + (group.map { " in \(cluster($0))" } ?? "")
+      let nodes = "the node\(count == 1 ? "" : "s") of \(pods)"
+      return switch effect {
+      case .crash: ("crash \(pods)", "\(pods) \(count == 1 ? "crashes" : "crash")")
+      case .powerLoss: ("lose \(nodes)", "\(nodes) \(count == 1 ? "loses" : "lose") power")
+      case .silence, .kubeletSilence:
+        ("cut \(nodes)", "\(kubelets)\(nodes) cannot reach an API server")
+      }
     case .component(let component, let target):
       let noun =
         switch component {

@@ -129,6 +129,7 @@ extension Plan {
     let ignoring = callers.map(\.ignoresTimeToLive).filter { $0 > 0 }
     var all: [(key: String, values: [String])] = [
       ("load.objective", callers.map { UnitTable.percentage.text($0.objective) }),
+      ("load.connection", kubernetesServices.isEmpty ? [] : callers.map(\.connection.rawValue)),
       ("load.ignoreTTL", ignoring.map { UnitTable.percentage.text($0) }),
     ]
     for service in services
@@ -140,6 +141,10 @@ extension Plan {
         "globalBalancer": service.globalBalancer?.preset.rawValue, "globalBalancer.ttl": ttl,
         "podRate": service.podRate.map { "\($0.perSecondText)/s" },
         "volumes": service.hasVolumes ? "true" : nil, "replication": service.replication?.rawValue,
+        "maxReplicas": service.maxReplicas.map { "\($0)" },
+        "targetUtilization": service.maxReplicas.map { _ in
+          UnitTable.percentage.text(service.targetUtilization)
+        },
         "failoverTime": durationText(service.failoverTime.nanoseconds),
       ]
       for case (let key, let value?) in values {

@@ -75,8 +75,11 @@ extension Plan {
     case .overreach(let group):
       return "\(groups[group].name) requests objects that are not shared with it"
     case .kubernetes(let fault):
-      return fault.words(region: { regions[$0].name }, cluster: { groups[$0].name }, machine: name)
-        .clause
+      return fault.words(
+        region: { regions[$0].name }, cluster: { groups[$0].name }, service: { services[$0].name },
+        machine: name
+      )
+      .clause
     }
   }
 

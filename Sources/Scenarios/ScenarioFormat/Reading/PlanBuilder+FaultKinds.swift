@@ -10,6 +10,9 @@ extension PlanBuilder {
       return componentFault(view, component).map { .kubernetes($0) }
     }
     switch view.text("kind") {
+    case "podCrash": return podFault(view).map { .kubernetes($0) }
+    case "nodeLoss" where view.has("service"), "nodePartition" where view.has("service"):
+      return podFault(view).map { .kubernetes($0) }
     case "zoneLoss", "nodeLoss", "nodePartition": return placeFault(view).map { .kubernetes($0) }
     case "crash": return target(view).map { .crash($0) }
     case "pause": return target(view).map { .pause($0) }

@@ -75,7 +75,37 @@ extension PlanBuilder {
           ? "declare a cluster with \"kubernetes\"" : "compare it with the cluster's \"nodes\"")
     }
     return KubernetesFault(
-      .nodes(group: group, region: region, zone: zone, count: count),
-      view.text("kind") == "nodeLoss" ? .powerLoss : .silence)
+      .nodes(group: group, region: region, zone: zone, count: count), effect(of: view))
+  }
+
+  /// Returns a fault that hits the pods of a service, or their nodes.
+  mutating func podFault(_ view: ObjectView) -> KubernetesFault? {
+    for key in ["region", "zone"] { rejectIfSet(key, in: view, "cannot be used with \"service\"") }
+    guard let service = service(view.node("service")) else { return nil }
+    guard !plan.kubernetesServices.isEmpty else {
+      rejectIfSet(
+        "service", in: view, "needs the nodes and pods of \"kubernetes\"",
+        help: "in a federation of \"groups\", use the fault \"endpoints\"")
+      return nil
+    }
+    let (group, count) = (group(view.node("group")), view.integer("count") ?? 1)
+    let own = services[service]
+    let replicas =
+      own.replicas
+      ?? own.backends.filter { $0.group == group ?? $0.group }.reduce(0) { $0 + $1.endpoints }
+    if count > replicas {
+      findings.add(
+        .outOfRange, "\(quoted(own.name)) has only \(counted(replicas, "pod"))",
+        at: view.caret(view.has("count") ? "count" : "service"))
+    }
+    return KubernetesFault(.pods(service: service, group: group, count: count), effect(of: view))
+  }
+
+  private func effect(of view: ObjectView) -> ProcessFault {
+    switch view.text("kind") {
+    case "podCrash": .crash
+    case "nodeLoss": .powerLoss
+    default: view.flag("kubeletsOnly") == true ? .kubeletSilence : .silence
+    }
   }
 }

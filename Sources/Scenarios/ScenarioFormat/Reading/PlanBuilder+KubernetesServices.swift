@@ -9,6 +9,7 @@ extension PlanBuilder {
   /// The keys of a service that apply only in Kubernetes clusters, and only in a federation.
   static let kubernetesServiceKeys: [String] = [
     "routing", "nodeCheck", "dependsOn", "regions", "spread", "replication", "failoverTime",
+    "maxReplicas", "targetUtilization",
   ]
   private static let federationServiceKeys: KeyValuePairs<String, String> = [
     "startTime": "set \"podStart\" in \"kubernetes\"",
@@ -57,9 +58,7 @@ extension PlanBuilder {
         at: view.nameSpan,
         help: "app-1, app-2 and so on name the pods of \"podsPerNode\"")
     }
-    if !service.routing.checksNodes {
-      warnIfSet("nodeCheck", in: view, "unless \"routing\" is \"zone\" or \"local\"")
-    }
+    checkAutoscaling(of: service, view)
     if service.hasVolumes { warnIfSet("spread", in: view, "on pods that have a volume in a zone") }
     guard service.replication != nil else {
       return warnIfSet("failoverTime", in: view, "without \"replication\"")
@@ -142,6 +141,9 @@ extension PlanBuilder {
         var workload = KubernetesLayout.ServiceWorkload(replicas: count)
         (workload.regions, workload.isStateful) = (service.regions, service.hasVolumes)
         workload.hasHardSpread = service.spread == .hard
+        (workload.maxReplicas, workload.targetUtilization) = (
+          service.maxReplicas, service.targetUtilization
+        )
         plan.kubernetes[cluster].services.append(workload)
       }
       if service.replicas != nil {
@@ -149,7 +151,10 @@ extension PlanBuilder {
           ServicePlan.Backend(group: $0.group, endpoints: $1)
         }
       }
-      if views.count == services.count { checkPlacement(of: index, counts: counts, views[index]) }
+      if views.count == services.count {
+        checkPlacement(of: index, counts: counts, views[index])
+        checkShares(of: service, counts: counts, views[index])
+      }
     }
     guard views.count == services.count, findings.errorCount == 0 else { return }
     for index in plan.kubernetesServices.indices {
@@ -235,6 +240,8 @@ extension PlanBuilder {
         at: view.caret(view.node("mix") == nil ? "operation" : "mix"),
         help: "move requests to etcd to a separate load")
     }
+    if load.connection == .new { warnIfSet("connectionCount", in: view, "without \"connection\"") }
+    if load.isInCluster { warnIfSet("ignoreTTL", in: view, "on callers inside a cluster") }
     let keys = ["to", "member", "members", "endpointCluster", "keepAlive", "keys", "objects"]
     for key in keys {
       warnIfSet(key, in: view, "on calls, which go to the nearest healthy site of their service")

@@ -36,6 +36,9 @@ extension PlanBuilder {
     }
     guard operations.contains(where: \.namesService) else { return }
     if !plan.kubernetesServices.isEmpty { checkEndUsers(load, view) }
+    for key in ["connection", "connectionCount", "inCluster"] where root.node("kubernetes") == nil {
+      rejectIfSet(key, in: view, "needs the nodes and pods of \"kubernetes\"")
+    }
     if !plan.kubernetesServices.isEmpty,
       services.allSatisfy({ $0.globalBalancer?.isProxy != false })
     {
@@ -55,6 +58,7 @@ extension PlanBuilder {
   /// The keys that apply only to some operations.
   private static let operationsByKey: KeyValuePairs<String, [LoadPlan.Operation]> = [
     "service": [.resolve, .call], "request": [.resolve, .call],
+    "connection": [.call], "connectionCount": [.call], "inCluster": [.call],
     "retries": [.call], "objective": [.call], "ignoreTTL": [.resolve, .call],
     "endpointCluster": [.resolve, .call], "txn": [.txn], "lease": [.lease], "watch": [.watch],
     "range": [.linearizableRange, .serializableRange, .deleteRange, .watch],

@@ -64,7 +64,7 @@ extension PlanBuilder {
     return name
   }
 
-  private mutating func loadRegions(_ view: ObjectView) -> [Int] {
+  mutating func loadRegions(_ view: ObjectView) -> [Int] {
     guard let node = view.node("from") else { return [] }
     if let text = node.string, meansEverywhere(text) { return Array(regions.indices) }
     var found: [Int] = []

@@ -44,6 +44,10 @@ extension PlanBuilder {
       view.map { $0.choice("preset") ?? .dns } ?? service.choice("globalBalancer")
     guard var balancer = preset.map(GlobalBalancerPlan.init) else { return nil }
     balancer.check = read(ScenarioSchema.healthCheckKeys, from: view, onto: balancer.check)
+    balancer.seesErrors = view?.flag("seesErrors") == true
+    if let view, root.node("kubernetes") == nil {
+      rejectIfSet("seesErrors", in: view, "needs the nodes and pods of \"kubernetes\"")
+    }
     if !balancer.isProxy {
       balancer.timeToLive =
         view?.duration("ttl") ?? root.view("federation")?.duration("nameTTL") ?? balancer.timeToLive

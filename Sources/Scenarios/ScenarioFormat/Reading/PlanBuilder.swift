@@ -87,6 +87,7 @@ struct PlanBuilder {
     checkWorkloadSizeLimits()
     readKubernetes()
     placeKubernetesServices()
+    checkCallersInClusters()
     readNewMembers()
     readFaults()
     readSteps()

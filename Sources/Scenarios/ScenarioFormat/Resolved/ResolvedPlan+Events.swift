@@ -94,6 +94,11 @@ extension ResolvedPlan {
       ["kind": "zoneLoss", "region": region(index), "zone": .number(zone)]
     case .component(let component, let target):
       ["kind": "process", "process": .string(component.rawValue), "target": targetName(target)]
+    case .pods(let index, let group, let count):
+      [
+        "kind": "pods", "service": service(index), "group": group.map(cluster) ?? .null,
+        "count": .number(count),
+      ]
     case .nodes(let group, let index, let zone, let count):
       [
         "kind": "nodes", "group": group.map(cluster) ?? .null, "region": index.map(region) ?? .null,

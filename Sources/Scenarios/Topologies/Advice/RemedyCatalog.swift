@@ -62,6 +62,16 @@ struct RemedyCatalog {
           risk: "A short partition then removes healthy endpoints."),
       ] + hubFailover
     }
+    if plan.loads.contains(where: { $0.connection == .http2 }) {
+      all.append(
+        Remedy("load.connection=http2Pings", field: "HTTP/2 keepalive pings in the clients"))
+    }
+    if plan.services.contains(where: \.hasVolumes) {
+      all.append(
+        Remedy(
+          "kubernetes.outOfServiceAfter=1m", field: "the taint node.kubernetes.io/out-of-service",
+          risk: "A node that is tainted while it still runs can corrupt its volumes."))
+    }
     let uneven = "The load on the pods becomes uneven."
     return all + [
       Remedy(

@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimControllers
 import FedsimPlans
 import FedsimRaftHost
 import FedsimResults
@@ -10,6 +11,8 @@ struct ControlPlaneState: Sendable {
   /// The first thing that is missing, from etcd up to the managers; nil if everything works.
   var blocker: Blocker?
   var hasSlowDisk: Bool = false
+  /// Whether a volume is still attached to a dead node.
+  var holdsVolumes: Bool = false
   /// The kubectl users who cannot reach any API server that is ready.
   var cutOffUsers: [Int] = []
 
@@ -21,11 +24,42 @@ struct ControlPlaneState: Sendable {
 }
 
 extension HostedCluster {
-  func controlPlaneState(_ engine: Engine) -> ControlPlaneState {
+  /// The interval at which metrics-server scrapes the kubelets (--metric-resolution).
+  private static let scrapeSeconds: Int64 = 15
+
+  /// Passes the state of the cluster to its services and its observer, and the usage of the services'
+  /// pods to the cluster. It is called once a second.
+  mutating func sampleState(_ context: inout ClientContext) {
     let users = layout.userLocations
-    return ControlPlaneState(
-      blocker: blocker(engine), hasSlowDisk: hasSlowDisk(engine),
-      cutOffUsers: (0..<users.count).filter { !isReachable(from: users.lowerBound + $0, engine) })
+    let state = ControlPlaneState(
+      blocker: blocker(context.engine), hasSlowDisk: hasSlowDisk(context.engine),
+      holdsVolumes: model.holdsVolumes,
+      cutOffUsers: (0..<users.count).filter {
+        !isReachable(from: users.lowerBound + $0, context.engine)
+      })
+    context.endpoints.setState(state, of: index)
+    context.emit(.controlPlaneSampled(cluster: index, state))
+    let second = context.now.nanoseconds / 1_000_000_000 + Int64(context.engine.seed % 15)
+    for service in layout.services.indices {
+      if context.engine.plan.kubernetesServices[service].replication == .lock {
+        let isUp = state.blocker?.stopsAPI != true
+        let access = context.endpoints.nodesWithPods(of: service, in: index).map { node in
+          (
+            node,
+            isUp && !model.isCutOff(node) && isReachable(from: layout.nodes[node], context.engine)
+          )
+        }
+        context.endpoints.setAPIAccess(access, in: index)
+      }
+      guard layout.services[service].maxReplicas != nil, second % Self.scrapeSeconds == 0,
+        let rate = context.engine.plan.kubernetesServices[service].podRate
+      else { continue }
+      let busy = rate.interval * context.endpoints.takeServedCalls(of: service, in: index)
+      let usage = PodUsage(
+        total: busy.nanoseconds / (Self.scrapeSeconds * 1_000),
+        pods: context.endpoints.runningCount(of: service, in: index) ?? 0)
+      model.recordUsage(usage, of: service)
+    }
   }
 
   /// Returns what keeps the cluster from carrying out a change; nil if nothing does.

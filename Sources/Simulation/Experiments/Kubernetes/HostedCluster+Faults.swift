@@ -12,6 +12,11 @@ extension HostedCluster {
       setPower(in: region, isLost: isLost, at: context.now)
     case .siteDestroyed(group, let region): setPower(in: region, isLost: true, at: context.now)
     case .kubernetesFault(let index, let fault, let members, let begins):
+      if case .pods(let service, let wanted, let count) = fault.target {
+        let pods = context.endpoints.victims(
+          ofFault: index, service: service, group: wanted, count: count, in: self.index)
+        return inject(fault.effect, into: pods, begins: begins, at: context.now)
+      }
       if begins {
         let positions = members.filter { context.engine.cluster(of: $0) == group }
           .map { context.engine.position(of: $0) }
@@ -28,6 +33,18 @@ extension HostedCluster {
         model.begin(rollout.change, number: step, at: context.now)
       }
     default: break
+    }
+  }
+
+  private mutating func inject(
+    _ effect: ProcessFault, into pods: [(id: ObjectID, node: Int)], begins: Bool, at now: SimTime
+  ) {
+    for pod in pods {
+      if effect == .crash {
+        model.setCrashed(begins, pod: pod.id, at: now)
+      } else {
+        model.inject(effect, into: model.kubelet(of: pod.node), begins: begins, at: now)
+      }
     }
   }
 
@@ -52,6 +69,7 @@ extension HostedCluster {
       .filter { layout.location(ofNode: $0).matches(region: region, zone: zone) }.map(
         model.kubelet)
       return count.map { Array(kubelets.filter { !model.isFaulty($0) }.prefix($0)) } ?? kubelets
+    case .pods: preconditionFailure("pods are not processes")
     case .component(.machine, _): return model.processes(at: machines.contains)
     case .component(.agent, let target):
       guard layout.addOns?.election != nil, target.group ?? group.number == group.number else {

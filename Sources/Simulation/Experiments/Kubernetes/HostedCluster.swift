@@ -152,9 +152,7 @@ struct HostedCluster: Sendable {
       schedule(.tick, at: context.now + .seconds(1), &context)
       tick(&context)
       placeAgent(at: context.now)
-      let state = controlPlaneState(context.engine)
-      context.endpoints.setBlocker(state.blocker, of: index)
-      context.emit(.controlPlaneSampled(cluster: index, state))
+      sampleState(&context)
     case .gitOps: preconditionFailure("a cluster got an event of the GitOps tool")
     }
   }

@@ -67,7 +67,7 @@ struct KubernetesObserver: Sendable {
 
   mutating func record(_ state: ControlPlaneState, at now: SimTime) {
     self.state = state
-    guard let obstacle = pods.sample(state.blocker, at: now), state.blocker == nil else { return }
+    guard let obstacle = pods.sample(state, at: now), state.blocker == nil else { return }
     rollouts.recordWait(for: obstacle)
   }
 
@@ -93,6 +93,7 @@ struct KubernetesObserver: Sendable {
       pods.observe(change, &recorder)
     case .nodePower(let node, let isOn): pods.setPower(of: node, isOn: isOn, &recorder)
     case .podsRestarted(let node): pods.endStops(on: node, &recorder)
+    case .podCrashed(let pod, let isCrashed): pods.setCrashed(isCrashed, pod: pod, &recorder)
     case .evictedPodStopped(let pod): pods.recordStop(ofEvicted: pod, &recorder)
     case .restored(let changes):
       for user in lastWrites.indices where recoveringSince[user] == nil {

@@ -11,6 +11,8 @@ struct NodePoolObserver: Sendable {
   private var replicas: Int
   private var poweredNodes: Int
   private var mostShort: Int = 0
+  /// The replicas that autoscalers have added, now and at most.
+  private var autoscaled: (now: Int, most: Int) = (0, 0)
   /// The number of nodes that have been missing since the last change, and the time of that change.
   private var shortage: (nodes: Int, since: SimTime) = (0, .zero)
 
@@ -20,7 +22,7 @@ struct NodePoolObserver: Sendable {
   ) {
     (self.layout, self.settings, poweredNodes) = (layout, settings, layout.workers.count)
     replicas = (0..<objects.idLimit).reduce(0) {
-      $0 + (objects[$1]?.deployment?.spec.replicas ?? 0)
+      $0 + (objects[$1]?.deployment?.replicas ?? 0)
     }
     if settings.autoscaler != nil { recorder.count(.autoscalerStopped, recorder.labels(), 0) }
     for region in Set(layout.nodes.map { layout.locations[$0].region }).ordered() {
@@ -53,7 +55,12 @@ struct NodePoolObserver: Sendable {
     _ change: ObjectChange, old: StoredObject, _ recorder: inout KubernetesRecorder
   ) {
     let new = change.version.object
-    replicas += (new?.deployment?.spec.replicas ?? 0) - (old.object?.deployment?.spec.replicas ?? 0)
+    replicas += (new?.deployment?.replicas ?? 0) - (old.object?.deployment?.replicas ?? 0)
+    func added(_ object: APIObject?) -> Int {
+      object?.deployment.map { $0.replicas - $0.spec.replicas } ?? 0
+    }
+    autoscaled.now += added(new) - added(old.object)
+    autoscaled.most = max(autoscaled.most, autoscaled.now)
     guard new == nil || old.revision == Revision(0), let node = layout.node(of: change.id) else {
       return
     }
@@ -71,5 +78,7 @@ struct NodePoolObserver: Sendable {
 
   func finish(_ recorder: inout KubernetesRecorder) {
     recorder.count(.nodesShort, recorder.labels(), Int64(max(mostShort, shortage.nodes)))
+    guard layout.services.contains(where: { $0.maxReplicas != nil }) else { return }
+    recorder.count(.podsAutoscaled, recorder.labels(), Int64(autoscaled.most))
   }
 }

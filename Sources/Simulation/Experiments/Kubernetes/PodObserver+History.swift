@@ -44,6 +44,8 @@ extension PodObserver {
     let node: Int
     let deployment: ObjectID
     let since: SimTime
+    /// Whether the pod itself has crashed, and not its node.
+    var hasCrashed: Bool = false
     /// Its history up to its eviction; nil until it is evicted.
     var course: PodOutages.Course?
   }

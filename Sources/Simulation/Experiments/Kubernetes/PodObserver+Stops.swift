@@ -17,6 +17,20 @@ extension PodObserver {
     nodes[node].podsStoppedSince = nil
   }
 
+  mutating func setCrashed(
+    _ isCrashed: Bool, pod id: ObjectID, _ recorder: inout KubernetesRecorder
+  ) {
+    guard isCrashed else {
+      if stopped[id]?.hasCrashed == true { endStop(of: id, &recorder) }
+      return
+    }
+    guard let pod = objects[id]?.pod, let node = pod.node, stopped[id] == nil else { return }
+    stopped[id] = StoppedPod(
+      node: node, deployment: pod.deployment, since: recorder.now, hasCrashed: true)
+    recorder.count(.podsStopped, labels(of: node, recorder))
+    recorder.series.add(1, to: .podsStopped, recorder.labels(), at: recorder.now, isLevel: true)
+  }
+
   mutating func endStop(of id: ObjectID, _ recorder: inout KubernetesRecorder) {
     guard let pod = stopped.removeValue(forKey: id) else { return }
     let (labels, node) = (labels(of: pod.node, recorder), nodes[pod.node])
@@ -24,7 +38,8 @@ extension PodObserver {
     recorder.sample(.podsStoppedFor, labels, since: pod.since)
     var course = pod.course ?? course(on: pod.node, of: pod.deployment, since: pod.since)
     course.incident.began = pod.since
-    if pod.course == nil, node.offSince == nil {
+    course.hasCrashed = pod.hasCrashed
+    if pod.course == nil, node.offSince == nil, !pod.hasCrashed {
       recorder.sample(.podsRestartDelay, labels, since: node.onSince)
       course.nodeReturned = node.onSince
     }
@@ -40,11 +55,14 @@ extension PodObserver {
     if incident.marked < start, objects[layout.nodeID(node)]?.node?.isReady == true {
       incident = Incident(began: start, takeover: max(start, lastTakeover), marked: .distantFuture)
     }
-    let isNodeDeleted = objects[layout.nodeID(node)] == nil
+    var removal = objects[layout.nodeID(node)] == nil ? "nodeDeletion" : nil
+    if let delay = settings.outOfServiceAfter, delay < settings.toleration {
+      removal = removal ?? "outOfService"
+    }
     if incident.tainted < incident.marked { incident.tainted = .distantFuture }
     return PodOutages.Course(
       incident: incident, toleratedFrom: max(incident.tainted, lastTakeover),
-      isNodeDeleted: isNodeDeleted,
+      removal: removal,
       isStateful: layout.service(ofDeployment: deployment).map { layout.services[$0].isStateful }
         ?? false)
   }
@@ -89,8 +107,8 @@ extension PodObserver {
         }
           ?? false
       }
-      missing += abs(deployment.spec.replicas - ready)
-      if ready < deployment.spec.replicas { incomplete.insert(id) }
+      missing += abs(deployment.replicas - ready)
+      if ready < deployment.replicas { incomplete.insert(id) }
     }
     let lost = (0..<objects.idLimit).filter { stopped[$0] != nil }
     let open = lost.compactMap { stopped[$0] }.filter { incomplete.contains($0.deployment) }

@@ -67,8 +67,8 @@ struct PodObserver: Sendable {
   var arePodsStarting: Bool { !createdAt.isEmpty }
 
   /// Records the state of the control plane, and returns what keeps a Pending pod from a node.
-  mutating func sample(_ blocker: Blocker?, at now: SimTime) -> Blocker? {
-    outages.sample(blocker, hasNodes: poweredNodes > 0, objects, at: now)
+  mutating func sample(_ state: ControlPlaneState, at now: SimTime) -> Blocker? {
+    outages.sample(state, hasNodes: poweredNodes > 0, objects, at: now)
   }
 
   mutating func recordTakeover(at now: SimTime) {
@@ -99,8 +99,8 @@ struct PodObserver: Sendable {
     case (.pod(let new), _): observe(change, old: old?.pod, new: new, &recorder)
     case (.endpointSlice(let deployment, _, let asOf), _):
       publish(deployment, asOf: asOf, &recorder)
-    case (.deployment(let new), _) where new.spec.replicas < old?.deployment?.spec.replicas ?? 0:
-      forgetEvictions(of: change.id, beyond: new.spec.replicas, &recorder)
+    case (.deployment(let new), _) where new.replicas < old?.deployment?.replicas ?? 0:
+      forgetEvictions(of: change.id, beyond: new.replicas, &recorder)
     case (nil, let node?): nodes[node].wasDeleted = true
     case (nil, _):
       createdAt[change.id] = nil
@@ -214,6 +214,7 @@ struct PodObserver: Sendable {
       endStop(of: change.id, &recorder)
     }
     if new.isDisrupted, !old.isDisrupted, !nodes[node].wasDeleted,
+      settings.outOfServiceAfter == nil || nodes[node].podsStoppedSince == nil,
       nodes[node].firstTaint.map({ recorder.now - $0 < settings.toleration }) ?? true
     {
       recorder.records.addViolation(
@@ -258,7 +259,7 @@ struct PodObserver: Sendable {
     var course = course(on: node, of: pod.deployment, since: incident.began)
     course.evicted = recorder.now
     // A taint that was removed too late for the eviction leaves no time in the incident.
-    if course.incident.tainted == .distantFuture, !course.isNodeDeleted {
+    if course.incident.tainted == .distantFuture, course.removal == nil {
       course.incident.tainted = incident.marked
       course.toleratedFrom = max(incident.marked, lastTakeover)
     }

@@ -14,7 +14,9 @@ struct PodOutages: Sendable {
     var created: SimTime = .distantFuture
     /// The time at which its node got power back, if the pod has waited for that.
     var nodeReturned: SimTime = .distantFuture
-    var isNodeDeleted: Bool = false
+    /// What removed the pod without waiting for its toleration; nil if nothing did.
+    var removal: String?
+    var hasCrashed: Bool = false
     var isStateful: Bool = false
   }
 
@@ -36,8 +38,9 @@ struct PodOutages: Sendable {
 
   /// Records the state of the cluster, and returns what keeps its newest Pending pod from a node.
   mutating func sample(
-    _ blocker: Blocker?, hasNodes: Bool, _ objects: ObjectCache, at now: SimTime
+    _ state: ControlPlaneState, hasNodes: Bool, _ objects: ObjectCache, at now: SimTime
   ) -> Blocker? {
+    let blocker = state.blocker
     pending.removeAll { objects[$0]?.pod.map { $0.node != nil || $0.isTerminating } ?? true }
     let pod = pending.last.flatMap { objects[$0]?.pod }
     let obstacle: Blocker? =
@@ -45,7 +48,7 @@ struct PodOutages: Sendable {
       case .noRoom: settings.autoscaler == nil ? .noRoom : .newNode
       case .spread: .spread
       case .volumeZone: .volumeZone
-      case nil: nil
+      case nil: state.holdsVolumes ? .volumeDetach : nil
       }
     let isTakeover = blocker == .manager || blocker == .etcdElection
     controlPlane.enter(
@@ -78,6 +81,9 @@ struct PodOutages: Sendable {
 
   private func stages(_ course: Course, until now: SimTime) -> [OutageStage] {
     let (incident, end) = (course.incident, min(now, course.nodeReturned))
+    if course.hasCrashed {
+      return [OutageStage(name: Blocker.podCrash.rawValue, from: incident.began, to: now)]
+    }
     // No setting by itself would have had a pod replaced whose node returns this soon.
     if end < now, incident.tainted > end,
       end - incident.began <= settings.nodeGrace + settings.toleration
@@ -91,9 +97,10 @@ struct PodOutages: Sendable {
     // The grace period ends with the next pass of the node controller, at most 10 s later.
     let isQueued = marked - incident.takeover > settings.nodeGrace + .seconds(10)
     let untilEviction: [(String, SimTime)] =
-      course.isNodeDeleted
-      ? [("takeover", incident.takeover), ("grace", marked), ("nodeDeletion", course.evicted)]
-      : [
+      course.removal.map {
+        [("takeover", incident.takeover), ("grace", marked), ($0, course.evicted)]
+      }
+      ?? [
         ("takeover", incident.takeover),
         ("grace", isQueued ? incident.takeover + settings.nodeGrace : marked),
         ("markingQueue", marked), ("taintQueue", incident.tainted),

@@ -172,7 +172,7 @@ extension Engine {
   /// Returns the members on the machines that `target` refers to at this moment.
   func members(matching target: KubernetesFault.Target) -> [MemberIndex] {
     switch target {
-    case .nodes: []
+    case .nodes, .pods: []
     case .zone(let region, let zone):
       members(matching: .region(region)).filter { runtimes[$0].station.zone == zone }
     case .component(_, let target):

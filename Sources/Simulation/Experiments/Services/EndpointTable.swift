@@ -29,13 +29,18 @@ struct EndpointTable: Sendable {
     var runsPods: Bool
     /// Whether etcd shows its Node as not ready.
     var isMarked: Bool = false
+    /// Whether its pods can write to the API. It is kept up to date only for those that hold a lock.
+    var reachesAPI: Bool = true
   }
 
   struct Pod: Sendable {
     let node: Int
+    /// The ID of its object; 0 in a cluster of `groups`.
+    var id: ObjectID = 0
     var hasStarted: Bool = false
     var isTerminating: Bool = false
     var isEvicted: Bool = false
+    var hasCrashed: Bool = false
     /// Whether it answers every call with an error.
     var isFaulty: Bool = false
     /// Whether etcd now shows the pod as ready and not terminating.
@@ -80,15 +85,21 @@ struct EndpointTable: Sendable {
   private(set) var wasEmptied: [[Bool]]
   /// The number of times that each service has lost a pod to a fault, an eviction or a bad version.
   private(set) var losses: [Int]
-  /// What keeps the control plane of each Kubernetes cluster from working.
-  private(set) var blockers: [Blocker?] = []
+  /// The latest sample of the control plane of each Kubernetes cluster.
+  private(set) var states: [ControlPlaneState] = []
+  /// For each service, the pod that leads it; nil if it is not replicated, or has no users.
+  var leaders: [Int?]
+  /// For each service and cluster, the calls that its pods have served since the last scrape.
+  var servedCalls: [[Int64]]
+  /// The pods that each fault has hit, by the fault's index. Never iterated.
+  var podsByFault: [Int: [Int]] = [:]
   /// Whether anything has changed since the reader last reset this.
   var hasChanged: Bool = true
 
   private let routing: [ServicePlan.Routing]
   private var layouts: [KubernetesLayout] = []
   /// For each cluster, what has to be added to the number of a node in its layout.
-  private var nodeOffsets: [Int] = []
+  private(set) var nodeOffsets: [Int] = []
   /// For each cluster, the number of each of its pod objects. Never iterated.
   private var podNumbers: [[ObjectID: Int]] = []
   /// For each pod, the revisions at which it became ready and not ready in turn.
@@ -102,6 +113,7 @@ struct EndpointTable: Sendable {
   init(_ services: [ServicePlan]) {
     routing = services.map(\.routing)
     (podsByService, replicas) = (services.map { _ in [] }, services.map { _ in [] })
+    (leaders, servedCalls) = (services.map { _ in nil }, services.map { _ in [] })
     (wasEmptied, losses) = (services.map { _ in [] }, services.map { _ in 0 })
     (routes, latestRoutes) = (services.map { _ in [] }, services.map { _ in [] })
   }
@@ -116,7 +128,7 @@ struct EndpointTable: Sendable {
     let (cluster, firstSite, firstPlace) = (layouts.count, sites.count, places.count)
     layouts.append(layout)
     groups.append(group)
-    blockers.append(nil)
+    states.append(ControlPlaneState())
     nodeOffsets.append(nodes.count - layout.podNodes.lowerBound)
     podNumbers.append([:])
     for node in layout.podNodes {
@@ -144,14 +156,23 @@ struct EndpointTable: Sendable {
       latestRoutes[service] += places[firstPlace...].map { _ in Routes() }
       replicas[service].append(layout.services[service].replicas)
       wasEmptied[service].append(false)
+      servedCalls[service].append(0)
       for id in objects.pods(of: layout.deploymentID(ofService: service)) {
         observe(id, objects.version(of: id), in: cluster, at: .zero)
       }
     }
   }
 
-  mutating func setBlocker(_ blocker: Blocker?, of cluster: Int) {
-    if !routing.isEmpty { blockers[cluster] = blocker }
+  mutating func setState(_ state: ControlPlaneState, of cluster: Int) {
+    if !routing.isEmpty { states[cluster] = state }
+  }
+
+  /// Records which nodes of the layout of `cluster` reach its API.
+  mutating func setAPIAccess(_ access: [(node: Int, reachesAPI: Bool)], in cluster: Int) {
+    for (node, reachesAPI) in access
+    where nodes[nodeOffsets[cluster] + node].reachesAPI != reachesAPI {
+      (nodes[nodeOffsets[cluster] + node].reachesAPI, hasChanged) = (reachesAPI, true)
+    }
   }
 
   mutating func consume(_ report: ClusterReport, of cluster: Int, at now: SimTime) {
@@ -166,8 +187,16 @@ struct EndpointTable: Sendable {
     case .podsRestarted(let node) where layouts[cluster].podNodes.contains(node):
       setRunning(true, nodeOffsets[cluster] + node, at: now)
     case .routesChanged(let node, let id, let asOf) where layouts[cluster].podNodes.contains(node):
-      guard let service = layouts[cluster].service(ofDeployment: id) else { return }
+      guard let service = layouts[cluster].service(ofDeployment: id),
+        asOf >= routes[service][nodeOffsets[cluster] + node].asOf
+      else { return }
       (routes[service][nodeOffsets[cluster] + node], hasChanged) = (Routes(asOf: asOf), true)
+    case .podCrashed(let id, let isCrashed):
+      guard let pod = podNumbers[cluster][id] else { return }
+      (pods[pod].hasCrashed, hasChanged) = (isCrashed, true)
+      for (other, service) in podsByNode[pods[pod].node] where other == pod && isCrashed {
+        losses[service] += 1
+      }
     default: break
     }
   }
@@ -192,10 +221,10 @@ struct EndpointTable: Sendable {
     if let deployment = version.object?.deployment,
       let service = layouts[cluster].service(ofDeployment: id)
     {
-      if deployment.spec.replicas == 0 ? replicas[service][cluster] > 0 : deployment.readyPods > 0 {
-        wasEmptied[service][cluster] = deployment.spec.replicas == 0
+      if deployment.replicas == 0 ? replicas[service][cluster] > 0 : deployment.readyPods > 0 {
+        wasEmptied[service][cluster] = deployment.replicas == 0
       }
-      replicas[service][cluster] = deployment.spec.replicas
+      replicas[service][cluster] = deployment.replicas
     }
     if let object = version.object?.node, let node = layouts[cluster].node(of: id),
       layouts[cluster].podNodes.contains(node)
@@ -210,7 +239,8 @@ struct EndpointTable: Sendable {
       podNumbers[cluster][id] = pods.count
       podsByService[service].append(pods.count)
       podsByNode[nodeOffsets[cluster] + node].append((pods.count, service))
-      pods.append(Pod(node: nodeOffsets[cluster] + node, isFaulty: object.defect == .errors))
+      pods.append(
+        Pod(node: nodeOffsets[cluster] + node, id: id, isFaulty: object.defect == .errors))
       readinessChanges.append([])
       if object.defect == .unready { losses[service] += 1 }
     }
@@ -254,6 +284,7 @@ struct EndpointTable: Sendable {
       routes[service].append(Routes(pods: []))
       replicas[service].append(0)
       wasEmptied[service].append(false)
+      servedCalls[service].append(0)
     }
   }
 
@@ -287,23 +318,17 @@ struct EndpointTable: Sendable {
 
   /// Returns whether `pod` answers calls, which it also does while it shuts down.
   func answers(_ pod: Int, at now: SimTime) -> Bool {
-    pods[pod].hasStarted && now < pods[pod].stopsAt && nodes[pods[pod].node].runsPods
+    pods[pod].hasStarted && !pods[pod].hasCrashed && now < pods[pod].stopsAt
+      && nodes[pods[pod].node].runsPods
   }
 
   /// Returns whether `pod` runs and is not shutting down.
   func isRunning(_ pod: Int) -> Bool {
-    pods[pod].hasStarted && pods[pod].stopsAt == .distantFuture && nodes[pods[pod].node].runsPods
+    pods[pod].hasStarted && !pods[pod].hasCrashed && pods[pod].stopsAt == .distantFuture
+      && nodes[pods[pod].node].runsPods
   }
 
   func place(ofPod pod: Int) -> Int { nodes[pods[pod].node].place }
-
-  /// Returns the number of running pods of `service` in `cluster`; nil for an unknown service.
-  func runningCount(of service: Int, in cluster: Int) -> Int? {
-    guard service < routing.count else { return nil }
-    return podsByService[service].count {
-      sites[nodes[pods[$0].node].site].cluster == cluster && isRunning($0)
-    }
-  }
 
   // MARK: What kube-proxy believes
 

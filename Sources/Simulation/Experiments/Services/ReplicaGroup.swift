@@ -15,11 +15,17 @@ struct ReplicaGroup: Sendable {
   private(set) var commitTime: SimDuration = .zero
   /// The time at which the failover in progress ends; nil if none is in progress.
   private(set) var failsOverAt: SimTime?
+  /// The lock of the primary; nil unless the replication is `lock`.
+  private(set) var lock: PrimaryLock?
+
+  /// The time at which `update` has to be called even if nothing has changed; nil for never.
+  var nextUpdate: SimTime? { [failsOverAt, lock?.nextUpdate].compactMap(\.self).min() }
 
   /// Creates the group of the service with the index `service`; nil if it is not replicated.
-  init?(_ service: Int, _ plan: ServicePlan, _ table: EndpointTable) {
+  init?(_ service: Int, _ plan: ServicePlan, _ table: EndpointTable, seed: UInt64) {
     guard let replication = plan.replication else { return nil }
     (self.service, self.replication, failoverTime) = (service, replication, plan.failoverTime)
+    if replication == .lock { lock = PrimaryLock(service: service, seed: seed) }
     let pods = table.podsByService[service]
     leader =
       pods.first { table.places[table.place(ofPod: $0)].region == plan.regions.first } ?? pods.first
@@ -40,6 +46,7 @@ struct ReplicaGroup: Sendable {
       return ([.zero] + trips.ordered()).dropFirst(majority - 1).first
     }
     guard var current = leader ?? members.first else { return }
+    if lock != nil { return updateLock(of: current, among: members, table, at: engine.now) }
     // An operator knows only what Kubernetes says, whereas replicas hear from one another.
     let isKept =
       replication == .primary
@@ -58,5 +65,25 @@ struct ReplicaGroup: Sendable {
     }
     let time = commitTime(at: current)
     (leader, isServing, self.commitTime) = (current, time != nil, time ?? .zero)
+  }
+
+  /// Lets `holder` renew its lock, or lets another of `members` take it once it has expired.
+  private mutating func updateLock(
+    of holder: Int, among members: [Int], _ table: EndpointTable, at now: SimTime
+  ) {
+    func canHold(_ pod: Int) -> Bool {
+      table.isRunning(pod) && table.nodes[table.pods[pod].node].reachesAPI
+    }
+    lock?.update(canRenew: canHold(holder), at: now)
+    // A primary that is shut down in good order releases its lock.
+    let isReleased = table.pods[holder].stopsAt != .distantFuture && table.answers(holder, at: now)
+    let successor = isReleased || lock?.isExpired == true ? members.first(where: canHold) : nil
+    failsOverAt = successor == nil ? nil : failsOverAt ?? now + failoverTime
+    var current = holder
+    if let successor, isReleased || failsOverAt ?? .distantFuture <= now {
+      (current, failsOverAt) = (successor, nil)
+      lock?.acquire()
+    }
+    (leader, isServing) = (current, table.answers(current, at: now) && lock?.isDemoted == false)
   }
 }

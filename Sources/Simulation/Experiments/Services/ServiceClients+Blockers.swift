@@ -9,16 +9,26 @@ extension ServiceClients {
   /// Returns what the system is waiting for while `call` fails; nil if its cause says it all.
   func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
     guard let failure = call.failure else { return nil }
+    if let index = call.connection, connections[index].isEstablished,
+      call.server.service == call.service,
+      [.deadPod, .deadNode, .unreachable, .staleDNS].contains(failure.cause)
+    {
+      return .keptConnection
+    }
     switch failure.cause {
     case .deadPod:
       return call.server.pod.flatMap { context.endpoints.blocker(ofDeadPod: $0) }
-    case .noLeader:
-      guard let group = replicaGroups[failure.service] else { return nil }
-      if group.failsOverAt != nil { return .failover }
-      guard let pod = group.leader, context.endpoints.pods[pod].isReady,
-        services[failure.service].replication == .primary
-      else { return nil }
-      return context.endpoints.blocker(ofDeadPod: pod)
+    case .noLeader: return blocker(ofLeaderOf: failure.service, context.endpoints)
+    case .overload:
+      guard let most = services[failure.service].maxReplicas, let pod = call.server.pod else {
+        return nil
+      }
+      let cluster = context.endpoints.cluster(ofPod: pod)
+      let running = runningPods[failure.service].indices.reduce(0) { sum, place in
+        let site = context.endpoints.sites[context.endpoints.siteOfPlace[place]]
+        return sum + (site.cluster == cluster ? runningPods[failure.service][place] : 0)
+      }
+      return running >= most ? nil : context.endpoints.states[cluster].blocker ?? .podAutoscaler
     case .timeout:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
       let regions =
@@ -26,13 +36,31 @@ extension ServiceClients {
       return context.engine.linkFault(among: regions)
     case .noEndpoint, .undetected, .staleDNS, .noBalancer:
       let site = context.endpoints.sites[call.site]
-      guard context.engine.plan.federation?.strategy.hasHub == true, !site.runningNodes.isEmpty,
-        siteStates[call.service].indices.contains(call.site),
-        siteStates[call.service][call.site] != .serving
-      else { return nil }
-      return context.endpoints.wasEmptied[call.service][site.cluster] ? .evictedByHub : nil
+      guard !site.runningNodes.isEmpty else { return nil }
+      if context.engine.plan.federation?.strategy.hasHub == true,
+        context.endpoints.wasEmptied[failure.service][site.cluster]
+      {
+        return .evictedByHub
+      }
+      guard failure.cause == .noEndpoint else { return nil }
+      return context.endpoints.blocker(
+        ofEmpty: failure.service, in: site.cluster, isStateful: services[failure.service].hasVolumes
+      )
     default: return nil
     }
+  }
+
+  private func blocker(ofLeaderOf service: Int, _ table: EndpointTable) -> Blocker? {
+    guard let group = replicaGroups[service], let pod = group.leader else { return nil }
+    if group.failsOverAt != nil { return .failover }
+    guard let lock = group.lock else {
+      let waitsForMark = services[service].replication == .primary && table.pods[pod].isReady
+      return waitsForMark ? table.blocker(ofDeadPod: pod) : nil
+    }
+    if let blocker = table.states[table.cluster(ofPod: pod)].blocker, blocker.stopsAPI {
+      return blocker
+    }
+    return lock.isExpired ? nil : .lockExpiry
   }
 }
 
@@ -41,10 +69,25 @@ extension EndpointTable {
   fileprivate func blocker(ofDeadPod pod: Int) -> Blocker? {
     let node = nodes[pods[pod].node]
     let cluster = sites[node.site].cluster
-    guard !node.runsPods, cluster < blockers.count else { return nil }
-    if let blocker = blockers[cluster], blocker != .scheduler { return blocker }
+    if pods[pod].hasCrashed { return .podCrash }
+    guard !node.runsPods, cluster < states.count else { return nil }
+    if let blocker = states[cluster].blocker, blocker != .scheduler { return blocker }
     if node.hasPower { return .podRestart }
     return !pods[pod].isReady ? .endpoints : node.isMarked ? .markingQueue : .grace
+  }
+
+  /// Returns why the Service of `service` has no ready pod in `cluster`; nil if that is not known.
+  fileprivate func blocker(ofEmpty service: Int, in cluster: Int, isStateful: Bool) -> Blocker? {
+    guard cluster < states.count else { return nil }
+    if isStateful, states[cluster].holdsVolumes { return .volumeDetach }
+    let pod = podsByService[service].last {
+      self.cluster(ofPod: $0) == cluster && pods[$0].stopsAt == .distantFuture
+    }
+    guard let pod, pods[pod].hasStarted else { return nil }
+    if pods[pod].hasCrashed { return .podCrash }
+    if isRunning(pod) { return nodes[pods[pod].node].isMarked ? .markedNodes : nil }
+    if let blocker = states[cluster].blocker { return blocker }
+    return !pods[pod].isTerminating ? .toleration : isStateful ? .oldPod : nil
   }
 }
 

@@ -27,6 +27,8 @@ enum SiteState: Sendable {
   case noEndpoints
   /// Its Service lists pods, but none of them would answer.
   case deadEndpoints
+  /// Its pods answer, but with errors that the probes see.
+  case failing
   case serving
 }
 
@@ -105,7 +107,10 @@ extension ServiceClients {
 
   private mutating func addNodeChecks(_ service: Int, _ context: inout ClientContext) {
     siteStates[service] = context.endpoints.sites.map { _ in .serving }
-    guard services[service].routing.checksNodes else { return }
+    let isEntered = context.loads.indices.contains {
+      !context.loads[$0].plan.isInCluster && context.engine.plan.isEndUsers(context.loads[$0].plan)
+    }
+    guard isEntered else { return }
     healthyNodes[service] = context.endpoints.sites.map { site in
       site.nodes.filter { probe(node: $0, for: service, context) == true }
     }
@@ -193,7 +198,7 @@ extension ServiceClients {
   {
     switch state(of: site, for: service, from: load, context) {
     case .silent: nil
-    case .noEndpoints: false
+    case .noEndpoints, .failing: false
     case .deadEndpoints: services[service].globalBalancer?.trustsEndpoints == true ? true : nil
     case .serving: true
     }
@@ -216,7 +221,8 @@ extension ServiceClients {
     func works(_ site: Int) -> Bool {
       state(of: site, for: call.service, from: call.load, context) == .serving
     }
-    guard !balancers[call.load].isEmpty, let balancer = balancers[call.load][call.service],
+    guard !balancers[call.load].isEmpty, !context.loads[call.load].plan.isInCluster,
+      let balancer = balancers[call.load][call.service],
       !works(call.site), balancer.sites.contains(where: { works($0.site) })
     else { return nil }
     guard services[call.service].globalBalancer != nil else { return .noBalancer }
@@ -230,7 +236,7 @@ extension ServiceClients {
     context.schedule(Event.refresh, for: LoadIndex(0), at: now + Self.refreshInterval)
     Self.updateLightClusters(&context)
     if context.endpoints.hasChanged
-      || replicaGroups.contains(where: { $0?.failsOverAt ?? .distantFuture <= now })
+      || replicaGroups.contains(where: { $0?.nextUpdate ?? .distantFuture <= now })
     {
       updateSites(&context)
     }
@@ -252,6 +258,9 @@ extension ServiceClients {
     guard !context.looksUpEndpoints else { return }
     for service in services.indices {
       replicaGroups[service]?.update(context.endpoints, network, context.engine)
+      context.endpoints.leaders[service] = replicaGroups[service]?.leader
+    }
+    for service in services.indices {
       runningPods[service] = network.places.map { _ in 0 }
       for pod in context.endpoints.podsByService[service] where context.endpoints.isRunning(pod) {
         runningPods[service][context.endpoints.place(ofPod: pod)] += 1
@@ -275,13 +284,38 @@ extension ServiceClients {
           ? context.endpoints.localRoutes(to: service, on: node)
           : context.endpoints.routes(to: service, from: node))
       let from = context.endpoints.nodes[node].place
-      for pod in pods where context.endpoints.answers(pod, at: context.now) {
-        if network.connects(from, context.endpoints.place(ofPod: pod), context.engine) {
-          return .serving
-        }
+      for pod in pods
+      where context.endpoints.answers(pod, at: context.now)
+        && network.connects(from, context.endpoints.place(ofPod: pod), context.engine)
+      {
+        guard services[service].globalBalancer?.seesErrors == true,
+          !succeeds(at: pod, of: service, &context)
+        else { return .serving }
+        state = .failing
       }
-      if state != .deadEndpoints { state = pods.isEmpty ? .noEndpoints : .deadEndpoints }
+      if state == .silent || state == .noEndpoints {
+        state = pods.isEmpty ? .noEndpoints : .deadEndpoints
+      }
     }
     return state
+  }
+
+  /// Returns whether a call that has reached `pod` can succeed, with all of its dependencies.
+  private func succeeds(at pod: Int, of service: Int, _ context: inout ClientContext) -> Bool {
+    guard !context.endpoints.pods[pod].isFaulty, replicaGroups[service]?.isServing != false else {
+      return false
+    }
+    let (node, place) = (context.endpoints.pods[pod].node, context.endpoints.place(ofPod: pod))
+    return services[service].dependencies.allSatisfy { next in
+      let pods =
+        replicaGroups[next].map { [$0.leader].compactMap(\.self) }
+        ?? context.endpoints.routes(to: next, from: node)
+      // One pod that answers stands for all, so that the search stays linear.
+      let reached = pods.first {
+        context.endpoints.answers($0, at: context.now)
+          && network.connects(place, context.endpoints.place(ofPod: $0), context.engine)
+      }
+      return reached.map { succeeds(at: $0, of: next, &context) } ?? isExported[next]
+    }
   }
 }

@@ -50,6 +50,9 @@ struct CallAttempt: Sendable {
   var server: Server = Server()
   var backend: Server?
   var failure: Failure?
+  /// The index of the kept connection that it uses, and whether that has lost one of its packets.
+  var connection: Int?
+  var isConnectionLost: Bool = false
 }
 
 // Where a call goes depends on what balancers and proxies believe. Whether it is answered depends
@@ -60,25 +63,37 @@ extension ServiceClients {
     var call = new
     let slot = attempts.insert(call)
     if slot == callers.count { callers.append([]) }
-    let node = context.looksUpEndpoints ? nil : entryNode(of: call.service, at: call.site, context)
+    let kept = call.connection.flatMap { connections[$0].route }
+    let node =
+      context.looksUpEndpoints
+      ? nil
+      : kept?.entry
+        ?? entryNode(
+          of: call.service, at: call.site, isInside: context.loads[call.load].plan.isInCluster,
+          context)
     (call.stage, call.entryPlace) = (.atServer, call.site)
     if let node { call.entryPlace = context.endpoints.nodes[node].place }
     call.server = .init(service: call.service, place: call.entryPlace)
+    if let stall = call.connection.flatMap({ connections[$0].stall }) {
+      call.failure = stall.failure
+      call.failure?.blocker = .keptConnection
+      return drop(&call, slot, .deadPod, &context)
+    }
     let path = network.paths(of: call.load, to: call.entryPlace).out
     guard let arrival = context.sendCall(on: path) else {
       return drop(&call, slot, context.looksUpEndpoints ? .unreachable : .noSite, &context)
     }
     guard let node else { return schedule(&call, slot, at: arrival, &context) }
-    enter(&call, slot, at: node, after: arrival - context.now, &context)
+    enter(&call, slot, at: node, keptPod: kept?.pod, after: arrival - context.now, &context)
   }
 
   /// Returns the node to which the load balancer of `site` passes a call. It uses all nodes if none
-  /// is healthy. Where any node will do, it is taken to know which of them run.
-  private mutating func entryNode(of service: Int, at site: Int, _ context: ClientContext)
-    -> Int
-  {
+  /// is healthy. A caller that `isInside` the cluster is on a node that runs.
+  private mutating func entryNode(
+    of service: Int, at site: Int, isInside: Bool, _ context: ClientContext
+  ) -> Int {
     let healthy =
-      healthyNodes[service].isEmpty
+      isInside || healthyNodes[service].isEmpty
       ? context.endpoints.sites[site].runningNodes : healthyNodes[service][site]
     return draws.element(of: healthy) ?? draws.element(of: context.endpoints.sites[site].nodes) ?? 0
   }
@@ -102,7 +117,8 @@ extension ServiceClients {
   /// Routes a call that reaches `node` after `delay`. This happens when the call is sent, which
   /// saves an event and uses routes that are older by that delay.
   private mutating func enter(
-    _ call: inout CallAttempt, _ slot: UInt32, at node: Int, after delay: SimDuration,
+    _ call: inout CallAttempt, _ slot: UInt32, at node: Int, keptPod: Int?,
+    after delay: SimDuration,
     _ context: inout ClientContext
   ) {
     let service = call.service
@@ -110,8 +126,8 @@ extension ServiceClients {
       let isSiteDown = context.endpoints.sites[call.site].runningNodes.isEmpty
       return drop(&call, slot, isSiteDown ? .noSite : .deadNode, &context)
     }
-    var pod: Int?
-    if services[service].routing == .local {
+    var pod = keptPod
+    if pod == nil, services[service].routing == .local, !context.loads[call.load].plan.isInCluster {
       pod =
         draws.element(of: context.endpoints.localRoutes(to: service, on: node))
         ?? context.endpoints.drainingPod(of: service, on: node, at: context.now)
@@ -123,6 +139,9 @@ extension ServiceClients {
     guard let pod = pod ?? chooseImportedPod(of: service, from: node, &context) else {
       fail(&call, .noEndpoint, context)
       return respond(&call, slot, after: delay, &context)
+    }
+    if let index = call.connection, keptPod == nil {
+      connections[index].route = .init(site: call.site, entry: node, pod: pod)
     }
     let place = context.endpoints.place(ofPod: pod)
     forward(
@@ -142,7 +161,8 @@ extension ServiceClients {
     of service: Int, from node: Int, _ context: inout ClientContext
   ) -> Int? {
     importedSite(of: service, from: node, &context).flatMap { site in
-      choosePod(of: service, from: entryNode(of: service, at: site, context), &context)
+      choosePod(
+        of: service, from: entryNode(of: service, at: site, isInside: true, context), &context)
     }
   }
 
@@ -186,6 +206,8 @@ extension ServiceClients {
       let rate = Double(max(1, pods)) * 1e9 / Double(limit.interval.nanoseconds)
       if !budgets[server.service][server.place].admit(rate: rate, at: context.now) {
         fail(&call, .overload, context)
+      } else if let pod = server.pod, services[server.service].maxReplicas != nil {
+        context.endpoints.servedCalls[server.service][context.endpoints.cluster(ofPod: pod)] += 1
       }
     }
     callNextDependency(&call, slot, &context)
@@ -272,6 +294,12 @@ extension ServiceClients {
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, _ context: inout ClientContext
   ) {
     fail(&call, cause, context)
+    if call.connection != nil, cause != .noLeader, callers[Int(slot)].isEmpty,
+      call.server.service == call.service
+    {
+      call.isConnectionLost = true
+      stallConnection(of: call, context)
+    }
     guard let id = call.operation else {
       return schedule(&call, slot, at: .distantFuture, &context)
     }

@@ -28,7 +28,7 @@ extension ServiceClients {
     if let gap = context.loads[load].arrivals.nextGap() {
       context.schedule(Event.arrival(load), for: load, at: now + gap)
     }
-    guard !context.areClientsDownWithRegion(load) else {
+    guard !areUsersLost(load, context) else {
       return scheduleNextCall(of: load, after: now + .milliseconds(100), &context)
     }
     let attempt = CallAttempt(
@@ -37,11 +37,25 @@ extension ServiceClients {
     sendUserAttempt(attempt, &context)
   }
 
+  /// Returns the site in which the callers of `load` run; nil if they are outside of the clusters.
+  private func homeSite(of load: LoadIndex, _ context: ClientContext) -> Int? {
+    guard context.loads[load].plan.isInCluster else { return nil }
+    return context.endpoints.sites.firstIndex { $0.region == context.loads[load].plan.region }
+  }
+
+  private func areUsersLost(_ load: LoadIndex, _ context: ClientContext) -> Bool {
+    context.areClientsDownWithRegion(load)
+      || homeSite(of: load, context).map { context.endpoints.sites[$0].runningNodes.isEmpty }
+        == true
+  }
+
   private mutating func sendUserAttempt(_ next: CallAttempt, _ context: inout ClientContext) {
     var attempt = next
+    (attempt.connection, attempt.isConnectionLost) = (takeConnection(for: attempt, context), false)
+    let kept = attempt.connection.flatMap { connections[$0].route?.site }
     guard
-      let site = balancers[attempt.load][attempt.service]?.site(
-        for: attempt.client, at: context.now)
+      let site = kept ?? homeSite(of: attempt.load, context)
+        ?? balancers[attempt.load][attempt.service]?.site(for: attempt.client, at: context.now)
     else { preconditionFailure("a service has no site") }
     (attempt.site, attempt.failure) = (site, nil)
     attempt.deadline = context.now + context.loads[attempt.load].attemptTimeout
@@ -52,7 +66,8 @@ extension ServiceClients {
   mutating func endUserAttempt(
     _ attempt: CallAttempt, at time: SimTime, _ context: inout ClientContext
   ) {
-    let (load, isLost) = (attempt.load, context.areClientsDownWithRegion(attempt.load))
+    let (load, isLost) = (attempt.load, areUsersLost(attempt.load, context))
+    endUse(by: attempt, at: time, context)
     if attempt.failure != nil, !isLost, attempt.number < context.loads[load].plan.retries {
       var next = attempt
       next.number += 1

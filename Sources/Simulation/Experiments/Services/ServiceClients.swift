@@ -45,6 +45,9 @@ struct ServiceClients: ClientKind {
 
   /// The balancers by load and service. A load without calls has none.
   var balancers: IndexedTable<LoadIndex, [GlobalBalancer?]> = IndexedTable()
+  /// The connections that users keep, and the first of each load's and service's. Never iterated.
+  var connections: [KeptConnection] = []
+  var connectionPools: [[Int]: (first: Int, next: Int)] = [:]
   var checks: [HealthCheck] = []
   /// By service and site, the nodes that pass the check of the site's load balancer.
   var healthyNodes: [[[Int]]] = []
@@ -67,7 +70,8 @@ struct ServiceClients: ClientKind {
     isExported = services.indices.map {
       context.engine.plan.federation?.services[$0].isExported ?? false
     }
-    replicaGroups = services.indices.map { ReplicaGroup($0, services[$0], table) }
+    let seed = context.engine.seed
+    replicaGroups = services.indices.map { ReplicaGroup($0, services[$0], table, seed: seed) }
     budgets = services.map { $0.podRate == nil ? [] : network.places.map { _ in CallBudget() } }
     let places = context.isFederated ? context.engine.siteStations : network.places
     for load in context.loads {

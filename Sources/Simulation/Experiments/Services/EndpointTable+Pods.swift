@@ -1,0 +1,48 @@
+import FedsimControlPlane
+import FedsimFederation
+import FedsimSimEngine
+import FedsimSimKernel
+
+// The pods of one service in one cluster.
+extension EndpointTable {
+  func cluster(ofPod pod: Int) -> Int { sites[nodes[pods[pod].node].site].cluster }
+
+  /// Returns the number of running pods of `service` in `cluster`; nil for an unknown service.
+  func runningCount(of service: Int, in cluster: Int) -> Int? {
+    guard service < podsByService.count else { return nil }
+    return podsByService[service].count { self.cluster(ofPod: $0) == cluster && isRunning($0) }
+  }
+
+  /// Returns the nodes of the layout of `cluster` that have had pods of `service`.
+  func nodesWithPods(of service: Int, in cluster: Int) -> [Int] {
+    podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map {
+      pods[$0].node - nodeOffsets[cluster]
+    }
+  }
+
+  /// Returns the calls that `cluster` has served since this was last asked.
+  mutating func takeServedCalls(of service: Int, in cluster: Int) -> Int64 {
+    defer { servedCalls[service][cluster] = 0 }
+    return servedCalls[service][cluster]
+  }
+
+  /// Returns the pods in `cluster` that the fault with this index hits, with their nodes in its
+  /// layout. The first call chooses them for all clusters, beginning with the leader.
+  mutating func victims(ofFault fault: Int, service: Int, group: Int?, count: Int, in cluster: Int)
+    -> [(id: ObjectID, node: Int)]
+  {
+    if podsByFault[fault] == nil {
+      let all = podsByService[service].filter { pod in
+        let own = self.cluster(ofPod: pod)
+        return isRunning(pod) && own < states.count
+          && groups[own].number == group ?? groups[own].number
+      }
+      let leader = leaders[service]
+      podsByFault[fault] = Array(
+        (all.filter { $0 == leader } + all.filter { $0 != leader }).prefix(count))
+    }
+    return (podsByFault[fault] ?? []).filter { self.cluster(ofPod: $0) == cluster }.map {
+      (pods[$0].id, pods[$0].node - nodeOffsets[cluster])
+    }
+  }
+}
