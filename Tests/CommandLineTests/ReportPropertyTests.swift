@@ -135,7 +135,7 @@ private struct Cure {
     "toleration": "1s", "nodeGrace": "11s", "taintEvery": "1s", "calls": "500/s",
     "evictAfter": "1h", "webhook": "true", "routing": "region", "ttl": "1s", "maxPods": "250",
     "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
-    "reportEvery": "100ms", "preVote": "true", "workers": "50",
+    "reportEvery": "100ms", "preVote": "true", "workers": "50", "deleteLostNodesAfter": "1s",
   ]
 
   private let cause: PrintedReport.Cause

@@ -47,7 +47,7 @@ final class GitOpsControllerTests: XCTestCase {
 
   func testTheMeanDelayIsHalfThePollInterval() {
     let cases: [(GitOpsSettings.Tool, SimDuration?, Double)] = [
-      (.argocd, nil, 150), (.argocd, .seconds(30), 30), (.flux, nil, 60),
+      (.argocd, nil, 150), (.argocd, .seconds(300), 330), (.flux, nil, 60),
       (.flux, .seconds(300), 300),
     ]
     for (tool, interval, mean) in cases {

@@ -66,7 +66,8 @@ extension FederationAgent {
     }
     let fallback = costs?.syncsPairs == true ? setup.agents.limit : nil
     limits = CallLimits(
-      local: setup.placement?.controllers.ownWrites ?? fallback, remote: setup.agents.limit)
+      local: costs?.capacity ?? setup.placement?.controllers.ownWrites ?? fallback,
+      remote: setup.agents.limit)
     limits.eventTime = costs?.callTime ?? .zero
     // Relayed copies spend the limit of the hub's controllers instead of one of their own.
     if setup.relaysServices, costs?.relay != nil { copies = nil }

@@ -1,3 +1,4 @@
+import FedsimControllers
 import FedsimKeyValue
 import FedsimSimKernel
 
@@ -107,6 +108,9 @@ public struct HubCosts: Equatable, Sendable {
   /// The reads from a member cluster that precede a push. Each takes a round trip.
   public var memberReads: Int = 0
 
+  /// The rate at which the hub's controllers and API servers can make `Step.calls`, if that is what
+  /// limits them and not a setting.
+  public var capacity: RateLimit?
   /// The time that a call to the hub's own API server takes.
   public var callTime: SimDuration = .zero
   /// The time that the hub needs to prepare a Work, for a plain object and for a workload.

@@ -17,6 +17,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
 
   /// The hub of a federation, a member's agent or a GitOps controller does not run.
   case hub, agent, gitOpsController
+  /// The only pod of a GitOps controller is lost, or all of Flux's workers wait for health checks.
+  case gitOpsPod, healthChecks
   /// The Git repository is down or cannot be reached.
   case repository
   /// A controller's calls wait for its client-side rate limit.

@@ -13,9 +13,9 @@ public struct GitOpsPlan: Equatable, Sendable {
 
 extension Plan {
   /// The Kubernetes cluster in which Argo CD runs: by default the first one without pods, or else
-  /// the first one. It is nil for any other tool.
+  /// the first one. It is nil if each cluster has a controller of its own.
   public var managementCluster: Int? {
-    guard let gitOps, gitOps.settings.tool == .argocd else { return nil }
+    guard let gitOps, gitOps.settings.isCentral else { return nil }
     let empty = kubernetes.first { $0.podNodeCount(of: groups[$0.group]) == 0 }
     return gitOps.cluster ?? (empty ?? kubernetes.first)?.group
   }

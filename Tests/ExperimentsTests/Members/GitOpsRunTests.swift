@@ -59,12 +59,17 @@ final class GitOpsRunTests: XCTestCase {
     XCTAssertEqual(held.sum(.blastRadius, [.kind: "controlPlane"]), 500_000)
   }
 
-  func testAProgressiveSyncStopsAtAClusterThatIsNotHealthy() throws {
-    let outcome = try Small.run(
-      "gitops: { tool: argocd, webhook: true, wave: 1 }", for: 15,
-      steps: "{ at: 3s, do: updateDeployment, defect: unready }")
-    XCTAssertEqual(outcome.sum(.blastRadius, [.kind: "rollout"]), 500_000)
-    XCTAssertEqual(outcome.sum(.rolloutsUnfinished, [.cluster: "two", .kind: "notApplied"]), 1)
+  func testAProgressiveSyncStopsOnlyAtAClusterThatHasNoticedTheCommit() throws {
+    for seed in UInt64(1)...8 {
+      let outcome = try Small.run(
+        "gitops: { tool: argocd, interval: 1s, wave: 1 }", for: 70,
+        steps: "{ at: 3s, do: updateDeployment, defect: unready }", seed: seed)
+      let lead =
+        outcome.seconds(until: "fetched", in: "one") - outcome.seconds(until: "fetched", in: "two")
+      // The second step overtakes the first if it notices the commit clearly earlier.
+      XCTAssertEqual(
+        outcome.sum(.blastRadius, [.kind: "rollout"]), lead > 0.35 ? 1_000_000 : 500_000)
+    }
   }
 
   func testALostClusterBlocksTheWavesAfterItButNotThoseBeforeIt() throws {
@@ -90,6 +95,7 @@ final class GitOpsRunTests: XCTestCase {
     }
     XCTAssertEqual(try drift("argocd"), 17, accuracy: 0.2)
     XCTAssertLessThan(try drift("argocd, selfHeal: true"), 0.3)
+    XCTAssertEqual(try drift("argocd, selfHeal: true, wave: 1"), 17, accuracy: 0.2)
     XCTAssertLessThan(try drift("flux, applyInterval: 10s"), 10.6)
   }
 }

@@ -49,3 +49,15 @@ public struct ObjectCache: Sendable {
     return true
   }
 }
+
+extension ObjectCache {
+  /// Returns a copy without the Deployment `id` and its pods.
+  public func withoutWorkload(_ id: ObjectID) -> ObjectCache {
+    var copy = self
+    for id in pods(of: id) + [id] {
+      let deleted = StoredObject(object: nil, revision: version(of: id).revision.next)
+      copy.apply(ObjectChange(id: id, version: deleted))
+    }
+    return copy
+  }
+}

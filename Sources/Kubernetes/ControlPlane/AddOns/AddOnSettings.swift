@@ -2,6 +2,11 @@ import FedsimKeyValue
 
 /// The controllers that manage a cluster's Deployments, and are not part of Kubernetes itself.
 public struct AddOnSettings: Equatable, Sendable {
+  /// The kinds of workload that a GitOps controller can be. Each has one replica.
+  public enum Workload: String, Sendable { case deployment, statefulSet }
+
+  /// The workload of a GitOps controller that runs on the workers; nil if there is none.
+  public var workload: Workload?
   /// The timers with which an add-on in the cluster elects its leader; nil if there is none.
   public var election: KubernetesSettings.Election?
   /// The regions from which a controller outside of the cluster may call it.

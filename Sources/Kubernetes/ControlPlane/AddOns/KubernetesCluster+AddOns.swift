@@ -8,6 +8,13 @@ extension KubernetesCluster {
   /// Returns the ID of the Deployment whose name has this number; nil if it does not exist.
   public func deploymentID(named name: Int) -> ObjectID? { rollouts.deploymentID(named: name) }
 
+  /// The node on which the GitOps controller's pod has started; nil while it is being replaced.
+  public var addOnNode: Int? {
+    guard let id = context.layout.addOnWorkloadID else { return nil }
+    return etcd.latest.pods(of: id).compactMap { etcd.latest[$0]?.pod }
+      .first { $0.hasRun && !$0.isTerminating }?.node
+  }
+
   /// Whether some Deployment has a bad version as its template.
   public var hasDefectiveDeployment: Bool { rollouts.defectiveCount > 0 }
 

@@ -28,7 +28,8 @@ struct ClusterContext: Sendable {
   init(settings: KubernetesSettings, layout: KubernetesLayout, balancer: LoadBalancer, seed: UInt64)
   {
     (self.settings, self.layout, self.balancer, self.seed) = (settings, layout, balancer, seed)
-    nextID = layout.firstFreeID + (layout.addOns == nil ? 0 : 1)
+    nextID =
+      layout.addOnWorkloadID.map { $0 + 2 } ?? layout.firstFreeID + (layout.addOns == nil ? 0 : 1)
   }
 
   mutating func report(_ report: ClusterReport) { effects.append(.report(report)) }

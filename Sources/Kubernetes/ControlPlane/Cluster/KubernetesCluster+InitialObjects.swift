@@ -42,6 +42,15 @@ extension KubernetesCluster {
       let (id, name) = (context.newDeploymentID(), firstPods.count + layout.services.count + index)
       addDeployment(id, name: name, replicas: 0, to: &objects, at: revision) { _, _, _ in nil }
     }
+    if let id = layout.addOnWorkloadID {
+      // Like the leaders of the managers, the pod starts in the zone of the leader machine.
+      let home = layout.locations[leaderMachine]
+      let node =
+        layout.workers.last { layout.location(ofNode: $0) == home }
+        ?? layout.workers.last { layout.location(ofNode: $0).region == home.region }
+        ?? layout.workers.last
+      addDeployment(id, name: -1, replicas: 1, to: &objects, at: revision) { _, _, _ in node }
+    }
     return objects
   }
 

@@ -20,7 +20,8 @@ extension KubernetesCluster {
 
   /// Keeps the volume of `pod`, whose object has just been deleted, if its node has no power.
   mutating func holdVolume(of pod: APIObject.Pod) {
-    guard context.layout.isStatefulSet(pod.deployment), let node = pod.node, pod.hasRun,
+    guard context.layout.isStatefulSet(pod.deployment),
+      pod.deployment != context.layout.addOnWorkloadID, let node = pod.node, pod.hasRun,
       context.cloud.offSince[node] != nil, !context.isOutOfService(node)
     else { return }
     context.heldVolumes.append(

@@ -2,7 +2,7 @@ import FedsimControllers
 import FedsimSimKernel
 
 /// Argo CD's application controller, or the source and kustomize controllers of one Flux. An
-/// application stands for all managed Deployments of one cluster.
+/// application stands for all managed Deployments of one cluster, or for one Kustomization.
 ///
 /// What it knows of its applications is stored in their status, so it outlives a restart.
 public struct GitOpsController: Sendable {
@@ -21,7 +21,8 @@ public struct GitOpsController: Sendable {
     case restarted
     case wake
     case webhook
-    /// A fetch has ended; it has failed if there are no manifests.
+    /// A fetch has ended; it has failed if there are no manifests. Flux fetches for its first
+    /// application only, and all of them must get the result.
     case fetched(application: Int, Manifests?)
     /// One of the Deployments of a sync has been applied, or a call for it has failed.
     case applyEnded(application: Int, succeeded: Bool)
@@ -43,6 +44,8 @@ public struct GitOpsController: Sendable {
     var retries: Int = 0
     var appliesInFlight: Int = 0
     var hasFailed: Bool = false
+    /// The end of its wait for healthy Deployments; nil until it has applied them.
+    var healthDeadline: SimTime?
   }
 
   private struct Application: Sendable {
@@ -59,8 +62,16 @@ public struct GitOpsController: Sendable {
     /// The time at which Flux applies the commit again, or from which Argo CD may heal.
     var nextApply: SimTime
     var healPause: SimDuration = GitOpsController.firstHealPause
+    /// Its status in the ApplicationSet, which stays Healthy until it has noticed a new commit itself
+    /// (applicationset/progressivesync/progressive_sync.go).
+    var isMarkedHealthy: Bool = true
+    /// The time at which the ApplicationSet controller acts on the commit that it has fetched.
+    var reconciledAt: SimTime = .zero
 
     var isInSync: Bool { live.map(\.spec) == fetched.specs }
+    func runs(_ manifests: Manifests) -> Bool {
+      live.map(\.spec) == manifests.specs && live.allSatisfy(\.isComplete)
+    }
   }
 
   /// The reads before each patch. Argo CD gets an object for its dry run and again for the apply,
@@ -69,6 +80,10 @@ public struct GitOpsController: Sendable {
   /// The pauses between the retries of an automatic sync (argo-cd, controller/appcontroller.go).
   private static let retryPauses: [SimDuration] = [10, 20, 40, 80, 160].map { .seconds($0) }
   private static let firstHealPause: SimDuration = .seconds(2)
+  /// One pass of the ApplicationSet controller, as logged in argoproj/argo-cd issue 22852.
+  private static let reconcileTime: SimDuration = .milliseconds(350)
+  /// The assumed time within which a webhook has all Applications of a progressive sync refreshed.
+  private static let refreshSpread: SimDuration = .seconds(1)
 
   private let settings: GitOpsSettings
   private var applications: [Application] = []
@@ -90,6 +105,13 @@ public struct GitOpsController: Sendable {
     }
   }
 
+  /// Whether every worker waits for a Deployment to become healthy.
+  public var isHeldByHealthChecks: Bool {
+    applications.count { $0.sync?.healthDeadline != nil } >= settings.workers
+  }
+
+  private var isProgressive: Bool { settings.isCentral && settings.wave != nil }
+
   /// Handles `input`, and returns the time at which the controller must be woken next.
   public mutating func step(_ input: Input, at now: SimTime, into effects: inout [Effect])
     -> SimTime
@@ -97,14 +119,21 @@ public struct GitOpsController: Sendable {
     switch input {
     case .wake: break
     case .restarted: for index in applications.indices { restart(index, at: now) }
-    case .webhook: for index in applications.indices { applications[index].nextPoll = now }
+    case .webhook:
+      for index in applications.indices {
+        let delay = isProgressive ? draws.duration(below: Self.refreshSpread) : .zero
+        applications[index].nextPoll = min(applications[index].nextPoll, now + delay)
+      }
     case .fetched(let index, let manifests): completeFetch(index, manifests, at: now)
     case .applyEnded(let index, let succeeded): completeApply(index, succeeded, at: now, &effects)
     case .observed(let index, let deployment, let object):
       applications[index].live[deployment] = object
     }
+    for index in applications.indices { checkHealth(index, at: now, &effects) }
     for index in applications.indices {
-      if !applications[index].isFetching, applications[index].nextPoll <= now {
+      if settings.tool == .flux, index > 0 {
+        applications[index].nextPoll = .distantFuture
+      } else if !applications[index].isFetching, applications[index].nextPoll <= now {
         applications[index].isFetching = true
         applications[index].nextPoll = now + draws.duration(in: settings.pollPauses)
         effects.append(.fetch(application: index))
@@ -114,8 +143,24 @@ public struct GitOpsController: Sendable {
       }
     }
     startSyncs(at: now, &effects)
-    let timers = applications.flatMap { [$0.nextPoll, $0.nextApply, $0.sync?.dueAt ?? now] }
+    let timers = applications.flatMap {
+      [
+        $0.nextPoll, $0.nextApply, $0.reconciledAt,
+        $0.sync.map { $0.healthDeadline ?? $0.dueAt } ?? now,
+      ]
+    }
     return timers.filter { $0 > now }.min() ?? .distantFuture
+  }
+
+  /// Marks an application Healthy, or frees the worker that has waited for it.
+  private mutating func checkHealth(_ index: Int, at now: SimTime, _ effects: inout [Effect]) {
+    let application = applications[index]
+    if !application.isMarkedHealthy {
+      applications[index].isMarkedHealthy = application.runs(application.fetched)
+    }
+    guard var sync = application.sync, let deadline = sync.healthDeadline else { return }
+    sync.hasFailed = !application.runs(sync.manifests)
+    if !sync.hasFailed || deadline <= now { finish(sync, of: index, at: now, &effects) }
   }
 
   private mutating func restart(_ index: Int, at now: SimTime) {
@@ -130,6 +175,10 @@ public struct GitOpsController: Sendable {
   private mutating func completeFetch(_ index: Int, _ manifests: Manifests?, at now: SimTime) {
     applications[index].isFetching = false
     if let manifests {
+      if isProgressive, manifests.revision != applications[index].fetched.revision {
+        applications[index].isMarkedHealthy = false
+        applications[index].reconciledAt = now + Self.reconcileTime
+      }
       (applications[index].fetched, applications[index].failedFetches) = (manifests, 0)
     } else if settings.tool == .flux {
       // The backoff is from 750 ms to 15 min (fluxcd/pkg, runtime/controller).
@@ -145,14 +194,13 @@ public struct GitOpsController: Sendable {
     if settings.tool == .flux { return isNew || application.nextApply <= now }
     if application.isInSync { return false }
     guard isNew else {
-      return settings.selfHeals && !application.hasGivenUp && application.nextApply <= now
+      // A progressive sync turns automated syncs off, and self-healing with them.
+      return settings.selfHeals && !isProgressive && !application.hasGivenUp
+        && application.nextApply <= now
     }
-    // A step of a progressive sync waits until all earlier steps have the commit and are healthy.
-    let firstOfStep = settings.wave.map { index / $0 * $0 } ?? 0
-    return applications[..<firstOfStep].allSatisfy {
-      $0.fetched.revision >= application.fetched.revision && $0.isInSync
-        && $0.live.allSatisfy(\.isComplete)
-    }
+    guard isProgressive, let wave = settings.wave else { return true }
+    return application.reconciledAt <= now
+      && applications[..<(index / wave * wave)].allSatisfy(\.isMarkedHealthy)
   }
 
   /// Gives the free workers to the syncs that have waited longest.
@@ -173,18 +221,27 @@ public struct GitOpsController: Sendable {
   private mutating func completeApply(
     _ index: Int, _ succeeded: Bool, at now: SimTime, _ effects: inout [Effect]
   ) {
-    var application = applications[index]
-    defer { applications[index] = application }
-    guard var sync = application.sync.take(), sync.appliesInFlight > 0 else {
+    guard var sync = applications[index].sync, sync.appliesInFlight > 0 else {
       preconditionFailure("an apply outlived its sync")
     }
-    (sync.appliesInFlight, sync.hasFailed) = (
-      sync.appliesInFlight - 1, sync.hasFailed || !succeeded
-    )
-    guard sync.appliesInFlight == 0 else {
-      application.sync = sync
-      return
+    sync.appliesInFlight -= 1
+    sync.hasFailed = sync.hasFailed || !succeeded
+    if sync.appliesInFlight == 0 {
+      guard settings.tool == .flux, !sync.hasFailed, let timeout = settings.healthTimeout else {
+        return finish(sync, of: index, at: now, &effects)
+      }
+      // The worker waits within its reconciliation (kustomization_controller.go, checkHealth).
+      sync.healthDeadline = now + timeout
     }
+    applications[index].sync = sync
+  }
+
+  private mutating func finish(
+    _ ended: Sync, of index: Int, at now: SimTime, _ effects: inout [Effect]
+  ) {
+    var (application, sync) = (applications[index], ended)
+    defer { applications[index] = application }
+    application.sync = nil
     let isArgo = settings.tool == .argocd
     let retries = sync.hasFailed && isArgo && sync.retries < Self.retryPauses.count
     if sync.hasFailed {

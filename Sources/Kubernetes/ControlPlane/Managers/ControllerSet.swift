@@ -85,7 +85,9 @@ struct ControllerSet: Sendable {
     -> [any Controller]
   {
     var controllers: [any Controller] = []
-    if io.layout.services.contains(where: \.isStateful) {
+    if io.layout.services.contains(where: \.isStateful)
+      || io.layout.addOns?.workload == .statefulSet
+    {
       controllers.append(StatefulSetController())
     }
     if let delay = io.settings.deletesLostNodesAfter {

@@ -21,8 +21,16 @@ public enum Distribution: String, CaseIterable, Hashable, Sendable {
     case .openshift: ["quota": "8GiB"]
     // Google's guide "Plan for large GKE clusters".
     case .gke: ["quota": "6GB"]
-    case .kubeadm, .eks, .aks: [:]
+    // aws/aws-eks-best-practices, scalability/quotas.adoc.
+    case .eks: ["quota": "8GiB"]
+    case .kubeadm, .aks: [:]
     }
+  }
+
+  /// The further etcd settings of a cluster on Azure or IBM Cloud, whose disks are slower
+  /// (openshift/cluster-etcd-operator, etcd_env.go).
+  public var etcdSettingsOnSlowDisks: KeyValuePairs<String, String> {
+    self == .openshift ? ["heartbeat": "500ms", "electionTimeout": "2500ms"] : [:]
   }
 
   /// Returns the settings of a cluster that runs `version`.
@@ -48,6 +56,7 @@ public enum Distribution: String, CaseIterable, Hashable, Sendable {
       settings.livenessThreshold = version.minor >= 30 ? nil : 3
       // openshift/machine-config-operator, templates of kubelet.yaml.
       settings.kubeletCallLimit = RateLimit(perSecond: 50, burst: 100)
+      settings.maxPods = 250
     case .eks:
       // aws/aws-eks-best-practices, "Kubernetes pod failover through network disconnections".
       settings.largeZoneThreshold = 100_000

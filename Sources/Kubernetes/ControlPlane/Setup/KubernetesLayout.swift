@@ -149,6 +149,9 @@ public struct KubernetesLayout: Equatable, Sendable {
   public func deploymentID(ofService service: Int) -> ObjectID { 4 + 2 * (nodes.count + service) }
   var firstFreeID: ObjectID { deploymentID(ofService: services.count) }
 
+  /// The ID of the workload of a GitOps controller, which follows the add-on's Lease; nil for none.
+  public var addOnWorkloadID: ObjectID? { addOns?.workload == nil ? nil : firstFreeID + 1 }
+
   /// Returns the index in `services` of the Deployment `id`; nil for any other Deployment.
   public func service(ofDeployment id: ObjectID) -> Int? {
     id < firstFreeID ? (id - deploymentID(ofService: 0)) / 2 : nil
@@ -156,7 +159,8 @@ public struct KubernetesLayout: Equatable, Sendable {
 
   /// Returns whether the Deployment `id` stands for a StatefulSet.
   func isStatefulSet(_ id: ObjectID) -> Bool {
-    service(ofDeployment: id).map { services[$0].isStateful } ?? false
+    service(ofDeployment: id).map { services[$0].isStateful }
+      ?? (addOns?.workload == .statefulSet && id == addOnWorkloadID)
   }
 
   /// Returns the node whose Node object or Lease has `id`; nil for any other object.

@@ -39,6 +39,15 @@ extension Blocker {
     case .hub: ("hub down", "the outage of the federation's hub", nil)
     case .agent: ("agent down", "the wait for the hub's agent\(place)", nil)
     case .gitOpsController: ("\(tool) down", "the outage of \(tool)'s controller", nil)
+    case .gitOpsPod where tool == "Flux":
+      ("Flux down", "the replacement of Flux's only controller pod", "kubernetes.toleration")
+    case .gitOpsPod:
+      (
+        "Argo CD down",
+        "Argo CD's only controller pod, which is not replaced while its Node exists",
+        "kubernetes.deleteLostNodesAfter"
+      )
+    case .healthChecks: ("health checks", "Flux's workers waiting for health checks", "gitops.wait")
     case .repository: ("no Git", "a Git repository that \(tool) cannot reach", nil)
     case .rateLimit: ("rate limit", "the rate limit of the controllers", "kubernetes.calls")
     case .evictedByHub:

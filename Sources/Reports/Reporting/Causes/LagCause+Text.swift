@@ -7,6 +7,8 @@ extension LagCause {
   /// Returns the description of this cause, with the setting that controls it.
   func cause(in outcome: Outcome) -> RootCause {
     switch self {
+    case .hubWriteLimit where outcome.settings["federation.preset"] == "fleet":
+      RootCause("the capacity of Fleet's hub, a rate that is fitted to published figures", nil)
     case .hubWriteLimit:
       RootCause("the rate limit on the hub's own writes", "federation.controllers.writes")
     case .callLimit:

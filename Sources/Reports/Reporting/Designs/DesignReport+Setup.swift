@@ -8,7 +8,7 @@ extension DesignReport {
   var etcdFlags: [String] {
     guard designs[0].design.kind == .stretched else { return [] }
     let heartbeat = DesignWriter(designs[0].design, request).heartbeat.nanoseconds / 1_000_000
-    return ["--heartbeat-interval=\(heartbeat)", "--election-timeout=\(heartbeat * 10)"]
+    return ["\(Upstream.heartbeat)=\(heartbeat)", "\(Upstream.electionTimeout)=\(heartbeat * 10)"]
   }
 
   /// The real flags and fields of the best design.
@@ -22,22 +22,29 @@ extension DesignReport {
         + "\(counted(designs[0].cost.spareNodes, "spare node")) in the regions that take over."
     ]
     let karmada = [
-      "In each PropagationPolicy, set spec.placement.replicaScheduling.replicaSchedulingType: "
-        + "Divided, and clusterTolerations with tolerationSeconds: 60. Start "
-        + "karmada-controller-manager with --feature-gates=Failover=true.",
+      "Give the hub three replicas of each component, where karmadactl init starts one: "
+        + [
+          Upstream.etcdReplicas, .serverReplicas, .managerReplicas, .schedulerReplicas,
+          .webhookReplicas,
+        ]
+        .map { "\($0)=3" }.joined(separator: " ") + ".",
+      "In \(Upstream.replicaScheduling) of each PropagationPolicy, set "
+        + "\(Upstream.schedulingType): Divided and \(Upstream.divisionPreference): Weighted, and "
+        + "weight each cluster by its workers in \(Upstream.staticWeights).",
+      "Failover needs \(Upstream.karmadaFailover(after: 60)).",
       "Karmada does not stage a rollout by itself. Release one cluster at a time with the "
-        + "policy's spec.suspension.dispatchingOnClusters.",
+        + "policy's \(Upstream.suspension).",
     ]
     switch design.kind {
     case .current, .oneRegion: break
     case .remoteWorkers:
       steps.append(
-        "Label each node with topology.kubernetes.io/region and topology.kubernetes.io/zone.")
+        "Label each node with \(Upstream.regionLabel) and \(Upstream.zoneLabel).")
     case .stretched:
       steps += [
         "Run one control-plane machine in each of \(names(design.controlSites)), and start "
           + "etcd with \(etcdFlags.joined(separator: " ")).",
-        "Start kube-apiserver with --default-unreachable-toleration-seconds=60.",
+        "Start kube-apiserver with \(Upstream.unreachableToleration)=60.",
       ]
     case .flux:
       steps.append(
@@ -47,8 +54,10 @@ extension DesignReport {
     case .argoCD:
       steps.append(
         "Run Argo CD in its own cluster in \(names(design.controlSites)), with a Git webhook. "
-          + "Use an ApplicationSet with spec.strategy.type: RollingSync and one step for each "
-          + "cluster, the smallest first."
+          + "Use an ApplicationSet with \(Upstream.syncStrategy): RollingSync and one step for each "
+          + "cluster, the smallest first. Start the ApplicationSet controller with "
+          + "\(Upstream.progressiveSyncs), without which it ignores the steps. The feature is in "
+          + "beta, and a later step can overtake an earlier one."
       )
     case .karmadaPush:
       steps +=
@@ -64,14 +73,18 @@ extension DesignReport {
     if design.workers.count == 1 || request.base.survives == .zone
       || !design.kind.hasSeveralClusters
     {
+      let isByRegion = design.workers.count > 1 && request.base.survives != .zone
       steps.append(
-        "Keep calls near their entry with Service spec.trafficDistribution: PreferClose.")
+        isByRegion
+          ? "Keep calls in their region with a service mesh, or with a Service for each region."
+          : "Keep calls in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, "
+            + "which is PreferClose before Kubernetes 1.34.")
     }
     guard design.workers.count > 1 else { return steps }
     return steps + [
       request.balancer == .dns
         ? "Give each region a Route 53 latency record with a TTL of 30 and a health check "
-          + "with RequestInterval 10 and FailureThreshold 3."
+          + "with \(Upstream.requestInterval) 10 and \(Upstream.failureThreshold) 3."
         : "Put an anycast proxy in front of the regions, with a health check every 5 s and a "
           + "threshold of 2."
     ]

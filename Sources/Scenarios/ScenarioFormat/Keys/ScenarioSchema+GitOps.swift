@@ -29,10 +29,13 @@ extension ScenarioSchema {
         fallback: "the first cluster without workers, or else the first cluster",
         "The management cluster, in which Argo CD runs."),
       Key.stored(
+        "perCluster", \.settings.isPerCluster, .boolean,
+        "Whether each cluster runs an Argo CD of its own, in place of a management cluster."),
+      Key.stored(
         "interval", \.settings.interval, .optional(.duration(.between("1s", "24h"))),
-        fallback: "2 to 3 min for Argo CD, and \"1m\" for Flux",
+        fallback: "\"2m\" for Argo CD, and \"1m\" for Flux",
         flag: "Argo CD timeout.reconciliation, or Flux GitRepository spec.interval",
-        "The time between two polls of Git. Flux varies it by 5%."),
+        "The time between two polls of Git. Argo CD adds up to 60 s, and Flux varies it by 5%."),
       Key.stored(
         "webhook", \.settings.hasWebhook, .boolean,
         "Whether Git announces each commit. A controller that misses this finds the commit at its "
@@ -40,17 +43,29 @@ extension ScenarioSchema {
       Key.stored(
         "selfHeal", \.settings.selfHeals, .boolean,
         flag: "Argo CD Application spec.syncPolicy.automated.selfHeal",
-        "Whether Argo CD reverts manual edits without waiting for the next commit."),
+        "Whether Argo CD reverts manual edits without waiting for the next commit. It has no "
+          + "effect under a progressive sync."),
       Key.stored(
         "wave", \.settings.wave, .optional(.integer(1...64)), fallback: "all clusters at once",
-        flag: "Argo CD ApplicationSet spec.strategy.rollingSync",
-        "The number of clusters that Argo CD syncs at a time, in the order of `kubernetes`. The "
-          + "next ones wait until those are healthy."),
+        flag: "Argo CD ApplicationSet spec.strategy.rollingSync, or the stages of a pipeline",
+        "The number of clusters that get a commit at a time, in the order of `kubernetes`. The "
+          + "next ones wait until those are healthy. Under a central Argo CD, they can overtake."),
+      Key.stored(
+        "skipAfter", \.settings.skipAfter, .optional(.duration(.between("0s", "24h"))),
+        fallback: "never",
+        "The time after which the pipeline of `wave` skips a cluster that cannot deploy. It "
+          + "applies to Flux and to `perCluster`."),
       Key.stored(
         "workers", \.settings.workers, .integer(1...1_000),
-        flag: "argocd-application-controller --operation-processors",
-        "The number of clusters that Argo CD syncs at once. An unreachable one holds a worker "
-          + "until its calls fail."),
+        flag: "argocd-application-controller --operation-processors, or kustomize-controller "
+          + "--concurrent",
+        "The number of syncs that run at once; Flux's default is 4. An unreachable cluster holds "
+          + "a worker of Argo CD until its calls fail."),
+      Key.stored(
+        "wait", \.settings.healthTimeout, .optional(.duration(.between("30s", "10m"))),
+        fallback: "no health checks", flag: "Flux Kustomization spec.wait and spec.timeout",
+        "The longest time for which a worker of Flux waits for a Deployment to become healthy. "
+          + "With it, each Deployment has a Kustomization of its own."),
       Key.stored(
         "applyInterval", \.settings.applyInterval, .duration(.between("10s", "24h")),
         flag: "Flux Kustomization spec.interval",

@@ -66,8 +66,11 @@ extension Plan {
       let pauses = gitOps.settings.pollPauses
       settings["gitops.tool"] = gitOps.settings.tool.rawValue
       settings["gitops.interval"] =
-        gitOps.settings.interval.map { durationText($0.nanoseconds) }
-        ?? (pauses.upperBound > .seconds(120) ? "2m to 3m" : "1m")
+        gitOps.settings.tool == .flux
+        ? durationText((gitOps.settings.interval ?? .seconds(60)).nanoseconds)
+        : [pauses.lowerBound, pauses.upperBound].map { durationText($0.nanoseconds) }
+          .joined(separator: " to ")
+      settings["gitops.wait"] = gitOps.settings.healthTimeout.map { durationText($0.nanoseconds) }
       settings["gitops.webhook"] = "\(gitOps.settings.hasWebhook)"
       settings["gitops.wave"] = gitOps.settings.wave.map { "\($0)" }
       settings["gitops.cluster"] = managementCluster.map { groups[$0].name }
@@ -75,6 +78,7 @@ extension Plan {
         repositoryRegion.map { regions[$0].name }
     }
     guard let federation else { return settings }
+    settings["federation.preset"] = federation.system.name
     if federation.tracksReadiness {
       let placement = federation.placement
       settings["federation.placement.deletion"] = placement.deletion.rawValue

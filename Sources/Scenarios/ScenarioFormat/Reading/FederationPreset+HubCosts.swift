@@ -1,4 +1,5 @@
 import FedsimControlPlane
+import FedsimControllers
 import FedsimFederation
 import FedsimSimKernel
 
@@ -55,9 +56,14 @@ extension FederationPreset {
       (costs.new, costs.changed, costs.removed) = (sync, sync, sync)
       (costs.memberReads, costs.syncsPairs) = (2, true)
     case .fleet:
-      // The hub's clients have no limit. The agent reads the Content before each deployment.
+      // The hub's clients have no limit, so its capacity is fitted to two reports of 280 and 210
+      // BundleDeployments per second (SUSE's blog of December 2025, and rancher/fleet issue 4599).
+      costs.capacity = RateLimit(perSecond: 250, burst: 50)
+      // The agent reads the Content before each deployment.
       (costs.newBinding, costs.changedBinding) = (Step(other: 2), Step(other: 1))
-      (costs.work, costs.status, costs.deletion) = (Step(other: 2), Step(other: 1), Step(other: 1))
+      (costs.work, costs.status, costs.deletion) = (
+        Step(1, other: 1), Step(other: 1), Step(other: 1)
+      )
       (costs.new, costs.changed) = (Delivery(before: 1, after: 1), Delivery(before: 1, after: 1))
       costs.limitsClaims = false
     default: return nil

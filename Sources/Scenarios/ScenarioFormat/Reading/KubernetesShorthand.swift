@@ -42,7 +42,14 @@ extension JSONNode {
       group.set("name", cluster["name"] ?? name)
       let members = Self.adding(etcdOnly, to: machines)
       group.set("members", JSONNode(value: .object(members), span: place.span))
-      for (key, value) in cluster.distribution?.etcdSettings ?? [:]
+      var defaults = Array(cluster.distribution?.etcdSettings ?? [:])
+      if let first = machines.first, group["heartbeat"] == nil, group["electionTimeout"] == nil,
+        case .region(let region) = RegionCatalogue.builtIn.meaning(of: first.key),
+        [.azure, .ibm].contains(region.provider)
+      {
+        defaults += Array(cluster.distribution?.etcdSettingsOnSlowDisks ?? [:])
+      }
+      for (key, value) in defaults
       where group[key] == nil && (group["preset"] == nil || key == "quota") {
         group.set(
           key, JSONNode(value: .string(value), span: (cluster["distribution"] ?? place).span))

@@ -81,8 +81,8 @@ extension PlanBuilder {
   func hasAgent(in group: Int) -> Bool {
     if let federation { return federation.strategy != .hubPush || group == federation.hub ?? 0 }
     guard let gitOps = plan.gitOps else { return false }
-    return gitOps.settings.tool == .flux
-      ? plan.kubernetes.contains { $0.group == group } : group == managementCluster
+    return gitOps.settings.isCentral
+      ? group == managementCluster : plan.kubernetes.contains { $0.group == group }
   }
 
   /// Returns the fault of a `crash` whose `process` is the agent.

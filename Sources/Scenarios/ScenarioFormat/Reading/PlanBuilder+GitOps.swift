@@ -5,7 +5,7 @@ import FedsimPlans
 import FedsimText
 
 extension PlanBuilder {
-  /// The cluster in which Argo CD runs; nil for any other tool.
+  /// The cluster in which Argo CD runs; nil if each cluster has a controller of its own.
   var managementCluster: Int? {
     var whole = plan
     whole.groups = groups.map(\.plan)
@@ -34,6 +34,11 @@ extension PlanBuilder {
         at: view.caret("cluster"))
       gitOps.cluster = nil
     }
+    if gitOps.settings.tool == .argocd { gitOps.settings.healthTimeout = nil }
+    if gitOps.settings.tool == .flux, !view.has("workers") {
+      gitOps.settings.workers = GitOpsSettings.fluxWorkers
+    }
+    if gitOps.settings.isCentral { gitOps.settings.skipAfter = nil }
     plan.gitOps = gitOps
     if groups.count > plan.kubernetes.count, root.node("groups") != nil {
       findings.add(
@@ -41,12 +46,26 @@ extension PlanBuilder {
         at: root.caret("gitops"), related: [(root.caret("groups"), "these are left out")],
         help: "for a fleet, replace \"gitops\" with the federation preset argocd or fleet")
     }
-    let isFlux = gitOps.settings.tool == .flux
-    for key in isFlux ? ["cluster", "selfHeal", "wave", "workers"] : ["applyInterval"] {
-      warnIfSet(key, in: view, isFlux ? "with Flux" : "with Argo CD")
-    }
-    if !isFlux, plan.kubernetes.count == 1 {
-      for key in ["wave", "workers"] { warnIfSet(key, in: view, "with only one cluster") }
+    warnOfUnusedKeys(gitOps.settings, view)
+  }
+
+  private mutating func warnOfUnusedKeys(_ settings: GitOpsSettings, _ view: ObjectView) {
+    let (isFlux, isAlone) = (settings.tool == .flux, plan.kubernetes.count == 1)
+    let rules: [(applies: Bool, keys: [String], reason: String)] = [
+      (isFlux, ["cluster", "selfHeal", "perCluster"], "with Flux"),
+      (isFlux && settings.healthTimeout == nil, ["workers"], "with Flux, unless \"wait\" is set"),
+      (!isFlux, ["applyInterval", "wait"], "with Argo CD"),
+      (!isFlux && settings.isPerCluster, ["cluster", "workers"], "with \"perCluster\""),
+      (isAlone, settings.isCentral ? ["wave", "workers"] : ["wave"], "with only one cluster"),
+      (settings.isCentral, ["skipAfter"], "with a central Argo CD, which skips no cluster"),
+      (!settings.isCentral && settings.wave == nil, ["skipAfter"], "without \"wave\""),
+      (
+        settings.isCentral && settings.wave != nil && settings.selfHeals, ["selfHeal"],
+        "with \"wave\", because a progressive sync turns automated syncs off"
+      ),
+    ]
+    for rule in rules where rule.applies {
+      for key in rule.keys { warnIfSet(key, in: view, rule.reason) }
     }
   }
 
@@ -58,6 +77,7 @@ extension PlanBuilder {
     let managerRegions = plan.kubernetes.filter { $0.group == manager }.flatMap { cluster in
       let etcd = groups[cluster.group].plan
       return (cluster.machines(of: etcd) + cluster.restoredMachines).map { etcd.members[$0].region }
+        + cluster.pools.map(\.region)
     }
     for (index, cluster) in plan.kubernetes.enumerated() {
       let first = cluster.initialDeployments(of: groups[cluster.group].plan)
@@ -71,7 +91,13 @@ extension PlanBuilder {
           + (cluster.services.isEmpty && first > 0 ? [0] : [])
       ).sorted()
       addOns.remoteRegions = Set(managerRegions).sorted()
-      if manager ?? cluster.group == cluster.group { addOns.election = gitOps.settings.election }
+      if manager ?? cluster.group == cluster.group {
+        if cluster.podNodeCount(of: groups[cluster.group].plan) == 0 {
+          addOns.election = gitOps.settings.election
+        } else {
+          addOns.workload = gitOps.settings.tool == .flux ? .deployment : .statefulSet
+        }
+      }
       plan.kubernetes[index].addOns = addOns
     }
     guard plan.kubernetes.allSatisfy({ $0.addOns?.managedDeployments.isEmpty == true }),

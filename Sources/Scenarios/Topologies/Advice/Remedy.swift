@@ -50,6 +50,7 @@ package struct Remedy: Sendable {
         wants(.apiDowntime, .requestsFailed, .requestsFailedInFault, .deployBlocked, .leasesLost),
         catalog.forDowntime
       ),
+      (wants(.deployBlocked, .deployPartlyBlocked), catalog.forGitOpsPod),
       (hasFailedCalls && targets.contains(.healthyNotReady), catalog.forHealthyNodes),
       (wants(.lagMedian, .lagLongest), catalog.forLag),
       (wants(.rollout, .rolloutInFault), catalog.forRollouts),

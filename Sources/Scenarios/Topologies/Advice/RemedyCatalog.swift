@@ -12,6 +12,9 @@ struct RemedyCatalog {
   @Indirect var outcome: Outcome
 
   private var isKubernetes: Bool { !plan.kubernetes.isEmpty }
+  private var isKarmada: Bool {
+    outcome.settings["federation.preset"]?.hasPrefix("karmada") == true
+  }
   /// The path of etcd's settings.
   private var etcd: String { isKubernetes ? "kubernetes.etcd" : "groups" }
   private var document: JSONNode? { try? JSONParser.parseStrictly(Array(plan.document.utf8)) }
@@ -39,7 +42,7 @@ struct RemedyCatalog {
     var all = [
       Remedy(
         "\(path).globalBalancer={\"preset\":\"route53\",\"interval\":\"10s\",\"ttl\":\"10s\"}",
-        field: "Route 53 RequestInterval and the record's TTL",
+        field: "Route 53 \(Upstream.requestInterval) and the record's TTL",
         risk: "It needs more probes and DNS queries."),
       Remedy(
         "\(path).globalBalancer=anycast", field: "an anycast proxy with health checks",
@@ -48,7 +51,7 @@ struct RemedyCatalog {
     if isOverloaded, needed > 0, plan.services.count == 1 {
       all.append(
         Remedy(
-          "\(path).replicas=\(needed)", field: "Deployment spec.replicas",
+          "\(path).replicas=\(needed)", field: "Deployment \(Upstream.replicas)",
           risk: "The pods need more nodes."))
     }
     guard isKubernetes else {
@@ -69,13 +72,13 @@ struct RemedyCatalog {
     if plan.services.contains(where: \.hasVolumes) {
       all.append(
         Remedy(
-          "kubernetes.outOfServiceAfter=1m", field: "the taint node.kubernetes.io/out-of-service",
+          "kubernetes.outOfServiceAfter=1m", field: "the taint \(Upstream.outOfService)",
           risk: "A node that is tainted while it still runs can corrupt its volumes."))
     }
     let uneven = "The load on the pods becomes uneven."
     return all + [
       Remedy(
-        "\(path).routing=zone", field: "Service spec.trafficDistribution: PreferSameZone",
+        "\(path).routing=zone", field: "Service \(Upstream.trafficDistribution): PreferSameZone",
         risk: uneven),
       Remedy(
         "\(path).routing=region", field: "a service mesh, or a Service for each region",
@@ -87,7 +90,9 @@ struct RemedyCatalog {
     guard plan.federation?.strategy.hasHub == true else { return [] }
     return [
       Remedy(
-        "federation.evictAfter=30s", field: "Karmada clusterTolerations[].tolerationSeconds",
+        "federation.evictAfter=30s",
+        field: isKarmada
+          ? Upstream.karmadaFailover(after: 30) : "the hub's delay before a failover",
         risk: "A short partition then runs pods in two clusters.")
     ]
   }
@@ -96,37 +101,41 @@ struct RemedyCatalog {
     guard isKubernetes else { return hubFailover }
     let evicts = "A short partition then evicts healthy pods."
     let toleration = Remedy(
-      "kubernetes.toleration=30s", field: "kube-apiserver --default-unreachable-toleration-seconds",
+      "kubernetes.toleration=30s", field: "kube-apiserver \(Upstream.unreachableToleration)",
       risk: evicts)
     let taints = Remedy(
-      "kubernetes.taintEvery=1s", field: "kube-controller-manager --node-eviction-rate=1",
+      "kubernetes.taintEvery=1s", field: "kube-controller-manager \(Upstream.evictionRate)=1",
       risk: evicts)
     var together = Remedy(
       field:
-        "--default-unreachable-toleration-seconds=30 on the API server, with "
-        + "--node-eviction-rate=1 and --kube-api-qps=100 on the controller manager",
+        "\(Upstream.unreachableToleration)=30 on the API server, with "
+        + "\(Upstream.evictionRate)=1 and \(Upstream.apiRate)=100 on the controller manager",
       risk: evicts)
     together.overrides = toleration.overrides + taints.overrides + controllerRate.overrides
     let grace = Remedy(
-      "kubernetes.nodeGrace=25s", field: "kube-controller-manager --node-monitor-grace-period",
+      "kubernetes.nodeGrace=25s", field: "kube-controller-manager \(Upstream.nodeGrace)",
       risk: "A slow control plane then marks healthy nodes NotReady.")
     let lacksRoom = outcome.value(.nodesShort, .value).present.contains { $0 > 0 }
     return hubFailover + [toleration, grace, controllerRate, taints, together]
       + (lacksRoom ? [Remedy("kubernetes.autoscaler=true", field: "Cluster Autoscaler")] : [])
       + (plan.services.contains { $0.spread == .hard }
-        ? [Remedy("services.spread=soft", field: "topologySpreadConstraints whenUnsatisfiable")]
+        ? [
+          Remedy(
+            "services.spread=soft", field: "topologySpreadConstraints \(Upstream.whenUnsatisfiable)"
+          )
+        ]
         : [])
   }
 
   private var controllerRate: Remedy {
     Remedy(
-      "kubernetes.calls=100/s", field: "kube-controller-manager --kube-api-qps",
+      "kubernetes.calls=100/s", field: "kube-controller-manager \(Upstream.apiRate)",
       risk: "It puts more load on the API servers.")
   }
 
   private var allEtcdServers: Remedy {
     Remedy(
-      "kubernetes.etcdServers=all", field: "kube-apiserver --etcd-servers",
+      "kubernetes.etcdServers=all", field: "kube-apiserver \(Upstream.etcdServers)",
       risk: "Some requests then go to a distant member.")
   }
 
@@ -135,15 +144,15 @@ struct RemedyCatalog {
     return [
       Remedy(
         "kubernetes.nodeGrace=\(durationText(grace.nanoseconds))",
-        field: "kube-controller-manager --node-monitor-grace-period",
+        field: "kube-controller-manager \(Upstream.nodeGrace)",
         risk: "Dead nodes are then noticed later."),
       Remedy(
-        "kubernetes.toleration=1h", field: "Pod tolerationSeconds",
+        "kubernetes.toleration=1h", field: "Pod \(Upstream.tolerationSeconds)",
         risk: "The pods of dead nodes are then replaced later."),
       Remedy("kubernetes.probes=true", field: "the API server's readiness probe"),
       Remedy(
         "kubernetes.connectionTimeout=15s",
-        field: "HTTP2_READ_IDLE_TIMEOUT_SECONDS and HTTP2_PING_TIMEOUT_SECONDS"),
+        field: "\(Upstream.readIdleTimeout) and \(Upstream.pingTimeout)"),
       allEtcdServers,
     ]
   }
@@ -153,15 +162,15 @@ struct RemedyCatalog {
     func timeout(_ ticks: Int, _ risk: String) -> Remedy {
       Remedy(
         "\(etcd).electionTimeout=\(durationText((group.heartbeat * Int64(ticks)).nanoseconds))",
-        field: "etcd --election-timeout", risk: risk)
+        field: "etcd \(Upstream.electionTimeout)", risk: risk)
     }
     let timers = [
       timeout(max(5, group.electionTicks / 2), "A slow disk or link then causes elections."),
       timeout(group.electionTicks * 4, "A dead leader is then replaced later."),
-      Remedy("\(etcd).preVote=true", field: "etcd --pre-vote"),
+      Remedy("\(etcd).preVote=true", field: "etcd \(Upstream.preVote)"),
     ]
     let isFull = outcome.labelValues(.kind, of: .errors).contains { $0.contains("space exceeded") }
-    let quota = isFull ? [Remedy("\(etcd).quota=8GiB", field: "etcd --quota-backend-bytes")] : []
+    let quota = isFull ? [Remedy("\(etcd).quota=8GiB", field: "etcd \(Upstream.quota)")] : []
     guard !isKubernetes else { return quota + otherPlacements + [allEtcdServers] + timers }
     var clients = [
       Remedy(
@@ -169,7 +178,9 @@ struct RemedyCatalog {
     ]
     if plan.loads.contains(where: { $0.keepAlive != nil }) {
       clients.append(
-        Remedy("load.keepAlive=3s", field: "clientv3 DialKeepAliveTime and DialKeepAliveTimeout"))
+        Remedy(
+          "load.keepAlive=3s",
+          field: "clientv3 \(Upstream.keepAliveTime) and \(Upstream.keepAliveTimeout)"))
     }
     if outcome.value(.leasesLost, .value).present.contains(where: { $0 > 0 }) {
       clients.append(
@@ -242,30 +253,48 @@ struct RemedyCatalog {
   }
 
   var forBadVersions: [Remedy] {
-    let key = plan.gitOps == nil ? "federation.placement.wave" : "gitops.wave"
+    let (key, slower) = (
+      plan.gitOps == nil ? "federation.placement.wave" : "gitops.wave", "Rollouts take longer."
+    )
+    let staged = Remedy("\(key)=1", field: "a rollout to one cluster at a time", risk: slower)
+    guard plan.gitOps?.settings.isCentral == true else { return forRollouts + [staged] }
     return forRollouts + [
-      Remedy("\(key)=1", field: "a rollout to one cluster at a time", risk: "Rollouts take longer.")
+      Remedy(
+        "gitops.wave=1",
+        field:
+          "ApplicationSet \(Upstream.syncStrategy): RollingSync, and \(Upstream.progressiveSyncs) on "
+          + "its controller", risk: "A later cluster can overtake an earlier one."),
+      Remedy(
+        "gitops.wave=1", "gitops.perCluster=true",
+        field: "an Argo CD in each cluster, and a pipeline that promotes each version", risk: slower
+      ),
+    ]
+  }
+
+  /// The changes that replace the lost pod of a GitOps controller sooner.
+  var forGitOpsPod: [Remedy] {
+    guard plan.kubernetes.contains(where: { $0.addOns?.workload != nil }) else { return [] }
+    return [
+      Remedy(
+        "kubernetes.outOfServiceAfter=1m", field: "the taint \(Upstream.outOfService)",
+        risk: "A node that is tainted while it still runs can corrupt its volumes.")
     ]
   }
 
   var forLag: [Remedy] {
     let load = "It puts more load on the API servers."
+    func remedy(_ change: String, _ flag: Upstream, or words: String) -> Remedy {
+      let field = isKarmada ? "karmada-controller-manager \(flag)" : words
+      return Remedy("federation.controllers.\(change)", field: field, risk: load)
+    }
     return [
-      Remedy(
-        "federation.controllers.workers=50",
-        field: "karmada-controller-manager --concurrent-work-syncs", risk: load),
-      Remedy(
-        "federation.controllers.calls=500/s", field: "karmada-controller-manager --cluster-api-qps",
-        risk: load),
-      Remedy(
-        "federation.controllers.writes=500/s", field: "karmada-controller-manager --kube-api-qps",
-        risk: load),
+      remedy("workers=50", .workSyncs, or: "the number of the hub's workers"),
+      remedy("calls=500/s", .clusterRate, or: "the rate limit on calls between clusters"),
+      remedy("writes=500/s", .apiRate, or: "the rate limit on the controllers' own writes"),
+      remedy("retry.max=5s", .maxDelay, or: "the longest backoff after a failed call"),
       Remedy(
         "federation.controllers.exports=500/s", field: "the exporter's client rate limit",
         risk: load),
-      Remedy(
-        "federation.controllers.retry.max=5s",
-        field: "karmada-controller-manager --rate-limiter-max-delay", risk: load),
       Remedy("federation.backoff.max=5s", field: "the watch's longest backoff", risk: load),
       Remedy("federation.streamDeadAfter=10s", field: "the watch's keepalive"),
       Remedy("federation.listEvery=1s", field: "the interval between lists", risk: load),
@@ -281,7 +310,7 @@ struct RemedyCatalog {
   var forLatency: [Remedy] {
     let disks = [
       Remedy(
-        "\(etcd).disk=local-nvme", field: "the volume of etcd --data-dir",
+        "\(etcd).disk=local-nvme", field: "the volume of etcd \(Upstream.dataDirectory)",
         risk: "A local disk is lost with its machine."),
       Remedy("\(etcd).diskThroughput=1GB/s", field: "the provisioned throughput of etcd's volume"),
     ]

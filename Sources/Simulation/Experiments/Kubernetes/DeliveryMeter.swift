@@ -92,9 +92,9 @@ struct DeliveryMeter: Sendable {
     -> ArraySlice<ClusterID>
   {
     let plan = context.engine.plan
-    guard let wave = plan.gitOps?.settings.wave ?? plan.federation?.placement.wave else {
-      return []
-    }
+    guard let wave = plan.gitOps?.settings.wave ?? plan.federation?.placement.wave,
+      plan.gitOps?.settings.skipAfter == nil
+    else { return [] }
     let order = (hasHub ? context.federation?.rolloutOrder : nil) ?? targets.map(\.cluster)
     return order.firstIndex(where: closed.contains).map { order.dropFirst(($0 / wave + 1) * wave) }
       ?? []

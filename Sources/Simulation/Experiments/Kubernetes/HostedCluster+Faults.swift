@@ -22,11 +22,18 @@ extension HostedCluster {
           .map { context.engine.position(of: $0) }
         victims[index] = processes(
           hitBy: fault.target, machines: positions.compactMap(machines.firstIndex(of:)))
+        if case .component(.agent, let target) = fault.target,
+          target == .leader(group: group.number) || !positions.isEmpty
+        {
+          agentFaults.insert(index)
+        }
       }
       for process in victims[index] ?? [] {
         model.inject(fault.effect, into: process, begins: begins, at: context.now)
       }
-      if !begins { victims[index] = nil }
+      guard !begins else { return }
+      victims[index] = nil
+      agentFaults.remove(index)
     case .clusterRebuilt(group, let founders): restore(on: founders, &context)
     case .rolloutDue(let step) where context.engine.plan.steps[step].route == .direct:
       for rollout in context.engine.plan.steps[step].rollouts where rollout.group == group.number {

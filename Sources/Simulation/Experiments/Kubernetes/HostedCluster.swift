@@ -48,6 +48,10 @@ struct HostedCluster: Sendable {
   let initialObjects: ObjectCache?
   /// The machine whose add-on leads; nil if none does, or if the cluster elects none.
   var addOnLeader: Int?
+  /// The nodes that have lost power, and have not started their pods again. Never iterated.
+  private(set) var stoppedNodes: Set<Int> = []
+  /// The faults in force that keep the GitOps controller's pod crashed. Never iterated.
+  var agentFaults: Set<Int> = []
   /// The machine whose API server the add-on uses, and whether that server is ready.
   var agentMachine: Int
   var isAgentServing: Bool = true
@@ -78,7 +82,7 @@ struct HostedCluster: Sendable {
     (agentMachine, addOnLeader) = (
       plan.leaderMachine, plan.addOns?.election == nil ? nil : plan.leaderMachine
     )
-    hasLocalApplier = context.isFederated || whole.gitOps?.settings.tool == .flux
+    hasLocalApplier = context.isFederated || whole.gitOps?.settings.isCentral == false
     let etcd = context.engine.groups[ClusterID(plan.group)]
     (self.index, group, layout) = (index, ClusterID(plan.group), plan.layout(of: etcd.plan))
     loads = context.loads.indices.filter {
@@ -169,8 +173,12 @@ struct HostedCluster: Sendable {
       case .etcd(let request): register(begin(request, &context), request)
       case .addOn(let event): addOnEvents.append(event)
       case .report(let report):
-        if case .rolloutEnded(let step, let succeeded) = report {
+        switch report {
+        case .rolloutEnded(let step, let succeeded):
           context.rolloutResults[step, default: []].append(succeeded)
+        case .nodePower(let node, isOn: false): stoppedNodes.insert(node)
+        case .podsRestarted(let node): stoppedNodes.remove(node)
+        default: break
         }
         context.endpoints.consume(report, of: index, at: context.now)
         if case .routesChanged = report { continue }

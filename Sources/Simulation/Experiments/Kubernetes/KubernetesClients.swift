@@ -80,6 +80,7 @@ struct KubernetesClients: ClientKind {
       links[index].refresh(&clusters[index], &context)
       flush(index, &context)
     }
+    if gitOps?.follow(in: index, &clusters, &context) == true { flushAll(&context) }
     guard index == 0 else { return }
     gitOps?.push(&clusters, &context)
     let blocked = meter.sample(clusters, gitOps, context)

@@ -32,6 +32,7 @@ struct KubernetesObserver: Sendable {
   init(_ plan: KubernetesPlan, objects: ObjectCache, in whole: Plan) {
     (self.plan, layout) = (plan, plan.layout(of: whole.groups[plan.group]))
     recorder = KubernetesRecorder(whole, group: plan.group)
+    let objects = layout.addOnWorkloadID.map(objects.withoutWorkload) ?? objects
     pods = PodObserver(objects, layout, plan.settings, &recorder)
     nodePool = NodePoolObserver(objects, layout, plan.settings, &recorder)
     rollouts = RolloutObserver(stepNames: whole.steps.map(\.text))
@@ -90,7 +91,7 @@ struct KubernetesObserver: Sendable {
       if let pod = change.version.object?.pod, pod.isDisrupted {
         rollouts.recordEviction(in: pod.deployment)
       }
-      pods.observe(change, &recorder)
+      if !isOfGitOpsController(change) { pods.observe(change, &recorder) }
     case .nodePower(let node, let isOn): pods.setPower(of: node, isOn: isOn, &recorder)
     case .podsRestarted(let node): pods.endStops(on: node, &recorder)
     case .podCrashed(let pod, let isCrashed): pods.setCrashed(isCrashed, pod: pod, &recorder)
@@ -99,7 +100,7 @@ struct KubernetesObserver: Sendable {
       for user in lastWrites.indices where recoveringSince[user] == nil {
         recoveringSince[user] = recorder.troubleStart(after: lastWrites[user] ?? .zero)
       }
-      pods.restore(changes, &recorder)
+      pods.restore(changes.filter { !isOfGitOpsController($0) }, &recorder)
     case .taintsRestricted(let reasons): pods.setRestrictions(reasons, &recorder)
     case .createSent(let user, let id): creates[id] = now < engine.measuredFrom ? nil : (user, now)
     case .createObserved(let server, let id):
@@ -135,6 +136,12 @@ struct KubernetesObserver: Sendable {
       .rolloutDropped:
       rollouts.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &recorder)
     }
+  }
+
+  /// The metrics of pods leave out the GitOps controller, whose outage blocks deployments instead.
+  private func isOfGitOpsController(_ change: ObjectChange) -> Bool {
+    guard let id = layout.addOnWorkloadID else { return false }
+    return change.id == id || change.version.object?.pod?.deployment == id
   }
 
   private mutating func recordCommand(

@@ -12,7 +12,7 @@ struct GitOpsHost: Sendable {
     case fetchEnded(application: Int16, epoch: UInt32, succeeded: Bool)
   }
 
-  /// One cluster that has managed Deployments.
+  /// One application: the managed Deployments of a cluster, or one of them.
   private struct Target: Sendable {
     let cluster: Int
     /// The index of the controller's cluster, and the number of the application there.
@@ -21,8 +21,8 @@ struct GitOpsHost: Sendable {
     /// The numbers of the Deployments' names, and their IDs.
     let names: [Int]
     let deployments: [ObjectID]
-    /// What users have committed, and what of that the repository has.
-    var committed: GitOpsController.Manifests
+    /// The commits that the cluster may not fetch yet, oldest first, and the one that it may.
+    var waiting: [GitOpsController.Manifests] = []
     var pushed: GitOpsController.Manifests
     /// The applies in flight of the running controller, and of those that have stopped.
     var applies: Int = 0
@@ -36,10 +36,12 @@ struct GitOpsHost: Sendable {
     var controller: GitOpsController
     /// The indexes in `targets` of its applications.
     let targets: [Int]
-    /// The path to the repository from each machine on which it can run.
+    /// The path to the repository from each location at which it can run.
     let paths: [RoundTripPath]
-    /// The machine on which it runs; nil while it does not.
-    var machine: Int?
+    /// Its pod; nil if it runs on the control-plane machines.
+    var pod: ControllerPod?
+    /// The location at which it runs; nil while it does not.
+    var location: Int?
     var epoch: UInt32 = 0
     var wakesAt: SimTime = .distantFuture
   }
@@ -55,22 +57,28 @@ struct GitOpsHost: Sendable {
   /// The controller of each Kubernetes cluster that has one.
   private var instances: [Instance?] = []
   private var commitCount: Int = 0
+  private var pipeline: PromotionPipeline
 
   init(_ plan: GitOpsPlan, _ clusters: inout [HostedCluster], _ context: inout ClientContext) {
     let whole = context.engine.plan
-    (self.plan, role) = (plan, plan.settings.tool == .flux ? .local : .remote)
+    let settings = plan.settings
+    (self.plan, role) = (plan, settings.isCentral ? .remote : .local)
     let manager = whole.kubernetes.firstIndex { $0.group == whole.managementCluster }
-    for cluster in clusters {
-      let names = cluster.layout.addOns?.managedDeployments ?? []
-      let ids = names.compactMap(cluster.model.deploymentID(named:))
-      guard !ids.isEmpty else { continue }
-      let specs = ids.compactMap { cluster.model.objects[$0]?.deployment?.spec }
-      let manifests = GitOpsController.Manifests(revision: 0, specs: specs)
-      targets.append(
-        Target(
-          cluster: cluster.index, home: manager ?? cluster.index,
-          application: manager == nil ? 0 : targets.count, names: names, deployments: ids,
-          committed: manifests, pushed: manifests, editedSince: ids.map { _ in nil }))
+    let managed = clusters.filter { $0.layout.addOns?.managedDeployments.isEmpty == false }
+    pipeline = PromotionPipeline(
+      clusters: managed.map(\.index), wave: settings.isCentral ? nil : settings.wave,
+      skipAfter: settings.skipAfter)
+    for cluster in managed {
+      let (all, home) = (cluster.layout.addOns?.managedDeployments ?? [], manager ?? cluster.index)
+      for names in settings.healthTimeout == nil ? [all] : all.map({ [$0] }) {
+        let ids = names.compactMap(cluster.model.deploymentID(named:))
+        let specs = ids.compactMap { cluster.model.objects[$0]?.deployment?.spec }
+        targets.append(
+          Target(
+            cluster: cluster.index, home: home, application: targets.count { $0.home == home },
+            names: names, deployments: ids, pushed: .init(revision: 0, specs: specs),
+            editedSince: ids.map { _ in nil }))
+      }
       for kind in ["retried", "abandoned"] {
         context.engine.emit(
           .count(.failedSyncs, whole.labels(cluster: cluster.group, kind: kind), 0))
@@ -86,16 +94,18 @@ struct GitOpsHost: Sendable {
         return targets[index].deployments.compactMap { objects[$0]?.deployment }
       }
       let key = randomStreamKey("gitops", whole.groups[cluster.group].name)
-      let paths = cluster.layout.locations.prefix(own.isEmpty ? 0 : cluster.machines.count).map {
+      let pod = cluster.model.addOnNode.map { ControllerPod(settings, node: $0) }
+      let places = pod == nil ? cluster.machines.count : cluster.layout.firstUserLocation
+      let paths = cluster.layout.locations.prefix(own.isEmpty ? 0 : places).map {
         context.engine.openPaths(
           between: Station(region: $0.region, zone: $0.zone, key: key), and: repository)
       }
       let draws = Draws(seed: context.engine.seed, .kubernetes, key)
       let controller = GitOpsController(plan.settings, live: live, draws: draws)
       instances.append(
-        own.isEmpty ? nil : Instance(controller: controller, targets: own, paths: paths))
+        own.isEmpty ? nil : Instance(controller: controller, targets: own, paths: paths, pod: pod))
     }
-    for index in clusters.indices { followLeader(in: index, &clusters, &context) }
+    for index in clusters.indices { follow(in: index, &clusters, &context) }
   }
 
   // MARK: The repository
@@ -105,35 +115,52 @@ struct GitOpsHost: Sendable {
     _ step: Int, _ clusters: inout [HostedCluster], _ context: inout ClientContext
   ) {
     commitCount += 1
+    var specs = targets.map { ($0.waiting.last ?? $0.pushed).specs }
     for rollout in context.engine.plan.steps[step].rollouts {
       let change = rollout.change
       guard
-        let index = targets.firstIndex(where: { clusters[$0.cluster].group.number == rollout.group }
-        ),
+        let index = targets.firstIndex(where: {
+          clusters[$0.cluster].group.number == rollout.group && $0.names.contains(change.deployment)
+        }),
         let position = targets[index].names.firstIndex(of: change.deployment)
       else { preconditionFailure("a commit changed a Deployment that is not managed") }
-      var spec = targets[index].committed.specs[position]
+      var spec = specs[index][position]
       let pods = change.action == .update ? spec.replicas : abs(change.replicas - spec.replicas)
       if change.action != .update { spec.replicas = change.replicas }
       if change.action == .update || change.action == .create {
         (spec.template, spec.defect) = (step + 1, change.defect)
       }
       spec.revision = commitCount
-      targets[index].committed.specs[position] = spec
+      specs[index][position] = spec
       clusters[targets[index].cluster].model.expect(
         change, pods: pods, revision: commitCount, number: step, at: context.now)
     }
-    for index in targets.indices { targets[index].committed.revision = commitCount }
+    for index in targets.indices {
+      targets[index].waiting.append(.init(revision: commitCount, specs: specs[index]))
+    }
     push(&clusters, &context)
   }
 
-  /// Pushes the new commits if the repository is up, and sends its webhooks.
+  /// Pushes the commits that the pipeline releases if the repository is up, and sends its webhooks.
   mutating func push(_ clusters: inout [HostedCluster], _ context: inout ClientContext) {
-    guard targets.first?.pushed.revision ?? commitCount < commitCount,
+    guard targets.last?.waiting.isEmpty == false,
       plan.repository.map({ context.engine.lostRegions[$0] }) != true
     else { return }
-    for index in targets.indices { targets[index].pushed = targets[index].committed }
-    for index in instances.indices where plan.settings.hasWebhook {
+    var pipeline = pipeline
+    let promoted = pipeline.advance(head: commitCount, at: context.now) {
+      state(of: $0, clusters, context.engine)
+    }
+    self.pipeline = pipeline
+    var isNotified = instances.map { _ in false }
+    for (cluster, revision) in promoted {
+      for index in targets.indices where targets[index].cluster == cluster {
+        while targets[index].pushed.revision < revision {
+          targets[index].pushed = targets[index].waiting.removeFirst()
+        }
+        isNotified[targets[index].home] = plan.settings.hasWebhook
+      }
+    }
+    for index in instances.indices where isNotified[index] {
       guard let path = repositoryPath(of: index, context.engine) else { continue }
       // The repository needs a connection of its own, with TCP and TLS.
       let delay = context.engine.network.medianDelay(of: path.back) * 5
@@ -141,16 +168,38 @@ struct GitOpsHost: Sendable {
     }
   }
 
+  /// Returns what the pipeline sees of the cluster with this index.
+  private func state(of index: Int, _ clusters: [HostedCluster], _ engine: Engine)
+    -> PromotionPipeline.ClusterState
+  {
+    let blocker = clusters[index].blocker(engine) ?? deliveryBlocker(of: index, clusters, engine)
+    guard blocker == nil || blocker == .healthChecks else { return .unreachable }
+    let objects = clusters[index].model.objects
+    let isHealthy = targets.filter { $0.cluster == index }.allSatisfy { target in
+      zip(target.deployments, target.pushed.specs).allSatisfy {
+        objects[$0]?.deployment?.spec == $1 && objects[$0]?.deployment?.isComplete == true
+      }
+    }
+    return isHealthy ? .healthy : .progressing
+  }
+
   /// Returns the path from the controller in `cluster` to Git; nil if it is down or cut off.
   private func repositoryPath(of cluster: Int, _ engine: Engine) -> RoundTripPath? {
-    guard let instance = instances[cluster], let machine = instance.machine else { return nil }
-    return engine.isCut(instance.paths[machine]) ? nil : instance.paths[machine]
+    guard let instance = instances[cluster], let location = instance.location else { return nil }
+    return engine.isCut(instance.paths[location]) ? nil : instance.paths[location]
   }
 
   /// Returns what would keep a new commit from the cluster with this index; nil if nothing would.
   func deliveryBlocker(of index: Int, _ clusters: [HostedCluster], _ engine: Engine) -> Blocker? {
-    guard let target = targets.first(where: { $0.cluster == index }) else { return nil }
-    guard instances[target.home]?.machine != nil else { return .gitOpsController }
+    guard let target = targets.first(where: { $0.cluster == index }),
+      let instance = instances[target.home]
+    else { return nil }
+    guard instance.location != nil else {
+      let canBeReplaced =
+        instance.pod?.isLost == true && clusters[target.home].blocker(engine) == nil
+      return canBeReplaced ? .gitOpsPod : .gitOpsController
+    }
+    if instance.controller.isHeldByHealthChecks { return .healthChecks }
     guard repositoryPath(of: target.home, engine) != nil else { return .repository }
     guard let location = remoteLocation(of: target, clusters) else { return nil }
     return clusters[index].isReachable(from: location, engine) ? nil : .partition
@@ -169,13 +218,16 @@ struct GitOpsHost: Sendable {
     case .webhook: step(.webhook, in: home, &clusters, &context)
     case .fetchEnded(let application, let epoch, let succeeded):
       guard let instance = instances[home], instance.epoch == epoch else { return }
-      let target = targets[instance.targets[Int(application)]]
-      if succeeded {
-        clusters[target.cluster].model.recordFetch(upTo: target.pushed.revision, at: context.now)
+      let isShared = succeeded && plan.settings.tool == .flux
+      for index in isShared ? instance.targets : [instance.targets[Int(application)]] {
+        let target = targets[index]
+        if succeeded {
+          clusters[target.cluster].model.recordFetch(upTo: target.pushed.revision, at: context.now)
+        }
+        step(
+          .fetched(application: target.application, succeeded ? target.pushed : nil), in: home,
+          &clusters, &context)
       }
-      step(
-        .fetched(application: Int(application), succeeded ? target.pushed : nil), in: home,
-        &clusters, &context)
     }
   }
 
@@ -183,37 +235,53 @@ struct GitOpsHost: Sendable {
     _ event: AddOnEvent, from cluster: Int, _ clusters: inout [HostedCluster],
     _ context: inout ClientContext
   ) {
-    if case .leading = event { return followLeader(in: cluster, &clusters, &context) }
-    guard let index = targets.firstIndex(where: { $0.cluster == cluster }) else { return }
-    let (home, application) = (targets[index].home, targets[index].application)
+    func target(of id: ObjectID) -> Int? {
+      targets.firstIndex { $0.cluster == cluster && $0.deployments.contains(id) }
+    }
     switch event {
+    case .leading: follow(in: cluster, &clusters, &context)
     case .observed(role, let id, let deployment, _):
-      guard let position = targets[index].deployments.firstIndex(of: id) else { return }
+      guard let index = target(of: id), let position = targets[index].deployments.firstIndex(of: id)
+      else { return }
       if deployment.spec.isEdited {
         targets[index].editedSince[position] = targets[index].editedSince[position] ?? context.now
       } else if let since = targets[index].editedSince[position].take() {
         recordDrift(in: cluster, since: since, context.engine)
       }
       step(
-        .observed(application: application, deployment: position, deployment), in: home, &clusters,
-        &context)
-    case .applyEnded(role, _, _) where targets[index].staleApplies > 0:
-      targets[index].staleApplies -= 1
-    case .applyEnded(role, _, let succeeded):
+        .observed(application: targets[index].application, deployment: position, deployment),
+        in: targets[index].home, &clusters, &context)
+    case .applyEnded(role, let id, let succeeded):
+      guard let index = target(of: id) else { return }
+      guard targets[index].staleApplies == 0 else {
+        targets[index].staleApplies -= 1
+        return
+      }
       targets[index].applies -= 1
       step(
-        .applyEnded(application: application, succeeded: succeeded), in: home, &clusters, &context)
+        .applyEnded(application: targets[index].application, succeeded: succeeded),
+        in: targets[index].home, &clusters, &context)
     default: break
     }
   }
 
-  /// Starts or stops the controller in the cluster `home`, according to its election.
-  private mutating func followLeader(
+  /// Starts or stops the controller in the cluster `home`, according to its pod or its election.
+  /// Returns whether it has done either.
+  @discardableResult
+  mutating func follow(
     in home: Int, _ clusters: inout [HostedCluster], _ context: inout ClientContext
-  ) {
-    let leader = clusters[home].addOnLeader
-    guard let instance = instances[home], instance.machine != leader else { return }
-    instances[home]?.machine = leader
+  ) -> Bool {
+    guard let instance = instances[home] else { return false }
+    let location =
+      instance.pod == nil
+      ? clusters[home].addOnLeader : instances[home]?.pod?.update(in: clusters[home], context)
+    guard instance.location != location else { return false }
+    if role == .local, instance.pod != nil, instance.location != nil {
+      // The calls of a process end with it.
+      let server = clusters[home].agentMachine
+      clusters[home].model.connect(.local, from: server, at: context.now)
+    }
+    instances[home]?.location = location
     instances[home]?.epoch += 1
     for index in instance.targets {
       (targets[index].staleApplies, targets[index].applies) = (
@@ -224,11 +292,12 @@ struct GitOpsHost: Sendable {
       clusters[targets[index].cluster].model.connect(.remote, from: location, at: context.now)
     }
     step(context.now == .zero ? .wake : .restarted, in: home, &clusters, &context)
+    return true
   }
 
-  /// Returns the location from which Argo CD calls `target`; nil while it is down, and for Flux.
+  /// Returns the location from which Argo CD calls `target`; nil while it is down, or is not central.
   private func remoteLocation(of target: Target, _ clusters: [HostedCluster]) -> Int? {
-    instances[target.home]?.machine.flatMap {
+    instances[target.home]?.location.flatMap {
       clusters[target.cluster].layout.remoteLocation(
         in: clusters[target.home].layout.locations[$0].region)
     }
@@ -238,7 +307,7 @@ struct GitOpsHost: Sendable {
     _ input: GitOpsController.Input, in home: Int, _ clusters: inout [HostedCluster],
     _ context: inout ClientContext
   ) {
-    guard var instance = instances[home], instance.machine != nil else { return }
+    guard var instance = instances[home], instance.location != nil else { return }
     var effects: [GitOpsController.Effect] = []
     let now = context.now
     let next = instance.controller.step(input, at: now, into: &effects)
