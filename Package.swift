@@ -150,7 +150,7 @@ let package = Package(
       "Topologies", on: "Scenarios", .unoptimized,
       needs: [
         "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results",
-        "Plans", "ScenarioFormat", "Scorecards", "ControlPlane", "Federation",
+        "Plans", "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation",
       ]),
     library(
       "Reporting", on: "Reports", .unoptimized,

@@ -30,6 +30,12 @@ package struct ScoreFigure: Equatable, Sendable {
   /// The number by which designs are compared; nil if it has no upper bound.
   package var bound: Int64? { isUnrecovered ? nil : value }
 
+  /// The difference between the highest and the lowest seed.
+  package var spread: Int64 {
+    let values = bySeed.compactMap(\.self)
+    return (values.max() ?? 0) &- (values.min() ?? 0)
+  }
+
   /// The index of the run that the figure is taken from.
   package var worstRun: Int {
     unrecoveredRun ?? bySeed.indices.max { bySeed[$0] ?? -1 < bySeed[$1] ?? -1 } ?? 0

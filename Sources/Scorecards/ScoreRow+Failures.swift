@@ -9,6 +9,7 @@ extension ScoreRow {
     .writeTailInFault, .writeMedianAfter, .watchLongest, .rolloutInFault, .nodesLost,
     .nodesUnmanaged, .healthyNotReady, .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun,
     .headroom, .lostWrites, .dataLossWindow, .lostUpdates, .lagLongest, .drift,
+    .clusterFaultDowntime, .clusterFaultDeployBlocked,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -144,6 +145,15 @@ extension ScoreRow {
     harm: .rank(28, atLeast: 1_000, factor: 3), baseline: .lagTail,
     traits: [.minor, .shownIfHarmed]
   ) { "the replication lag reaches \($0.value)\($0.place)" }
+  // Only a plan has these two, from the trials in which one cluster breaks as a whole.
+  package static let clusterFaultDowntime: ScoreRow = ScoreRow(
+    "clusterFaultDowntime", .nanoseconds, "broken cluster: users down",
+    "users' downtime when a cluster breaks"
+  ) { "when a cluster breaks, users are down for \($0.value)" }
+  package static let clusterFaultDeployBlocked: ScoreRow = ScoreRow(
+    "clusterFaultDeployBlocked", .nanoseconds, "broken cluster: no deploys",
+    "time without deployments when a cluster breaks"
+  ) { "when a cluster breaks, nothing can be deployed for \($0.value)" }
   package static let drift: ScoreRow = ScoreRow(
     "drift", .nanoseconds, "manual edit stays, longest", "lifetime of a manual edit",
     harm: .rank(31, atLeast: 1_000)

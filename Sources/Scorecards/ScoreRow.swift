@@ -96,13 +96,19 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
 
   package static func == (one: ScoreRow, other: ScoreRow) -> Bool { one.storage === other.storage }
 
-  /// Returns whether `high` exceeds `low` by enough to matter: by a tenth, and by at least 1 ms or
-  /// 0.1 percentage points. A nil value has no bound.
-  package func isClearlyWorse(_ high: Int64?, than low: Int64?) -> Bool {
+  /// Returns the difference from `value` that is too small to matter: a tenth, and at least 1 ms or
+  /// 0.1 percentage points. Costs are exact, so for them it is 2%.
+  package func margin(at value: Int64) -> Int64 {
+    let least: Int64 = unit == .nanoseconds ? 1_000_000 : unit == .partsPerMillion ? 1_000 : 0
+    return max(least, value / (unit == .microdollars ? 50 : 10))
+  }
+
+  /// Returns whether `high` exceeds `low` by more than the margin, and than the `spread` that seeds
+  /// can explain. A nil value has no bound. Comparisons, advice and plans all decide by this.
+  package func isClearlyWorse(_ high: Int64?, than low: Int64?, spread: Int64 = 0) -> Bool {
     guard let low else { return false }
     guard let high else { return true }
-    let least: Int128 = unit == .nanoseconds ? 1_000_000 : unit == .partsPerMillion ? 1_000 : 0
-    return Int128(high) - Int128(low) > max(least, Int128(low) / 10)
+    return Int128(high) - Int128(low) > max(margin(at: low), spread)
   }
 }
 

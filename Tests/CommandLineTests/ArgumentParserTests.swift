@@ -97,6 +97,7 @@ final class ArgumentParserTests: XCTestCase {
       "--survive": "zone", "--reads": "fresh", "--users": "aws:us-east-1=3",
       "--regions": "aws:us-east-1", "--input-format": "edn", "--model": "kv",
       "--failed-cas": "ignore", "--members <list>": "us-east-1=3", "--nodes": "30",
+      "--utilization": "50%", "--database": "lock", "--clients": "pool",
       "--control-plane": "managed", "--balancer": "dns", "--chart": "why",
     ]
     for command in Invocation.commands + FedsimEvidence.commands {

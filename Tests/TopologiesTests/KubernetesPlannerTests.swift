@@ -24,6 +24,22 @@ final class KubernetesPlannerTests: XCTestCase {
     return KubernetesRequest(base, nodes: 30)
   }
 
+  private func candidates(_ request: KubernetesRequest) -> [Design] {
+    Design.candidates(for: request, request.application)
+  }
+
+  func testAManagedControlPlaneHasNoRemoteWorkersAndAQuorumGetsAThirdSite() throws {
+    var request = request([0, 3])
+    (request.isManaged, request.database) = (true, .quorum)
+    let designs = candidates(request)
+    XCTAssertFalse(designs.contains { $0.kind == .remoteWorkers })
+    for design in designs.dropFirst() {
+      let plan = try DesignTrial.all(of: design, request)[0].plan
+      XCTAssertEqual(design.workers.count, 3, "\(design.kind)")
+      XCTAssertEqual(plan.services.map(\.replication), [nil, .quorum])
+    }
+  }
+
   func testTheOrderOfRegionsChangesNoScenario() throws {
     try forEverySeed(count: 2) { draws in
       let users = Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted()
@@ -37,12 +53,12 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testOneRegionGetsAStandbyUnlessOnlyAZoneMustBeSurvived() {
-    XCTAssertEqual(Design.candidates(for: request([0], survives: .zone)).map(\.kind), [.oneRegion])
+    XCTAssertEqual(candidates(request([0], survives: .zone)).map(\.kind), [.oneRegion])
     for domain in [PlanningRequest.FailureDomain.region, .provider] {
-      let designs = Design.candidates(for: request([0], survives: domain))
-      XCTAssertEqual(designs.count, 7)
+      let designs = candidates(request([0], survives: domain))
+      XCTAssertEqual(designs.count, 8)
       for design in designs.dropFirst() {
-        XCTAssertEqual(design.workers.map(\.count), [30, 30])
+        XCTAssertEqual(design.workers.map(\.count), [30, design.kind == .standby ? 3 : 30])
         if domain == .provider { XCTAssertEqual(Set(design.workers.map(\.site.provider)).count, 2) }
       }
     }
@@ -50,7 +66,7 @@ final class KubernetesPlannerTests: XCTestCase {
 
   func testEachDesignLosesEachOfItsRegionsAndItsHubIsApartFromTheWorkers() throws {
     let request = request([0, 2, 3])
-    for design in Design.candidates(for: request) {
+    for design in candidates(request) {
       let trials = try DesignTrial.all(of: design, request)
       XCTAssertEqual(trials.flatMap(\.lostSites), design.sites, "\(design.kind)")
       XCTAssertEqual(trials.count { $0.name == "partition" }, design.sites.count > 1 ? 1 : 0)

@@ -211,3 +211,14 @@ public struct LoadPlan: Equatable, Sendable {
     isLostWithRegion = Self.isUsuallyLostWithRegion(mix)
   }
 }
+
+extension LoadPlan.Arrivals {
+  /// The operations per second. Closed-loop clients are assumed to wait 10 ms for each response.
+  public var perSecond: Double {
+    switch self {
+    case .poisson(let gap), .fixed(let gap): 1e9 / Double(max(1, gap.nanoseconds))
+    case .closed(let clients, let think):
+      Double(clients) * 1e9 / Double(think.nanoseconds + 10_000_000)
+    }
+  }
+}

@@ -4,7 +4,7 @@ public enum UserConnection: String, CaseIterable, Hashable, Sendable {
   case new
   /// HTTP/1.1 connections are kept. A timeout closes the one that it happened on.
   case pool
-  /// HTTP/2 connections are kept. A timeout ends only its stream, so a silent connection stays until
-  /// TCP gives up, or with `http2Pings` until a ping has failed.
+  /// HTTP/2 connections are kept. A timeout ends only its stream, so a silent connection stays
+  /// until TCP gives up, or with `http2Pings` until a ping has failed.
   case http2, http2Pings
 }

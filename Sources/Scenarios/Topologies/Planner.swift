@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 
 /// The layouts that a plan shows, and the one that it recommends.
@@ -17,7 +18,8 @@ public struct PlanResult: Sendable {
   public static let rule: String =
     "Of the layouts that meet every requirement, the one with the lowest mean latency wins (40% "
     + "writes, weighted by users, with a tenth for its slowest outage). "
-    + "Ties within 1 ms or 2% are broken by fewer members, then shorter downtime, less data loss "
+    + "Ties within 1 ms or a tenth are broken by fewer members, then shorter downtime, less data "
+    + "loss "
     + "and lower cost."
 
   /// Returns the best of `layouts`, ignoring the requirements. It compares latency, member count,
@@ -28,11 +30,11 @@ public struct PlanResult: Sendable {
       guard let least = left.compactMap(value).min() else { return }
       left = left.filter { value($0).map { $0 - least <= margin(least) } ?? false }
     }
-    keepLowest({ $0.latency }, within: PlanningRequest.tieMargin)
+    keepLowest({ $0.latency }, within: ScoreRow.writeMedian.margin)
     keepLowest({ Int64($0.memberCount) }, within: { _ in 0 })
-    keepLowest({ $0.downtime }, within: { max(1_000_000_000, $0 / 10) })
-    keepLowest({ $0.dataLoss }, within: { $0 / 4 })
-    keepLowest({ $0.price }, within: { $0 / 10 })
+    keepLowest({ $0.downtime }, within: { max(1_000_000_000, ScoreRow.apiDowntime.margin(at: $0)) })
+    keepLowest({ $0.dataLoss }, within: ScoreRow.dataLossWindow.margin)
+    keepLowest({ $0.price }, within: ScoreRow.cost.margin)
     // A change that gains nothing is not worth making.
     return left.first { $0.topology.shape == .current }
       ?? left.min { ($0.latency, $0.price) < ($1.latency, $1.price) }

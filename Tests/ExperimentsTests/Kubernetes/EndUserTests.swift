@@ -35,7 +35,8 @@ final class EndUserTests: XCTestCase {
     let expect = "expect: [{ metric: client.call.okRatio, during: [11s, 20s], above: 0% }]"
     let yaml = scenario(for: 45, "{ name: a, replicas: 12 }", rate: 200, faults: zoneLoss, expect)
     for (retries, share) in [(0, 1.0 / 3), (2, 1.0 / 27)] {
-      let outcome = try simulate(yaml: yaml, ["load.0.retries=\(retries)"])
+      let outcome = try simulate(
+        yaml: yaml, ["load.0.retries=\(retries)", "load.0.inCluster=true", "load.0.from=site"])
       let ratio = outcome.value(.callOKRatio, .value, window: outcome.rules[0].window).merged ?? 0
       // Three standard deviations of 1,800 calls.
       let error = 3 * (share * (1 - share) / 1_800).squareRoot()
@@ -118,7 +119,8 @@ final class EndUserTests: XCTestCase {
       faults: "{ at: 10s, kind: nodeLoss, count: 1 }")
     XCTAssertEqual(try simulate(yaml: yaml).sum(.podsMissing), 1)
     XCTAssertEqual(
-      try simulate(yaml: yaml, ["kubernetes.deleteLostNodesAfter=5s"]).sum(.podsMissing), 0)
+      try simulate(yaml: yaml, ["deleteLostNodesAfter=5s", "outOfServiceAfter=20s"]).sum(
+        .podsMissing), 0)
   }
 
   func testTheAutoscalerWaitsForALostZoneUnlessThatCountsAsUnhealthy() throws {

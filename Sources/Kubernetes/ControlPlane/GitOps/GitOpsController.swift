@@ -62,8 +62,8 @@ public struct GitOpsController: Sendable {
     /// The time at which Flux applies the commit again, or from which Argo CD may heal.
     var nextApply: SimTime
     var healPause: SimDuration = GitOpsController.firstHealPause
-    /// Its status in the ApplicationSet, which stays Healthy until it has noticed a new commit itself
-    /// (applicationset/progressivesync/progressive_sync.go).
+    /// Its status in the ApplicationSet, which stays Healthy until it has noticed a new commit
+    /// itself (applicationset/progressivesync/progressive_sync.go).
     var isMarkedHealthy: Bool = true
     /// The time at which the ApplicationSet controller acts on the commit that it has fetched.
     var reconciledAt: SimTime = .zero

@@ -17,14 +17,15 @@ public struct GitOpsSettings: Equatable, Sendable {
   public var selfHeals: Bool = false
   /// Whether each cluster has an Argo CD of its own.
   public var isPerCluster: Bool = false
-  /// The number of clusters in each stage of a rollout; nil for all at once. A central Argo CD stages
-  /// it with a progressive sync, and otherwise a pipeline promotes each commit.
+  /// The number of clusters in each stage of a rollout; nil for all at once. A central Argo CD
+  /// stages it with a progressive sync, and otherwise a pipeline promotes each commit.
   public var wave: Int?
   /// The time after which the pipeline skips a cluster that cannot deploy; nil if it never does.
   public var skipAfter: SimDuration?
   /// The longest wait of a Flux worker for a Deployment to become healthy; nil if it does not wait.
   public var healthTimeout: SimDuration?
-  /// The number of syncs that run at once. This default is that of cmd/argocd-application-controller.
+  /// The number of syncs that run at once. This default is that of
+  /// cmd/argocd-application-controller.
   public var workers: Int = 10
   /// The interval of Flux's Kustomization, as `flux bootstrap` sets it (pkg/manifestgen/sync).
   public var applyInterval: SimDuration = .seconds(600)
@@ -37,8 +38,8 @@ public struct GitOpsSettings: Equatable, Sendable {
   /// Whether one controller writes to all clusters.
   public var isCentral: Bool { tool == .argocd && !isPerCluster }
 
-  /// The shortest and the longest time between two polls. Argo CD adds up to 60 s to its interval, and
-  /// Flux varies an interval by 5% (fluxcd/pkg, runtime/jitter).
+  /// The shortest and the longest time between two polls. Argo CD adds up to 60 s to its interval,
+  /// and Flux varies an interval by 5% (fluxcd/pkg, runtime/jitter).
   public var pollPauses: ClosedRange<SimDuration> {
     if tool == .flux { return Self.jittered(interval ?? .seconds(60)) }
     let least = interval ?? .seconds(120)

@@ -29,8 +29,9 @@ struct PodAutoscaler: Controller {
     nextDeadline = io.now + draws.duration(below: Self.period)
   }
 
-  /// Returns the replicas that `usage` calls for, before any limit. Changes within 10% of the target
-  /// are ignored. A pod without metrics counts as idle for scaling up, and as busy for scaling down.
+  /// Returns the replicas that `usage` calls for, before any limit. Changes within 10% of the
+  /// target are ignored. A pod without metrics counts as idle for scaling up, and as busy for
+  /// scaling down.
   static func recommendation(for usage: PodUsage, current: Int, target: Int64) -> Int {
     let capacity = Int64(current) * target
     func replicas(for total: Int64) -> Int { Int((total + target - 1) / target) }

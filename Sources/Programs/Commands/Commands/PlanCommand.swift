@@ -9,7 +9,8 @@ import FedsimTopologies
 struct PlanCommand: Subcommand {
   static let seeds = ValueOption<SeedRange>(
     "--seeds <a..b>",
-    "Seeds to simulate each layout with. (default: 1..3 for Kubernetes, 1..4 for etcd)",
+    "Seeds to simulate with; a design that cannot win gets only the first. "
+      + "(default: 1..3 for Kubernetes, 1..4 for etcd)",
     read: SeedRange.read)
   static let save = ValueOption<String>(
     "--save <folder>",
@@ -111,15 +112,25 @@ struct PlanCommand: Subcommand {
   private func planKubernetes(_ request: KubernetesRequest, in context: CommandContext)
     throws(CommandFailure) -> ExitCode
   {
-    let planner: KubernetesPlanner
+    var planner: KubernetesPlanner
     do { planner = try KubernetesPlanner(request) } catch {
       throw CommandFailure(.badInput, error.message)
     }
     let seeds = seeds ?? SeedRange(1, 3)
-    let ranking = planner.ranking(try simulate(planner.plans, seeds: seeds, in: context))
-    let files: [PlanFolder.File] = ranking.designs.flatMap(\.trials).map {
-      ($0.trial.plan.name, $0.trial.plan.document)
-    }
+    if context.isShard { _ = try simulate(planner.possiblePlans, seeds: seeds, in: context) }
+    noteEstimate(for: planner.plans, seedCount: 1, in: context)
+    let ranking = try planner.ranking(
+      seeds: seeds.seeds,
+      simulate: { work throws(CommandFailure) in
+        let runs = SimulationRuns(work.map(\.plan)) { plan in
+          work.first { $0.plan.name == plan.name }?.seeds ?? []
+        }
+        return try simulate(runs, in: context)
+      }, outcome: context.simulator.outcome)
+    let files: [PlanFolder.File] = ranking.designs.flatMap { $0.trials.map(\.trial) + $0.skipped }
+      .map {
+        ($0.plan.name, $0.plan.document)
+      }
     try publish(DesignReport(ranking), in: context) { () throws(CommandFailure) in
       guard let path = try save(files, in: context)?.folder else { return "" }
       let command = shellCommand(
@@ -164,14 +175,23 @@ struct PlanCommand: Subcommand {
     throws(CommandFailure)
     -> [Outcome]
   {
+    noteEstimate(for: plans, seedCount: seeds.seeds.count, in: context)
+    let results = try simulate(SimulationRuns(plans, seeds: seeds.seeds), in: context)
+    return zip(plans, results).map(context.simulator.outcome)
+  }
+
+  private func noteEstimate(for plans: [Plan], seedCount: Int, in context: CommandContext) {
     var estimate = RunEstimate()
-    for plan in plans { estimate.add(plan, runs: seeds.seeds.count) }
-    if let time = estimate.durationText(threads: jobs) {
-      context.note(
-        "this will take \(time)\(context.cache.isEnabled ? " unless its runs are kept" : ""); "
-          + "lower --rate or use fewer --seeds to speed it up")
-    }
-    let runs = SimulationRuns(plans, seeds: seeds.seeds)
+    for plan in plans { estimate.add(plan, runs: seedCount) }
+    guard let time = estimate.durationText(threads: jobs) else { return }
+    context.note(
+      "this will take \(time)\(context.cache.isEnabled ? " unless its runs are kept" : ""); "
+        + "lower --rate or use fewer --seeds to speed it up")
+  }
+
+  private func simulate(_ runs: SimulationRuns, in context: CommandContext) throws(CommandFailure)
+    -> [[SeedResult]]
+  {
     let (results, _) = try runs.simulate(label: "plan", noun: "runs", threads: jobs, in: context)
     try context.stopIfShard()
     guard runs.unfinishedCount(results) == 0 else {
@@ -179,7 +199,7 @@ struct PlanCommand: Subcommand {
         .interrupted,
         "Interrupted before all layouts were simulated, so there is no recommendation.")
     }
-    return zip(plans, results).map(context.simulator.outcome)
+    return results
   }
 
   /// Saves the scenario that checks the requirements of each layout, and a second one if its worst

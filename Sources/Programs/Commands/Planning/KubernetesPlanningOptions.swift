@@ -13,6 +13,8 @@ struct KubernetesPlanningOptions: Sendable {
     case managed
   }
 
+  enum Database: String, CaseIterable, Sendable { case none, quorum, primary, lock }
+
   static let nodes = ValueOption<Int>(
     "--nodes <n>", "Plan for Kubernetes with this many workers in all, without spare ones.",
     in: 1...5_000)
@@ -20,7 +22,22 @@ struct KubernetesPlanningOptions: Sendable {
     oneOf: "--control-plane <kind>",
     "Who runs the control planes: self-run or managed. (default: self-run, or as in --current)")
   static let balancer = ValueOption<KubernetesRequest.Balancer>(
-    oneOf: "--balancer <kind>", "How users find a healthy region: dns or anycast. (default: dns)")
+    oneOf: "--balancer <kind>",
+    "How users find a healthy region: dns or anycast. (default: dns, or as in --current)")
+  static let utilization = percentOption(
+    "--utilization <percent>",
+    "How busy the pods are in normal operation. (default: 60%, or as in --current)", in: 5...90)
+  static let database = ValueOption<Database>(
+    oneOf: "--database <kind>",
+    "The application's database: none, quorum (such as CockroachDB), primary (CloudNativePG) or "
+      + "lock "
+      + "(Patroni). (default: none)")
+  static let clients = ValueOption<UserConnection>(
+    oneOf: "--clients <kind>",
+    "The users' connections: new, pool, http2 or http2Pings. (default: new, or as in --current)")
+  static let maxClusterOutage = PlanningOptions.durationOption(
+    "--max-cluster-outage <time>",
+    "Longest acceptable downtime when a whole cluster or its control plane breaks.")
   static let maxDeployOutage = PlanningOptions.durationOption(
     "--max-deploy-outage <time>",
     "Longest acceptable time in which no cluster can deploy, such as 2m.")
@@ -28,13 +45,10 @@ struct KubernetesPlanningOptions: Sendable {
     "--max-call-p99 <time>", "Highest acceptable p99 latency of users' calls in any region.")
   static let maxRollout = PlanningOptions.durationOption(
     "--max-rollout <time>", "Longest acceptable time of a rolling update.")
-  static let maxBlastRadius = ValueOption<Int64>(
+  static let maxBlastRadius = percentOption(
     "--max-blast-radius <percent>",
-    "Largest acceptable share of the application that gets a bad version, such as 50%."
-  ) { text throws(BadValue) in
-    Int64(try readNumber(text.hasSuffix("%") ? String(text.dropLast()) : text, in: 1...100))
-      * 10_000
-  }
+    "Largest acceptable share of the application that gets a bad version, such as 50%.", in: 1...100
+  )
   static let nodePrice = ValueOption<Int64>(
     "--price-per-node <usd>",
     "Monthly price of a worker or control-plane machine. (default: 138.24)",
@@ -47,12 +61,24 @@ struct KubernetesPlanningOptions: Sendable {
     read: CompareOptions.price.read)
 
   static let specs: [OptionSpec] = [
-    nodes.spec, controlPlane.spec, balancer.spec, maxDeployOutage.spec, maxCallP99.spec,
+    nodes.spec, controlPlane.spec, balancer.spec, utilization.spec, database.spec, clients.spec,
+    maxDeployOutage.spec, maxClusterOutage.spec, maxCallP99.spec,
     maxRollout.spec,
     maxBlastRadius.spec, nodePrice.spec, zonePrice.spec, providerPrice.spec,
   ]
 
+  private static func percentOption(_ label: String, _ help: String, in range: ClosedRange<Int>)
+    -> ValueOption<Int64>
+  {
+    ValueOption(label, help) { text throws(BadValue) in
+      Int64(try readNumber(text.hasSuffix("%") ? String(text.dropLast()) : text, in: range))
+        * 10_000
+    }
+  }
+
   private let nodes: Int?
+  private let application: (utilization: Int64?, database: Database?, clients: UserConnection?)
+  private let hasRate: Bool
   private let controlPlane: ControlPlane?
   private let balancer: KubernetesRequest.Balancer?
   private let limits: [DesignLimit]
@@ -65,10 +91,16 @@ struct KubernetesPlanningOptions: Sendable {
   init(_ parsed: ParsedArguments) throws(UsageError) {
     (nodes, controlPlane) = (try parsed.last(Self.nodes), try parsed.last(Self.controlPlane))
     balancer = try parsed.last(Self.balancer)
+    application = (
+      try parsed.last(Self.utilization), try parsed.last(Self.database),
+      try parsed.last(Self.clients)
+    )
+    hasRate = parsed.isGiven(PlanningOptions.rate.spec)
     let values: [(ScoreRow, Int64?)] = [
       (.callDowntime, try parsed.last(PlanningOptions.rto)?.nanoseconds),
       (.deployBlocked, try parsed.last(Self.maxDeployOutage)?.nanoseconds),
       (.badVersion, try parsed.last(Self.maxBlastRadius)),
+      (.clusterFaultDowntime, try parsed.last(Self.maxClusterOutage)?.nanoseconds),
       (.callTail, try parsed.last(Self.maxCallP99)?.nanoseconds),
       (.rollout, try parsed.last(Self.maxRollout)?.nanoseconds),
       (.cost, try parsed.last(PlanningOptions.budget)),
@@ -116,7 +148,7 @@ struct KubernetesPlanningOptions: Sendable {
       // Without end users, each region's share of the workers stands for its share of the users.
       let rates = plan.regions.indices.map { region in
         plan.loads.filter { $0.region == region && plan.isEndUsers($0) }.reduce(0.0) {
-          $0 + RunEstimate.operationsPerSecond(of: $1.arrivals)
+          $0 + $1.arrivals.perSecond
         }
       }
       let shares = rates.contains { $0 > 0 } ? rates : workers.map(Double.init)
@@ -129,7 +161,20 @@ struct KubernetesPlanningOptions: Sendable {
     request.isManaged =
       controlPlane.map { $0 == .managed }
       ?? (base.current?.kubernetes.first?.settings.isManaged == true)
-    (request.balancer, request.limits) = (balancer ?? .dns, limits)
+    if application.database != nil, base.current?.kubernetesServices.isEmpty == false {
+      throw CommandFailure(
+        .usage,
+        "The file of '--current' has services, so declare the database there instead of with "
+          + "'--database'."
+      )
+    }
+    (request.balancer, request.limits, request.keepsUsers) = (
+      balancer, limits, !hasUsers && !hasRate
+    )
+    (request.utilization, request.connection) = (application.utilization, application.clients)
+    request.database = application.database.flatMap {
+      ServicePlan.Replication(rawValue: $0.rawValue)
+    }
     request.prices.node = prices.node ?? request.prices.node
     request.prices.managedControlPlane = prices.cluster ?? request.prices.managedControlPlane
     request.prices.zoneGigabyte = prices.zone ?? request.prices.zoneGigabyte

@@ -148,7 +148,7 @@ extension PlanningRequest {
     let loads = plan.loads.filter { $0.apiServerZone == nil && !plan.isEndUsers($0) }
     let rates = plan.regions.indices.map { region in
       loads.filter { $0.region == region }.reduce(0.0) {
-        $0 + RunEstimate.operationsPerSecond(of: $1.arrivals)
+        $0 + $1.arrivals.perSecond
       }
     }
     let total = rates.reduce(0, +)

@@ -50,7 +50,7 @@ struct PlanningOptions: Sendable {
     .milliseconds(100)...(.seconds(600)))
   static let outage = durationOption(
     "--outage <time>",
-    "Length of each simulated outage, 20s to 1h. (default: 2m, or for etcd five client "
+    "Length of each simulated outage, 20s to 1h. (default: 15m, or for etcd five client "
       + "timeouts and at least 30s)",
     .seconds(20)...(.seconds(3_600)))
   static let rate = ValueOption<Int>(

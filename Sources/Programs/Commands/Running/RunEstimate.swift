@@ -16,20 +16,10 @@ struct RunEstimate {
   mutating func add(_ plan: Plan, runs: Int) {
     let seconds = Double(plan.duration.nanoseconds) / 1e9
     let members = plan.groups.reduce(0) { $0 + $1.members.count }
-    let rate = plan.loads.reduce(0.0) { $0 + Self.operationsPerSecond(of: $1.arrivals) }
+    let rate = plan.loads.reduce(0.0) { $0 + $1.arrivals.perSecond }
     let operations =
       min(rate, Self.batched) * Self.operation + max(0, rate - Self.batched) * Self.batchedOperation
     cpuSeconds += Double(runs) * seconds * (operations + Double(members) * Self.idleSecond)
-  }
-
-  /// Returns a load's operations per second. Closed-loop clients are assumed to wait 10 ms for
-  /// each response.
-  static func operationsPerSecond(of arrivals: LoadPlan.Arrivals) -> Double {
-    switch arrivals {
-    case .poisson(let gap), .fixed(let gap): 1e9 / Double(max(1, gap.nanoseconds))
-    case .closed(let clients, let think):
-      Double(clients) * 1e9 / Double(think.nanoseconds + 10_000_000)
-    }
   }
 
   /// Returns the estimate, such as "about 3 h"; nil if it is less than a minute.

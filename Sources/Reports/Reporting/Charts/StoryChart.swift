@@ -70,7 +70,7 @@ struct StoryChart {
   }
 
   /// Returns the share of successes of each region that has failures, the worst first.
-  private static func successes(in run: SeedResult, ofCalls: Bool) -> [SeriesRecord] {
+  static func successes(in run: SeedResult, ofCalls: Bool) -> [SeriesRecord] {
     var all = run.series.filter { $0.metric == .callOKRatio }
     let commands = run.series.filter { $0.metric == .apiCommands }
     if !ofCalls, !commands.isEmpty {

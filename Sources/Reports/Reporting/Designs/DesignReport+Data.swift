@@ -38,6 +38,16 @@ extension DesignReport {
     }
   }
 
+  private func regions(of design: DesignAssessment) -> JSONNode {
+    .array(
+      design.regions.map {
+        [
+          "region": .string($0.site.name), "nodes": .number($0.nodes),
+          "replicas": .number($0.replicas.map(Int64.init)),
+        ]
+      })
+  }
+
   private func encoded(_ design: DesignAssessment) -> JSONNode {
     func outage(_ trial: DesignTrial, _ outcome: Outcome) -> JSONNode {
       let times = downtimes(in: outcome, lost: trial.lostSites)
@@ -60,14 +70,16 @@ extension DesignReport {
     let limits = request.limits.map { limit -> JSONNode in
       [
         "name": .string(String(limit.option.dropFirst(2))),
-        "met": .bool(design.failures([limit]).isEmpty),
+        "met": .bool(design.card[limit.row] != nil && design.failures([limit]).isEmpty),
         "limit": .number(limit.value), "value": .number(design.judgedValue(of: limit.row)),
       ]
     }
-    let outages = design.trials.filter { $0.trial.kind == .outage }.map {
-      trial, outcome, card -> JSONNode in
-      ["lost": .string(trial.title), "survives": .bool(card[.callDowntime]?.value != nil)]
-        + outage(trial, outcome)
+    let outages = design.trials.filter { $0.trial.kind == .outage }.map { result -> JSONNode in
+      [
+        "lost": .string(result.trial.title),
+        "survives": .bool(result.card[.callDowntime]?.value != nil),
+      ]
+        + outage(result.trial, result.outcome)
     }
     let figures: JSONNode = [
       "name": .string(design.design.kind.rawValue), "title": .string(title(of: design.design)),
@@ -86,7 +98,8 @@ extension DesignReport {
         [survival] + limits.filter { ["rto", "budget"].contains($0["name"]?.string) }),
       "writeP99": .number(card[.writeTail]?.value), "downtime": .number(card[.callDowntime]?.value),
       "lostUpdates": .number(0), "outages": .array(outages), "limits": .array(limits),
-      "spareNodes": .number(cost.spareNodes),
+      "spareNodes": .number(cost.spareNodes), "regions": regions(of: design),
+      "complete": .bool(design.isComplete), "seeds": .number(design.seedCount),
       "scorecard": Scorecard.codec.encode(card),
       "trials": .array(
         design.trials.map {

@@ -1,3 +1,4 @@
+import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
 import FedsimText
@@ -15,12 +16,21 @@ extension DesignReport {
   var setupSteps: [String] {
     let design = designs[0].design
     guard design.kind != .current else { return [] }
-    let pools = design.workers.map { "\($0.count.grouped) in \(request.base.shortName($0.site))" }
-      .listed
     var steps = [
-      "Spread the workers over three zones of each region: \(pools). Include or add "
-        + "\(counted(designs[0].cost.spareNodes, "spare node")) in the regions that take over."
+      "Run \(capacity(of: designs[0])), spread over three zones. These include the spare nodes."
     ]
+    for service in designs[0].trials[0].trial.plan.services {
+      guard let most = service.maxReplicas else { continue }
+      steps.append(
+        "Give \(service.name) a HorizontalPodAutoscaler in each cluster, with up to \(most) "
+          + "replicas and a "
+          + "target of \(service.targetUtilization / 10_000)% of what a pod can serve.")
+    }
+    let flux =
+      "Run flux bootstrap in each cluster with a path of its own, and add a Receiver for a "
+        + "webhook. Let "
+      + "your pipeline promote each version to one cluster at a time, the smallest first, once the "
+      + "earlier one is healthy. It should skip a cluster that it cannot reach for 1 min."
     let karmada = [
       "Give the hub three replicas of each component, where karmadactl init starts one: "
         + [
@@ -30,7 +40,7 @@ extension DesignReport {
         .map { "\($0)=3" }.joined(separator: " ") + ".",
       "In \(Upstream.replicaScheduling) of each PropagationPolicy, set "
         + "\(Upstream.schedulingType): Divided and \(Upstream.divisionPreference): Weighted, and "
-        + "weight each cluster by its workers in \(Upstream.staticWeights).",
+        + "weight each cluster by its replicas in \(Upstream.staticWeights).",
       "Failover needs \(Upstream.karmadaFailover(after: 60)).",
       "Karmada does not stage a rollout by itself. Release one cluster at a time with the "
         + "policy's \(Upstream.suspension).",
@@ -46,15 +56,19 @@ extension DesignReport {
           + "etcd with \(etcdFlags.joined(separator: " ")).",
         "Start kube-apiserver with \(Upstream.unreachableToleration)=60.",
       ]
-    case .flux:
-      steps.append(
-        "Run flux bootstrap in each cluster, and add a Receiver so that a webhook starts each "
-          + "rollout. Flux does not stage a rollout by itself."
-      )
+    case .flux: steps.append(flux)
+    case .standby:
+      steps += [
+        flux,
+        "Run Cluster Autoscaler in each cluster, and reserve the quota for its growth. Write a "
+          + "runbook "
+          + "that commits the full number of replicas for the surviving clusters, and rehearse it.",
+      ]
     case .argoCD:
       steps.append(
         "Run Argo CD in its own cluster in \(names(design.controlSites)), with a Git webhook. "
-          + "Use an ApplicationSet with \(Upstream.syncStrategy): RollingSync and one step for each "
+          + "Use an ApplicationSet with \(Upstream.syncStrategy): RollingSync and one step for "
+          + "each "
           + "cluster, the smallest first. Start the ApplicationSet controller with "
           + "\(Upstream.progressiveSyncs), without which it ignores the steps. The feature is in "
           + "beta, and a later step can overtake an earlier one."
@@ -70,23 +84,31 @@ extension DesignReport {
             + "register."
         ] + karmada
     }
-    if design.workers.count == 1 || request.base.survives == .zone
-      || !design.kind.hasSeveralClusters
-    {
-      let isByRegion = design.workers.count > 1 && request.base.survives != .zone
+    return steps + trafficSteps
+  }
+
+  /// The steps for the routing and the global balancer, unless the current scenario has its own.
+  private var trafficSteps: [String] {
+    let design = designs[0].design
+    var steps: [String] = []
+    if !request.application.isFromFile, request.base.survives == .zone {
       steps.append(
-        isByRegion
-          ? "Keep calls in their region with a service mesh, or with a Service for each region."
-          : "Keep calls in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, "
-            + "which is PreferClose before Kubernetes 1.34.")
+        "Keep calls in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, "
+          + "which is PreferClose before Kubernetes 1.34.")
+    } else if !request.application.isFromFile, design.workers.count > 1,
+      !design.kind.hasSeveralClusters
+    {
+      steps.append(
+        "Keep calls in their region with a service mesh, or with a Service for each region.")
     }
-    guard design.workers.count > 1 else { return steps }
+    let hasOwn = request.base.current?.services.contains { $0.globalBalancer != nil } == true
+    guard design.workers.count > 1, request.balancer != nil || !hasOwn else { return steps }
     return steps + [
-      request.balancer == .dns
-        ? "Give each region a Route 53 latency record with a TTL of 30 and a health check "
-          + "with \(Upstream.requestInterval) 10 and \(Upstream.failureThreshold) 3."
-        : "Put an anycast proxy in front of the regions, with a health check every 5 s and a "
+      request.balancer == .anycast
+        ? "Put an anycast proxy in front of the regions, with a health check every 5 s and a "
           + "threshold of 2."
+        : "Give each region a Route 53 latency record with a TTL of 30 and a health check "
+          + "with \(Upstream.requestInterval) 10 and \(Upstream.failureThreshold) 3."
     ]
   }
 
@@ -100,14 +122,17 @@ extension DesignReport {
       : "self-run on three machines each"
     let estimated = designs.flatMap(\.trials[0].outcome.estimatedLinks).distinct
     return [
-      "All designs run one stateless application with "
-        + "\(DesignWriter(designs[0].design, request).replicas) replicas, beside the other "
-        + "pods of each node. Databases are not simulated.",
-      "Users call the nearest healthy region through a global "
-        + "\(request.balancer == .dns ? "DNS" : "anycast") balancer (--balancer). They count "
+      "All designs run \(request.application.services.map(\.name).listed), beside the other pods "
+        + "of each "
+        + "node. Data loss, operating effort and data residency are not simulated.",
+      "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as down while fewer than 99% of their calls succeed.",
-      "Each outage lasts \(PlainNumber.duration(request.outage.nanoseconds)) (--outage). \"No "
-        + "recovery\" means that the problem lasts until the outage ends.",
+      "Each outage lasts \(PlainNumber.duration(request.outage.nanoseconds)) (--outage), but a "
+        + "trial "
+        + "ends once it is steady. \"No recovery\" means that the problem lasts until the outage "
+        + "ends.",
+      "Argo CD's progressive sync counts as reaching every cluster, because a later step can "
+        + "overtake.",
       "Control planes are "
         + "\(operators) (--control-plane). Git is a hosted service that survives the loss of "
         + "a region.",
@@ -115,8 +140,9 @@ extension DesignReport {
         + "\(counted(designs[0].trials[0].outcome.runs.count, "seed")) (--seeds) meets it "
         + "with a margin. That is the spread of the seeds, and at least a fifth of a time, or "
         + "half of the time without deployments.",
-      "Each region has enough spare nodes for the users that it gets in any one outage. The "
-        + "headroom in the scorecard is the extra load on the busiest pods.",
+      "Each region has enough spare nodes for the users that it gets in any one outage, except in "
+        + "the "
+        + "standby design, whose nodes during an outage are not priced.",
       "A node costs \(dollars(prices.node)) a month (--price-per-node), and a managed control "
         + "plane \(dollars(prices.managedControlPlane)) (--price-per-cluster). A gigabyte "
         + "costs \(dollars(prices.zoneGigabyte)) between zones, "

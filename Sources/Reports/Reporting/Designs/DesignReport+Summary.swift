@@ -7,20 +7,15 @@ import FedsimTopologies
 extension DesignReport {
   /// The recommendation and what it gives up, or else which requirements to relax.
   var summary: [String] {
-    guard let best = ranking.recommended else { return refusal }
-    var first = ["\(best.design.kind == .current ? "Keep" : "Run") \(title(of: best.design)) (A)."]
+    guard let best = ranking.recommended else { return refusal + caveats(of: designs[0]) }
+    var first = [
+      "\(best.design.kind == .current ? "Keep" : "Run") \(title(of: best.design)) (A).",
+      "It has \(capacity(of: best)).",
+    ]
     if let downtime = best.card[.callDowntime]?.value, downtime > 0 {
       first.append(
-        "In the worst outage, \(best.worstOutage.trial.title) for "
-          + "\(PlainNumber.duration(request.outage.nanoseconds)), users' calls fail for "
-          + "\(PlainNumber.duration(downtime))."
-      )
-    }
-    if best.cost.spareNodes > 0 {
-      first.append(
-        "The design needs \(counted(best.cost.spareNodes, "spare node")), so that the "
-          + "surviving nodes can carry the whole load."
-      )
+        "After \(best.worstOutage.trial.title), the worst outage, users' calls fail for "
+          + "\(PlainNumber.duration(downtime)).")
     }
     let tied = ranking.tooCloseToCall.map(letter(of:))
     if !tied.isEmpty {
@@ -30,27 +25,60 @@ extension DesignReport {
       )
     }
     let second = concessions(of: best) + [runnerUpSentence].compactMap(\.self)
-    return [first, second].map { $0.joined(separator: " ") }.filter { !$0.isEmpty }
+    return ([first.joined(separator: " ")] + caveats(of: best) + [second.joined(separator: " ")])
+      .filter { !$0.isEmpty }
   }
 
-  /// Returns a sentence for each of at most two rows in which a surviving design is clearly better.
-  private func concessions(of best: DesignAssessment) -> [String] {
-    let rows: [ScoreRow] = [
-      .callDowntime, .deployBlocked, .badVersion, .cost, .callTail, .podsMissingFor, .rollout,
-      .writeMedian,
-    ]
-    return rows.compactMap { row -> String? in
-      let better = designs.filter {
-        $0.survives && DesignRanking.separates(best, above: $0, in: row)
-      }
-      guard let rival = better.first else { return nil }
-      let figures = [best, rival].map { $0.card[row] }
+  /// Returns the workers and replicas of each region.
+  func capacity(of design: DesignAssessment) -> String {
+    let texts = design.regions.map {
+      counted($0.nodes, "node") + ($0.replicas.map { " with " + counted($0, "replica") } ?? "")
+    }
+    let list = texts.distinct.map { text in
+      let sites = zip(design.regions, texts).filter { $1 == text }.map(\.0.site)
+      return "\(text) in \(sites.count > 1 ? "each of " : "")\(names(sites))"
+    }
+    return list.joined(separator: ", and ")
+  }
+
+  /// Returns a sentence on what is assumed about the application; none if nothing is.
+  private func caveats(of design: DesignAssessment) -> [String] {
+    let rival = designs.first { $0.design.kind != .current && $0.survives } ?? design
+    let clauses =
+      request.application.caveats + DesignWriter(rival.design, request).caveats
+      + (design.design.kind == .standby ? ["operators scale up after 2 min"] : [])
+    return clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."]
+  }
+
+  /// The rows in which a design can have a drawback, the most serious first.
+  private static let drawbackRows: [ScoreRow] = [
+    .callDowntime, .clusterFaultDowntime, .deployBlocked, .healthyEvicted, .badVersion, .cost,
+    .callTail,
+    .rollout, .writeMedian,
+  ]
+
+  /// Returns a clause on the most serious row in which `design` is clearly worse than one of
+  /// `rivals`.
+  private func drawback(of design: DesignAssessment, against rivals: [DesignAssessment]) -> String?
+  {
+    for row in Self.drawbackRows {
+      let better = rivals.filter { DesignRanking.separates(design, above: $0, in: row) }
+      guard
+        let rival = better.min(by: { $0.card[row]?.value ?? .max < $1.card[row]?.value ?? .max })
+      else { continue }
+      let figures = [design, rival].map { $0.card[row] }
       let texts = zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
         $0?.value == nil && !row.isNormal ? "the whole outage" : $1
       }
-      let name = "\(letter(of: rival)) (\(rival.design.kind.rawValue))"
-      return "the \(row.subject) is \(texts[0]) in A but \(texts[1]) in \(name)."
-    }.prefix(2).enumerated().map { ($0 == 0 ? "The drawback is that " : "Also, ") + $1 }
+      return "the \(row.subject) is \(texts[0]), against \(texts[1]) in \(letter(of: rival))"
+    }
+    return nil
+  }
+
+  private func concessions(of best: DesignAssessment) -> [String] {
+    drawback(of: best, against: designs.filter { $0.survives && $0.isComplete }).map {
+      ["A's drawback is that \($0)."]
+    } ?? []
   }
 
   private var runnerUpSentence: String? {
@@ -58,9 +86,9 @@ extension DesignReport {
     let changes =
       (limits.isEmpty ? [] : ["with " + limits.map { "\($0.option) \($0.valueText)" }.listed])
       + (dropped.isEmpty ? [] : ["without " + dropped.map(\.option).listed])
-    return
-      "\(letter(of: design)) (\(design.design.kind.rawValue)) would win "
-      + "\(changes.joined(separator: " and "))."
+    return "\(letter(of: design)) (\(design.design.kind.rawValue)) would win "
+      + changes.joined(separator: " and ")
+      + (drawback(of: design, against: [designs[0]]).map { ", but \($0)." } ?? ".")
   }
 
   /// The smallest changes of the requirements with which a design would pass.
@@ -71,56 +99,48 @@ extension DesignReport {
         designs.allSatisfy { $0.design.workers.count == 1 } && request.base.survives != .zone
         ? "That needs a second \(domain) at least 100 km away. Add one with --regions or "
           + "--matrix, or use --survive zone."
-        : "Try a longer --outage, in which a slow recovery can finish, or --balancer anycast."
+        : cause ?? "Try a longer --outage, in which a slow recovery can finish."
       return ["No design serves its users again during the loss of a \(domain). \(advice)"]
     }
-    var found: [(rows: [ScoreRow], text: String)] = []
-    for design in designs where design.survives {
-      let failures = design.failures(request.limits)
-      guard !found.contains(where: { $0.rows.allSatisfy(failures.map(\.row).contains) }) else {
-        continue
-      }
-      let changes = failures.map { limit in
+    let advice = ranking.nearMisses.map { design in
+      let changes = design.failures(request.limits).map { limit in
         ranking.limit(metBy: design, in: limit.row).map {
           "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
         } ?? "drop \(limit.option)"
       }
-      found.append(
-        (
-          failures.map(\.row),
-          "\(letter(of: design)) (\(design.design.kind.rawValue)) passes if you \(changes.listed)."
-        ))
+      return
+        "\(letter(of: design)) (\(design.design.kind.rawValue)) passes if you \(changes.listed)."
     }
-    let isSlow =
-      request.balancer == .dns && designs[0].design.workers.count > 1
-      && request.base.survives != .zone
-      && designs[0].failures(request.limits).contains { $0.row == .callDowntime }
+    let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
     return [
-      "No design meets all requirements. " + found.prefix(3).map(\.text).joined(separator: " ")
+      (["No design meets all requirements."] + advice + (isSlow ? [cause].compactMap(\.self) : []))
+        .joined(separator: " ")
     ]
-      + (isSlow
-        ? [
-          "DNS failover decides how long users are down. To try a faster kind, add --balancer "
-            + "anycast."
-        ] : [])
+  }
+
+  /// A sentence on why users are down in the best design; nil if no cause was measured.
+  private var cause: String? {
+    let worst = designs[0].worstOutage
+    return ReportSummary([worst.outcome]).causes[0].reason(for: .callDowntime).map {
+      "After \(worst.trial.title), the users of A are down \($0)."
+    }
   }
 
   func costSentence(of design: DesignAssessment) -> String {
     let cost = design.cost
     let parts = [
-      (cost.machines, counted(request.nodes, "node")),
+      (cost.machines, counted(cost.nodes, "node")),
       (cost.headroom, counted(cost.spareNodes, "spare node")),
       (cost.controlPlanes, "control planes"), (cost.traffic, "traffic"),
     ].map { "\(PlainNumber.dollars($0)) for \($1)" }
     return
       "\(letter(of: design)), \(title(of: design.design)), costs "
-      + "\(PlainNumber.dollars(cost.total)): \(parts.listed)."
+      + "\(PlainNumber.dollars(cost.total)): \(parts.listed). It runs \(capacity(of: design))."
   }
 
   func downtimeSentence(of design: DesignAssessment) -> String {
-    let outages = design.trials.filter { $0.trial.kind == .outage }
-    let texts = ScoreRow.callDowntime.texts(
-      of: outages.map { $0.card[.callDowntime].map(\.value) ?? 0 })
+    let outages = design.trials.filter { [.outage, .clusterFault].contains($0.trial.kind) }
+    let texts = ScoreRow.callDowntime.texts(ofFigures: outages.map { $0.card[.callDowntime] })
     return "\(letter(of: design)): "
       + zip(outages, texts).map { "\($1) after \($0.trial.title)" }.listed + "."
   }

@@ -8,11 +8,10 @@ import FedsimTopologies
 package struct DesignReport: Exportable {
   let ranking: DesignRanking
 
-  /// The rows that decide between designs, which a terminal shows by default.
+  /// The rows that can decide between designs. They are shown by default where they differ.
   private static let decidingRows: [ScoreRow] = [
-    .callTail, .writeMedian, .rollout, .cost, .callDowntime, .callTailInFault, .deployBlocked,
-    .badVersion,
-    .podsMissingFor, .headroom,
+    .callTail, .writeMedian, .rollout, .cost, .callDowntime, .deployBlocked, .healthyEvicted,
+    .badVersion, .clusterFaultDowntime, .clusterFaultDeployBlocked,
   ]
 
   package init(_ ranking: DesignRanking) { self.ranking = ranking }
@@ -35,6 +34,7 @@ package struct DesignReport: Exportable {
     case .remoteWorkers: "one control plane in \(control) with workers in \(workers)"
     case .stretched: "one cluster whose control plane is stretched over \(control)"
     case .flux: "independent clusters under Flux in \(workers)"
+    case .standby: "independent clusters under Flux in \(workers), which grow only during an outage"
     case .argoCD: "independent clusters in \(workers), under Argo CD in \(control)"
     case .karmadaPush, .karmadaPull:
       "clusters in \(workers), under a Karmada hub in \(control) in "
@@ -48,61 +48,77 @@ package struct DesignReport: Exportable {
       return "fails: users stay down after \(design.worstOutage.trial.title)"
     }
     let failures = design.failures(request.limits)
-    guard failures.isEmpty else { return "fails " + failures.map(\.option).listed }
+    guard failures.isEmpty else {
+      return "fails " + failures.map(\.option).listed
+        + (design.isComplete ? "" : ", so it was not tried further")
+    }
     return design.design.kind == ranking.recommended?.design.kind
       ? "recommended" : "meets the requirements"
   }
 
-  private func name(of design: DesignAssessment) -> BadgedName {
+  func name(of design: DesignAssessment) -> BadgedName {
     let style: Style =
       !design.passes(request.limits) ? .bad : letter(of: design) == "A" ? .good : .plain
     return BadgedName(design.design.kind.rawValue, letter: letter(of: design), style: style)
   }
 
-  package func report(in frame: ReportFrame) -> Report {
-    let outcomes = designs.map(\.trials[0].outcome)
-    let table = ScorecardTable(
-      cards: designs.map(\.card), names: designs.map(name),
-      provider: outcomes.flatMap(\.regions).commonProvider,
-      failureTitle: "Worst trial (\(PlainNumber.duration(request.outage.nanoseconds)) outage)",
-      isComparable: (true, true),
-      decidingRows: Self.decidingRows)
-    let width = designs.map(\.design.kind.rawValue).width
-    let legend = designs.map { design in
-      var name = name(of: design)
-      name.text =
-        frame.format == .terminal
-        ? "\(name.text.paddedRight(to: width))  \(status(of: design))"
-        : "\(title(of: design.design).capitalizedFirst) (\(name.text)): \(status(of: design))"
-      return name
+  /// Returns the table of the designs at `indexes`, whose deciding rows are those that differ.
+  func table(of indexes: [Int]) -> ScorecardTable {
+    let cards = indexes.map { designs[$0].card }
+    let differing = Self.decidingRows.filter { row in
+      let figures = cards.compactMap { $0[row] }
+      return cards.count == 1 && row != .healthyEvicted
+        || Set(row.texts(ofFigures: figures)).count > 1
     }
+    return ScorecardTable(
+      cards: cards, names: indexes.map { name(of: designs[$0]) },
+      provider: designs.flatMap(\.trials[0].outcome.regions).commonProvider,
+      failureTitle: "Worst trial (\(PlainNumber.duration(request.outage.nanoseconds)) outage)",
+      isComparable: (true, indexes.allSatisfy { designs[$0].isComplete }), decidingRows: differing)
+  }
+
+  /// The indexes of the three designs that a reader most wants to compare.
+  var featured: [Int] {
     let all = designs.map(\.design.kind)
     let preferred: [Design.Kind?] = [
       all.first, .current, ranking.runnerUp?.design.design.kind, .stretched,
     ]
     let kinds = (preferred.compactMap(\.self).filter(all.contains) + all).distinct.prefix(3)
-    let lines = ReportBlock.lines(legend.map { Line("\($0.letter) \($0.text)") })
-    let screen = PlanScreen(
-      designs: [frame.format == .terminal ? lines : .legend(legend)], table: table,
-      featured: designs.indices.filter { kinds.contains(designs[$0].design.kind) },
-      verdict: summary,
-      details: [
-        ("How to set up A", setupSteps), ("Cost per month", designs.map(costSentence)),
-        ("Downtime of users in each outage", designs.map(downtimeSentence)),
-        ("How the designs are ranked", [DesignRanking.rule]), ("Assumptions", assumptions),
-      ])
-    let worst = [designs[0].worstOutage.outcome]
-    let picture = ReportSection(
-      "Design A under \(designs[0].worstOutage.trial.title)", in: [.html],
-      StoryChart(worst, ReportSummary(worst).causes).map { [.lineChart($0.pageChart)] } ?? [])
-    let cover = {
-      PageCover(
-        title: "Stretch or federate?",
-        subtitle:
-          "\(counted(designs.count, "design")) for \(counted(request.nodes, "node")) and "
-          + "users in \(names(request.base.users.map(\.site)))",
-        summary: summary.withLeadSentence, footer: outcomes.pageFooter)
+    return designs.indices.filter { kinds.contains(all[$0]) }
+  }
+
+  var details: [(title: String, items: [String])] {
+    [
+      ("How to set up A", setupSteps), ("Cost per month", designs.map(costSentence)),
+      ("Downtime of users in each trial", designs.map(downtimeSentence)),
+      ("How the designs are ranked", [DesignRanking.rule]), ("Assumptions", assumptions),
+    ]
+  }
+
+  /// Returns what each letter stands for.
+  func legend(isShort: Bool) -> [BadgedName] {
+    let width = designs.map(\.design.kind.rawValue).width
+    return designs.map { design in
+      var name = name(of: design)
+      name.text =
+        isShort
+        ? "\(name.text.paddedRight(to: width))  \(status(of: design))"
+        : "\(title(of: design.design).capitalizedFirst) (\(name.text)): \(status(of: design))"
+      return name
     }
-    return Report(cover: cover, sections: screen.sections(pictures: [picture], in: frame))
+  }
+
+  package func report(in frame: ReportFrame) -> Report {
+    guard frame.format != .html else {
+      return Report(cover: { cover }, sections: pageSections(in: frame))
+    }
+    let legend = legend(isShort: frame.format == .terminal)
+    let lines = ReportBlock.lines(legend.map { Line("\($0.letter) \($0.text)") })
+    var whole = table(of: Array(designs.indices))
+    whole.decidingRows = table(of: featured).decidingRows
+    let screen = PlanScreen(
+      designs: [frame.format == .terminal ? lines : .legend(legend)], table: whole,
+      featured: featured, verdict: summary, details: details)
+    return Report(cover: { cover }, sections: screen.sections(pictures: [], in: frame))
   }
 }

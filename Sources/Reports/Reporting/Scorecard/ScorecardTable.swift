@@ -27,8 +27,11 @@ struct ScorecardTable {
     guard row.isNormal ? isComparable.normal : isComparable.failures, !row.has(.unranked),
       figures.count == cards.count, figures.filter({ $0.value != nil }).common(\.metric) != nil
     else { return [] }
-    let least = figures.compactMap(\.bound).min()
-    let best = figures.indices.filter { !row.isClearlyWorse(figures[$0].bound, than: least) }
+    let least = figures.min { $0.bound ?? .max < $1.bound ?? .max }
+    let best = figures.indices.filter {
+      let spread = max(figures[$0].spread, least?.spread ?? 0)
+      return !row.isClearlyWorse(figures[$0].bound, than: least?.bound, spread: spread)
+    }
     return best.count < figures.count ? best : []
   }
 

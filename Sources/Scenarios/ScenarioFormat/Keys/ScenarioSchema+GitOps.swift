@@ -67,7 +67,7 @@ extension ScenarioSchema {
         "The longest time for which a worker of Flux waits for a Deployment to become healthy. "
           + "With it, each Deployment has a Kustomization of its own."),
       Key.stored(
-        "applyInterval", \.settings.applyInterval, .duration(.between("10s", "24h")),
+        "applyInterval", \.settings.applyInterval, .duration(.between("10s", "1000h")),
         flag: "Flux Kustomization spec.interval",
         "The time after which Flux applies the same commit again, which reverts manual edits and "
           + "retries a failed apply."),

@@ -318,7 +318,8 @@ extension ScenarioSchema {
     Key.manual("group", .cluster, fallback: "all clusters", "The cluster of the nodes."),
     Key.manual(
       "service", .service, fallback: "any nodes",
-      "Hits the nodes of `count` pods of this service, by default of one. The leader or primary of a "
+      "Hits the nodes of `count` pods of this service, by default of one. The leader or primary "
+        + "of a "
         + "replicated service comes first."),
   ]
 

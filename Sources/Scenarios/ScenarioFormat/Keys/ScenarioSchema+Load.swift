@@ -132,8 +132,10 @@ extension ScenarioSchema {
           + "for the whole run."),
       Key.stored(
         "connection", \.connection, .choice(),
-        "How the users of a service in Kubernetes connect: with a `new` connection for each call, an "
-          + "HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its site "
+        "How the users of a service in Kubernetes connect: with a `new` connection for each call, "
+          + "an "
+          + "HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its "
+          + "site "
           + "and its pod until the protocol ends it."),
       Key.stored(
         "connectionCount", \.connectionCount, .integer(1...100_000),

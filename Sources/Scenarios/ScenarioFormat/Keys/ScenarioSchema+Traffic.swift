@@ -24,7 +24,8 @@ extension ScenarioSchema {
       flag:
         "Kubernetes Service spec.trafficDistribution (zone), spec.externalTrafficPolicy (local)",
       "The ready pods among which kube-proxy chooses: `any` in the cluster, those in the same "
-        + "`zone` while it has one, or with `local` those on the node at which a user's call enters. "
+        + "`zone` while it has one, or with `local` those on the node at which a user's call "
+        + "enters. "
         + "`region` is like `zone` for a region, and in reality needs a service mesh or a Service "
         + "for each region. Requires `kubernetes`."),
     Key.manual(
@@ -55,13 +56,15 @@ extension ScenarioSchema {
       "replication", \.replication, .optional(.choice()), fallback: "every replica answers alone",
       "Makes the service a replicated database with `volumes`. With `quorum`, a leader answers "
         + "while it reaches a majority of the replicas. With `primary`, one replica answers, and "
-        + "another is promoted once Kubernetes has marked it as not ready. With `lock`, the primary "
+        + "another is promoted once Kubernetes has marked it as not ready. With `lock`, the "
+        + "primary "
         + "also has to renew a lock in the Kubernetes API, as under Patroni. Requires `kubernetes`."
     ),
     Key.stored(
       "maxReplicas", \.maxReplicas, .optional(.integer(1...10_000)), fallback: "no autoscaling",
       flag: "Kubernetes HorizontalPodAutoscaler spec.maxReplicas",
-      "Gives the service a horizontal pod autoscaler in each cluster, which can raise that cluster's "
+      "Gives the service a horizontal pod autoscaler in each cluster, which can raise that "
+        + "cluster's "
         + "replicas to this number. Requires `podRate` and `kubernetes`."),
     Key.stored(
       "targetUtilization", \.targetUtilization, .percentage,

@@ -80,7 +80,9 @@ extension PlanBuilder {
 
   /// Returns a fault that hits the pods of a service, or their nodes.
   mutating func podFault(_ view: ObjectView) -> KubernetesFault? {
-    for key in ["region", "zone"] { rejectIfSet(key, in: view, "cannot be used with \"service\"") }
+    for key in view.text("kind") == "podCrash" ? [] : ["region", "zone"] {
+      rejectIfSet(key, in: view, "cannot be used with \"service\"")
+    }
     guard let service = service(view.node("service")) else { return nil }
     guard !plan.kubernetesServices.isEmpty else {
       rejectIfSet(

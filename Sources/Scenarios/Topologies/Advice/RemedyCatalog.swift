@@ -262,7 +262,8 @@ struct RemedyCatalog {
       Remedy(
         "gitops.wave=1",
         field:
-          "ApplicationSet \(Upstream.syncStrategy): RollingSync, and \(Upstream.progressiveSyncs) on "
+          "ApplicationSet \(Upstream.syncStrategy): RollingSync, and \(Upstream.progressiveSyncs) "
+            + "on "
           + "its controller", risk: "A later cluster can overtake an earlier one."),
       Remedy(
         "gitops.wave=1", "gitops.perCluster=true",

@@ -1,5 +1,5 @@
-/// A flag or field of a real system that fedsim tells people to set. Its raw value is the name that is
-/// printed. Advice and the steps of a plan take every such name from here.
+/// A flag or field of a real system that fedsim tells people to set. Its raw value is the name that
+/// is printed. Advice and the steps of a plan take every such name from here.
 package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case unreachableToleration = "--default-unreachable-toleration-seconds"
   case etcdServers = "--etcd-servers"

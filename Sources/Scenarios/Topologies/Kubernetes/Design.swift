@@ -12,19 +12,31 @@ package struct Design: Sendable {
     case oneRegion = "one-region"
     case remoteWorkers = "remote-workers"
     case flux
+    /// Clusters under Flux without spare capacity, which operators scale up during an outage.
+    case standby
     case argoCD = "argocd"
     case stretched
     case karmadaPush = "karmada-push"
     case karmadaPull = "karmada-pull"
 
     /// Whether each site has a cluster of its own.
-    package var hasSeveralClusters: Bool { self == .flux || hasHub }
+    package var hasSeveralClusters: Bool { self == .flux || self == .standby || hasHub }
     package var hasHub: Bool { [.argoCD, .karmadaPush, .karmadaPull].contains(self) }
   }
 
+  /// The workers of one site.
+  package struct Pool: Sendable {
+    package let site: Site
+    /// Their number, including the spare ones.
+    package var count: Int
+    /// The share of the application that they run, and the highest share of the calls that they get
+    /// in an outage. Both are 0 at a site that only completes the quorum of a database.
+    var share: Double = 0
+    var peak: Double = 0
+  }
+
   package let kind: Kind
-  /// The sites with workers, and the number of workers in each.
-  package let workers: [(site: Site, count: Int)]
+  package let workers: [Pool]
   /// The sites of the only control plane, its leader's first, or the site of the hub.
   package let controlSites: [Site]
 
@@ -34,32 +46,42 @@ package struct Design: Sendable {
   }
 
   /// Returns the designs that are possible with the sites of `request`.
-  static func candidates(for request: KubernetesRequest) -> [Design] {
+  static func candidates(for request: KubernetesRequest, _ application: PlannedApplication)
+    -> [Design]
+  {
     let (base, homes) = (request.base, request.workerSites)
     guard let center = request.mostCentral(of: homes) else { return [] }
     var designs = [current(in: request)].compactMap(\.self)
     designs.append(
-      Design(kind: .oneRegion, workers: [(center, max(3, request.nodes))], controlSites: [center]))
+      Design(kind: .oneRegion, workers: request.pools(at: [center]), controlSites: [center]))
     guard homes.count > 1 else { return designs }
-    // A standby runs the whole application, because it has to take over for a whole site.
-    let shares = request.shares(of: homes)
-    let workers = zip(homes, shares).map { site, share in
-      (
-        site: site,
-        count: max(
-          3, Int(((share > 0 ? share : shares.max() ?? 1) * Double(request.nodes)).rounded()))
-      )
+    var witnesses: [Pool] = []
+    if base.survives != .zone,
+      application.services.contains(where: { $0.replication == .quorum && $0.sites.isEmpty })
+    {
+      witnesses = (request.voterSites(center: center, homes: homes) ?? []).filter {
+        !homes.contains($0)
+      }
+      .map { Pool(site: $0, count: 3) }
     }
-    designs += [
-      Design(kind: .remoteWorkers, workers: workers, controlSites: [center]),
-      Design(kind: .flux, workers: workers, controlSites: []),
-    ]
+    let workers = request.pools(at: homes) + witnesses
+    // A managed control plane takes only nodes of its own region.
+    if !request.isManaged || center.cloud == nil {
+      designs.append(Design(kind: .remoteWorkers, workers: workers, controlSites: [center]))
+    }
+    designs.append(Design(kind: .flux, workers: workers, controlSites: []))
+    // Without a limit on the pods, a standby would seem to need no growth. A site of one's own has
+    // no machines to order.
+    if application.hasCapacity, base.survives != .zone, homes.allSatisfy({ $0.cloud != nil }) {
+      let small = request.pools(at: homes, hasSpares: false) + witnesses
+      designs.append(Design(kind: .standby, workers: small, controlSites: []))
+    }
     if let voters = request.voterSites(center: center, homes: homes) {
       designs.append(Design(kind: .stretched, workers: workers, controlSites: voters))
     }
     // A hub can move pods out of a lost region only if it is not lost with it.
     let apart = base.candidates.filter { site in
-      base.survives != .zone && !homes.contains { $0.isNear(site) }
+      base.survives != .zone && !workers.contains { $0.site.isNear(site) }
     }
     let hub = request.nearest(to: center, of: apart) ?? center
     return designs
@@ -78,9 +100,10 @@ package struct Design: Sendable {
     let control = members.reduce(into: [Site]()) {
       if !$0.contains(sites[$1]) { $0.append(sites[$1]) }
     }
-    return Design(
-      kind: .current, workers: zip(sites, counts).filter { $1 > 0 }.map { ($0, $1) },
-      controlSites: control)
+    let used = sites.indices.filter { counts[$0] > 0 }
+    var pools = request.pools(at: used.map { sites[$0] })
+    for (position, region) in used.enumerated() { pools[position].count = counts[region] }
+    return Design(kind: .current, workers: pools, controlSites: control)
   }
 }
 
@@ -88,18 +111,35 @@ extension Plan {
   /// The number of nodes that run pods in each region.
   package var workersByRegion: [Int] {
     regions.indices.map { region in
-      kubernetes.reduce(0) { sum, cluster in
-        let etcd = groups[cluster.group]
-        let machines =
-          cluster.podNodeCount(of: etcd) > cluster.workerCount ? cluster.machines(of: etcd) : []
-        return sum + cluster.pools.filter { $0.region == region }.reduce(0) { $0 + $1.count }
-          + machines.count { etcd.members[$0].region == region }
-      }
+      kubernetes.reduce(0) { $0 + workerCount(of: $1, in: region) }
     }
+  }
+
+  func workerCount(of cluster: KubernetesPlan, in region: Int) -> Int {
+    let etcd = groups[cluster.group]
+    let machines =
+      cluster.podNodeCount(of: etcd) > cluster.workerCount ? cluster.machines(of: etcd) : []
+    return cluster.pools.filter { $0.region == region }.reduce(0) { $0 + $1.count }
+      + machines.count { etcd.members[$0].region == region }
   }
 }
 
 extension KubernetesRequest {
+  /// Returns the workers that `sites` need. With spares, a site can take its peak at once, and one
+  /// without users runs the whole application of the site that it stands in for.
+  func pools(at sites: [Site], hasSpares: Bool = true) -> [Design.Pool] {
+    let (normal, outages) = (shares(of: sites), sharesInOutages(of: sites))
+    return sites.indices.map { index in
+      let peak = outages.reduce(normal[index]) { max($0, $1.shares[index]) }
+      let share = normal[index] > 0 || !hasSpares ? normal[index] : peak
+      let count = max(3, ((hasSpares ? peak : share) * Double(nodes)).roundedUp)
+      return Design.Pool(
+        site: sites[index], count: base.survives == .zone ? (count + 2) / 3 * 3 : count,
+        share: share,
+        peak: peak)
+    }
+  }
+
   /// Returns whether one outage of the kind to survive can hit both sites.
   private func failTogether(_ one: Site, _ other: Site) -> Bool {
     one.isNear(other) || base.survives == .provider && one.provider == other.provider
@@ -132,4 +172,9 @@ extension KubernetesRequest {
     }
     return voters
   }
+}
+
+extension Double {
+  /// The next whole number, where an error of rounding does not count.
+  var roundedUp: Int { Int((self - 1e-6).rounded(.up)) }
 }

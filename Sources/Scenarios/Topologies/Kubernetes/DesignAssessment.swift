@@ -1,59 +1,122 @@
-import FedsimJSON
+import FedsimControlPlane
+import FedsimLayoutSearch
 import FedsimPlans
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 
-/// The figures of one design over all of its trials.
+/// What one trial has shown.
+package struct TrialResult: Sendable {
+  package let trial: DesignTrial
+  package let outcome: Outcome
+  /// Its figures. An outage that will not end before its fault has no value.
+  package let card: Scorecard
+  /// Whether a longer run would tell nothing more.
+  let isSettled: Bool
+
+  init(_ trial: DesignTrial, _ outcome: Outcome, _ request: KubernetesRequest) {
+    var card = Scorecard(outcome)
+    if request.base.excusesLostUsers, !trial.lostSites.isEmpty {
+      let others = request.base.users.filter { !trial.lostSites.contains($0.site) }
+      card[.callDowntime] = others.map { Scorecard(outcome, region: $0.site.name)[.callDowntime] }
+        .reduce(nil, ScoreFigure.worse)
+    }
+    func isOpen(_ row: ScoreRow, beyond limit: Int64) -> Bool {
+      card[row]?.isUnrecovered == true || card[row]?.value ?? 0 > limit
+    }
+    // A run is steady if it has spent its last three tenths without an outage that could still end.
+    let steady = trial.length.nanoseconds / 10 * 7
+    let isTransient = outcome.labelValues(.kind, of: .deployBlockedBy).contains(
+      Blocker.gitOpsPod.rawValue)
+    let isChanging =
+      trial.kind == .normal
+      ? card[.rollout]?.value == nil
+      : trial.canRecover && isOpen(.callDowntime, beyond: steady)
+        || trial.kind == .outage && isTransient && isOpen(.deployBlocked, beyond: steady)
+    isSettled = trial.isWhole || !isChanging
+    for row in [ScoreRow.callDowntime, .deployBlocked, .podsMissingFor]
+    where (isSettled || row != .callDowntime) && !trial.plan.faults.isEmpty
+      && isOpen(row, beyond: DesignTrial.longestRecovery(in: trial.length))
+    {
+      card[row]?.value = nil
+    }
+    (self.trial, self.outcome, self.card) = (trial, outcome, card)
+  }
+}
+
+/// The figures of one design over the trials that have been simulated.
 package struct DesignAssessment: Sendable {
   package let design: Design
-  /// The trials with their outcomes and scorecards, normal operation first.
-  package let trials: [(trial: DesignTrial, outcome: Outcome, card: Scorecard)]
+  /// The results, normal operation first.
+  package let trials: [TrialResult]
+  /// The trials that were left out, because the design had failed already.
+  package let skipped: [DesignTrial]
   package let cost: DesignCost
   /// Normal operation from the first trial, and each row of failures from its worst trial.
   package private(set) var card: Scorecard
 
   init(
-    _ design: Design, _ trials: [DesignTrial], _ outcomes: [Outcome], _ request: KubernetesRequest
+    _ design: Design, _ trials: [TrialResult], skipped: [DesignTrial], _ request: KubernetesRequest
   ) {
-    self.design = design
-    self.trials = zip(trials, outcomes).map { trial, outcome in
-      var card = Scorecard(outcome)
-      if request.base.excusesLostUsers, !trial.lostSites.isEmpty {
-        let others = request.base.users.filter { !trial.lostSites.contains($0.site) }
-        card[.callDowntime] = others.map { Scorecard(outcome, region: $0.site.name)[.callDowntime] }
-          .reduce(nil, ScoreFigure.worse)
-      }
-      for row in [ScoreRow.callDowntime, .deployBlocked, .podsMissingFor]
-      where trial.kind == .outage
-        && (card[row]?.isUnrecovered == true || card[row]?.value ?? 0 > request.longestRecovery)
-      {
-        card[row]?.value = nil
-      }
-      return (trial, outcome, card)
-    }
-    cost = DesignCost(design, request, plan: trials[0].plan, outcome: outcomes[0])
-    card = self.trials[0].card
+    (self.design, self.trials, self.skipped) = (design, trials, skipped)
+    cost = DesignCost(design, request, plan: trials[0].trial.plan, outcome: trials[0].outcome)
+    card = trials[0].card
     card[.cost] = ScoreFigure(value: cost.total)
-    for (trial, _, own) in self.trials {
-      if trial.kind == .outage { card.addFailures(of: own) }
-      if trial.kind == .badRollout { card[.badVersion] = own[.badVersion] }
+    for result in trials {
+      switch result.trial.kind {
+      case .normal: break
+      case .outage: card.addFailures(of: result.card)
+      case .badRollout: card[.badVersion] = result.card[.badVersion]
+      case .clusterFault:
+        for (row, own) in [
+          (ScoreRow.clusterFaultDowntime, ScoreRow.callDowntime),
+          (.clusterFaultDeployBlocked, .deployBlocked),
+        ] {
+          card[row] = ScoreFigure.worse(card[row], result.card[own])
+        }
+      }
+    }
+    // A later step of a progressive sync can overtake an earlier one, which a few seeds may not
+    // show.
+    if trials[0].trial.plan.gitOps?.settings.isCentral == true, card[.badVersion] != nil {
+      card[.badVersion] = ScoreFigure(value: 1_000_000)
     }
   }
 
-  /// Whether the users are served again during every outage.
+  /// Whether every trial has been simulated to its end.
+  package var isComplete: Bool { skipped.isEmpty && trials.allSatisfy(\.isSettled) }
+  package var seedCount: Int { trials.map(\.outcome.runs.count).min() ?? 0 }
+
+  /// Whether no outage has been found during which the users stay down.
   package var survives: Bool { card[.callDowntime]?.value != nil }
 
   /// The outage with the longest downtime of users.
-  package var worstOutage: (trial: DesignTrial, outcome: Outcome, card: Scorecard) {
-    trials.first { $0.trial.kind == .outage && $0.card[.callDowntime] == card[.callDowntime] }
+  package var worstOutage: TrialResult {
+    let outages = trials.filter { $0.trial.kind == .outage }
+    return outages.first { $0.card[.callDowntime] == card[.callDowntime] } ?? outages.first
       ?? trials[0]
   }
 
-  /// Returns the difference between the highest and the lowest seed in `row`.
+  /// The workers and the replicas of each site when a run begins.
+  package var regions: [(site: Site, nodes: Int, replicas: Int?)] {
+    let (plan, outcome) = (trials[0].trial.plan, trials[0].outcome)
+    return plan.sites.indices.filter { plan.workersByRegion[$0] > 0 }.map { region in
+      let others = plan.kubernetes.reduce(0) { sum, cluster in
+        sum + plan.workerCount(of: cluster, in: region) * cluster.settings.podsPerNode
+      }
+      let pods = outcome.value(
+        .podsTotal, .value, filter: Labels([.init(.region, plan.regions[region].name)]))
+      return (
+        plan.sites[region], plan.workersByRegion[region],
+        pods.present.first.map { Int($0) - others }
+      )
+    }
+  }
+
+  /// Returns how much `row` varies between seeds. For a time from one seed, a fifth is assumed.
   func spread(of row: ScoreRow) -> Int64 {
-    let values = card[row]?.bySeed.compactMap(\.self) ?? []
-    return (values.max() ?? 0) - (values.min() ?? 0)
+    guard let figure = card[row], row.unit == .nanoseconds else { return 0 }
+    return figure.bySeed.count > 1 ? figure.spread : (figure.value ?? 0) / 5
   }
 
   /// Returns the number that is compared with a limit: the worst seed, plus a margin for the seeds
@@ -64,15 +127,21 @@ package struct DesignAssessment: Sendable {
     return switch row {
     case .cost, .badVersion: value
     // The takeover of a manager depends on several timers whose phases vary.
-    case .deployBlocked: worst + max(spread(of: row), worst / 2)
-    default: worst + max(spread(of: row), worst / 5)
+    case .deployBlocked: worst + max(figure.spread, worst / 2)
+    default: worst + max(figure.spread, worst / 5)
     }
   }
 
-  /// Returns those of `limits` that the design does not meet.
+  /// Returns those of `limits` that the design is known not to meet.
   package func failures(_ limits: [DesignLimit]) -> [DesignLimit] {
-    limits.filter { judgedValue(of: $0.row) ?? .max > $0.value }
+    limits.filter { limit in
+      let isKnown =
+        isComplete || card[limit.row] != nil && (limit.row != .rollout || trials[0].isSettled)
+      return isKnown && judgedValue(of: limit.row) ?? .max > limit.value
+    }
   }
 
-  package func passes(_ limits: [DesignLimit]) -> Bool { survives && failures(limits).isEmpty }
+  package func passes(_ limits: [DesignLimit]) -> Bool {
+    isComplete && survives && failures(limits).isEmpty
+  }
 }

@@ -6,10 +6,12 @@ import FedsimSimKernel
 
 /// The monthly cost of a design, in millionths of a dollar.
 package struct DesignCost: Sendable {
+  package let nodes: Int
   /// The workers beyond the requested ones, which take the calls of a lost zone or region.
   package let spareNodes: Int
   package let machines: Int64
   package let headroom: Int64
+  /// The control planes, and the workers of a managed hub.
   package let controlPlanes: Int64
   package let traffic: Int64
   /// The bytes between regions in 30 days.
@@ -19,23 +21,20 @@ package struct DesignCost: Sendable {
 
   /// `outcome` is that of `plan`, the design's trial without faults.
   init(_ design: Design, _ request: KubernetesRequest, plan: Plan, outcome: Outcome) {
-    let (prices, sites) = (request.prices, design.workers.map(\.site))
-    var peaks = request.shares(of: sites)
-    for site in sites {
-      let outage = Outage(at: site, request.base)
-      // Two of three zones have to carry the calls of a region.
-      let during =
-        request.base.survives == .zone
-        ? request.shares(of: sites).map { $0 * 1.5 }
-        : request.shares(of: sites, lost: outage.destroys)
-      peaks = zip(peaks, during).map(max)
+    let prices = request.prices
+    var workers = design.workers.reduce(0) { $0 + $1.count }
+    // Today's clusters are simulated with room for all pods, unless the file says what they can
+    // take.
+    if design.kind == .current,
+      request.base.current?.services.contains(where: { $0.podRate != nil }) != true
+    {
+      workers = max(
+        workers, request.pools(at: design.workers.map(\.site)).reduce(0) { $0 + $1.count })
     }
-    let needed = zip(design.workers, peaks).reduce(0) {
-      $0 + max($1.0.count, Int(($1.1 * Double(request.nodes) - 1e-6).rounded(.up)))
-    }
-    spareNodes = max(0, needed - request.nodes)
-    (machines, headroom) = (prices.node * Int64(request.nodes), prices.node * Int64(spareNodes))
-    controlPlanes = plan.kubernetes.reduce(0) { sum, cluster in
+    (nodes, spareNodes) = (min(workers, request.nodes), max(0, workers - request.nodes))
+    (machines, headroom) = (prices.node * Int64(nodes), prices.node * Int64(spareNodes))
+    let hubNodes = plan.workersByRegion.reduce(0, +) - design.workers.reduce(0) { $0 + $1.count }
+    controlPlanes = plan.kubernetes.reduce(prices.node * Int64(hubNodes)) { sum, cluster in
       let members = plan.groups[cluster.group].members.count { !$0.joinsLater }
       let workers = cluster.podNodeCount(of: plan.groups[cluster.group]) - cluster.workerCount
       return sum

@@ -8,16 +8,18 @@ import FedsimSimKernel
 package struct DesignRanking: Sendable {
   /// The rows that decide between designs that meet the requirements, in order.
   private static let criteria: [ScoreRow] = [
-    .callDowntime, .callTail, .deployBlocked, .cost, .badVersion,
+    .callDowntime, .clusterFaultDowntime, .callTail, .deployBlocked, .cost, .badVersion,
   ]
 
   package static let rule: String =
     "Of the designs that meet every requirement, the one with the shortest downtime for users "
-    + "wins. "
-    + "Ties go to the lower p99 call latency, then to the shorter time without deployments, the "
-    + "lower cost, the smaller share for a bad version, and finally the simpler design. A figure "
-    + "counts as a tie within the spread of the seeds, and within a fifth for times or 2% for "
-    + "costs."
+    + "wins. Ties go to the shorter downtime when a whole cluster breaks, then to the lower p99 "
+    + "call "
+    + "latency, the shorter time without deployments, the lower cost, the smaller share for a bad "
+    + "version, and finally the simpler design. Times within your limit are a tie, and --rto "
+    + "counts "
+    + "for both downtimes, so a loose limit buys a lower cost. Figures are also a tie within the "
+    + "spread of the seeds, and within a tenth, or 2% for costs."
 
   @Indirect package private(set) var request: KubernetesRequest
   package let designs: [DesignAssessment]
@@ -27,9 +29,10 @@ package struct DesignRanking: Sendable {
     var (ranked, rest): ([DesignAssessment], [DesignAssessment]) = ([], all)
     func shortfall(_ design: DesignAssessment) -> Int {
       design.failures(request.limits).count + (design.survives ? 0 : 100)
+        + (design.isComplete ? 0 : 10)
     }
     while let least = rest.map(shortfall).min(),
-      let next = Self.leaders(of: rest.filter { shortfall($0) == least }).first
+      let next = Self.leaders(of: rest.filter { shortfall($0) == least }, request.limits).first
     {
       ranked.append(next)
       rest.removeAll { $0.design.kind == next.design.kind }
@@ -42,34 +45,62 @@ package struct DesignRanking: Sendable {
     designs.first.flatMap { $0.passes(request.limits) ? $0 : nil }
   }
 
-  /// Returns whether `one` is higher than `other` in `row` by more than the seeds can explain.
+  /// Returns whether `one` is clearly worse than `other` in `row`. Values up to `floor` are equal.
   package static func separates(
-    _ one: DesignAssessment, above other: DesignAssessment, in row: ScoreRow
+    _ one: DesignAssessment, above other: DesignAssessment, in row: ScoreRow, floor: Int64 = 0
   ) -> Bool {
-    guard let low = other.card[row]?.value, let figure = one.card[row] else { return false }
-    guard let high = figure.value else { return true }
-    let margin =
-      row == .cost
-      ? low / 50
-      : max(
-        low / 5, one.spread(of: row), other.spread(of: row),
-        row.unit == .nanoseconds ? 5_000_000 : 0)
-    return high - low > margin
+    guard let high = one.card[row], high.value ?? .max > floor, let low = other.card[row] else {
+      return false
+    }
+    // The p99 of calls within a region varies by milliseconds with the zones of the pods.
+    let spread = max(one.spread(of: row), other.spread(of: row), row == .callTail ? 5_000_000 : 0)
+    return row.isClearlyWorse(high.value, than: low.value, spread: spread)
   }
 
   /// Returns the designs that no criterion separates from the best one, the simplest first.
-  private static func leaders(of designs: [DesignAssessment]) -> [DesignAssessment] {
-    let tied = criteria.reduce(designs) { left, row in
+  private static func leaders(of designs: [DesignAssessment], _ limits: [DesignLimit])
+    -> [DesignAssessment]
+  {
+    func limit(_ row: ScoreRow) -> Int64? { limits.first { $0.row == row && row != .cost }?.value }
+    let enough = criteria.map {
+      ($0, limit($0) ?? ($0 == .clusterFaultDowntime ? limit(.callDowntime) : nil) ?? 0)
+    }
+    let tied = (enough + criteria.map { ($0, 0) }).reduce(designs) { left, criterion in
+      let (row, floor) = criterion
       guard let best = left.min(by: { $0.card[row]?.value ?? .max < $1.card[row]?.value ?? .max })
       else { return left }
-      return left.filter { !separates($0, above: best, in: row) }
+      return left.filter { !separates($0, above: best, in: row, floor: floor) }
     }
     return Design.Kind.allCases.flatMap { kind in tied.filter { $0.design.kind == kind } }
   }
 
+  /// The designs that need the least relaxed limits: the nearest one for each set of limits, and at
+  /// most three.
+  package var nearMisses: [DesignAssessment] {
+    func excess(_ design: DesignAssessment) -> Double {
+      design.failures(request.limits).reduce(0) { sum, limit in
+        sum
+          + (design.judgedValue(of: limit.row).map { Double($0) / Double(max(1, limit.value)) }
+            ?? 1e12)
+      }
+    }
+    func rows(_ design: DesignAssessment) -> [ScoreRow] {
+      design.failures(request.limits).map(\.row)
+    }
+    let sorted = designs.filter { $0.survives && $0.isComplete }
+      .sorted { (rows($0).count, excess($0)) < (rows($1).count, excess($1)) }
+    let nearest = sorted.reduce(into: [DesignAssessment]()) { found, design in
+      if !found.contains(where: { rows($0).allSatisfy(rows(design).contains) }) {
+        found.append(design)
+      }
+    }
+    return Array(nearest.prefix(3))
+  }
+
   /// The passing designs that the seeds do not separate from the recommended one.
   package var tooCloseToCall: [DesignAssessment] {
-    Array(Self.leaders(of: designs.filter { $0.passes(request.limits) }).dropFirst())
+    Array(
+      Self.leaders(of: designs.filter { $0.passes(request.limits) }, request.limits).dropFirst())
   }
 
   /// Returns the lowest round limit on `row` that `design` meets; nil if its figure has no bound.
@@ -80,7 +111,7 @@ package struct DesignRanking: Sendable {
   /// The best other design that a change of the requirements would recommend, with the new limits
   /// and the limits to drop.
   package var runnerUp: (design: DesignAssessment, limits: [DesignLimit], dropped: [DesignLimit])? {
-    for design in designs.dropFirst() where design.survives {
+    for design in designs.dropFirst() where design.survives && design.isComplete {
       let failures = design.failures(request.limits)
       let dropped = failures.filter { design.judgedValue(of: $0.row) == nil }
       let tightened = DesignLimit.options.compactMap { row, _ in limit(metBy: design, in: row) }
@@ -89,11 +120,18 @@ package struct DesignRanking: Sendable {
       let decisive = tightened.filter {
         Self.separates(designs[0], above: design, in: $0.row) && !relaxed.contains($0)
       }
-      for change in [relaxed] + decisive.map({ relaxed + [$0] }) where !(change + dropped).isEmpty {
+      // A cheaper design may win once a limit that it meets makes its longer downtime acceptable.
+      let loose = DesignLimit.options.prefix(1).compactMap { row, _ -> DesignLimit? in
+        let values = [row, .clusterFaultDowntime].map(design.judgedValue).compactMap(\.self)
+        return relaxed.contains { $0.row == row }
+          ? nil : values.max().map { .justAbove($0, in: row) }
+      }
+      for change in [relaxed] + (loose + decisive).map({ relaxed + [$0] })
+      where !(change + dropped).isEmpty {
         let limits =
           request.limits.filter { old in !(change + dropped).contains { $0.row == old.row } }
           + change
-        if Self.leaders(of: designs.filter { $0.passes(limits) }).first?.design.kind
+        if Self.leaders(of: designs.filter { $0.passes(limits) }, limits).first?.design.kind
           == design.design.kind
         {
           return (design, change, dropped)

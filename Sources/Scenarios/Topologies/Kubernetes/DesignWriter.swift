@@ -1,4 +1,6 @@
+import FedsimControlPlane
 import FedsimJSON
+import FedsimLayoutSearch
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
@@ -8,23 +10,24 @@ import FedsimSimKernel
 package struct DesignWriter {
   let design: Design
   @Indirect var request: KubernetesRequest
+  let application: PlannedApplication
 
-  /// The name of the application's service, and of the cluster that manages the others.
-  static let service: String = "app"
+  /// The name of the cluster that manages the others.
   static let hub: String = "hub"
   /// The time for which pods stay on a lost node, or in a lost cluster, before they are moved.
   package static let toleration: String = "1m"
 
   package init(_ design: Design, _ request: KubernetesRequest) {
-    (self.design, self.request) = (design, request)
+    (self.design, self.request, application) = (design, request, request.application)
   }
 
-  private var current: JSONNode { GeographyWriter(request.base).current }
+  var current: JSONNode { GeographyWriter(request.base).current }
 
-  /// The keys of the design without faults, steps or expectations. `extra` sites are declared too.
-  func keys(declaring extra: [Site] = []) -> JSONNode {
-    GeographyWriter(request.base).keys(for: design.sites + request.base.users.map(\.site) + extra)
-      + clusters + application
+  /// The keys of the design without faults, steps or expectations. A standby that `isFull` has no
+  /// room for further pods once the steps of `fillers` have run, and orders nodes for them.
+  func keys(isFull: Bool = false) -> JSONNode {
+    GeographyWriter(request.base).keys(for: design.sites + request.base.users.map(\.site))
+      + clusters(isFull: isFull) + ["services": .array(services), "load": .array(loads)]
   }
 
   /// The heartbeat interval of a stretched etcd.
@@ -34,124 +37,106 @@ package struct DesignWriter {
       forRoundTrip: sites.flatMap { one in sites.map { request.distance(one, $0) } }.max() ?? 0)
   }
 
-  /// The replicas of the application.
-  package var replicas: Int { max(6 * request.base.users.count, min(request.nodes, 90)) }
+  /// The pools with the names of their clusters. The smallest comes first, because it is the first
+  /// wave of a rollout.
+  var members: [(name: String, pool: Design.Pool)] {
+    design.workers.sorted { ($0.share, $0.site.name) < ($1.share, $1.site.name) }.enumerated()
+      .map { ("member-\($0 + 1)", $1) }
+  }
+
+  private func isManaged(_ site: Site) -> Bool { request.isManaged && site.cloud != nil }
 
   private func controlPlane(at site: Site) -> JSONNode {
-    .string((request.isManaged && site.cloud != nil ? "managed:" : "") + site.name)
+    .string((isManaged(site) ? "managed:" : "") + site.name)
   }
 
-  private var clusters: JSONNode {
-    let own = current
-    let ownClusters = own["kubernetes"].map { $0.elements ?? [$0] } ?? []
-    if design.kind == .current {
-      // The reader adds the etcd clusters of `kubernetes` again, and only one service remains.
-      let delivery = ["gitops", "federation"].compactMap { key in
-        own[key].map { (key: key, value: $0.without("services")) }
-      }
-      let document = request.base.current.flatMap {
-        try? JSONParser.parseStrictly(Array($0.document.utf8))
-      }
-      return [
-        "kubernetes": .array(ownClusters.enumerated().map { named($1, at: $0) })
-      ] + .object(delivery)
-        + (document?["groups"].map { ["groups": $0] } ?? [:])
-    }
-    let first = ownClusters.first
-    let shared = JSONNode.object(
-      ["version", "podsPerNode", "maxPods"].compactMap { key in first?[key].map { (key, $0) } })
-    let nodes = JSONNode.object(design.workers.map { ($0.site.name, .number($0.count)) })
-    switch design.kind {
-    case .stretched:
-      let etcd: JSONNode = [
-        "leader": .string(design.controlSites[0].name), "heartbeat": .time(heartbeat),
-        "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
-      ]
-      let machines = JSONNode.object(design.controlSites.map { ($0.name, .number(1)) })
-      return [
-        "kubernetes": [
-          "controlPlane": machines, "etcd": etcd, "nodes": nodes,
-          "toleration": .string(Self.toleration),
-        ] + shared
-      ]
-    case .current, .oneRegion, .remoteWorkers:
-      return [
-        "kubernetes": ["controlPlane": controlPlane(at: design.controlSites[0]), "nodes": nodes]
-          + shared
-      ]
-    case .flux, .argoCD, .karmadaPush, .karmadaPull:
-      // The smallest cluster comes first, because it is the first wave of a rollout.
-      let members = design.workers.sorted { ($0.count, $0.site.name) < ($1.count, $1.site.name) }
-        .enumerated().map { index, pool -> JSONNode in
-          [
-            "name": .string("member-\(index + 1)"), "controlPlane": controlPlane(at: pool.site),
-            "nodes": .number(pool.count),
-          ] + shared
-        }
-      let hub = design.controlSites.map { site -> JSONNode in
-        ["name": .string(Self.hub), "controlPlane": controlPlane(at: site), "nodes": .number(0)]
-      }
-      return ["kubernetes": .array(members + hub)] + delivery
-    }
+  /// The other pods of each node. Spare nodes add room, and no pods.
+  var podsPerNode: Int {
+    let usual = request.base.current?.kubernetes.first?.settings.podsPerNode ?? 30
+    return min(usual, usual * request.nodes / design.workers.reduce(0) { $0 + $1.count })
   }
 
-  /// Returns a cluster of the current scenario with its name written out.
-  private func named(_ cluster: JSONNode, at index: Int) -> JSONNode {
-    let name = request.base.current.map { $0.groups[$0.kubernetes[index].group].name }
-    return (cluster["name"] == nil ? ["name": .string(name)] + cluster : cluster).without("rollout")
+  private func clusters(isFull: Bool) -> JSONNode {
+    let ownClusters = current["kubernetes"].map { $0.elements ?? [$0] } ?? []
+    guard design.kind != .current else { return currentClusters(ownClusters) }
+    let shared =
+      JSONNode.object(
+        ["version", "maxPods", "podStart"].compactMap { key in
+          ownClusters.first?[key].map { (key, $0) }
+        })
+      + ["podsPerNode": .number(podsPerNode)]
+    guard design.kind.hasSeveralClusters else {
+      let nodes = JSONNode.object(design.workers.map { ($0.site.name, .number($0.count)) })
+      return ["kubernetes": onlyControlPlane + ["nodes": nodes] + shared]
+    }
+    let members = members.map { name, pool -> JSONNode in
+      let head: JSONNode = [
+        "name": .string(name), "controlPlane": controlPlane(at: pool.site),
+        "nodes": .number(pool.count),
+      ]
+      guard isFull else { return head + shared }
+      let most = max(pool.count, (pool.peak * Double(request.nodes)).roundedUp)
+      return head + shared.without("maxPods") + [
+        "maxPods": .number(podsPerNode + room(in: pool).perNode),
+        "autoscaler": ["maxNodesPerZone": .number(most)],
+      ]
+    }
+    // A managed control plane runs no pods, so the hub's controllers need workers.
+    let hub = design.controlSites.map { site -> JSONNode in
+      [
+        "name": .string(Self.hub), "controlPlane": controlPlane(at: site),
+        "nodes": .number(isManaged(site) ? 3 : 0), "podsPerNode": .number(0),
+      ]
+    }
+    return ["kubernetes": .array(members + hub)] + delivery
+  }
+
+  private var onlyControlPlane: JSONNode {
+    guard design.kind == .stretched else {
+      return ["controlPlane": controlPlane(at: design.controlSites[0])]
+    }
+    let etcd: JSONNode = [
+      "leader": .string(design.controlSites[0].name), "heartbeat": .time(heartbeat),
+      "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
+    ]
+    let machines = JSONNode.object(design.controlSites.map { ($0.name, .number(1)) })
+    return ["controlPlane": machines, "etcd": etcd, "toleration": .string(Self.toleration)]
+  }
+
+  private func currentClusters(_ own: [JSONNode]) -> JSONNode {
+    // The reader adds the etcd clusters of `kubernetes` again.
+    let delivery = ["gitops", "federation"].compactMap { key in
+      current[key].map { (key: key, value: $0.without("services")) }
+    }
+    let plan = request.base.current
+    let document = plan.flatMap { try? JSONParser.parseStrictly(Array($0.document.utf8)) }
+    let named = own.enumerated().map { index, cluster in
+      let name = plan.map { $0.groups[$0.kubernetes[index].group].name }
+      return (cluster["name"] == nil ? ["name": .string(name)] + cluster : cluster).without(
+        "rollout")
+    }
+    return ["kubernetes": .array(named)] + .object(delivery)
+      + (document?["groups"].map { ["groups": $0] } ?? [:])
   }
 
   private var delivery: JSONNode {
+    let staged: JSONNode = ["webhook": .bool(true), "wave": .number(1)]
+    let flux: JSONNode = ["tool": "flux", "skipAfter": .string(Self.toleration)] + staged
     switch design.kind {
-    case .flux: ["gitops": ["tool": "flux", "webhook": .bool(true)]]
-    case .argoCD:
-      [
-        "gitops": [
-          "tool": "argocd", "cluster": .string(Self.hub), "webhook": .bool(true),
-          "wave": .number(1),
-        ]
-      ]
+    case .flux: return ["gitops": flux]
+    // The operators' scaling is a manual edit here, which Flux must not revert.
+    case .standby: return ["gitops": flux + ["applyInterval": "1000h"]]
+    case .argoCD: return ["gitops": ["tool": "argocd", "cluster": .string(Self.hub)] + staged]
     default:
-      [
+      let weights = JSONNode.object(
+        members.map { ($0, .number(Int(($1.share * 1_000).rounded()))) })
+      return [
         "federation": [
           "preset": .string(design.kind.rawValue), "hub": .string(Self.hub),
           "evictAfter": .string(Self.toleration),
-          "placement": ["wave": .number(1)],
+          "placement": ["wave": .number(1), "weights": weights],
         ]
       ]
     }
-  }
-
-  /// The service and its users. Today's design keeps the routing and the balancer of its first
-  /// service.
-  private var application: JSONNode {
-    var routing: JSONNode = [:]
-    if design.kind == .current, let own = current["services"]?.elements?.first,
-      request.base.current?.loads.contains(where: { request.base.current?.isEndUsers($0) == true })
-        == true
-    {
-      routing = .object(
-        ["routing", "globalBalancer"].compactMap { key in own[key].map { (key, $0) } })
-    } else if design.workers.count > 1 {
-      let balancer: JSONNode =
-        request.balancer == .dns
-        ? ["preset": "route53", "interval": "10s", "ttl": "30s"] : "anycast"
-      routing = ["routing": "region", "globalBalancer": balancer]
-    } else {
-      routing = ["routing": "zone"]
-    }
-    if request.base.survives == .zone, design.kind != .current {
-      routing = routing.without("routing") + ["routing": "zone"]
-    }
-    let loads = zip(request.base.users, request.base.rates).map { users, rate -> JSONNode in
-      [
-        "from": .string(users.site.name), "operation": "call",
-        "arrivals": ["poisson": .string("\(max(1, rate / 1_000))/s")],
-      ]
-    }
-    return [
-      "services": .array([["name": .string(Self.service), "replicas": .number(replicas)] + routing]
-      ), "load": .array(loads),
-    ]
   }
 }

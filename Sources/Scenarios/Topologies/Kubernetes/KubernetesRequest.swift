@@ -26,7 +26,14 @@ package struct KubernetesRequest: Sendable {
   /// The workers that carry the load in normal operation.
   package let nodes: Int
   package var isManaged: Bool = false
-  package var balancer: Balancer = .dns
+  /// The choices that the user has made for the application; nil for the file's, or the default.
+  package var balancer: Balancer?
+  package var database: ServicePlan.Replication?
+  package var connection: UserConnection?
+  /// The share of the pods' capacity that is used in normal operation, in parts per million.
+  package var utilization: Int64?
+  /// Whether the users are those of the current scenario, if it has any.
+  package var keepsUsers: Bool = true
   package var prices: Prices = Prices()
   package var limits: [DesignLimit] = []
 
@@ -38,8 +45,10 @@ package struct KubernetesRequest: Sendable {
     (self.base, self.nodes) = (sorted, nodes)
   }
 
+  package var application: PlannedApplication { PlannedApplication(self) }
+
   /// The length of each outage. By default it is that of the longest one in the current scenario,
-  /// within 2 to 20 min.
+  /// within 15 to 20 min, so that evictions, failovers and new nodes can finish.
   package var outage: SimDuration {
     let own = base.current?.outages.map { SimDuration(nanoseconds: $0.window.to - $0.window.from) }
       .max()
@@ -47,11 +56,8 @@ package struct KubernetesRequest: Sendable {
       ($0.check.interval + $0.check.timeout) * Int64($0.check.threshold + 1) + $0.timeToLive * 2
     }
     return base.givenOutage
-      ?? min(.seconds(1_200), max(.seconds(120), own ?? .zero, slowest ?? .zero))
+      ?? min(.seconds(1_200), max(.seconds(900), own ?? .zero, slowest ?? .zero))
   }
-
-  /// The longest downtime that still counts as a recovery during the outage.
-  var longestRecovery: Int64 { outage.nanoseconds / 10 * 9 }
 
   /// Returns the round trip in nanoseconds, which is 0 within a site and very long if it is
   /// unknown.
@@ -73,6 +79,18 @@ package struct KubernetesRequest: Sendable {
     return sites.min { cost($0) < cost($1) }
   }
 
+  /// Returns the shares of all calls that `sites` get in each outage, and which of them it
+  /// destroys.
+  func sharesInOutages(of sites: [Site]) -> [(shares: [Double], isLost: [Bool])] {
+    // Two of three zones have to carry the calls of a region.
+    guard base.survives != .zone else {
+      return [(shares(of: sites).map { $0 * 1.5 }, sites.map { _ in false })]
+    }
+    return sites.map { Outage(at: $0, base) }.map {
+      (shares(of: sites, lost: $0.destroys), sites.map($0.destroys))
+    }
+  }
+
   /// Returns the share of all calls that each of `sites` gets while the `lost` ones are down.
   func shares(of sites: [Site], lost: (Site) -> Bool = { _ in false }) -> [Double] {
     let (running, total) = (
@@ -91,7 +109,7 @@ package struct DesignLimit: Equatable, Sendable {
   /// The rows that can be limited, with the options that do so.
   package static let options: [(row: ScoreRow, name: String)] = [
     (.callDowntime, "--rto"), (.deployBlocked, "--max-deploy-outage"),
-    (.badVersion, "--max-blast-radius"),
+    (.badVersion, "--max-blast-radius"), (.clusterFaultDowntime, "--max-cluster-outage"),
     (.callTail, "--max-call-p99"), (.rollout, "--max-rollout"), (.cost, "--budget"),
   ]
 

@@ -27,8 +27,8 @@ extension HostedCluster {
   /// The interval at which metrics-server scrapes the kubelets (--metric-resolution).
   private static let scrapeSeconds: Int64 = 15
 
-  /// Passes the state of the cluster to its services and its observer, and the usage of the services'
-  /// pods to the cluster. It is called once a second.
+  /// Passes the state of the cluster to its services and its observer, and the usage of the
+  /// services' pods to the cluster. It is called once a second.
   mutating func sampleState(_ context: inout ClientContext) {
     let users = layout.userLocations
     let state = ControlPlaneState(

@@ -29,7 +29,8 @@ struct EndpointTable: Sendable {
     var runsPods: Bool
     /// Whether etcd shows its Node as not ready.
     var isMarked: Bool = false
-    /// Whether its pods can write to the API. It is kept up to date only for those that hold a lock.
+    /// Whether its pods can write to the API. It is kept up to date only for those that hold a
+    /// lock.
     var reachesAPI: Bool = true
   }
 

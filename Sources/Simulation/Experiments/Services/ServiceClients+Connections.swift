@@ -3,7 +3,8 @@ import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// A connection that users keep to one pod. kube-proxy and load balancers route only new connections.
+/// A connection that users keep to one pod. kube-proxy and load balancers route only new
+/// connections.
 struct KeptConnection: Sendable {
   struct Route: Sendable {
     let site: Int
@@ -31,11 +32,12 @@ struct KeptConnection: Sendable {
 extension ServiceClients {
   /// The time after which an idle connection of a pool is closed (Go's DefaultTransport).
   private static let idleTimeout: SimDuration = .seconds(90)
-  /// Linux's shortest and longest retransmission timeouts, and the time that tcp_retries2=15 allows.
+  /// Linux's shortest and longest retransmission timeouts, and the time that tcp_retries2=15
+  /// allows.
   private static let pauses: ClosedRange<SimDuration> = .milliseconds(200) ... .seconds(120)
   private static let retransmissionLimit: SimDuration = .milliseconds(924_600)
-  /// The silence after which a ping has failed: 30 s until it is sent and 15 s for its answer, as in
-  /// client-go.
+  /// The silence after which a ping has failed: 30 s until it is sent and 15 s for its answer, as
+  /// in client-go.
   private static let pingLimit: SimDuration = .seconds(45)
 
   /// Returns the index in `connections` of the connection whose turn it is, after closing it if its
@@ -87,8 +89,8 @@ extension ServiceClients {
       return .silent
     }
     guard entry.runsPods else {
-      // A caller in the cluster is replaced with its node. A load balancer resets the connections to
-      // a node that has failed its checks.
+      // A caller in the cluster is replaced with its node. A load balancer resets the connections
+      // to a node that has failed its checks.
       let isInUse =
         !context.loads[call.load].plan.isInCluster
         && healthyNodes[call.service][route.site].contains(route.entry)

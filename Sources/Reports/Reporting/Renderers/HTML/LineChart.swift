@@ -9,6 +9,8 @@ struct LineChart {
     var y: Double
     /// The marker; nil to draw one only if the point has no neighbors.
     var mark: Mark?
+    /// The text above the marker; empty for none.
+    var label: String = ""
   }
 
   struct Curve {
@@ -133,6 +135,10 @@ struct LineChart {
       let (x, y) = (point.x.svgPercent, pixelY(point.y).svgNumber)
       let (ring, radius) = (point.mark == .ring ? "ring" : nil, point.mark == nil ? "2" : "4")
       return Markup("circle", ["class": ring, "cx": x, "cy": y, "r": radius])
+    }
+    parts += points.filter { !$0.label.isEmpty }.map {
+      let y = (pixelY($0.y) - 8).svgNumber
+      return Markup("text", ["x": $0.x.svgPercent, "y": y, "text-anchor": "middle"], $0.label)
     }
     let y = annotationY(ofCurve: index).svgNumber
     let cross = curves.count == 1 ? "cross bad" : "cross"

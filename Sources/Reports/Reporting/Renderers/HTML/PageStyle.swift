@@ -131,7 +131,7 @@ enum PageStyle {
     .sites { display: flex; text-align: center; font-size: 13px; line-height: 1.3; }
     .sites li { flex: 1 1 0; min-width: 0; display: flex; flex-direction: column;
       align-items: center; white-space: nowrap; }
-    .word { color: var(--soft); }
+    .word { color: var(--soft); white-space: pre; } header > .map { margin-bottom: 24px; }
     .members { display: flex; flex-wrap: wrap; justify-content: center; min-height: 22px; }
     .member { fill: none; stroke: var(--ink); stroke-width: 1.8; }
     .member.L { fill: var(--ink); }

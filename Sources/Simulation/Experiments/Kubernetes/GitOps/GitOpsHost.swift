@@ -295,7 +295,8 @@ struct GitOpsHost: Sendable {
     return true
   }
 
-  /// Returns the location from which Argo CD calls `target`; nil while it is down, or is not central.
+  /// Returns the location from which Argo CD calls `target`; nil while it is down, or is not
+  /// central.
   private func remoteLocation(of target: Target, _ clusters: [HostedCluster]) -> Int? {
     instances[target.home]?.location.flatMap {
       clusters[target.cluster].layout.remoteLocation(
