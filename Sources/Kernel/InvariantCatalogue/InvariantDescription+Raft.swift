@@ -44,7 +44,8 @@ extension InvariantDescription {
       "A node's term never decreases while the node is running."),
     descriptions(
       "R10", title: "No truncation of committed entries",
-      "A node never truncates a committed entry from its log."),
+      "A node never truncates an entry that it has committed, or one that was committed in its "
+        + "present term or an earlier one."),
     descriptions(
       "R11", title: "Follower commit bound",
       "A follower never advances its commit index past the last entry that is known to match the "

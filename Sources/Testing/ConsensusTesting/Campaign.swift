@@ -95,6 +95,18 @@ struct Campaign {
   private func finish() throws {
     if !undecided.isEmpty { throw UndecidedRuns(site: site, runs: undecided) }
     if isUntested { throw UntestedSubject(site: site, summary: summary) }
+    // One seed or one shard cannot be expected to reach everything.
+    if surroundings.seed == nil, surroundings.shard.count == 1 {
+      let missing = configuration.requiredPoints.filter {
+        !summary.counts.reachedPoints.contains($0)
+      }
+      guard missing.isEmpty else {
+        throw UnreachedPoints(site: site, points: missing, summary: summary)
+      }
+      if configuration.source == nil, let gaps = summary.unseenDescription {
+        Surroundings.announce("\(site.key): \(gaps)")
+      }
+    }
     // By default everything is asked for that a subject can show.
     let asked =
       configuration.checks == .all ? [] : configuration.checks.subtracting(.referenceModel)

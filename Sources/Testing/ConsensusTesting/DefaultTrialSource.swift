@@ -1,12 +1,48 @@
+import FedsimSwarm
+
 /// The trials that `simulate` runs unless the configuration names another source.
 ///
-/// Of 20 trials, 11 follow a `FaultPattern`, four have only crashes and power failures, two follow
-/// a `SwarmRecipe`, and three have independent random faults. A trial whose faults the
-/// configuration rules out gets random faults of the allowed kinds instead.
+/// Half of the trials consist of episodes, in which all kinds of faults meet a partition. Of 20
+/// others, 11 follow a `FaultPattern`, four have only crashes and power failures, two follow a
+/// `SwarmRecipe`, and three have independent random faults. A trial whose faults the configuration
+/// rules out gets random faults of the allowed kinds instead. With `commands`, an operator acts in
+/// all of them.
 public struct DefaultTrialSource: TrialSource {
   public init() {}
 
   public func trial(seed: UInt64, _ configuration: SimulationConfiguration) -> Trial {
+    var draws = Draws(seed: seed, .swarm, 20)
+    let hasEpisodes =
+      draws.isOne(in: 2) && Self.isForAll(configuration) && EpisodeBuilder.suits(configuration)
+    var paced = configuration
+    if hasEpisodes {
+      // Some bugs need busy clients, and others a node that hears from none.
+      paced.load.think = configuration.load.think * draws.pick([1, 2, 3, 10]) / 2
+      paced.load.keys = draws.pick([1, configuration.load.keys])
+    }
+    var trial = Self.patternedTrial(seed: seed, paced)
+    let commands = configuration.commands
+    if !commands.isEmpty, configuration.spares == 0 {
+      trial.nodes = min(NodeID.limit, max(trial.nodes, trial.members + draws.pick([1, 2, 2])))
+    }
+    if hasEpisodes {
+      var builder = EpisodeBuilder(trial, configuration)
+      trial.faults = FaultPlan(builder.build())
+    }
+    guard !commands.isEmpty else { return trial }
+    let first = (trial.faults.faults.map(\.id).max() ?? 0) + 1
+    for id in first..<min(Fault.idLimit, first + draws.pick([2, 4, 8])) {
+      let time = draws.below(UInt64(max(1, trial.duration.nanoseconds / 10 * 8)))
+      trial.faults.faults.append(
+        Fault(id: id, .admin, .all, at: .at(SimTime(nanoseconds: Int64(time)))))
+    }
+    trial.giveCommands(from: commands)
+    return trial
+  }
+
+  private static func patternedTrial(seed: UInt64, _ configuration: SimulationConfiguration)
+    -> Trial
+  {
     var draws = Draws(seed: seed, .swarm, 0)
     let members = Self.members(of: configuration.members, &draws)
     let nodes = members + configuration.spares

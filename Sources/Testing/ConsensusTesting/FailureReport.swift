@@ -103,12 +103,31 @@ public struct FailureReport {
   }
 
   /// The faults that had begun when it happened, in the order in which they did.
-  private var begunFaults: [Fault] {
-    guard !example.result.trace.isEmpty else { return example.trial.faults.faults }
-    return example.result.trace.filter { $0.kind == .faultBegin && $0.time <= finding.time }
-      .compactMap { record in
-        example.trial.faults.faults.first { record.text.hasPrefix("f\($0.id) ") }
+  private var begunFaults: [String] {
+    let (trace, faults) = (example.result.trace, example.trial.faults.faults)
+    guard !trace.isEmpty else { return faults.map(\.description) }
+    return trace.filter { $0.kind == .faultBegin && $0.time <= finding.time }.compactMap { record in
+      faults.first { record.text.hasPrefix("f\($0.id) ") }.map {
+        $0.text(moment: moment(of: $0, record))
       }
+    }
+  }
+
+  /// Returns the time and the event at which `fault` began; nil if it is not tied to an event.
+  private func moment(of fault: Fault, _ begin: TraceRecord) -> String? {
+    guard begin.detail.isEmpty else { return "at \(begin.time.text), \(begin.detail)" }
+    guard case .at = fault.start else { return nil }
+    // The shrinker replaces a moment with its time, plus a nanosecond.
+    let instant = example.result.trace.prefix(begin.number - 1).reversed()
+      .prefix { begin.time - $0.time <= SimDuration(nanoseconds: 1) }
+    let verbs: [(TraceRecord.Kind, String)] = [
+      (.receive, "received"), (.role, "became"), (.send, "sent"),
+    ]
+    return verbs.lazy.compactMap { kind, verb in
+      instant.first { $0.kind == kind }.flatMap { event in
+        event.node.map { "at \(begin.time.text), when \($0) \(verb) \(event.text)" }
+      }
+    }.first
   }
 
   /// Returns the voters as the node at `index` knows them, where they have changed.

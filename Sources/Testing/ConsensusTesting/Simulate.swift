@@ -24,7 +24,8 @@
 /// in the temporary folder, and comes first next time.
 ///
 /// Throws `UndecidedRuns` if runs used up their budget, `UntestedSubject` if no operation had an
-/// effect, `FixtureError` and `InvalidTrial` for fixtures and configurations that cannot be used,
+/// effect, `UnreachedPoints` if no run reached a required point, `FixtureError` and `InvalidTrial`
+/// for fixtures and configurations that cannot be used,
 /// `EnvironmentVariableError` for such a variable. Two calls in one test function meet the same
 /// trials and share their fixtures; a helper that several tests call should hand on their
 /// `#function`.

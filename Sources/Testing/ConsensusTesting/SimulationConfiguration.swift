@@ -5,6 +5,11 @@ public struct SimulationConfiguration: Sendable {
   public var members: ClosedRange<Int> = 3...5
   /// Nodes beyond the members that wait to be added.
   public var spares = 0
+  /// The operator's commands, with which the default trials change the members. Such trials have
+  /// one or two spares unless `spares` is set, and two to eight commands beyond `maximumFaults`.
+  public var commands: [CommandChoice] = []
+  /// The names that some node must pass to `io.reached` in some run, or else the test fails.
+  public var requiredPoints: [String] = []
   /// The checks of every run.
   public var checks: Checks = .all
   /// Phase 1, in which faults strike.
@@ -104,6 +109,8 @@ extension SimulationConfiguration {
       systemClockPause.map { .zero...(.seconds(3_600)) ~= $0 } ?? true,
       "systemClockPause must be 0 to 1 hour, or nil")
     if let profile = (source as? SwarmSource)?.profile {
+      require(
+        commands.isEmpty, "commands has no effect with a SwarmSource; set the profile's commands")
       require(!profile.operationKinds.isEmpty, "the profile has no operationKinds")
       require(profile.members.overlaps(1...9), "the profile's members must be within 1...9")
       require(profile.timescale.lowerBound > .zero, "the profile's timescale must be more than 0")

@@ -19,6 +19,8 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   private var handlesDiskErrors = false
   private var hasTimeLimits = false
   private var servesOperators = false
+  private var hasCommands: Bool = false
+  private var hasChangedMembers: Bool = false
   private var customCalled = 0
   private var customServed = 0
   private var othersServed = 0
@@ -60,6 +62,26 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
     return facts.filter(\.isMissing).map(\.0)
   }
 
+  /// The faults that happened but never met a partition, such as "a pause during a partition", and
+  /// "membership changes" if none of the configured `commands` succeeded.
+  public var unseenCombinations: [String] {
+    let kinds: [(FaultKind, String)] = [
+      (.crash, "a crash"), (.pause, "a pause"), (.clockStep, "a clock step"),
+      (.diskStall, "a disk stall"),
+      (.admin, "an operator's command"),
+    ]
+    return kinds.filter { counts.met($0.0) && !counts.metPartition($0.0) }.map {
+      "\($0.1) during a partition"
+    }
+      + (hasCommands && !hasChangedMembers ? ["membership changes"] : [])
+  }
+
+  /// Lists the situations and combinations that no run reached; nil if there are none.
+  var unseenDescription: String? {
+    let all = unseen + unseenCombinations
+    return all.isEmpty ? nil : "never seen: " + all.joined(separator: ", ")
+  }
+
   /// The names of the kinds of faults that happened in no run, whether or not they were enabled:
   /// those of `FaultKind`, and "syncFailure". A disk error counts only if an operation failed, a
   /// duplicate only if a message was duplicated, and `crashAtStep` only if a node crashed.
@@ -97,7 +119,9 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       + "\(counts.operationsAnswered) of \(counts.operationsCalled) operations answered"
       + (counts.operationsUnsupported == 0
         ? "" : ", \(counts.operationsUnsupported) of them as unsupported")
-      + (unseen.isEmpty ? "" : "; never seen: \(unseen.joined(separator: ", "))")
+      + (counts.reachedPoints.isEmpty
+        ? "" : "; points reached: " + counts.reachedPoints.prefix(20).joined(separator: ", "))
+      + (unseenDescription.map { "; \($0)" } ?? "")
       + unseenFaultsDescription
       + (reportsState ? "" : "; the subject has no probe or notes, so its state was not checked")
       + (uncheckedDescription(of: applicable).map { "; \($0)" } ?? "")
@@ -121,6 +145,7 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
   mutating func add(_ run: CheckedRun, _ configuration: SimulationConfiguration) {
     events += run.result.events
     handlesDiskErrors = configuration.handlesDiskErrors
+    hasCommands = !configuration.commands.isEmpty
     hasTimeLimits = configuration.steadyStateLimits != nil
     counts.add(run.result.counts)
     var inapplicable = Checks.linearizable
@@ -128,7 +153,9 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       let isCustom = if case .custom = call.command { true } else { false }
       if isCustom { customCalled += 1 }
       guard case .answered(let reply, _) = call.ending, reply != .unsupported else { continue }
-      if case .admin = call.command { servesOperators = true }
+      if case .admin = call.command {
+        (servesOperators, hasChangedMembers) = (true, hasChangedMembers || reply == .done)
+      }
       if isCustom { customServed += 1 } else { othersServed += 1 }
       if call.command.key != nil
         || run.modelled?.contains(call.id) ?? (configuration.historyCheck != nil)
@@ -146,6 +173,20 @@ public struct SimulationSummary: Hashable, Sendable, CustomStringConvertible {
       inapplicable.formUnion([.raftSafety, .exactlyOnce, .referenceModel, .timeLimits])
     }
     applied = configuration.checks.subtracting(inapplicable).union(applied ?? [])
+  }
+}
+
+/// The error for a campaign in which no node reached some of the `requiredPoints`.
+public struct UnreachedPoints: Error, CustomStringConvertible {
+  public var site: TestSite
+  public var points: [String]
+  public var summary: SimulationSummary
+
+  public var description: String {
+    let reached = summary.counts.reachedPoints
+    return "\(site.fileID):\(site.line): none of \(summary.runs) runs reached "
+      + points.map { "\"\($0)\"" }.joined(separator: ", ") + "; they reached "
+      + (reached.isEmpty ? "no point" : reached.prefix(20).joined(separator: ", "))
   }
 }
 

@@ -87,13 +87,8 @@ final class GuideTests: XCTestCase {
   }
 
   func testMembershipChanges() throws {
-    var profile = SwarmProfile(name: "membership")
-    profile.members = 3...5
-    profile.timescale = .milliseconds(300)...(.milliseconds(300))
-    profile.commands = [CommandChoice("add", .addVoter), CommandChoice("remove", .remove)]
-    profile.faultKinds = [.admin, .cut, .crash, .crashAtStep, .delay]
     let summary = try simulate(BlockingStorageAdapter<SmallRaft>.self, options: .init(), runs: 10) {
-      $0.source = SwarmSource(profile)
+      $0.commands = [CommandChoice("add", .addVoter), CommandChoice("remove", .remove)]
     }
     XCTAssertGreaterThan(summary.counts.configurationChanges, 0)
     XCTAssertGreaterThan(summary.counts.snapshotsInstalled, 0)

@@ -129,6 +129,9 @@ public struct AsyncNodeIO<Message: SimPayload>: Sendable {
 
   public func note(_ statement: NodeStatement) { runtime.perform { $0.note(statement) } }
 
+  /// Marks a point at which a fault would be interesting; see `NodeIO.reached`.
+  public func reached(_ point: String) { runtime.perform { $0.reached(point) } }
+
   /// Adds a line to the trace. `text` is evaluated only in runs that are traced.
   public func log(_ text: @autoclosure () -> String) {
     // The text may read the clock, so it must not be evaluated during `perform`.

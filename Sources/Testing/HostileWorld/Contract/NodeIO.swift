@@ -124,6 +124,10 @@ public struct NodeIO<Payload: SimPayload> {
     effects.append(.state(statement))
   }
 
+  /// Marks a point of the subject's code at which a fault would be interesting, such as
+  /// "snapshot half installed". Default trials aim faults at it, and a test can require it.
+  @inlinable public mutating func reached(_ point: String) { effects.append(.reached(point)) }
+
   /// Adds a line to the story of the run, which reports and `FEDSIM_TRACE` show. Costs nothing in
   /// runs without a story; `text` must not change anything.
   @inlinable public mutating func log(_ text: @autoclosure () -> String) {
@@ -164,4 +168,5 @@ public struct NodeIO<Payload: SimPayload> {
   case note(NodeObservation)
   case state(NodeStatement)
   case log(String)
+  case reached(String)
 }

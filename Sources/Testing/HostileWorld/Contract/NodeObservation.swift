@@ -1,9 +1,9 @@
 /// A note for the checks about a step that a node takes, beyond its probe: the full-depth view.
 ///
 /// Notes are effects without effect: they reach the observer in order with the node's sends and
-/// writes, never another node, and a run goes the same with and without them. Digests are the
-/// subject's own; equal content must have equal digests, the same for an entry that is appended
-/// as for one that is applied.
+/// writes, never another node. They change a run only where a fault waits for a rare one. Digests
+/// are the subject's own; equal content must have equal digests, the same for an entry that is
+/// appended as for one that is applied.
 ///
 /// Notes tell what happened in the order in which it happened, in the handler in which it
 /// happened, and before the sends that tell others of it: a crash at a step drops what follows.

@@ -2,14 +2,24 @@ import FedsimSimKernel
 
 extension Fault: CustomStringConvertible {
   /// One line: "f2 crash n1 when an entry reaches index 7, restarts after 150 ms".
-  public var description: String {
+  public var description: String { text(moment: nil) }
+
+  /// Returns the description. `moment` says what happened when the fault began, if that is known.
+  package func text(moment: String?) -> String {
     var text = "\(title) \(target)"
     if !words.isEmpty { text += " [" + words.joined(separator: " ") + "]" }
-    let named = numbers.entries.map {
+    let named = numbers.entries.filter { $0.parameter != .moment }.map {
       kind == .cut && $0.parameter == .count ? "burst of \($0.value) requests" : Self.text(of: $0)
     }
     if !named.isEmpty { text += " (" + named.joined(separator: ", ") + ")" }
-    text += " \(start)"
+    if let moment {
+      text += " " + moment
+    } else if let selector = numbers[.moment], selector != 0 {
+      text +=
+        " \(start), waiting for \(selector < MomentLog.firstPoint ? "a rare moment" : "a point")"
+    } else {
+      text += " \(start)"
+    }
     if isSyncFailure { return text }
     guard let duration else { return kind.rule.isInstant ? text : text + ", until the end" }
     switch kind {

@@ -58,6 +58,8 @@ public enum FaultParameter: String, Codable, CaseIterable, Hashable, Comparable,
   case value
   /// 1: an operator's command does not wait for the answer to an earlier one.
   case hasty
+  /// Other than 0: from its start, the fault waits for a moment. See `Fault.waitingForRareMoment`.
+  case moment
 
   public static func < (a: FaultParameter, b: FaultParameter) -> Bool { a.rawValue < b.rawValue }
 }
@@ -83,19 +85,26 @@ public struct FaultRule: Sendable {
 }
 
 extension FaultKind {
+  /// Whether faults of this kind keep messages from arriving.
+  package var partitions: Bool {
+    self == .cut || self == .clog || self == .swizzle || self == .filter
+  }
+
   /// The row of this kind.
   public var rule: FaultRule {
     let ns: ClosedRange<Int64> = 0...3_600_000_000_000
     let ppm: ClosedRange<Int64> = 0...1_000_000
+    let moment = FaultRule.Number(parameter: .moment, range: 0...(1 << 33), byDefault: 0)
     func links(_ summary: String, _ numbers: [FaultRule.Number]) -> FaultRule {
       let direction = FaultRule.Number(parameter: .direction, range: 0...2, byDefault: 0)
       return FaultRule(
-        subject: .links, numbers: numbers + [direction], isInstant: false, summary: summary)
+        subject: .links, numbers: numbers + [direction, moment], isInstant: false, summary: summary)
     }
     func nodes(
       _ summary: String, _ numbers: [FaultRule.Number] = [], isInstant: Bool = false
     ) -> FaultRule {
-      FaultRule(subject: .nodes, numbers: numbers, isInstant: isInstant, summary: summary)
+      FaultRule(
+        subject: .nodes, numbers: numbers + [moment], isInstant: isInstant, summary: summary)
     }
     func number(
       _ parameter: FaultParameter, _ range: ClosedRange<Int64>, _ byDefault: Int64 = 0

@@ -8,6 +8,7 @@
   /// The nodes that were healed.
   @usableFromInline var core = NodeSet()
   var begun: [Bool]
+  var moments: MomentLog = MomentLog()
 
   struct Waiting: Sendable {
     var index: Int

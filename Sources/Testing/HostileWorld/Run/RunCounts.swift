@@ -54,11 +54,32 @@ public struct RunCounts: Hashable, Sendable, Codable {
   /// 255.
   public var marks: [Int] = []
   var lastConfiguration: UInt64 = 0
+  // These two are optional, because the files of earlier releases lack them.
+  private var points: [String]?
+  private var faultKindsInPartition: UInt64?
 
   public init() {}
 
   /// Whether a fault of this kind began.
   public func met(_ kind: FaultKind) -> Bool { faultKinds & Self.bit(of: kind) != 0 }
+
+  /// Whether a fault of this kind overlapped with a partition.
+  public func metPartition(_ kind: FaultKind) -> Bool {
+    (faultKindsInPartition ?? 0) & Self.bit(of: kind) != 0
+  }
+
+  /// The names that nodes have passed to `io.reached`, in ascending order.
+  public var reachedPoints: [String] { points ?? [] }
+
+  mutating func meetPartition(_ kind: FaultKind) {
+    faultKindsInPartition = (faultKindsInPartition ?? 0) | Self.bit(of: kind)
+  }
+
+  mutating func reach(_ point: String) {
+    // A subject that puts numbers into its names must not fill the memory.
+    guard !reachedPoints.contains(point), reachedPoints.count < 1_000 else { return }
+    points = (reachedPoints + [point]).sorted()
+  }
 
   private static func bit(of kind: FaultKind) -> UInt64 {
     FaultKind.allCases.firstIndex(of: kind).map { 1 << UInt64($0) } ?? 0
@@ -122,6 +143,10 @@ public struct RunCounts: Hashable, Sendable, Codable {
     leaseReadsInPartition += other.leaseReadsInPartition
     for (number, count) in other.marks.enumerated() where count > 0 {
       mark(number, times: count)
+    }
+    for point in other.reachedPoints { reach(point) }
+    if let kinds = other.faultKindsInPartition {
+      faultKindsInPartition = (faultKindsInPartition ?? 0) | kinds
     }
     lastConfiguration = 0
   }

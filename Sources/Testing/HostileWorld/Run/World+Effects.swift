@@ -38,6 +38,7 @@ extension World {
     case .cancelTimer(let key): cancelTimer(i, key)
     case .note(let observation):
       counts.noteKinds |= observation.kindBit
+      if watchesMoments { reach(observation.kind, on: NodeID(i)) }
       if observation.isCounted { count(observation, by: i) }
       if recorder.isOn { tell(observation, of: i) }
       observer.noted(observation, by: NodeID(i), at: now)
@@ -54,6 +55,7 @@ extension World {
     case .reply(let reply, let request, let logIndex): answer(reply, request, logIndex, from: i)
     case .halt(let reason): halt(i, reason)
     case .panic(let site, let message): panic(i, site, message)
+    case .reached(let name): reach(point: name, on: NodeID(i))
     case .log(let text): tell("\"\(text)\"", of: i)
     }
   }
@@ -91,6 +93,7 @@ extension World {
   @inlinable mutating func send(_ payload: Payload, from: NodeID, to: NodeID) {
     guard to.index < nodes.count else { return }
     counts.messagesSent &+= 1
+    if watchesMoments { reach(.sending, payload.kindName, on: from) }
     let link = Link(from: from, to: to)
     let sent = recorder.isOn ? note(sent: payload, link) : 0
     if from == to {
@@ -198,7 +201,7 @@ extension NodeEffect {
     case .change: .write
     case .sync, .syncDirectory: .sync
     case .reply: .reply
-    case .read, .halt, .panic, .note, .state, .log: nil
+    case .read, .halt, .panic, .note, .state, .log, .reached: nil
     }
   }
 }

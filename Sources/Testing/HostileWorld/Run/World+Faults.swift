@@ -41,18 +41,25 @@ extension World {
 
   // MARK: Begin and end
 
-  private mutating func begin(_ index: Int, trigger: NodeID?) {
+  mutating func begin(_ index: Int, trigger: NodeID?) {
     guard !faults.isHealed, !faults.begun[index] else { return }
-    faults.begun[index] = true
     let fault = trial.faults.faults[index]
+    if faults.moments.holdsBack(index, selector: fault.numbers[.moment] ?? 0) { return }
+    faults.begun[index] = true
     let hit = resolve(fault.target, trigger: trigger)
     counts.begin(fault.kind)
+    // Faults also meet a partition that begins while they last.
+    if isPartitioned { counts.meetPartition(fault.kind) }
+    if fault.kind.partitions {
+      for other in faults.active { counts.meetPartition(other.fault.kind) }
+    }
     digest.combine(9 &+ UInt64(fault.id) << 8)
     digest.combine(hit.bits)
     if recorder.isOn {
       cause = recorder.add(
         .faultBegin, at: now, node: hit.count == 1 ? hit.nodes[0] : nil,
-        cause: trigger == nil ? 0 : cause, fault.title)
+        cause: trigger == nil ? 0 : cause, fault.title,
+        detail: faults.moments.released.first { $0.fault == index }?.words ?? "")
     }
     observer.faultBegan(fault, nodes: hit, at: now)
     strike(index, fault, hit)
@@ -156,12 +163,7 @@ extension World {
   /// Takes the conditions of all links and nodes from the faults in force.
   mutating func refresh() {
     network.refresh(faults.active)
-    isPartitioned = faults.active.contains { entry in
-      switch entry.fault.kind {
-      case .cut, .clog, .swizzle, .filter: true
-      default: false
-      }
-    }
+    isPartitioned = faults.active.contains(where: \.fault.kind.partitions)
     release()
     for i in machines.indices {
       let after = NodeConditions(NodeID(i), faults.active)

@@ -77,6 +77,7 @@ extension World {
   // MARK: Disks
 
   @inlinable mutating func sync(_ i: Int, _ file: FileName?, _ ticket: DiskTicket) {
+    if watchesMoments { reach(.syncing, file?.text ?? "its directory", on: NodeID(i)) }
     let (work, end) = machines[i].storage.sync(
       file, ticket, incarnation: machines[i].starts, at: now)
     schedule(RareEvent.disk(NodeID(i), work), at: end, .disk, actor: i)
@@ -129,6 +130,7 @@ extension World {
     if recorder.isOn { note(probe: probe, before: before, of: node) }
     observer.probed(node, before: before, after: probe, at: now)
     if hasTriggers { pullTriggers(node, probe) }
+    if watchesMoments, before?.role != probe.role { reach(probe.role, on: node) }
   }
 
   @usableFromInline mutating func note(

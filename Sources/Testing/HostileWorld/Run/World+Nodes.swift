@@ -22,6 +22,7 @@ extension World {
     counts.messagesDelivered &+= 1
     if recorder.isOn { note(received: payload, link, cause) }
     observer.delivered(from: link.from, to: link.to, at: now)
+    if watchesMoments { reach(.receiving, payload.kindName, on: link.to) }
     deliver(.message(payload, from: link.from), to: to, .message)
   }
 

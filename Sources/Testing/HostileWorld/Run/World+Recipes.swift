@@ -162,7 +162,7 @@ extension World {
     let core = NodeSet(trial.healing?.core ?? nodes.indices.map { NodeID($0) })
     faults.isHealed = true
     faults.core = core
-    hasTriggers = false
+    (hasTriggers, watchesMoments) = (false, false)
     digest.combine(12 as UInt64)
     digest.combine(core.bits)
     asked = core.nodes

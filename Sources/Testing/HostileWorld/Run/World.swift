@@ -33,6 +33,8 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
   /// Links are cut, clogged or filtered.
   var isPartitioned = false
   @usableFromInline var hasTriggers: Bool
+  /// Whether some fault of the trial waits for a moment.
+  @usableFromInline var watchesMoments: Bool
   /// Crashes wait for a step of some node.
   @usableFromInline var hasArmed = false
   @usableFromInline var options: [Node.Options]
@@ -76,6 +78,7 @@ public struct World<Node: SimulatedNode, Observer: WorldObserver>: ~Copyable {
     clients = ClientState.all(of: trial)
     faults = FaultState(trial)
     hasTriggers = !faults.waiting.isEmpty
+    watchesMoments = trial.faults.faults.contains { $0.numbers[.moment] ?? 0 != 0 }
     asked = ids
     tieDraws = Draws(seed: trial.seed, .swarm, fnv1a("ties"))
     network.refresh([])

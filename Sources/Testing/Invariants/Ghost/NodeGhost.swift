@@ -58,6 +58,9 @@ struct NodeGhost: Sendable {
   var effect: (request: RequestID, index: UInt64)?
   /// The term in which a leader's truncation waits to be judged.
   var truncatedAsLeader: UInt64?
+  /// A committed entry that it has truncated in this handler, while its term was that of an earlier
+  /// leader.
+  var truncatedCommitted: Int32?
   var clock = NodeClock()
 
   init(_ configuration: NodeConfiguration) {

@@ -74,9 +74,14 @@ struct LogChecks: Sendable {
     let i = node.index
     guard from > 0, let place = ghost.nodes[i].entry(at: from) else { return }
     if from < UInt64(ghost.committed.count), ghost.committed[Int(from)] == place, place != 0 {
-      found.report(.r10, "truncate", at: time, [node]) {
-        "\(node) truncated its log starting at entry \(ghost.text(place)), although entries up to "
-          + "index \(ghost.lastCommitted) are committed"
+      // A node that has not heard of the commit's term may still have to obey a deposed leader. It
+      // may hear of it in this very handler, which `settle` then judges.
+      if from <= ghost.nodes[i].commit
+        || ghost.nodes[i].probe?.term ?? .max >= ghost.committedIn[Int(from)]
+      {
+        reportTruncation(of: place, by: node, ghost, at: time, &found)
+      } else {
+        ghost.nodes[i].truncatedCommitted = place
       }
     }
     if let probe = ghost.nodes[i].probe, probe.role == .leader {
@@ -88,12 +93,27 @@ struct LogChecks: Sendable {
     ghost.dropConfigured(i, from: from)
   }
 
+  private func reportTruncation(
+    of place: Int32, by node: NodeID, _ ghost: Ghost, at time: SimTime, _ found: inout FirstFinding
+  ) {
+    found.report(.r10, "truncate", at: time, [node]) {
+      "\(node) truncated its log starting at entry \(ghost.text(place)), although entries up to "
+        + "index \(ghost.lastCommitted) are committed"
+    }
+  }
+
   /// R3: the handler is over, and the node still leads the term in which it truncated. Of one that
   /// crashed in the middle nobody knows whether it had stepped down.
   mutating func settle(
     _ node: NodeID, _ after: ConsensusProbe, _ ghost: inout Ghost, at time: SimTime,
     _ found: inout FirstFinding
   ) {
+    if let place = ghost.nodes[node.index].truncatedCommitted.take(),
+      ghost.nodes[node.index].probe != nil,
+      after.term >= ghost.committedIn[Int(ghost.tree[place].index)]
+    {
+      reportTruncation(of: place, by: node, ghost, at: time, &found)
+    }
     guard let term = ghost.nodes[node.index].truncatedAsLeader else { return }
     ghost.nodes[node.index].truncatedAsLeader = nil
     guard after.role == .leader, after.term == term else { return }

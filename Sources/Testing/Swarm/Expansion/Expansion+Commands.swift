@@ -71,6 +71,30 @@ extension Expansion {
   }
 }
 
+extension Trial {
+  /// Gives each `admin` fault one of `commands`, from an operator who waits for no answer and takes
+  /// the earlier commands to have worked. One in three is drawn blindly, since some have not.
+  package mutating func giveCommands(from commands: [CommandChoice]) {
+    func start(_ index: Int) -> SimTime {
+      if case .at(let time) = faults.faults[index].start { time } else { .zero }
+    }
+    var group = GroupModel(members: members, nodes: nodes)
+    let places = faults.faults.indices.filter { faults.faults[$0].kind == .admin }
+    for place in places.sorted(by: { (start($0), $0) < (start($1), $1) }) {
+      var draws = Draws(seed: seed, .swarm, 22, UInt64(faults.faults[place].id))
+      let sensible = draws.isOne(in: 3) ? [] : commands.filter { group.allows($0.effect) }
+      let choice = draws.pick(sensible.isEmpty ? commands : sensible)
+      let change = sensible.isEmpty ? nil : group.apply(choice.effect, &draws)
+      let value = change?.value ?? (choice.values.isEmpty ? 0 : draws.pick(choice.values))
+      faults.faults[place].words = [choice.name]
+      faults.faults[place].target = .nodes([change?.node ?? NodeID(Int(draws.below(UInt64(nodes))))]
+      )
+      faults.faults[place].numbers[.value] = value == 0 ? nil : value
+      faults.faults[place].numbers[.hasty] = 1
+    }
+  }
+}
+
 /// The members of the group, as far as its operator believes.
 struct GroupModel {
   private var voters: [NodeID]

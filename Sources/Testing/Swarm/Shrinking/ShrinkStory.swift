@@ -48,15 +48,15 @@ struct ShrinkStory {
     if fault.kind == .crashAtStep, let first = crashes.first(where: { $0.id == fault.id }) {
       let nodes = crashes.filter { $0.id == fault.id }.map(\.node)
       var numbers = fault.numbers
-      numbers[.count] = nil
+      (numbers[.count], numbers[.moment]) = (nil, nil)
       return Fault(
         id: fault.id, .crash, .nodes(nodes),
         at: .at(first.time + gap), for: fault.duration, numbers: numbers)
     }
-    guard case .when = fault.start, let begin = begun.first(where: { $0.id == fault.id }) else {
-      return nil
-    }
+    if case .at = fault.start, fault.numbers[.moment] == nil { return nil }
+    guard let begin = begun.first(where: { $0.id == fault.id }) else { return nil }
     var fault = fault
+    fault.numbers[.moment] = nil
     fault.start = .at(begin.time + gap)
     if let node = begin.node, fault.target == .trigger || fault.target == .leader {
       fault.target = .nodes([node])

@@ -95,6 +95,7 @@ extension Shrinker {
     let waiting = best.faults.faults.indices.filter {
       if case .when = best.faults.faults[$0].start { return true }
       return best.faults.faults[$0].kind == .crashAtStep
+        || best.faults.faults[$0].numbers[.moment] != nil
     }
     guard !waiting.isEmpty, let story = tell() else { return }
     var candidate = best
