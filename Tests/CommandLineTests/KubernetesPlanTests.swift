@@ -49,7 +49,8 @@ final class KubernetesPlanTests: XCTestCase {
       var draws = Draws(seed: seed, .operations, part)
       let users = Set((0..<draws.int(in: 1...2)).map { _ in draws.pick(regions) }).sorted()
       let request =
-        "--users \(users.joined(separator: ",")) --nodes \(draws.int(in: 6...18)) \(draws.pick(choices)) \(draws.pick(limits))"
+        "--users \(users.joined(separator: ",")) --nodes \(draws.int(in: 6...18)) "
+        + "\(draws.pick(choices)) \(draws.pick(limits))"
       try withFolder { folder in
         let best = try designs(request, in: folder)[0]
         guard best["recommended"] as? Bool == true else { return }
@@ -66,8 +67,7 @@ final class KubernetesPlanTests: XCTestCase {
     try withFolder { folder in
       let request =
         "--users eu-west-1 --nodes 6 --seeds 1 --control-plane managed --price-per-node 100 "
-          + "--price-per-cluster 10 "
-        + "--price-per-gb 0 --price-per-zone-gb 0"
+        + "--price-per-cluster 10 --price-per-gb 0 --price-per-zone-gb 0"
       let all = try designs(request, in: folder)
       // Six nodes in each of two regions, or three in a standby. A managed hub has three, and a
       // stretched control plane has three machines.

@@ -70,6 +70,10 @@ final class KubernetesPlannerTests: XCTestCase {
       let trials = try DesignTrial.all(of: design, request)
       XCTAssertEqual(trials.flatMap(\.lostSites), design.sites, "\(design.kind)")
       XCTAssertEqual(trials.count { $0.name == "partition" }, design.sites.count > 1 ? 1 : 0)
+      for trial in trials where trial.name == "partition" {
+        let titles = design.workers.map { "the isolation of \(request.base.shortName($0.site))" }
+        XCTAssertTrue(titles.contains(trial.title), "\(design.kind): \(trial.title)")
+      }
       if design.kind.hasHub { XCTAssertEqual(design.sites.count, design.workers.count + 1) }
     }
   }

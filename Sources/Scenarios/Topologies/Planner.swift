@@ -19,8 +19,7 @@ public struct PlanResult: Sendable {
     "Of the layouts that meet every requirement, the one with the lowest mean latency wins (40% "
     + "writes, weighted by users, with a tenth for its slowest outage). "
     + "Ties within 1 ms or a tenth are broken by fewer members, then shorter downtime, less data "
-    + "loss "
-    + "and lower cost."
+    + "loss and lower cost."
 
   /// Returns the best of `layouts`, ignoring the requirements. It compares latency, member count,
   /// downtime, data loss and price in that order, and treats small differences as ties.

@@ -111,16 +111,16 @@ extension DesignReport {
       [10, 30, 60, 120, 300, 600, 1_200].map { Int64($0) * 1_000_000_000 }
       .first { $0 * 4 >= times.compactMap(\.self).max() ?? 0 } ?? 1_200_000_000_000
     var points: [LineChart.Point] = []
-    for design in designs {
+    for (design, _) in zip(designs, times).sorted(by: { $0.1 ?? .max > $1.1 ?? .max }) {
       let time = design.card[.callDowntime]
       var point = LineChart.Point(
         x: (Double(design.cost.total) - low) / (high - low),
         y: time?.value.map { Double($0) / Double(step * 5) } ?? 1,
         mark: design.passes(request.limits) ? .dot : .ring)
       point.label = letter(of: design) + (design.isComplete || !design.survives ? "" : "+")
-      // Designs that nearly coincide share a label.
+      // Designs that nearly coincide share a label, which lists them from the top down.
       if let near = points.firstIndex(where: {
-        !$0.label.isEmpty && abs($0.x - point.x) < 0.05 && abs($0.y - point.y) < 0.06
+        !$0.label.isEmpty && abs($0.x - point.x) < 0.05 && abs($0.y - point.y) < 0.13
       }) {
         (points[near].label, point.label) = (points[near].label + " " + point.label, "")
       }

@@ -23,12 +23,12 @@ extension DesignReport {
       guard let most = service.maxReplicas else { continue }
       steps.append(
         "Give \(service.name) a HorizontalPodAutoscaler in each cluster, with up to \(most) "
-          + "replicas and a "
-          + "target of \(service.targetUtilization / 10_000)% of what a pod can serve.")
+          + "replicas and a target of \(service.targetUtilization / 10_000)% of what a pod can "
+          + "serve.")
     }
     let flux =
       "Run flux bootstrap in each cluster with a path of its own, and add a Receiver for a "
-        + "webhook. Let "
+      + "webhook. Let "
       + "your pipeline promote each version to one cluster at a time, the smallest first, once the "
       + "earlier one is healthy. It should skip a cluster that it cannot reach for 1 min."
     let karmada = [
@@ -61,15 +61,14 @@ extension DesignReport {
       steps += [
         flux,
         "Run Cluster Autoscaler in each cluster, and reserve the quota for its growth. Write a "
-          + "runbook "
-          + "that commits the full number of replicas for the surviving clusters, and rehearse it.",
+          + "runbook that commits the full number of replicas for the surviving clusters, and "
+          + "rehearse it.",
       ]
     case .argoCD:
       steps.append(
         "Run Argo CD in its own cluster in \(names(design.controlSites)), with a Git webhook. "
           + "Use an ApplicationSet with \(Upstream.syncStrategy): RollingSync and one step for "
-          + "each "
-          + "cluster, the smallest first. Start the ApplicationSet controller with "
+          + "each cluster, the smallest first. Start the ApplicationSet controller with "
           + "\(Upstream.progressiveSyncs), without which it ignores the steps. The feature is in "
           + "beta, and a later step can overtake an earlier one."
       )
@@ -123,8 +122,7 @@ extension DesignReport {
     let estimated = designs.flatMap(\.trials[0].outcome.estimatedLinks).distinct
     return [
       "All designs run \(request.application.services.map(\.name).listed), beside the other pods "
-        + "of each "
-        + "node. Data loss, operating effort and data residency are not simulated.",
+        + "of each node. Data loss, operating effort and data residency are not simulated.",
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as down while fewer than 99% of their calls succeed.",
       "Each outage lasts \(PlainNumber.duration(request.outage.nanoseconds)) (--outage), but a "
@@ -141,8 +139,7 @@ extension DesignReport {
         + "with a margin. That is the spread of the seeds, and at least a fifth of a time, or "
         + "half of the time without deployments.",
       "Each region has enough spare nodes for the users that it gets in any one outage, except in "
-        + "the "
-        + "standby design, whose nodes during an outage are not priced.",
+        + "the standby design, whose nodes during an outage are not priced.",
       "A node costs \(dollars(prices.node)) a month (--price-per-node), and a managed control "
         + "plane \(dollars(prices.managedControlPlane)) (--price-per-cluster). A gigabyte "
         + "costs \(dollars(prices.zoneGigabyte)) between zones, "

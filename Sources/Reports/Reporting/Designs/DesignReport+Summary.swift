@@ -47,14 +47,19 @@ extension DesignReport {
     let clauses =
       request.application.caveats + DesignWriter(rival.design, request).caveats
       + (design.design.kind == .standby ? ["operators scale up after 2 min"] : [])
-    return clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."]
+    let isExcusing = design.trials.contains {
+      $0.trial.lostSites.isEmpty && !$0.trial.excusedSites.isEmpty
+    }
+    let sentences =
+      (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
+      + (isExcusing ? ["Users whom a partition cuts off from the database are not counted."] : [])
+    return sentences.isEmpty ? [] : [sentences.joined(separator: " ")]
   }
 
   /// The rows in which a design can have a drawback, the most serious first.
   private static let drawbackRows: [ScoreRow] = [
     .callDowntime, .clusterFaultDowntime, .deployBlocked, .healthyEvicted, .badVersion, .cost,
-    .callTail,
-    .rollout, .writeMedian,
+    .callTail, .rollout, .writeMedian,
   ]
 
   /// Returns a clause on the most serious row in which `design` is clearly worse than one of

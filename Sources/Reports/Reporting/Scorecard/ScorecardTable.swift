@@ -27,12 +27,14 @@ struct ScorecardTable {
     guard row.isNormal ? isComparable.normal : isComparable.failures, !row.has(.unranked),
       figures.count == cards.count, figures.filter({ $0.value != nil }).common(\.metric) != nil
     else { return [] }
-    let least = figures.min { $0.bound ?? .max < $1.bound ?? .max }
-    let best = figures.indices.filter {
-      let spread = max(figures[$0].spread, least?.spread ?? 0)
-      return !row.isClearlyWorse(figures[$0].bound, than: least?.bound, spread: spread)
+    let ranked = figures.indices.sorted { figures[$0].bound ?? .max < figures[$1].bound ?? .max }
+    // A figure with a wide spread is not marked if a lower one is not.
+    let best = ranked.prefix {
+      let (own, least) = (figures[$0], figures[ranked[0]])
+      return !row.isClearlyWorse(
+        own.bound, than: least.bound, spread: max(own.spread, least.spread))
     }
-    return best.count < figures.count ? best : []
+    return best.count < figures.count ? best.sorted() : []
   }
 
   /// The rows in which any design shows harm, the most serious first.

@@ -16,8 +16,8 @@ package struct TrialResult: Sendable {
 
   init(_ trial: DesignTrial, _ outcome: Outcome, _ request: KubernetesRequest) {
     var card = Scorecard(outcome)
-    if request.base.excusesLostUsers, !trial.lostSites.isEmpty {
-      let others = request.base.users.filter { !trial.lostSites.contains($0.site) }
+    if !trial.excusedSites.isEmpty {
+      let others = request.base.users.filter { !trial.excusedSites.contains($0.site) }
       card[.callDowntime] = others.map { Scorecard(outcome, region: $0.site.name)[.callDowntime] }
         .reduce(nil, ScoreFigure.worse)
     }

@@ -14,12 +14,10 @@ package struct DesignRanking: Sendable {
   package static let rule: String =
     "Of the designs that meet every requirement, the one with the shortest downtime for users "
     + "wins. Ties go to the shorter downtime when a whole cluster breaks, then to the lower p99 "
-    + "call "
-    + "latency, the shorter time without deployments, the lower cost, the smaller share for a bad "
-    + "version, and finally the simpler design. Times within your limit are a tie, and --rto "
-    + "counts "
-    + "for both downtimes, so a loose limit buys a lower cost. Figures are also a tie within the "
-    + "spread of the seeds, and within a tenth, or 2% for costs."
+    + "call latency, the shorter time without deployments, the lower cost, the smaller share for a "
+    + "bad version, and finally the simpler design. Times within your limit are a tie, and --rto "
+    + "counts for both downtimes, so a loose limit buys a lower cost. Figures are also a tie "
+    + "within the spread of the seeds, and within a tenth, or 2% for costs."
 
   @Indirect package private(set) var request: KubernetesRequest
   package let designs: [DesignAssessment]
@@ -28,8 +26,14 @@ package struct DesignRanking: Sendable {
     self.request = request
     var (ranked, rest): ([DesignAssessment], [DesignAssessment]) = ([], all)
     func shortfall(_ design: DesignAssessment) -> Int {
-      design.failures(request.limits).count + (design.survives ? 0 : 100)
-        + (design.isComplete ? 0 : 10)
+      guard design.survives else {
+        // Of the designs that leave users down, the one that got furthest has most to tell.
+        let survived = design.trials.count {
+          $0.trial.kind == .outage && $0.card[.callDowntime]?.value != nil
+        }
+        return 1_000 - 2 * survived + (design.design.workers.count == 1 ? 1 : 0)
+      }
+      return design.failures(request.limits).count + (design.isComplete ? 0 : 10)
     }
     while let least = rest.map(shortfall).min(),
       let next = Self.leaders(of: rest.filter { shortfall($0) == least }, request.limits).first
@@ -119,6 +123,7 @@ package struct DesignRanking: Sendable {
       // A limit that only noise separates from the winner's figure would not be a reason to choose.
       let decisive = tightened.filter {
         Self.separates(designs[0], above: design, in: $0.row) && !relaxed.contains($0)
+          && $0.value < designs[0].card[$0.row]?.value ?? .max
       }
       // A cheaper design may win once a limit that it meets makes its longer downtime acceptable.
       let loose = DesignLimit.options.prefix(1).compactMap { row, _ -> DesignLimit? in

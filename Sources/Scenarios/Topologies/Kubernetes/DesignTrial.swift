@@ -22,6 +22,8 @@ package struct DesignTrial: Sendable {
   package let title: String
   /// The sites that lose all their machines.
   package let lostSites: [Site]
+  /// The sites whose users do not count, because no design could serve them.
+  package let excusedSites: [Site]
   /// Whether any pod is left with which the users could be served again.
   let canRecover: Bool
   /// The runs from the shortest to the whole trial, each with the time for which it follows the
@@ -43,6 +45,7 @@ package struct DesignTrial: Sendable {
     var faults: [JSONNode] = []
     var steps: [JSONNode] = []
     var lost: [Site] = []
+    var isolated: [Site] = []
     /// The sites whose pods stop, or lose the users of other sites; nil if no user has to move.
     var failing: [Site]?
     var canRecover: Bool = true
@@ -93,6 +96,11 @@ package struct DesignTrial: Sendable {
     (kind, name, title) = (event.kind, event.name, event.title)
     (lostSites, canRecover) = (event.lost, event.canRecover)
     let (design, request) = (writer.design, writer.request)
+    // Users in an isolated site can reach neither another site nor a majority of a database.
+    let excused =
+      (request.base.excusesLostUsers ? event.lost : [])
+      + (writer.application.hasDatabase && request.base.users.count > 1 ? event.isolated : [])
+    excusedSites = excused
     let growth =
       design.kind == .standby && request.outage > DesignWriter.reactionTime
       ? event.failing.map { writer.growthSteps(from: Self.start, lost: $0) } ?? [] : []
@@ -110,7 +118,7 @@ package struct DesignTrial: Sendable {
       let root =
         head + keys + [
           "expect": .array(
-            Self.expectations(of: event.kind, request, lost: event.lost, length: length)),
+            Self.expectations(of: event.kind, request, excused: excused, length: length)),
           "suppressWarnings": .strings(["W202", "W208"]),
         ]
       let result = ScenarioReader.read(
@@ -197,14 +205,23 @@ package struct DesignTrial: Sendable {
       ]
       events.append(Event(name: "lose-hub", title: "the loss of the hub", faults: [fault]))
     }
-    let partition: JSONNode = ["kind": "partition", "isolate": .string(center.name)]
-    let title = "the isolation of \(base.shortName(center))"
-    return events + [Event(name: "partition", title: title, faults: [partition], failing: [center])]
+    // Every design loses contact with workers. Only Karmada acts on members that it cannot reach,
+    // so only its hub is worth a partition of its own.
+    let workers = design.workers.map(\.site)
+    let cut = workers.contains(center) ? center : request.mostCentral(of: workers) ?? workers[0]
+    let cutsHub = cut != center && [.karmadaPush, .karmadaPull].contains(design.kind)
+    return events
+      + ([("partition", cut)] + (cutsHub ? [("partition-hub", center)] : [])).map { name, site in
+        Event(
+          name: name, title: "the isolation of \(base.shortName(site))",
+          faults: [["kind": "partition", "isolate": .string(site.name)]], isolated: [site],
+          failing: [site])
+      }
   }
 
   /// Returns the expectations with which a saved scenario guards the requirements.
   private static func expectations(
-    of kind: Kind, _ request: KubernetesRequest, lost: [Site], length: SimDuration
+    of kind: Kind, _ request: KubernetesRequest, excused: [Site], length: SimDuration
   )
     -> [JSONNode]
   {
@@ -218,7 +235,7 @@ package struct DesignTrial: Sendable {
       DesignLimit(row, min(limit(row)?.value ?? .max, longestRecovery(in: length)))
     }
     func inEachRegion(_ rules: (JSONNode) -> [JSONNode]) -> [JSONNode] {
-      request.base.users.filter { !request.base.excusesLostUsers || !lost.contains($0.site) }
+      request.base.users.filter { !excused.contains($0.site) }
         .flatMap { rules(["where": ["region": .string($0.site.name)]]) }
     }
     return switch kind {

@@ -38,6 +38,10 @@ package struct PlannedApplication: Sendable {
 
   /// Whether it is known how many calls the pods can serve.
   package var hasCapacity: Bool { services.contains { !$0.isStateful && $0.utilization != nil } }
+  /// Whether calls depend on the leader of a replicated database, or on a single pod with volumes.
+  package var hasDatabase: Bool {
+    services.contains { $0.isStateful && ($0.replication != nil || $0.replicas == 1) }
+  }
   /// The service whose rollouts are tried.
   var updated: Service { services.first { !$0.isStateful } ?? services[0] }
 
