@@ -18,25 +18,31 @@ final class DamagedInputTests: XCTestCase {
     }.joined()
   }
 
-  /// Returns the elements of `variants` that give another scenario than `sample` without a warning.
-  /// For a format that marks its end, it must be a warning that `sample` does not get.
+  /// Returns whether the account of `text` says that its format cannot show lost lines.
+  private func hasOpenEnd(_ text: String) throws -> Bool {
+    var input = ImportInput()
+    try input.read(Array(text.utf8), name: "file")
+    return input.account[0].contains("does not show whether lines are missing")
+  }
+
+  /// Returns the elements of `variants` that give another scenario than `sample` without a new
+  /// warning. For a format without an end, it is enough that the account says so.
   private func silentChanges(of sample: String, _ variants: [String]) throws -> [String] {
     let original = try imported(sample)
-    let (expected, usual) = (original.text, Pastes.open.contains(sample) ? [] : original.warnings)
-    return variants.filter { variant in
-      guard let result = try? imported(variant) else { return false }
-      return result.warnings.allSatisfy(usual.contains) && result.text != expected
+    return try variants.filter { variant in
+      guard let result = try? imported(variant), result.text != original.text,
+        result.warnings.allSatisfy(original.warnings.contains)
+      else { return false }
+      return try !Pastes.open.contains(sample) || !hasOpenEnd(variant)
     }
   }
 
-  func testOnlyTheFormatsWithoutAnEndWarnWhenTheyAreWhole() throws {
+  func testWholeInputGetsNoWarningAboutDamage() throws {
     let scrapes = Pastes.scrape(of: 1) + Pastes.scrape(of: 2)
-    for sample in Pastes.closed {
+    for sample in Pastes.closed + Pastes.open {
       let whole = sample.hasPrefix("etcd_") ? sample + scrapes : sample
-      XCTAssertEqual(try imported(whole).warnings, [], sample)
-    }
-    for sample in Pastes.open {
-      assertWarns(try imported(sample), "does not show whether lines are missing")
+      XCTAssertEqual(try imported(whole).warnings.filter { $0.hasPrefix("file") }, [], sample)
+      XCTAssertEqual(try hasOpenEnd(whole), Pastes.open.contains(sample), sample)
     }
   }
 

@@ -160,7 +160,7 @@ final class InputFormatTests: XCTestCase {
     try assertValues(
       result,
       [
-        "services.0": "{name:front,replicas:9,spread:hard,routing:zone}",
+        "services.0": "{name:front,replicas:9,spread:hard,routing:zone,globalBalancer:dns}",
         "services.1": "{name:service,replicas:1}",
         "services.2": "{name:etcd,replicas:3,volumes:true,regions:[aws:eu-west-1]}",
         "services.3": nil, "load.0.service": "front",
@@ -180,7 +180,10 @@ final class InputFormatTests: XCTestCase {
         "kubernetes.1.nodes": "{aws:ap-south-1:2}",
         "services.0.endpoints": "{cluster-1:9,cluster-2:9}",
       ])
-    assertWarns(fleet, "cluster-2: 'file' is taken to describe this cluster")
+    XCTAssertFalse(fleet.warnings.contains { $0.contains("put each file") })
+    assertWarns(
+      try imported(Files.nodes, other, Pastes.application), "cluster-2: 'file' is taken to describe"
+    )
     XCTAssertEqual(try imported(Files.nodes, Files.nodes).text, try imported(Files.nodes).text)
     let tables = ["a", "b"].map { "NAME STATUS ROLES AGE VERSION\n\($0) Ready master 1d v1.30.1\n" }
     let regions = Files.regions.prefix(2).map { RegionAssignment(key: nil, region: "aws:" + $0) }

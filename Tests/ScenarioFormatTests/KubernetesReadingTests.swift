@@ -13,6 +13,21 @@ final class KubernetesReadingTests: XCTestCase {
     return ScenarioReader.read(bytes: Array(text.utf8), name: "k.json", overrides: set)
   }
 
+  func testADistributionBringsItsQuotaItsPodLimitAndTheTimersOfItsProvider() throws {
+    func plan(_ distribution: String, in region: String) throws -> Plan {
+      let place = distribution == "eks" ? "managed:\(region)" : region
+      return try XCTUnwrap(
+        read(#""controlPlane": "\#(place)", "nodes": 3, "distribution": "\#(distribution)""#).plan)
+    }
+    XCTAssertEqual(try plan("eks", in: "aws:us-east-1").groups[0].quota, 8 << 30)
+    for (region, heartbeat) in [("aws:us-east-1", Int64(100)), ("azure:eastus", 500)] {
+      let openShift = try plan("openshift", in: region)
+      XCTAssertEqual(openShift.kubernetes[0].settings.maxPods, 250)
+      XCTAssertEqual(openShift.groups[0].heartbeat, .milliseconds(heartbeat), region)
+      XCTAssertEqual(try plan("kubeadm", in: region).groups[0].heartbeat, .milliseconds(100))
+    }
+  }
+
   func testRegionsEtcdDurationUsersAndARolloutFollowFromFiveLines() throws {
     let keys = """
       "controlPlane": { "aws:us-west-2": 2, "aws:us-east-1": 1 }, "nodes": { "aws:eu-west-1": 5 }

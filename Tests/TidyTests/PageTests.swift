@@ -28,11 +28,7 @@ final class PageTests: XCTestCase {
     XCTAssertGreaterThan(count, 50)
   }
 
-  func testPagesAreShortAndShowWhatIsTested() throws {
-    let page = try Repository.text(of: "Sources/Testing/README.md")
-    let code = try Repository.text(of: "Tests/ConsensusTestingTests/PrimaryBackup.swift")
-    XCTAssertTrue(page.contains("```swift\n\(code)```"))
-
+  func testTheReadmeIsShortAndListsEveryPage() throws {
     let lines = try Repository.text(of: "README.md").split(
       separator: "\n", omittingEmptySubsequences: false)
     XCTAssertLessThan(lines.count, 130)

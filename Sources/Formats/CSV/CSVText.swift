@@ -43,6 +43,9 @@ package struct CSVText {
     guard bytes.count <= CSVText.maximumSize else {
       throw refusal(at: 0, "the file is too large", "at most \(CSVText.maximumSize >> 20) MiB")
     }
+    if let offset = CSVText.secondTable(in: bytes) {
+      throw refusal(at: offset, "the file has several tables", "one table; delete the others")
+    }
     if bytes.starts(with: [0xFF, 0xFE]) || bytes.starts(with: [0xFE, 0xFF]) {
       throw refusal(at: 0, "the file is encoded in UTF-16", "UTF-8 (save it as \"CSV UTF-8\")")
     }

@@ -261,8 +261,8 @@ extension Metric {
     hasWindows: false,
     "The parts of the longest time until a pod was replaced. `kind` is takeover, grace, "
       + "markingQueue, taintQueue, restart, toleration, evictionQueue, nodeDeletion, outOfService "
-      + "or startup. "
-      + "Time in which something else held the pod up has a kind of client.call.rootCauses.")
+      + "or startup. Time in which something else held the pod up has a kind of "
+      + "client.call.rootCauses.")
   public static let podsAutoscaled: Metric = kubernetes(
     .scalar, "pods.autoscaled", "pods added by autoscaling", .count, [], better: .neither,
     hasWindows: false,

@@ -17,7 +17,7 @@ enum InputPiece {
     case .etcd(let report): report.members.count
     case .scrape(let scrape): scrape.samples.count
     case .configuration(let configuration): configuration.settings.count
-    case .workloads(let list): list.workloads.count + list.services.count
+    case .workloads(let list): list.count
     }
   }
 
@@ -61,6 +61,7 @@ package struct ImportInput {
       return count == 1 ? text : "\(text) (\(count.grouped) times)"
     }
     let leftOut = unused.leftOut.isEmpty ? "" : " Left out: \(unused.leftOut.listed)."
-    account.append("\(name): \(read.joined(separator: "; ")).\(leftOut)")
+    let doubt = unused.hasOpenEnd ? " Its format does not show whether lines are missing." : ""
+    account.append("\(name): \(read.joined(separator: "; ")).\(leftOut)\(doubt)")
   }
 }

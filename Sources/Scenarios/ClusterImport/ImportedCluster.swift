@@ -25,7 +25,7 @@ struct ImportedCluster {
     etcd = EtcdSettings(inventory, members, layout)
     let zones = Dictionary(grouping: inventory.nodes) { [$0.region, $0.zone] }
     components = ComponentSettings(
-      etcd.flags, members: members.members.count,
+      etcd.flags, inventory, members: members.members.count,
       largestZone: zones.values.map(\.count).sorted().last ?? Self.assumedWorkers)
   }
 
@@ -128,6 +128,16 @@ struct ImportedCluster {
         "the nodes have \(counted(servers, "control-plane machine")), but the scenario has "
           + "\(simulated), because it puts one beside each etcd member"
       ),
+      (
+        nodes.contains { node in
+          inventory.isUsableWorker(node)
+            && inventory.application.workloads.contains {
+              !$0.isOfSystem && !$0.tolerates(node.taints)
+            }
+        },
+        "only some workloads tolerate the taints of some workers, but all pods may run there in "
+          + "the scenario"
+      ),
       (!nodes.isEmpty && podNodes == 0, "no node accepts pods, so the scenario has none"),
       (
         hasCrowdedZone,
@@ -150,7 +160,8 @@ struct ImportedCluster {
       ),
       (
         regionless == nodes.count && nodes.compactMap(\.zone).distinct.count > 1,
-        "the nodes have zones but no region label, so they are spread evenly over three zones"
+        "the nodes have zones but no region label, and the members are in several regions, so the "
+          + "nodes are spread evenly over three zones"
       ),
       (
         inventory.distribution?.value == .k3s && servers > 0 && inventory.membership.isEmpty
@@ -158,7 +169,7 @@ struct ImportedCluster {
         "no k3s server has the role etcd, so the datastore may be SQL; it is simulated as etcd"
       ),
     ]
-    return inventory.warnings + members.warnings + components.flags.warnings
+    return inventory.warnings + members.warnings + components.flags.warnings + components.warnings
       + doubts.filter(\.0).map(\.1)
   }
 

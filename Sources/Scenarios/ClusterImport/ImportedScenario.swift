@@ -92,6 +92,14 @@ package struct ImportedScenario {
       "Imported \(clusters.count > 1 ? "\(clusters.count) clusters: " : "")\(parts)\(services)."
   }
 
+  /// Sentences on what decides a verdict although no file can show it.
+  package var assumptions: [String] {
+    guard application.count > 0 else { return [] }
+    return application.assumptions + [
+      "Users are where the nodes are, and open a connection for each call (connection)."
+    ]
+  }
+
   /// Everything that the user should check.
   package var warnings: [String] {
     let contradictions = links.compactMap { link in

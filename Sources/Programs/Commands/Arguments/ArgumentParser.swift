@@ -111,6 +111,10 @@ package struct ArgumentParser {
   private func checkCount() throws(UsageError) {
     let given = parsed.positional
     if given.count > spec.count.upperBound {
+      guard spec.count.upperBound < 10 else {
+        throw parsed.error(
+          "There are \(given.count) arguments, but the limit is \(spec.count.upperBound).")
+      }
       let extra = given[spec.count.upperBound...]
       let list = extra.map { "'\($0)'" }.joined(separator: ", ")
       throw parsed.error(

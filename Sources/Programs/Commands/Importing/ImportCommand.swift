@@ -41,7 +41,7 @@ struct ImportCommand: Subcommand {
         title: "FILES",
         rows: [
           .init("Nodes", "kubectl get nodes -o json, as YAML or as a table; one list per cluster"),
-          .init("Services", "kubectl get deployments,statefulsets,services -A -o json"),
+          .init("Services", "kubectl get deploy,sts,svc,ingress,hpa -A -o json"),
           .init("Leader", "etcdctl endpoint status --cluster, as JSON, a table or plain lines"),
           .init("Members", "etcdctl member list or endpoint health, in the same forms"),
           .init("Scrapes", "curl -s http://127.0.0.1:2381/metrics, on each member"),

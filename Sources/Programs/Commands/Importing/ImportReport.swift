@@ -53,6 +53,12 @@ struct ImportReport {
         }
         .joined(),
     ]
+    if !cluster.assumptions.isEmpty {
+      let items = cluster.assumptions.map {
+        "  " + $0.wrapped(to: max(20, width - 4)).joined(separator: "\n    ") + "\n"
+      }
+      parts.append("The scenario assumes what no file can show:\n" + items.joined())
+    }
     let rows = rows
     if rows.count > 1 {
       let note =

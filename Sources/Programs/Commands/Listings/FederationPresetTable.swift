@@ -18,11 +18,12 @@ struct FederationPresetTable {
       [constant.rawValue, value, system, files[constant] ?? unsourced]
     }
     let remarks =
-      preset.usageNotes + [(.omissions, preset.omissions)]
+      preset.usageNotes.map { ($0.rawValue, $1) } + preset.mechanics.map { ($0.key, $0.value) }
+      + [(FederationConstant.omissions.rawValue, preset.omissions)]
     return Listing(
       ["constant", "value", "system", "source"],
       [head, [FederationConstant.evidence.rawValue, evidence.kind, system, evidence.source]] + rows
-        + remarks.map { [$0.rawValue, $1, system, ""] },
+        + remarks.map { [$0, $1, system, ""] },
       textColumns: [0, 1, 3],
       notes: Set(files.values + remarks.map(\.1) + [evidence.source]).subtracting(["not measured"]))
   }

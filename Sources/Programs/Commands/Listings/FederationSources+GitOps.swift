@@ -62,8 +62,7 @@ extension FederationPreset {
           .writesKey,
           "This limits each agent's deployments, since each reads a Content from the hub. Fleet "
             + "has no setting for it. The hub handles 250 BundleDeployments per second, a rate "
-            + "that is "
-            + "fitted to two reports of 280 and 210."
+            + "that is fitted to two reports of 280 and 210."
         ),
         (.workersKey, "This is the chart's controller.reconciler.workers.bundle."),
         (.driftKey, "This is correctDrift.enabled, which is off by default."),

@@ -30,8 +30,7 @@ struct KubernetesPlanningOptions: Sendable {
   static let database = ValueOption<Database>(
     oneOf: "--database <kind>",
     "The application's database: none, quorum (such as CockroachDB), primary (CloudNativePG) or "
-      + "lock "
-      + "(Patroni). (default: none)")
+      + "lock (Patroni). (default: none)")
   static let clients = ValueOption<UserConnection>(
     oneOf: "--clients <kind>",
     "The users' connections: new, pool, http2 or http2Pings. (default: new, or as in --current)")

@@ -14,8 +14,7 @@ struct PlanningOptions: Sendable {
   static let candidates = ValueOption<[String]>(
     "--regions <list>",
     "Candidate regions for clusters and etcd members. (default: your own sites, or all "
-      + "regions of the users' "
-      + "providers)"
+      + "regions of the users' providers)"
   ) { text throws(BadValue) in try readList(text) { $0 } }
   static let matrix = ValueOption<String>(
     "--matrix <file>", "A CSV file of round-trip times between your own sites, in ms.")

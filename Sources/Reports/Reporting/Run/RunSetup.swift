@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimSimKernel
+import FedsimText
 
 /// What one scenario simulated: its seeds, faults, operator steps, data sources and warnings.
 struct RunSetup {

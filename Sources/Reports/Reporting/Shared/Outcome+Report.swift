@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimText
 
 /// Returns seeds as text: "1..32", "1, 5, 9" or "7".
 func seedText(_ seeds: [UInt64]) -> String {

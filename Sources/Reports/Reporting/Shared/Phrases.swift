@@ -22,12 +22,6 @@ extension [String] {
     guard let first, let stop = first.firstRange(of: ". ") else { return self }
     return [String(first[...stop.lowerBound]), String(first[stop.upperBound...])] + dropFirst()
   }
-
-  /// Returns the first `limit` texts and the number of the others: "a, b and 3 more".
-  func abbreviated(to limit: Int, suffix: String = "") -> String {
-    prefix(limit).joined(separator: ", ")
-      + (count > limit ? " and \(count - limit) more\(suffix)" : "")
-  }
 }
 
 extension [String?] {

@@ -1,6 +1,7 @@
 import FedsimPlans
 import FedsimResults
 import FedsimSimKernel
+import FedsimText
 import FedsimTopologies
 
 extension TopologyReport {
@@ -111,8 +112,7 @@ extension TopologyReport {
       "Prices: \(PlainNumber.dollars(prices.gigabyte)) per GB between regions, "
         + "\(PlainNumber.dollars(prices.member)) per member and "
         + "\(PlainNumber.dollars(prices.cluster)) per cluster per month of 30 days "
-        + "(--price-per-gb, "
-        + "--price-per-member, --price-per-cluster).",
+        + "(--price-per-gb, --price-per-member, --price-per-cluster).",
       estimatedRoundTrips,
     ]
   }

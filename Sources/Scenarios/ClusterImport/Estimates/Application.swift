@@ -9,11 +9,10 @@ struct Application {
     var name: String = ""
     /// The number of replicas in each cluster.
     var replicas: [Int]
+    /// Its object in each cluster that runs it.
+    var objects: [WorkloadObject?]
     /// The first cluster that runs it.
     let home: Int
-    /// Whether a Service selects its pods, and whether such a Service is open to the outside.
-    var isSelected: Bool = false
-    var isExposed: Bool = false
     var values: [CommentedValue] = []
   }
 
@@ -21,13 +20,12 @@ struct Application {
   /// The position of each namespace and name in `services`, while workloads are added.
   private var indexes: [[String]: Int] = [:]
   private(set) var warnings: [String] = []
+  /// Sentences on what the scenario says about the application although no file can show it.
+  private(set) var assumptions: [String] = []
+  private var graph: CallGraph = CallGraph([], hasRoutes: false)
 
   /// The most services that a scenario gets. It keeps those with the most replicas.
   private static let mostServices: Int = 100
-  /// The beginnings of the namespaces of Kubernetes itself and its distributions.
-  private static let systemPrefixes: [String] = [
-    "kube-", "openshift-", "gke-", "gmp-", "cattle-", "calico-", "tigera-",
-  ]
 
   init(_ clusters: [ImportedCluster]) {
     var leftOut = clusters.indices.flatMap { addWorkloads(of: $0, in: clusters) }
@@ -45,16 +43,29 @@ struct Application {
       services[index].name = Self.name(services[index].workload.name, hosts: hosts)
     }
     services = services.withDistinctNames(\.name)
-    let ignored = services.indices.flatMap { describe($0, in: clusters) }
+    let nodes = services.map { node(of: $0, in: clusters) }
+    graph = CallGraph(
+      nodes, hasRoutes: clusters.contains { !$0.inventory.application.routes.isEmpty })
+    assumptions = graph.assumptions
+    let ignored = services.indices.flatMap {
+      describe($0, in: clusters) + connect($0, in: clusters)
+    }
+    let unreached = services.indices.filter { graph.shares[$0] == 0 }.map { services[$0].name }
+    if !unreached.isEmpty {
+      warnings.append(
+        "no call of a user reaches \(unreached.abbreviated(to: 5)); add \"dependsOn\" if users "
+          + "need that"
+      )
+    }
     warnings += ignored.distinct.map { setting in
       "ignored for \(counted(ignored.count { $0 == setting }, "service")): \(setting)"
     }
     let orphans = clusters.flatMap(\.inventory.application.servicesWithoutPods)
-      .count { !Self.isSystem($0.namespace) }
+      .count { !WorkloadObject.isSystem($0.namespace) }
     if orphans > 0 {
       warnings.append("left out: \(counted(orphans, "Service")) whose workload is not in the input")
     }
-    let unselected = services.count { !$0.isSelected }
+    let unselected = nodes.count { !$0.isSelected }
     if unselected > 0 {
       warnings.append(
         "the input has no Service for \(counted(unselected, "workload")), so the default routing "
@@ -62,15 +73,36 @@ struct Application {
     }
   }
 
-  private static func isSystem(_ namespace: String) -> Bool {
-    systemPrefixes.contains(where: namespace.hasPrefix)
+  /// Returns the Services of `cluster` that select the pods of `service`.
+  private func fronts(of service: Service, in cluster: Int, _ clusters: [ImportedCluster])
+    -> [ServiceObject]
+  {
+    service.objects[cluster].map { own in
+      clusters[cluster].inventory.application.services.filter { $0.selects(own) }
+    } ?? []
+  }
+
+  private func node(of service: Service, in clusters: [ImportedCluster]) -> CallGraph.Node {
+    let all = clusters.indices.map { fronts(of: service, in: $0, clusters) }
+    let isRouted = zip(clusters, all).contains { cluster, fronts in
+      cluster.inventory.application.routes.joined().contains { backend in
+        fronts.contains { [$0.namespace, $0.name] == backend }
+      }
+    }
+    let workload = service.workload
+    return CallGraph.Node(
+      name: service.name, namespace: workload.namespace, isStateful: workload.isStateful,
+      isSelected: !all.joined().isEmpty, isExposed: all.joined().contains(where: \.isExposed),
+      isRouted: isRouted,
+      isProxy: workload.name.contains(/ingress|traefik|gateway|envoy|contour|haproxy|kong/),
+      homes: Set(clusters.indices.filter { service.replicas[$0] > 0 }))
   }
 
   /// Adds the workloads of one cluster, and returns the reason for each that is left out.
   private mutating func addWorkloads(of cluster: Int, in clusters: [ImportedCluster]) -> [String] {
     let hasPods = clusters[cluster].podNodes > 0
     return clusters[cluster].inventory.application.workloads.compactMap { workload in
-      if Self.isSystem(workload.namespace) { return "in a namespace of the system" }
+      if workload.isOfSystem { return "in a namespace of the system" }
       guard 1...10_000 ~= workload.replicas ?? 1 else {
         return "without replicas or with more than 10,000"
       }
@@ -79,9 +111,13 @@ struct Application {
       indexes[[workload.namespace, workload.name]] = index
       if index == services.count {
         services.append(
-          Service(workload: workload, replicas: clusters.map { _ in 0 }, home: cluster))
+          Service(
+            workload: workload, replicas: clusters.map { _ in 0 },
+            objects: clusters.map { _ in nil }, home: cluster))
       }
-      services[index].replicas[cluster] = workload.replicas ?? 1
+      services[index].objects[cluster] = workload
+      services[index].replicas[cluster] =
+        workload.replicas ?? clusters[cluster].autoscaler(of: workload)?.minReplicas ?? 1
       return nil
     }
   }
@@ -99,21 +135,26 @@ struct Application {
     return entries.isEmpty ? nil : CommentedValue("services", list: entries)
   }
 
-  /// Returns the loads of end users in `regions`. They call the services that are exposed outside
-  /// of the cluster, or all services if none is.
+  /// The calls per second that the users of one region make to each entry.
+  private var rate: Int { max(1, 10 / max(1, graph.entries.count)) }
+
+  /// Returns the loads of end users in `regions`. They call the services that can be reached from
+  /// outside of the cluster, or all services if none can.
   func loads(from regions: [String]) -> [CommentedValue] {
-    let exposed: [String?] = services.filter(\.isExposed).map(\.name)
-    return (exposed.isEmpty && !services.isEmpty ? [nil] : exposed).enumerated().map {
-      index, name in
+    let named = graph.entries.map {
+      CommentedValue("service", .string(services[$0.index].name), $0.origin)
+    }
+    let entries: [CommentedValue?] = named.isEmpty && !services.isEmpty ? [nil] : named
+    return entries.enumerated().map { index, service in
       CommentedValue(
         nil,
         object: [
           CommentedValue("name", .string(index == 0 ? "users" : "users-\(index + 1)")),
           CommentedValue("from", .strings(regions), .assumed("users are where the nodes are")),
           CommentedValue("operation", "call"),
-          name.map { CommentedValue("service", .string($0), .read("its Service is exposed")) },
+          service,
           CommentedValue(
-            "arrivals", ["poisson": .string("\(max(1, 10 / max(1, exposed.count)))/s")],
+            "arrivals", ["poisson": .string("\(rate)/s")],
             .assumed("no object gives a rate")),
         ])
     }
@@ -134,10 +175,21 @@ struct Application {
   private mutating func describe(_ index: Int, in clusters: [ImportedCluster]) -> [String] {
     let (service, workload) = (services[index], services[index].workload)
     let homes = clusters.indices.filter { service.replicas[$0] > 0 }
-    let fronts = clusters[service.home].inventory.application.services.filter {
-      $0.selects(workload)
+    let all = homes.map { self.fronts(of: service, in: $0, clusters) }
+    let fronts = all.first { !$0.isEmpty } ?? []
+    let objects = service.objects.compactMap(\.self)
+    var ignored = objects.flatMap(\.ignored) + all.joined().flatMap(\.ignored)
+    let facts = [
+      ("kind", objects.map { "\($0.isStateful)" }),
+      ("spread", objects.map { "\($0.hasHardSpread)" }),
+      (
+        "routing",
+        all.filter { !$0.isEmpty }.map { $0.compactMap(\.routing?.value).sorted().joined() }
+      ),
+    ]
+    ignored += facts.filter { $0.1.distinct.count > 1 }.map {
+      "the \($0.0) in later clusters, which differs from that in the first"
     }
-    var ignored = workload.ignored + fronts.flatMap(\.ignored)
     let origin: Origin =
       workload.replicas == nil
       ? .assumed("the object gives no number") : .read("spec.replicas")
@@ -154,13 +206,17 @@ struct Application {
       values.append(CommentedValue("spread", "hard", .read("a required spread over zones")))
     } else if workload.hasHardSpread {
       ignored.append("a required spread over zones, which the nodes do not have")
+    } else if workload.honorsTaints {
+      values.append(
+        CommentedValue(
+          "spread", "soft", .read("nodeTaintsPolicy: Honor, which leaves out a lost zone")))
     }
     let regions = workload.regions.distinct.prefix(ImportLimit.regions.maximum).compactMap(
       clusters[service.home].podRegion
     ).distinct
     if !regions.isEmpty, homes.count == 1 {
       values.append(CommentedValue("regions", .strings(regions), .read("its selection of nodes")))
-    } else if !workload.regions.isEmpty {
+    } else if objects.contains(where: { !$0.regions.isEmpty }) {
       ignored.append("a selection of regions that does not fit the nodes")
     }
     let routings = (fronts.filter(\.isExposed) + fronts).compactMap(\.routing)
@@ -170,10 +226,71 @@ struct Application {
     } else if let (_, field) = routings.first {
       ignored.append("\(field), because the nodes have no zones")
     }
-    (services[index].values, services[index].isExposed) = (
-      values, fronts.contains(where: \.isExposed)
-    )
-    services[index].isSelected = !fronts.isEmpty
+    services[index].values = values
     return ignored.distinct
+  }
+
+  /// Adds the keys that depend on the calls which reach a service, and returns what they cannot
+  /// express.
+  private mutating func connect(_ index: Int, in clusters: [ImportedCluster]) -> [String] {
+    let (service, calls) = (services[index], graph.calls[index])
+    if !calls.indexes.isEmpty {
+      services[index].values.append(
+        CommentedValue("dependsOn", .strings(calls.indexes.map { services[$0].name }), calls.origin)
+      )
+    }
+    let sites = clusters.indices.filter { service.replicas[$0] > 0 }.flatMap {
+      clusters[$0].layout.workers.map(\.region)
+    }
+    if sites.distinct.count > 1,
+      graph.entries.isEmpty || graph.entries.contains(where: { $0.index == index })
+    {
+      services[index].values.append(
+        CommentedValue("globalBalancer", "dns", .assumed("no object shows one")))
+      assume("DNS failover with Route 53's defaults moves users between regions (globalBalancer).")
+    }
+    if service.workload.isStateful, service.replicas.reduce(0, +) > 1, graph.shares[index] > 0 {
+      assume(
+        "Each replica of a StatefulSet answers alone. For a database with a leader, set "
+          + "replication."
+      )
+    }
+    let autoscalers = clusters.compactMap { $0.autoscaler(of: service.workload) }
+    guard let first = autoscalers.first else { return [] }
+    guard let most = autoscalers.compactMap(\.maxReplicas).max(), !service.workload.isStateful,
+      graph.shares[index] > 0
+    else {
+      return ["a HorizontalPodAutoscaler, which needs a limit, no volumes and calls from users"]
+    }
+    let (target, users) = (
+      first.utilization ?? 80, clusters.flatMap(\.layout.ownRegions).distinct.count
+    )
+    let demand = graph.shares[index] * Double(rate * max(1, graph.entries.count) * users)
+    let podRate = demand / Double(service.replicas.reduce(0, +)) / (Double(target) / 100 * 0.9)
+    services[index].values += [
+      CommentedValue(
+        "maxReplicas", .number(service.replicas.reduce(most, max)), .read("its autoscaler")),
+      CommentedValue(
+        "targetUtilization", .string("\(target)%"),
+        first.utilization == nil ? .assumed("the default") : .read("its autoscaler")),
+      CommentedValue(
+        "podRate", .string(max(0.001, podRate).fixed(3).filter { $0 != "," } + "/s"),
+        .assumed("just below the autoscaler's target")),
+    ]
+    assume("Autoscaled pods are now a tenth below their target utilization (podRate).")
+    let differs = autoscalers.contains {
+      ($0.maxReplicas, $0.utilization) != (first.maxReplicas, first.utilization)
+    }
+    return differs ? ["the differences between its autoscalers in several clusters"] : []
+  }
+
+  private mutating func assume(_ sentence: String) {
+    if !assumptions.contains(sentence) { assumptions.append(sentence) }
+  }
+}
+
+extension ImportedCluster {
+  fileprivate func autoscaler(of workload: WorkloadObject) -> AutoscalerObject? {
+    inventory.application.autoscalers.first { $0.target == [workload.namespace, workload.name] }
   }
 }

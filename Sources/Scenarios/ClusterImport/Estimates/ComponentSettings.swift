@@ -10,14 +10,20 @@ struct ComponentSettings {
   private(set) var maxPods: Int = 110
   /// The settings, of which these keys have taken their share.
   private(set) var flags: SettingReader
+  /// The facts of workloads that apply to the whole cluster in a scenario, and cannot be applied.
+  private(set) var warnings: [String] = []
 
   /// `largestZone` is the number of nodes in the largest zone.
-  init(_ flags: SettingReader, members: Int, largestZone: Int) {
+  init(_ flags: SettingReader, _ inventory: ClusterInventory, members: Int, largestZone: Int) {
     self.flags = flags
+    addToleration(of: inventory.application.workloads.filter { !$0.isOfSystem })
     addAPIServer(members: members)
     addNodeController(largestZone: largestZone)
     addElection()
-    addKubelet()
+    addKubelet(
+      workers: inventory.nodes.filter(inventory.isUsableWorker),
+      distribution: inventory.distribution?.value)
+    addControllers(among: inventory.application.workloads.map(\.name))
   }
 
   private mutating func add(_ key: String, _ value: JSONNode?, _ flag: String) {
@@ -35,15 +41,46 @@ struct ComponentSettings {
     add(key, text.map { .string($0) }, "kube-api-qps of \(component.rawValue)")
   }
 
-  private mutating func addAPIServer(members: Int) {
+  /// The pods' own toleration wins over the API server's default, if they all have the same.
+  private mutating func addToleration(of workloads: [WorkloadObject]) {
     let (unreachable, notReady) = (
       "default-unreachable-toleration-seconds", "default-not-ready-toleration-seconds"
     )
     let toleration = flags.integer(.apiServer, unreachable, in: 0...3_600_000)
-    add("toleration", toleration.map { .string("\($0)s") }, unreachable)
+    let own = workloads.map { $0.toleration ?? toleration ?? 300 }.distinct
+    if own.count == 1, own[0] != toleration ?? 300 {
+      values.append(
+        CommentedValue("toleration", .string("\(own[0])s"), .read("the pods' tolerationSeconds")))
+    } else {
+      add("toleration", toleration.map { .string("\($0)s") }, unreachable)
+    }
+    if own.count > 1 {
+      warnings.append(
+        "the workloads' tolerationSeconds are ignored, because they differ and a cluster has one "
+          + "toleration"
+      )
+    }
     if flags.text(.apiServer, notReady) != String(toleration ?? 300) {
       flags.ignore(.apiServer, notReady, because: "a lost node gets the taint unreachable")
     }
+  }
+
+  /// Applies or names the controllers that a scenario can have.
+  private mutating func addControllers(among names: [String]) {
+    if names.contains(where: { $0.contains("cluster-autoscaler") }) {
+      values.append(
+        CommentedValue("autoscaler", .bool(true), .read("a Deployment of Cluster Autoscaler")))
+    }
+    let others: KeyValuePairs<String, String> = [
+      "karpenter": "Karpenter is ignored; the key \"autoscaler\" is the nearest to it",
+      "argocd-application-controller":
+        "Argo CD delivers no changes in the scenario; add \"gitops\" for that",
+      "kustomize-controller": "Flux delivers no changes in the scenario; add \"gitops\" for that",
+    ]
+    warnings += others.filter { other in names.contains { $0.hasSuffix(other.key) } }.map(\.value)
+  }
+
+  private mutating func addAPIServer(members: Int) {
     let reads = flags.integer(.apiServer, "max-requests-inflight", in: 1...500_000)
     let writes = flags.integer(.apiServer, "max-mutating-requests-inflight", in: 1...500_000)
     if reads ?? writes != nil {
@@ -106,12 +143,28 @@ struct ComponentSettings {
     add("election", .object(members), "leader-elect-* of kube-controller-manager")
   }
 
-  private mutating func addKubelet() {
+  private mutating func addKubelet(workers: [ClusterNode], distribution: Distribution?) {
     let pods = flags.integer(.kubelet, "max-pods", in: 1...1_000)
-    maxPods = pods.map { Int($0) } ?? maxPods
     add("maxPods", pods.map { .number($0) }, "max-pods")
+    maxPods = pods.map { Int($0) } ?? distribution?.settings(version: .measured).maxPods ?? maxPods
+    let rooms = workers.compactMap(\.maxPods)
+    if pods == nil, !rooms.isEmpty, case let mean = rooms.reduce(0, +) / rooms.count,
+      mean != maxPods
+    {
+      values.append(
+        CommentedValue(
+          "maxPods", .number(mean), .estimated("the mean of the workers' allocatable pods")))
+      maxPods = mean
+    }
     addRate("kubeletCalls", .kubelet)
-    addDuration("nodeStatusEvery", .kubelet, "node-status-report-frequency")
+    // A kubelet that is given only the update frequency reports as often
+    // (config/v1beta1/defaults.go).
+    let isReported = !["0s", nil].contains(
+      flags.configuration[.kubelet, "node-status-report-frequency"])
+    _ = flags.text(.kubelet, "node-status-report-frequency")
+    addDuration(
+      "nodeStatusEvery", .kubelet,
+      isReported ? "node-status-report-frequency" : "node-status-update-frequency")
     // Generated files write out the defaults of the two timers that a scenario cannot change.
     let fixed: KeyValuePairs<String, [String]> = [
       "node-status-update-frequency": ["0s", "10s"], "node-lease-duration-seconds": ["0", "40"],

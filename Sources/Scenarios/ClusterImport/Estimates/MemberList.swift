@@ -125,6 +125,21 @@ struct MemberList {
         "the input names two members, so a third one is assumed"
       ),
       (
+        !inventory.externalEtcd.isEmpty && known.isEmpty,
+        "etcd runs outside of the nodes, but is simulated on the control-plane machines; add its "
+          + "member list, and name its regions with --regions"
+      ),
+      (
+        initial == 1 && members.count == 1 && known.isEmpty && inventory.etcdNodes.isEmpty,
+        "--initial-cluster names one member, as it does on kubeadm's first machine in a cluster of "
+          + "any size; add 'etcdctl member list'"
+      ),
+      (
+        origin.isAssumed && known.isEmpty && inventory.nodes.isEmpty
+          && !inventory.scrapes.contains { $0.id != nil },
+        "nothing shows the number of etcd members, so three are assumed"
+      ),
+      (
         initial > members.count,
         "--initial-cluster names \(initial) members, but the other input has \(members.count)"
       ),
@@ -171,7 +186,13 @@ struct MemberList {
   /// Takes the members from the roles of nodes or from etcd's flags, when etcd has not named them.
   private mutating func guessMembers(_ inventory: ClusterInventory) throws(ImportError) {
     let servers = inventory.configuration[.apiServer, "etcd-servers"]?.split(separator: ",") ?? []
+    let external = inventory.externalEtcd
     let sources: [([EtcdMember], Origin)] = [
+      // A single endpoint is usually a load balancer.
+      (
+        external.count < 2 ? [] : external,
+        .estimated("the external etcd servers of kube-apiserver")
+      ),
       (
         inventory.etcdNodes.map { EtcdMember(name: $0.name, hosts: $0.hosts) },
         .estimated("one on each node with the role etcd, or else control-plane")

@@ -56,6 +56,14 @@ struct SiteLayout {
       nodeRegions.append(region(of: node))
       try ImportLimit.regions.check(regions.count)
     }
+    // Zones without a region are those of one site, unless the user has put the members in several.
+    let given = placed.compactMap(\.self).distinct
+    if nodeRegions.allSatisfy({ $0 == nil }), nodes.compactMap(\.zoneLabel).distinct.count > 1,
+      given.count < 2
+    {
+      let site = given.first ?? addSite(.assumed("the nodes have zones, but no region label"))
+      nodeRegions = nodes.map { _ in site }
+    }
     try addZones(of: nodes)
     let matches = matchNodes(nodes, with: list.members)
     memberNodes = matches.map { $0.map { nodes[$0] } }
@@ -70,7 +78,8 @@ struct SiteLayout {
     .max { $0.1 < $1.1 }?.0
     placeMembers(placed, inventory, list, fallback: largest)
     try ImportLimit.regions.check(regions.count)
-    workers = zip(nodes, nodeRegions).filter(\.0.isWorker).map { node, region in
+    workers = zip(nodes, nodeRegions).filter { inventory.isUsableWorker($0.0) }.map {
+      node, region in
       (region ?? largest ?? memberRegions[0], region == nil ? nil : node.zoneLabel)
     }
   }

@@ -24,6 +24,25 @@ struct ClusterInventory {
       ? nodes.filter(\.hasEtcdRole) : nodes.filter(\.isControlPlane)
   }
 
+  /// Returns whether `node` is a worker that the application's pods can use.
+  func isUsableWorker(_ node: ClusterNode) -> Bool {
+    node.isWorker
+      && (node.taints.isEmpty
+        || application.workloads.contains { !$0.isOfSystem && $0.tolerates(node.taints) })
+  }
+
+  /// The endpoints of an etcd that runs on none of the nodes; empty if nothing shows such an etcd.
+  var externalEtcd: [EtcdMember] {
+    let urls = configuration[.apiServer, "etcd-servers"]?.split(separator: ",") ?? []
+    let servers = urls.map { EtcdMember(endpoint: String($0), isHealthy: true) }
+    guard !nodes.isEmpty,
+      servers.allSatisfy({ server in !server.hosts.isEmpty && !nodes.contains { $0.runs(server) } })
+    else { return [] }
+    // A table without addresses matches no endpoint, so only the number can show a difference.
+    return nodes.contains(where: \.isIdentifiable) || servers.count != etcdNodes.count
+      ? servers : []
+  }
+
   /// Whether anything shows that the cluster's owner runs its control plane.
   var hasOwnControlPlane: Bool {
     !membership.isEmpty || !scrapes.isEmpty || configuration.describesControlPlane
@@ -59,25 +78,40 @@ struct ClusterInventory {
   /// one describes a further cluster.
   static func all(in input: ImportInput) throws(ImportError) -> [ClusterInventory] {
     var (clusters, current) = ([ClusterInventory()], 0)
-    var others: [(file: String, content: InputPiece, cluster: Int)] = []
+    var others: [(file: String, content: InputPiece, cluster: Int, followsNodes: Bool)] = []
     for (file, content) in input.pieces {
       guard case .nodes(let list) = content else {
-        others.append((file, content, current))
+        others.append((file, content, current, !clusters[current].nodes.isEmpty))
         continue
       }
       if let known = clusters.firstIndex(where: { $0.overlaps(list) }) {
         current = known
+        if list.isTable, !(list.nodes + clusters[known].nodes).contains(where: \.isIdentifiable) {
+          clusters[known].warnings.append(
+            "\(file): its nodes have the names of earlier ones, so both tables are taken for one "
+              + "cluster; '\(NodeList.command)' would tell two apart")
+        }
       } else if !clusters[current].isContinued(by: list) {
+        let isNamesake = list.nodes.contains {
+          clusters[current].indexOfName[$0.name] != nil && !$0.isIdentifiable
+        }
         clusters.append(ClusterInventory())
         current = clusters.count - 1
+        if isNamesake {
+          clusters[current].warnings.append(
+            "\(file): its nodes have the names of earlier ones but differ from them, so they are "
+              + "taken for another cluster"
+          )
+        }
         try ImportLimit.clusters.check(clusters.count)
       }
       try clusters[current].add(list, from: file)
     }
-    for (file, content, preceding) in others {
+    let isInOrder = clusters.indices.allSatisfy { index in others.contains { $0.cluster == index } }
+    for (file, content, preceding, followsNodes) in others {
       let hosts = clusters.count == 1 ? [0] : clusters.indices.filter { clusters[$0].runs(content) }
       let index = hosts.count == 1 ? hosts[0] : preceding
-      if hosts.count != 1 {
+      if hosts.count != 1, !isInOrder || !followsNodes {
         clusters[index].warnings.append(
           "'\(file)' is taken to describe this cluster; put each file after its cluster's nodes"
         )

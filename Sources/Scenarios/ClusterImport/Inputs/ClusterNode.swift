@@ -15,6 +15,9 @@ struct ClusterNode {
   let hasEtcdRole: Bool
   /// Whether ordinary pods can be scheduled on the node; nil if its taints are unknown.
   private(set) var runsPods: Bool?
+  /// The keys of the taints that keep pods away, and the number of pods that the node has room for.
+  private(set) var taints: [String] = []
+  private(set) var maxPods: Int?
   let version: KubernetesVersion?
   let distribution: Distribution?
   var isReady: Bool = true
@@ -62,12 +65,15 @@ struct ClusterNode {
     identity = [object["metadata"]?["uid"]?.text, spec?["providerID"]?.text]
     provider = identity[1].map { String($0.prefix { $0 != ":" }) }
     // Kubernetes itself adds the taints with this prefix, for as long as a condition lasts.
-    let taints = (spec?["taints"]?.elements ?? []).filter {
+    taints = (spec?["taints"]?.elements ?? []).filter {
       $0["effect"]?.text != "PreferNoSchedule"
     }
     .compactMap { $0["key"]?.text }.filter { !$0.hasPrefix("node.kubernetes.io/") }
     if spec != nil { runsPods = taints.isEmpty }
     if taints.contains("node-role.kubernetes.io/control-plane") { isControlPlane = true }
+    maxPods = status?["allocatable"]?["pods"]?.text.flatMap { Int($0) }.flatMap {
+      1...1_000 ~= $0 ? $0 : nil
+    }
     let ready = status?["conditions"]?.elements?.first { $0["type"]?.text == "Ready" }
     isReady = ready.map { $0["status"]?.text?.lowercased() == "true" } ?? true
     isCordoned = spec?["unschedulable"]?.text == "true"
@@ -79,10 +85,13 @@ struct ClusterNode {
 
   var isWorker: Bool { !isControlPlane && !hasEtcdRole }
 
+  /// Whether anything but its name tells it from a node of another cluster.
+  var isIdentifiable: Bool { hosts.count > 1 || identity.contains { $0 != nil } }
+
   /// Returns whether `other`, which has the same name, cannot be the same machine.
   func contradicts(_ other: ClusterNode) -> Bool {
     func facts(_ node: ClusterNode) -> [String?] {
-      node.identity + [node.region, node.zone]
+      node.identity + [node.region, node.zone, node.version.map { "\($0.minor)" }]
     }
     let addresses = (hosts.dropFirst(), other.hosts.dropFirst())
     return zip(facts(self), facts(other)).contains { $0 != nil && $1 != nil && $0 != $1 }

@@ -5,6 +5,9 @@ extension MetricsScrape {
   /// What is missing from the scrape, or doubtful in it.
   var problems: [String] {
     let methods = values(of: "grpc_method", in: "grpc_server_started_total")
+    // A member without peers leads, and some releases then export no list of them.
+    let known = self["etcd_network_known_peers"].count
+    let isAlone = known == 1 || known == 0 && total("etcd_server_is_leader") == 1
     let expected: KeyValuePairs<String, Bool> = [
       "the member's id": id != nil,
       "its role": ["leader", "learner"].allSatisfy { total("etcd_server_is_" + $0) != nil },
@@ -12,7 +15,7 @@ extension MetricsScrape {
       "its age": total("go_memstats_last_gc_time_seconds") != nil
         && total("process_start_time_seconds") != nil,
       "the quota": total("etcd_server_quota_backend_bytes") != nil,
-      "round trips": !peers.isEmpty || self["etcd_network_known_peers"].count == 1,
+      "round trips": !peers.isEmpty || isAlone,
       "fsync times": total(Self.fsync + "_bucket") != nil,
       "commit times": total(Self.backendCommit + "_bucket") != nil,
       "the sum of fsync times": total(Self.fsync + "_sum") != nil

@@ -11,6 +11,12 @@ struct WorkloadObject {
   /// The labels of its pods.
   let labels: JSONNode
   private(set) var hasHardSpread: Bool = false
+  /// Whether its required spread leaves out the tainted nodes of a lost zone.
+  private(set) var honorsTaints: Bool = false
+  /// The seconds for which its pods stay on an unreachable node; nil for the cluster's default.
+  private(set) var toleration: Int64?
+  /// The keys of the taints that its pods tolerate, where an empty one stands for all.
+  private var toleratedTaints: [String] = []
   /// The region labels of the nodes that the pods require; empty if any will do.
   private(set) var regions: [String] = []
   /// The settings that affect the placement, and that a scenario cannot express.
@@ -30,7 +36,12 @@ struct WorkloadObject {
       .filter { $0["whenUnsatisfiable"]?.text != "ScheduleAnyway" }
     for rule in constraints + (spec?["affinity"]?["podAntiAffinity"]?[required]?.elements ?? []) {
       if rule["topologyKey"]?.text?.hasSuffix("kubernetes.io/zone") == true {
-        hasHardSpread = true
+        if rule["nodeTaintsPolicy"]?.text == "Honor" {
+          honorsTaints = true
+        } else {
+          hasHardSpread = true
+        }
+        if rule["minDomains"]?.text ?? "1" != "1" { ignored.append("minDomains") }
         if rule["maxSkew"]?.text ?? "1" != "1" { ignored.append("a maxSkew above 1") }
       } else {
         ignored.append("a required spread over something other than zones")
@@ -49,12 +60,44 @@ struct WorkloadObject {
         ignored.append("a selection of nodes by something other than their region")
       }
     }
+    readTolerations(spec?["tolerations"]?.elements ?? [])
+    if !isStateful,
+      spec?["volumes"]?.elements?.contains(where: { $0["persistentVolumeClaim"] != nil }) == true
+    {
+      ignored.append("the PersistentVolumeClaim of a Deployment, which may bind it to a zone")
+    }
+  }
+
+  private mutating func readTolerations(_ all: [JSONNode]) {
+    toleratedTaints = all.map { $0["key"]?.text ?? "" }
+    let own = all.first {
+      ["node.kubernetes.io/unreachable", ""].contains($0["key"]?.text ?? "")
+        && ["NoExecute", ""].contains($0["effect"]?.text ?? "")
+    }
+    guard let own else { return }
+    // Without a time, the pods stay for good, which the longest toleration of a scenario stands
+    // for.
+    toleration = min(
+      3_600_000, max(0, own["tolerationSeconds"]?.text.flatMap { Int64($0) } ?? .max))
+  }
+
+  /// Whether it is in a namespace of Kubernetes itself or of a distribution.
+  var isOfSystem: Bool { Self.isSystem(namespace) }
+
+  static func isSystem(_ namespace: String) -> Bool {
+    ["kube-", "openshift-", "gke-", "gmp-", "cattle-", "calico-", "tigera-"].contains(
+      where: namespace.hasPrefix)
+  }
+
+  func tolerates(_ taints: [String]) -> Bool {
+    toleratedTaints.contains("") || taints.allSatisfy(toleratedTaints.contains)
   }
 }
 
 /// A Service that selects pods.
 struct ServiceObject {
   let namespace: String
+  let name: String
   let selector: [JSONMember]
   /// Whether clients outside of the cluster can reach it.
   let isExposed: Bool
@@ -62,8 +105,8 @@ struct ServiceObject {
   let routing: (value: String, field: String)?
   let ignored: [String]
 
-  fileprivate init(_ object: JSONNode, spec: JSONNode) {
-    namespace = object["metadata"]?["namespace"]?.text ?? "default"
+  fileprivate init(_ object: JSONNode, name: String, spec: JSONNode) {
+    (self.name, namespace) = (name, object["metadata"]?["namespace"]?.text ?? "default")
     selector = spec["selector"]?.members ?? []
     isExposed = ["LoadBalancer", "NodePort"].contains(spec["type"]?.text)
     let hasHints = ["topology-mode", "topology-aware-hints"].contains {
@@ -100,18 +143,47 @@ struct ServiceObject {
   }
 }
 
+/// A HorizontalPodAutoscaler.
+struct AutoscalerObject {
+  /// The namespace and the name of its workload.
+  let target: [String]
+  let minReplicas: Int
+  /// Nil if the object has no valid limit.
+  let maxReplicas: Int?
+  /// The utilization of CPU that it aims at, in percent; nil if it follows another metric.
+  let utilization: Int?
+
+  fileprivate init(namespace: String, spec: JSONNode) {
+    func number(_ node: JSONNode?, upTo limit: Int) -> Int? {
+      node?.text.flatMap { Int($0) }.flatMap { 1...limit ~= $0 ? $0 : nil }
+    }
+    target = [namespace, spec["scaleTargetRef"]?["name"]?.text ?? ""]
+    minReplicas = number(spec["minReplicas"], upTo: 10_000) ?? 1
+    maxReplicas = number(spec["maxReplicas"], upTo: 10_000)
+    let cpu = spec["metrics"]?.elements?.first { $0["resource"]?["name"]?.text == "cpu" }
+    utilization = number(
+      spec["targetCPUUtilizationPercentage"] ?? cpu?["resource"]?["target"]?["averageUtilization"],
+      upTo: 99)
+  }
+}
+
 /// The objects of an application, as `kubectl get deployments,statefulsets,services` lists them.
 struct WorkloadList {
   private(set) var workloads: [WorkloadObject] = []
   private(set) var services: [ServiceObject] = []
+  private(set) var autoscalers: [AutoscalerObject] = []
+  /// For each Ingress or route of a Gateway, the namespaces and names of the Services behind it.
+  private(set) var routes: [[[String]]] = []
 
-  var isEmpty: Bool { workloads.isEmpty && services.isEmpty }
+  var count: Int { workloads.count + services.count + autoscalers.count + routes.count }
+  var isEmpty: Bool { count == 0 }
 
   var description: String {
     let stateful = workloads.count(where: \.isStateful)
     let counts = [
       (workloads.count - stateful, "Deployment"), (stateful, "StatefulSet"),
-      (services.count, "Service"),
+      (services.count, "Service"), (autoscalers.count, "HorizontalPodAutoscaler"),
+      (routes.count, "route"),
     ]
     return counts.filter { $0.0 > 0 }.map(counted).listed
   }
@@ -127,26 +199,44 @@ struct WorkloadList {
     }
   }
 
-  /// Adds `object`, and returns whether it is a whole workload or Service.
+  /// Adds `object`, and returns whether it is a whole object of one of these kinds.
   mutating func add(_ object: JSONNode) throws(ImportError) -> Bool {
     guard let name = object["metadata"]?["name"]?.text, let spec = object["spec"] else {
       return false
     }
-    if Self.isWorkload(object), let pod = spec["template"] {
+    let namespace = object["metadata"]?["namespace"]?.text ?? "default"
+    switch object["kind"]?.string {
+    case "Deployment", "StatefulSet":
+      guard let pod = spec["template"] else { return false }
       workloads.append(WorkloadObject(object, name: name, pod: pod))
-    } else if object["kind"]?.string == "Service" {
-      services.append(ServiceObject(object, spec: spec))
-    } else {
-      return false
+    case "Service": services.append(ServiceObject(object, name: name, spec: spec))
+    case "HorizontalPodAutoscaler":
+      autoscalers.append(AutoscalerObject(namespace: namespace, spec: spec))
+    case "Ingress", "HTTPRoute", "GRPCRoute": routes.append(Self.backends(of: spec, in: namespace))
+    default: return false
     }
-    try ImportLimit.workloads.check(workloads.count + services.count)
+    try ImportLimit.workloads.check(count)
     return true
+  }
+
+  private static func backends(of spec: JSONNode, in namespace: String) -> [[String]] {
+    let rules = spec["rules"]?.elements ?? []
+    let paths = rules.flatMap { $0["http"]?["paths"]?.elements ?? [] }.map { $0["backend"] }
+    let ofIngress = (paths + [spec["defaultBackend"], spec["backend"]]).compactMap {
+      ($0?["service"]?["name"] ?? $0?["serviceName"])?.text.map { [namespace, $0] }
+    }
+    return ofIngress
+      + rules.flatMap { $0["backendRefs"]?.elements ?? [] }.compactMap { reference in
+        reference["name"]?.text.map { [reference["namespace"]?.text ?? namespace, $0] }
+      }
   }
 
   mutating func add(_ other: WorkloadList) throws(ImportError) {
     workloads += other.workloads
     services += other.services
-    try ImportLimit.workloads.check(workloads.count + services.count)
+    autoscalers += other.autoscalers
+    routes += other.routes
+    try ImportLimit.workloads.check(count)
   }
 
   static func isWorkload(_ object: JSONNode) -> Bool {

@@ -105,6 +105,11 @@ extension ConfigurationReader {
       } else if let taints = document["nodeRegistration"]?["taints"]?.elements {
         configuration.runsPods = taints.isEmpty
       }
+    } else if let kind = document["kind"]?.string, kind.hasPrefix("Kube"), kind.hasSuffix("Config"),
+      case .program(let component) = Self.scope(named: kind)
+    {
+      configuration.format = "a document of Talos for \(component.rawValue)"
+      configuration.components.insert(component)
     } else if talos.contains(where: { document["machine"]?[$0] ?? document["cluster"]?[$0] != nil })
     {
       configuration.format = "a machine configuration of Talos"

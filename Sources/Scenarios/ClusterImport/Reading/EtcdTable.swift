@@ -24,9 +24,15 @@ struct EtcdRow {
       ? line.dropFirst().split(separator: "|", omittingEmptySubsequences: false)
       : line.contains(",") ? line.split(separator: ", ", omittingEmptySubsequences: false) : []
     let cells = parts.map { $0.split(whereSeparator: \.isWhitespace).joined(separator: " ") }
-    if hasBorders, ["ENDPOINT", "ID"].contains(cells.first), cells.count > 3 {
+    let words =
+      line.utf8.count < 1_000 ? line.split(whereSeparator: \.isWhitespace).map(String.init) : []
+    if hasBorders && ["ENDPOINT", "ID"].contains(cells.first) && cells.count > 3
+      || words.starts(with: ["NODE", "ID", "HOSTNAME"])
+    {
       content = .header
-    } else if let member = Self.member(cells) ?? Self.memberOfVersion2(line) {
+    } else if let member = Self.member(cells) ?? Self.memberOfVersion2(line)
+      ?? Self.memberOfTalos(words)
+    {
       content = .entry(.memberList, member)
     } else if let member = Self.status(cells) {
       content = .entry(.status, member)
@@ -48,6 +54,12 @@ struct EtcdRow {
     member.isLearner = cells.dropFirst(5).first == "true"
     member.isHealthy = cells[1] == "started"
     return member
+  }
+
+  /// Reads NODE, ID, HOSTNAME, PEER URLS, CLIENT URLS and LEARNER of `talosctl etcd members`.
+  private static func memberOfTalos(_ words: [String]) -> EtcdMember? {
+    guard words.count == 6, words[3].contains("://"), Bool(words[5]) != nil else { return nil }
+    return member([words[1], "started"] + words[2...])
   }
 
   /// Reads "ID: name=NAME peerURLs=URLS clientURLs=URLS isLeader=BOOL".

@@ -146,7 +146,7 @@ extension PasteReader {
     var reader = ConfigurationReader()
     let hasEnd = reader.read(document: value, isWhole: isWhole, isDamaged: isDamaged)
     guard reader.configuration.isPresent else { return false }
-    if !hasEnd, !isDamaged { warnOfOpenEnd(of: reader.configuration.description) }
+    if !hasEnd, !isDamaged { unused.hasOpenEnd = true }
     if !reader.missing.isEmpty {
       warn("the manifest lacks \(reader.missing.listed), so it may have lost lines")
     }

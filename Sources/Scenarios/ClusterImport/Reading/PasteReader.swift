@@ -147,7 +147,7 @@ struct PasteReader {
     if var list = nodeTable.finished {
       list.hasEnd = atPrompt
       if !list.hasStart { warn(Self.lacksHeader, at: nil) }
-      if !atPrompt { warnOfOpenEnd(of: list.description) }
+      if !atPrompt { unused.hasOpenEnd = true }
       unused.ignoredColumns += nodeTable.ignoredColumns
       pieces.append(.nodes(list))
     }
@@ -156,7 +156,7 @@ struct PasteReader {
         warn("\(problem), so members may be missing from \(report.description)", at: nil)
         report.isComplete = false
       } else if !etcdTable.hasBorders, !atPrompt {
-        warnOfOpenEnd(of: report.description)
+        unused.hasOpenEnd = true
       }
       pieces.append(.etcd(report))
     }
@@ -172,12 +172,12 @@ struct PasteReader {
           + "import all of 'kubectl get nodes -o json'", at: nil)
       pieces.append(.nodes(looseNodes))
     }
-    if !looseWorkloads.workloads.isEmpty || !looseWorkloads.services.isEmpty && !pieces.isEmpty {
-      warnOfOpenEnd(of: looseWorkloads.description)
+    if !looseWorkloads.workloads.isEmpty || !looseWorkloads.isEmpty && !pieces.isEmpty {
+      unused.hasOpenEnd = true
       pieces.append(.workloads(looseWorkloads))
     }
     if flags.configuration.isPresent {
-      warnOfOpenEnd(of: flags.configuration.description)
+      unused.hasOpenEnd = true
       pieces.append(.configuration(flags.configuration))
     }
     for scrape in metrics.scrapes(file: file) {
@@ -212,13 +212,6 @@ struct PasteReader {
   /// Adds a warning about the line at `offset`, or about the whole file if it is nil.
   mutating func warn(_ message: String, at offset: Int?) {
     warnings.append(place(offset) + message)
-  }
-
-  /// Warns of input in a format that looks the same after it has lost lines.
-  mutating func warnOfOpenEnd(of description: String) {
-    warn(
-      "this format does not show whether lines are missing, so check what was read: "
-        + description, at: nil)
   }
 
   /// Counts a damaged line, and warns of it unless the warning repeats the previous one.

@@ -7,6 +7,8 @@ struct UnusedInput {
   /// The first damage in the file, with its place.
   var problem: String?
   var ignoredColumns: Int = 0
+  /// Whether part of the file is in a format that looks the same after it has lost lines.
+  var hasOpenEnd: Bool = false
   /// The number of damaged or unrecognized lines.
   private(set) var damage: Int = 0
   /// What the input appears to be, with its article, and what to do instead.
@@ -40,7 +42,7 @@ struct UnusedInput {
     ),
     (
       [" READY ", "CLUSTER-IP"], "a table of objects other than nodes",
-      "Run 'kubectl get deployments,statefulsets,services -A -o json'."
+      "Run 'kubectl get deploy,sts,svc,ingress,hpa -A -o json'."
     ),
     (
       ["PEER ADDRS", ", started, ", "| started |"], "a member list whose rows are wrapped or cut",
@@ -54,6 +56,10 @@ struct UnusedInput {
     (
       [" Ready ", " NotReady "], "a table of nodes whose rows are wrapped or cut",
       "Run 'kubectl get nodes -o json'."
+    ),
+    (
+      ["ound trip", "RTT", "rtt", "atency"], "a table of round trips",
+      "Give its path as \"matrix\" in a scenario, or to 'fedsim plan --matrix'."
     ),
     (
       ["us-east", "us-west", "eu-west"], "something that names regions",

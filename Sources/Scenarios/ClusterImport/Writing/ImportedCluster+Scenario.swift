@@ -107,11 +107,14 @@ extension ImportedCluster {
       return (regions[region].name, isEven ? JSONNode.number(labels.count) : .numbers(counts))
     }
     let unlabeled = zip(inventory.nodes, layout.nodeRegions).count { $0.isWorker && $1 == nil }
+    let tainted = inventory.nodes.count { $0.isWorker && !inventory.isUsableWorker($0) }
+    let others =
+      "control-plane nodes" + (tainted == 0 ? "" : " and \(counted(tainted, "tainted worker"))")
     let origin: Origin =
       !inventory.hasAllNodes
       ? .estimated("a node list that may be incomplete")
       : unlabeled == 0 || layout.nodeRegions.allSatisfy { $0 == nil }
-        ? .read("node list, without control-plane nodes")
+        ? .read("node list, without \(others)")
         : .estimated(
           "node list; \(unlabeled.grouped) without a region label count in the largest region")
     return CommentedValue("nodes", entries.isEmpty ? .number(0) : .object(entries), origin)

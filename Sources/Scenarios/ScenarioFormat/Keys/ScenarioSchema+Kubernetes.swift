@@ -88,9 +88,8 @@ extension ScenarioSchema {
     Key.manual(
       "version", .text, fallback: quoted("\(KubernetesVersion.measured)"),
       "The Kubernetes release, from 1.\(KubernetesVersion.knownMinors.lowerBound) on. It "
-        + "determines "
-        + "some defaults and mechanisms, which the manual's page on Kubernetes lists with their "
-        + "sources."
+        + "determines some defaults and mechanisms, which the manual's page on Kubernetes lists "
+        + "with their sources."
     ),
     Key.manual(
       "etcd", .object(etcdOfKubernetes),
@@ -319,8 +318,7 @@ extension ScenarioSchema {
     Key.manual(
       "service", .service, fallback: "any nodes",
       "Hits the nodes of `count` pods of this service, by default of one. The leader or primary "
-        + "of a "
-        + "replicated service comes first."),
+        + "of a replicated service comes first."),
   ]
 
   static let kindsOfDeploymentStep: [KeyTable<StepPlan>.Variant] = {

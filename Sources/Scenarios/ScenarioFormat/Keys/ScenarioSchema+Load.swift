@@ -85,9 +85,8 @@ extension ScenarioSchema {
         fallback: quoted(LoadPlan.defaults.mix[0].operation.rawValue),
         "The operation that clients perform. Most are single etcd requests. `update` writes a key "
           + "with compare-and-swap, from its cached version until it succeeds, as an API server "
-          + "does. With "
-          + "`lease` and `watch`, each client keeps a lease or a watch open. `resolve` looks up a "
-          + "service, and `call` also sends a request to one of its endpoints."),
+          + "does. With `lease` and `watch`, each client keeps a lease or a watch open. `resolve` "
+          + "looks up a service, and `call` also sends a request to one of its endpoints."),
       Key.manual(
         "mix", .map(keys: "operations", .integer(1...1_000_000)),
         "Several operations with their relative weights, such as { \"put\": 1, "
@@ -133,10 +132,8 @@ extension ScenarioSchema {
       Key.stored(
         "connection", \.connection, .choice(),
         "How the users of a service in Kubernetes connect: with a `new` connection for each call, "
-          + "an "
-          + "HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its "
-          + "site "
-          + "and its pod until the protocol ends it."),
+          + "an HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its "
+          + "site and its pod until the protocol ends it."),
       Key.stored(
         "connectionCount", \.connectionCount, .integer(1...100_000),
         "The number of connections that the users of each region keep to a service. Requires "

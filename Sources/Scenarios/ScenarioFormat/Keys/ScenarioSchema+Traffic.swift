@@ -25,9 +25,8 @@ extension ScenarioSchema {
         "Kubernetes Service spec.trafficDistribution (zone), spec.externalTrafficPolicy (local)",
       "The ready pods among which kube-proxy chooses: `any` in the cluster, those in the same "
         + "`zone` while it has one, or with `local` those on the node at which a user's call "
-        + "enters. "
-        + "`region` is like `zone` for a region, and in reality needs a service mesh or a Service "
-        + "for each region. Requires `kubernetes`."),
+        + "enters. `region` is like `zone` for a region, and in reality needs a service mesh or a "
+        + "Service for each region. Requires `kubernetes`."),
     Key.manual(
       "nodeCheck", .object(healthCheckKeys.object),
       fallback: "every 10 s, with three timeouts of 10 s, or two of 6 s under `local`",
@@ -57,15 +56,14 @@ extension ScenarioSchema {
       "Makes the service a replicated database with `volumes`. With `quorum`, a leader answers "
         + "while it reaches a majority of the replicas. With `primary`, one replica answers, and "
         + "another is promoted once Kubernetes has marked it as not ready. With `lock`, the "
-        + "primary "
-        + "also has to renew a lock in the Kubernetes API, as under Patroni. Requires `kubernetes`."
+        + "primary also has to renew a lock in the Kubernetes API, as under Patroni. Requires "
+        + "`kubernetes`."
     ),
     Key.stored(
       "maxReplicas", \.maxReplicas, .optional(.integer(1...10_000)), fallback: "no autoscaling",
       flag: "Kubernetes HorizontalPodAutoscaler spec.maxReplicas",
       "Gives the service a horizontal pod autoscaler in each cluster, which can raise that "
-        + "cluster's "
-        + "replicas to this number. Requires `podRate` and `kubernetes`."),
+        + "cluster's replicas to this number. Requires `podRate` and `kubernetes`."),
     Key.stored(
       "targetUtilization", \.targetUtilization, .percentage,
       flag: "Kubernetes HorizontalPodAutoscaler spec.metrics[].resource.target.averageUtilization",

@@ -19,7 +19,9 @@ extension PlanBuilder {
       var cluster = read(ScenarioSchema.kubernetesKeys, from: view, onto: defaults(view))
       if view.has("election") { cluster.settings.schedulerElection = nil }
       // A heartbeat that the distribution sets is not the user's choice.
-      groups[group].writesHeartbeat = view.node("etcd")?["heartbeat"] != nil
+      let own = cluster.settings.distribution.etcdSettings.first { $0.key == "heartbeat" }?.value
+      groups[group].writesHeartbeat =
+        view.node("etcd")?["heartbeat"].map { $0.string ?? "" != own } ?? false
       cluster.group = group
       if view.flag("autoscaler") ?? (view.view("autoscaler") != nil) {
         cluster.settings.autoscaler = read(
