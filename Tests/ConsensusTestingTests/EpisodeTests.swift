@@ -44,6 +44,18 @@ final class EpisodeTests: XCTestCase {
     CommandChoice("add", .addVoter), CommandChoice("remove", .remove),
   ]
 
+  func testNoSlowedSyncOutlastsTheTimeForRecovery() {
+    let configuration = SimulationConfiguration()
+    forEverySeed(count: 3_000) { draws in
+      let trial = DefaultTrialSource().trial(seed: draws.below(1 << 40), configuration)
+      for fault in trial.faults.faults where fault.kind == .diskSlow {
+        let sync = trial.disk.syncMinimum + trial.disk.syncMean
+        XCTAssertLessThan(
+          sync * (fault.number(.scalePPM) / 1_000_000), configuration.recoveryLimit / 4)
+      }
+    }
+  }
+
   func testEveryTrialIsValidAndKeepsToItsConfiguration() {
     forEverySeed(count: 300) { draws in
       var configuration = SimulationConfiguration()

@@ -1,8 +1,9 @@
 import FedsimSwarm
 
 /// Builds the faults of a trial as episodes. An episode is a partition with three further faults
-/// just before, during or right after it. Each seed draws its own kinds for those, and the share of
-/// them that waits for a rare moment. Times are in thousandths of the configured timescale.
+/// just before, during or right after it. Each seed draws its own kinds for those, the share of
+/// them that waits for a rare moment, and whether the last is a restart of all nodes. Times are in
+/// thousandths of the configured timescale.
 struct EpisodeBuilder {
   private let trial: Trial
   private let configuration: SimulationConfiguration
@@ -38,6 +39,7 @@ struct EpisodeBuilder {
     if !others.isEmpty, draws.isOne(in: 2) { kinds.append(draws.pick(others)) }
     let partitions = [FaultKind.cut, .cut, .cut, .clog].filter(allowed.contains)
     let waitingQuarters = 1 + draws.below(3)
+    let endsWithRestart = draws.isOne(in: 2) && allowed.contains(.crash)
     let count = Int64(min(configuration.maximumFaults, Fault.idLimit / 2) / Self.faultsPerEpisode)
     let slot = max(4, trial.duration.nanoseconds / (count + 1))
     for number in 0..<count {
@@ -49,7 +51,7 @@ struct EpisodeBuilder {
         partition.numbers[.count] = draws.number(in: 4...20)
       }
       faults.append(partition)
-      for _ in 1..<Self.faultsPerEpisode {
+      for _ in 1..<Self.faultsPerEpisode - (endsWithRestart ? 1 : 0) {
         let waits = draws.below(4) < waitingQuarters
         let target = draws.pick(
           [victim, victim, .leader, .nodes([randomNode()]), .all]
@@ -58,6 +60,10 @@ struct EpisodeBuilder {
         faults.append(
           waits ? next.waitingForRareMoment(selector: UInt16(draws.below(1_000))) : next)
       }
+      // What an episode has done to the disks shows only when the nodes read them again.
+      guard endsWithRestart else { continue }
+      let end = start + (partition.duration ?? .zero) + time(300...3_000)
+      faults.append(fault(.crash, on: .all, at: end))
     }
     return faults
   }
@@ -94,6 +100,12 @@ struct EpisodeBuilder {
       let drawn = FaultDrawing(for: trial, timescale: configuration.timescale).fault(
         id: fault.id, kind)
       (fault.numbers, fault.words, fault.duration) = (drawn.numbers, drawn.words, drawn.duration)
+      guard kind == .diskSlow else { break }
+      // A sync that has begun outlasts the fault, so on a disk that is slow already it could delay
+      // the recovery of a correct subject beyond its limit.
+      let sync = max(1, (trial.disk.syncMinimum + trial.disk.syncMean).nanoseconds)
+      let most = max(2, min(1_000, configuration.timescale.nanoseconds / sync * 5))
+      fault.numbers[.scalePPM] = min(fault.number(.scalePPM), most * 1_000_000)
     }
     return fault
   }
