@@ -32,13 +32,14 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--samples", "--federation", "--runs", "--campaign", "--budget", "--mutant", "--mutants",
         "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
         "--in-flight", "--nodes", "--lose", "--for", "--interval", "--control-plane", "--balancer",
+        "--utilization", "--database", "--clients",
       ]
     case .input: ["--input-format", "--model", "--tuples", "--initial", "--failed-cas"]
     case .thresholds:
       [
         "--expect", "--find", "--fail-on", "--allow-mismatch", "--strict", "--survive",
         "--allow-wait", "--reads", "--rto", "--rpo", "--max-write-p99", "--max-deploy-outage",
-        "--max-call-p99", "--max-rollout", "--max-blast-radius",
+        "--max-call-p99", "--max-rollout", "--max-blast-radius", "--max-cluster-outage",
       ]
     case .report:
       [

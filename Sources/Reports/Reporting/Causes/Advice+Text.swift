@@ -66,7 +66,10 @@ extension Advice {
     let titles = ["Change", "Before", "After", "Cost"]
     let numbers = (rows.flatMap { $0[2...3] } + titles[1...2]).width
     let rest = max(16, frame.width - 2 * numbers - 6)
-    let widths = [rest * 9 / 20, numbers, numbers, rest - rest * 9 / 20]
+    // The first column grows so that the name of a flag stays on one line.
+    let longest = rows.flatMap { $0[1].split(separator: " ").map(String.init) }.width
+    let first = max(rest * 9 / 20, min(longest, rest - 16))
+    let widths = [first, numbers, numbers, rest - first]
     func lines(_ cells: [String], _ style: Style = .plain) -> [Line] {
       let columns = zip(cells, widths).map { $0.wrapped(to: $1) }
       return (0..<(columns.map(\.count).max() ?? 0)).map { line in

@@ -49,8 +49,7 @@ package struct DesignReport: Exportable {
     }
     let failures = design.failures(request.limits)
     guard failures.isEmpty else {
-      return "fails " + failures.map(\.option).listed
-        + (design.isComplete ? "" : ", so it was not tried further")
+      return "fails \(design.isComplete ? "" : "at least ")\(failures.map(\.option).listed)"
     }
     return design.design.kind == ranking.recommended?.design.kind
       ? "recommended" : "meets the requirements"
@@ -113,7 +112,13 @@ package struct DesignReport: Exportable {
       return Report(cover: { cover }, sections: pageSections(in: frame))
     }
     let legend = legend(isShort: frame.format == .terminal)
-    let lines = ReportBlock.lines(legend.map { Line("\($0.letter) \($0.text)") })
+    let lines = ReportBlock.lines(
+      legend.flatMap { name -> [Line] in
+        let text = "\(name.letter) \(name.text)"
+        return (text.columns > frame.width ? text.wrapped(to: frame.width) : [text]).map {
+          Line($0)
+        }
+      })
     var whole = table(of: Array(designs.indices))
     whole.decidingRows = table(of: featured).decidingRows
     let screen = PlanScreen(

@@ -1,7 +1,7 @@
 import FedsimText
 
 /// Returns the letter that identifies the scenario, layout or curve with this index.
-func letter(_ index: Int) -> String { String(Array("ABCDEFGH")[index % 8]) }
+func letter(_ index: Int) -> String { String(Array("ABCDEFGHIJKLMNOP")[index % 16]) }
 
 /// Returns a count with its noun: "1 lease", "2,000 leases".
 func counted(_ count: some BinaryInteger, _ noun: String) -> String {
