@@ -263,7 +263,7 @@ struct RemedyCatalog {
         "gitops.wave=1",
         field:
           "ApplicationSet \(Upstream.syncStrategy): RollingSync, and \(Upstream.progressiveSyncs) "
-            + "on "
+          + "on "
           + "its controller", risk: "A later cluster can overtake an earlier one."),
       Remedy(
         "gitops.wave=1", "gitops.perCluster=true",
