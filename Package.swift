@@ -149,13 +149,14 @@ let package = Package(
     library(
       "Topologies", on: "Scenarios", .unoptimized,
       needs: [
-        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results",
+        "LayoutSearch", "JSON", "SimKernel", "Statistics", "Regions", "Results", "Text",
         "Plans", "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation",
       ]),
     library(
       "Reporting", on: "Reports", .unoptimized,
       needs: [
         "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Topologies",
+        "LayoutSearch",
       ]),
 
     // How long and how much: what `fedsim run` simulates.

@@ -42,6 +42,7 @@ enum FormatChecker {
           assert len(lines) > 2 and len({line.count("|") for line in lines}) == 1, block
           lines = [re.sub(r"\|( (~|\[[-+\d.,% ]+\]) (?=\|))?", "x", line) for line in lines]
         for line in lines:
+          line = re.sub(r"^\*\*([^*]*)\*\*$", r"\1", line)
           line = re.sub(r"^#{2,3} |^- (. )?\*\*[^*]*\*\*|`[\w.]+`", "x", line)
           if block.startswith("- "): line = line.removeprefix("- ")
           assert not re.search(r"[\\`*_~\[\]<>&#|$]|://|www\.|^( |[-+] |\d+[.)] )", line), line

@@ -136,6 +136,7 @@ private struct Cure {
     "evictAfter": "1h", "webhook": "true", "routing": "region", "ttl": "1s", "maxPods": "250",
     "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
     "reportEvery": "100ms", "preVote": "true", "workers": "50", "deleteLostNodesAfter": "1s",
+    "rtt": "2ms",
   ]
 
   private let cause: PrintedReport.Cause

@@ -129,11 +129,10 @@ struct ImportedCluster {
           + "\(simulated), because it puts one beside each etcd member"
       ),
       (
-        nodes.contains { node in
-          inventory.isUsableWorker(node)
-            && inventory.application.workloads.contains {
-              !$0.isOfSystem && !$0.tolerates(node.taints)
-            }
+        nodes.filter(inventory.isUsableWorker).contains { node in
+          inventory.application.workloads.contains {
+            !$0.isOfSystem && !$0.tolerates(node.taints)
+          }
         },
         "only some workloads tolerate the taints of some workers, but all pods may run there in "
           + "the scenario"

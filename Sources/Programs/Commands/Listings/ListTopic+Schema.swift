@@ -16,6 +16,10 @@ extension ListTopic {
       ["kind", "keys", "summary"],
       variants.cases.map { kind in
         [kind.value, kind.fields.map(\.key).joined(separator: " "), kind.summary]
+      },
+      textRows: variants.cases.map { kind in
+        let keys = kind.fields.map(\.key).joined(separator: ", ")
+        return [kind.value, kind.summary + (keys.isEmpty ? "" : " Keys: \(keys).")]
       })
   }
 

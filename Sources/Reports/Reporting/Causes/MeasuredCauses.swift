@@ -180,6 +180,15 @@ struct MeasuredCauses {
       let cause = kind.cause(in: outcome)
       return .init(cause.text, cause, share)
     }
-    return Breakdown(row, "replication lag", unit: .partsPerMillion, parts)
+    guard var found = Breakdown(row, "replication lag", unit: .partsPerMillion, parts) else {
+      return nil
+    }
+    // Every change spends time in transit, so a large part that only some have explains a peak
+    // better.
+    let transit = LagCause.transit.cause(in: outcome).text
+    let rival = found.parts.indices.filter { found.parts[$0].cause.text != transit }
+      .max { found.parts[$0].amount < found.parts[$1].amount }
+    if !row.isNormal, let rival, found.parts[rival].amount * 4 >= found.total { found.main = rival }
+    return found
   }
 }

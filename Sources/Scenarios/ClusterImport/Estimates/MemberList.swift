@@ -88,14 +88,10 @@ struct MemberList {
   private func doubts(_ inventory: ClusterInventory) -> [String] {
     let (known, voters) = (inventory.membership, members.count { !$0.isLearner })
     let answered = members.count { $0.version != nil }
-    let scraped = scrapes.count { !$0.isEmpty }
     let initial = Self.initialMembers(inventory).count
     let isDown = (known.members + known.endpoints).filter { !$0.isHealthy }
     let strangers = inventory.scrapes.flatMap(\.peers).contains { peer in
       !members.contains { $0.id == peer.id }
-    }
-    let lacksPeers = scrapes.compactMap(\.last).contains {
-      !$0.peers.isEmpty && $0.peers.count < members.count - 1
     }
     let doubts: [(Bool, String)] = [
       (
@@ -147,6 +143,23 @@ struct MemberList {
         known.listed.map { $0 < known.members.count || strangers } ?? false,
         "the member list lacks a member that the other input names, so it is incomplete or older"
       ),
+    ]
+    let unstable = latestScrapes.filter { $0.leaderChanges != nil }.max {
+      $0.total(MetricsScrape.leaderChangeCount) ?? 0 < $1.total(MetricsScrape.leaderChangeCount)
+        ?? 0
+    }
+    let gaps = gapsInNumbers(of: known.members.compactMap(\.name), noun: "members")
+    return (doubts + doubtsAboutScrapes).filter(\.0).map(\.1) + gaps
+      + [unstable?.leaderChanges].compactMap(\.self)
+  }
+
+  /// The warnings about incomplete scrapes, each with whether it applies.
+  private var doubtsAboutScrapes: [(Bool, String)] {
+    let scraped = scrapes.count { !$0.isEmpty }
+    let lacksPeers = scrapes.compactMap(\.last).contains {
+      !$0.peers.isEmpty && $0.peers.count < members.count - 1
+    }
+    return [
       (
         scraped > 0 && scraped < members.count,
         "the scrapes cover only \(scraped) of \(members.count) members, so the disks, load and "
@@ -159,12 +172,6 @@ struct MemberList {
           + "count\(anonymousScrapes.count == 1 ? "s" : "") for the cluster as a whole"
       ),
     ]
-    let unstable = latestScrapes.filter { $0.leaderChanges != nil }.max {
-      $0.total(MetricsScrape.leaderChangeCount) ?? 0 < $1.total(MetricsScrape.leaderChangeCount)
-        ?? 0
-    }
-    let gaps = gapsInNumbers(of: known.members.compactMap(\.name), noun: "members")
-    return doubts.filter(\.0).map(\.1) + gaps + [unstable?.leaderChanges].compactMap(\.self)
   }
 
   /// Adds the members that a status or a truncated list lacks, as far as the nodes show them.

@@ -78,8 +78,8 @@ struct SiteLayout {
     .max { $0.1 < $1.1 }?.0
     placeMembers(placed, inventory, list, fallback: largest)
     try ImportLimit.regions.check(regions.count)
-    workers = zip(nodes, nodeRegions).filter { inventory.isUsableWorker($0.0) }.map {
-      node, region in
+    let isUsable = inventory.isUsableWorker
+    workers = zip(nodes, nodeRegions).filter { isUsable($0.0) }.map { node, region in
       (region ?? largest ?? memberRegions[0], region == nil ? nil : node.zoneLabel)
     }
   }

@@ -24,11 +24,16 @@ struct ClusterInventory {
       ? nodes.filter(\.hasEtcdRole) : nodes.filter(\.isControlPlane)
   }
 
-  /// Returns whether `node` is a worker that the application's pods can use.
-  func isUsableWorker(_ node: ClusterNode) -> Bool {
-    node.isWorker
-      && (node.taints.isEmpty
-        || application.workloads.contains { !$0.isOfSystem && $0.tolerates(node.taints) })
+  /// A test of whether a node is a worker that the application's pods can use. If all nodes are
+  /// tainted, the pods must tolerate that in order to run at all.
+  var isUsableWorker: (ClusterNode) -> Bool {
+    let areAllTainted = nodes.allSatisfy { !$0.taints.isEmpty }
+    let workloads = application.workloads.filter { !$0.isOfSystem }
+    return { node in
+      node.isWorker
+        && (node.taints.isEmpty || areAllTainted
+          || workloads.contains { $0.tolerates(node.taints) })
+    }
   }
 
   /// The endpoints of an etcd that runs on none of the nodes; empty if nothing shows such an etcd.

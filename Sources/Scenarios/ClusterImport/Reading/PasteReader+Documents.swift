@@ -146,7 +146,12 @@ extension PasteReader {
     var reader = ConfigurationReader()
     let hasEnd = reader.read(document: value, isWhole: isWhole, isDamaged: isDamaged)
     guard reader.configuration.isPresent else { return false }
-    if !hasEnd, !isDamaged { unused.hasOpenEnd = true }
+    if !hasEnd, !isDamaged {
+      unused.hasOpenEnd = true
+      if value["kind"]?.string == "Pod" {
+        warn("nothing follows the manifest's containers, so it may have lost lines")
+      }
+    }
     if !reader.missing.isEmpty {
       warn("the manifest lacks \(reader.missing.listed), so it may have lost lines")
     }

@@ -107,7 +107,9 @@ extension ImportedCluster {
       return (regions[region].name, isEven ? JSONNode.number(labels.count) : .numbers(counts))
     }
     let unlabeled = zip(inventory.nodes, layout.nodeRegions).count { $0.isWorker && $1 == nil }
-    let tainted = inventory.nodes.count { $0.isWorker && !inventory.isUsableWorker($0) }
+    let tainted =
+      inventory.nodes.count(where: \.isWorker)
+      - inventory.nodes.count(where: inventory.isUsableWorker)
     let others =
       "control-plane nodes" + (tainted == 0 ? "" : " and \(counted(tainted, "tainted worker"))")
     let origin: Origin =

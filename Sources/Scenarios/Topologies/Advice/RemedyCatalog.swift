@@ -263,8 +263,7 @@ struct RemedyCatalog {
         "gitops.wave=1",
         field:
           "ApplicationSet \(Upstream.syncStrategy): RollingSync, and \(Upstream.progressiveSyncs) "
-          + "on "
-          + "its controller", risk: "A later cluster can overtake an earlier one."),
+          + "on its controller", risk: "A later cluster can overtake an earlier one."),
       Remedy(
         "gitops.wave=1", "gitops.perCluster=true",
         field: "an Argo CD in each cluster, and a pipeline that promotes each version", risk: slower
