@@ -62,13 +62,13 @@ final class StartingPointTests: XCTestCase {
     try withFolder { folder in
       for region in ["us-east-1", "eu-west-1"] {
         try write(
-          "NAME STATUS ROLES AGE VERSION REGION\n\(region)-n Ready master 1d v1.30.1 \(region)\n",
+          "NAME STATUS ROLES AGE VERSION REGION\n\(region) NotReady master 1d v1.30.1 \(region)\n",
           to: "\(folder)/\(region)")
       }
       let (stage, fleet) = (Stage(), folder + "/fleet.yaml")
       XCTAssertEqual(
         stage.run("import", folder + "/us-east-1", folder + "/eu-west-1", "-q", "-o", fleet), .done)
-      XCTAssertTrue(stage.complained.contains("a table of 1 node"), stage.complained)
+      XCTAssertTrue(stage.complained.contains("1 node is NotReady"), stage.complained)
       XCTAssertTrue(try read(fleet).contains("name: cluster-2"))
       XCTAssertEqual(Stage().run("run", fleet, "--set", "duration=3s", "--seeds", "1"), .done)
     }
