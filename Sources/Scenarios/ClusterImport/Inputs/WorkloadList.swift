@@ -75,8 +75,8 @@ struct WorkloadObject {
         && ["NoExecute", ""].contains($0["effect"]?.text ?? "")
     }
     guard let own else { return }
-    // Without a time, the pods stay for good, which the longest toleration of a scenario stands
-    // for.
+    // Without `tolerationSeconds`, the pods are never evicted. A scenario approximates that with
+    // its longest toleration.
     toleration = min(
       3_600_000, max(0, own["tolerationSeconds"]?.text.flatMap { Int64($0) } ?? .max))
   }
