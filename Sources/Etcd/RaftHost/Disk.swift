@@ -23,6 +23,8 @@ public struct Disk: Sendable {
   private var copying: (since: SimTime, until: SimTime)?
   /// Draws the commits of the backend.
   private var commits: Draws
+  /// The fsyncs of the writes that the run skips.
+  public var skipped: SkippedSyncs
 
   /// Bytes of a batch whose writing the durations of an fsync include.
   static let bytesIncluded = 1 << 16
@@ -44,6 +46,8 @@ public struct Disk: Sendable {
     self.write = write
     draws = Draws(seed: seed, .diskSync, key)
     commits = Draws(seed: seed, .diskSync, key, 1)
+    skipped = SkippedSyncs(
+      durations: table.shifted(by: write.nanoseconds), draws: Draws(seed: seed, .diskSync, key, 2))
   }
 
   /// The duration of the next write of `bytes` to the log and its fsync.

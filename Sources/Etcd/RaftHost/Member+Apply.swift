@@ -158,6 +158,7 @@ extension Member {
       if EntryHead.isAnswered(by: id, incarnation, entry.data) { isServing = true }
       return roster.started(EntryHead.server(in: entry.data))
     }
+    if request == .skipped { return applySkipped(entry, output: &output) }
     let before = store.revision
     let keys = store.keyCount
     let versions = options.server.forcedCommit > .zero ? store.versionCount : 0
@@ -221,7 +222,7 @@ extension Member {
 
 extension Entry {
   /// Never 0.
-  fileprivate var digest: UInt64 {
+  var digest: UInt64 {
     mixed(mixed(term.rawValue) ^ EntryHead.request(in: data).rawValue) | 1
   }
 }

@@ -51,7 +51,7 @@ extension Member {
     lastTick = now
     snapshotBase = node.storage.snapshot.index
     replayedIndex = snapshotBase
-    snapshotSaved = snapshotBase
+    (snapshotSaved, skippedEntries.sinceSaved) = (snapshotBase, skippedEntries.sinceBase)
     appliedTerm = node.storage.snapshot.term
     handedOut = appliedIndex
     publishAgainAt = now

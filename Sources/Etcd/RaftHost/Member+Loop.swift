@@ -6,8 +6,11 @@ extension Member {
   public mutating func syncCompleted(
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
-    guard phase == .persisting else { return }
-    finishReady(at: now, books: &books, output: &output)
+    switch phase {
+    case .persisting: finishReady(at: now, books: &books, output: &output)
+    case .awaitingDisk: phase = .idle
+    case .idle, .awaitingApply, .failed: return
+    }
     runLoop(at: now, books: &books, output: &output)
   }
 
@@ -21,7 +24,12 @@ extension Member {
       if !revokes.waiting.isEmpty { proposeRevokes(at: now, books: &books, output: &output) }
       publishIfDue(at: now, books: &books)
       beginReadRound(at: now, books: &books)
-      guard node.hasReady, node.takeReady(into: &ready) else { break }
+      guard node.hasReady else { break }
+      if disk.skipped.interval != nil, let wait = disk.skipped.remainder(at: now) {
+        (phase, persistingSince, output.sync) = (.awaitingDisk, now, wait)
+        break
+      }
+      guard node.takeReady(into: &ready) else { break }
       if keepsNotes { noteReady() }
       startReady(at: now, books: &books, output: &output)
     }
@@ -47,11 +55,12 @@ extension Member {
     if ledAtReady { send(at: now, books: &books, output: &output) }
     phase = .persisting
     persistingSince = now
-    if ready.mustSync || ready.snapshot != nil {
+    if ready.mustSync || ready.snapshot != nil || disk.skipped.hasWaitingWrite(at: now) {
       var bytes = 0
       for i in ready.entries.indices { bytes += Int(ready.entries[i].omittedBytes) }
-      output.sync = disk.nextSync(bytes: bytes, at: now)
-      if output.sync == .zero { output.sync = nil }
+      let duration = disk.nextSync(bytes: bytes, at: now)
+      disk.skipped.recordSync(duration, isExtra: !ready.mustSync, at: now)
+      output.sync = duration == .zero ? nil : duration
     }
     if output.sync == nil { finishReady(at: now, books: &books, output: &output) }
   }

@@ -11,17 +11,20 @@ extension Member {
   /// is under way (etcd server.go, triggerSnapshot and snapshot).
   mutating func takeSnapshotIfDue(at now: SimTime) {
     let applied = appliedIndex
-    if applied.rawValue >= snapshotSaved.rawValue + UInt64(options.snapshotEvery) {
-      snapshotSaved = applied
+    if applied.rawValue + skippedEntries.sinceSaved >= snapshotSaved.rawValue
+      + UInt64(options.snapshotEvery)
+    {
+      (snapshotSaved, skippedEntries.sinceSaved) = (applied, 0)
       commitsUntil = max(commitsUntil, now) + options.server.snapshotSaving
     }
     let every = min(options.snapshotEvery, options.server.logTruncationInterval ?? .max)
-    guard applied.rawValue >= snapshotBase.rawValue + UInt64(every) else { return }
+    guard applied.rawValue + skippedEntries.sinceBase >= snapshotBase.rawValue + UInt64(every)
+    else { return }
     // Never beyond what the disk knows to be committed and holds: the log must restart from there.
     guard applied <= node.storage.hardState.commit, applied <= node.storage.lastIndex else {
       return
     }
-    snapshotBase = applied
+    (snapshotBase, skippedEntries.sinceBase) = (applied, 0)
     defer {
       if keepsNotes {
         note(.storeSnapshot(node.storage.snapshot, base: node.storage.base.index))
@@ -102,7 +105,7 @@ extension Member {
     incomingStates.removeAll { $0.applied <= snapshot.index }
     durableState = state
     handedOut = max(handedOut, snapshot.index)
-    snapshotBase = snapshot.index
+    (snapshotBase, skippedEntries.sinceBase) = (snapshot.index, 0)
     if applyQueue.isEmpty {
       install(state)
       return openBackend(at: now)

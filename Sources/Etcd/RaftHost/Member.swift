@@ -52,6 +52,8 @@ public struct Member: Sendable {
   var snapshotBase: LogIndex = 0
   /// The index at which it last saved a snapshot to its disk.
   var snapshotSaved: LogIndex = 0
+  /// The entries that skipped writes would have added to the log since those two indexes.
+  var skippedEntries: (sinceBase: UInt64, sinceSaved: UInt64) = (0, 0)
 
   var applyQueue = ApplyQueue()
   var slowCommits = SlowBackendCommits()
@@ -98,6 +100,8 @@ public struct Member: Sendable {
     case idle
     /// An fsync is under way.
     case persisting
+    /// A Ready waits for an fsync of skipped writes.
+    case awaitingDisk
     /// A follower holds its answers back until a change of the membership is applied.
     case awaitingApply
     /// See `failure`.
@@ -155,7 +159,9 @@ public struct Member: Sendable {
     at now: SimTime, books: inout GroupBooks, output: inout MemberOutput
   ) {
     // The first that comes during a write is kept (Go's ticker has room for one).
-    if options.server.isWhole, phase == .persisting, now - persistingSince > options.heartbeat {
+    if options.server.isWhole, phase == .persisting || phase == .awaitingDisk,
+      now - persistingSince > options.heartbeat
+    {
       return
     }
     lastTick = now

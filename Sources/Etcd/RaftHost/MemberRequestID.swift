@@ -14,6 +14,8 @@ import FedsimSimKernel
   static var revoke: MemberRequestID { MemberRequestID(.max - 2) }
   /// The leader has its office confirmed, by a read that nobody waits for.
   static var leadership: MemberRequestID { MemberRequestID(.max - 3) }
+  /// An entry stands for writes that the run has skipped; nobody waits.
+  static var skipped: MemberRequestID { MemberRequestID(.max - 4) }
 }
 
 /// The head of every log entry a member proposes: who asked, and which life of which member

@@ -30,6 +30,7 @@ extension KeptRun<SeedResult> {
     }
     let labels =
       (plan.needsMetricsByLoad ? ["by load"] : []) + (plan.needsOutageMetrics ? ["by outage"] : [])
+      + (plan.kubernetes.contains(where: plan.maySkipRenewals) ? ["skips renewals"] : [])
     return (windows + labels + [ResolvedPlan(plan: inputs).text, plan.digestText]).joined(
       separator: "\n")
   }

@@ -17,7 +17,7 @@ extension Metric {
     .podsReplacedAfter, .replacementStage,
     .podsAutoscaled, .nodesShort, .nodesAdded, .nodesDeleted, .autoscalerStopped, .podsMissing,
     .apiRecoveredAfter,
-    .objectsLost, .objectWriteRate, .objectWrites, .objectBytes,
+    .objectsLost, .objectWriteRate, .objectWrites, .objectBytes, .skippedRenewals,
   ]
 
   /// Declares the metric "kubernetes.`name`", which has the label `cluster` besides `labels`.
@@ -308,4 +308,9 @@ extension Metric {
     .scalar, "etcd.bytes", "object bytes written", .bytes, [.kind], better: .neither,
     hasWindows: false,
     "Total size of the objects that etcd committed for the cluster, by the kind of object.")
+  public static let skippedRenewals: Metric = kubernetes(
+    .scalar, "nodes.skippedRenewals", "skipped Lease renewals", .count, [], better: .neither,
+    hasWindows: false,
+    "Number of Lease renewals of healthy nodes that were counted without being simulated "
+      + "(`skipIdleHeartbeats`).")
 }

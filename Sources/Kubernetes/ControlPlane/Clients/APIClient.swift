@@ -41,6 +41,8 @@ struct APIClient: Sendable {
   private var lastHeard: SimTime = .zero
   private var isEstablished: Bool = false
   private var isPinging: Bool = false
+  /// Whether calls that the run skips keep the connection from falling silent.
+  var isKeptAlive: Bool = false
   private var pending: [PendingCall] = []
   private var callCount: Int = 0
   private var inputs: FIFOQueue<Input> = FIFOQueue()
@@ -53,8 +55,14 @@ struct APIClient: Sendable {
   var nextDeadline: SimTime {
     guard connection != nil else { return .distantFuture }
     let wait = isPinging ? silenceLimit : silenceLimit - min(Self.pingTimeout, silenceLimit / 3)
-    return pending.reduce(lastHeard + wait) { min($0, $1.deadline, $1.retryAt) }
+    let silence = isKeptAlive ? .distantFuture : lastHeard + wait
+    return pending.reduce(silence) { min($0, $1.deadline, $1.retryAt) }
   }
+
+  /// Whether the server has answered on the connection, and has not been silent for long since.
+  var isResponsive: Bool { connection != nil && isEstablished && !isPinging }
+
+  mutating func recordSkippedResponse(at time: SimTime) { lastHeard = max(lastHeard, time) }
 
   mutating func nextInput() -> Input? { inputs.popFirst() }
 

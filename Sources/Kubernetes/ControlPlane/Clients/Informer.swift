@@ -24,6 +24,7 @@ struct Informer: Sendable {
   }
 
   var nextDeadline: SimTime { reflector.nextDeadline }
+  var isWatching: Bool { reflector.phase == .watching }
 
   /// Begins with a list, as a process does that has no cache yet.
   mutating func start(_ client: inout APIClient, _ context: inout ClusterContext) {

@@ -59,15 +59,47 @@ struct Kubelet: Sendable {
 
   var nextDeadline: SimTime {
     min(
-      min(client.nextDeadline, informer.nextDeadline, pods.nextDeadline), nextHeartbeat, nextStatus,
+      min(client.nextDeadline, informer.nextDeadline, pods.nextDeadline),
+      isQuiet ? .distantFuture : nextHeartbeat, nextStatus,
       podsRestartAt)
+  }
+
+  /// Whether the renewals of the Lease are skipped. All other calls are still made.
+  var isQuiet: Bool {
+    get { client.isKeptAlive }
+    set { client.isKeptAlive = newValue }
+  }
+
+  /// The time of the next renewal; nil if one is in flight, or if the last one has not succeeded.
+  var routineRenewal: SimTime? {
+    let isRoutine = leaseRevision != nil && failedUpdates == 0 && client.isResponsive
+    return isRoutine && nextHeartbeat != .distantFuture ? nextHeartbeat : nil
+  }
+
+  /// Returns whether the last renewal has succeeded, or was sent at most `limit` ago.
+  func isRenewalOnTime(within limit: SimDuration, at now: SimTime) -> Bool {
+    routineRenewal != nil || now - heartbeatSent <= limit
+  }
+
+  /// Acts as if the next renewal had succeeded at `time`, and returns when the one after it is due.
+  mutating func skipRenewal(completedAt time: SimTime, isFake: Bool) -> SimTime {
+    precondition(isQuiet && nextHeartbeat <= time, "only a due renewal of a quiet node is skipped")
+    heartbeatSent = nextHeartbeat
+    client.recordSkippedResponse(at: time)
+    scheduleRenewal(after: time, isFake: isFake)
+    return nextHeartbeat
+  }
+
+  private mutating func scheduleRenewal(after completion: SimTime, isFake: Bool) {
+    nextHeartbeat =
+      isFake ? heartbeatSent + Self.period : completion + draws.jittered(Self.period, perMille: 40)
   }
 
   mutating func advance(_ context: inout ClusterContext) {
     client.advance(&context)
     while let input = client.nextInput() { handle(input, &context) }
     informer.advance(&client, &context)
-    if context.now >= nextHeartbeat {
+    if context.now >= nextHeartbeat, !isQuiet {
       (nextHeartbeat, heartbeatSent) = (.distantFuture, context.now)
       let verb: APIRequest.Verb =
         leaseRevision.map { .write(.renew(.lease(holder: nil)), expected: $0) } ?? .get
@@ -143,13 +175,17 @@ struct Kubelet: Sendable {
     _ response: APIResponse, wasRead: Bool, _ context: inout ClusterContext
   ) {
     nextHeartbeat = context.now
+    // A conflict or a silent connection may concern only this node, and not its route.
+    if let connection = client.connection, !wasRead,
+      [.ok, .rejected, .etcdError].contains(response.status)
+    {
+      context.quiet.recordRenewal(
+        on: connection, sent: heartbeatSent, succeeded: response.isOK, at: context.now)
+    }
     if response.isOK {
       (leaseRevision, failedUpdates) = (response.version.revision, 0)
       backoff.reset()
-      if wasRead { return }
-      nextHeartbeat =
-        context.settings.hasFakeKubelets
-        ? heartbeatSent + Self.period : context.now + draws.jittered(Self.period, perMille: 40)
+      if !wasRead { scheduleRenewal(after: context.now, isFake: context.settings.hasFakeKubelets) }
     } else if wasRead {
       nextHeartbeat = context.now + backoff.next()
     } else {

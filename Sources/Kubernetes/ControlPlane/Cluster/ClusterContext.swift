@@ -9,6 +9,7 @@ struct ClusterContext: Sendable {
   var effects: [ClusterEffect] = []
   var balancer: LoadBalancer
   var cloud: CloudMachines = CloudMachines()
+  var quiet: QuietNodes
   /// The connections that clients have left since the servers were last told.
   var closedConnections: [APIMessage.Connection] = []
   /// The ReplicaSets of each Deployment by template, which stand for their names. Never iterated.
@@ -28,6 +29,7 @@ struct ClusterContext: Sendable {
   init(settings: KubernetesSettings, layout: KubernetesLayout, balancer: LoadBalancer, seed: UInt64)
   {
     (self.settings, self.layout, self.balancer, self.seed) = (settings, layout, balancer, seed)
+    quiet = QuietNodes(settings, layout)
     nextID =
       layout.addOnWorkloadID.map { $0 + 2 } ?? layout.firstFreeID + (layout.addOns == nil ? 0 : 1)
   }

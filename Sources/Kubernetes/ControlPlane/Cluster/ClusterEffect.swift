@@ -15,6 +15,8 @@ public enum ClusterEffect: Sendable {
 public enum ClusterReport: Sendable {
   /// etcd has committed a change.
   case committed(ObjectChange)
+  /// These renewals of quiet nodes count as committed.
+  case renewalsSkipped([SkippedRenewal])
   /// A recovery of etcd has taken these objects back to an earlier version.
   case restored([ObjectChange])
   case nodePower(node: Int, isOn: Bool)

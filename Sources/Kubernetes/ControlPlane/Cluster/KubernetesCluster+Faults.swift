@@ -58,6 +58,7 @@ extension KubernetesCluster {
     _ fault: ProcessFault, into process: ProcessID, begins: Bool, at now: SimTime
   ) {
     context.now = now
+    if process.kind == .kubelet { resumeRenewals(of: process.index) }
     let (before, change) = (self[process], begins ? 1 : -1)
     switch fault {
     case .crash: self[process].crashes += change

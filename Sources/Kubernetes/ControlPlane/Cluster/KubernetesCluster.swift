@@ -270,6 +270,9 @@ public struct KubernetesCluster: Sendable {
       }
       next = servers[index].nextDeadline
     case .kubelet:
+      if kubelets[index].isQuiet, kubelets[index].client.connection == nil {
+        resumeRenewals(of: index)
+      }
       kubelets[index].advance(&context)
       next = kubelets[index].nextDeadline
     case .manager:

@@ -58,6 +58,7 @@ struct ManagerProcess: Sendable {
   var isLeader: Bool { elector.role == .leader }
   var hasExited: Bool { elector.role == .exited }
   var runsControllers: Bool { controllers != nil }
+  var isWatching: Bool { informer.isWatching }
 
   var nextDeadline: SimTime {
     let own = min(client.nextDeadline, elector.nextDeadline)

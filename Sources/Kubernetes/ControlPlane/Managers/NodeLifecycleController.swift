@@ -9,6 +9,8 @@ struct NodeLifecycleController: Controller {
     /// The revision of the node's Lease in the last pass; nil before the first, and while the
     /// Node does not exist.
     var leaseRevision: Revision?
+    /// The last skipped renewal of the Lease in that pass, which stands for a new revision.
+    var skippedRenewal: SimTime = .zero
     var heardAt: SimTime
     var isReady: Bool = true
     /// Whether the node waits for its taint, or a change of the taint is in flight.
@@ -69,7 +71,7 @@ struct NodeLifecycleController: Controller {
       podsToMark.count < io.settings.version.nodeWorkers
     {
       cursor = node + 1
-      examine(node, &io)
+      examine(node, skippedRenewal: context.quiet.lastRenewal(of: node, at: io.now), &io)
     }
     if cursor == nodes.count, podsToMark.isEmpty {
       (cursor, nextPass) = (nil, io.now + Self.pause)
@@ -87,7 +89,7 @@ struct NodeLifecycleController: Controller {
     }
   }
 
-  private mutating func examine(_ node: Int, _ io: inout ControllerIO) {
+  private mutating func examine(_ node: Int, skippedRenewal: SimTime, _ io: inout ControllerIO) {
     let (id, lease) = (
       io.layout.nodeID(node), io.cache.version(of: io.layout.leaseID(ofNode: node))
     )
@@ -97,8 +99,11 @@ struct NodeLifecycleController: Controller {
     }
     let isFirstPass = nodes[node].leaseRevision == nil
     // A kubelet that has reported its Node as ready again has been heard too.
-    if lease.revision != nodes[node].leaseRevision || object.isReady && !nodes[node].isReady {
+    if lease.revision != nodes[node].leaseRevision || skippedRenewal != nodes[node].skippedRenewal
+      || object.isReady && !nodes[node].isReady
+    {
       (nodes[node].leaseRevision, nodes[node].heardAt) = (lease.revision, io.now)
+      nodes[node].skippedRenewal = skippedRenewal
     }
     let isSilent = io.now - nodes[node].heardAt > io.settings.nodeGrace
     nodes[node].isReady = object.isReady

@@ -91,7 +91,7 @@ struct SweepCommand: Subcommand {
     if !context.isShard { try outputs.checkCreatable() }
     let reader = SweepPlanBuilder(
       source: source, bytes: try source.bytes(in: context.terminal), overrides: overrides,
-      variations: variations, rule: rule, context: context)
+      variations: variations, rule: rule, metrics: metrics ?? [], context: context)
     let sweep = Sweep(
       variations: variations, jobs: jobs, metrics: metrics, reader: reader, context: context)
     let (grid, searches) = try sweep.initialGrid()

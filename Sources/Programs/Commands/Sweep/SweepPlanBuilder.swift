@@ -18,7 +18,15 @@ struct SweepPlanBuilder {
   let overrides: [String]
   let variations: [SweepDimension]
   let rule: String?
+  /// The metrics that `--metric` names.
+  let metrics: [Metric]
   let context: CommandContext
+
+  /// Whether the sweep looks at the load that kubelets cause, which no run may then skip.
+  private var examinesKubelets: Bool {
+    variations.contains { $0.path.split(separator: ".").contains("nodes") }
+      || metrics.contains(where: Plan.metricsOfKubeletCalls.contains)
+  }
 
   /// Returns a variant for each of `values`. Prints the diagnostics of the first invalid one and
   /// throws.
@@ -48,6 +56,9 @@ struct SweepPlanBuilder {
         variant.rule = rule
       }
       plan.rules = variant.rule.map { [$0] } ?? []
+      for group in plan.kubernetes.map(\.group) where examinesKubelets {
+        plan.groups[group].skipsIdleHeartbeats = plan.groups[group].skipsIdleHeartbeats ?? false
+      }
       plan.name += " " + settings.joined(separator: " ")
       variant.plan = plan
       found.append(variant)

@@ -218,6 +218,8 @@ extension PlanBuilder {
       "seats", "probes", "largeZoneAbove", "etcdOnly", "podsOnControlPlane", "localAPIServer",
     ]
     for key in providerKeys where cluster.settings.isManaged {
+      // This key configures the simulation, and not etcd.
+      if key == "etcd", view.node(key)?.members?.map(\.key) == ["skipIdleHeartbeats"] { continue }
       rejectIfSet(key, in: view, "is up to the provider of a managed control plane")
     }
     let nodes = cluster.workerCount

@@ -70,10 +70,11 @@ package struct DesignWriter {
       return ["kubernetes": onlyControlPlane + ["nodes": nodes] + shared]
     }
     let members = members.map { name, pool -> JSONNode in
-      let head: JSONNode = [
-        "name": .string(name), "controlPlane": controlPlane(at: pool.site),
-        "nodes": .number(pool.count),
-      ]
+      let head: JSONNode =
+        [
+          "name": .string(name), "controlPlane": controlPlane(at: pool.site),
+          "nodes": .number(pool.count),
+        ] + etcd()
       guard isFull else { return head + shared }
       let most = max(pool.count, (pool.peak * Double(request.nodes)).roundedUp)
       return head + shared.without("maxPods") + [
@@ -93,14 +94,21 @@ package struct DesignWriter {
 
   private var onlyControlPlane: JSONNode {
     guard design.kind == .stretched else {
-      return ["controlPlane": controlPlane(at: design.controlSites[0])]
+      return ["controlPlane": controlPlane(at: design.controlSites[0])] + etcd()
     }
-    let etcd: JSONNode = [
+    let timers: JSONNode = [
       "leader": .string(design.controlSites[0].name), "heartbeat": .time(heartbeat),
       "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
     ]
     let machines = JSONNode.object(design.controlSites.map { ($0.name, .number(1)) })
-    return ["controlPlane": machines, "etcd": etcd, "toleration": .string(Self.toleration)]
+    return ["controlPlane": machines] + etcd(timers) + ["toleration": .string(Self.toleration)]
+  }
+
+  /// Returns the key `etcd` with `settings`, and with the current scenario's `skipIdleHeartbeats`.
+  private func etcd(_ settings: JSONNode = [:]) -> JSONNode {
+    let skips = request.base.current?.groups.compactMap(\.skipsIdleHeartbeats).first
+    let all = settings + (skips.map { ["skipIdleHeartbeats": .bool($0)] } ?? [:])
+    return all.members?.isEmpty == false ? ["etcd": all] : [:]
   }
 
   private func currentClusters(_ own: [JSONNode]) -> JSONNode {

@@ -61,6 +61,8 @@ enum SystemChange: Sendable {
   /// The messages and responses in `Engine.output` have been sent.
   case memberResponded(MemberIndex)
   case memberCrashed(MemberIndex, hostSurvives: Bool)
+  /// A fault is about to begin or end, or a step other than a rollout is about to act.
+  case operatorActs
   /// A fault has begun or ended.
   case faultChanged
   case regionChanged(Int, isLost: Bool)

@@ -29,9 +29,7 @@ struct SimulatedSystem {
   init(plan: Plan, seed: UInt64) throws(ExperimentError) {
     context = try ClientContext(plan: plan, seed: seed)
     hasFederatedKubernetes = plan.federation != nil && !plan.kubernetes.isEmpty
-    reportsCommits = plan.startConditions.contains {
-      if case .commitReached = $0 { true } else { false }
-    }
+    reportsCommits = plan.waitsForCommits
     for kind in Self.clientKinds where plan.loads.contains(where: kind.isUsed) {
       kinds.append(kind.init(&context))
     }

@@ -59,8 +59,10 @@ struct HostedCluster: Sendable {
   let hasLocalApplier: Bool
   /// What the model has to tell the federation and the GitOps tool, oldest first.
   var addOnEvents: [AddOnEvent] = []
+  /// The state of skipping Lease renewals; nil if the cluster simulates all of them.
+  var skipping: RenewalSkipping?
   /// For each location and server, the path to the server and the path back.
-  private var paths: [PathID] = []
+  private(set) var paths: [PathID] = []
   /// The backlog of each entry of `paths` that has one. Never iterated.
   private var backlogs: [Int: Backlog] = [:]
   private let backlogLifetime: SimDuration
@@ -88,6 +90,7 @@ struct HostedCluster: Sendable {
     loads = context.loads.indices.filter {
       whole.loads[$0].apiServerZone != nil && whole.loads[$0].group == plan.group
     }
+    skipping = RenewalSkipping(plan, nodeCount: layout.workers.upperBound, context.engine)
     let catalogue = context.engine.keys.catalogue
     firstKey = context.isFederated ? catalogue.firstForeignKey : catalogue.keyCount
     // A client has closed its connection by the time that a message is given up.
@@ -157,6 +160,8 @@ struct HostedCluster: Sendable {
       tick(&context)
       placeAgent(at: context.now)
       sampleState(&context)
+      updateQuietNodes(&context)
+    case .storeRenewals: storeSkippedRenewals(&context)
     case .gitOps: preconditionFailure("a cluster got an event of the GitOps tool")
     }
   }

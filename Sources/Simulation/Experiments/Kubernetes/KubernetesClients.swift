@@ -18,6 +18,8 @@ struct KubernetesClients: ClientKind {
       /// etcd's watch events up to this revision reach an API server.
       case cacheUpdate(server: Int16, revision: Int64)
       case tick
+      /// etcd's leader is told of the Lease renewals that have been skipped.
+      case storeRenewals
       /// An event of the GitOps controller in the cluster.
       case gitOps(GitOpsHost.Event)
     }
@@ -33,6 +35,7 @@ struct KubernetesClients: ClientKind {
       case .cacheUpdate: 83
       case .tick: 84
       case .gitOps: 85
+      case .storeRenewals: 86
       }
     }
   }
@@ -157,13 +160,25 @@ struct KubernetesClients: ClientKind {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
     case .memberStepped(let member):
-      guard !context.engine.output.applied.isEmpty,
-        let index = indexes[context.engine.cluster(of: member)]
+      let hasApplied = !context.engine.output.applied.isEmpty
+      let hasNewRole = !context.engine.output.roleChanges.isEmpty
+      guard hasApplied || hasNewRole, let index = indexes[context.engine.cluster(of: member)]
       else { return }
-      clusters[index].handleAppliedEntries(at: member, &context)
+      if hasNewRole { clusters[index].resumeRenewals(&context) }
+      if hasApplied { clusters[index].handleAppliedEntries(at: member, &context) }
       return flush(index, &context)
+    case .operatorActs:
+      for index in clusters.indices where clusters[index].skipping != nil {
+        clusters[index].resumeRenewals(&context)
+        flush(index, &context)
+      }
+      return
     case .clusterRequestsQueued: return deliverRequests(&context)
     case .runEnded:
+      for index in clusters.indices where clusters[index].skipping != nil {
+        clusters[index].chargeSkippedRenewals(&context)
+        flush(index, &context)
+      }
       gitOps?.finish(context.engine)
       return meter.finish(context.engine)
     case .rolloutDue(let step) where context.engine.plan.steps[step].route == .git:

@@ -28,6 +28,7 @@ struct KubernetesObserver: Sendable {
   private var commandsInFault: [(all: Int64, failed: Int64)]
   /// The measured writes and their bytes, by `APIObject.kindIndex`.
   private var writes: [(count: Int64, bytes: Int64)] = APIObject.kindNames.map { _ in (0, 0) }
+  private var skippedRenewals: Int64 = 0
 
   init(_ plan: KubernetesPlan, objects: ObjectCache, in whole: Plan) {
     (self.plan, layout) = (plan, plan.layout(of: whole.groups[plan.group]))
@@ -92,6 +93,7 @@ struct KubernetesObserver: Sendable {
         rollouts.recordEviction(in: pod.deployment)
       }
       if !isOfGitOpsController(change) { pods.observe(change, &recorder) }
+    case .renewalsSkipped(let renewals): record(renewals, measuredFrom: engine.measuredFrom)
     case .nodePower(let node, let isOn): pods.setPower(of: node, isOn: isOn, &recorder)
     case .podsRestarted(let node): pods.endStops(on: node, &recorder)
     case .podCrashed(let pod, let isCrashed): pods.setCrashed(isCrashed, pod: pod, &recorder)
@@ -136,6 +138,19 @@ struct KubernetesObserver: Sendable {
       .rolloutDropped:
       rollouts.consume(report, isDisrupted: engine.disruptions.activeCount > 0, &recorder)
     }
+  }
+
+  private mutating func record(_ renewals: [SkippedRenewal], measuredFrom: SimTime) {
+    for renewal in renewals {
+      pods.nodes[renewal.node].lastHeartbeat = renewal.time
+      pods.nodes[renewal.node].lastContact = renewal.time
+    }
+    let (count, lease) = (
+      Int64(renewals.count { $0.time >= measuredFrom }), APIObject.lease(holder: nil)
+    )
+    writes[lease.kindIndex].count += count
+    writes[lease.kindIndex].bytes += count * Int64(lease.size(nodeSize: plan.settings.nodeSize))
+    skippedRenewals += count
   }
 
   /// The metrics of pods leave out the GitOps controller, whose outage blocks deployments instead.
@@ -238,6 +253,7 @@ struct KubernetesObserver: Sendable {
       recorder.count(.objectWrites, labels, count)
       recorder.count(.objectBytes, labels, bytes)
     }
+    recorder.count(.skippedRenewals, recorder.labels(), skippedRenewals)
     return recorder.records
   }
 }

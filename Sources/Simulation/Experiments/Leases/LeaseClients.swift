@@ -104,6 +104,7 @@ struct LeaseClients: ClientKind {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
     case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
+      .operatorActs,
       .runEnded:
       break
     case .memberStepped(let member):

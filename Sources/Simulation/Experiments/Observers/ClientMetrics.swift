@@ -182,6 +182,16 @@ struct ClientMetrics: Sendable {
     return phase
   }
 
+  /// Counts writes that were not simulated as successes. They have no latency.
+  mutating func recordSkippedWrites(_ count: Int64, of load: LoadIndex, at now: SimTime) {
+    guard now >= measuredFrom else { return }
+    loads[load].phases[phases.current.index].counts.succeeded += count
+    updateCounts(load, at: now) {
+      ($0.offered, $0.succeeded) = ($0.offered + count, $0.succeeded + count)
+      ($0.completed, $0.completedWrites) = ($0.completed + count, $0.completedWrites + count)
+    }
+  }
+
   mutating func recordError(_ error: RequestFailure, of load: LoadIndex, at time: SimTime) {
     updateCounts(load, at: time) { $0.errors[error, default: 0] += 1 }
   }

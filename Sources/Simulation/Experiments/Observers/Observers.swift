@@ -65,6 +65,8 @@ struct Observers: Sendable {
         id, context.endedOperations[index], succeeded: outcome == .succeeded, update, context.engine
       )
     case .updateConflicted(let load, let time): clients.recordConflict(of: load, at: time)
+    case .writesSkipped(let load, let count):
+      clients.recordSkippedWrites(Int64(count), of: load, at: now)
     case .clientsLost(let load): clients.setLost(true, load, at: now)
     case .clientsReturned(let load): clients.setLost(false, load, at: now)
     case .read(let key, let staleness, let member, let from, let to):

@@ -17,6 +17,8 @@ enum RunObservation: Sendable {
   /// A transaction of a measured, guarded update that was due at the given time found that its key
   /// had changed.
   case updateConflicted(LoadIndex, SimTime)
+  /// This many writes of an API server were skipped, and count as successful.
+  case writesSkipped(LoadIndex, count: Int)
   /// The clients of a load were lost with their region, or came back.
   case clientsLost(LoadIndex)
   case clientsReturned(LoadIndex)

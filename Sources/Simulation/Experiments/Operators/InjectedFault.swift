@@ -20,6 +20,7 @@ struct InjectedFault: Sendable {
   /// Begins or ends the fault.
   mutating func inject(begins: Bool, _ system: inout SimulatedSystem) {
     hasBegun = true
+    system.notifyClients(of: .operatorActs)
     let affectsMembers = if case .endpoints = plan.kind { false } else { true }
     for region in affectedRegions(system.engine) {
       system.engine.recordRegionFault(in: region, begins: begins, affectsMembers: affectsMembers)

@@ -65,6 +65,7 @@ struct Operators: Sendable {
     case .fault(let index, begins: false): faults[index].inject(begins: false, &system)
     case .step(let index, let token):
       guard steps[index].token == token, steps[index].phase != .ended else { return }
+      if !plan.steps[index].isRollout { system.notifyClients(of: .operatorActs) }
       let backup = plan.steps[index].group.flatMap { backups[ClusterID($0)] }
       steps[index].advance(backup: backup, &system)
       scheduleDependentsIfEnded(index, &system.engine)
@@ -184,12 +185,6 @@ extension Engine {
 }
 
 extension Plan {
-  /// The start conditions of all faults, and of the steps that do not follow another step.
-  var startConditions: [ScenarioFault.Start] {
-    faults.map(\.start)
-      + steps.compactMap { if case .event(let start) = $0.start { start } else { nil } }
-  }
-
   /// Returns the labels of the metrics of `step`: its kind, and its cluster, region or hub.
   func labels(of step: StepPlan) -> Labels {
     var subject = groups[step.group ?? federation?.hub ?? 0].name

@@ -80,6 +80,7 @@ struct WatchClients: ClientKind {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     switch change {
     case .kubernetesFault, .siteDestroyed, .clusterRebuilt, .rolloutDue, .clusterRequestsQueued,
+      .operatorActs,
       .runEnded:
       break
     case .memberStepped(let member): emitChanges(appliedBy: member, &context)

@@ -34,11 +34,7 @@ extension Engine {
   public mutating func send(
     bytes: Int, on path: PathID, as kind: TrafficKind, connections: Int = 1, isBulk: Bool = false
   ) -> SimTime? {
-    if let link = network.interRegionLink(of: path) {
-      countTraffic(bytes: bytes, messages: connections, on: link, as: kind)
-    } else if isMeasuring, !network.isWithinZone(path) {
-      traffic.zoneBytes += Int64(bytes)
-    }
+    countTraffic(bytes: bytes, messages: connections, on: path, as: kind)
     let outcome =
       isBulk
       ? network.sendBulk(on: path, bytes: bytes, at: now)
@@ -57,9 +53,21 @@ extension Engine {
     return runtimes[member].toPeerHops[position].delivery(of: arrival)
   }
 
-  @inline(__always) private mutating func countTraffic(
-    bytes: Int, messages: Int, on link: Int, as kind: TrafficKind
+  /// Counts `count` messages of `bytes` each as traffic of `path`, without sending them.
+  public mutating func countSkipped(
+    _ count: Int, of bytes: Int, on path: PathID, as kind: TrafficKind
   ) {
+    countTraffic(bytes: count * bytes, messages: count, on: path, as: kind)
+    network.count(packets: count, bytes: count * bytes, on: path)
+  }
+
+  @inline(__always) private mutating func countTraffic(
+    bytes: Int, messages: Int, on path: PathID, as kind: TrafficKind
+  ) {
+    guard let link = network.interRegionLink(of: path) else {
+      if isMeasuring, !network.isWithinZone(path) { traffic.zoneBytes += Int64(bytes) }
+      return
+    }
     guard isMeasuring else {
       traffic.earlierBytes[link] += Int64(bytes)
       return

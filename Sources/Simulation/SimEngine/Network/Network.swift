@@ -265,6 +265,19 @@ public struct Network: Sendable {
   /// Whether a fault cuts the stream now.
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
+  /// Returns whether path `id` passes all packets at `now`, and none is more than `slack` late.
+  func isClear(_ id: PathID, within slack: SimDuration, at now: SimTime) -> Bool {
+    let i = Int(id.index)
+    return !isCut(id) && streams[i].passesFrom <= now && lossPartsPerMillion(ofStream: i) == 0
+      && streams[i].lastArrival <= now + medianDelay(of: id) + slack
+  }
+
+  /// Adds packets that are not simulated to the traffic of the link that path `id` uses.
+  mutating func count(packets: Int, bytes: Int, on id: PathID) {
+    traffic[streams[Int(id.index)].link].packets += Int64(packets)
+    traffic[streams[Int(id.index)].link].bytes += Int64(bytes)
+  }
+
   /// Cuts every path for which `affects` returns true, or undoes one such cut. `restartsHosts` says
   /// that a host restarts when the cut ends, and so reconnects immediately.
   public mutating func setCut(

@@ -1,0 +1,119 @@
+import FedsimFederation
+import FedsimKeyValue
+import FedsimPlans
+import FedsimRaftCore
+import FedsimRaftHost
+import FedsimSimKernel
+
+// An owner may skip routine writes while their cluster is steady. These functions say when it is,
+// and charge the cluster for the writes as if they had been simulated.
+extension Engine {
+  /// The wait at a processor, a disk or a connection from which it counts as a queue.
+  private static let queueLimit: SimDuration = .milliseconds(100)
+
+  /// Returns whether `path` is connected, loses no packets and has no queue.
+  public func isClear(_ path: PathID) -> Bool {
+    network.isClear(path, within: Self.queueLimit, at: now)
+  }
+
+  /// Returns the leader of `cluster` followed by the members that keep up with it; nil unless the
+  /// cluster is steady.
+  ///
+  /// A member may be absent only if it already needs a snapshot. Until then, the number of entries
+  /// that it misses decides how it will catch up.
+  public func steadyMembers(of cluster: ClusterID) -> [MemberIndex]? {
+    guard let leader = groups[cluster].reachableLeader, isSteady(leader) else { return nil }
+    var steady = [leader]
+    for member in groups[cluster].members where member != leader && !runtimes[member].isRetired {
+      guard reaches(member, from: leader) else {
+        if members[member].node.lastIndex + 1 < members[leader].node.firstIndex { continue }
+        return nil
+      }
+      guard isSteady(member), members[member].knownLeader == members[leader].id,
+        isClear(runtimes[leader].appendsToPeer[position(of: member)]),
+        isClear(runtimes[member].toPeer[position(of: leader)])
+      else { return nil }
+      steady.append(member)
+    }
+    return steady
+  }
+
+  /// Returns whether `member` serves without a queue or a slow disk, and is not near its quota.
+  private func isSteady(_ member: MemberIndex) -> Bool {
+    let store = members[member].store
+    let unapplied =
+      Int64(members[member].committedIndex.rawValue) - Int64(members[member].appliedIndex.rawValue)
+    let wait = max(
+      runtimes[member].processor.backlog(at: now), members[member].disk.backlog(at: now),
+      members[member].options.applyCost * unapplied)
+    return isServing(member) && runtimes[member].catchUp == nil && wait < Self.queueLimit
+      && members[member].disk.extra == .zero && members[member].backendHeldUntil <= now
+      && store.alarms.isEmpty && store.backendSize < store.options.quotaInBytes / 10 * 9
+  }
+
+  /// Returns the highest rate per second at which writes of `value` may be skipped in `cluster`.
+  ///
+  /// Skipped writes do not occupy processors, links or a disk's bandwidth, so they may need at most
+  /// a tenth of each. They do delay fsyncs, which is accurate up to one write for each fsync.
+  public func skippableRate(of value: Value, in cluster: ClusterID) -> Int {
+    let (group, machine) = (groups[cluster], groups[cluster].plan.machine)
+    // A processor that sleeps between requests, or is shared, notices any change of its load.
+    guard machine.wakeUp == .zero, group.sharedProcessors == nil else { return 0 }
+    let bytes = Self.requestBytes + Int(value.sizeInBytes)
+    let messages = 2 * group.members.count
+    var costs = [(machine.request + machine.message * Int64(messages)) * 10, machine.apply * 10]
+    for member in group.members {
+      let disk = members[member].disk
+      costs += [disk.skipped.meanDuration, disk.time(toWrite: bytes) * 10]
+      for other in plan.regions.indices {
+        let (own, count) = (region(of: member), plan.regions.count)
+        costs += [own * count + other, other * count + own]
+          .compactMap { plan.links[$0].bytesPerSecond }
+          .map { SimDuration(bytes: bytes * group.members.count, perSecond: $0) * 10 }
+      }
+    }
+    return Int(1_000_000_000 / max(1, costs.max()?.nanoseconds ?? 0))
+  }
+
+  /// Counts the Raft messages of skipped writes of `value`.
+  ///
+  /// - Parameters:
+  ///   - counts: The number of writes that each of `steady` would have received from clients.
+  ///   - steady: The result of `steadyMembers` for the time of the writes.
+  public mutating func countRaftTraffic(of value: Value, counts: [Int], at steady: [MemberIndex]) {
+    let (leader, total) = (steady[0], counts.reduce(0, +))
+    let (id, term, index) = (
+      members[leader].id, members[leader].node.term, members[leader].appliedIndex
+    )
+    let payload =
+      UInt32(Member.mutationOffset + CommandCoding.stride) + value.sizeInBytes
+      + UInt32(members[leader].store.options.keySizeInBytes)
+    let entries = [Entry(term: term, index: index, omittedBytes: payload)]
+    let proposal = Message(.propose, to: id, from: id, entries: entries)
+    let response = Message(.appendResponse, to: id, from: id, term: term, index: index)
+    let commit = Message(
+      .append, to: id, from: id, term: term, logTerm: term, index: index, commit: index)
+    var append = commit
+    append.entries = entries
+    for (member, forwarded) in zip(steady, counts).dropFirst() {
+      let out = runtimes[leader].appendsToPeer[position(of: member)]
+      let back = runtimes[member].toPeer[position(of: leader)]
+      // A follower acknowledges each fsync, learns of the commit, and acknowledges that too.
+      let syncs = members[member].disk.skipped.takeCount(at: now)
+      for (message, count, path) in [
+        (proposal, forwarded, back), (append, total, out), (commit, syncs, out),
+        (response, 2 * syncs, back),
+      ] {
+        countSkipped(count, of: Int(message.encodedSize) + Self.frameBytes, on: path, as: .raft)
+      }
+    }
+    _ = members[leader].disk.skipped.takeCount(at: now)
+  }
+
+  /// Adds `count` skipped writes, each with the effect of `mutation`, to the database of the
+  /// cluster that `leader` leads.
+  public mutating func storeSkipped(_ mutation: Mutation, count: Int, at leader: MemberIndex) {
+    groups[cluster(of: leader)].commitCount += Int64(count - 1)
+    step(leader) { $0.proposeSkipped(mutation, count: count, at: $1, books: &$2, output: &$3) }
+  }
+}
