@@ -32,7 +32,7 @@ extension APIServer {
       call.seats = (level, min(width, 10, levels[level].seats))
     }
     let slot = calls.insert(call)
-    slotLimit = max(slotLimit, slot + 1)
+    if slot < isSlotUsed.count { isSlotUsed[Int(slot)] = true } else { isSlotUsed.append(true) }
     nextSweep = min(nextSweep, deadline)
     guard let level = call.seats?.level else { return begin(slot, &etcd, &context) }
     levels[level].waiting.append((slot, calls.generation(of: slot)))
@@ -240,7 +240,7 @@ extension APIServer {
   mutating func sweep(_ etcd: inout CommittedObjects, _ context: inout ClusterContext) {
     let now = context.now
     nextSweep = .distantFuture
-    for slot in 0..<slotLimit {
+    for slot in 0..<UInt32(isSlotUsed.count) where isSlotUsed[Int(slot)] {
       guard let call = calls[slot] else { continue }
       let isQueued = if case .queued = call.stage { true } else { false }
       if call.resumesAt <= now {
@@ -262,6 +262,7 @@ extension APIServer {
     _ slot: UInt32, _ status: APIResponse.Status, size: Int? = nil, _ context: inout ClusterContext
   ) {
     guard var call = calls.remove(slot) else { preconditionFailure("a call ended twice") }
+    isSlotUsed[Int(slot)] = false
     let wasQueued = if case .queued = call.stage { true } else { false }
     if wasQueued { call.seats = nil }
     if let (level, count) = call.seats { levels[level].freeSeats += count }

@@ -38,8 +38,8 @@ struct APIServer: Sendable {
   private(set) var servesFrom: SimTime? = .zero
   var cache: WatchCache
   var calls: Slab<Call> = Slab()
-  /// One more than the highest slot that `calls` has used.
-  var slotLimit: UInt32 = 0
+  /// Whether each slot of `calls` has a call. After a burst, most slots stay empty.
+  var isSlotUsed: [Bool] = []
   var levels: [PriorityLevel]
   var processors: ProcessorPool = ProcessorPool(count: APIServerCosts.processors)
   /// The earliest time at which a call may time out or resume.
@@ -99,7 +99,10 @@ struct APIServer: Sendable {
 
   /// Kills the process, which loses its calls, its watchers and its cache.
   mutating func stop(_ context: ClusterContext) {
-    for slot in 0..<slotLimit where calls[slot] != nil { _ = calls.remove(slot) }
+    for slot in isSlotUsed.indices {
+      _ = calls.remove(UInt32(slot))
+      isSlotUsed[slot] = false
+    }
     (servesFrom, livenessFailures, nextSweep) = (nil, 0, .distantFuture)
     levels = PriorityLevel.all(sharing: context.settings.seats)
     processors.reset()

@@ -125,6 +125,7 @@ public struct KubernetesCluster: Sendable {
 
   /// Moves the pending effects to the end of `effects`.
   public mutating func takeEffects(into effects: inout [ClusterEffect]) {
+    if effects.isEmpty { return swap(&effects, &context.effects) }
     effects += context.effects
     context.effects.removeAll(keepingCapacity: true)
   }

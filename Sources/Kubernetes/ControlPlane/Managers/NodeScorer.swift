@@ -7,7 +7,8 @@ import FedsimSimKernel
 struct NodeScorer: Sendable {
   /// The zone of each node, numbered from 0.
   private let zones: [Int]
-  private let room: Int
+  /// The score of a node's free room, by its number of pods.
+  private let roomScores: [Int]
   private var draws: Draws
   /// The pods of the ReplicaSet on each node and in each zone. All are zero between two calls.
   private var onNode: [Int]
@@ -15,7 +16,8 @@ struct NodeScorer: Sendable {
 
   init(_ layout: KubernetesLayout, _ settings: KubernetesSettings, draws: Draws) {
     zones = layout.zoneOfEachNode(hasLabels: settings.hasZoneLabels)
-    (room, self.draws) = (settings.maxPods, draws)
+    let room = settings.maxPods
+    (roomScores, self.draws) = ((0..<room).map { 100 * (room - $0 - 1) / room }, draws)
     onNode = zones.map { _ in 0 }
     inZone = Array(repeating: 0, count: (zones.max() ?? 0) + 1)
   }
@@ -29,9 +31,9 @@ struct NodeScorer: Sendable {
     let penalties = spreadPenalties(of: feasible, siblings: siblings)
     guard let least = penalties.min(), let most = penalties.max() else { return nil }
     var (best, highest, ties): (Int?, Int, UInt64) = (nil, -1, 0)
+    let spreadScores = (least...most).map { 100 * (most + least - $0) / most }
     for (node, penalty) in zip(feasible, penalties) {
-      let spread = 100 * (most + least - penalty) / most
-      let score = 2 * spread + 100 * (room - podCounts[node] - 1) / room
+      let score = 2 * spreadScores[penalty - least] + roomScores[podCounts[node]]
       guard score >= highest else { continue }
       (ties, highest) = (score > highest ? 1 : ties + 1, score)
       if draws.below(ties) == 0 { best = node }
@@ -51,9 +53,13 @@ struct NodeScorer: Sendable {
       inZone[zones[node]] += 1
     }
     defer { for node in siblings { (onNode[node], inZone[zones[node]]) = (0, 0) } }
-    return feasible.map { node in
-      let host = Double(onNode[node]) * hostWeight + 2
-      return Int((host + Double(inZone[zones[node]]) * zoneWeight + 4).rounded())
+    func penalty(onNode: Int, inZone: Int) -> Int {
+      Int((Double(onNode) * hostWeight + 2 + Double(inZone) * zoneWeight + 4).rounded())
+    }
+    // Most nodes of a large cluster have no pod of the ReplicaSet.
+    let usual = inZone.map { penalty(onNode: 0, inZone: $0) }
+    return feasible.map {
+      onNode[$0] == 0 ? usual[zones[$0]] : penalty(onNode: onNode[$0], inZone: inZone[zones[$0]])
     }
   }
 }

@@ -13,15 +13,20 @@ struct KubernetesRecorder: Sendable {
   var series: RunSeries
   private let cluster: String
   private let regions: [String]
+  /// The labels of the cluster alone, followed by those of each region. Every pod needs them.
+  private var plainLabels: [Labels] = []
   private let windows: [ExpectRule.Window?]
 
   init(_ plan: Plan, group: Int) {
     (cluster, regions) = (plan.groups[group].name, plan.regions.map(\.name))
     windows = Windows(plan).all
     series = RunSeries(until: .zero + plan.duration)
+    plainLabels = ([nil] + regions.indices.map(Optional.some)).map { labels(region: $0, [:]) }
   }
 
-  func labels(region: Int? = nil, _ others: KeyValuePairs<LabelName, String> = [:]) -> Labels {
+  func labels(region: Int? = nil) -> Labels { plainLabels[(region ?? -1) + 1] }
+
+  func labels(region: Int? = nil, _ others: KeyValuePairs<LabelName, String>) -> Labels {
     Labels(
       [.init(.cluster, cluster)] + (region.map { [.init(.region, regions[$0])] } ?? [])
         + others.map { .init($0, $1) })
