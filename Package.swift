@@ -301,7 +301,7 @@ let package = Package(
       needs: [
         "Experiments", "ScenarioFormat", "Plans", "Federation", "Results", "SimKernel", "SimEngine",
         "Statistics", "TestSupport", "RaftCore", "RaftHost", "KeyValue", "ControlPlane",
-        "SimulationSupport",
+        "SimulationSupport", "Scorecards",
       ], exclude: ["testdata"]),
     tests(
       "CommandLineTests",

@@ -146,6 +146,30 @@ final class SweepCommandTests: XCTestCase {
     }
   }
 
+  func testASweepOfTheKubeletsLoadSkipsNoRenewalsAndReusesNoRunThatDid() throws {
+    let rows: [(words: [String], skips: Bool)] = [
+      (["--vary", "toleration=1m..2m"], true),
+      (["--vary", "toleration=1m..2m", "--find", "client.failed < 1"], false),
+      (["--vary", "toleration=1m..2m", "--metric", "client.failed"], false),
+      (["--vary", "nodes=200,400"], false),
+      (["--vary", "nodes=200,400", "--set", "skipIdleHeartbeats=true"], true),
+    ]
+    try withFolder { folder in
+      try write("kubernetes: {controlPlane: aws:us-east-1, nodes: 300}", to: "\(folder)/a.yaml")
+      for row in rows {
+        let decisions = Mutex<Set<Bool>>([])
+        let simulator = Simulator(
+          run: { plan, seed, _ throws(SimulatorBug) in
+            _ = decisions.withLock { $0.insert(plan.maySkipRenewals(of: plan.kubernetes[0])) }
+            return SeedResult.made(seed: seed, isComplete: true, plan: plan)
+          }, outcome: Simulator.quick.outcome)
+        let stage = Stage(simulator: simulator)
+        stage.run(["sweep", "\(folder)/a.yaml", "--keep", "\(folder)/runs"] + row.words)
+        XCTAssertEqual(decisions.withLock(\.self), [row.skips], "\(row) \(stage.complained)")
+      }
+    }
+  }
+
   func testShortNamesAndWildcardsWork() {
     let paths = ["heartbeat=50ms,100ms", "rtt=1ms..300ms", "groups.*.electionTimeout=2s,3s"]
     for path in paths + ["load.timeout=1s,2s", "rate=5/s,9/s"] {

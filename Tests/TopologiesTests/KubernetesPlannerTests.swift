@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimResults
+import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
@@ -37,6 +38,21 @@ final class KubernetesPlannerTests: XCTestCase {
       let plan = try DesignTrial.all(of: design, request)[0].plan
       XCTAssertEqual(design.workers.count, 3, "\(design.kind)")
       XCTAssertEqual(plan.services.map(\.replication), [nil, .quorum])
+    }
+  }
+
+  func testDesignsSkipRenewalsOnlyIfTheCurrentScenarioAllowsIt() throws {
+    let text = "kubernetes: {controlPlane: aws:us-east-1, nodes: 300}"
+    for (overrides, isManaged) in [([], false), (["skipIdleHeartbeats=false"], true)] {
+      var base = request([0, 3]).base
+      base.current =
+        ScenarioReader.read(bytes: Array(text.utf8), name: "a.yaml", overrides: overrides).plan
+      var request = KubernetesRequest(base, nodes: 300)
+      request.isManaged = isManaged
+      for plan in try KubernetesPlanner(request).plans {
+        XCTAssertEqual(
+          plan.kubernetes.contains(where: plan.maySkipRenewals), overrides.isEmpty, plan.name)
+      }
     }
   }
 

@@ -23,7 +23,11 @@ extension Member {
     case .append where !message.entries.isEmpty:
       appends.note(
         last: message.index + UInt64(message.entries.count), sent: sent, received: now)
-    case .heartbeatResponse: lastHeartbeatAnswer = (message.from, now)
+    case .heartbeatResponse:
+      lastHeartbeatAnswer = (message.from, now)
+      if disk.skipped.interval != nil, node.progress(of: message.from)?.match == node.lastIndex {
+        disk.skipped.counts.idleHeartbeats += 1
+      }
     case .readIndex where node.isLeader:
       if let context = message.entries.first?.data { books.reads.reachedLeader(context, at: now) }
     case .snapshot: keep(state)

@@ -5,12 +5,21 @@ import FedsimSimKernel
 /// The writes arrive as a Poisson process, and all that wait share the next fsync. Those fsyncs
 /// have no events. They are worked out when a simulated Ready has to know whether the disk is busy.
 public struct SkippedSyncs: Sendable {
+  /// What skipped writes have added to the work of a member.
+  public struct Counts: Sendable {
+    /// The fsyncs that only skipped writes needed, and those of them that found the disk idle.
+    public var syncs: Int = 0
+    public var syncsOnIdleDisk: Int = 0
+    /// At a leader, the heartbeat responses of followers that had all simulated entries.
+    public var idleHeartbeats: Int = 0
+  }
+
   /// The mean time between two skipped writes; nil while none are skipped.
-  private(set) var interval: SimDuration?
+  public private(set) var interval: SimDuration?
   /// The arrival of the oldest write that no fsync has covered.
   private var nextWrite: SimTime = .distantFuture
   private var busyUntil: SimTime = .zero
-  private var count: Int = 0
+  var counts: Counts = Counts()
   private var draws: Draws
   private let durations: QuantileTable
 
@@ -32,11 +41,11 @@ public struct SkippedSyncs: Sendable {
     if nextWrite > now || interval == nil { drawWrite(after: now) }
   }
 
-  /// Returns the number of fsyncs since the last call that only skipped writes have needed.
-  public mutating func takeCount(at now: SimTime) -> Int {
+  /// Returns the counts since the last call.
+  public mutating func takeCounts(at now: SimTime) -> Counts {
     advance(to: now)
-    defer { count = 0 }
-    return count
+    defer { counts = Counts() }
+    return counts
   }
 
   /// Returns the rest of the fsync that is in progress at `now`; nil if the disk is free.
@@ -50,9 +59,10 @@ public struct SkippedSyncs: Sendable {
 
   /// Records a simulated fsync, which covers the writes that wait. It `isExtra` if it has no other.
   mutating func recordSync(_ duration: SimDuration, isExtra: Bool, at now: SimTime) {
-    busyUntil = now + duration
+    defer { busyUntil = now + duration }
     guard hasWaitingWrite(at: now) else { return }
-    if isExtra { count += 1 }
+    if isExtra { counts.syncs += 1 }
+    if isExtra, nextWrite > busyUntil { counts.syncsOnIdleDisk += 1 }
     drawWrite(after: now)
   }
 

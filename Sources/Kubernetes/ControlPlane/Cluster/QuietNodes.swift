@@ -10,7 +10,7 @@ public struct SkippedRenewal: Sendable {
 ///
 /// The nodes that share a location and an API server form a route. After a disturbance, the first
 /// nodes to renew in time on a route become its sample, so the seed chooses them through their
-/// phases. They stay simulated, and the others may be quiet while the sample keeps renewing in time.
+/// phases. They stay simulated, and the others may be quiet while the sample renews in time.
 struct QuietNodes: Sendable {
   struct Route: Sendable {
     /// The time before which a renewal says nothing about the route's present state.

@@ -106,7 +106,9 @@ package struct DesignWriter {
 
   /// Returns the key `etcd` with `settings`, and with the current scenario's `skipIdleHeartbeats`.
   private func etcd(_ settings: JSONNode = [:]) -> JSONNode {
-    let skips = request.base.current?.groups.compactMap(\.skipsIdleHeartbeats).first
+    let skips = request.base.current.flatMap { plan in
+      plan.kubernetes.compactMap { plan.groups[$0.group].skipsIdleHeartbeats }.first
+    }
     let all = settings + (skips.map { ["skipIdleHeartbeats": .bool($0)] } ?? [:])
     return all.members?.isEmpty == false ? ["etcd": all] : [:]
   }

@@ -90,6 +90,8 @@ extension HostedCluster {
         charge(count, request, context.loads[load].path(to: member).back)
         byMember[index] += count
       }
+      // The renewals take their turns, so that periodic calls do not keep meeting the same member.
+      for _ in 0..<byServer[server] % endpoints.count { _ = context.nextEndpoint(of: load) }
       let watch = context.loads[load].path(to: watches[server].member).back
       charge(total, Engine.frameBytes + size, watch)
       context.emit(.writesSkipped(load, count: byServer[server]))

@@ -167,7 +167,7 @@ struct KubernetesClients: ClientKind {
       if hasNewRole { clusters[index].resumeRenewals(&context) }
       if hasApplied { clusters[index].handleAppliedEntries(at: member, &context) }
       return flush(index, &context)
-    case .operatorActs:
+    case .operatorActs, .memberCrashed:
       for index in clusters.indices where clusters[index].skipping != nil {
         clusters[index].resumeRenewals(&context)
         flush(index, &context)
@@ -183,7 +183,7 @@ struct KubernetesClients: ClientKind {
       return meter.finish(context.engine)
     case .rolloutDue(let step) where context.engine.plan.steps[step].route == .git:
       gitOps?.commit(step, &clusters, &context)
-    case .memberResponded, .memberCrashed, .faultChanged: return
+    case .memberResponded, .faultChanged: return
     default: break
     }
     for index in clusters.indices {

@@ -95,19 +95,33 @@ extension Engine {
       .append, to: id, from: id, term: term, logTerm: term, index: index, commit: index)
     var append = commit
     append.entries = entries
+    let heartbeats = members[leader].disk.skipped.takeCounts(at: now).idleHeartbeats
     for (member, forwarded) in zip(steady, counts).dropFirst() {
       let out = runtimes[leader].appendsToPeer[position(of: member)]
       let back = runtimes[member].toPeer[position(of: leader)]
-      // A follower acknowledges each fsync, learns of the commit, and acknowledges that too.
-      let syncs = members[member].disk.skipped.takeCount(at: now)
+      // A follower acknowledges each fsync, and is told of the commit. If its disk is busy then,
+      // the next acknowledgment answers that too.
+      let disk = members[member].disk.skipped.takeCounts(at: now)
+      let rounds =
+        disk.syncs + probes(after: heartbeats / (steady.count - 1), from: leader, on: out)
       for (message, count, path) in [
-        (proposal, forwarded, back), (append, total, out), (commit, syncs, out),
-        (response, 2 * syncs, back),
+        (proposal, forwarded, back), (append, total, out), (commit, rounds, out),
+        (response, rounds + disk.syncsOnIdleDisk, back),
       ] {
         countSkipped(count, of: Int(message.encodedSize) + Self.frameBytes, on: path, as: .raft)
       }
     }
-    _ = members[leader].disk.skipped.takeCount(at: now)
+  }
+
+  /// Returns how many of a follower's `heartbeats` would have found a skipped write in flight on
+  /// `path`. The leader follows each of those with an empty append.
+  private func probes(after heartbeats: Int, from leader: MemberIndex, on path: PathID) -> Int {
+    guard let interval = members[leader].disk.skipped.interval else { return 0 }
+    let writes =
+      Double(2 * network.medianDelay(of: path).nanoseconds) / Double(interval.nanoseconds)
+    // The chance of no write in a round trip is exp(-writes). A series keeps libm out of the run.
+    let none = 1 / (1 + writes * (1 + writes / 2 * (1 + writes / 3)))
+    return Int((Double(heartbeats) * (1 - none)).rounded())
   }
 
   /// Adds `count` skipped writes, each with the effect of `mutation`, to the database of the

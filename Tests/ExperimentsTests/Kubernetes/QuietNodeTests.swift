@@ -1,0 +1,115 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimSimKernel
+import FedsimSimulationSupport
+import FedsimTestSupport
+import XCTest
+
+/// Skipping the Lease renewals of quiet nodes saves events, and changes no answer.
+final class QuietNodeTests: XCTestCase {
+  private let inFull: [String] = ["skipIdleHeartbeats=false"]
+  private let stretched: String = """
+    duration: 40s
+    kubernetes:
+      controlPlane: {"aws:us-east-1": 1, "aws:us-west-2": 1, "aws:eu-west-1": 1}
+      nodes: {"aws:us-east-1": 200, "aws:us-west-2": 100, "aws:eu-west-1": 100}
+      podsPerNode: 0
+
+    """
+
+  // `FEDSIM_RUNS=50` makes these two parts try 100 scenarios.
+  func testRandomScenariosAgreeWithTheFullSimulationPart1() throws { try checkScenarios(part: 0) }
+  func testRandomScenariosAgreeWithTheFullSimulationPart2() throws { try checkScenarios(part: 1) }
+
+  /// Three seeds often underestimate the spread, so a difference is tried with up to twelve.
+  private func checkScenarios(part: UInt64) throws {
+    try LongRun.require()
+    for number in Seeds.range(5) {
+      var draws = Draws(seed: number, .operations, part)
+      let text = RandomLargeCluster(&draws).text
+      let context = "\nFEDSIM_SEED=\(number) repeats it.\n\(text)"
+      var (skipping, full): ([Scorecard], [Scorecard]) = ([], [])
+      for seed in UInt64(1)...12 {
+        let outcome = try simulate(yaml: text, seed: seed)
+        XCTAssertEqual(outcome.runs[0].violations, [], context)
+        XCTAssertGreaterThan(outcome.sum(.skippedRenewals), 0, context)
+        skipping.append(Scorecard(outcome))
+        full.append(Scorecard(try simulate(yaml: text, inFull, seed: seed)))
+        if seed % 3 == 0, differences(skipping, from: full).isEmpty { break }
+      }
+      XCTAssertEqual(differences(skipping, from: full), [], context)
+    }
+  }
+
+  /// Returns the rows whose means differ by more than the range of the full simulation's seeds, and
+  /// that of healthy nodes if only one of the two simulations marks any.
+  private func differences(_ skipping: [Scorecard], from full: [Scorecard]) -> [String] {
+    ScoreRow.allCases.compactMap { row in
+      let (own, expected) = (skipping.map { $0[row]?.value ?? 0 }, full.map { $0[row]?.value ?? 0 })
+      let spread = (expected.max() ?? 0) - (expected.min() ?? 0)
+      let isClose = abs(own.reduce(0, +) - expected.reduce(0, +)) <= spread * Int64(full.count)
+      let isOneSided = row == .healthyNotReady && (own.max() == 0) != (expected.max() == 0)
+      return isClose && !isOneSided ? nil : "\(row.rawValue): \(own) against \(expected)"
+    }
+  }
+
+  func testSkippedRenewalsStillCount() throws {
+    let variants = [[], ["etcdServers=all"], ["compactEvery=10s"], ["warmup=15s"]]
+    for overrides in variants.prefix(LongRun.choose(quick: 1, long: variants.count)) {
+      let skipping = try simulate(yaml: stretched, overrides)
+      let full = try simulate(yaml: stretched, overrides + inFull)
+      XCTAssertLessThan(skipping.runs[0].events * 3, full.runs[0].events * 2)
+      XCTAssertEqual(full.sum(.skippedRenewals), 0)
+      let metrics: [Metric] = [
+        .wanBytes, .wanMessages, .zoneBytes, .databaseSize, .commits, .objectWrites, .objectBytes,
+        .operationsSucceeded,
+      ]
+      for metric in metrics {
+        let ratio = Double(skipping.sum(metric)) / Double(full.sum(metric))
+        XCTAssertEqual(ratio, 1, accuracy: 0.03, "\(metric) with \(overrides)")
+      }
+    }
+  }
+
+  func testSkippedRenewalsStillDelayOtherCallsAtTheDisks() throws {
+    try LongRun.require()
+    let text =
+      "duration: 90s\nkubernetes: {controlPlane: aws:us-east-1, nodes: 5000, podsPerNode: 0}"
+    let runs = try [[], inFull, ["nodes=10"]].map { try simulate(yaml: text, $0) }
+    let means = runs.map { $0.milliseconds(.apiWrite, .mean) }
+    XCTAssertLessThan(runs[0].runs[0].events * 5, runs[1].runs[0].events)
+    XCTAssertEqual(means[0], means[1], accuracy: (means[1] - means[2]) / 3)
+  }
+
+  func testRenewalsAreSimulatedWhereTheyCouldMatter() throws {
+    let short = ["duration=5s"]
+    XCTAssertGreaterThan(try simulate(yaml: stretched, short).sum(.skippedRenewals), 0)
+    let reasons = [
+      #"nodes={"aws:us-east-1": 100}"#, "disk=40ms", "bandwidth=5Mbit/s", "loss=0.1%",
+      "nodeGrace=11s", "seats=6",
+      "quota=14MB",
+      #"expect=[{"metric": "client.write.latency", "stat": "p50", "below": "1s"}]"#,
+      #"faults=[{"when": {"commitReached": 5000}, "kind": "crash", "target": "leader"}]"#,
+    ]
+    for reason in reasons {
+      XCTAssertEqual(
+        try simulate(yaml: stretched, short + [reason]).sum(.skippedRenewals), 0, reason)
+    }
+  }
+
+  func testTheSwitchAlsoWorksForSmallAndManagedClusters() throws {
+    let text =
+      "duration: 15s\nkubernetes: {controlPlane: managed:aws:us-east-1, nodes: 60, podsPerNode: 0}"
+    for isOn in [true, false] {
+      let outcome = try simulate(yaml: text, ["skipIdleHeartbeats=\(isOn)"])
+      XCTAssertEqual(outcome.sum(.skippedRenewals) > 0, isOn)
+    }
+  }
+
+  func testSkippingResumesInAnOutageOnceTheLostMemberNeedsASnapshot() throws {
+    let text = stretched + "faults: [{at: 1s, kind: regionLoss, region: aws:eu-west-1}]"
+    XCTAssertEqual(try simulate(yaml: text, ["duration=20s"]).sum(.skippedRenewals), 0)
+    let truncating = try simulate(yaml: text, ["duration=20s", "snapshotCatchUpEntries=100"])
+    XCTAssertGreaterThan(truncating.sum(.skippedRenewals), 200)
+  }
+}
