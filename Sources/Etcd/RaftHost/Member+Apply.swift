@@ -222,7 +222,7 @@ extension Member {
 
 extension Entry {
   /// Never 0.
-  var digest: UInt64 {
+  @inline(__always) var digest: UInt64 {
     mixed(mixed(term.rawValue) ^ EntryHead.request(in: data).rawValue) | 1
   }
 }

@@ -26,7 +26,8 @@ extension Member {
       beginReadRound(at: now, books: &books)
       guard node.hasReady else { break }
       if disk.skipped.interval != nil, let wait = disk.skipped.remainder(at: now) {
-        (phase, persistingSince, output.sync) = (.awaitingDisk, now, wait)
+        (phase, persistingSince) = (.awaitingDisk, now)
+        (output.sync, output.isSyncSkipped) = (wait, true)
         break
       }
       guard node.takeReady(into: &ready) else { break }

@@ -7,9 +7,6 @@ import FedsimSimKernel
 extension Member {
   private static let countSize: Int = 4
 
-  /// Whether the loop is waiting for an fsync of skipped writes, and has not begun one of its own.
-  public var awaitsSkippedSync: Bool { phase == .awaitingDisk }
-
   /// Proposes an entry that applies `mutation` `count` times. It gets no response.
   public mutating func proposeSkipped(
     _ mutation: Mutation, count: Int, at now: SimTime, books: inout GroupBooks,

@@ -59,6 +59,8 @@ public struct MemberOutput: Sendable {
   public var appends: [Message] = []
   /// An fsync was begun; `syncCompleted` must be called after this long.
   public var sync: SimDuration?
+  /// Whether `sync` is only the rest of an fsync of skipped writes.
+  public var isSyncSkipped: Bool = false
   /// The backend began a commit, which takes this long.
   public var commit: SimDuration?
   /// Applying was begun; `applyCompleted` must be called after this long.
@@ -106,7 +108,7 @@ public struct MemberOutput: Sendable {
     unrevoked.empty()
     leasesChanged = false
     hasWatchNews = false
-    sync = nil
+    (sync, isSyncSkipped) = (nil, false)
     apply = nil
     commit = nil
     readRetry = nil

@@ -58,6 +58,7 @@ public struct SkippedSyncs: Sendable {
   func hasWaitingWrite(at now: SimTime) -> Bool { nextWrite <= now }
 
   /// Records a simulated fsync, which covers the writes that wait. It `isExtra` if it has no other.
+  @inline(__always)
   mutating func recordSync(_ duration: SimDuration, isExtra: Bool, at now: SimTime) {
     defer { busyUntil = now + duration }
     guard hasWaitingWrite(at: now) else { return }

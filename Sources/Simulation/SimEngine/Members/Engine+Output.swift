@@ -10,7 +10,7 @@ extension Engine {
     steppedMember = member
     appliedBeforeStep = groups[cluster(of: member)].highestApplied
     if let duration = output.sync {
-      if !members[member].awaitsSkippedSync { emit(.walSync(member, duration)) }
+      if !output.isSyncSkipped { emit(.walSync(member, duration)) }
       schedule(timer: .syncCompleted, for: member, at: now + duration, .disk)
     }
     if let duration = output.commit { emit(.backendCommit(member, duration)) }
