@@ -5,7 +5,7 @@ import FedsimSimKernel
 
 // The pods of one service in one cluster.
 extension EndpointTable {
-  func cluster(ofPod pod: Int) -> Int { sites[nodes[pods[pod].node].site].cluster }
+  func cluster(ofPod pod: PodIndex) -> Int { sites[nodes[pods[pod].node].site].cluster }
 
   /// Returns the number of running pods of `service` in `cluster`; nil for an unknown service.
   func runningCount(of service: Int, in cluster: Int) -> Int? {
@@ -16,7 +16,7 @@ extension EndpointTable {
   /// Returns the nodes of the layout of `cluster` that have had pods of `service`.
   func nodesWithPods(of service: Int, in cluster: Int) -> [Int] {
     podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map {
-      pods[$0].node - nodeOffsets[cluster]
+      pods[$0].node.number - nodeOffsets[cluster]
     }
   }
 
@@ -42,7 +42,7 @@ extension EndpointTable {
         (all.filter { $0 == leader } + all.filter { $0 != leader }).prefix(count))
     }
     return (podsByFault[fault] ?? []).filter { self.cluster(ofPod: $0) == cluster }.map {
-      (pods[$0].id, pods[$0].node - nodeOffsets[cluster])
+      (pods[$0].id, pods[$0].node.number - nodeOffsets[cluster])
     }
   }
 }

@@ -15,13 +15,13 @@ struct EndpointTable: Sendable {
     let region: Int
     /// The place of its first zone, which stands for the site in the network.
     let place: Int
-    var nodes: [Int] = []
+    var nodes: [NodeIndex] = []
     /// The nodes whose pods and kube-proxy are running.
-    var runningNodes: [Int] = []
+    var runningNodes: [NodeIndex] = []
   }
 
   struct Node: Sendable {
-    let site: Int
+    let site: SiteIndex
     /// The index in `places` of its zone.
     let place: Int
     var hasPower: Bool
@@ -35,7 +35,7 @@ struct EndpointTable: Sendable {
   }
 
   struct Pod: Sendable {
-    let node: Int
+    let node: NodeIndex
     /// The ID of its object; 0 in a cluster of `groups`.
     var id: ObjectID = 0
     var hasStarted: Bool = false
@@ -62,7 +62,7 @@ struct EndpointTable: Sendable {
     /// The revision whose ready pods the proxy's EndpointSlice lists.
     var asOf: Revision = Revision(0)
     /// Those of them that the service's routing selects; nil until they are needed.
-    var pods: [Int]?
+    var pods: [PodIndex]?
   }
 
   /// The time for which a deleted pod keeps answering (terminationGracePeriodSeconds).
@@ -71,15 +71,15 @@ struct EndpointTable: Sendable {
   /// The etcd cluster of each cluster. The Kubernetes clusters come first.
   private(set) var groups: [ClusterID] = []
   /// The sites of the clusters of `groups`, each of which has one node for all pods.
-  private(set) var lightSites: [Int] = []
+  private(set) var lightSites: [SiteIndex] = []
   /// The zones that have nodes for pods.
   private(set) var places: [Station] = []
-  private(set) var siteOfPlace: [Int] = []
-  private(set) var sites: [Site] = []
-  private(set) var nodes: [Node] = []
-  private(set) var pods: [Pod] = []
+  private(set) var siteOfPlace: [SiteIndex] = []
+  private(set) var sites: IndexedTable<SiteIndex, Site> = IndexedTable()
+  private(set) var nodes: IndexedTable<NodeIndex, Node> = IndexedTable()
+  private(set) var pods: IndexedTable<PodIndex, Pod> = IndexedTable()
   /// The pods that each service has ever had on a node.
-  private(set) var podsByService: [[Int]]
+  private(set) var podsByService: [[PodIndex]]
   /// The number of replicas that each cluster wants of each service.
   private(set) var replicas: [[Int]]
   /// For each service and cluster, whether all replicas were taken away and none is ready again.
@@ -89,11 +89,11 @@ struct EndpointTable: Sendable {
   /// The latest sample of the control plane of each Kubernetes cluster.
   private(set) var states: [ControlPlaneState] = []
   /// For each service, the pod that leads it; nil if it is not replicated, or has no users.
-  var leaders: [Int?]
+  var leaders: [PodIndex?]
   /// For each service and cluster, the calls that its pods have served since the last scrape.
   var servedCalls: [[Int64]]
   /// The pods that each fault has hit, by the fault's index. Never iterated.
-  var podsByFault: [Int: [Int]] = [:]
+  var podsByFault: [Int: [PodIndex]] = [:]
   /// Whether anything has changed since the reader last reset this.
   var hasChanged: Bool = true
 
@@ -102,13 +102,13 @@ struct EndpointTable: Sendable {
   /// For each cluster, what has to be added to the number of a node in its layout.
   private(set) var nodeOffsets: [Int] = []
   /// For each cluster, the number of each of its pod objects. Never iterated.
-  private var podNumbers: [[ObjectID: Int]] = []
+  private var podNumbers: [[ObjectID: PodIndex]] = []
   /// For each pod, the revisions at which it became ready and not ready in turn.
-  private var readinessChanges: [[Revision]] = []
+  private var readinessChanges: IndexedTable<PodIndex, [Revision]> = IndexedTable()
   /// For each node, the pods that have ever been on it, with their services.
-  private var podsByNode: [[(pod: Int, service: Int)]] = []
+  private var podsByNode: IndexedTable<NodeIndex, [(pod: PodIndex, service: Int)]> = IndexedTable()
   /// The routes by service and node, and those that were last worked out for each service's zones.
-  private var routes: [[Routes]]
+  private var routes: [IndexedTable<NodeIndex, Routes>]
   private var latestRoutes: [[Routes]]
 
   init(_ services: [ServicePlan]) {
@@ -116,7 +116,14 @@ struct EndpointTable: Sendable {
     (podsByService, replicas) = (services.map { _ in [] }, services.map { _ in [] })
     (leaders, servedCalls) = (services.map { _ in nil }, services.map { _ in [] })
     (wasEmptied, losses) = (services.map { _ in [] }, services.map { _ in 0 })
-    (routes, latestRoutes) = (services.map { _ in [] }, services.map { _ in [] })
+    routes = services.map { _ in IndexedTable() }
+    latestRoutes = services.map { _ in [] }
+  }
+
+  /// Returns the index of the node that has this number in the layout of `cluster`.
+  private func index(ofNode number: Int, in cluster: Int) -> NodeIndex {
+    precondition(layouts[cluster].podNodes.contains(number), "a node without pods has no index")
+    return NodeIndex(nodeOffsets[cluster] + number)
   }
 
   // MARK: What the clusters report
@@ -126,7 +133,7 @@ struct EndpointTable: Sendable {
     _ group: ClusterID, _ name: String, _ layout: KubernetesLayout, objects: ObjectCache
   ) {
     guard !routing.isEmpty else { return }
-    let (cluster, firstSite, firstPlace) = (layouts.count, sites.count, places.count)
+    let (cluster, firstPlace) = (layouts.count, places.count)
     layouts.append(layout)
     groups.append(group)
     states.append(ControlPlaneState())
@@ -134,8 +141,9 @@ struct EndpointTable: Sendable {
     podNumbers.append([:])
     for node in layout.podNodes {
       let location = layout.location(ofNode: node)
-      let site = sites[firstSite...].firstIndex { $0.region == location.region } ?? sites.count
-      if site == sites.count {
+      let site =
+        siteOfPlace[firstPlace...].first { sites[$0].region == location.region } ?? sites.nextIndex
+      if site == sites.nextIndex {
         sites.append(Site(cluster: cluster, region: location.region, place: places.count))
       }
       let place =
@@ -147,13 +155,13 @@ struct EndpointTable: Sendable {
         siteOfPlace.append(site)
       }
       let exists = layout.workers.contains(node)
-      sites[site].nodes.append(nodes.count)
-      if exists { sites[site].runningNodes.append(nodes.count) }
+      sites[site].nodes.append(nodes.nextIndex)
+      if exists { sites[site].runningNodes.append(nodes.nextIndex) }
       nodes.append(Node(site: site, place: place, hasPower: exists, runsPods: exists))
       podsByNode.append([])
     }
     for service in routing.indices {
-      routes[service] += layout.podNodes.map { _ in Routes(asOf: objects.revision) }
+      for _ in layout.podNodes { routes[service].append(Routes(asOf: objects.revision)) }
       latestRoutes[service] += places[firstPlace...].map { _ in Routes() }
       replicas[service].append(layout.services[service].replicas)
       wasEmptied[service].append(false)
@@ -171,8 +179,8 @@ struct EndpointTable: Sendable {
   /// Records which nodes of the layout of `cluster` reach its API.
   mutating func setAPIAccess(_ access: [(node: Int, reachesAPI: Bool)], in cluster: Int) {
     for (node, reachesAPI) in access
-    where nodes[nodeOffsets[cluster] + node].reachesAPI != reachesAPI {
-      (nodes[nodeOffsets[cluster] + node].reachesAPI, hasChanged) = (reachesAPI, true)
+    where nodes[index(ofNode: node, in: cluster)].reachesAPI != reachesAPI {
+      (nodes[index(ofNode: node, in: cluster)].reachesAPI, hasChanged) = (reachesAPI, true)
     }
   }
 
@@ -183,15 +191,15 @@ struct EndpointTable: Sendable {
     case .restored(let changes):
       for change in changes { observe(change.id, change.version, in: cluster, at: now) }
     case .nodePower(let node, let isOn) where layouts[cluster].podNodes.contains(node):
-      nodes[nodeOffsets[cluster] + node].hasPower = isOn
-      setRunning(false, nodeOffsets[cluster] + node, at: now)
+      nodes[index(ofNode: node, in: cluster)].hasPower = isOn
+      setRunning(false, index(ofNode: node, in: cluster), at: now)
     case .podsRestarted(let node) where layouts[cluster].podNodes.contains(node):
-      setRunning(true, nodeOffsets[cluster] + node, at: now)
+      setRunning(true, index(ofNode: node, in: cluster), at: now)
     case .routesChanged(let node, let id, let asOf) where layouts[cluster].podNodes.contains(node):
       guard let service = layouts[cluster].service(ofDeployment: id),
-        asOf >= routes[service][nodeOffsets[cluster] + node].asOf
+        asOf >= routes[service][index(ofNode: node, in: cluster)].asOf
       else { return }
-      (routes[service][nodeOffsets[cluster] + node], hasChanged) = (Routes(asOf: asOf), true)
+      (routes[service][index(ofNode: node, in: cluster)], hasChanged) = (Routes(asOf: asOf), true)
     case .podCrashed(let id, let isCrashed):
       guard let pod = podNumbers[cluster][id] else { return }
       (pods[pod].hasCrashed, hasChanged) = (isCrashed, true)
@@ -202,7 +210,7 @@ struct EndpointTable: Sendable {
     }
   }
 
-  private mutating func setRunning(_ isRunning: Bool, _ node: Int, at now: SimTime) {
+  private mutating func setRunning(_ isRunning: Bool, _ node: NodeIndex, at now: SimTime) {
     for (pod, service) in podsByNode[node] where !isRunning && self.isRunning(pod) {
       losses[service] += 1
     }
@@ -230,18 +238,18 @@ struct EndpointTable: Sendable {
     if let object = version.object?.node, let node = layouts[cluster].node(of: id),
       layouts[cluster].podNodes.contains(node)
     {
-      nodes[nodeOffsets[cluster] + node].isMarked = !object.isReady
+      nodes[index(ofNode: node, in: cluster)].isMarked = !object.isReady
     }
     let object = version.object?.pod
     guard object != nil || version.object == nil else { return }
     if let object, podNumbers[cluster][id] == nil, let node = object.node,
       let service = layouts[cluster].service(ofDeployment: object.deployment)
     {
-      podNumbers[cluster][id] = pods.count
-      podsByService[service].append(pods.count)
-      podsByNode[nodeOffsets[cluster] + node].append((pods.count, service))
+      podNumbers[cluster][id] = pods.nextIndex
+      podsByService[service].append(pods.nextIndex)
+      podsByNode[index(ofNode: node, in: cluster)].append((pods.nextIndex, service))
       pods.append(
-        Pod(node: nodeOffsets[cluster] + node, id: id, isFaulty: object.defect == .errors))
+        Pod(node: index(ofNode: node, in: cluster), id: id, isFaulty: object.defect == .errors))
       readinessChanges.append([])
       if object.defect == .unready { losses[service] += 1 }
     }
@@ -271,13 +279,12 @@ struct EndpointTable: Sendable {
   // MARK: Clusters without nodes
 
   mutating func addLightCluster(_ group: ClusterID, at station: Station) {
-    lightSites.append(sites.count)
-    siteOfPlace.append(sites.count)
-    nodes.append(Node(site: sites.count, place: places.count, hasPower: true, runsPods: true))
+    lightSites.append(sites.nextIndex)
+    siteOfPlace.append(sites.nextIndex)
+    let node = nodes.nextIndex
+    nodes.append(Node(site: sites.nextIndex, place: places.count, hasPower: true, runsPods: true))
     sites.append(
-      Site(
-        cluster: groups.count, region: station.region, place: places.count, nodes: [nodes.count - 1]
-      ))
+      Site(cluster: groups.count, region: station.region, place: places.count, nodes: [node]))
     groups.append(group)
     places.append(station)
     podsByNode.append([])
@@ -290,7 +297,7 @@ struct EndpointTable: Sendable {
   }
 
   /// Gives a site that `addLightCluster` has added the pods in `counts`, by service.
-  mutating func updateLightSite(_ site: Int, isUp: Bool, _ counts: [LightPods]) {
+  mutating func updateLightSite(_ site: SiteIndex, isUp: Bool, _ counts: [LightPods]) {
     let node = sites[site].nodes[0]
     for (pod, service) in podsByNode[node] where !isUp && isRunning(pod) { losses[service] += 1 }
     (nodes[node].hasPower, nodes[node].runsPods, hasChanged) = (isUp, isUp, true)
@@ -298,9 +305,9 @@ struct EndpointTable: Sendable {
     for (service, count) in counts.enumerated() {
       var own = podsByNode[node].filter { $0.service == service }.map(\.pod)
       while own.count < count.ready {
-        own.append(pods.count)
-        podsByService[service].append(pods.count)
-        podsByNode[node].append((pods.count, service))
+        own.append(pods.nextIndex)
+        podsByService[service].append(pods.nextIndex)
+        podsByNode[node].append((pods.nextIndex, service))
         pods.append(Pod(node: node))
         readinessChanges.append([])
       }
@@ -318,27 +325,27 @@ struct EndpointTable: Sendable {
   // MARK: The truth
 
   /// Returns whether `pod` answers calls, which it also does while it shuts down.
-  func answers(_ pod: Int, at now: SimTime) -> Bool {
+  func answers(_ pod: PodIndex, at now: SimTime) -> Bool {
     pods[pod].hasStarted && !pods[pod].hasCrashed && now < pods[pod].stopsAt
       && nodes[pods[pod].node].runsPods
   }
 
   /// Returns whether `pod` runs and is not shutting down.
-  func isRunning(_ pod: Int) -> Bool {
+  func isRunning(_ pod: PodIndex) -> Bool {
     pods[pod].hasStarted && !pods[pod].hasCrashed && pods[pod].stopsAt == .distantFuture
       && nodes[pods[pod].node].runsPods
   }
 
-  func place(ofPod pod: Int) -> Int { nodes[pods[pod].node].place }
+  func place(ofPod pod: PodIndex) -> Int { nodes[pods[pod].node].place }
 
   // MARK: What kube-proxy believes
 
-  private func isListed(_ pod: Int, asOf: Revision) -> Bool {
+  private func isListed(_ pod: PodIndex, asOf: Revision) -> Bool {
     readinessChanges[pod].count { $0 <= asOf } % 2 == 1
   }
 
   /// Returns the pods among which the kube-proxy of `node` chooses for a call to `service`.
-  mutating func routes(to service: Int, from node: Int) -> [Int] {
+  mutating func routes(to service: Int, from node: NodeIndex) -> [PodIndex] {
     if let pods = routes[service][node].pods { return pods }
     let (asOf, from) = (routes[service][node].asOf, nodes[node])
     if latestRoutes[service][from.place].asOf != asOf {
@@ -357,20 +364,21 @@ struct EndpointTable: Sendable {
   }
 
   /// Returns a random one of `routes(to:from:)`; nil if there is none.
-  mutating func choosePod(of service: Int, from node: Int, _ draws: inout Draws) -> Int? {
+  mutating func choosePod(of service: Int, from node: NodeIndex, _ draws: inout Draws) -> PodIndex?
+  {
     let count = routes[service][node].pods?.count ?? routes(to: service, from: node).count
     return count == 0 ? nil : routes[service][node].pods?[Int(draws.below(UInt64(count)))]
   }
 
   /// Returns the pods of `service` on `node` that its kube-proxy lists as ready.
-  func localRoutes(to service: Int, on node: Int) -> [Int] {
+  func localRoutes(to service: Int, on node: NodeIndex) -> [PodIndex] {
     let asOf = routes[service][node].asOf
     return podsByNode[node].compactMap { $1 == service && isListed($0, asOf: asOf) ? $0 : nil }
   }
 
   /// Returns a terminating pod of `service` on `node` that still answers. kube-proxy uses it for
   /// local traffic while the node has no ready pod (KEP-1669).
-  func drainingPod(of service: Int, on node: Int, at now: SimTime) -> Int? {
+  func drainingPod(of service: Int, on node: NodeIndex, at now: SimTime) -> PodIndex? {
     podsByNode[node].first { $1 == service && pods[$0].isTerminating && answers($0, at: now) }?.pod
   }
 }

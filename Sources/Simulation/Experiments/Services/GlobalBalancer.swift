@@ -5,16 +5,17 @@ import FedsimSimKernel
 /// healthy sites, or the nearest of all if none is healthy. Without probes, all stay healthy.
 struct GlobalBalancer: Sendable {
   /// The sites that run the service, with their distances from the clients, nearest first.
-  let sites: [(site: Int, distance: Int64)]
+  let sites: [(site: SiteIndex, distance: Int64)]
   private let timeToLive: SimDuration
   private var isHealthy: [Bool]
   /// The answers that some client may still have, oldest first. The first is the initial one.
-  private var answers: [(since: SimTime, sites: [Int])] = []
+  private var answers: [(since: SimTime, sites: [SiteIndex])] = []
   /// The site in use that has stopped working, and since when; nil if there is none.
-  var failing: (site: Int, since: SimTime)?
+  var failing: (site: SiteIndex, since: SimTime)?
 
   init(
-    sites: [(site: Int, distance: Int64)], timeToLive: SimDuration, hasPods: (_ site: Int) -> Bool
+    sites: [(site: SiteIndex, distance: Int64)], timeToLive: SimDuration,
+    hasPods: (_ site: SiteIndex) -> Bool
   ) {
     self.sites = sites.ordered { ($0.distance, $0.site) < ($1.distance, $1.site) }
     (self.timeToLive, isHealthy) = (timeToLive, self.sites.map { hasPods($0.site) })
@@ -22,15 +23,15 @@ struct GlobalBalancer: Sendable {
   }
 
   /// The sites that a lookup returns now.
-  var currentSites: [Int] { answers[answers.count - 1].sites }
+  var currentSites: [SiteIndex] { answers[answers.count - 1].sites }
 
-  private func nearestHealthySites() -> [Int] {
+  private func nearestHealthySites() -> [SiteIndex] {
     let healthy = zip(sites, isHealthy).filter(\.1).map(\.0)
     let candidates = healthy.isEmpty ? sites : healthy
     return candidates.prefix { $0.distance == candidates[0].distance }.map(\.site)
   }
 
-  mutating func setHealthy(_ isHealthy: Bool, _ site: Int, at now: SimTime) {
+  mutating func setHealthy(_ isHealthy: Bool, _ site: SiteIndex, at now: SimTime) {
     guard let index = sites.firstIndex(where: { $0.site == site }) else {
       preconditionFailure("a balancer probed a site without its service")
     }
@@ -42,7 +43,7 @@ struct GlobalBalancer: Sendable {
 
   /// Returns the site that `client` calls; nil if the service has none. The ages of the clients'
   /// answers are uniform over the TTL. It is mutating only to avoid a copy of `self`.
-  mutating func site(for client: DNSClient, at now: SimTime) -> Int? {
+  mutating func site(for client: DNSClient, at now: SimTime) -> SiteIndex? {
     var index = client.ignoresTimeToLive && timeToLive > .zero ? 0 : answers.count - 1
     if index > 0 {
       let age = timeToLive / 65_536 * Int64(client.draw >> 16)

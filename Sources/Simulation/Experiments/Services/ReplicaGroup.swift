@@ -8,7 +8,7 @@ struct ReplicaGroup: Sendable {
   private let replication: ServicePlan.Replication
   private let failoverTime: SimDuration
   /// The pod to which callers go, even if it has failed; nil if the service never had a pod.
-  private(set) var leader: Int?
+  private(set) var leader: PodIndex?
   /// Whether that pod can answer.
   private(set) var isServing: Bool = false
   /// The round trip in which the leader reaches a majority; zero for a primary.
@@ -36,7 +36,7 @@ struct ReplicaGroup: Sendable {
     let members = table.podsByService[service].filter(table.isRunning)
     let majority = table.replicas[service].reduce(0, +) / 2 + 1
     /// Returns the time that `pod` would need for a commit; nil if it could not answer.
-    func commitTime(at pod: Int) -> SimDuration? {
+    func commitTime(at pod: PodIndex) -> SimDuration? {
       guard table.answers(pod, at: engine.now) else { return nil }
       guard replication == .quorum else { return .zero }
       let place = table.place(ofPod: pod)
@@ -69,9 +69,9 @@ struct ReplicaGroup: Sendable {
 
   /// Lets `holder` renew its lock, or lets another of `members` take it once it has expired.
   private mutating func updateLock(
-    of holder: Int, among members: [Int], _ table: EndpointTable, at now: SimTime
+    of holder: PodIndex, among members: [PodIndex], _ table: EndpointTable, at now: SimTime
   ) {
-    func canHold(_ pod: Int) -> Bool {
+    func canHold(_ pod: PodIndex) -> Bool {
       table.isRunning(pod) && table.nodes[table.pods[pod].node].reachesAPI
     }
     lock?.update(canRenew: canHold(holder), at: now)

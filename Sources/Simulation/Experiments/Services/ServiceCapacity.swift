@@ -1,3 +1,4 @@
+import FedsimControllers
 import FedsimFederation
 import FedsimPlans
 import FedsimSimEngine
@@ -46,14 +47,62 @@ struct CapacitySample: Equatable, Sendable {
   var hasUnreachablePods: [Bool] = []
 }
 
-extension ServiceClients {
+/// The running pods of each service, and how many more calls they can take.
+struct ServiceCapacity: Sendable {
+  private let services: [ServicePlan]
+  private let network: CallNetwork
+  /// By service and place, the number of running pods and what they have left to work off.
+  private var runningPods: [[Int]]
+  private var budgets: [[CallBudget]]
+
+  init(_ services: [ServicePlan], _ network: CallNetwork) {
+    self.services = services
+    self.network = network
+    runningPods = services.map { _ in [] }
+    budgets = services.map { $0.podRate == nil ? [] : network.places.map { _ in CallBudget() } }
+  }
+
+  mutating func countRunningPods(_ table: EndpointTable) {
+    for service in services.indices {
+      runningPods[service] = network.places.map { _ in 0 }
+      for pod in table.podsByService[service] where table.isRunning(pod) {
+        runningPods[service][table.place(ofPod: pod)] += 1
+      }
+    }
+  }
+
+  func runningCount(of service: Int, in cluster: Int, _ table: EndpointTable) -> Int {
+    zip(runningPods[service], table.siteOfPlace).reduce(0) {
+      $0 + (table.sites[$1.1].cluster == cluster ? $1.0 : 0)
+    }
+  }
+
+  /// Returns whether `server` has the capacity for the call that has just reached it.
+  mutating func admit(at server: CallAttempt.Server, _ context: inout ClientContext) -> Bool {
+    let service = server.service
+    guard let limit = services[service].podRate else { return true }
+    let pods =
+      server.pod == nil
+      ? context.readyEndpoints(of: ServiceID(service), at: server.place)
+      : services[service].replication == nil ? runningPods[service][server.place] : 1
+    let rate = Double(max(1, pods)) * 1e9 / Double(limit.interval.nanoseconds)
+    guard budgets[service][server.place].admit(rate: rate, at: context.now) else { return false }
+    if let pod = server.pod, services[service].maxReplicas != nil {
+      context.endpoints.servedCalls[service][context.endpoints.cluster(ofPod: pod)] += 1
+    }
+    return true
+  }
+
   /// Returns the capacity and the demand as they will be once all routes have followed the pods.
-  func sampleCapacity(_ context: ClientContext) -> CapacitySample {
-    let sites = context.endpoints.sites
+  func sample(
+    _ balancers: LoadBalancers, _ resolvers: IndexedTable<LoadIndex, ServiceResolver>,
+    _ context: ClientContext
+  ) -> CapacitySample {
+    let sites = Array(context.endpoints.sites)
     var running = services.map { _ in sites.map { _ in 0 } }
     for service in services.indices {
       for (place, count) in runningPods[service].enumerated() {
-        running[service][context.endpoints.siteOfPlace[place]] += count
+        running[service][context.endpoints.siteOfPlace[place].number] += count
       }
     }
     var demand = services.map { _ in sites.map { _ in 0.0 } }
@@ -80,12 +129,12 @@ extension ServiceClients {
     var (reach, regions): ([CapacitySample.Reach], [Int]) = ([], [])
     var rates = demand
     var isUsed = sites.map { _ in false }
-    for load in context.loads.indices where !balancers[load].isEmpty {
+    for load in context.loads.indices where !balancers.global[load].isEmpty {
       let (plan, called) = (context.loads[load].plan, resolvers[load].services)
       let isReached = sites.map { !context.engine.isCut(network.paths(of: load, to: $0.place)) }
       isUsed = zip(isUsed, isReached).map { $0 || $1 }
       for service in called {
-        let targets = balancers[load][service]?.currentSites ?? []
+        let targets = balancers.global[load][service]?.currentSites.map(\.number) ?? []
         for site in targets where isReached[site] && !sites[site].runningNodes.isEmpty {
           rates[service][site] += plan.nominalRate / Double(called.count * targets.count)
         }

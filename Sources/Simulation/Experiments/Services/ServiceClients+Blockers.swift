@@ -9,7 +9,7 @@ extension ServiceClients {
   /// Returns what the system is waiting for while `call` fails; nil if its cause says it all.
   func blocker(of call: CallAttempt, _ context: ClientContext) -> Blocker? {
     guard let failure = call.failure else { return nil }
-    if let index = call.connection, connections[index].isEstablished,
+    if let id = call.connection, connections[id].isEstablished,
       call.server.service == call.service,
       [.deadPod, .deadNode, .unreachable, .staleDNS].contains(failure.cause)
     {
@@ -24,10 +24,7 @@ extension ServiceClients {
         return nil
       }
       let cluster = context.endpoints.cluster(ofPod: pod)
-      let running = runningPods[failure.service].indices.reduce(0) { sum, place in
-        let site = context.endpoints.sites[context.endpoints.siteOfPlace[place]]
-        return sum + (site.cluster == cluster ? runningPods[failure.service][place] : 0)
-      }
+      let running = capacity.runningCount(of: failure.service, in: cluster, context.endpoints)
       return running >= most ? nil : context.endpoints.states[cluster].blocker ?? .podAutoscaler
     case .timeout:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
@@ -51,7 +48,7 @@ extension ServiceClients {
   }
 
   private func blocker(ofLeaderOf service: Int, _ table: EndpointTable) -> Blocker? {
-    guard let group = replicaGroups[service], let pod = group.leader else { return nil }
+    guard let group = states.replicaGroups[service], let pod = group.leader else { return nil }
     if group.failsOverAt != nil { return .failover }
     guard let lock = group.lock else {
       let waitsForMark = services[service].replication == .primary && table.pods[pod].isReady
@@ -66,7 +63,7 @@ extension ServiceClients {
 
 extension EndpointTable {
   /// Returns why calls still go to `pod`, which does not run; nil if it was shut down.
-  fileprivate func blocker(ofDeadPod pod: Int) -> Blocker? {
+  fileprivate func blocker(ofDeadPod pod: PodIndex) -> Blocker? {
     let node = nodes[pods[pod].node]
     let cluster = sites[node.site].cluster
     if pods[pod].hasCrashed { return .podCrash }

@@ -59,11 +59,11 @@ extension ServiceClients {
     -> [SiteEndpoints]?
   {
     let load = context.operations[id].load
-    guard let call = calls[id], !balancers[load].isEmpty,
-      var balancer = balancers[load][resolveAlias(call.service).number]
+    guard let call = calls[id], !balancers.global[load].isEmpty,
+      var balancer = balancers.global[load][resolveAlias(call.service).number]
     else { return nil }
     let site = balancer.site(for: call.client, at: context.now)
-    return site.map { [SiteEndpoints(site: $0, count: 1)] } ?? []
+    return site.map { [SiteEndpoints(site: $0.number, count: 1)] } ?? []
   }
 
   /// Returns the service of which `service` is an alias, or `service` itself.

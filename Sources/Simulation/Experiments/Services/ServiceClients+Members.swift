@@ -43,12 +43,12 @@ extension ServiceClients {
 
   /// Returns a site of another cluster at which `node` calls `service`, according to the endpoints
   /// that its cluster has imported. Returns nil if the call stays in the cluster.
-  mutating func importedSite(of service: Int, from node: Int, _ context: inout ClientContext)
-    -> Int?
+  mutating func importedSite(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
+    -> SiteIndex?
   {
     let own = context.endpoints.groups[
       context.endpoints.sites[context.endpoints.nodes[node].site].cluster]
-    guard isExported[service], let member = context.federation?.transport.localMembers[own],
+    guard states.isExported[service], let member = context.federation?.transport.localMembers[own],
       context.engine.members[member].isUp
     else { return nil }
     let known = context.knownEndpoints(of: ServiceID(service), at: member, in: nil)

@@ -38,7 +38,7 @@ extension ServiceClients {
     calls[id]?.site = site
     calls[id]?.failure = nil
     var attempt = CallAttempt(
-      load: load, service: service, client: call.client, began: context.now, site: site)
+      load: load, service: service, client: call.client, began: context.now, site: SiteIndex(site))
     (attempt.operation, attempt.number) = (id, call.attempt)
     send(attempt, &context)
     if let policy = retries(of: load, context), policy != Self.ambassador || call.attempt == 0 {
@@ -62,7 +62,7 @@ extension ServiceClients {
       context.operations[id].failure = isRefused ? .refused : .unavailable
       return retryOrFail(id, isTimeout: false, &context)
     }
-    resolvers[attempt.load].chooser.outliers?.succeeded(attempt.site)
+    resolvers[attempt.load].chooser.outliers?.succeeded(attempt.site.number)
     let (backend, region) = (
       attempt.backend ?? attempt.server, context.loads[attempt.load].plan.region
     )

@@ -5,56 +5,6 @@ import FedsimResults
 import FedsimSimEngine
 import FedsimSimKernel
 
-/// One attempt of a call, on its way from the client to a pod and back.
-struct CallAttempt: Sendable {
-  enum Stage: Sendable {
-    /// The request reaches the server that was chosen.
-    case atServer
-    /// The response of a dependency reaches the server that called it.
-    case atCaller
-    /// The client gets the response or an error, or stops waiting.
-    case atClient
-  }
-
-  /// A pod, or all endpoints of a service at a site of a federation.
-  struct Server: Sendable {
-    var service: Int = 0
-    var place: Int = 0
-    var pod: Int?
-    /// The number of its dependencies that it has called.
-    var callsMade: Int = 0
-  }
-
-  struct Failure: Hashable, Sendable {
-    var cause: CallFailure
-    let service: Int
-    /// What the system was waiting for before it could remove the cause; nil if nothing.
-    var blocker: Blocker?
-  }
-
-  let load: LoadIndex
-  let service: Int
-  let client: DNSClient
-  /// The start of a user's first attempt.
-  let began: SimTime
-  var site: Int
-  /// The call's operation; nil for a user of Kubernetes clusters.
-  var operation: OperationID?
-  var number: UInt8 = 0
-  /// The time at which a user stops waiting. An operation has timeouts of its own.
-  var deadline: SimTime = .distantFuture
-  var stage: Stage = .atServer
-  /// The place at which the call enters its site.
-  var entryPlace: Int = 0
-  /// The server that has the call or is about to get it, and the dependency that answered last.
-  var server: Server = Server()
-  var backend: Server?
-  var failure: Failure?
-  /// The index of the kept connection that it uses, and whether that has lost one of its packets.
-  var connection: Int?
-  var isConnectionLost: Bool = false
-}
-
 // Where a call goes depends on what balancers and proxies believe. Whether it is answered depends
 // on what really runs when it arrives.
 extension ServiceClients {
@@ -71,7 +21,7 @@ extension ServiceClients {
         ?? entryNode(
           of: call.service, at: call.site, isInside: context.loads[call.load].plan.isInCluster,
           context)
-    (call.stage, call.entryPlace) = (.atServer, call.site)
+    (call.stage, call.entryPlace) = (.atServer, call.site.number)
     if let node { call.entryPlace = context.endpoints.nodes[node].place }
     call.server = .init(service: call.service, place: call.entryPlace)
     if let stall = call.connection.flatMap({ connections[$0].stall }) {
@@ -87,15 +37,13 @@ extension ServiceClients {
     enter(&call, slot, at: node, keptPod: kept?.pod, after: arrival - context.now, &context)
   }
 
-  /// Returns the node to which the load balancer of `site` passes a call. It uses all nodes if none
-  /// is healthy. A caller that `isInside` the cluster is on a node that runs.
+  /// Returns the node to which the load balancer of `site` passes a call.
   private mutating func entryNode(
-    of service: Int, at site: Int, isInside: Bool, _ context: ClientContext
-  ) -> Int {
-    let healthy =
-      isInside || healthyNodes[service].isEmpty
-      ? context.endpoints.sites[site].runningNodes : healthyNodes[service][site]
-    return draws.element(of: healthy) ?? draws.element(of: context.endpoints.sites[site].nodes) ?? 0
+    of service: Int, at site: SiteIndex, isInside: Bool, _ context: ClientContext
+  ) -> NodeIndex {
+    let nodes = balancers.entryNodes(of: service, at: site, isInside: isInside, context)
+    guard let node = draws.element(of: nodes) else { preconditionFailure("a site has no node") }
+    return node
   }
 
   /// Continues the attempt in `slot`, which has reached its stage.
@@ -117,7 +65,7 @@ extension ServiceClients {
   /// Routes a call that reaches `node` after `delay`. This happens when the call is sent, which
   /// saves an event and uses routes that are older by that delay.
   private mutating func enter(
-    _ call: inout CallAttempt, _ slot: UInt32, at node: Int, keptPod: Int?,
+    _ call: inout CallAttempt, _ slot: UInt32, at node: NodeIndex, keptPod: PodIndex?,
     after delay: SimDuration,
     _ context: inout ClientContext
   ) {
@@ -140,26 +88,28 @@ extension ServiceClients {
       fail(&call, .noEndpoint, context)
       return respond(&call, slot, after: delay, &context)
     }
-    if let index = call.connection, keptPod == nil {
-      connections[index].route = .init(site: call.site, entry: node, pod: pod)
+    if let id = call.connection, keptPod == nil {
+      connections.open(id, on: .init(site: call.site, entry: node, pod: pod))
     }
     let place = context.endpoints.place(ofPod: pod)
     forward(
       &call, slot, to: .init(service: service, place: place, pod: pod), after: delay, &context)
   }
 
-  private mutating func choosePod(of service: Int, from node: Int, _ context: inout ClientContext)
-    -> Int?
+  private mutating func choosePod(
+    of service: Int, from node: NodeIndex, _ context: inout ClientContext
+  )
+    -> PodIndex?
   {
-    if services[service].replication != nil { return replicaGroups[service]?.leader }
+    if services[service].replication != nil { return states.replicaGroups[service]?.leader }
     return context.endpoints.choosePod(of: service, from: node, &draws)
   }
 
   /// Returns a pod in another cluster, if the endpoints that `node` has imported lead there. The
   /// call enters that cluster as through a gateway, whose node chooses the pod.
   private mutating func chooseImportedPod(
-    of service: Int, from node: Int, _ context: inout ClientContext
-  ) -> Int? {
+    of service: Int, from node: NodeIndex, _ context: inout ClientContext
+  ) -> PodIndex? {
     importedSite(of: service, from: node, &context).flatMap { site in
       choosePod(
         of: service, from: entryNode(of: service, at: site, isInside: true, context), &context)
@@ -196,19 +146,10 @@ extension ServiceClients {
       fail(&call, .deadPod, context)
     } else if let pod = server.pod, context.endpoints.pods[pod].isFaulty {
       fail(&call, .badVersion, context)
-    } else if replicaGroups[server.service]?.isServing == false {
+    } else if states.replicaGroups[server.service]?.isServing == false {
       return drop(&call, slot, .noLeader, &context)
-    } else if let limit = services[server.service].podRate {
-      let pods =
-        server.pod == nil
-        ? context.readyEndpoints(of: ServiceID(server.service), at: server.place)
-        : replicaGroups[server.service] == nil ? runningPods[server.service][server.place] : 1
-      let rate = Double(max(1, pods)) * 1e9 / Double(limit.interval.nanoseconds)
-      if !budgets[server.service][server.place].admit(rate: rate, at: context.now) {
-        fail(&call, .overload, context)
-      } else if let pod = server.pod, services[server.service].maxReplicas != nil {
-        context.endpoints.servedCalls[server.service][context.endpoints.cluster(ofPod: pod)] += 1
-      }
+    } else if !capacity.admit(at: server, &context) {
+      fail(&call, .overload, context)
     }
     callNextDependency(&call, slot, &context)
   }
@@ -253,7 +194,8 @@ extension ServiceClients {
     _ context: inout ClientContext
   ) {
     let (server, now) = (call.server, context.now)
-    var delay = call.failure == nil ? replicaGroups[server.service]?.commitTime ?? .zero : wait
+    var delay =
+      call.failure == nil ? states.replicaGroups[server.service]?.commitTime ?? .zero : wait
     let caller = callers[Int(slot)].popLast()
     if caller != nil || server.pod != nil {
       let path = network.path(from: server.place, to: caller?.place ?? call.entryPlace)
@@ -294,11 +236,18 @@ extension ServiceClients {
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, _ context: inout ClientContext
   ) {
     fail(&call, cause, context)
-    if call.connection != nil, cause != .noLeader, callers[Int(slot)].isEmpty,
+    if let id = call.connection, cause != .noLeader, callers[Int(slot)].isEmpty,
       call.server.service == call.service
     {
       call.isConnectionLost = true
-      stallConnection(of: call, context)
+      let paths = [
+        network.paths(of: call.load, to: call.entryPlace).out,
+        network.path(from: call.entryPlace, to: call.server.place),
+      ]
+      let oneWay = paths.reduce(SimDuration.zero) {
+        $0 + context.engine.network.medianDelay(of: $1)
+      }
+      connections.recordLoss(on: id, call.failure, roundTrip: oneWay * 2, at: context.now)
     }
     guard let id = call.operation else {
       return schedule(&call, slot, at: .distantFuture, &context)
@@ -319,10 +268,10 @@ extension ServiceClients {
   ) {
     guard call.failure == nil else { return }
     let service = service ?? call.server.service
-    if let misdirection = misdirection(of: call, context) {
+    if let misdirection = balancers.misdirection(of: call, states, context) {
       call.failure = .init(cause: misdirection, service: call.service)
     } else {
-      let isVacant = replicaGroups[service]?.isServing == false
+      let isVacant = states.replicaGroups[service]?.isServing == false
       call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
     }
     guard !context.looksUpEndpoints else { return }
@@ -340,7 +289,7 @@ extension ClientContext {
 
 extension Draws {
   /// Returns a random one of `elements`; nil if there is none.
-  fileprivate mutating func element(of elements: [Int]) -> Int? {
+  fileprivate mutating func element<Element>(of elements: [Element]) -> Element? {
     elements.isEmpty ? nil : elements[Int(below(UInt64(elements.count)))]
   }
 }

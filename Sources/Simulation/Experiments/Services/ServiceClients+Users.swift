@@ -33,12 +33,12 @@ extension ServiceClients {
     }
     let attempt = CallAttempt(
       load: load, service: resolvers[load].nextService().number,
-      client: resolvers[load].nextClient(), began: now, site: 0)
+      client: resolvers[load].nextClient(), began: now, site: SiteIndex(0))
     sendUserAttempt(attempt, &context)
   }
 
   /// Returns the site in which the callers of `load` run; nil if they are outside of the clusters.
-  private func homeSite(of load: LoadIndex, _ context: ClientContext) -> Int? {
+  private func homeSite(of load: LoadIndex, _ context: ClientContext) -> SiteIndex? {
     guard context.loads[load].plan.isInCluster else { return nil }
     return context.endpoints.sites.firstIndex { $0.region == context.loads[load].plan.region }
   }
@@ -55,11 +55,27 @@ extension ServiceClients {
     let kept = attempt.connection.flatMap { connections[$0].route?.site }
     guard
       let site = kept ?? homeSite(of: attempt.load, context)
-        ?? balancers[attempt.load][attempt.service]?.site(for: attempt.client, at: context.now)
+        ?? balancers.site(
+          of: attempt.service, for: attempt.client, of: attempt.load, at: context.now)
     else { preconditionFailure("a service has no site") }
     (attempt.site, attempt.failure) = (site, nil)
     attempt.deadline = context.now + context.loads[attempt.load].attemptTimeout
     send(attempt, &context)
+  }
+
+  /// Returns the connection on which `call` is sent; nil if its load keeps none.
+  private mutating func takeConnection(for call: CallAttempt, _ context: ClientContext)
+    -> ConnectionPools.ID?
+  {
+    let kind = context.loads[call.load].plan.connection
+    guard kind != .new else { return nil }
+    let count = context.loads[call.load].plan.connectionCount
+    let id = connections.next(of: call.load, to: call.service, kind: kind, count: count)
+    let state = connections[id].route.map {
+      balancers.state(of: $0, from: call.load, to: call.service, states, context)
+    }
+    connections.beginCall(on: id, state: state, at: context.now)
+    return id
   }
 
   /// Ends a user's attempt at `time`, and makes the next one if it has failed.
@@ -67,7 +83,9 @@ extension ServiceClients {
     _ attempt: CallAttempt, at time: SimTime, _ context: inout ClientContext
   ) {
     let (load, isLost) = (attempt.load, areUsersLost(attempt.load, context))
-    endUse(by: attempt, at: time, context)
+    if let id = attempt.connection, !attempt.isConnectionLost {
+      connections.endCall(on: id, hasTimedOut: time >= attempt.deadline)
+    }
     if attempt.failure != nil, !isLost, attempt.number < context.loads[load].plan.retries {
       var next = attempt
       next.number += 1

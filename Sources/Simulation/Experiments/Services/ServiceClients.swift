@@ -9,6 +9,8 @@ import FedsimSimKernel
 /// Every call takes one path (`+Path`): the client, a global balancer, a site's entry, a pod and
 /// the pod's dependencies. In a federation a call is an `Operation`, because it may begin with a
 /// request to a cluster (`+Lookups`). The users of Kubernetes clusters need none (`+Users`).
+/// `LoadBalancers` and `ConnectionPools` decide where a call goes, and `ServiceStates` and
+/// `ServiceCapacity` decide whether it is answered.
 struct ServiceClients: ClientKind {
   enum Event: EventPayload {
     /// A user of a service in Kubernetes clusters is due to start a call.
@@ -29,6 +31,8 @@ struct ServiceClients: ClientKind {
   static let operations: [LoadPlan.Operation] = [.resolve, .call]
   /// The number of ended calls that are passed to the observers together.
   private static let batchSize: Int = 256
+  /// The interval at which changes of the pods and the network take effect on probes and leaders.
+  private static let refreshInterval: SimDuration = .milliseconds(100)
 
   let services: [ServicePlan]
   let network: CallNetwork
@@ -43,46 +47,38 @@ struct ServiceClients: ClientKind {
   /// The random choices of load balancers and of kube-proxy.
   var draws: Draws
 
-  /// The balancers by load and service. A load without calls has none.
-  var balancers: IndexedTable<LoadIndex, [GlobalBalancer?]> = IndexedTable()
-  /// The connections that users keep, and the first of each load's and service's. Never iterated.
-  var connections: [KeptConnection] = []
-  var connectionPools: [[Int]: (first: Int, next: Int)] = [:]
-  var checks: [HealthCheck] = []
-  /// By service and site, the nodes that pass the check of the site's load balancer.
-  var healthyNodes: [[[Int]]] = []
-  /// By service and site, what a probe of the site would find.
-  var siteStates: [[SiteState]] = []
-  /// By service and place, the number of running pods and what they have left to work off.
-  var runningPods: [[Int]] = []
-  var budgets: [[CallBudget]] = []
-  var replicaGroups: [ReplicaGroup?]
-  /// Whether a federation exports each service of the Kubernetes clusters.
-  let isExported: [Bool]
+  var states: ServiceStates
+  var balancers: LoadBalancers
+  var connections: ConnectionPools = ConnectionPools()
+  var capacity: ServiceCapacity
   private var endedCalls: [CallRecord] = []
 
   init(_ context: inout ClientContext) {
     Self.addLightClusters(&context)
-    let (services, table) = (context.engine.plan.services, context.endpoints)
-    let network = CallNetwork(&context)
-    (self.services, self.network) = (services, network)
+    services = context.engine.plan.services
+    network = CallNetwork(&context)
     draws = Draws(seed: context.engine.seed, .operations, randomStreamKey("routes"))
-    isExported = services.indices.map {
-      context.engine.plan.federation?.services[$0].isExported ?? false
-    }
-    let seed = context.engine.seed
-    replicaGroups = services.indices.map { ReplicaGroup($0, services[$0], table, seed: seed) }
-    budgets = services.map { $0.podRate == nil ? [] : network.places.map { _ in CallBudget() } }
-    let places = context.isFederated ? context.engine.siteStations : network.places
+    states = ServiceStates(network, context)
+    capacity = ServiceCapacity(services, network)
     for load in context.loads {
-      resolvers.append(ServiceResolver(load, places: places, context.engine))
+      resolvers.append(
+        ServiceResolver(
+          load, places: context.isFederated ? context.engine.siteStations : network.places,
+          context.engine))
     }
     if context.looksUpEndpoints, let system = context.engine.plan.federation?.system,
       system.forwardsLookups
     {
       router = LookupRouter(system.lookupRouting, resolvers, &context)
     }
-    startBalancers(&context)
+    balancers = LoadBalancers(resolvers, states, &context)
+    guard let load = context.loads.indices.first(where: { !balancers.global[$0].isEmpty }) else {
+      return
+    }
+    update(&context)
+    var phase = Draws(seed: context.engine.seed, .tickPhase, randomStreamKey("services"))
+    context.schedule(
+      Event.refresh, for: load, at: context.now + phase.duration(below: Self.refreshInterval))
   }
 
   mutating func handle(_ event: Event, _ context: inout ClientContext) {
@@ -91,7 +87,7 @@ struct ServiceClients: ClientKind {
     case .hop(let slot): advance(slot, &context)
     case .attemptTimeout(let id, let attempt):
       if calls[id]?.attempt == attempt { retryOrFail(id, isTimeout: true, &context) }
-    case .check(let index): runCheck(index, .wake, &context)
+    case .check(let index): balancers.runCheck(index, .wake, states, &context)
     case .refresh: refresh(&context)
     case .lookup(let event):
       router?.handle(event, &context)
@@ -115,6 +111,22 @@ struct ServiceClients: ClientKind {
     }
   }
 
+  private mutating func refresh(_ context: inout ClientContext) {
+    context.schedule(Event.refresh, for: LoadIndex(0), at: context.now + Self.refreshInterval)
+    Self.updateLightClusters(&context)
+    if context.endpoints.hasChanged || states.hasExpiredTimer(at: context.now) { update(&context) }
+    balancers.recordFailingSites(states, context)
+  }
+
+  /// Follows a change of the pods or the network in Kubernetes clusters.
+  private mutating func update(_ context: inout ClientContext) {
+    context.endpoints.hasChanged = false
+    guard !context.looksUpEndpoints else { return }
+    states.update(&context)
+    capacity.countRunningPods(context.endpoints)
+    context.emit(.capacityChanged(capacity.sample(balancers, resolvers, context)))
+  }
+
   /// Keeps a call that has ended for the observers.
   mutating func record(_ call: CallRecord, _ context: inout ClientContext) {
     endedCalls.append(call)
@@ -128,8 +140,8 @@ struct ServiceClients: ClientKind {
 /// The outcome of one call of the measured period, with all of its attempts.
 struct CallRecord: Sendable {
   enum Outcome: Sendable {
-    /// The pod with this number in `EndpointTable` answered; nil for a site of a federation.
-    case answered(pod: Int?)
+    /// This pod answered; nil for a site of a federation.
+    case answered(pod: PodIndex?)
     case failed(CallAttempt.Failure)
     case pending
   }
