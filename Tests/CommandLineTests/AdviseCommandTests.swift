@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -28,6 +29,7 @@ final class AdviseCommandTests: XCTestCase {
   }
 
   func testAdviceIsReproducibleAndItsRunsAreKept() throws {
+    try LongRun.require()
     try withFolder { folder in
       let text = run(["--advise", "--keep", folder]).printed.split(whereSeparator: \.isWhitespace)
         .joined(separator: " ")

@@ -1,6 +1,7 @@
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimulationSupport
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimReporting
@@ -79,7 +80,7 @@ final class CauseTests: XCTestCase {
       (#""calls": "500/s", "workers": 50, "writes": "10/s""#, "writes", "500/s"),
       (#""calls": "500/s", "workers": 1"#, "workers", "50"),
     ]
-    for row in rows {
+    for row in LongRun.cases(rows) {
       try check(
         hub(row.controllers), names: "federation.controllers.\(row.setting)", cure: row.cure,
         .syncLag, .p50)

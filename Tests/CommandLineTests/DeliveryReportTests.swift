@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import XCTest
 
 /// The report names the setting that holds up a rollout through a hub or through Git.
@@ -25,7 +26,7 @@ final class DeliveryReportTests: XCTestCase {
       \(events)
       expect: [{ metric: rollout, stat: max, below: \(limit) }]
       """
-    let stage = Stage(simulator: .experiments)
+    let stage = Stage(simulator: .fastest)
     var isMet = false
     try withFolder { folder in
       try text.write(toFile: "\(folder)/k.yaml", atomically: true, encoding: .utf8)
@@ -63,7 +64,7 @@ final class DeliveryReportTests: XCTestCase {
       (hub + "placement: { wave: 1 } }", "federation.placement.wave", "2"),
       (hub + "controllers: { reportEvery: 15s } }", "federation.controllers.reportEvery", "100ms"),
     ]
-    for (design, key, value) in cases {
+    for (design, key, value) in LongRun.cases(cases) {
       let (isMet, report) = try run(design, limit: "3500ms", [])
       XCTAssertFalse(isMet, report)
       XCTAssertTrue(report.contains("`\(key)`"), report)

@@ -32,7 +32,9 @@ final class DocumentedCommandTests: XCTestCase {
     for spec in [Invocation.root] + (Invocation.commands + FedsimEvidence.commands).map({ $0.spec })
     {
       // An example may show a verdict other than success, but never an error.
-      try run(spec.examples.map { Example(command: $0) }, statuses: 0...4, from: spec.invocation)
+      // Plans that differ only in their limits need the same runs.
+      let commands = spec.examples.map { $0.hasPrefix("fedsim plan ") ? $0 + " --keep runs" : $0 }
+      try run(commands.map { Example(command: $0) }, statuses: 0...4, from: spec.invocation)
     }
   }
 
@@ -75,6 +77,7 @@ final class DocumentedCommandTests: XCTestCase {
         // These build, test or install the package, or need a checkout of another project.
         if command.contains(/\b(swift|sudo) |path\/to\/|\.ci\//) { continue }
         guard Programs.hasRelease else {
+          deferRunningTest()
           XCTAssertEqual(try usageErrors(in: command, folder: folder), [], "\(source): \(command)")
           continue
         }

@@ -46,6 +46,7 @@ final class FederationAnswerTests: XCTestCase {
   }
 
   func testGalleryReportsCoverClusterRecoveryAndRestarts() throws {
+    try LongRun.require()
     for (name, words) in [
       ("deleted-on-return", "deletes an object that no other cluster runs"),
       ("restart-while-remote-is-away", "to find the remote services again"),

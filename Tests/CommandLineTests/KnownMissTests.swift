@@ -37,6 +37,7 @@ final class KnownMissTests: XCTestCase {
   }
 
   func testAnUpdateRecordsTheValueOfAMissThatHasMoved() throws {
+    try LongRun.require()
     let moved = stage(recorded: 4)
     XCTAssertEqual(moved.run("calibrate", "-", "--format", "json"), .expectationFailed)
     let text = String(decoding: moved.input, as: UTF8.self)
@@ -44,7 +45,8 @@ final class KnownMissTests: XCTestCase {
     XCTAssertEqual(updated.run("calibrate", "-"), .done, updated.printed + updated.complained)
   }
 
-  func testAMissFailsIfItIsUnknownOrHasMoved() {
+  func testAMissFailsIfItIsUnknownOrHasMoved() throws {
+    try LongRun.require()
     let (moved, misnamed) = (stage(recorded: 4), stage(recorded: 3, row: "pods"))
     for stage in [stage(recorded: nil), moved, misnamed] {
       XCTAssertEqual(stage.run("calibrate", "-"), .expectationFailed, stage.complained)

@@ -17,8 +17,8 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   private func designs(_ options: String, in folder: String) throws -> [Object] {
-    try XCTUnwrap(
-      document("plan \(options) --keep runs --save plan", in: folder)["topologies"] as? [Object])
+    let plan = try document("plan \(options) --keep runs --save plan", in: folder)
+    return try XCTUnwrap(plan["topologies"] as? [Object])
   }
 
   private func passing(_ designs: [Object]) -> Set<String> {
@@ -29,9 +29,13 @@ final class KubernetesPlanTests: XCTestCase {
   }
 
   func testRecommendationsHoldOnFreshSeedsPart1() throws { try checkRandomRequests(part: 0) }
-  func testRecommendationsHoldOnFreshSeedsPart2() throws { try checkRandomRequests(part: 1) }
+  func testRecommendationsHoldOnFreshSeedsPart2() throws {
+    try LongRun.requireFull()
+    try checkRandomRequests(part: 1)
+  }
 
-  /// Each part tries requests until five have a recommendation, which must pass on other seeds.
+  /// Each part tries requests until five have a recommendation, or one in the sample. A
+  /// recommendation must pass on other seeds.
   private func checkRandomRequests(part: UInt64) throws {
     let programs = try Programs.release()
     let regions = [
@@ -44,8 +48,9 @@ final class KubernetesPlanTests: XCTestCase {
     let limits = [
       "--rto 3m", "--rto 1h", "--max-deploy-outage 2m", "--max-rollout 2m", "--max-call-p99 1s",
     ]
+    let wanted = LongRun.choose(quick: 1, sample: 1, long: 5)
     var checked = 0
-    for seed in UInt64(1)...10 where checked < LongRun.choose(quick: 1, long: 5) {
+    for seed in UInt64(1)...10 where checked < wanted {
       var draws = Draws(seed: seed, .operations, part)
       let users = Set((0..<draws.int(in: 1...2)).map { _ in draws.pick(regions) }).sorted()
       let request =
@@ -60,7 +65,7 @@ final class KubernetesPlanTests: XCTestCase {
         XCTAssertEqual(fresh.status, 0, "\(request)\n\(fresh.output.suffix(2_000))")
       }
     }
-    XCTAssertEqual(checked, LongRun.choose(quick: 1, long: 5))
+    XCTAssertEqual(checked, wanted)
   }
 
   func testCostsTheRankingAndTheNearestLimit() throws {

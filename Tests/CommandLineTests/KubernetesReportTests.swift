@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import XCTest
 
 /// The report of a Kubernetes scenario names what happened, and a cause that is true of the run.
@@ -39,7 +40,7 @@ final class KubernetesReportTests: XCTestCase {
         ["rollout does not finish", "the lack of a ready node with room"]
       ),
     ]
-    for (events, phrases) in cases {
+    for (events, phrases) in LongRun.cases(cases) {
       let text = try report(events)
       for phrase in phrases { XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)") }
     }

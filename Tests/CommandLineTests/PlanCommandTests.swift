@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimRunner
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -47,7 +48,11 @@ final class PlanCommandTests: XCTestCase {
 
   func testEditedFilesAreKeptAndTheSameCommandSucceedsAgain() throws {
     try withFolder { folder in
-      let words = ["--users", "aws:us-east-1", "--regions", "aws:us-east-1", "--survive", "zone"]
+      // Only the first plan simulates. The others report its kept results.
+      let words =
+        ["--users", "aws:us-east-1", "--regions", "aws:us-east-1", "--survive", "zone"] + [
+          "--keep", "\(folder)/runs",
+        ]
       let (first, file) = (plan(words, in: folder), "\(folder)/plan/three-zones.json")
       XCTAssertEqual(plan(words, in: folder), first)
       XCTAssertEqual(Stage().run("validate", file, "--strict"), .done)
@@ -60,6 +65,7 @@ final class PlanCommandTests: XCTestCase {
   }
 
   func testOwnSitesAreComparedWithTodaysClusterUnderStatedAssumptions() throws {
+    try LongRun.require()
     try withFolder { folder in
       try write(",dc1,dc2,dc3\ndc1,0,4,20\ndc2,4,0,22\ndc3,20,22,0\n", to: "\(folder)/rtt.csv")
       let today = """
@@ -83,6 +89,7 @@ final class PlanCommandTests: XCTestCase {
   }
 
   func testWaitingIsNeitherAdvisedNorAcceptedIfNoUserIsOutsideTheLostSite() throws {
+    try LongRun.require()
     try withFolder { folder in
       let today = """
         { "duration": "20s", "regions": ["site-1"],
@@ -102,6 +109,7 @@ final class PlanCommandTests: XCTestCase {
   }
 
   func testRelaxingARequirementAsAdvisedGivesARecommendation() throws {
+    try LongRun.require()
     try withFolder { folder in
       let words = ["--users", "aws:us-east-1", "--regions", "aws:us-east-1,aws:eu-west-1"]
       let refusal = plan(words + ["--rto", "1s"], in: folder, exits: .expectationFailed)

@@ -1,37 +1,9 @@
-import FedsimExperiments
-import FedsimResults
 import FedsimTestSupport
 import Foundation
 import XCTest
 
 /// Checks the README's claims with the release build that users run.
 final class ReleaseBuildTests: XCTestCase {
-  func testEveryShippedScenarioMeetsItsExpectationsAndHasItsPinnedDigest() throws {
-    struct Saved: Decodable {
-      struct Scenario: Decodable { var name, digest: String }
-      struct Run: Decodable { var digest: String }
-      var scenario: Scenario
-      var runs: [Run]
-    }
-    let programs = try Programs.release()
-    try withFolder { folder in
-      let result = try programs.run("fedsim run scenarios --export json=\(folder)/all.json")
-      XCTAssertEqual(result.status, 0, String(result.output.suffix(8_000)))
-      // Six published figures are known to differ, and their expectations only warn.
-      let summary = result.output.split(whereSeparator: \.isWhitespace).joined(separator: " ")
-      XCTAssertEqual(
-        summary.components(separatedBy: "These have warnings: ").last?.ranges(of: /[a-z]\d\d-/)
-          .count, 6
-      )
-      let saved = try JSONDecoder().decode(
-        [Saved].self, from: Data(read("\(folder)/all.json").utf8))
-      XCTAssertEqual(saved.count, Repository.files(below: "scenarios", withExtension: "json").count)
-      let digests = saved.map { ("\($0.scenario.name) \($0.scenario.digest)", $0.runs[0].digest) }
-      try PinnedDigests.scenarios().check(
-        Dictionary(uniqueKeysWithValues: digests), traceFormat: Experiment.traceFormat)
-    }
-  }
-
   /// Counts of instructions repeat, unlike times. The difference between two lengths of a run
   /// leaves out its setup and its report.
   func testAnEventTakesABoundedNumberOfInstructions() throws {
@@ -46,7 +18,7 @@ final class ReleaseBuildTests: XCTestCase {
       return try (XCTUnwrap(Int(instructions)), XCTUnwrap(Int(events)))
     }
     let limits = [("stretched-three-regions", 3_800), ("federated-three-regions", 4_200)]
-    for (scenario, limit) in limits {
+    for (scenario, limit) in limits.suffix(LongRun.choose(quick: 1, sample: 1, long: .max)) {
       let (short, long) = try (counts(scenario, seconds: 8), counts(scenario, seconds: 16))
       XCTAssertLessThan(
         (long.instructions - short.instructions) / (long.events - short.events), limit, scenario)

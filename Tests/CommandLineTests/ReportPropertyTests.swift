@@ -3,15 +3,16 @@ import FedsimTestSupport
 import Foundation
 import XCTest
 
-/// What a report says must hold up when the scenario is changed and run again. CI tries 300 random
-/// scenarios, in parts that can run in parallel.
+/// What a report says must hold up when the scenario is changed and run again. The full form
+/// tries 300 random scenarios, in parts that can run in parallel.
 final class ReportPropertyTests: XCTestCase {
   func testRandomScenariosPart1() throws { try checkScenarios(part: 0) }
   func testRandomScenariosPart2() throws { try checkScenarios(part: 1) }
   func testRandomScenariosPart3() throws { try checkScenarios(part: 2) }
 
   private func checkScenarios(part: UInt64) throws {
-    for seed in Seeds.range(LongRun.choose(quick: 1, long: 100)) {
+    if part != 1 { try LongRun.require() }
+    for seed in Seeds.range(LongRun.choose(quick: 1, sample: 10, long: 100)) {
       var draws = Draws(seed: seed, .operations, part)
       let design = RandomDesign(&draws)
       let report = try PrintedReport.of(design.text, seed: design.seed)

@@ -39,7 +39,7 @@ final class SavedPlanTests: XCTestCase {
       "--allow-wait --rpo 10ms", "--max-write-p99 50ms", "--reads linearizable",
       "--budget 50 --price-per-member 10",
     ]
-    for options in requirements {
+    for options in requirements.prefix(LongRun.choose(quick: 2, sample: 2, long: .max)) {
       try withFolder { folder in
         let report = try plan("\(Self.users) \(options)", in: folder)
         for layout in try XCTUnwrap(report["topologies"] as? [[String: Any]]) {

@@ -10,7 +10,7 @@ import XCTest
 final class ScorecardTests: XCTestCase {
   func testReportsAreTrueCompleteAndShort() throws {
     var previous: Outcome?
-    try forEverySeed(count: LongRun.choose(quick: 3, long: 8)) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 2, long: 8)) { draws in
       let design = RandomDesign(&draws)
       let outcome = try design.outcome()
       let summary = ReportSummary([outcome])

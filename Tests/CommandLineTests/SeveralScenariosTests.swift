@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimTestSupport
 import Foundation
 import Synchronization
 import XCTest
@@ -107,7 +108,8 @@ final class SeveralScenariosTests: XCTestCase {
   }
 
   /// Ctrl-C keeps what was done. Trials of federations are the quickest.
-  func testCampaignsThatAreStopped() {
+  func testCampaignsThatAreStopped() throws {
+    try LongRun.require()
     let asked = Mutex(0)
     let interrupt = Interrupt(
       listen: {},

@@ -15,7 +15,7 @@ final class ToolFormatTests: XCTestCase {
     var documents: [ToolFormat: String] = [:]
     let formats = ToolFormat.allCases
     try? withFolder { folder in
-      let stage = Stage(simulator: .experiments)
+      let stage = Stage(simulator: .fastest)
       stage.run(
         ["run", "builtin:region-outage", "--set", "duration=40s", "--seeds", "1..2"]
           + ["--set", "load.0.arrivals.poisson=20/s"]
@@ -70,6 +70,7 @@ final class ToolFormatTests: XCTestCase {
   }
 
   func testExpectationsAreTestCases() throws {
+    try LongRun.require()
     let text = try document(.junit)
     XCTAssertTrue(text.contains("<failure message=\"the actual value is "), text)
     let cases = try python(
@@ -88,6 +89,7 @@ final class ToolFormatTests: XCTestCase {
 
   /// HdrHistogram reads the log, and finds in it the percentiles that are printed.
   func testHdrHistogramReadsItsLogAndAgreesWithThePercentiles() throws {
+    _ = try ExternalTool.python(with: "hdrh")
     let printed = try document(.hgrm).matches(of: /(?m)^ *([\d.]+) ([\d.]+) +(\d+)/)
     XCTAssertGreaterThan(printed.count, 20)
     let found = try python(
@@ -114,6 +116,7 @@ final class ToolFormatTests: XCTestCase {
   }
 
   func testATraceNamesItsTracksAndHasNoNegativeTime() throws {
+    try LongRun.require()
     let object = try JSONSerialization.jsonObject(with: Data(try document(.perfetto).utf8))
     let events = try XCTUnwrap((object as? [String: Any])?["traceEvents"] as? [[String: Any]])
     XCTAssertEqual(Set(events.compactMap { $0["ph"] as? String }), ["M", "X", "i", "C"])

@@ -7,7 +7,22 @@ final class ValidationPageTests: XCTestCase {
   private static let page: String = "Sources/Documentation/validation.md"
 
   /// The command exits with 1 for a row outside its tolerance that is not a known miss.
+  func testOneMeasurementOfEachSystemKeepsItsAccuracy() throws {
+    let files =
+      [
+        "measurements/c-three-regions-disk", "measurements/kubernetes/one-zone",
+      ]
+      + ["karmada-three-regions-quiet", "ocm-manifestwork", "consul-cut", "mirror-backlog"].map {
+        "federations/measurements/\($0)"
+      }
+    for file in files {
+      let result = try Programs.release().run("fedsim calibrate Benchmarks/\(file).json")
+      XCTAssertEqual(result.status, 0, result.output)
+    }
+  }
+
   func testTheCalibrationKeepsTheAccuracyThatTheManualStates() throws {
+    try LongRun.requireFull()
     for folder in ["measurements", "measurements/kubernetes", "federations/measurements"] {
       if KnownMisses.isUpdating { try KnownMisses.update(in: "Benchmarks/\(folder)") }
       let result = try Programs.release().run("fedsim calibrate Benchmarks/\(folder)")
@@ -25,7 +40,8 @@ final class ValidationPageTests: XCTestCase {
 
   /// Few samples widen the tolerances, and must not cause a miss either.
   func testTheFederationMeetsItsReferenceFiguresWithAnySeed() throws {
-    for options in ["", "--seed 2 --samples 100", "--seed 3 --samples 2"] {
+    let all = ["--seed 3 --samples 2", "--seed 2 --samples 100", ""]
+    for options in LongRun.choose(quick: [all[0]], sample: [all[0]], long: all) {
       let result = try Programs.release().run("fedsim validate-federation \(options)")
       XCTAssertEqual(result.status, 0, String(result.output.prefix(20_000)))
       let count = try XCTUnwrap(result.output.firstMatch(of: /\d+ of \d+ figures/)).output

@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import XCTest
 
 @testable import ConsensusTesting
@@ -114,7 +115,8 @@ final class DefaultTrialTests: XCTestCase {
     XCTAssertGreaterThanOrEqual(result.counts.truncations, 30)
   }
 
-  func testManyUnknownWritesDoNotHideAStaleRead() {
+  func testManyUnknownWritesDoNotHideAStaleRead() throws {
+    try LongRun.require()
     typealias Call = RegisterHistoryCheck.Call
     var history = (0..<40).map {
       Call(client: $0, .put(key: 0, value: Int64($0)), calledAt: 0, .unknown)

@@ -74,6 +74,7 @@ final class EpisodeTests: XCTestCase {
   }
 
   func testAllKindsOfFaultsMeetPartitionsBesideMembershipChanges() throws {
+    try LongRun.require()
     let summary = try simulate(Raft.self, options: .init(), runs: 30) {
       ($0.commands, $0.fixtures) = (commands, .none)
     }

@@ -1,3 +1,4 @@
+import FedsimTestSupport
 import Foundation
 import Synchronization
 import XCTest
@@ -73,6 +74,7 @@ final class MisleadingFailureTests: XCTestCase {
     /// An optimized loop that polls an actor never returns to the executor either. In a debug build
     /// it does, and reaches the limit of jobs, which `AdapterTests` covers.
     func testATaskThatPollsWithoutSuspendingFailsAndNamesItsNode() throws {
+      try LongRun.require()
       let example = try failure { io in
         try await io.clock.sleep(for: .milliseconds(1))
         let isSet = Atomic<Bool>(false)

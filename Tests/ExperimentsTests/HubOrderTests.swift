@@ -3,6 +3,7 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// What operators, partitions and clocks do to a federation, as small scenarios.
@@ -170,6 +171,7 @@ final class HubOrderTests: XCTestCase {
 
   /// A hub that turns to a member which is behind what it has seen waits for it.
   func testAHubGoesOnWhenItsStoreHasCaughtUp() throws {
+    try LongRun.require()
     let result = try run(
       "\"strategy\": \"hubPull\"",
       load: Self.writes.replacingOccurrences(

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimScenarioFormat
@@ -94,6 +95,7 @@ final class IndependentClusterTests: XCTestCase {
   }
 
   func testAKubernetesClusterThatIsNotNamedIsUnaffected() throws {
+    try LongRun.require()
     try check(Self.kubernetesClusters, events(forKubernetes: true), atLeast: 25)
   }
 

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimTestSupport
 import XCTest
 
 /// A key either changes what it is documented to change, or gets a warning.
@@ -26,6 +27,7 @@ final class KeyEffectTests: XCTestCase {
   }
 
   func testTheKeysOfKubernetes() throws {
+    try LongRun.require()
     let one = "controlPlane: { site: 1 }, nodes: 4, podsPerNode: 5"
     let rolling = kubernetes(12, one + ", nodeStatusEvery: 1s")
     try check(rolling, "podsPerDeployment=3", .rolloutPods, .max, lowers: true)

@@ -1,12 +1,10 @@
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
-import FedsimSimulationSupport
 import FedsimTestSupport
 import XCTest
 
-/// The scenarios that are held against published figures. `fedsim run scenarios/published` runs
-/// them all; here are those that take no time.
+/// The scenarios that are held against published figures. `GalleryTests` runs them.
 final class PublishedScenarioTests: XCTestCase {
   func testEachHasAClaimASourceAndATolerance() throws {
     let files = Repository.files(below: "scenarios/published", withExtension: "json")
@@ -18,11 +16,6 @@ final class PublishedScenarioTests: XCTestCase {
       XCTAssertFalse(plan.published?.text.isEmpty ?? true, plan.name)
       XCTAssertFalse(plan.published?.source.isEmpty ?? true, plan.name)
       XCTAssertFalse(plan.rules.isEmpty, plan.name)
-      guard ["f23-"].contains(where: plan.name.hasPrefix) else { continue }
-      let outcome = try plan.simulated()
-      for item in Judgement(outcome).items {
-        XCTAssertEqual(item.verdict, .met, "\(plan.name) line \(item.rule.line)")
-      }
     }
   }
 }

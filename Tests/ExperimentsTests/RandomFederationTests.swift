@@ -3,6 +3,8 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
+import FedsimTestSupport
 import Foundation
 import XCTest
 
@@ -114,7 +116,7 @@ final class RandomFederationTests: XCTestCase {
 
   func testPromisesHold() throws {
     let more = ProcessInfo.processInfo.environment["FEDSIM_FEDERATIONS"].flatMap { UInt64($0) }
-    let count = more ?? 6
+    let count = more ?? LongRun.choose(quick: 2, long: 6)
     var refused = 0
     for seed in 1...count {
       var generator = Generator(seed: seed)
@@ -126,9 +128,9 @@ final class RandomFederationTests: XCTestCase {
         refused += 1
         continue
       }
-      let result = try Experiment(plan: plan).run(seed: seed)
+      let result = try plan.simulated(seed: seed).runs[0]
       XCTAssertEqual(result.violations, [], "\(seed): \(String(decoding: bytes, as: UTF8.self))")
     }
-    XCTAssertLessThan(refused, Int(count) * 2 / 3)
+    XCTAssertLessThan(refused * 3, Int(count) * 2)
   }
 }

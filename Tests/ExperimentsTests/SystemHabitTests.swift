@@ -3,7 +3,9 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -23,13 +25,13 @@ final class SystemHabitTests: XCTestCase {
       """
     let read = ScenarioReader.read(bytes: Array(text.utf8), name: "t.json")
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics)")
-    return try Experiment(plan: plan).run(seed: seed)
+    return try plan.simulated(seed: seed).runs[0]
   }
 
   /// Nothing befalls anybody, so that nobody may be found lost, from the first probe on.
   func testHubsThatProbeFindNoHealthyMemberLost() throws {
     for preset in ["karmada-push", "kubefed", "federation-v1"] {
-      for seed in 1...8 {
+      for seed in 1...LongRun.choose(quick: 1, long: 8) {
         let result = try run("\"preset\": \"\(preset)\"", for: "45s", seed: UInt64(seed))
         XCTAssertNil(result.histogram(.failover), "\(preset), seed \(seed)")
       }
@@ -40,6 +42,7 @@ final class SystemHabitTests: XCTestCase {
   /// (pkg/registration/hub/lease), and Karmada's by what it has seen itself. Karmada's agents have
   /// exited by then, however, and wait for their restart unless they elect no leader.
   func testWhoseHubTakesHealthyMembersForLostWhenItIsBack() throws {
+    try LongRun.require()
     let noElection = #""controllers": { "electAtHub": false }, "#
     for (preset, keys, isMistaken) in [
       ("ocm", "", true), ("karmada-pull", "", true), ("karmada-pull", noElection, false),
@@ -77,7 +80,7 @@ final class SystemHabitTests: XCTestCase {
 
   /// Whether the run ends within the backlog or long after it.
   func testABacklogBehindALimitBreaksNoPromise() throws {
-    for preset in ["karmada-pull", "karmada-push", "ocm", "consul-wan"] {
+    for preset in LongRun.cases(["karmada-pull", "karmada-push", "ocm", "consul-wan"]) {
       for duration in ["25s", preset == "karmada-push" ? "1000s" : "320s"] {
         let result = try run(
           #""preset": "\#(preset)", "controllers": { "writes": "1/s" }"#, for: duration,
@@ -136,7 +139,7 @@ final class SystemHabitTests: XCTestCase {
 
   /// Its members mirror the hub for services, and that says nothing of what was pushed to them.
   func testAPushedMemberThatRestartsLosesWhatWasDeletedMeanwhile() throws {
-    for seed: UInt64 in 1...3 {
+    for seed: UInt64 in 1...LongRun.choose(quick: 1, long: 3) {
       let result = try run(
         #""preset": "karmada-push", "services": [{ "name": "s", "replicas": 1 }]"#,
         faults: #"{ "at": "5s", "for": "150s", "kind": "regionLoss", "region": "aws:eu-west-1" }"#,

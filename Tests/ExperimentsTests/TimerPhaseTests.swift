@@ -2,6 +2,7 @@ import FedsimExperiments
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimTestSupport
 import XCTest
 
 /// Timers start at a phase that depends on the seed, so no start of a fault is special.
@@ -101,7 +102,7 @@ final class TimerPhaseTests: XCTestCase {
   }
 
   func testTheStartOfAFaultDoesNotMoveTheDistributionOfTheResult() throws {
-    for item in cases {
+    for item in LongRun.cases(cases) {
       let samples = try item.starts.map { try results(of: item, startingAt: $0) }
       let message = "\(item.timer): \(samples)"
       XCTAssertTrue(samples.allSatisfy { Set($0).count > 1 }, message)

@@ -59,6 +59,7 @@ final class SwarmTests: XCTestCase {
   ]
 
   func testVariedTrialsFindEachFaultByItsPromise() throws {
+    try LongRun.require()
     for strategy in FederationOptions.Strategy.allCases {
       guard let (seed, promise) = strategy.mutant.flatMap({ Self.varied[$0] }),
         let sound = strategy.sound

@@ -1,4 +1,5 @@
 import FedsimClusterImport
+import FedsimTestSupport
 import XCTest
 
 /// Damaged input gives the same scenario, a warning or a refusal, but never another cluster in
@@ -85,6 +86,7 @@ final class DamagedInputTests: XCTestCase {
 
   /// Nothing shows that a manifest has lost one flag, or a list one whole workload.
   func testDroppingABlock() throws {
+    try LongRun.require()
     for sample in Pastes.closed + Pastes.open where !Pastes.manifests.contains(sample) {
       let all = lines(sample)
       let blocks = [1, 2, 7].filter { $0 < all.count - 1 }.flatMap { length in

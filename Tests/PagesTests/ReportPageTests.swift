@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimTestSupport
 import FedsimTopologies
 import XCTest
 
@@ -73,6 +74,7 @@ final class ReportPageTests: XCTestCase {
   }
 
   func testAPlanMarksItsRecommendationAndEveryFailingLayout() throws {
+    try LongRun.require()
     let report = try Samples.plan.get()
     let page = text(report.rendered(as: .html, options))
     func count(_ part: String) -> Int { page.components(separatedBy: part).count - 1 }

@@ -32,6 +32,7 @@ final class KeyOrderTests: XCTestCase {
   }
 
   func testTheOrderOfKeysChangesNoPlan() throws {
+    try LongRun.require()
     let files = try Repository.files(below: "scenarios", withExtension: "json").map {
       (name: $0, text: try Repository.text(of: $0))
     }

@@ -14,6 +14,7 @@ final class YAMLScenarioTests: XCTestCase {
 
   /// PyYAML sorts the keys, folds long strings and quotes in its own way.
   func testTheGalleryHasTheSameDigestsAfterAnIndependentWriter() throws {
+    let python = try ExternalTool.python(with: "yaml")
     let files = Repository.files(below: "scenarios", withExtension: "json")
     let plans = try files.map { try XCTUnwrap(read(Repository.text(of: $0), name: $0).plan, $0) }
     let script = """
@@ -24,7 +25,7 @@ final class YAMLScenarioTests: XCTestCase {
           for flow in (False, True):
               print(safe_dump(scenario, default_flow_style=flow), end="\\0")
       """
-    let result = try ExternalTool.python(with: "yaml").run(
+    let result = try python.run(
       ["-c", script], input: "[\(plans.map(\.document).joined(separator: ","))]")
     let texts = result.output.split(separator: "\0").map(String.init)
     XCTAssertEqual(texts.count, files.count * 2)

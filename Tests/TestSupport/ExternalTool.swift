@@ -7,23 +7,12 @@ public struct ExternalTool {
 
   /// Finds the first of `names` on the path, and skips the test if none is installed.
   public init(_ names: String...) throws {
-    if names != ["sh"], names != ["bash"] { try Self.recordRunningTest() }
     let folders = ProcessInfo.processInfo.environment["PATH"]?.split(separator: ":") ?? []
     let paths = names.flatMap { name in folders.map { "\($0)/\(name)" } }
     guard let path = paths.first(where: FileManager.default.isExecutableFile) else {
       throw missing("\(names.joined(separator: " or ")) is not installed")
     }
     self.path = path
-  }
-
-  /// Creates a file named after the running test in the folder `FEDSIM_TOOL_USERS`, so that CI can
-  /// run that test again with the tools hidden. `swift test --parallel` starts a process for each
-  /// test, whose last argument is the test's name.
-  private static func recordRunningTest() throws {
-    guard let folder = ProcessInfo.processInfo.environment["FEDSIM_TOOL_USERS"],
-      let test = CommandLine.arguments.last
-    else { return }
-    try Data().write(to: URL(filePath: folder).appending(path: test.replacing("/", with: ":")))
   }
 
   /// Returns Python, and skips the test unless `module` is installed.

@@ -1,14 +1,44 @@
 import Foundation
+import XCTest
 
-/// The long form of the tests, which CI runs with `FEDSIM_LONG=1`. The default form is quick.
+/// The longer forms of the tests, which `FEDSIM_LONG` selects. Without it, the tests are quick.
 public enum LongRun {
-  public static var isEnabled: Bool { ProcessInfo.processInfo.environment["FEDSIM_LONG"] == "1" }
+  private enum Form { case quick, sample, full }
 
-  /// Skips a test that takes many seconds in a debug build, unless this is a long run.
-  public static func require() throws {
-    guard isEnabled else { throw missing("this test is slow; FEDSIM_LONG=1 runs it") }
+  private static var form: Form {
+    switch ProcessInfo.processInfo.environment["FEDSIM_LONG"] {
+    case "1": .full
+    case "sample": .sample
+    default: .quick
+    }
   }
 
-  /// Returns `long` in a long run, and otherwise `quick`.
-  public static func choose<Value>(quick: Value, long: Value) -> Value { isEnabled ? long : quick }
+  /// Skips a test that takes more than about two seconds in a debug build, unless this is a long
+  /// run.
+  public static func require() throws {
+    guard form != .quick else { throw missing("this test is slow; FEDSIM_LONG=1 runs it") }
+  }
+
+  /// Skips a further part of a test whose first part is a sufficient sample.
+  public static func requireFull() throws {
+    guard form == .full else {
+      throw missing("another test is a sample of this one; FEDSIM_LONG=1 runs it", isExpected: true)
+    }
+  }
+
+  /// Returns the value for the current form. Without a `sample`, both long forms are the same.
+  public static func choose<Value>(quick: Value, sample: Value? = nil, long: Value) -> Value {
+    switch form {
+    case .quick:
+      deferRunningTest()
+      return quick
+    case .sample: return sample ?? long
+    case .full: return long
+    }
+  }
+
+  /// Returns `all` in a long run, and otherwise only the first of them.
+  public static func cases<Case>(_ all: [Case]) -> [Case] {
+    choose(quick: Array(all.prefix(1)), long: all)
+  }
 }

@@ -26,13 +26,13 @@ public struct Programs {
     return Programs(folder: folder)
   }
 
-  /// Whether there is a release build, as in CI.
+  /// Whether there is a release build, as in CI's long tests.
   public static var hasRelease: Bool {
     ProcessInfo.processInfo.environment["FEDSIM_PROGRAMS"] != nil
   }
 
   /// The release build if there is one, and otherwise the debug build.
-  public static func fastest() throws -> Programs { try (try? release()) ?? debug() }
+  public static func fastest() throws -> Programs { try hasRelease ? release() : debug() }
 
   /// Runs a bash command in `directory`, with these programs first on the path. Returns its exit
   /// status, and its standard output and standard error together.
@@ -44,7 +44,7 @@ public struct Programs {
     process.executableURL = URL(filePath: "/usr/bin/env")
     process.arguments = ["bash", "-c", "cd \"$0\" || exit 99\n\(command)", directory]
     process.environment = ["PATH": "\(folder):\(path)", "HOME": directory]
-    process.environment?["FEDSIM_PROGRAMS"] = (try? Self.release())?.folder
+    process.environment?["FEDSIM_PROGRAMS"] = try Self.hasRelease ? Self.release().folder : nil
     process.standardInput = FileHandle.nullDevice
     (process.standardOutput, process.standardError) = (pipe, pipe)
     try process.run()

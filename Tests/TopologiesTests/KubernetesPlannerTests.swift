@@ -57,7 +57,7 @@ final class KubernetesPlannerTests: XCTestCase {
   }
 
   func testTheOrderOfRegionsChangesNoScenario() throws {
-    try forEverySeed(count: 2) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, long: 2)) { draws in
       let users = Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted()
       let survives = draws.pick(PlanningRequest.FailureDomain.allCases)
       let documents = try [false, true].map {

@@ -47,7 +47,7 @@ final class PlannerTests: XCTestCase {
   func testTheRecommendedLayoutMeetsTheRequirementsWhenItsScenariosAreRun() throws {
     try LongRun.require()
     var recommendations = 0
-    try forEverySeed(count: 4) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 2, long: 4)) { draws in
       let request = request(candidates: 6, &draws)
       guard let best = try Planner(request).plan(simulate: simulate).recommended else { return }
       recommendations += 1
@@ -70,7 +70,7 @@ final class PlannerTests: XCTestCase {
 
   func testNoLayoutOfABruteForceSearchDominatesTheRecommendedOne() throws {
     try LongRun.require()
-    try forEverySeed(count: 3) { draws in
+    try forEverySeed(count: LongRun.choose(quick: 1, sample: 1, long: 3)) { draws in
       let request = request(candidates: 3, &draws)
       let (planner, sites) = (Planner(request), request.candidates)
       let sets = sites.map { left in sites.filter { $0 != left } } + [sites]

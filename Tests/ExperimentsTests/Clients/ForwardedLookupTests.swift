@@ -3,6 +3,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -59,6 +60,7 @@ final class ForwardedLookupTests: XCTestCase {
   /// Consul's servers know the services of their own datacenter, and ask the others in turn, the
   /// nearest first, each for one round trip. With a peering, exports are known here.
   func testConsulAsksWhoHasTheService() throws {
+    try LongRun.require()
     for (endpoints, load, expected) in [
       (#""r0": 1, "r1": 1"#, "", 0), (#""r1": 1, "r2": 1"#, "", 40), (#""r2": 1"#, "", 100),
       (#""r1": 0, "r2": 1"#, "", 140), (#""r0": 1, "r2": 1"#, #", "in": "r2""#, 100),

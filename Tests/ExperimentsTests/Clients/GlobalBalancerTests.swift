@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimTestSupport
 import XCTest
 
 /// Users in `edge` call a service in the near region `a`, which is lost, and in the far region `b`.
@@ -69,6 +70,7 @@ final class GlobalBalancerTests: XCTestCase {
   }
 
   func testTheCachesOfAFederationsClientsHaveDifferentAges() throws {
+    try LongRun.require()
     for start in [10, 11, 15, 19] {
       let outcomes = try (UInt64(1)...3).map {
         try simulate(yaml: scenario(lostAt: start, federation("")), seed: $0)

@@ -5,6 +5,7 @@ import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimEngine
 import FedsimSimKernel
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -105,6 +106,7 @@ final class LeaseWorldTests: XCTestCase {
 
   /// A leader whose backend stands still renews no lease before it has applied what is committed.
   func testKeepAlivesWaitForWhatIsCommittedToBeApplied() throws {
+    try LongRun.require()
     let still = SimDuration.milliseconds(900)
     for region in [0, 1] {
       var builder = builder(holders: region, ttl: 2)

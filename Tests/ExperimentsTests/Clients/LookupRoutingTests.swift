@@ -2,7 +2,9 @@ import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimSimulationSupport
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 @testable import FedsimExperiments
@@ -64,7 +66,7 @@ final class LookupRoutingTests: XCTestCase {
     seed: UInt64 = 1
   ) throws -> SeedResult {
     let (plan, messages) = read(preset: preset, seconds: seconds, loads: loads, faults: faults)
-    let result = try Experiment(plan: XCTUnwrap(plan, "\(messages)")).run(seed: seed)
+    let result = try XCTUnwrap(plan, "\(messages)").simulated(seed: seed).runs[0]
     XCTAssertEqual(result.violations, [])
     return result
   }
@@ -87,6 +89,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testAFailoverQueryPassesThroughThreeStagesAndIsAlwaysAnswered() throws {
+    try LongRun.require()
     let loads = [load("hanging", 10..<15), load("dialing", 55..<75), load("skipping", 260..<270)]
     let result = try run(seconds: 280, loads: loads, faults: [cut(for: 265)])
     XCTAssertEqual(errors(result), [])
@@ -97,6 +100,7 @@ final class LookupRoutingTests: XCTestCase {
   }
 
   func testADirectLookupFailsForTheWholeCut() throws {
+    try LongRun.require()
     let loads = [load("cut", 10..<255, Self.direct), load("healed", 300..<310, Self.direct)]
     let result = try run(seconds: 315, loads: loads, faults: [cut(for: 258)])
     XCTAssertEqual(answers(result, "cut").count, 0)
@@ -146,6 +150,7 @@ final class LookupRoutingTests: XCTestCase {
 
   /// Only the loss of the server to which the caller's connection leads has an effect.
   func testASilentServerMakesLookupsHangAndAKilledOneRefuses() throws {
+    try LongRun.require()
     let loads = [load("all", 10..<20, Self.direct + Self.stale)]
     for (fault, expected) in [
       (#""kind": "crash", "target""#, RequestFailure.refused),

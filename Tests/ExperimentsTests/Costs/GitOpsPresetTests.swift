@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// Tests the presets of Argo CD and Fleet against their call counts and a published benchmark.
@@ -31,6 +32,7 @@ final class GitOpsPresetTests: XCTestCase {
   /// 29.5 min at 100 (cnoe.io/blog/argo-cd-application-scalability, experiment 1). This test has a
   /// twenty-fifth of the Applications.
   func testArgoCDIsWithinAFactorOfTwoOfCNOEsBenchmark() throws {
+    try LongRun.require()
     for (controllers, minutes) in [("", 61.5), (#""calls": "100/s""#, 29.5)] {
       let outcome = try run(
         #""preset": "argocd", "placement": { "clusters": 1 }, "controllers": { \#(controllers) }"#,
@@ -42,6 +44,7 @@ final class GitOpsPresetTests: XCTestCase {
   }
 
   func testArgoCDSpendsOneLimitOnAllClustersWhicheverKeySetsIt() throws {
+    try LongRun.require()
     let (calls, writes) = (#""calls": "100/s""#, #""writes": "100/s""#)
     for (keys, clusters) in [(calls, 2), (calls, 20), (writes, 20), ("\(calls), \(writes)", 20)] {
       let outcome = try run(
@@ -71,6 +74,7 @@ final class GitOpsPresetTests: XCTestCase {
 
   /// Six attempts time out after 30 s each, and the five delays between them add up to 310 s.
   func testArgoCDDropsASyncAfterFiveRetries() throws {
+    try LongRun.require()
     func delivered(afterPartitionOf seconds: Int) throws -> Int64 {
       try run(
         #""preset": "argocd""#, objects: 2, clusters: 1, seconds: 1_000,

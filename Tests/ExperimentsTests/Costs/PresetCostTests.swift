@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimStatistics
+import FedsimTestSupport
 import XCTest
 
 /// A preset spends its rate limits on the calls that its card lists.
@@ -31,6 +32,7 @@ final class PresetCostTests: XCTestCase {
   }
 
   func testAnExporterDeliversItsLimitDividedByItsCalls() throws {
+    try LongRun.require()
     XCTAssertEqual(try ceiling(#""preset": "lighthouse""#), 5.0 / 4, accuracy: 0.1)
     XCTAssertEqual(try ceiling(#""preset": "linkerd""#), 5.0 / 2, accuracy: 0.1)
     XCTAssertEqual(try ceiling(#""preset": "clustermesh""#), 20, accuracy: 0.5)

@@ -22,7 +22,7 @@ final class GoldenDigestTests: XCTestCase {
       .check(digests, traceFormat: Experiment.traceFormat)
   }
 
-  /// `ReleaseBuildTests` pins the digests of all shipped scenarios with the release build. This
+  /// `GalleryTests` pins the digests of all shipped scenarios with the release build. This
   /// test runs some of them, unaltered, with the debug build.
   func testTheDebugBuildAgreesWithTheReleaseBuildForEveryStrategy() throws {
     let outages = [
@@ -36,7 +36,7 @@ final class GoldenDigestTests: XCTestCase {
     }
     XCTAssertEqual(
       Set(runs.compactMap(\.plan.federation?.strategy)), Set(FederationStrategy.allCases))
-    let chosen = LongRun.choose(quick: Array(runs.prefix(1)), long: runs)
+    let chosen = LongRun.choose(quick: [runs[0]], sample: Array(runs.prefix(3)), long: runs)
     let (pinned, digests) = (try PinnedDigests.scenarios().digests, digests(of: chosen))
     for run in chosen { XCTAssertEqual(digests[run.name] ?? "failed", pinned[run.name], run.name) }
   }

@@ -96,6 +96,7 @@ final class KubernetesRunTests: XCTestCase {
   }
 
   func testARolloutThatCannotFinishMeetsNoTimeLimit() throws {
+    try LongRun.require()
     let steps = """
       "duration": "20s", "steps": [
         { "at": "1s", "do": "createDeployment", "name": "quick", "replicas": 1 },

@@ -24,7 +24,7 @@ final class QuietNodeTests: XCTestCase {
   /// Three seeds often underestimate the spread, so a difference is tried with up to twelve.
   private func checkScenarios(part: UInt64) throws {
     try LongRun.require()
-    for number in Seeds.range(5) {
+    for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 5)) {
       var draws = Draws(seed: number, .operations, part)
       let text = RandomLargeCluster(&draws).text
       let context = "\nFEDSIM_SEED=\(number) repeats it.\n\(text)"
@@ -55,7 +55,7 @@ final class QuietNodeTests: XCTestCase {
 
   func testSkippedRenewalsStillCount() throws {
     let variants = [[], ["etcdServers=all"], ["compactEvery=10s"], ["warmup=15s"]]
-    for overrides in variants.prefix(LongRun.choose(quick: 1, long: variants.count)) {
+    for overrides in LongRun.cases(variants) {
       let skipping = try simulate(yaml: stretched, overrides)
       let full = try simulate(yaml: stretched, overrides + inFull)
       XCTAssertLessThan(skipping.runs[0].events * 3, full.runs[0].events * 2)
@@ -91,7 +91,7 @@ final class QuietNodeTests: XCTestCase {
       #"expect=[{"metric": "client.write.latency", "stat": "p50", "below": "1s"}]"#,
       #"faults=[{"when": {"commitReached": 5000}, "kind": "crash", "target": "leader"}]"#,
     ]
-    for reason in reasons {
+    for reason in LongRun.cases(reasons) {
       XCTAssertEqual(
         try simulate(yaml: stretched, short + [reason]).sum(.skippedRenewals), 0, reason)
     }

@@ -43,6 +43,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testALoadBalancerSendsCallsToADeadNodeUnderEveryRouting() throws {
+    try LongRun.require()
     for routing in ["any", "region", "zone"] {
       let yaml = scenario(60, service: "replicas: 6, routing: \(routing)", lostNode)
       XCTAssertGreaterThan(try simulate(yaml: yaml).sum(.callFailures, [.kind: "deadNode"]), 50)
@@ -52,6 +53,7 @@ final class UserMechanismTests: XCTestCase {
   }
 
   func testAVolumeWaitsSixMinutesUnlessItsNodeIsOutOfServiceOrBack() throws {
+    try LongRun.require()
     let yaml = scenario(
       480, cluster: "nodes: 6, deleteLostNodesAfter: 5s", service: "replicas: 1, volumes: true",
       lostNode)

@@ -33,9 +33,8 @@ final class AgentElectionTests: XCTestCase {
       "groups: [\(member)]\nkubernetes: \(Small.cluster("hub", in: "all", nodes: 0))",
     ]
     let faults = ["a", "b", "c"].map { "regionLoss, region: \($0)" } + ["partition, isolate: a"]
-    for (hub, fault) in clusters.flatMap({ hub in faults.map { (hub, $0) } })
-    where LongRun.isEnabled || fault == faults[0] {
-      for mode in fault == faults[0] ? ["pull", "push"] : ["pull"] {
+    for (hub, fault) in LongRun.cases(clusters.flatMap { hub in faults.map { (hub, $0) } }) {
+      for mode in fault == faults[0] ? LongRun.cases(["pull", "push"]) : ["pull"] {
         let outcome = try simulate(
           yaml: """
             duration: 135s
@@ -51,6 +50,7 @@ final class AgentElectionTests: XCTestCase {
   }
 
   func testACrashedHubIsReplacedWhenItsLeaseExpiresAndMarksNoMember() throws {
+    try LongRun.require()
     for hub in [
       "groups: [\(lightHub), \(member)]",
       "groups: [\(member)]\nkubernetes: \(Small.cluster("hub", in: "all", nodes: 0))",
@@ -85,6 +85,7 @@ final class AgentElectionTests: XCTestCase {
   }
 
   func testAFaultWakesOnlyTheClustersThatItTouches() throws {
+    try LongRun.require()
     func events(_ faults: String) throws -> Double {
       let outcome = try simulate(
         yaml: """

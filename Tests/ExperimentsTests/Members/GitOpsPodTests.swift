@@ -21,12 +21,12 @@ final class GitOpsPodTests: XCTestCase {
   }
 
   func testAControllerIsReplacedAsItsKindOfWorkloadIs() throws {
-    try forEverySeed(LongRun.choose(quick: 1, long: 3)) { seed in
+    try LongRun.require()
+    try forEverySeed(3) { seed in
       let argo = try loseZone(under: "argocd", seed: seed)
       XCTAssertEqual(argo.seconds(.deployBlocked, .value), 490, accuracy: 15)
       // The pod is not one of the application's, which are replaced after their toleration.
       XCTAssertLessThan(argo.seconds(.podsStoppedFor), 420)
-      guard LongRun.choose(quick: false, long: true) else { return }
       let flux = try loseZone(under: "flux", seed: seed)
       XCTAssertEqual(flux.seconds(.deployBlocked, .value), 420, accuracy: 30)
       let deleted = try loseZone(under: "argocd", ", deleteLostNodesAfter: 30s", seed: seed)

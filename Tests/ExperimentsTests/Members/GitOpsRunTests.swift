@@ -1,4 +1,5 @@
 import FedsimResults
+import FedsimTestSupport
 import XCTest
 
 /// Argo CD and Flux on simulated clusters. `GitOpsControllerTests` covers their long timers.
@@ -7,6 +8,7 @@ final class GitOpsRunTests: XCTestCase {
   private let update: String = "{ at: 3s, do: updateDeployment }"
 
   func testBothToolsWorkWithNoFurtherKeyOnAStretchedCluster() throws {
+    try LongRun.require()
     for (tool, longest) in [("argocd", 181.0), ("flux", 64)] {
       let cluster = Small.cluster("all", in: "all", nodes: 3).replacing("Node: 0", with: "Node: 1")
       let outcome = try simulate(
@@ -60,7 +62,7 @@ final class GitOpsRunTests: XCTestCase {
   }
 
   func testAProgressiveSyncStopsOnlyAtAClusterThatHasNoticedTheCommit() throws {
-    for seed in UInt64(1)...8 {
+    for seed in UInt64(1)...LongRun.choose(quick: 1, long: 8) {
       let outcome = try Small.run(
         "gitops: { tool: argocd, interval: 1s, wave: 1 }", for: 70,
         steps: "{ at: 3s, do: updateDeployment, defect: unready }", seed: seed)

@@ -35,7 +35,8 @@ final class HubRolloutTests: XCTestCase {
       "karmada-push", "karmada-pull", "karmada-1.11", "ocm", "clusternet", "kubefed",
       "federation-v1", "fedsim", "argocd", "fleet",
     ]
-    for preset in hubs + ["lighthouse", "clustermesh", "linkerd", "istio", "consul-peering"] {
+    let peers = ["lighthouse", "clustermesh", "linkerd", "istio", "consul-peering"]
+    for preset in LongRun.cases(hubs) + LongRun.cases(peers) {
       // Open Cluster Management polls the status every minute or two in clusters this small.
       let keys = preset == "ocm" ? ", controllers: { reportEvery: 1s }" : ""
       let outcome = try Small.run(
@@ -89,6 +90,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testTheHubCreatesScalesAndDeletesDeploymentsOfAnySize() throws {
+    try LongRun.require()
     let members = ["one": "b", "two": "c"].sorted(by: <).map {
       Small.cluster($0, in: $1, nodes: 3, ", podStart: 0s, calls: 1000/s")
     }
@@ -117,6 +119,7 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testFencingStopsThePodsOnlyWhileTheMembersAPIWorks() throws {
+    try LongRun.require()
     let design =
       "federation: { preset: fedsim, hub: hub, evictAfter: 5s, fenceAfter: 20s,"
       + " placement: { clusters: 1, prefer: [one] } }"
@@ -210,13 +213,14 @@ final class HubRolloutTests: XCTestCase {
   }
 
   func testReadyPodsConvergeToTheTotalUnderRandomFaults() throws {
+    try LongRun.require()
     let designs = [
       "strategy: hubPull, health: karmadaPull, evictAfter: 1s",
       "strategy: hubPush, health: karmadaPush, evictAfter: 1s, placement: { wave: 1 }",
       "strategy: peerWatch", "strategy: broker", "strategy: snapshotDiff", "strategy: gossip",
       "strategy: naiveMirror",
     ]
-    for (index, design) in designs.enumerated().prefix(LongRun.isEnabled ? designs.count : 1) {
+    for (index, design) in designs.enumerated() {
       var draws = Draws(seed: UInt64(index), .operations, 0)
       let faults = (0..<3).map { _ in
         let region = ["a", "b", "c"][Int(draws.below(3))]

@@ -1,6 +1,10 @@
+import FedsimExperiments
 import FedsimPlans
+import FedsimResults
 import FedsimScenarioFormat
+import FedsimTestSupport
 import FedsimValidation
+import Synchronization
 import XCTest
 
 /// Which rows are judged, and how known misses count.
@@ -24,10 +28,21 @@ final class ComparisonTests: XCTestCase {
     return file(#""chains": { "nodes": 3, "trials": [\#(list.joined(separator: ","))] }"#)
   }
 
+  /// The first simulation of a rollout. How a row is judged does not depend on its result, so that
+  /// result stands for all others.
+  private static let saved: Mutex<SeedResult?> = Mutex(nil)
+
   private func rows(_ text: String) throws -> [ComparisonRow] {
     let machine = try XCTUnwrap(MachinePlan.preset("etcd-3.5-small"))
     let cluster = MeasuredCluster(try Measurements.read(text), machine: machine)
-    let trials = try XCTUnwrap(KubernetesTrials(cluster))
+    var trials = try XCTUnwrap(KubernetesTrials(cluster))
+    let simulate = trials.simulator
+    trials.simulator = { (plan, seed) throws(ExperimentError) in
+      if let result = Self.saved.withLock({ $0 }) { return result }
+      let result = try simulate(plan, seed)
+      Self.saved.withLock { $0 = result }
+      return result
+    }
     return try trials.batches.flatMap { try trials.run($0, seed: 1) }
   }
 
@@ -67,6 +82,7 @@ final class ComparisonTests: XCTestCase {
   }
 
   func testEveryRowOfAFileWithoutMarksIsJudged() throws {
+    XCTAssertEqual(try rows(rollouts([(1, "")])).map(\.isJudged), [true, true])
     let rows = try rows(
       file(
         """
@@ -128,6 +144,7 @@ final class ComparisonTests: XCTestCase {
 
   /// A transfer from `near` takes one poll, and a transfer from either far member takes several.
   func testALeaderTransferDoesNotDependOnTheMeasuredTime() throws {
+    try LongRun.require()
     func simulated(_ keys: String) throws -> Double {
       let text = """
         { "members": ["x", "near", "far", "other"], "leader": "x", "data_dir": "tmpfs",

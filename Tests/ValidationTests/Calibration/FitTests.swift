@@ -1,5 +1,6 @@
 import FedsimScenarioFormat
 import FedsimSimKernel
+import FedsimTestSupport
 import FedsimValidation
 import XCTest
 
@@ -14,6 +15,7 @@ final class FitTests: XCTestCase {
     """
 
   func testAFitComesNearerFromAMachineThatIsFarOff() throws {
+    try LongRun.require()
     let measurement = try Measurements.read(Self.text)
     var machine = try XCTUnwrap(MachinePlan.preset("etcd-3.5-small"))
     machine.peerHop = machine.peerHop * 6

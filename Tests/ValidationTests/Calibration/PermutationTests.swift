@@ -1,11 +1,13 @@
 import FedsimPlans
 import FedsimScenarioFormat
+import FedsimTestSupport
 import FedsimValidation
 import XCTest
 
 /// Names and order of a file's members are for people: they change no number.
 final class PermutationTests: XCTestCase {
   func testOrderAndNamesOfMembersChangeNoNumber() throws {
+    try LongRun.require()
     let plain = try Measurements.report(
       Measurements.read(Measurements.twoPlaces(near: 8)), trials: 1, operations: 4)
     let names = ["b2", "b1", "a3", "a2", "a1"]

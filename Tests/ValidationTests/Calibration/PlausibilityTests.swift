@@ -1,5 +1,6 @@
 import FedsimPlans
 import FedsimScenarioFormat
+import FedsimTestSupport
 import FedsimValidation
 import XCTest
 
@@ -25,6 +26,7 @@ final class PlausibilityTests: XCTestCase {
     """
 
   func testItsNumbersAreWhatDistanceAndMechanismsSay() throws {
+    try LongRun.require()
     let report = try Measurements.report(Measurements.read(Self.text), trials: 2, operations: 8)
     // One round trip to a quorum, one more for a follower; between 0.8 and 2.5 ms of processing.
     let floors: [Double] = [37, 37, 0, 74, 74, 37, 55.5]

@@ -9,6 +9,7 @@ final class PublishedElectionTests: XCTestCase {
   private static let elections = 50
 
   func testFiguresLieInTheirBands() throws {
+    try LongRun.require()
     let verdicts = try PublishedElections.run(elections: Self.elections, seed: 1)
     // Too few elections tell nothing of one in a thousand.
     let judged = verdicts.filter { $0.statistic != "p99.9" }

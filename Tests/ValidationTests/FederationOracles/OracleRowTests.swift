@@ -5,7 +5,8 @@ import XCTest
 
 /// The rows are deterministic and can fail. `ValidationPageTests` checks that all of them are met.
 final class OracleRowTests: XCTestCase {
-  func testRowsAreAFunctionOfTheSeed() {
+  func testRowsAreAFunctionOfTheSeed() throws {
+    try LongRun.require()
     let rows = FederationOracle.rows(seed: 3, samples: 1)
     XCTAssertEqual(rows, FederationOracle.rows(seed: 3, samples: 1))
     XCTAssertNotEqual(

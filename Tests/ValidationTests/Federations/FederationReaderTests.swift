@@ -51,6 +51,7 @@ final class FederationReaderTests: XCTestCase {
   }
 
   func testAChangedRateLimitIsSimulated() throws {
+    try LongRun.require()
     let flags = #", "flags": { "karmada-controller-manager": ["--kube-api-qps=10", "--v=4"] }"#
     let times = try ["", flags].map {
       try XCTUnwrap(Files.simulatedRows(Files.karmada(burst($0)))[0].simulated)

@@ -18,6 +18,10 @@ public struct KubernetesTrials: Sendable {
     case quorumLoss(KubernetesMeasurement.QuorumLoss)
   }
 
+  /// Returns the result of a plan under a seed. Tests of the judging rules replace it.
+  package var simulator: @Sendable (Plan, UInt64) throws(ExperimentError) -> SeedResult = {
+    (plan, seed) throws(ExperimentError) in try Experiment(plan: plan).run(seed: seed)
+  }
   private let cluster: MeasuredCluster
   let measured: KubernetesMeasurement
   var members: [String] { cluster.measurement.members }
@@ -91,7 +95,7 @@ public struct KubernetesTrials: Sendable {
     (plan.kubernetes, plan.loads) = ([kubernetes], kubernetes.serverLoads(of: plan.groups[0]))
     var outcome = Outcome(name: plan.name)
     for run in 0..<runs {
-      outcome.runs.append(try Experiment(plan: plan).run(seed: mixed(seed) &+ run))
+      outcome.runs.append(try simulator(plan, mixed(seed) &+ run))
     }
     return outcome
   }
