@@ -14,7 +14,7 @@ final class EarlierReleaseTests: XCTestCase {
 
   private func releases() throws -> [URL] {
     let names = try FileManager.default.contentsOfDirectory(atPath: Self.folder.path).sorted()
-    XCTAssertGreaterThanOrEqual(names.count, 4)
+    XCTAssertGreaterThanOrEqual(names.count, 5)
     return names.map { Self.folder.appending(path: $0) }
   }
 
@@ -34,8 +34,14 @@ final class EarlierReleaseTests: XCTestCase {
     }
   }
 
-  func testTheExternalCommandLinesKeepTheirExitCodes() throws {
-    for release in ["0f295fa7", "0c287166", "c937fb30"] {
+  func testTheExternalCommandLinesOfEarlyReleasesKeepTheirExitCodes() throws {
+    for release in ["0f295fa7", "0c287166"] {
+      try run(SharedFolder.item(at: "released/\(release)")) { _ in }
+    }
+  }
+
+  func testTheExternalCommandLinesOfLaterReleasesKeepTheirExitCodes() throws {
+    for release in ["c937fb30", "85dd3684"] {
       try run(SharedFolder.item(at: "released/\(release)")) { _ in }
     }
   }
