@@ -18,7 +18,7 @@ final class DiscoveryTests: XCTestCase {
     /// A service backed by clusters 0, 1 and 2, up to 250 endpoints each.
     init(_ distances: [[SimDuration]]) throws {
       directory = ServiceDirectory(distances: distances)
-      service = directory.add(try ServiceName(namespace: "shop", name: "web"))
+      service = directory.add(ServiceName(namespace: "shop", name: "web"))
       for cluster in [2, 0, 1] {
         directory.addBacking(
           of: service, in: ClusterID(cluster), capacity: 250, catalogue: &catalogue)
@@ -126,7 +126,7 @@ final class DiscoveryTests: XCTestCase {
       ServiceDirectory.Site(name: $0, region: $1)
     }
     setting.directory = ServiceDirectory(distances: distances, sites: sites)
-    _ = setting.directory.add(try ServiceName(namespace: "shop", name: "web"))
+    _ = setting.directory.add(ServiceName(namespace: "shop", name: "web"))
     for cluster in [0, 1, 2] {
       setting.directory.addBacking(
         of: setting.service, in: ClusterID(cluster), capacity: 250, catalogue: &setting.catalogue)
@@ -147,7 +147,7 @@ final class DiscoveryTests: XCTestCase {
     let world = FederationWorld(seed: 1, options)
     var directory = ServiceDirectory(
       distances: distances.prefix(3).map { Array($0.prefix(3)) })
-    let service = directory.add(try ServiceName(namespace: "shop", name: "web"))
+    let service = directory.add(ServiceName(namespace: "shop", name: "web"))
     directory.addBacking(
       of: service, in: ClusterID(0), capacity: 10, catalogue: &world.catalogue)
     func seen(by cluster: Int) -> (answer: ServiceAnswer, dead: [ClusterID]) {

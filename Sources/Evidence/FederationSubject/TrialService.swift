@@ -23,13 +23,7 @@ struct TrialService: Sendable {
     self.directory = directory
   }
 
-  private static var name: ServiceName {
-    do throws(ServiceNameError) {
-      return try ServiceName(namespace: "trial", name: "web")
-    } catch {
-      preconditionFailure("\(error)")
-    }
-  }
+  private static let name: ServiceName = ServiceName(namespace: "trial", name: "web")
 
   /// Returns the mutations that `cluster` writes at its start number `counter`, from 1.
   func export(from cluster: ClusterID, counter: UInt64) -> [Mutation] {

@@ -245,4 +245,14 @@ final class HubRolloutTests: XCTestCase {
       XCTAssertEqual(capacity, 11 * 1_000_000 / 8, "\(design) \(faults)")
     }
   }
+
+  func testAServiceNeedNotHaveTheNameOfADNSLabel() throws {
+    for preset in LongRun.cases(["karmada-pull", "lighthouse"]) {
+      let outcome = try Small.run(
+        "federation: { preset: \(preset) }", for: 5,
+        services: "{ name: Web_Shop.v2, replicas: 2 }, { name: api, replicas: 2 }", users)
+      XCTAssertGreaterThan(outcome.sum(.callsSucceeded), 0, preset)
+      XCTAssertEqual(outcome.sum(.callsFailed), 0, preset)
+    }
+  }
 }
