@@ -34,6 +34,25 @@ final class GitOpsPodTests: XCTestCase {
     }
   }
 
+  func testArgoCDHasNoStandbyInAHubWithoutWorkers() throws {
+    for (keys, blocked) in LongRun.cases([("", 82.0), (", outOfServiceAfter: 5s", 35)]) {
+      let hub = Small.cluster("hub", in: "all", nodes: 0, ", managers: a, nodeGrace: 20s\(keys)")
+      let outcome = try Small.run(
+        "gitops: { tool: argocd, cluster: hub }", clusters: [Small.cluster("one", in: "b"), hub],
+        for: 100, faults: "{ at: 5s, for: 80s, kind: regionLoss, region: a }")
+      XCTAssertEqual(
+        outcome.seconds(.deployBlocked, .value), blocked, accuracy: keys.isEmpty ? 4 : 25)
+    }
+  }
+
+  func testEveryCommitThatWaitsForASkippedClusterCountsAsBlocked() throws {
+    let outcome = try Small.run(
+      "gitops: { tool: flux, webhook: true, wave: 1, skipAfter: 8s }", for: 45,
+      steps: "\(update), { at: 25s, do: updateDeployment }",
+      faults: "{ at: 2s, kind: regionLoss, region: b }")
+    XCTAssertEqual(outcome.seconds(.deployBlocked, .value), 16, accuracy: 1)
+  }
+
   func testAPipelineNeverPromotesAVersionThatIsNotHealthy() throws {
     try forEverySeed(LongRun.choose(quick: 1, long: 8)) { seed in
       for tool in ownControllers {
@@ -61,7 +80,8 @@ final class GitOpsPodTests: XCTestCase {
       XCTAssertEqual(blocked.sum(.rolloutsUnfinished, [.cluster: "two", .kind: "notApplied"]), 1)
       XCTAssertEqual(blocked.seconds(.deployBlocked, .value), 23, accuracy: 1)
       XCTAssertEqual(skipped.seconds(until: "applied", in: "two"), 11.5, accuracy: 1.5)
-      XCTAssertEqual(skipped.sum(.deployBlocked), 0)
+      XCTAssertEqual(skipped.seconds(.deployBlocked, .value), 10, accuracy: 1)
+      XCTAssertEqual(try run(", skipAfter: 1h").sum(.deployBlocked), blocked.sum(.deployBlocked))
     }
   }
 

@@ -15,6 +15,27 @@ extension KubernetesCluster {
       .first { $0.hasRun && !$0.isTerminating }?.node
   }
 
+  public func hasPower(machine: Int) -> Bool { self[server(on: machine)].outages == 0 }
+
+  /// Returns the mean time from now until a StatefulSet's pod is removed from a control-plane
+  /// machine; nil if it stays. It is removed once the Node is deleted or out of service. An
+  /// operator who restores etcd on new machines deletes the Nodes of the lost ones.
+  public func podRemovalDelay(onMachine machine: Int) -> SimDuration? {
+    guard !hasPower(machine: machine) else { return nil }
+    let layout = context.layout
+    let nextPass = PodGarbageCollector.pause / 2
+    if layout.spareMachines.contains(where: hasPower) {
+      return nextPass + PodGarbageCollector.quarantine
+    }
+    guard machine < min(layout.workers.lowerBound, layout.spareMachines.lowerBound) else {
+      return nil
+    }
+    guard let node = etcd.latest[layout.nodeID(machine)]?.node else {
+      return nextPass + PodGarbageCollector.quarantine
+    }
+    return !node.isReady && context.isOutOfService(machine) ? nextPass : nil
+  }
+
   /// Whether some Deployment has a bad version as its template.
   public var hasDefectiveDeployment: Bool { rollouts.defectiveCount > 0 }
 

@@ -51,7 +51,7 @@ public struct GitOpsSettings: Equatable, Sendable {
   }
 
   /// The timers of the controller's election (fluxcd/pkg, runtime/leaderelection). Argo CD has no
-  /// election, but on control-plane machines it is replaced as quickly as a controller manager.
+  /// election, and is assumed to keep running without its API for as long as a manager does.
   public var election: KubernetesSettings.Election {
     tool == .flux ? .init(lease: 35, deadline: 30, retry: 5) : .init()
   }

@@ -5,8 +5,8 @@ import FedsimSimKernel
 /// node that is out of service are removed in the same way (gcTerminating).
 struct PodGarbageCollector: Controller {
   /// The pause between two passes, and the time for which a Node has to be missing.
-  private static let pause: SimDuration = .seconds(20)
-  private static let quarantine: SimDuration = .seconds(40)
+  static let pause: SimDuration = .seconds(20)
+  static let quarantine: SimDuration = .seconds(40)
 
   let caller: Caller = .podGarbageCollector
   /// The pass in which each deleted Node with pods was first missed. Never iterated.

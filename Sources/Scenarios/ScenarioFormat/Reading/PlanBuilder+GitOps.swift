@@ -91,12 +91,10 @@ extension PlanBuilder {
           + (cluster.services.isEmpty && first > 0 ? [0] : [])
       ).sorted()
       addOns.remoteRegions = Set(managerRegions).sorted()
-      if manager ?? cluster.group == cluster.group {
-        if cluster.podNodeCount(of: groups[cluster.group].plan) == 0 {
-          addOns.election = gitOps.settings.election
-        } else {
-          addOns.workload = gitOps.settings.tool == .flux ? .deployment : .statefulSet
-        }
+      if manager ?? cluster.group == cluster.group,
+        cluster.podNodeCount(of: groups[cluster.group].plan) > 0
+      {
+        addOns.workload = gitOps.settings.tool == .flux ? .deployment : .statefulSet
       }
       plan.kubernetes[index].addOns = addOns
     }

@@ -29,6 +29,10 @@ struct DeliveryMeter: Sendable {
   /// The highest weights of the clusters that no change could reach, and that had a bad version.
   private var mostBlocked: Int = 0
   private var mostDefective: Int = 0
+  /// Since a wave began to hold up later ones: the time that has counted as blocked for each wave,
+  /// and the time for which commits have really waited.
+  private var heldFor: [SimDuration] = []
+  private var commitsWaited: SimDuration = .zero
 
   init(_ context: ClientContext) {
     let plan = context.engine.plan
@@ -72,7 +76,7 @@ struct DeliveryMeter: Sendable {
       }
       if isDefective == true { defective += weight }
     }
-    for cluster in laterWaves(behind: closed, context) { closed.insert(cluster) }
+    for cluster in laterWaves(behind: closed, gitOps, context) { closed.insert(cluster) }
     let blocked = targets.filter { closed.contains($0.cluster) }
     mostBlocked = max(mostBlocked, blocked.reduce(0) { $0 + $1.weight })
     mostDefective = max(mostDefective, defective)
@@ -88,16 +92,36 @@ struct DeliveryMeter: Sendable {
   }
 
   /// Returns the clusters whose waves of a rollout would wait for one of the `closed` clusters.
-  private func laterWaves(behind closed: ClusterSet, _ context: ClientContext)
-    -> ArraySlice<ClusterID>
-  {
+  ///
+  /// A pipeline with `skipAfter` holds a commit for that long at each earlier wave with a closed
+  /// cluster. A wave counts as blocked for that time, or for longer if the run's commits wait so.
+  private mutating func laterWaves(
+    behind closed: ClusterSet, _ gitOps: GitOpsHost?, _ context: ClientContext
+  ) -> [ClusterID] {
     let plan = context.engine.plan
-    guard let wave = plan.gitOps?.settings.wave ?? plan.federation?.placement.wave,
-      plan.gitOps?.settings.skipAfter == nil
-    else { return [] }
+    guard let size = plan.gitOps?.settings.wave ?? plan.federation?.placement.wave else {
+      return []
+    }
     let order = (hasHub ? context.federation?.rolloutOrder : nil) ?? targets.map(\.cluster)
-    return order.firstIndex(where: closed.contains).map { order.dropFirst(($0 / wave + 1) * wave) }
-      ?? []
+    let waves = stride(from: 0, to: order.count, by: size).map { order.dropFirst($0).prefix(size) }
+    guard waves.dropLast().joined().contains(where: closed.contains) else {
+      heldFor = []
+      commitsWaited = .zero
+      return []
+    }
+    if heldFor.count != waves.count { heldFor = waves.map { _ in .zero } }
+    if gitOps?.isCommitWaiting == true { commitsWaited += .seconds(1) }
+    var held: [ClusterID] = []
+    var closedWaves: Int64 = 0
+    for (index, wave) in waves.enumerated() {
+      let limit = plan.gitOps?.settings.skipAfter.map { max($0 * closedWaves, commitsWaited) }
+      if closedWaves > 0, limit.map({ heldFor[index] < $0 }) ?? true {
+        heldFor[index] += .seconds(1)
+        held += wave
+      }
+      if wave.contains(where: closed.contains) { closedWaves += 1 }
+    }
+    return held
   }
 
   func finish(_ engine: Engine) {

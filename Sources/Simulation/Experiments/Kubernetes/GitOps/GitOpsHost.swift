@@ -38,8 +38,7 @@ struct GitOpsHost: Sendable {
     let targets: [Int]
     /// The path to the repository from each location at which it can run.
     let paths: [RoundTripPath]
-    /// Its pod; nil if it runs on the control-plane machines.
-    var pod: ControllerPod?
+    var pod: ControllerPod
     /// The location at which it runs; nil while it does not.
     var location: Int?
     var epoch: UInt32 = 0
@@ -94,8 +93,8 @@ struct GitOpsHost: Sendable {
         return targets[index].deployments.compactMap { objects[$0]?.deployment }
       }
       let key = randomStreamKey("gitops", whole.groups[cluster.group].name)
-      let pod = cluster.model.addOnNode.map { ControllerPod(settings, node: $0) }
-      let places = pod == nil ? cluster.machines.count : cluster.layout.firstUserLocation
+      let pod = ControllerPod(settings, in: cluster)
+      let places = cluster.layout.firstUserLocation
       let paths = cluster.layout.locations.prefix(own.isEmpty ? 0 : places).map {
         context.engine.openPaths(
           between: Station(region: $0.region, zone: $0.zone, key: key), and: repository)
@@ -168,6 +167,9 @@ struct GitOpsHost: Sendable {
     }
   }
 
+  /// Whether the pipeline holds back a commit for a cluster that cannot deploy.
+  var isCommitWaiting: Bool { pipeline.isWaiting }
+
   /// Returns what the pipeline sees of the cluster with this index.
   private func state(of index: Int, _ clusters: [HostedCluster], _ engine: Engine)
     -> PromotionPipeline.ClusterState
@@ -196,7 +198,7 @@ struct GitOpsHost: Sendable {
     else { return nil }
     guard instance.location != nil else {
       let canBeReplaced =
-        instance.pod?.isLost == true && clusters[target.home].blocker(engine) == nil
+        instance.pod.isLost && clusters[target.home].blocker(engine) == nil
       return canBeReplaced ? .gitOpsPod : .gitOpsController
     }
     if instance.controller.isHeldByHealthChecks { return .healthChecks }
@@ -239,7 +241,6 @@ struct GitOpsHost: Sendable {
       targets.firstIndex { $0.cluster == cluster && $0.deployments.contains(id) }
     }
     switch event {
-    case .leading: follow(in: cluster, &clusters, &context)
     case .observed(role, let id, let deployment, _):
       guard let index = target(of: id), let position = targets[index].deployments.firstIndex(of: id)
       else { return }
@@ -265,18 +266,16 @@ struct GitOpsHost: Sendable {
     }
   }
 
-  /// Starts or stops the controller in the cluster `home`, according to its pod or its election.
+  /// Starts or stops the controller in the cluster `home`, according to its pod.
   /// Returns whether it has done either.
   @discardableResult
   mutating func follow(
     in home: Int, _ clusters: inout [HostedCluster], _ context: inout ClientContext
   ) -> Bool {
     guard let instance = instances[home] else { return false }
-    let location =
-      instance.pod == nil
-      ? clusters[home].addOnLeader : instances[home]?.pod?.update(in: clusters[home], context)
+    let location = instances[home]?.pod.update(in: clusters[home], context)
     guard instance.location != location else { return false }
-    if role == .local, instance.pod != nil, instance.location != nil {
+    if role == .local, instance.location != nil {
       // The calls of a process end with it.
       let server = clusters[home].agentMachine
       clusters[home].model.connect(.local, from: server, at: context.now)

@@ -20,6 +20,9 @@ struct PromotionPipeline: Sendable {
     (self.skipAfter, revisions) = (skipAfter, stages.map { _ in 0 })
   }
 
+  /// Whether a commit waits for a cluster that is unreachable.
+  var isWaiting: Bool { !waitingSince.isEmpty }
+
   /// Returns the clusters that get another commit now. `head` is the newest commit, and `state`
   /// says how far a cluster has got with the one that it was given last.
   mutating func advance(head: Int, at now: SimTime, state: (Int) -> ClusterState)
