@@ -16,6 +16,8 @@ public struct Disk: Sendable {
   let isLogApart: Bool
   /// The time at which it will have written all that was asked for.
   private var busyUntil = SimTime.zero
+  /// The total time for which writes have used its bandwidth.
+  public private(set) var work: SimDuration = .zero
 
   /// Bytes in the log's newest file.
   private var segment = 0
@@ -59,7 +61,10 @@ public struct Disk: Sendable {
       sync = sync + fsync(&draws) + fsync(&draws)
     }
     let more = max(0, bytes - Self.bytesIncluded)
-    if isLogApart { return sync + time(toWrite: more) }
+    if isLogApart {
+      work += time(toWrite: more)
+      return sync + time(toWrite: more)
+    }
     if let copying, copying.since <= now, now < copying.until {
       let turns = (now - copying.since).nanoseconds / Self.longestHold.nanoseconds + 1
       sync = sync + (min(copying.since + Self.longestHold * turns, copying.until) - now)
@@ -99,7 +104,9 @@ public struct Disk: Sendable {
   /// Writes `bytes` behind what it was asked for before, and returns when that is done.
   public mutating func write(_ bytes: Int, at now: SimTime) -> SimTime {
     guard throughput != nil else { return now }
-    busyUntil = max(busyUntil, now) + time(toWrite: bytes)
+    let length = time(toWrite: bytes)
+    busyUntil = max(busyUntil, now) + length
+    work += length
     return busyUntil
   }
 }

@@ -6,6 +6,8 @@ public struct Processor: Sendable {
   /// The time that it takes to wake the processor when it was idle for `idleAfter` or longer.
   public let wakeUp: SimDuration
   public let idleAfter: SimDuration
+  /// The total cost of the work that it has been given.
+  public private(set) var work: SimDuration = .zero
 
   public init(wakeUp: SimDuration = .zero, idleAfter: SimDuration = .zero) {
     self.wakeUp = wakeUp
@@ -17,6 +19,7 @@ public struct Processor: Sendable {
   public mutating func admit(at now: SimTime, cost: SimDuration) -> SimTime {
     if now > freeAt, now - freeAt >= idleAfter { freeAt = now + wakeUp }
     freeAt = max(now, freeAt) + cost
+    work += cost
     return freeAt
   }
 
@@ -31,5 +34,8 @@ public struct Processor: Sendable {
   public func backlog(at now: SimTime) -> SimDuration { max(.zero, freeAt - now) }
 
   /// Adds work that nobody waits for, behind the work before it.
-  public mutating func occupy(_ cost: SimDuration) { freeAt = freeAt + cost }
+  public mutating func occupy(_ cost: SimDuration) {
+    freeAt = freeAt + cost
+    work += cost
+  }
 }

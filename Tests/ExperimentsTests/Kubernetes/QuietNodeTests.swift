@@ -19,9 +19,11 @@ final class QuietNodeTests: XCTestCase {
 
   // `FEDSIM_RUNS=50` makes these two parts try 100 scenarios.
   func testRandomScenariosAgreeWithTheFullSimulationPart1() throws { try checkScenarios(part: 0) }
-  func testRandomScenariosAgreeWithTheFullSimulationPart2() throws { try checkScenarios(part: 1) }
+  func testRandomScenariosAgreeWithTheFullSimulationPart2() throws {
+    try LongRun.requireFull()
+    try checkScenarios(part: 1)
+  }
 
-  /// Three seeds often underestimate the spread, so a difference is tried with up to twelve.
   private func checkScenarios(part: UInt64) throws {
     try LongRun.require()
     for number in Seeds.range(LongRun.choose(quick: 1, sample: 1, long: 5)) {
@@ -35,7 +37,6 @@ final class QuietNodeTests: XCTestCase {
         XCTAssertGreaterThan(outcome.sum(.skippedRenewals), 0, context)
         skipping.append(Scorecard(outcome))
         full.append(Scorecard(try simulate(yaml: text, inFull, seed: seed)))
-        if seed % 3 == 0, differences(skipping, from: full).isEmpty { break }
       }
       XCTAssertEqual(differences(skipping, from: full), [], context)
     }
@@ -45,7 +46,11 @@ final class QuietNodeTests: XCTestCase {
   /// that of healthy nodes if only one of the two simulations marks any.
   private func differences(_ skipping: [Scorecard], from full: [Scorecard]) -> [String] {
     ScoreRow.allCases.compactMap { row in
-      let (own, expected) = (skipping.map { $0[row]?.value ?? 0 }, full.map { $0[row]?.value ?? 0 })
+      // A figure without a bound, such as a rollout that never ends, counts as the whole run.
+      let values = [skipping, full].map { cards in
+        cards.map { card in card[row].map { $0.value ?? RandomLargeCluster.duration } ?? 0 }
+      }
+      let (own, expected) = (values[0], values[1])
       let spread = (expected.max() ?? 0) - (expected.min() ?? 0)
       let isClose = abs(own.reduce(0, +) - expected.reduce(0, +)) <= spread * Int64(full.count)
       let isOneSided = row == .healthyNotReady && (own.max() == 0) != (expected.max() == 0)
@@ -95,6 +100,17 @@ final class QuietNodeTests: XCTestCase {
       XCTAssertEqual(
         try simulate(yaml: stretched, short + [reason]).sum(.skippedRenewals), 0, reason)
     }
+  }
+
+  func testRenewalsAreSkippedOnlyWhileTheOtherLoadLeavesRoom() throws {
+    let text = """
+      duration: 8s
+      kubernetes: { controlPlane: { "aws:us-east-1": 1 }, nodes: 120, podsPerNode: 0,
+        rollout: false, etcd: { processing: { apply: 7ms } } }
+      load: [{ from: "aws:us-east-1", operation: put, arrivals: { fixed: 10/s } }]
+      """
+    XCTAssertGreaterThan(try simulate(yaml: text).sum(.skippedRenewals), 0)
+    XCTAssertEqual(try simulate(yaml: text, ["load.arrivals.fixed=90/s"]).sum(.skippedRenewals), 0)
   }
 
   func testTheSwitchAlsoWorksForSmallAndManagedClusters() throws {

@@ -5,6 +5,9 @@ import FedsimTestSupport
 struct RandomLargeCluster {
   private static let regions: [String] = ["aws:us-east-1", "aws:us-west-2", "aws:eu-west-1"]
 
+  /// The length of the run in nanoseconds.
+  static let duration: Int64 = 200_000_000_000
+
   let text: String
 
   init(_ draws: inout Draws) {
@@ -22,7 +25,7 @@ struct RandomLargeCluster {
     func cluster(_ name: String, _ machines: String, _ nodes: String) -> String {
       "- {name: \(name), controlPlane: \(machines), nodes: \(nodes), \(options)}"
     }
-    var (lines, regions) = (["duration: 200s", "kubernetes:"], Self.regions)
+    var (lines, regions) = (["duration: \(Self.duration)ns", "kubernetes:"], Self.regions)
     switch draws.int(in: 0...4) {
     case 0:
       regions = [home]

@@ -1,5 +1,6 @@
 import FedsimResults
 import FedsimScorecards
+import FedsimText
 
 /// The measured parts of each poor figure, and the components of each kind of request's latency.
 struct TimeBreakdownChart {
@@ -12,13 +13,23 @@ struct TimeBreakdownChart {
       let causes = MeasuredCauses(outcome, Scorecard(outcome))
       let blocks =
         [causes.sentences.flatMap { frame.wrapped($0) }]
-        + causes.breakdowns.map { $0.lines(in: frame) }
+        + causes.breakdowns.map { $0.lines(in: frame) } + [skippedRenewals(in: outcome)]
       return blocks.allSatisfy(\.isEmpty) ? [] : outcomes.scenarioHeading(index) + joined(blocks)
     }
     return joined(
       causes
         + Attribution.Operation.allCases.map(
           outcomes.count > 1 ? latencyTableByScenario : latencyTablesByRegion))
+  }
+
+  /// Returns the note that the Lease renewals of quiet nodes were skipped; empty if none were.
+  private func skippedRenewals(in outcome: Outcome) -> [Line] {
+    guard let count = outcome.value(.skippedRenewals, .value).present.max(), count > 0 else {
+      return []
+    }
+    return frame.wrapped(
+      "To save time, a run skipped up to \(count.grouped) Lease renewals of quiet nodes while etcd "
+        + "was at most half busy. `--set skipIdleHeartbeats=false` simulates all of them.")
   }
 
   /// Returns what a caption says is measured, such as "write latency before the fault".

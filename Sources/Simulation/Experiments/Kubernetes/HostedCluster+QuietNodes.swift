@@ -12,6 +12,10 @@ struct RenewalSkipping: Sendable {
   static let lease: Value = Value(
     identity: 1, sizeInBytes: UInt32(APIObject.lease(holder: nil).size(nodeSize: 0)))
 
+  /// The most that a resource may have been busy in the last second. Skipped renewals hide up to
+  /// another tenth of it, which then causes no queue that matters.
+  private static let mostBusy: SimDuration = .milliseconds(500)
+
   /// The most renewals that may be skipped in one second. Their number varies around its mean.
   let limit: Int
   /// etcd's leader, followed by the members that keep up with it; empty unless etcd is steady.
@@ -21,6 +25,8 @@ struct RenewalSkipping: Sendable {
   /// The number of renewals that have been skipped, and of those that etcd has yet to store.
   var total: Int = 0
   var unstored: Int = 0
+  /// `Engine.busyTimes` of a second ago.
+  private var busyTimes: [SimDuration]
 
   /// Returns nil if `cluster` must simulate all renewals, or if they are a significant load.
   init?(_ cluster: KubernetesPlan, nodeCount: Int, _ engine: Engine) {
@@ -29,14 +35,24 @@ struct RenewalSkipping: Sendable {
     let seconds = Int(KubernetesSettings.nodeLeaseInterval.nanoseconds / 1_000_000_000)
     guard nodeCount <= rate * seconds else { return nil }
     limit = 2 * rate
+    busyTimes = engine.busyTimes(in: ClusterID(cluster.group))
+  }
+
+  /// Returns whether the load of the last second has left room for the renewals everywhere. It must
+  /// be called once a second.
+  mutating func hasRoom(in cluster: ClusterID, _ engine: Engine) -> Bool {
+    let earlier = busyTimes
+    busyTimes = engine.busyTimes(in: cluster)
+    return zip(busyTimes, earlier).allSatisfy { $0 - $1 <= Self.mostBusy }
   }
 }
 
 extension HostedCluster {
   /// Charges the last second's skipped renewals, and chooses the quiet nodes of the next second.
   mutating func updateQuietNodes(_ context: inout ClientContext) {
-    guard skipping != nil else { return }
-    guard blocker(context.engine) == nil, let members = context.engine.steadyMembers(of: group)
+    guard let hasRoom = skipping?.hasRoom(in: group, context.engine) else { return }
+    guard hasRoom, blocker(context.engine) == nil,
+      let members = context.engine.steadyMembers(of: group)
     else { return resumeRenewals(&context) }
     chargeSkippedRenewals(&context)
     let endpoints = loads.indices.map { steadyEndpoints(of: $0, among: members, context) }

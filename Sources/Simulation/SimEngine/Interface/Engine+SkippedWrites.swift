@@ -75,6 +75,28 @@ extension Engine {
     return Int(1_000_000_000 / max(1, costs.max()?.nanoseconds ?? 0))
   }
 
+  /// Returns the total time for which each resource that skipped writes would share has been busy:
+  /// the processor, apply loop and disk of each member of `cluster`, and the links of its region.
+  public func busyTimes(in cluster: ClusterID) -> [SimDuration] {
+    let members = groups[cluster].members
+    var times = members.flatMap { member in
+      let applied = Int64(self.members[member].appliedIndex.rawValue)
+      return [
+        runtimes[member].processor.work, self.members[member].options.applyCost * applied,
+        self.members[member].disk.work,
+      ]
+    }
+    let count = plan.regions.count
+    for own in plan.regions.indices where members.contains(where: { region(of: $0) == own }) {
+      for link in plan.regions.indices.flatMap({ [own * count + $0, $0 * count + own] }) {
+        guard let rate = plan.links[link].bytesPerSecond else { continue }
+        let seconds = Double(network.traffic[link].bytes) / Double(rate)
+        times.append(SimDuration(nanoseconds: Int64(min(seconds * 1e9, 1e18))))
+      }
+    }
+    return times
+  }
+
   /// Counts the Raft messages of skipped writes of `value`.
   ///
   /// - Parameters:
