@@ -79,6 +79,9 @@ extension APIServer {
     where !cache.isFilled && (!isResilient || connection.client.kind != .kubelet):
       // A list with a selector, such as a kubelet's, is too costly to pass on to etcd.
       ask(.read, for: slot, .reading, &context)
+    case (.cachedRead, _) where !cache.isFilled && call.request.caller == .informer:
+      // It stands for a list without a selector, which is passed on to etcd.
+      ask(.read, for: slot, .reading, &context)
     case (.watch, _) where !cache.isFilled && !isResilient:
       calls[slot]?.stage = .awaitingFill
       resume(slot, &context)

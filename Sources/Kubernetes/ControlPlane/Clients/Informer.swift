@@ -5,6 +5,9 @@ import FedsimSimKernel
 /// resumes; after silence, or if the server lacks the history, it lists first (client-go,
 /// tools/cache/reflector.go).
 struct Informer: Sendable {
+  /// The shortest and the longest wait after a failure.
+  static let backoff: ClosedRange<SimDuration> = .milliseconds(800) ... .seconds(60)
+
   private var reflector: Reflector
   /// The last time at which the process's cache was known to be current.
   private var currentAt: SimTime = .zero
@@ -14,8 +17,7 @@ struct Informer: Sendable {
   /// Creates an informer whose watch is open, or a stopped one.
   init(isWatching: Bool, draws: Draws) {
     // `APIClient` detects silence, so the reflector's own timeout is never reached.
-    var policy = Reflector.Policy(
-      backoff: .milliseconds(800)...(.seconds(60)), idleTimeout: .seconds(1 << 30))
+    var policy = Reflector.Policy(backoff: Self.backoff, idleTimeout: .seconds(1 << 30))
     policy.backoffResetsAfter = .seconds(120)
     reflector = Reflector(policy, draws: draws)
     guard isWatching else { return }

@@ -12,6 +12,8 @@ struct ManagerProcess: Sendable {
   var client: APIClient
   private var elector: LeaderElector
   private var informer: Informer
+  /// The lists for which a new scheduler waits before the election; nil once they have succeeded.
+  private var cacheSync: CacheSync?
   /// The controllers; nil until the leader's cache is filled. They remember nothing of an earlier
   /// leader.
   private var controllers: ControllerSet?
@@ -49,6 +51,11 @@ struct ManagerProcess: Sendable {
       kind, leaseID: KubernetesLayout.leaseID(of: kind), context.settings.election(of: kind),
       identity: identity, holding: lease, at: first, draws: draws)
     informer = Informer(isWatching: objects != nil, draws: context.draws(for: id, .informer))
+    if kind == .scheduler, time > .zero {
+      var jitter = context.draws(for: id, .background)
+      jitter.count = draws.count
+      cacheSync = CacheSync(at: time, draws: jitter)
+    }
     guard let objects else { return }
     _ = client.connect(isEstablished: true, &context)
     hasBegunLeading = true
@@ -61,7 +68,7 @@ struct ManagerProcess: Sendable {
   var isWatching: Bool { informer.isWatching }
 
   var nextDeadline: SimTime {
-    let own = min(client.nextDeadline, elector.nextDeadline)
+    let own = min(client.nextDeadline, cacheSync?.nextDeadline ?? elector.nextDeadline)
     guard isLeader else { return own }
     return min(own, informer.nextDeadline, nextStartStep, controllers?.nextDeadline ?? own)
   }
@@ -69,6 +76,9 @@ struct ManagerProcess: Sendable {
   mutating func advance(_ context: inout ClusterContext) {
     client.advance(&context)
     while let input = client.nextInput() { handle(input, &context) }
+    cacheSync?.advance(&client, &context)
+    guard cacheSync?.isDone != false else { return }
+    cacheSync = nil
     elector.advance(&client, &context)
     guard isLeader else {
       controllers = nil
@@ -97,6 +107,8 @@ struct ManagerProcess: Sendable {
     switch input {
     case .response(let request, let response) where request.caller == .election:
       elector.complete(request, response, &client, &context)
+    case .response(let request, let response) where cacheSync != nil:
+      cacheSync?.complete(request, response, at: context.now)
     case _ where !isLeader: break
     case .response(let request, let response) where request.caller == .informer:
       informer.complete(response, &client, &context)

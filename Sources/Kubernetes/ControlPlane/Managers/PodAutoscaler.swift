@@ -11,7 +11,7 @@ public struct PodUsage: Sendable {
   public init(total: Int64, pods: Int) { (self.total, self.pods) = (total, pods) }
 }
 
-/// The horizontal pod autoscaler with its default behavior (pkg/controller/podautoscaler,
+/// The horizontal pod autoscaler without a `behavior` field (pkg/controller/podautoscaler,
 /// horizontal.go and replica_calculator.go). The declared replicas are its minimum.
 struct PodAutoscaler: Controller {
   /// --horizontal-pod-autoscaler-sync-period and -downscale-stabilization.
@@ -26,7 +26,9 @@ struct PodAutoscaler: Controller {
 
   init(_ io: ControllerIO, _ draws: inout Draws) {
     recommendations = io.layout.services.map { _ in [] }
-    nextDeadline = io.now + draws.duration(below: Self.period)
+    // A new controller queues each autoscaler with the delay of a whole period (enqueueHPA). One
+    // that has been running since before the run is anywhere in its period.
+    nextDeadline = io.now + (io.now == .zero ? draws.duration(below: Self.period) : Self.period)
   }
 
   /// Returns the replicas that `usage` calls for, before any limit. Changes within 10% of the
@@ -59,7 +61,7 @@ struct PodAutoscaler: Controller {
       recommendations[index].removeAll { io.now - $0.time > Self.stabilization }
       recommendations[index].append((io.now, wanted))
       let stable = min(current, recommendations[index].map(\.replicas).max() ?? current)
-      let limited = min(max(wanted, stable), max(2 * current, current + 4), most)
+      let limited = min(max(wanted, stable), max(2 * current, 4), most)
       guard max(limited, deployment.spec.replicas) != current else { continue }
       callsInFlight += 1
       io.call(.patch(.autoscale(replicas: limited)), id, by: caller, key: id)
