@@ -30,7 +30,8 @@ struct InstantCluster {
     machineCount = machines
     model = KubernetesCluster(
       settings, layout, scripts: [UserScript([], pace: .every(.seconds(1)))], leaderMachine: 0,
-      revision: revision, seed: 1, roundTrip: { _, _ in .zero })
+      revision: revision, seed: 1, placement: InitialPlacement(seed: 1),
+      roundTrip: { _, _ in .zero })
   }
 
   /// The pods that are not terminating.

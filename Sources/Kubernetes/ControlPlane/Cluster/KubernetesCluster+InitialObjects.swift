@@ -1,11 +1,28 @@
 import FedsimKeyValue
 import FedsimSimKernel
 
+/// What decides which pods of the services share a node at the start, and so what a fault hits.
+public struct InitialPlacement: Sendable {
+  let seed: UInt64
+  /// The services that calls reach. They are placed first, so that no other service moves them.
+  /// Never iterated.
+  let calledServices: Set<Int>
+
+  public init(seed: UInt64, calledServices: Set<Int> = []) {
+    self.seed = seed
+    self.calledServices = calledServices
+  }
+}
+
 // The objects with which a run begins.
 extension KubernetesCluster {
   /// Returns the Leases, the Nodes, Deployments whose pods are spread evenly over the workers, and
   /// the workloads of the services.
-  mutating func initialObjects(leaderMachine: Int, at revision: Revision) -> ObjectCache {
+  mutating func initialObjects(
+    leaderMachine: Int, _ placement: InitialPlacement, at revision: Revision
+  )
+    -> ObjectCache
+  {
     let (layout, settings) = (context.layout, context.settings)
     var objects = ObjectCache(nodeCount: layout.nodes.count)
     for kind in ManagerKind.allCases {
@@ -35,7 +52,7 @@ extension KubernetesCluster {
         layout.workers.lowerBound + (first + index) * stride % layout.workers.count
       }
     }
-    addServices(firstName: firstPods.count, to: &objects, at: revision)
+    addServices(firstName: firstPods.count, placement, to: &objects, at: revision)
     guard let addOns = layout.addOns else { return objects }
     objects.add(context.addOnLeaseID, .lease(holder: leaderMachine), at: revision)
     for index in 0..<addOns.reservedDeployments {
@@ -56,16 +73,19 @@ extension KubernetesCluster {
 
   /// Adds the workload of each service, with its pods where the scheduler would put them.
   private mutating func addServices(
-    firstName: Int, to objects: inout ObjectCache, at revision: Revision
+    firstName: Int, _ placement: InitialPlacement, to objects: inout ObjectCache,
+    at revision: Revision
   ) {
     let (layout, room) = (context.layout, context.settings.maxPods)
     let constraints = PodConstraints(layout)
     var scorer = NodeScorer(
-      layout, context.settings, draws: Draws(seed: context.seed, .kubernetes, .max, 1))
+      layout, context.settings, draws: Draws(seed: placement.seed, .kubernetes, .max, 1))
     var podCounts = layout.nodes.indices.map { objects.pods(on: $0).count }
     // Pods with volumes have the least choice, so they go first.
     let stateful = layout.services.indices.filter { layout.services[$0].isStateful }
-    for service in stateful + layout.services.indices.filter({ !stateful.contains($0) }) {
+    let order = stateful + layout.services.indices.filter { !stateful.contains($0) }
+    let called = order.filter(placement.calledServices.contains)
+    for service in called + order.filter({ !called.contains($0) }) {
       var siblings: [Int] = []
       addDeployment(
         layout.deploymentID(ofService: service), name: firstName + service,

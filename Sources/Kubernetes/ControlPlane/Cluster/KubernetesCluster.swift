@@ -51,10 +51,12 @@ public struct KubernetesCluster: Sendable {
   /// - Parameters:
   ///   - scripts: The commands of each user of `layout`.
   ///   - leaderMachine: The machine on which both managers lead at first.
+  ///   - placement: What decides on which nodes the pods of the services start.
   ///   - roundTrip: Returns the round trip between two regions.
   public init(
     _ settings: KubernetesSettings, _ layout: KubernetesLayout, scripts: [UserScript],
-    leaderMachine: Int, revision: Revision, seed: UInt64, roundTrip: (Int, Int) -> SimDuration
+    leaderMachine: Int, revision: Revision, seed: UInt64, placement: InitialPlacement,
+    roundTrip: (Int, Int) -> SimDuration
   ) {
     let machines = layout.locations.prefix(layout.machineCount)
     let distances = layout.locations.map { from in
@@ -71,7 +73,7 @@ public struct KubernetesCluster: Sendable {
       users.append(KubectlUser(index, script, &context))
       users[index].revision = revision
     }
-    let objects = initialObjects(leaderMachine: leaderMachine, at: revision)
+    let objects = initialObjects(leaderMachine: leaderMachine, placement, at: revision)
     etcd = CommittedObjects(objects)
     servers = machines.indices.map { APIServer($0, objects: objects, context) }
     for node in layout.nodes.indices {

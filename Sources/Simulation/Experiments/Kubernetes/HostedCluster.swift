@@ -99,9 +99,15 @@ struct HostedCluster: Sendable {
     let revision = store.revision.next
     let seed = mixed(context.engine.seed ^ randomStreamKey(etcd.plan.name))
     processingDraws = Draws(seed: seed, .kubernetes, randomStreamKey("processing"))
+    // The placement is keyed by the region, so that it does not depend on the cluster's name.
+    let home = whole.regions[layout.locations[0].region].name
+    let placement = InitialPlacement(
+      seed: mixed(context.engine.seed ^ randomStreamKey(home)), calledServices: whole.calledServices
+    )
     model = KubernetesCluster(
       plan.settings, layout, scripts: plan.scripts, leaderMachine: plan.leaderMachine,
       revision: revision, seed: seed,
+      placement: placement,
       roundTrip: whole.roundTrip)
     machines = plan.machines(of: etcd.plan) + plan.restoredMachines
     watches = machines.map { EtcdWatch(member: etcd.member(at: $0), sentRevision: revision) }
@@ -328,5 +334,17 @@ struct HostedCluster: Sendable {
       isReachable: {
         !isCut[2 * ($0 * serverCount + $1)] && !isCut[2 * ($0 * serverCount + $1) + 1]
       })
+  }
+}
+
+extension Plan {
+  /// The services of Kubernetes clusters that users call, directly or through other services.
+  fileprivate var calledServices: Set<Int> {
+    var pending = loads.filter(isEndUsers).flatMap(services(of:))
+    var called: Set<Int> = []
+    while let service = pending.popLast() {
+      if called.insert(service).inserted { pending += kubernetesServices[service].dependencies }
+    }
+    return called
   }
 }
