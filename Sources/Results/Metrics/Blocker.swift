@@ -36,6 +36,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case podCrash
   /// A kept connection leads to a pod or a site that no longer answers.
   case keptConnection
+  /// Kept connections overload their pods, while pods that started later have room.
+  case unevenConnections
   /// A horizontal pod autoscaler has yet to add pods, or their nodes are not there yet.
   case podAutoscaler
   /// The lock of a lost primary has not expired yet.

@@ -2,9 +2,8 @@ extension Metric {
   /// The metrics that count only the calls of services, in the order of all output.
   static let callMetrics: [Metric] = [
     .callsOffered, .callsSucceeded, .callsFailed, .callsPending, .callOKRatio, .callFailures,
-    .callDowntime, .callOutageShare, .callDetection, .readyCapacity, .capacityShortFor,
-    .capacityLost, .capacityLostFor, .headroom, .peakPodRate,
-    .neededReplicas,
+    .callDowntime, .callDowntimeUncertainty, .callOutageShare, .callDetection, .readyCapacity,
+    .capacityShortFor, .capacityLost, .capacityLostFor, .headroom, .peakPodRate, .neededReplicas,
   ]
 
   /// The metric that tells of service calls what this one tells of all requests; nil if none does.
@@ -56,7 +55,14 @@ extension Metric {
     meaning: "Total time in which the share of answered calls was below the load's `objective`. "
       + "Calls are judged in consecutive groups of at least 200. A period runs from the first "
       + "failed call of a group that misses the objective to the last failed call before a group "
-      + "that meets it. Without a filter, the worst region is reported.")
+      + "that meets it, plus the mean time between failed calls at each end. A pause that is too "
+      + "long to be chance does not count. Without a filter, the worst region is reported.")
+  public static let callDowntimeUncertainty: Metric = Metric(
+    .scalar, "client.call.downtimeUncertainty", "uncertainty of the downtime", .duration, .neither,
+    [.region, .load], needs: [.calls], aggregation: .maximum,
+    meaning: "Time by which client.call.downtime could differ at a much higher rate of calls. Each "
+      + "period adds the longest and the mean time between its failed calls. Without downtime, it "
+      + "is the time of 30 calls, in which an outage that fails a tenth of them is just noticed.")
   public static let callOutageShare: Metric = Metric(
     .scalar, "client.call.failedInOutage", "calls failed in the outage", .ratio, .lower,
     [.region, .load], needs: [.calls], aggregation: .maximum,

@@ -95,6 +95,14 @@ public struct ServicePlan: Equatable, Sendable {
   }
 }
 
+extension LoadPlan {
+  /// Returns whether the users' connections reach the pods of `service` and stay with them. An
+  /// anycast proxy ends them at its edge, and routes each call by itself.
+  public func keepsConnections(to service: ServicePlan) -> Bool {
+    connection != .new && (isInCluster || service.globalBalancer?.isProxy != true)
+  }
+}
+
 extension Plan {
   /// All services, whether they run in a federation or in Kubernetes clusters.
   public var services: [ServicePlan] {
@@ -105,6 +113,11 @@ extension Plan {
   /// never reach etcd, and only the `client.call` metrics count them.
   public func isEndUsers(_ load: LoadPlan) -> Bool {
     !kubernetesServices.isEmpty && load.mix.contains { $0.operation == .call }
+  }
+
+  /// Returns whether `load` keeps connections to the pods of any service.
+  public func keepsConnections(_ load: LoadPlan) -> Bool {
+    services(of: load).contains { load.keepsConnections(to: services[$0]) }
   }
 
   /// Returns the services that `load` uses in turn: the one that it names, or all on which no other

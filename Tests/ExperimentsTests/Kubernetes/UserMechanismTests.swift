@@ -149,4 +149,15 @@ final class UserMechanismTests: XCTestCase {
         read.diagnostics.contains { $0.message.contains(message) }, "\(read.diagnostics)")
     }
   }
+
+  func testAnAnycastProxyEndsKeptConnectionsAtItsEdge() throws {
+    for (balancer, downtime) in [("anycast", 12.5), ("{ interval: 5s, ttl: 0s }", 35)] {
+      let outcome = try SmallClusters.run(
+        "", clusters: Array(SmallClusters.fleet.dropFirst()), for: 40,
+        faults: "{ at: 5s, kind: regionLoss, region: b }",
+        services: "{ name: shop, replicas: 4, globalBalancer: \(balancer) }",
+        "load: [{ from: b, operation: call, connection: http2, arrivals: { fixed: 20/s } }]")
+      XCTAssertEqual(outcome.seconds(.callDowntime, .value), downtime, accuracy: 3, balancer)
+    }
+  }
 }

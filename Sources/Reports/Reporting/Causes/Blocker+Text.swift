@@ -84,6 +84,11 @@ extension Blocker {
         "kept connections", "connections that stay with a dead or unreachable pod",
         "load.connection"
       )
+    case .unevenConnections:
+      (
+        "kept connections", "connections that stay with overloaded pods while other pods have room",
+        "load.connection"
+      )
     case .podAutoscaler:
       (
         "autoscaling", "the time that the autoscalers need to add pods and nodes",

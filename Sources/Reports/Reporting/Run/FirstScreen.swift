@@ -45,9 +45,11 @@ struct FirstScreen {
     let legend = ReportBlock.lines(frame.scenarioLegend(report.shown))
     // A narrow terminal needs more lines for the same text.
     let limit = max(Self.maxLines * 80 / min(80, frame.width), frame.height - 2)
+    let essentialCount = verdict.samplingWarnings.count
     var blocks: [ReportBlock] = []
     for layout in Self.layouts {
-      let remarks = ReportBlock.paragraphs(Array(notes.prefix(layout.notes))) + [.lines(failures)]
+      let shown = notes.prefix(max(layout.notes, essentialCount))
+      let remarks = ReportBlock.paragraphs(Array(shown)) + [.lines(failures)]
       let text = verdict.blocks(rows: layout.headlineRows, causes: layout.causes)
       blocks = [
         .group([legend] + verdict.table.blocks(layout.detail, in: frame) + remarks),

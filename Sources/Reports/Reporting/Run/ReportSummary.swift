@@ -65,10 +65,13 @@ struct ReportSummary {
     ]
   }
 
+  /// The first of `warnings`, which say that the users' downtime cannot be trusted.
+  var samplingWarnings: [String] { CallSampling(outcomes: outcomes).warnings }
+
   /// The warnings about the measurement, and the totals if much was unfinished at the end.
   var warnings: [String] {
     let facts = outcomes.filter { !$0.hasData(.nodesTotal) }.map { ClientExperience(outcome: $0) }
-    guard facts.count == outcomes.count else { return [] }
+    guard facts.count == outcomes.count else { return samplingWarnings }
     let first = facts[0]
     let hasBacklog =
       facts.count == 1
@@ -80,7 +83,8 @@ struct ReportSummary {
     let notice = older.map {
       "\($0) was saved by an older fedsim, whose latencies include the faults. Simulate it again."
     }
-    return notice + (hasBacklog ? first.totalsByResult : []) + ReportCaveats(facts: facts).warnings
+    return samplingWarnings + notice + (hasBacklog ? first.totalsByResult : [])
+      + ReportCaveats(facts: facts).warnings
   }
 
   /// The federation presets, and what the scenarios leave to the defaults of GitOps.

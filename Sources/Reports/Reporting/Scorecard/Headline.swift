@@ -97,7 +97,8 @@ struct Headline {
       "http2": "keep HTTP/2 connections without pings",
       "http2Pings": "keep HTTP/2 connections with pings",
     ]
-    return habits[kind].map { ["users \($0)"] } ?? []
+    let isProxied = outcomes.allSatisfy { $0.settings["load.connection.endsAt"] != nil }
+    return habits[kind].map { ["users \($0)\(isProxied ? ", which end at the proxy" : "")"] } ?? []
   }
 
   /// A clause that says that no request failed; nil if any did, or if none was made.

@@ -133,7 +133,7 @@ extension ScenarioSchema {
         "connection", \.connection, .choice(),
         "How the users of a service in Kubernetes connect: with a `new` connection for each call, "
           + "an HTTP/1.1 `pool`, or HTTP/2 without or with pings. A kept connection stays with its "
-          + "site and its pod until the protocol ends it."),
+          + "site and its pod until the protocol ends it, unless it ends at an anycast proxy."),
       Key.stored(
         "connectionCount", \.connectionCount, .integer(1...100_000),
         "The number of connections that the users of each region keep to a service. Requires "

@@ -127,13 +127,37 @@ extension Plan {
     return settings
   }
 
+  /// Returns whether a fault of single pods or nodes could miss all connections of `load`. With
+  /// two connections for each pod, the chance of that is about a seventh.
+  private func mayMissAFault(_ load: LoadPlan) -> Bool {
+    let hitsFewPods = faults.contains {
+      guard case .kubernetes(let fault) = $0.kind else { return false }
+      return switch fault.target {
+      case .pods, .nodes(_, _, _, count: .some): true
+      case .nodes, .component, .zone: false
+      }
+    }
+    return hitsFewPods
+      && services(of: load).contains { index in
+        let service = services[index]
+        let pods = kubernetes.map { $0.services[index].replicas }.max() ?? 0
+        return load.keepsConnections(to: service) && service.replication == nil
+          && load.connectionCount < 2 * max(pods, federation == nil ? 0 : service.replicas ?? 0)
+      }
+  }
+
   /// The settings of calls that a report may name. Those of a service have its name in their key.
   private var callSettings: [(key: String, values: [String])] {
     let callers = loads.filter { $0.mix.contains { $0.operation == .call } }
     let ignoring = callers.map(\.ignoresTimeToLive).filter { $0 > 0 }
+    let proxied = callers.filter { $0.connection != .new }.map { _ in "proxy" }
     var all: [(key: String, values: [String])] = [
       ("load.objective", callers.map { UnitTable.percentage.text($0.objective) }),
       ("load.connection", kubernetesServices.isEmpty ? [] : callers.map(\.connection.rawValue)),
+      ("load.connection.endsAt", callers.contains(where: keepsConnections) ? [] : proxied),
+      (
+        "load.connectionCount.tooFew", callers.filter(mayMissAFault).map { "\($0.connectionCount)" }
+      ),
       ("load.ignoreTTL", ignoring.map { UnitTable.percentage.text($0) }),
     ]
     for service in services

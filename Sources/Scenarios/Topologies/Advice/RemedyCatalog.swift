@@ -65,7 +65,7 @@ struct RemedyCatalog {
           risk: "A short partition then removes healthy endpoints."),
       ] + hubFailover
     }
-    if plan.loads.contains(where: { $0.connection == .http2 }) {
+    if plan.loads.contains(where: { $0.connection == .http2 && plan.keepsConnections($0) }) {
       all.append(
         Remedy("load.connection=http2Pings", field: "HTTP/2 keepalive pings in the clients"))
     }

@@ -22,6 +22,8 @@ struct ClientContext {
   let objectOwner: ClusterID?
   var loads: IndexedTable<LoadIndex, Load>
   var endpoints: EndpointTable
+  /// How busy the pods of the services are.
+  var queues: ServerQueues = ServerQueues()
   var servers: IndexedTable<MemberIndex, RequestServer>
   var operations: OperationTable = OperationTable()
   /// The guarded updates in flight. Never iterated.

@@ -51,14 +51,11 @@ extension HostedCluster {
         }
         context.endpoints.setAPIAccess(access, in: index)
       }
-      guard layout.services[service].maxReplicas != nil, second % Self.scrapeSeconds == 0,
-        let rate = context.engine.plan.kubernetesServices[service].podRate
-      else { continue }
-      let busy = rate.interval * context.endpoints.takeServedCalls(of: service, in: index)
-      let usage = PodUsage(
-        total: busy.nanoseconds / (Self.scrapeSeconds * 1_000),
-        pods: context.endpoints.runningCount(of: service, in: index) ?? 0)
-      model.recordUsage(usage, of: service)
+      guard layout.services[service].maxReplicas != nil, second % Self.scrapeSeconds == 0 else {
+        continue
+      }
+      let pods = context.endpoints.podStates(of: service, in: index)
+      model.recordUsage(context.queues.scrape(pods, at: context.now), of: service)
     }
   }
 

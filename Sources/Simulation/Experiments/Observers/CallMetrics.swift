@@ -102,6 +102,7 @@ struct CallMetrics: Sendable {
         labels,
         [
           .callDowntime: outage.downtime.nanoseconds,
+          .callDowntimeUncertainty: outage.uncertainty.nanoseconds,
           .callOutageShare: outage.downtime > .zero ? outage.failed * 1_000_000 / outage.calls : 0,
         ])
       records.markUnrecovered(.callDowntime, Labels(region), age: outage.unrecovered)

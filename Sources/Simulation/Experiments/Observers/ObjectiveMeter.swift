@@ -5,6 +5,10 @@ import FedsimSimKernel
 /// Calls are judged in consecutive groups of whole seconds, by the time at which they began. A
 /// period runs from the first failure in a group that misses the objective to the last failure
 /// before a group that meets it, so its ends do not depend on the size of the groups.
+///
+/// Two corrections keep its length from depending on the rate of calls. A recovery that is shorter
+/// than a group does not count. The first and the last failure are on average one gap between
+/// failures away from the real ends, so a period that has ended gets two such gaps more.
 struct ObjectiveMeter: Sendable {
   private struct Tally: Sendable {
     var calls: Int64 = 0
@@ -14,13 +18,33 @@ struct ObjectiveMeter: Sendable {
     /// The calls of the seconds before the first failure, and of those after the last.
     var before: Int64 = 0
     var after: Int64 = 0
+    /// The calls of the recovery that the first failure ends; nil if it ends none.
+    var endedRecovery: Int64?
+    /// The length and the calls of the recoveries between the first failure and the last.
+    var recoveredFor: SimDuration = .zero
+    var recoveredCalls: Int64 = 0
+    /// The longest other time between two failures in different seconds.
+    var longestPause: SimDuration = .zero
 
-    /// The calls from the second of the first failure to that of the last.
-    var spanned: Int64 { calls - before - after }
+    /// The calls from the second of the first failure to that of the last, without recoveries.
+    var spanned: Int64 { calls - before - after - recoveredCalls }
+    /// The time from the first failure to the last, without recoveries.
+    var length: SimDuration { lastFailure - firstFailure - recoveredFor }
 
     /// Adds the calls of a later time.
     mutating func append(_ other: Tally) {
       let (first, last) = (failed == 0 ? calls + other.before : before, after)
+      if failed == 0 {
+        endedRecovery = other.endedRecovery
+      } else if let calls = other.endedRecovery {
+        recoveredFor += other.firstFailure - lastFailure
+        recoveredCalls += calls
+      } else if other.failed > 0 {
+        longestPause = max(longestPause, other.firstFailure - lastFailure)
+      }
+      recoveredFor += other.recoveredFor
+      recoveredCalls += other.recoveredCalls
+      longestPause = max(longestPause, other.longestPause)
       add(other)
       guard failed > 0 else { return }
       (before, after) = (first, other.failed > 0 ? other.after : last + other.calls)
@@ -41,28 +65,41 @@ struct ObjectiveMeter: Sendable {
     var failed: Int64 = 0
     /// The length of the last period if it has not ended, and otherwise zero.
     var unrecovered: SimDuration = .zero
+    /// The time by which `downtime` could differ if there were many more calls.
+    var uncertainty: SimDuration = .zero
   }
 
   private static let leastCalls: Int64 = 200
   /// A period counts as ended once this many calls would have failed at its rate, and none has.
   /// The chance of that during the period is below 1%.
   private static let missedFailures: Int64 = 5
+  /// The calls in an outage that is just noticed: one that fails a tenth of them, and so the three
+  /// that take a group below 99%.
+  private static let shortestOutage: Int64 = 30
 
   /// The share of calls that should succeed, in parts per million.
   private let objective: Int64
   /// The seconds in which calls that have not ended may have begun, and the number of the first.
   private var seconds: [Tally] = []
   private var firstSecond: Int = 0
+  private var recoveries: RecoveryDetector = RecoveryDetector()
   private var group: Tally = Tally()
   /// The groups that have missed the objective since the last that met it.
   private var period: Tally = Tally()
   private var result: Result = Result()
+  /// The number of all calls, and the starts of the first and the last.
+  private var calls: Int64 = 0
+  private var firstCall: SimTime = .distantFuture
+  private var lastCall: SimTime = .zero
 
   init(objective: Int64) { self.objective = objective }
 
   mutating func record(began: SimTime, succeeded: Bool) {
     let index = Int(began.nanoseconds / 1_000_000_000) - firstSecond
     precondition(index >= 0, "a call ended after its second had been judged")
+    calls += 1
+    firstCall = min(firstCall, began)
+    lastCall = max(lastCall, began)
     while seconds.count <= index { seconds.append(Tally()) }
     seconds[index].add(
       succeeded
@@ -72,7 +109,8 @@ struct ObjectiveMeter: Sendable {
   /// Judges the calls that began before `time`, all of which must have been recorded.
   mutating func close(before time: SimTime) {
     let count = max(0, Int(time.nanoseconds / 1_000_000_000) - firstSecond)
-    for second in seconds.prefix(count) {
+    for var second in seconds.prefix(count) {
+      second.endedRecovery = recoveries.record(calls: second.calls, failed: second.failed)
       group.append(second)
       if group.calls >= Self.leastCalls { judgeGroup() }
     }
@@ -93,10 +131,13 @@ struct ObjectiveMeter: Sendable {
     group = Tally()
   }
 
-  private mutating func endPeriod() {
+  private mutating func endPeriod(hasRecovered: Bool = true) {
     defer { period = Tally() }
     guard period.failed > 0 else { return }
-    result.downtime += period.lastFailure - period.firstFailure
+    let meanGap = period.length / max(1, period.failed - 1)
+    result.downtime += period.length + (hasRecovered ? meanGap * 2 : .zero)
+    // The ends are known to about one gap, and the longest pause may hide a recovery.
+    result.uncertainty += period.longestPause + meanGap
     (result.calls, result.failed) = (result.calls + period.spanned, result.failed + period.failed)
   }
 
@@ -109,11 +150,18 @@ struct ObjectiveMeter: Sendable {
     if period.failed > 0 || misses(failed: group.failed, of: group.calls),
       last.after * last.failed < Self.missedFailures * last.spanned
     {
-      (period, result.unrecovered) = (last, last.lastFailure - last.firstFailure)
+      (period, result.unrecovered) = (last, last.length)
+      endPeriod(hasRecovered: false)
     } else {
       judgeGroup()
+      endPeriod()
     }
-    endPeriod()
+    guard calls > 1 else { return result }
+    let span = lastCall - firstCall
+    result.downtime = min(result.downtime, span)
+    if result.downtime == .zero {
+      result.uncertainty = min(span, span / (calls - 1) * Self.shortestOutage)
+    }
     return result
   }
 }

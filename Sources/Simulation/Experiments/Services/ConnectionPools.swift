@@ -33,6 +33,7 @@ struct ConnectionPools: Sendable {
   struct Connection: Sendable {
     /// The route; nil while the connection is closed.
     var route: Route?
+    var openedAt: SimTime = .zero
     /// Whether it has ever had a response. One that has not is abandoned when its call times out.
     var isEstablished: Bool = false
     var lastUse: SimTime = .zero
@@ -69,6 +70,14 @@ struct ConnectionPools: Sendable {
   private(set) subscript(id: ID) -> Connection {
     get { pools[id.pool].connections[id.number] }
     _modify { yield &pools[id.pool].connections[id.number] }
+  }
+
+  /// Returns the connections from `load` to `service` that have been used, and have not been closed
+  /// for being idle.
+  func all(of load: LoadIndex, to service: Int, at now: SimTime) -> [Connection] {
+    guard let index = poolIndexes[Key(load: load, service: service)] else { return [] }
+    guard pools[index].kind == .pool else { return pools[index].connections }
+    return pools[index].connections.filter { now - $0.lastUse <= Self.idleTimeout }
   }
 
   /// Returns the connection whose turn it is, of the `count` that `load` keeps to `service`.
@@ -109,9 +118,10 @@ struct ConnectionPools: Sendable {
     if isClosed || state == .reset && self[id].stall == nil { self[id] = Connection() }
   }
 
-  mutating func open(_ id: ID, on route: Route) {
+  mutating func open(_ id: ID, on route: Route, at now: SimTime) {
     precondition(self[id].route == nil, "an open connection cannot move to another pod")
     self[id].route = route
+    self[id].openedAt = now
   }
 
   /// Records that a packet was lost between the client and its pod, which are `roundTrip` apart.

@@ -20,10 +20,9 @@ extension EndpointTable {
     }
   }
 
-  /// Returns the calls that `cluster` has served since this was last asked.
-  mutating func takeServedCalls(of service: Int, in cluster: Int) -> Int64 {
-    defer { servedCalls[service][cluster] = 0 }
-    return servedCalls[service][cluster]
+  /// Returns the pods that `service` has ever had in `cluster`, and whether each is running.
+  func podStates(of service: Int, in cluster: Int) -> [(pod: PodIndex, isRunning: Bool)] {
+    podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map { ($0, isRunning($0)) }
   }
 
   /// Returns the pods in `cluster` that the fault with this index hits, with their nodes in its

@@ -65,6 +65,12 @@ struct EndpointTable: Sendable {
     var pods: [PodIndex]?
   }
 
+  /// Nodes with equal keys have equal routes to a service.
+  struct RouteKey: Hashable, Sendable {
+    fileprivate let place: Int
+    fileprivate let asOf: Revision
+  }
+
   /// The time for which a deleted pod keeps answering (terminationGracePeriodSeconds).
   private static let gracePeriod: SimDuration = .seconds(30)
 
@@ -90,8 +96,6 @@ struct EndpointTable: Sendable {
   private(set) var states: [ControlPlaneState] = []
   /// For each service, the pod that leads it; nil if it is not replicated, or has no users.
   var leaders: [PodIndex?]
-  /// For each service and cluster, the calls that its pods have served since the last scrape.
-  var servedCalls: [[Int64]]
   /// The pods that each fault has hit, by the fault's index. Never iterated.
   var podsByFault: [Int: [PodIndex]] = [:]
   /// Whether anything has changed since the reader last reset this.
@@ -114,7 +118,7 @@ struct EndpointTable: Sendable {
   init(_ services: [ServicePlan]) {
     routing = services.map(\.routing)
     (podsByService, replicas) = (services.map { _ in [] }, services.map { _ in [] })
-    (leaders, servedCalls) = (services.map { _ in nil }, services.map { _ in [] })
+    leaders = services.map { _ in nil }
     (wasEmptied, losses) = (services.map { _ in [] }, services.map { _ in 0 })
     routes = services.map { _ in IndexedTable() }
     latestRoutes = services.map { _ in [] }
@@ -165,7 +169,6 @@ struct EndpointTable: Sendable {
       latestRoutes[service] += places[firstPlace...].map { _ in Routes() }
       replicas[service].append(layout.services[service].replicas)
       wasEmptied[service].append(false)
-      servedCalls[service].append(0)
       for id in objects.pods(of: layout.deploymentID(ofService: service)) {
         observe(id, objects.version(of: id), in: cluster, at: .zero)
       }
@@ -292,7 +295,6 @@ struct EndpointTable: Sendable {
       routes[service].append(Routes(pods: []))
       replicas[service].append(0)
       wasEmptied[service].append(false)
-      servedCalls[service].append(0)
     }
   }
 
@@ -361,6 +363,10 @@ struct EndpointTable: Sendable {
     }
     routes[service][node] = latestRoutes[service][from.place]
     return routes[service][node].pods ?? []
+  }
+
+  func routeKey(to service: Int, from node: NodeIndex) -> RouteKey {
+    RouteKey(place: nodes[node].place, asOf: routes[service][node].asOf)
   }
 
   /// Returns a random one of `routes(to:from:)`; nil if there is none.

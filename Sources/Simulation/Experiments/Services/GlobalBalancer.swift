@@ -41,6 +41,24 @@ struct GlobalBalancer: Sendable {
     while answers.count > 2, answers[2].since + timeToLive < now { answers.remove(at: 1) }
   }
 
+  /// Returns the distribution of `site(for:at:)` over all clients, of which the share `ignoring`
+  /// ignores the TTL. A site is listed once for each answer that has it.
+  func shares(ignoringTimeToLive ignoring: Double, at now: SimTime)
+    -> [(site: SiteIndex, share: Double)]
+  {
+    /// Returns the share of the clients that have the answer `index` or a later one.
+    func reached(_ index: Int) -> Double {
+      if index == 0 || index == answers.count { return index == 0 ? 1 : 0 }
+      guard timeToLive > .zero else { return 1 }
+      let age = Double((now - answers[index].since).nanoseconds) / Double(timeToLive.nanoseconds)
+      return (1 - ignoring) * min(1, age)
+    }
+    return answers.indices.flatMap { index in
+      let share = (reached(index) - reached(index + 1)) / Double(answers[index].sites.count)
+      return share > 0 ? answers[index].sites.map { ($0, share) } : []
+    }
+  }
+
   /// Returns the site that `client` calls; nil if the service has none. The ages of the clients'
   /// answers are uniform over the TTL. It is mutating only to avoid a copy of `self`.
   mutating func site(for client: DNSClient, at now: SimTime) -> SiteIndex? {

@@ -136,6 +136,14 @@ struct LoadBalancers: Sendable {
     global[load][service]?.site(for: client, at: now)
   }
 
+  /// Returns the share of the new connections of `load` that goes to each site of `service`.
+  func siteShares(of service: Int, for load: LoadIndex, _ context: ClientContext)
+    -> [(site: SiteIndex, share: Double)]
+  {
+    let ignoring = Double(context.loads[load].plan.ignoresTimeToLive) / 1e6
+    return global[load][service]?.shares(ignoringTimeToLive: ignoring, at: context.now) ?? []
+  }
+
   /// Returns the nodes among which the load balancer of `site` chooses. It uses all nodes if none
   /// is healthy. A caller that `isInside` the cluster is on a node that runs.
   func entryNodes(of service: Int, at site: SiteIndex, isInside: Bool, _ context: ClientContext)
@@ -153,9 +161,10 @@ struct LoadBalancers: Sendable {
     _ context: ClientContext
   ) -> ConnectionPools.RouteState {
     let entry = context.endpoints.nodes[route.entry]
-    if context.engine.isCut(states.network.paths(of: load, to: entry.place))
-      || context.endpoints.sites[route.site].runningNodes.isEmpty
-    {
+    // A machine that has power again resets the connections that it does not know, even before it
+    // has started its pods.
+    let isSiteDown = !entry.hasPower && context.endpoints.sites[route.site].runningNodes.isEmpty
+    if isSiteDown || context.engine.isCut(states.network.paths(of: load, to: entry.place)) {
       return .silent
     }
     guard entry.runsPods else {

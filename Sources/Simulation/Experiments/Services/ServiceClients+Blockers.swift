@@ -20,6 +20,7 @@ extension ServiceClients {
       return call.server.pod.flatMap { context.endpoints.blocker(ofDeadPod: $0) }
     case .noLeader: return blocker(ofLeaderOf: failure.service, context.endpoints)
     case .overload:
+      if isOverloadedByKeptConnections(call, context) { return .unevenConnections }
       guard let most = services[failure.service].maxReplicas, let pod = call.server.pod else {
         return nil
       }
@@ -45,6 +46,26 @@ extension ServiceClients {
       )
     default: return nil
     }
+  }
+
+  /// Returns whether the pods among which new connections would choose could together take the
+  /// demand that the pod of `call` rejects.
+  private func isOverloadedByKeptConnections(_ call: CallAttempt, _ context: ClientContext) -> Bool
+  {
+    guard call.connection != nil, call.server.service == call.service, let own = call.server.pod,
+      services[call.service].replication == nil
+    else { return false }
+    let table = context.endpoints
+    let peers = table.podsByService[call.service].filter { pod in
+      guard table.isRunning(pod) else { return false }
+      let places = (table.place(ofPod: pod), table.place(ofPod: own))
+      return switch services[call.service].routing {
+      case .any: table.cluster(ofPod: pod) == table.cluster(ofPod: own)
+      case .region, .local: table.siteOfPlace[places.0] == table.siteOfPlace[places.1]
+      case .zone: places.0 == places.1
+      }
+    }
+    return peers.reduce(0) { $0 + context.queues.utilization(of: $1.number) } < Double(peers.count)
   }
 
   private func blocker(ofLeaderOf service: Int, _ table: EndpointTable) -> Blocker? {

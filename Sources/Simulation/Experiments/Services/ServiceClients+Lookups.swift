@@ -2,6 +2,7 @@ import FedsimFederation
 import FedsimPlans
 import FedsimRaftHost
 import FedsimSimEngine
+import FedsimSimKernel
 
 // How the clients of a federation find the endpoints of a service.
 extension ServiceClients {
@@ -51,6 +52,7 @@ extension ServiceClients {
     _ id: OperationID, _ operation: Operation, _ outcome: OperationOutcome,
     _ context: inout ClientContext
   ) {
+    admission?.recordDuration(context.now - operation.intended, of: operation.load, context)
     record(operation, of: calls.take(id), outcome: outcome, &context)
   }
 

@@ -1,6 +1,5 @@
 import FedsimFederation
 import FedsimPlans
-import FedsimRaftHost
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -46,12 +45,7 @@ extension ServiceClients {
   mutating func importedSite(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
     -> SiteIndex?
   {
-    let own = context.endpoints.groups[
-      context.endpoints.sites[context.endpoints.nodes[node].site].cluster]
-    guard states.isExported[service], let member = context.federation?.transport.localMembers[own],
-      context.engine.members[member].isUp
-    else { return nil }
-    let known = context.knownEndpoints(of: ServiceID(service), at: member, in: nil)
+    let known = states.importedSites(of: service, from: node, &context)
     let total = known.reduce(0) { $0 + $1.count }
     guard total > 0 else { return nil }
     var number = Int(draws.below(UInt64(total)))
@@ -59,9 +53,6 @@ extension ServiceClients {
       number -= $0.count
       return number < 0
     }
-    guard let chosen, chosen.site != own.number else { return nil }
-    return context.endpoints.sites.firstIndex {
-      context.endpoints.groups[$0.cluster].number == chosen.site
-    }
+    return chosen?.site
   }
 }

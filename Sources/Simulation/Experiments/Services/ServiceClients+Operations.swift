@@ -6,20 +6,6 @@ import FedsimSimKernel
 
 // The attempts of a call in a federation, whose client or proxy chooses among the sites.
 extension ServiceClients {
-  /// The retries of the `ambassador` proxy, which never tries a site twice.
-  private static let ambassador: ProxyRetries = ProxyRetries(
-    connectTimeout: .seconds(1), retries: 1)
-
-  /// Returns the retries of the load's clients, or else those of their proxy; nil for none.
-  private func retries(of load: LoadIndex, _ context: ClientContext) -> ProxyRetries? {
-    let count = context.loads[load].plan.retries
-    if count > 0 {
-      return ProxyRetries(connectTimeout: context.loads[load].attemptTimeout, retries: count)
-    }
-    return resolvers[load].chooser.outliers == nil
-      ? context.engine.plan.federation?.system.proxy : Self.ambassador
-  }
-
   /// Sends the call `id` to one of `endpoints`, preferably at a site that it has not tried.
   mutating func callEndpoint(
     _ id: OperationID, to endpoints: [SiteEndpoints], _ context: inout ClientContext
@@ -41,7 +27,9 @@ extension ServiceClients {
       load: load, service: service, client: call.client, began: context.now, site: SiteIndex(site))
     (attempt.operation, attempt.number) = (id, call.attempt)
     send(attempt, &context)
-    if let policy = retries(of: load, context), policy != Self.ambassador || call.attempt == 0 {
+    if let policy = resolvers[load].retries(of: load, context),
+      policy != ServiceResolver.ambassador || call.attempt == 0
+    {
       context.schedule(
         Event.attemptTimeout(id, attempt: call.attempt), for: load,
         at: context.now + policy.connectTimeout)
@@ -76,8 +64,8 @@ extension ServiceClients {
     guard let call = calls[id], let site = call.site else { return }
     let load = context.operations[id].load
     resolvers[load].chooser.outliers?.failed(site, at: context.now)
-    let policy = retries(of: load, context)
-    let isAmbassador = policy == Self.ambassador
+    let policy = resolvers[load].retries(of: load, context)
+    let isAmbassador = policy == ServiceResolver.ambassador
     if Int(call.attempt) < policy?.retries ?? 0,
       let endpoints = balancedEndpoints(for: id, context) ?? call.endpoints,
       !isAmbassador || endpoints.contains(where: { $0.site != site })
@@ -110,8 +98,16 @@ extension ServiceClients {
     among endpoints: [SiteEndpoints], _ context: inout ClientContext
   ) -> Int? {
     let target = resolveAlias(service)
-    let site = resolvers[context.operations[id].load].chooser.choose(
+    let load = context.operations[id].load
+    let site = resolvers[load].chooser.choose(
       target, for: caller, among: endpoints, affinity: services[target].affinity, at: context.now)
+    if admission != nil, calls[id]?.attempt == 0 {
+      // A proxy with outlier detection does not choose at random.
+      let isRandom = resolvers[load].chooser.outliers == nil
+      admission?.siteFlows.recordChoice(
+        among: endpoints.filter { isRandom || $0.site == site }, of: target.number, for: load,
+        from: caller)
+    }
     guard let site else { return nil }
     let earlier = context.operations[id].call
     let deadFor = context.timeWithoutEndpoints(of: service, at: site) ?? earlier?.deadFor

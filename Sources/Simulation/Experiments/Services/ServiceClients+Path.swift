@@ -89,7 +89,7 @@ extension ServiceClients {
       return respond(&call, slot, after: delay, &context)
     }
     if let id = call.connection, keptPod == nil {
-      connections.open(id, on: .init(site: call.site, entry: node, pod: pod))
+      connections.open(id, on: .init(site: call.site, entry: node, pod: pod), at: context.now)
     }
     let place = context.endpoints.place(ofPod: pod)
     forward(
@@ -148,7 +148,7 @@ extension ServiceClients {
       fail(&call, .badVersion, context)
     } else if states.replicaGroups[server.service]?.isServing == false {
       return drop(&call, slot, .noLeader, &context)
-    } else if !capacity.admit(at: server, &context) {
+    } else if admission?.admits(call, network, context.queues) == false {
       fail(&call, .overload, context)
     }
     callNextDependency(&call, slot, &context)

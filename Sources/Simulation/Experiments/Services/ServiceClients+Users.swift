@@ -28,7 +28,7 @@ extension ServiceClients {
     if let gap = context.loads[load].arrivals.nextGap() {
       context.schedule(Event.arrival(load), for: load, at: now + gap)
     }
-    guard !areUsersLost(load, context) else {
+    guard !context.areUsersLost(load) else {
       return scheduleNextCall(of: load, after: now + .milliseconds(100), &context)
     }
     let attempt = CallAttempt(
@@ -37,24 +37,12 @@ extension ServiceClients {
     sendUserAttempt(attempt, &context)
   }
 
-  /// Returns the site in which the callers of `load` run; nil if they are outside of the clusters.
-  private func homeSite(of load: LoadIndex, _ context: ClientContext) -> SiteIndex? {
-    guard context.loads[load].plan.isInCluster else { return nil }
-    return context.endpoints.sites.firstIndex { $0.region == context.loads[load].plan.region }
-  }
-
-  private func areUsersLost(_ load: LoadIndex, _ context: ClientContext) -> Bool {
-    context.areClientsDownWithRegion(load)
-      || homeSite(of: load, context).map { context.endpoints.sites[$0].runningNodes.isEmpty }
-        == true
-  }
-
   private mutating func sendUserAttempt(_ next: CallAttempt, _ context: inout ClientContext) {
     var attempt = next
     (attempt.connection, attempt.isConnectionLost) = (takeConnection(for: attempt, context), false)
     let kept = attempt.connection.flatMap { connections[$0].route?.site }
     guard
-      let site = kept ?? homeSite(of: attempt.load, context)
+      let site = kept ?? context.homeSite(of: attempt.load)
         ?? balancers.site(
           of: attempt.service, for: attempt.client, of: attempt.load, at: context.now)
     else { preconditionFailure("a service has no site") }
@@ -67,8 +55,10 @@ extension ServiceClients {
   private mutating func takeConnection(for call: CallAttempt, _ context: ClientContext)
     -> ConnectionPools.ID?
   {
+    guard context.loads[call.load].plan.keepsConnections(to: services[call.service]) else {
+      return nil
+    }
     let kind = context.loads[call.load].plan.connection
-    guard kind != .new else { return nil }
     let count = context.loads[call.load].plan.connectionCount
     let id = connections.next(of: call.load, to: call.service, kind: kind, count: count)
     let state = connections[id].route.map {
@@ -82,7 +72,7 @@ extension ServiceClients {
   mutating func endUserAttempt(
     _ attempt: CallAttempt, at time: SimTime, _ context: inout ClientContext
   ) {
-    let (load, isLost) = (attempt.load, areUsersLost(attempt.load, context))
+    let (load, isLost) = (attempt.load, context.areUsersLost(attempt.load))
     if let id = attempt.connection, !attempt.isConnectionLost {
       connections.endCall(on: id, hasTimedOut: time >= attempt.deadline)
     }
@@ -91,6 +81,7 @@ extension ServiceClients {
       next.number += 1
       return sendUserAttempt(next, &context)
     }
+    admission?.recordDuration(time - attempt.began, of: load, context)
     scheduleNextCall(of: load, after: time, &context)
     guard attempt.began >= context.engine.measuredFrom, !isLost else { return }
     let outcome =
@@ -119,5 +110,20 @@ extension ServiceClients {
         CallRecord(attempt.load, from: attempt.began, to: context.now, outcome, context.engine),
         &context)
     }
+  }
+}
+
+extension ClientContext {
+  /// Returns the site in which the callers of `load` run; nil if they are outside of the clusters.
+  func homeSite(of load: LoadIndex) -> SiteIndex? {
+    guard loads[load].plan.isInCluster else { return nil }
+    return endpoints.sites.firstIndex { $0.region == loads[load].plan.region }
+  }
+
+  /// Returns whether the callers of `load` are down, and so make no calls.
+  func areUsersLost(_ load: LoadIndex) -> Bool {
+    areClientsDownWithRegion(load)
+      || homeSite(of: load).map { endpoints.sites[$0].runningNodes.isEmpty }
+        == true
   }
 }

@@ -10,7 +10,7 @@ import FedsimSimKernel
 /// the pod's dependencies. In a federation a call is an `Operation`, because it may begin with a
 /// request to a cluster (`+Lookups`). The users of Kubernetes clusters need none (`+Users`).
 /// `LoadBalancers` and `ConnectionPools` decide where a call goes, and `ServiceStates` and
-/// `ServiceCapacity` decide whether it is answered.
+/// `Admission` decide whether it is answered.
 struct ServiceClients: ClientKind {
   enum Event: EventPayload {
     /// A user of a service in Kubernetes clusters is due to start a call.
@@ -51,6 +51,8 @@ struct ServiceClients: ClientKind {
   var balancers: LoadBalancers
   var connections: ConnectionPools = ConnectionPools()
   var capacity: ServiceCapacity
+  /// What rejects the calls above a `podRate`; nil if no service has one.
+  var admission: Admission?
   private var endedCalls: [CallRecord] = []
 
   init(_ context: inout ClientContext) {
@@ -60,6 +62,7 @@ struct ServiceClients: ClientKind {
     draws = Draws(seed: context.engine.seed, .operations, randomStreamKey("routes"))
     states = ServiceStates(network, context)
     capacity = ServiceCapacity(services, network)
+    admission = Admission(context.engine.plan)
     for load in context.loads {
       resolvers.append(
         ServiceResolver(
@@ -72,10 +75,10 @@ struct ServiceClients: ClientKind {
       router = LookupRouter(system.lookupRouting, resolvers, &context)
     }
     balancers = LoadBalancers(resolvers, states, &context)
-    guard let load = context.loads.indices.first(where: { !balancers.global[$0].isEmpty }) else {
-      return
-    }
+    let balanced = context.loads.indices.first { !balancers.global[$0].isEmpty }
+    guard let load = balanced ?? admission.map({ _ in LoadIndex(0) }) else { return }
     update(&context)
+    updateDemand(haveChanged: true, &context)
     var phase = Draws(seed: context.engine.seed, .tickPhase, randomStreamKey("services"))
     context.schedule(
       Event.refresh, for: load, at: context.now + phase.duration(below: Self.refreshInterval))
@@ -114,8 +117,17 @@ struct ServiceClients: ClientKind {
   private mutating func refresh(_ context: inout ClientContext) {
     context.schedule(Event.refresh, for: LoadIndex(0), at: context.now + Self.refreshInterval)
     Self.updateLightClusters(&context)
-    if context.endpoints.hasChanged || states.hasExpiredTimer(at: context.now) { update(&context) }
+    let haveChanged = context.endpoints.hasChanged || states.hasExpiredTimer(at: context.now)
+    if haveChanged { update(&context) }
     balancers.recordFailingSites(states, context)
+    updateDemand(haveChanged: haveChanged, &context)
+  }
+
+  private mutating func updateDemand(haveChanged: Bool, _ context: inout ClientContext) {
+    guard admission != nil else { return }
+    let routing = CallRouting(
+      resolvers: resolvers, states: states, balancers: balancers, connections: connections)
+    admission?.update(routing, haveChanged: haveChanged, &context)
   }
 
   /// Follows a change of the pods or the network in Kubernetes clusters.

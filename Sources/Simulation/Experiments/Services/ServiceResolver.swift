@@ -132,6 +132,20 @@ struct ServiceResolver: Sendable {
     return Int(max(1, min(count, mostCaches, Int64(load.addressCount))))
   }
 
+  /// The retries of the `ambassador` proxy, which never tries a site twice.
+  static let ambassador: ProxyRetries = ProxyRetries(
+    connectTimeout: .seconds(1), retries: 1)
+
+  /// Returns the retries of the load's clients, or else those of their proxy; nil for none.
+  func retries(of load: LoadIndex, _ context: ClientContext) -> ProxyRetries? {
+    let count = context.loads[load].plan.retries
+    if count > 0 {
+      return ProxyRetries(connectTimeout: context.loads[load].attemptTimeout, retries: count)
+    }
+    return chooser.outliers == nil
+      ? context.engine.plan.federation?.system.proxy : Self.ambassador
+  }
+
   mutating func nextService() -> ServiceID {
     lookupCount += 1
     return ServiceID(services[lookupCount % services.count])

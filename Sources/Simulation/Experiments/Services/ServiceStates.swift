@@ -1,5 +1,6 @@
 import FedsimFederation
 import FedsimPlans
+import FedsimRaftHost
 import FedsimSimEngine
 import FedsimSimKernel
 
@@ -21,7 +22,7 @@ struct ServiceStates: Sendable {
   let services: [ServicePlan]
   let network: CallNetwork
   /// Whether a federation exports each service of the Kubernetes clusters.
-  let isExported: [Bool]
+  private let isExported: [Bool]
   private(set) var replicaGroups: [ReplicaGroup?]
   /// By service, the state of each site; empty unless a load calls it in Kubernetes clusters.
   private var siteStates: [IndexedTable<SiteIndex, SiteState>]
@@ -79,10 +80,9 @@ struct ServiceStates: Sendable {
     var state = SiteState.silent
     for node in context.endpoints.sites[site].runningNodes {
       let pods =
-        replicaGroups[service].map { group in group.leader.map { [$0] } ?? [] }
-        ?? (services[service].routing == .local
-          ? context.endpoints.localRoutes(to: service, on: node)
-          : context.endpoints.routes(to: service, from: node))
+        services[service].routing == .local && replicaGroups[service] == nil
+        ? context.endpoints.localRoutes(to: service, on: node)
+        : candidates(of: service, from: node, &context)
       let from = context.endpoints.nodes[node].place
       for pod in pods where answers(pod, from: from, context) {
         guard services[service].globalBalancer?.seesErrors == true,
@@ -95,6 +95,31 @@ struct ServiceStates: Sendable {
       }
     }
     return state
+  }
+
+  /// Returns the pods among which `node` chooses for a new connection to `service`.
+  func candidates(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
+    -> [PodIndex]
+  {
+    replicaGroups[service].map { [$0.leader].compactMap(\.self) }
+      ?? context.endpoints.routes(to: service, from: node)
+  }
+
+  /// Returns the numbers of endpoints of `service` that the cluster of `node` has imported, by
+  /// site. The site is nil for the endpoints in that cluster itself.
+  func importedSites(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
+    -> [(site: SiteIndex?, count: Int)]
+  {
+    guard isExported[service] else { return [] }
+    let table = context.endpoints
+    let own = table.groups[table.sites[table.nodes[node].site].cluster]
+    guard let member = context.federation?.transport.localMembers[own],
+      context.engine.members[member].isUp
+    else { return [] }
+    return context.knownEndpoints(of: ServiceID(service), at: member, in: nil).map { known in
+      let site = table.sites.firstIndex { table.groups[$0.cluster].number == known.site }
+      return (known.site == own.number ? nil : site, known.count)
+    }
   }
 
   /// Returns whether `pod` answers a call from `place`.
@@ -110,9 +135,7 @@ struct ServiceStates: Sendable {
     }
     let (node, place) = (context.endpoints.pods[pod].node, context.endpoints.place(ofPod: pod))
     return services[service].dependencies.allSatisfy { next in
-      let pods =
-        replicaGroups[next].map { [$0.leader].compactMap(\.self) }
-        ?? context.endpoints.routes(to: next, from: node)
+      let pods = candidates(of: next, from: node, &context)
       // One pod that answers stands for all, so that the search stays linear.
       let reached = pods.first { answers($0, from: place, context) }
       return reached.map { succeeds(at: $0, of: next, &context) } ?? isExported[next]

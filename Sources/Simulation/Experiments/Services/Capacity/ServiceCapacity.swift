@@ -1,28 +1,7 @@
-import FedsimControllers
 import FedsimFederation
 import FedsimPlans
 import FedsimSimEngine
 import FedsimSimKernel
-
-/// Admits calls to the pods of one service in one place, which share their load evenly.
-struct CallBudget: Sendable {
-  /// The smallest burst, so that random arrivals alone do not overload a few slow pods.
-  private static let leastBurst: Double = 30
-
-  /// The calls that have been admitted and not yet worked off.
-  private var backlog: Double = 0
-  private var updated: SimTime = .zero
-
-  /// Returns whether pods that together serve `rate` calls per second can take one more. Their
-  /// queues hold the calls of one second.
-  mutating func admit(rate: Double, at now: SimTime) -> Bool {
-    backlog = max(0, backlog - rate * Double((now - updated).nanoseconds) / 1e9)
-    updated = now
-    guard backlog + 1 <= max(rate, Self.leastBurst) else { return false }
-    backlog += 1
-    return true
-  }
-}
 
 /// The running pods of the services in Kubernetes clusters, and the demand on them.
 struct CapacitySample: Equatable, Sendable {
@@ -47,19 +26,17 @@ struct CapacitySample: Equatable, Sendable {
   var hasUnreachablePods: [Bool] = []
 }
 
-/// The running pods of each service, and how many more calls they can take.
+/// Counts the running pods of each service, from which the headroom follows.
 struct ServiceCapacity: Sendable {
   private let services: [ServicePlan]
   private let network: CallNetwork
-  /// By service and place, the number of running pods and what they have left to work off.
+  /// By service and place, the number of running pods.
   private var runningPods: [[Int]]
-  private var budgets: [[CallBudget]]
 
   init(_ services: [ServicePlan], _ network: CallNetwork) {
     self.services = services
     self.network = network
     runningPods = services.map { _ in [] }
-    budgets = services.map { $0.podRate == nil ? [] : network.places.map { _ in CallBudget() } }
   }
 
   mutating func countRunningPods(_ table: EndpointTable) {
@@ -75,22 +52,6 @@ struct ServiceCapacity: Sendable {
     zip(runningPods[service], table.siteOfPlace).reduce(0) {
       $0 + (table.sites[$1.1].cluster == cluster ? $1.0 : 0)
     }
-  }
-
-  /// Returns whether `server` has the capacity for the call that has just reached it.
-  mutating func admit(at server: CallAttempt.Server, _ context: inout ClientContext) -> Bool {
-    let service = server.service
-    guard let limit = services[service].podRate else { return true }
-    let pods =
-      server.pod == nil
-      ? context.readyEndpoints(of: ServiceID(service), at: server.place)
-      : services[service].replication == nil ? runningPods[service][server.place] : 1
-    let rate = Double(max(1, pods)) * 1e9 / Double(limit.interval.nanoseconds)
-    guard budgets[service][server.place].admit(rate: rate, at: context.now) else { return false }
-    if let pod = server.pod, services[service].maxReplicas != nil {
-      context.endpoints.servedCalls[service][context.endpoints.cluster(ofPod: pod)] += 1
-    }
-    return true
   }
 
   /// Returns the capacity and the demand as they will be once all routes have followed the pods.

@@ -1,0 +1,140 @@
+import FedsimControllers
+import FedsimFederation
+import FedsimPlans
+import FedsimSimEngine
+import FedsimSimKernel
+
+/// Builds the `CallFlows` of Kubernetes clusters. Wherever a single call makes a random choice on
+/// its path (`ServiceClients+Path`), a flow divides among the same candidates.
+struct PodFlows {
+  /// What decides where kube-proxy sends a call. Nodes that agree in it share their flow.
+  private struct Origin: Hashable {
+    let service: Int
+    let routes: EndpointTable.RouteKey
+    let isDependency: Bool
+  }
+
+  private struct Entry: Hashable {
+    let service: Int
+    let site: SiteIndex
+    let isInside: Bool
+  }
+
+  var flows: CallFlows = CallFlows()
+  private let states: ServiceStates
+  private let balancers: LoadBalancers
+  /// The flows that have been added. Never iterated.
+  private var flowsByOrigin: [Origin: Int] = [:]
+  private var flowsByEntry: [Entry: Int] = [:]
+
+  init(_ states: ServiceStates, _ balancers: LoadBalancers) {
+    self.states = states
+    self.balancers = balancers
+  }
+
+  /// Returns the flows of the new connections from `load` to `service`, one for each site.
+  mutating func newConnections(of load: LoadIndex, to service: Int, _ context: inout ClientContext)
+    -> [CallFlows.Branch]
+  {
+    let isInside = context.loads[load].plan.isInCluster
+    let sites: [(site: SiteIndex, share: Double)] =
+      context.homeSite(of: load).map { [($0, 1)] }
+      ?? balancers.siteShares(of: service, for: load, context)
+    return sites.compactMap { site, share in
+      guard !context.engine.isCut(states.network.paths(of: load, to: context.place(of: site)))
+      else { return nil }
+      return (flow(into: Entry(service: service, site: site, isInside: isInside), &context), share)
+    }
+  }
+
+  /// Returns a target for the `share` of a flow that reaches `pod`.
+  mutating func target(
+    _ pod: PodIndex, of service: Int, share: Double, _ context: inout ClientContext
+  ) -> CallFlows.Target {
+    let own = context.endpoints.pods[pod]
+    let works = !own.isFaulty && states.replicaGroups[service]?.isServing != false
+    let dependencies = states.services[service].dependencies.map {
+      flow(of: $0, from: own.node, isDependency: true, &context)
+    }
+    return CallFlows.Target(
+      server: pod.number, share: share, capacity: states.services[service].podCapacity,
+      dependencies: works ? dependencies : nil)
+  }
+
+  private mutating func flow(into entry: Entry, _ context: inout ClientContext) -> Int {
+    if let known = flowsByEntry[entry] { return known }
+    let service = entry.service
+    let nodes = balancers.entryNodes(of: service, at: entry.site, isInside: entry.isInside, context)
+    let share = 1 / Double(nodes.count)
+    var targets: [CallFlows.Target] = []
+    var branches: [CallFlows.Branch] = []
+    for node in nodes where context.endpoints.nodes[node].runsPods {
+      guard states.services[service].routing != .local || entry.isInside else {
+        var pods = context.endpoints.localRoutes(to: service, on: node)
+        if pods.isEmpty,
+          let pod = context.endpoints.drainingPod(of: service, on: node, at: context.now)
+        {
+          pods = [pod]
+        }
+        targets += self.targets(among: pods, of: service, from: node, share: share, &context)
+        continue
+      }
+      let flow = flow(of: service, from: node, isDependency: false, &context)
+      if let index = branches.firstIndex(where: { $0.flow == flow }) {
+        branches[index].share += share
+      } else {
+        branches.append((flow, share))
+      }
+    }
+    let flow = flows.add(targets: targets, branches: branches)
+    flowsByEntry[entry] = flow
+    return flow
+  }
+
+  /// Returns the flow of the calls that `node` makes to `service`, or passes on as an entry. An
+  /// entry uses the endpoints of other clusters only if its own has none.
+  private mutating func flow(
+    of service: Int, from node: NodeIndex, isDependency: Bool, _ context: inout ClientContext
+  ) -> Int {
+    let origin = Origin(
+      service: service, routes: context.endpoints.routeKey(to: service, from: node),
+      isDependency: isDependency)
+    if let known = flowsByOrigin[origin] { return known }
+    let pods = states.candidates(of: service, from: node, &context)
+    let imported =
+      isDependency || pods.isEmpty ? states.importedSites(of: service, from: node, &context) : []
+    let total = Double(imported.reduce(0) { $0 + $1.count })
+    var ownShare = 1.0
+    var targets: [CallFlows.Target] = []
+    for case (let site?, let count) in imported {
+      guard let gateway = context.endpoints.sites[site].runningNodes.first else {
+        ownShare -= Double(count) / total
+        continue
+      }
+      let remote = states.candidates(of: service, from: gateway, &context)
+      let share = remote.isEmpty ? 0 : Double(count) / total
+      ownShare -= share
+      targets += self.targets(among: remote, of: service, from: node, share: share, &context)
+    }
+    targets += self.targets(among: pods, of: service, from: node, share: ownShare, &context)
+    let flow = flows.add(targets: targets)
+    flowsByOrigin[origin] = flow
+    return flow
+  }
+
+  /// Divides `share` evenly among `pods`, and returns the parts that reach a pod that answers.
+  private mutating func targets(
+    among pods: [PodIndex], of service: Int, from node: NodeIndex, share: Double,
+    _ context: inout ClientContext
+  ) -> [CallFlows.Target] {
+    let place = context.endpoints.nodes[node].place
+    return pods.filter { states.answers($0, from: place, context) }.map {
+      target($0, of: service, share: share / Double(pods.count), &context)
+    }
+  }
+}
+
+extension ServicePlan {
+  /// The calls per second that one pod can serve.
+  var podCapacity: Double { podRate.map { 1e9 / Double($0.interval.nanoseconds) } ?? .infinity }
+}

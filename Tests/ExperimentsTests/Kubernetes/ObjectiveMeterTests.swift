@@ -1,0 +1,40 @@
+import FedsimSimKernel
+import FedsimTestSupport
+import XCTest
+
+@testable import FedsimExperiments
+
+/// The measured downtime is that of the outages, at any rate of calls.
+final class ObjectiveMeterTests: XCTestCase {
+  /// Returns the mean downtime in seconds over 20 runs of 300 s. `failing` gives the percentage of
+  /// the calls that fail in each second.
+  private func downtime(atRate rate: Int64, failing: (_ second: Int64) -> UInt64) -> Double {
+    let results = (UInt64(1)...20).map { seed in
+      var draws = Draws(seed: seed, .operations, 0)
+      var meter = ObjectiveMeter(objective: 990_000)
+      for _ in 0..<300 * rate {
+        let time = SimTime.zero + draws.duration(below: .seconds(300))
+        let succeeded = draws.below(100) >= failing(time.nanoseconds / 1_000_000_000)
+        meter.record(began: time, succeeded: succeeded)
+      }
+      return Double(meter.finish().downtime.nanoseconds) / 1e9
+    }
+    return results.reduce(0, +) / 20
+  }
+
+  func testOutagesThatAreCloseTogetherDoNotMerge() {
+    for rate: Int64 in [8, 40] {
+      let found = downtime(atRate: rate) { $0 < 200 && $0 % 25 >= 20 ? 100 : 0 }
+      XCTAssertEqual(found, 40, accuracy: 3, "\(rate)/s")
+    }
+  }
+
+  func testAPartialOutageIsNotShortenedOrSplit() {
+    for rate: Int64 in [4, 40] {
+      let found = downtime(atRate: rate) {
+        (50..<70).contains($0) ? 100 : (70..<200).contains($0) ? 10 : 0
+      }
+      XCTAssertEqual(found, 150, accuracy: 8, "\(rate)/s")
+    }
+  }
+}
