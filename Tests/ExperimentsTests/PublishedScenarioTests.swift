@@ -4,7 +4,7 @@ import FedsimScenarioFormat
 import FedsimTestSupport
 import XCTest
 
-/// The scenarios that are held against published figures. `GalleryTests` runs them.
+/// The scenarios that are compared with published figures. `GalleryTests` runs them.
 final class PublishedScenarioTests: XCTestCase {
   func testEachHasAClaimASourceAndATolerance() throws {
     let files = Repository.files(below: "scenarios/published", withExtension: "json")

@@ -90,6 +90,15 @@ final class PodCapacityTests: XCTestCase {
     }
   }
 
+  func testConnectionsAreBlamedEvenIfTheNewPodsAreTooFewForTheLoad() throws {
+    let outcome = try run(
+      for: 40, "{ name: shop, replicas: 2, podRate: 4/s }",
+      load: "connection: pool, arrivals: { poisson: 20/s }",
+      "steps: [{ at: 6s, do: scaleDeployment, name: shop, replicas: 3 }]")
+    let blamed = outcome.sum(.callRootCauses, [.kind: Blocker.unevenConnections.rawValue])
+    XCTAssertGreaterThan(blamed, outcome.sum(.callsFailed) / 2)
+  }
+
   /// Saturated pods call for 3, 5 and 8 replicas, and a new pod counts only after a whole window.
   func testTheAutoscalerTakesAStepInEverySecondPeriod() throws {
     try forEverySeed(LongRun.choose(quick: 1, long: 6)) { seed in

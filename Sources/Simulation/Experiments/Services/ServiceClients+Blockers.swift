@@ -48,16 +48,18 @@ extension ServiceClients {
     }
   }
 
-  /// Returns whether the pods among which new connections would choose could together take the
-  /// demand that the pod of `call` rejects.
+  /// Returns whether the pod of `call` rejects it while a pod that a new connection could choose
+  /// has room. Such a pod also lowers the mean utilization, which can stall the autoscaler.
   private func isOverloadedByKeptConnections(_ call: CallAttempt, _ context: ClientContext) -> Bool
   {
     guard call.connection != nil, call.server.service == call.service, let own = call.server.pod,
       services[call.service].replication == nil
     else { return false }
     let table = context.endpoints
-    let peers = table.podsByService[call.service].filter { pod in
-      guard table.isRunning(pod) else { return false }
+    return table.podsByService[call.service].contains { pod in
+      guard table.isRunning(pod), context.queues.utilization(of: pod.number) < 1 else {
+        return false
+      }
       let places = (table.place(ofPod: pod), table.place(ofPod: own))
       return switch services[call.service].routing {
       case .any: table.cluster(ofPod: pod) == table.cluster(ofPod: own)
@@ -65,7 +67,6 @@ extension ServiceClients {
       case .zone: places.0 == places.1
       }
     }
-    return peers.reduce(0) { $0 + context.queues.utilization(of: $1.number) } < Double(peers.count)
   }
 
   private func blocker(ofLeaderOf service: Int, _ table: EndpointTable) -> Blocker? {
