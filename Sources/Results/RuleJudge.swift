@@ -59,6 +59,10 @@ struct RuleJudge {
     let own = outcome.value(metric, statistic, filter: rule.filter, window: rule.window)
     item.samples = own.samples
     var votes = outcome.votes(own, of: statistic, atLeast: rule.minSamples)
+    for (index, run) in outcome.runs.enumerated()
+    where metric.isLossOfData && votes[index].value == nil && run.number(.lossUnknown) ?? 0 > 0 {
+      votes[index].reason = "the loss is unknown, because nothing replaces the lost primary"
+    }
     if let name = rule.versus {
       guard let other = others.first(where: { $0.name == name }) else {
         item.verdict = .notJudged

@@ -63,6 +63,11 @@ extension SeedResult {
   func scalar(
     _ metric: Metric, filter: Labels, window: ExpectRule.Window?, phase: RunPhase? = nil
   ) -> WeightedScalar? {
+    if metric.isLossOfData,
+      number(.lossUnknown, Labels(filter.pairs.filter { $0.name != .kind })) ?? 0 > 0
+    {
+      return nil
+    }
     let aggregation = metric.entry.aggregation
     if case .successRate = aggregation, let share = okShare(filter: filter, window, phase) {
       return share

@@ -205,6 +205,17 @@ extension FigureReader {
     }
   }
 
+  /// The application's lost writes. They are unknown if they are so in any seed.
+  private var dataLoss: ScoreFigure? {
+    guard var unknown = total(.lossUnknown), unknown.value != 0 else {
+      return total(.dataLoss)
+    }
+    unknown.value = nil
+    unknown.metric = .dataLoss
+    unknown.bySeed = outcome.runs.map { $0.number(.dataLoss) }
+    return unknown
+  }
+
   func readReplication(into card: inout Scorecard) {
     for (row, statistic) in [(ScoreRow.lagMedian, Statistic.p50), (.lagTail, .p99)] {
       card[row] = latency(.syncLag, statistic, .normal, by: .to)
@@ -215,6 +226,7 @@ extension FigureReader {
     card[.lostWrites] = total(.lostWrites) ?? total(.changesLost)
     card[.dataLossWindow] = total(.lostSpan)
     card[.lostUpdates] = total(.lostUpdates)
+    card[.dataLoss] = dataLoss
     card[.traffic] = computed(.wanBytes) { run in
       let time = max(1, Int128(run.endTime) - Int128(run.measuredFrom ?? outcome.warmup))
       return run.number(.wanBytes).map { Int64(clamping: Int128($0) * 1_000_000_000 / time) }

@@ -3,13 +3,13 @@ import FedsimResults
 extension ScoreRow {
   /// The rows of failures, in the order of all output.
   static let failureRows: [ScoreRow] = [
-    .callsFailed, .callDowntime, .callsFailedInOutage, .callTailInFault, .leasesLost,
+    .callsFailed, .callDowntime, .callsFailedInOutage, .callTailInFault, .dataLoss, .leasesLost,
     .requestsFailed, .requestsFailedInFault, .apiDowntime, .regionsDown, .deployBlocked,
     .deployPartlyBlocked, .stepsFailed, .badVersion, .readTailInFault, .writeMedianInFault,
     .writeTailInFault, .writeMedianAfter, .watchLongest, .rolloutInFault, .nodesLost,
     .nodesUnmanaged, .healthyNotReady, .healthyEvicted, .podsDown, .podsMissingFor, .doubleRun,
     .headroom, .lostWrites, .dataLossWindow, .lostUpdates, .lagLongest, .drift,
-    .clusterFaultDowntime, .clusterFaultDeployBlocked,
+    .clusterFaultDowntime, .clusterFaultDeployBlocked, .strandedWrites,
   ]
 
   package static let callsFailed: ScoreRow = ScoreRow(
@@ -17,7 +17,7 @@ extension ScoreRow {
     harm: .rank(3), replacement: .callsFailedInOutage, traits: [.alwaysShown]
   ) { "over the whole run, \($0.value) of the users' calls\($0.origin) fail" }
   package static let callDowntime: ScoreRow = ScoreRow(
-    "callDowntime", .nanoseconds, "user downtime, total", "users' downtime", harm: .rank(1),
+    "callDowntime", .nanoseconds, "user downtime, total", "users' downtime", harm: .rank(0),
     traits: [.alwaysShown]
   ) { "users\($0.place) are down for \($0.value)" }
   package static let callsFailedInOutage: ScoreRow = ScoreRow(
@@ -28,6 +28,10 @@ extension ScoreRow {
     "callTailInFault", .nanoseconds, "call, p99", "p99 call latency during the fault",
     harm: .rank(22, atLeast: 100, factor: 2), baseline: .callTail, traits: [.unranked]
   ) { "\($0.periods.during), the p99 latency of successful calls is \($0.value)\($0.place)" }
+  package static let dataLoss: ScoreRow = ScoreRow(
+    "dataLoss", .nanoseconds, "data loss (RPO)", "data loss", harm: .rank(1),
+    traits: [.alwaysShown, .essential], unbounded: "unknown"
+  ) { "\($0.value) of acknowledged writes are lost" }
   package static let leasesLost: ScoreRow = ScoreRow(
     "leasesLost", .count, "leases lost", "number of lost leases", harm: .rank(7)
   ) { "\($0.counted("lease expires", "leases expire")) while in use" }
@@ -154,6 +158,11 @@ extension ScoreRow {
     "clusterFaultDeployBlocked", .nanoseconds, "broken cluster: no deploys",
     "time without deployments when a cluster breaks"
   ) { "when a cluster breaks, nothing can be deployed for \($0.value)" }
+  /// Only a plan has this, from the trials with a partition. Its `dataLoss` is from the others.
+  package static let strandedWrites: ScoreRow = ScoreRow(
+    "strandedWrites", .nanoseconds, "partition: writes stranded",
+    "span of writes that a partition strands", unbounded: "whole outage"
+  ) { "a partition strands \($0.value) of acknowledged writes" }
   package static let drift: ScoreRow = ScoreRow(
     "drift", .nanoseconds, "manual edit stays, longest", "lifetime of a manual edit",
     harm: .rank(31, atLeast: 1_000)

@@ -7,8 +7,9 @@ extension Scorecard {
   /// The JSON form, which lists every row in order. It is written but never read.
   package static var codec: JSONCodec<Scorecard> {
     let status =
-      "measured; notSimulated; unbounded, as for a rollout that did not finish; or notRecovered, "
-      + "for an outage that had not ended with the run, whose value is a lower bound."
+      "measured; notSimulated; unbounded, as for a rollout that did not finish; unknown, for a "
+      + "data loss; or notRecovered, for an outage that had not ended with the run, whose value is "
+      + "a lower bound."
     let text = JSONCodec<String?>.nullable(.string)
     let cells = JSONCodec<[Cell]>.list(
       .object([
@@ -18,6 +19,7 @@ extension Scorecard {
         },
         .computed("status", .string.described(status)) {
           guard let figure = $0.figure else { return "notSimulated" }
+          if figure.value == nil, $0.row == .dataLoss { return "unknown" }
           return figure.value == nil
             ? "unbounded" : figure.isUnrecovered ? "notRecovered" : "measured"
         },

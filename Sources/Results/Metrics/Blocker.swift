@@ -52,6 +52,15 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case podRestart
   /// A replicated service is promoting a new leader or primary.
   case failover
+  /// Only a replica in another cluster could take over, and somebody has yet to promote it, or
+  /// nobody will.
+  case promotion, noPromotion
+  /// Replicas run, but all of them lack writes without which they must not be promoted.
+  case staleReplicas
+  /// A synchronous write waits, because no replica that could confirm it is connected.
+  case noStandby
+  /// A partition separates the caller from the primary or leader.
+  case primaryCutOff
   /// The node controller slows or stops its taints, because much of a zone is down.
   case taintsRestricted
   /// No node of the cluster that could run pods has power.

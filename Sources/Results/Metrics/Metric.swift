@@ -45,7 +45,7 @@ public struct Metric: RawRepresentable, CaseIterable, Hashable, Sendable, Custom
   /// All metrics, in the order of listings, result files and exports.
   public static let allCases: [Metric] =
     clientMetrics + callMetrics + outageMetrics + clusterMetrics + federationMetrics
-    + kubernetesMetrics + causeMetrics + [.unfinishedRuns]
+    + kubernetesMetrics + databaseMetrics + causeMetrics + [.unfinishedRuns]
 
   /// The full names of all metrics, followed by their aliases.
   public static let allNames: [String] =
@@ -128,7 +128,7 @@ extension Metric {
   public enum Prerequisite: Sendable {
     case load, writes, linearizableReads, serializableReads, lookups, calls, updates, leases
     case watches, sessions, manualEdits, readsOrFederation, federation, faults, steps, recoveryStep
-    case kubernetes, endUsers
+    case kubernetes, endUsers, database
   }
 
   /// The way in which a scalar's records, such as those of several regions, combine into one value.

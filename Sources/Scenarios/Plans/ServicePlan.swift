@@ -49,7 +49,18 @@ public struct ServicePlan: Equatable, Sendable {
   public var spread: Spread = .soft
   /// How the replicas of a StatefulSet depend on one another; nil if each answers by itself.
   public var replication: Replication?
+  /// The time that an automatic failover takes once it has begun.
   public var failoverTime: SimDuration = .seconds(10)
+  /// The time from the failure of the primary until somebody promotes a replica in another cluster,
+  /// or in another region of a managed database; nil if nobody does.
+  public var promoteAfter: SimDuration?
+  /// The time by which an asynchronous replica trails its primary, beyond the network's delay.
+  public var replicationLag: SimDuration = .zero
+  /// Whether a write waits for a replica.
+  public var isSynchronous: Bool = false
+  public var patroni: Patroni = Patroni()
+  /// For a managed database, the number of zones that it uses in each of its `regions`.
+  public var managedZoneCounts: [Int] = []
   /// The most replicas that a horizontal pod autoscaler gives it in each cluster; nil without one.
   public var maxReplicas: Int?
   /// The share of `podRate` at which that autoscaler keeps the pods, in parts per million.
@@ -77,7 +88,35 @@ public struct ServicePlan: Equatable, Sendable {
     case primary
     /// A primary answers while it renews a lock in the Kubernetes API, as under Patroni.
     case lock
+    /// A cloud provider runs the database outside of the clusters, in each of `regions`.
+    case managed
+
+    /// The default of `failoverTime`. That of `lock` was measured, and that of `managed` is what
+    /// Cloud SQL states and the lower end of what RDS and Azure state.
+    public var usualFailoverTime: SimDuration {
+      switch self {
+      case .quorum, .primary: .seconds(10)
+      case .lock: .seconds(2)
+      case .managed: .seconds(60)
+      }
+    }
+
+    /// The default of `replicationLag`. That of `managed` is what Aurora Global Database states.
+    public var usualLag: SimDuration { self == .managed ? .seconds(1) : .zero }
   }
+
+  /// The settings of Patroni, with its defaults (docs/dynamic_configuration.rst).
+  public struct Patroni: Equatable, Sendable {
+    public var timeToLive: SimDuration = .seconds(30)
+    public var loopWait: SimDuration = .seconds(10)
+    public var retryTimeout: SimDuration = .seconds(10)
+    public var hasFailsafeMode: Bool = false
+
+    public init() {}
+  }
+
+  /// Whether it is a database that has no pods in any cluster.
+  public var isManaged: Bool { replication == .managed }
 
   public struct Backend: Equatable, Sendable {
     public var group: Int
@@ -119,6 +158,19 @@ extension Plan {
   public func keepsConnections(_ load: LoadPlan) -> Bool {
     services(of: load).contains { load.keepsConnections(to: services[$0]) }
   }
+
+  /// The services of Kubernetes clusters that users call, directly or through other services.
+  public var calledServices: Set<Int> {
+    var pending = loads.filter(isEndUsers).flatMap(services(of:))
+    var called: Set<Int> = []
+    while let service = pending.popLast() {
+      if called.insert(service).inserted { pending += kubernetesServices[service].dependencies }
+    }
+    return called
+  }
+
+  /// Whether the calls of users reach a service with `replication`.
+  public var hasDatabase: Bool { calledServices.contains { services[$0].replication != nil } }
 
   /// Returns the services that `load` uses in turn: the one that it names, or all on which no other
   /// service depends.

@@ -35,7 +35,7 @@ public enum APIObject: Hashable, Sendable {
     public var isDisrupted: Bool = false
     public var isTerminating: Bool = false
     /// The ordinal and the template of a StatefulSet's pod; 0 for other pods.
-    var ordinal: Int16 = 0
+    public internal(set) var ordinal: Int16 = 0
     var template: Int16 = 0
     public var defect: PodDefect?
 

@@ -62,7 +62,46 @@ extension Blocker {
       )
     case .markingQueue:
       ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
-    default: wordsAboutPods(place: place, service: service)
+    default:
+      wordsAboutDatabase(service, settings) ?? wordsAboutPods(place: place, service: service)
+    }
+  }
+
+  private func wordsAboutDatabase(_ service: String, _ settings: [String: String])
+    -> (title: String, text: String, setting: String?)?
+  {
+    let key = "services.\(service)"
+    let kind = settings["\(key).replication"]
+    let elsewhere = kind == "managed" ? "another region" : "another cluster"
+    return switch self {
+    case .failover: ("failover", "the failover of \(service)", "\(key).failoverTime")
+    case .lockExpiry:
+      ("lock", "the wait until the lock of the primary of \(service) expires", "\(key).patroni.ttl")
+    case .promotion:
+      (
+        "promotion", "the wait until somebody promotes a replica of \(service) in \(elsewhere)",
+        "\(key).promoteAfter"
+      )
+    case .noPromotion:
+      (
+        "no promotion", "the lack of anybody who promotes a replica of \(service) in \(elsewhere)",
+        "\(key).promoteAfter"
+      )
+    case .staleReplicas:
+      ("stale replicas", "the lack of a replica of \(service) that has all of its writes", nil)
+    case .noStandby:
+      (
+        "no standby",
+        "writes of \(service) that wait for a synchronous replica that they cannot reach",
+        "\(key).synchronous"
+      )
+    case .primaryCutOff:
+      (
+        "partition",
+        "the partition that separates the callers from the "
+          + "\(kind == "quorum" ? "leader" : "primary") of \(service)", nil
+      )
+    default: nil
     }
   }
 
@@ -94,7 +133,6 @@ extension Blocker {
         "autoscaling", "the time that the autoscalers need to add pods and nodes",
         "\(ofService).targetUtilization"
       )
-    case .lockExpiry: ("lock", "the wait until the lock of the primary of \(service) expires", nil)
     case .volumeDetach:
       (
         "volume", "the wait before a volume is detached from a dead node",
@@ -103,7 +141,6 @@ extension Blocker {
     case .endpoints: ("stale endpoints", "the wait until kube-proxy drops the dead pods", nil)
     case .noPower: ("no power", "the wait for a node that returns before its pods are evicted", nil)
     case .podRestart: ("pod restart", "the wait until a restarted node runs its pods again", nil)
-    case .failover: ("failover", "the failover of \(service)", "\(ofService).failoverTime")
     case .taintsRestricted:
       ("taints held back", "the rule that holds back evictions while most of a zone is down", nil)
     case .noNodes: ("no nodes", "the loss of every node\(place)", nil)

@@ -48,6 +48,8 @@ extension MeasuredCauses {
       DowntimeStage.deadEndpoints.cause(in: ClientExperience(outcome: outcome), downtime: 0)
     case .deadPod where !hasNodes:
       RootCause("a cluster in which \(service) has no endpoint left", nil)
+    case .unreachable where key("replication") != nil:
+      Blocker.primaryCutOff.part(0, service: service, in: outcome).cause
     case .unreachable: RootCause("routing to pods in a region that is cut off", key("routing"))
     case .deadNode:
       RootCause("dead nodes that the load balancer still uses", "services.\(service).nodeCheck")

@@ -40,7 +40,7 @@ struct MeasuredCauses {
   /// Returns the words that give the main cause of `row`, such as "mainly because of the
   /// partition"; nil if no cause was measured.
   func reason(for row: ScoreRow) -> String? {
-    if card[row]?.value == nil { return events.unfinishedRollout }
+    if card[row]?.value == nil { return row == .dataLoss ? nil : events.unfinishedRollout }
     if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),
       Overload(ofRequestsIn: outcome) != nil
     {
@@ -54,6 +54,8 @@ struct MeasuredCauses {
       ? "" : part.amount >= found.total / 2 ? "mainly " : "partly "
     return "\(degree)because of \(part.cause.brief ?? part.cause.text)"
   }
+
+  private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
 
   private var events: MeasuredEvents {
     MeasuredEvents(
@@ -72,7 +74,7 @@ struct MeasuredCauses {
     let count = explained.count { harms.contains($0.row) }
     // An overload during a fault is usually an effect of it, and not the story.
     return events.origins + (outcome.isDisturbed ? [] : overloads) + found.prefix(count)
-      + events.effects
+      + data.sentences + events.effects
       + (outcome.isDisturbed ? overloads : []) + found.dropFirst(count)
   }
 
@@ -80,6 +82,7 @@ struct MeasuredCauses {
     let latency = LatencyCauses(outcome: outcome, row: row, figure: figure)
     return switch row {
     case .callDowntime, .callsFailed: failedCalls(row, figure)
+    case .dataLoss: data.breakdown
     case .apiDowntime where figure.metric == .unserved: downtime(figure)
     case .apiDowntime: failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:

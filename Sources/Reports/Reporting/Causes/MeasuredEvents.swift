@@ -60,7 +60,7 @@ struct MeasuredEvents {
   var effects: [String] {
     let harms = card.harms
     // The verdict gives the reason if the unfinished rollout is the worst harm.
-    let isInVerdict = harms.first.map { card[$0]?.value == nil } == true
+    let isInVerdict = harms.first.map { card[$0]?.value == nil && $0 != .dataLoss } == true
     let rollout = isInVerdict ? nil : unfinishedRollout.map { "The rollout does not finish \($0)." }
     var found = [rollout, newQuorum].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }

@@ -125,12 +125,19 @@ struct Headline {
   /// Returns the clause about one row of a single design.
   private func statement(of row: ScoreRow) -> String {
     guard let figure = table.cards[0][row] else { preconditionFailure("\(row) has no figure") }
-    guard figure.value != nil else { return "a rollout does not finish" }
+    guard figure.value != nil else {
+      return row == .dataLoss
+        ? "the data loss is unknown, because no replica has replaced the lost primary"
+        : "a rollout does not finish"
+    }
     let phrasing = Phrasing(
       figure, value: row.text(of: figure.value),
       region: figure.region.map { String($0.trimmingPrefix(table.provider)) }, in: outcomes[0])
-    return row.declaration.clause(phrasing)
-      + (figure.isUnrecovered ? ", with no recovery by the end of the run" : "")
+    let ending =
+      row == .dataLoss
+      ? ", and two primaries remain at the end of the run"
+      : ", with no recovery by the end of the run"
+    return row.declaration.clause(phrasing) + (figure.isUnrecovered ? ending : "")
   }
 
   /// Returns the clause that compares the designs in one row.

@@ -33,6 +33,8 @@ extension ScoreRow {
     zip(figures, texts(of: figures.map { $0.map(\.value) ?? 0 }, as: form)).map { figure, text in
       guard figure?.isUnrecovered == true, figure?.value != nil else { return text }
       return switch form {
+      case .cell where self == .dataLoss: "\(text) and growing"
+      case .sentence where self == .dataLoss: "\(text) and still growing"
       case .cell: "not recovered after \(text)"
       case .compactCell: "\(text)+"
       case .sentence: "at least \(text) (not recovered)"

@@ -212,6 +212,6 @@ extension ScoreRow {
     ("end users", [.callsFailed]), ("API clients", [.requestsFailed, .apiDowntime]),
     ("rollouts", [.rollout, .rolloutInFault]),
     ("pods", [.nodesLost, .healthyNotReady, .podsMissingFor]),
-    ("data loss", [.lostWrites, .dataLossWindow]), ("cost", [.cost]),
+    ("data loss", [.dataLoss, .lostWrites, .dataLossWindow]), ("cost", [.cost]),
   ]
 }

@@ -14,6 +14,8 @@ struct ExpectContext {
   var steps: [StepPlan] = []
   /// The names of the services; nil when unknown.
   var services: [String]?
+  /// Whether the calls of users reach a service with `replication`.
+  var hasDatabase: Bool = true
   /// Whether every load could be read. Otherwise nothing is known about the metrics it produces.
   var isComplete: Bool = true
 
@@ -81,6 +83,7 @@ struct ExpectContext {
         "there is no Kubernetes cluster"
       )
     case .endUsers: (hasEndUsers, "no load calls a service in a Kubernetes cluster")
+    case .database: (hasDatabase, "no call reaches a service with \"replication\"")
     case .faults: (hasFault, "there is no fault to recover from")
     case .steps: (!steps.isEmpty, "there are no steps")
     case .recoveryStep:

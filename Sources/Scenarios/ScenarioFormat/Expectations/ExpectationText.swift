@@ -34,7 +34,7 @@ public enum ExpectationText {
         ExpectContext(
           regions: plan.regions.map(\.name), groups: plan.groups.map(\.name), loads: plan.loads,
           hasFederation: plan.federation != nil, hasFault: !plan.faults.isEmpty,
-          duration: plan.duration.nanoseconds, steps: plan.steps)
+          duration: plan.duration.nanoseconds, steps: plan.steps, hasDatabase: plan.hasDatabase)
       }
       var decoder = ExpectationDecoder(findings: findings, context: context)
       rule = decoder.rule(ObjectView(node, ScenarioSchema.expectation), line: 0, column: 0)

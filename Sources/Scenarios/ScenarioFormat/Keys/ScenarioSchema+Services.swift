@@ -13,10 +13,13 @@ extension ScenarioSchema {
   static let serviceKeys: KeyTable<ServicePlan> = KeyTable(
     "service", "a service",
     "A Service. It takes exactly one of `endpoints`, `replicas`, `externalEndpoints` and "
-      + "`externalName`, and in Kubernetes clusters one of the first two.",
+      + "`externalName`, and in Kubernetes clusters one of the first two. A managed database takes "
+      + "none of them.",
     refusals: [
       "retries": "set the clients' \"retries\" in \"load\"",
       "ttl": "write \"globalBalancer\": { \"preset\": \"dns\", \"ttl\": \"30s\" }",
+      "rpo": "limit the metric \"database.lostSpan\" in \"expect\"",
+      "lag": "use \"replicationLag\"",
       "stateful": "use \"volumes\": true, or \"replication\" for a database",
     ],
     [
@@ -73,7 +76,7 @@ extension ScenarioSchema {
         flag: "Kubernetes Service spec.sessionAffinityConfig.clientIP.timeoutSeconds",
         "The session affinity timeout. For this long after its last call, a client IP address "
           + "keeps using the same cluster, provided that the service still resolves to it."),
-    ] + trafficKeys + workloadKeys,
+    ] + trafficKeys + workloadKeys + databaseKeys,
     resolvedOrder: [
       "name", "namespace", "backends", "replicas", "startTime", "volumes", "headless", "outside",
       "externalName", "ports", "exportedAt", "routes",

@@ -45,20 +45,12 @@ extension ScenarioSchema {
     Key.stored(
       "regions", \.regions, .regions, fallback: "all regions with workers",
       "The regions in which the pods may run. A StatefulSet's first replica is in the first of "
-        + "them. Requires `kubernetes`."),
+        + "them, and so is the primary of a database. Requires `kubernetes`."),
     Key.stored(
       "spread", \.spread, .choice(), flag: "Kubernetes Pod spec.topologySpreadConstraints",
       "How the pods are spread over zones. `soft` is the scheduler's default preference. With "
         + "`hard`, no zone may have two pods more than another, even a lost one. Requires "
         + "`kubernetes`."),
-    Key.stored(
-      "replication", \.replication, .optional(.choice()), fallback: "every replica answers alone",
-      "Makes the service a replicated database with `volumes`. With `quorum`, a leader answers "
-        + "while it reaches a majority of the replicas. With `primary`, one replica answers, and "
-        + "another is promoted once Kubernetes has marked it as not ready. With `lock`, the "
-        + "primary also has to renew a lock in the Kubernetes API, as under Patroni. Requires "
-        + "`kubernetes`."
-    ),
     Key.stored(
       "maxReplicas", \.maxReplicas, .optional(.integer(1...10_000)), fallback: "no autoscaling",
       flag: "Kubernetes HorizontalPodAutoscaler spec.maxReplicas",
@@ -68,10 +60,6 @@ extension ScenarioSchema {
       "targetUtilization", \.targetUtilization, .percentage,
       flag: "Kubernetes HorizontalPodAutoscaler spec.metrics[].resource.target.averageUtilization",
       "The share of `podRate` at which the autoscaler keeps the pods. Requires `maxReplicas`."),
-    Key.stored(
-      "failoverTime", \.failoverTime, .duration(.instant),
-      "The time that electing a new leader or promoting a new primary takes. Requires "
-        + "`replication`."),
   ]
 
   static let healthCheckKeys: KeyTable<HealthCheckPlan> = KeyTable(
@@ -126,6 +114,9 @@ extension ResolvedPlan {
     }
     if !service.dependencies.isEmpty {
       values += ["dependsOn": .array(service.dependencies.map(self.service))]
+    }
+    if service.isManaged {
+      values += ["zones": .array(service.managedZoneCounts.map(JSONNode.number))]
     }
     return values
   }

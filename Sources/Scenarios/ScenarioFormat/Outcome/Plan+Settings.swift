@@ -174,6 +174,13 @@ extension Plan {
           UnitTable.percentage.text(service.targetUtilization)
         },
         "failoverTime": durationText(service.failoverTime.nanoseconds),
+        "promoteAfter": service.promoteAfter.map { durationText($0.nanoseconds) },
+        "replicationLag": service.replication.map { _ in
+          durationText(service.replicationLag.nanoseconds)
+        },
+        "synchronous": service.isSynchronous ? "true" : nil,
+        "patroni.ttl": service.replication == .lock
+          ? durationText(service.patroni.timeToLive.nanoseconds) : nil,
       ]
       for case (let key, let value?) in values {
         all.append(("services.\(service.name).\(key)", [value]))

@@ -76,6 +76,12 @@ extension JSONNode {
         declare(name, at: region.span)
       }
     }
+    for service in scenario["services"]?.elements ?? []
+    where service["replication"]?.string == "managed" {
+      for region in service["regions"]?.elements ?? [] {
+        if let name = region.string { declare(name, at: region.span) }
+      }
+    }
     scenario.set("regions", JSONNode(value: .array(regions), span: self["regions"]?.span ?? span))
     scenario.set("groups", JSONNode(value: .array(groups), span: self["groups"]?.span ?? span))
     if self["duration"] == nil {

@@ -12,6 +12,10 @@ extension PlanBuilder {
   {
     let name = deploymentName(view)
     if action == .create, !checkCreation(of: name, view) { return nil }
+    if services.contains(where: { $0.name == name && $0.isManaged }) {
+      rejectIfSet("name", in: view, "names a managed database, which has no Deployment")
+      return nil
+    }
     if let first = rollouts(view, action).first {
       return .deployment(group: first.group, name: name, first.change)
     }
@@ -56,7 +60,7 @@ extension PlanBuilder {
   }
 
   private func deploymentName(_ view: ObjectView) -> String {
-    view.text("name") ?? services.first?.name ?? "app-1"
+    view.text("name") ?? services.first { !$0.isManaged }?.name ?? "app-1"
   }
 
   private func defect(_ view: ObjectView) -> PodDefect? {
@@ -136,7 +140,7 @@ extension PlanBuilder {
       .compactMap { $0.integer("replicas") }.max() ?? 0
   }
 
-  private func runsPods(_ cluster: KubernetesPlan, in region: Int) -> Bool {
+  func runsPods(_ cluster: KubernetesPlan, in region: Int) -> Bool {
     let etcd = groups[cluster.group].plan
     return cluster.pools.contains { $0.region == region }
       || cluster.settings.machineRole == .allRoles

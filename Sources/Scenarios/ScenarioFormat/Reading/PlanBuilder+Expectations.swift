@@ -8,6 +8,9 @@ extension PlanBuilder {
       hasFederation: federation != nil, hasFault: !faults.isEmpty, duration: duration)
     context.steps = steps.map(\.plan) + defaultRollouts
     context.services = services.map(\.name)
+    var withLoads = plan
+    withLoads.loads = loads
+    context.hasDatabase = withLoads.hasDatabase
     context.isComplete =
       findings.errorCount == 0
       || loads.count { $0.apiServerZone == nil } >= root.views("load").count

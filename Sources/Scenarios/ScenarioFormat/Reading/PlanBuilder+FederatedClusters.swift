@@ -153,6 +153,10 @@ extension PlanBuilder {
   /// Returns the service `index` of the Kubernetes clusters as the federation knows it.
   private func federated(_ index: Int, hasHub: Bool) -> ServicePlan {
     var service = plan.kubernetesServices[index]
+    if service.isManaged {
+      service.isExported = false
+      return service
+    }
     guard hasHub else {
       service.replicas = nil
       service.backends.removeAll { $0.endpoints == 0 }

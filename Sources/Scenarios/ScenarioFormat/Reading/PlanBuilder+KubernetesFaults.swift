@@ -92,6 +92,12 @@ extension PlanBuilder {
     }
     let (group, count) = (group(view.node("group")), view.integer("count") ?? 1)
     let own = services[service]
+    guard !own.isManaged else {
+      rejectIfSet(
+        "service", in: view, "names a managed database, which has no pods",
+        help: "use the fault \"zoneLoss\", \"regionLoss\" or \"partition\"")
+      return nil
+    }
     let replicas =
       own.replicas
       ?? own.backends.filter { $0.group == group ?? $0.group }.reduce(0) { $0 + $1.endpoints }

@@ -7,10 +7,11 @@ import FedsimText
 // The services whose pods run in Kubernetes clusters.
 extension PlanBuilder {
   /// The keys of a service that apply only in Kubernetes clusters, and only in a federation.
-  static let kubernetesServiceKeys: [String] = [
-    "routing", "nodeCheck", "dependsOn", "regions", "spread", "replication", "failoverTime",
-    "maxReplicas", "targetUtilization",
-  ]
+  static let kubernetesServiceKeys: [String] =
+    [
+      "routing", "nodeCheck", "dependsOn", "regions", "spread", "replication", "maxReplicas",
+      "targetUtilization",
+    ] + replicationKeys
   private static let federationServiceKeys: KeyValuePairs<String, String> = [
     "startTime": "set \"podStart\" in \"kubernetes\"",
     "routes": "declare the ingress as a service, with its backend in \"dependsOn\"", "ports": "",
@@ -38,7 +39,7 @@ extension PlanBuilder {
       service.nodeCheck = read(
         ScenarioSchema.healthCheckKeys, from: view.view("nodeCheck"),
         onto: service.routing == .local ? .localTraffic : .networkLoadBalancer)
-      if service.replication != nil { service.hasVolumes = true }
+      applyDatabaseDefaults(to: &service, view)
       plan.kubernetesServices[index] = service
       checkKeys(of: service, view)
     }
@@ -60,13 +61,7 @@ extension PlanBuilder {
     }
     checkAutoscaling(of: service, view)
     if service.hasVolumes { warnIfSet("spread", in: view, "on pods that have a volume in a zone") }
-    guard service.replication != nil else {
-      return warnIfSet("failoverTime", in: view, "without \"replication\"")
-    }
-    rejectIfSet("routing", in: view, "cannot be used with \"replication\", whose leader answers")
-    if view.flag("volumes") == false {
-      rejectIfSet("volumes", in: view, "must be true for a service with \"replication\"")
-    }
+    checkReplication(of: service, view)
   }
 
   /// Reports a cycle of dependencies, and a call that would cause too many others.
@@ -132,6 +127,7 @@ extension PlanBuilder {
   mutating func placeKubernetesServices() {
     let views = root.views("services")
     for (index, service) in plan.kubernetesServices.enumerated() {
+      if service.isManaged { placeManagedDatabase(index) }
       let counts =
         service.replicas.map { shares(of: $0, service) }
         ?? plan.kubernetes.map { cluster in
@@ -152,7 +148,8 @@ extension PlanBuilder {
         }
       }
       if views.count == services.count {
-        checkPlacement(of: index, counts: counts, views[index])
+        if !service.isManaged { checkPlacement(of: index, counts: counts, views[index]) }
+        checkReplicas(of: services[index], counts: counts, views[index])
         checkShares(of: service, counts: counts, views[index])
       }
     }

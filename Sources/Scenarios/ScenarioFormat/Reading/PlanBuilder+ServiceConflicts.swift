@@ -35,10 +35,6 @@ extension PlanBuilder {
         "maxReplicas", in: view, "cannot be used under a hub, which sets each member's replicas",
         help: "use \"gitops\", or give the service enough \"replicas\"")
     }
-    guard service.replication == .lock, counts.count(where: { $0 > 0 }) > 1 else { return }
-    rejectIfSet(
-      "replication", in: view, "cannot be \"lock\" in several clusters, which share no API",
-      help: "name one cluster in \"endpoints\" or \"regions\", or use \"quorum\"")
   }
 
   mutating func checkCallersInClusters() {

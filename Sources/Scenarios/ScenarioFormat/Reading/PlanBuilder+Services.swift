@@ -15,9 +15,11 @@ extension PlanBuilder {
           at: view.nameSpan)
         continue
       }
-      requireExactlyOneKey(
-        of: ["endpoints", "replicas", "externalEndpoints", "externalName"], in: view,
-        subject: "a service")
+      if view.text("replication") != ServicePlan.Replication.managed.rawValue {
+        requireExactlyOneKey(
+          of: ["endpoints", "replicas", "externalEndpoints", "externalName"], in: view,
+          subject: "a service")
+      }
       var service = read(ScenarioSchema.serviceKeys, from: view)
       service.globalBalancer = globalBalancer(view)
       service.backends = byGroup(view, "endpoints").sorted { $0.key < $1.key }.map {

@@ -39,24 +39,38 @@ extension HostedCluster {
       })
     context.endpoints.setState(state, of: index)
     context.emit(.controlPlaneSampled(cluster: index, state))
+    if context.engine.plan.kubernetesServices.contains(where: {
+      $0.replication == .primary || $0.replication == .lock
+    }) {
+      context.endpoints.setAPIAccess(apiAccess(in: state, context.engine), in: index)
+    }
     let second = context.now.nanoseconds / 1_000_000_000 + Int64(context.engine.seed % 15)
     for service in layout.services.indices {
-      if context.engine.plan.kubernetesServices[service].replication == .lock {
-        let isUp = state.blocker?.stopsAPI != true
-        let access = context.endpoints.nodesWithPods(of: service, in: index).map { node in
-          (
-            node,
-            isUp && !model.isCutOff(node) && isReachable(from: layout.nodes[node], context.engine)
-          )
-        }
-        context.endpoints.setAPIAccess(access, in: index)
-      }
       guard layout.services[service].maxReplicas != nil, second % Self.scrapeSeconds == 0 else {
         continue
       }
       let pods = context.endpoints.podStates(of: service, in: index)
       model.recordUsage(context.queues.scrape(pods, at: context.now), of: service)
     }
+  }
+
+  /// Returns whether the pods of each node can write to the API. That needs a ready API server
+  /// whose etcd has a quorum, which its readiness alone does not show.
+  private func apiAccess(in state: ControlPlaneState, _ engine: Engine)
+    -> [(node: Int, reachesAPI: Bool)]
+  {
+    let etcd = engine.groups[group]
+    let usesAllMembers = engine.plan.kubernetes[index].etcdServers == .all
+    let servers = loads.indices.filter { server in
+      let own = etcd.member(at: machines[server])
+      return engine.reachesQuorum(own)
+        || usesAllMembers
+          && etcd.members.contains { engine.reaches($0, from: own) && engine.reachesQuorum($0) }
+    }
+    let isServed = layout.locations.indices.map {
+      state.blocker?.stopsAPI != true && isReachable(from: $0, through: servers, engine)
+    }
+    return layout.podNodes.map { ($0, isServed[layout.nodes[$0]] && !model.isCutOff($0)) }
   }
 
   /// Returns what keeps the cluster from carrying out a change; nil if nothing does.

@@ -206,8 +206,9 @@ struct HostedCluster: Sendable {
   }
 
   /// Returns whether a client at `location` can reach an API server that is ready.
-  func isReachable(from location: Int, _ engine: Engine) -> Bool {
+  func isReachable(from location: Int, through servers: [Int]? = nil, _ engine: Engine) -> Bool {
     loads.indices.contains { server in
+      guard servers?.contains(server) ?? true else { return false }
       let path = pathIndex(location: location, server: server)
       return model.isServerReady(on: server, at: engine.now)
         && !engine.isCut((paths[path], paths[path + 1]))
@@ -334,17 +335,5 @@ struct HostedCluster: Sendable {
       isReachable: {
         !isCut[2 * ($0 * serverCount + $1)] && !isCut[2 * ($0 * serverCount + $1) + 1]
       })
-  }
-}
-
-extension Plan {
-  /// The services of Kubernetes clusters that users call, directly or through other services.
-  fileprivate var calledServices: Set<Int> {
-    var pending = loads.filter(isEndUsers).flatMap(services(of:))
-    var called: Set<Int> = []
-    while let service = pending.popLast() {
-      if called.insert(service).inserted { pending += kubernetesServices[service].dependencies }
-    }
-    return called
   }
 }

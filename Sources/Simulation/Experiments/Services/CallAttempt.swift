@@ -9,6 +9,8 @@ struct CallAttempt: Sendable {
     case atServer
     /// The response of a dependency reaches the server that called it.
     case atCaller
+    /// A database waits for its replicas before it acknowledges the write.
+    case committing
     /// The client gets the response or an error, or stops waiting.
     case atClient
   }
@@ -47,6 +49,8 @@ struct CallAttempt: Sendable {
   var server: Server = Server()
   var backend: Server?
   var failure: Failure?
+  /// The time at which the database that has the call has made its write.
+  var writeTime: SimTime = .zero
   /// The kept connection that it uses, and whether that has lost one of its packets.
   var connection: ConnectionPools.ID?
   var isConnectionLost: Bool = false

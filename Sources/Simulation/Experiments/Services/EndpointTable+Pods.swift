@@ -13,13 +13,6 @@ extension EndpointTable {
     return podsByService[service].count { self.cluster(ofPod: $0) == cluster && isRunning($0) }
   }
 
-  /// Returns the nodes of the layout of `cluster` that have had pods of `service`.
-  func nodesWithPods(of service: Int, in cluster: Int) -> [Int] {
-    podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map {
-      pods[$0].node.number - nodeOffsets[cluster]
-    }
-  }
-
   /// Returns the pods that `service` has ever had in `cluster`, and whether each is running.
   func podStates(of service: Int, in cluster: Int) -> [(pod: PodIndex, isRunning: Bool)] {
     podsByService[service].filter { self.cluster(ofPod: $0) == cluster }.map { ($0, isRunning($0)) }

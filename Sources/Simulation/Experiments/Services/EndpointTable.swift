@@ -29,8 +29,8 @@ struct EndpointTable: Sendable {
     var runsPods: Bool
     /// Whether etcd shows its Node as not ready.
     var isMarked: Bool = false
-    /// Whether its pods can write to the API. It is kept up to date only for those that hold a
-    /// lock.
+    /// Whether its pods can write to the API. It is kept up to date only if a database depends on
+    /// that.
     var reachesAPI: Bool = true
   }
 
@@ -38,6 +38,8 @@ struct EndpointTable: Sendable {
     let node: NodeIndex
     /// The ID of its object; 0 in a cluster of `groups`.
     var id: ObjectID = 0
+    /// Its ordinal in a StatefulSet.
+    var ordinal: Int = 0
     var hasStarted: Bool = false
     var isTerminating: Bool = false
     var isEvicted: Bool = false
@@ -58,7 +60,7 @@ struct EndpointTable: Sendable {
   }
 
   /// The pods to which one kube-proxy sends the calls of one service.
-  private struct Routes: Sendable {
+  struct Routes: Sendable {
     /// The revision whose ready pods the proxy's EndpointSlice lists.
     var asOf: Revision = Revision(0)
     /// Those of them that the service's routing selects; nil until they are needed.
@@ -75,23 +77,26 @@ struct EndpointTable: Sendable {
   private static let gracePeriod: SimDuration = .seconds(30)
 
   /// The etcd cluster of each cluster. The Kubernetes clusters come first.
-  private(set) var groups: [ClusterID] = []
+  var groups: [ClusterID] = []
   /// The sites of the clusters of `groups`, each of which has one node for all pods.
-  private(set) var lightSites: [SiteIndex] = []
+  var lightSites: [SiteIndex] = []
+  /// The regions of managed databases, and the lost zones as pairs of a region and a zone.
+  var managedSites: [SiteIndex] = []
+  var lostZones: [[Int]] = []
   /// The zones that have nodes for pods.
-  private(set) var places: [Station] = []
-  private(set) var siteOfPlace: [SiteIndex] = []
-  private(set) var sites: IndexedTable<SiteIndex, Site> = IndexedTable()
-  private(set) var nodes: IndexedTable<NodeIndex, Node> = IndexedTable()
-  private(set) var pods: IndexedTable<PodIndex, Pod> = IndexedTable()
+  var places: [Station] = []
+  var siteOfPlace: [SiteIndex] = []
+  var sites: IndexedTable<SiteIndex, Site> = IndexedTable()
+  var nodes: IndexedTable<NodeIndex, Node> = IndexedTable()
+  var pods: IndexedTable<PodIndex, Pod> = IndexedTable()
   /// The pods that each service has ever had on a node.
-  private(set) var podsByService: [[PodIndex]]
+  var podsByService: [[PodIndex]]
   /// The number of replicas that each cluster wants of each service.
-  private(set) var replicas: [[Int]]
+  var replicas: [[Int]]
   /// For each service and cluster, whether all replicas were taken away and none is ready again.
-  private(set) var wasEmptied: [[Bool]]
+  var wasEmptied: [[Bool]]
   /// The number of times that each service has lost a pod to a fault, an eviction or a bad version.
-  private(set) var losses: [Int]
+  var losses: [Int]
   /// The latest sample of the control plane of each Kubernetes cluster.
   private(set) var states: [ControlPlaneState] = []
   /// For each service, the pod that leads it; nil if it is not replicated, or has no users.
@@ -108,11 +113,11 @@ struct EndpointTable: Sendable {
   /// For each cluster, the number of each of its pod objects. Never iterated.
   private var podNumbers: [[ObjectID: PodIndex]] = []
   /// For each pod, the revisions at which it became ready and not ready in turn.
-  private var readinessChanges: IndexedTable<PodIndex, [Revision]> = IndexedTable()
+  var readinessChanges: IndexedTable<PodIndex, [Revision]> = IndexedTable()
   /// For each node, the pods that have ever been on it, with their services.
-  private var podsByNode: IndexedTable<NodeIndex, [(pod: PodIndex, service: Int)]> = IndexedTable()
+  var podsByNode: IndexedTable<NodeIndex, [(pod: PodIndex, service: Int)]> = IndexedTable()
   /// The routes by service and node, and those that were last worked out for each service's zones.
-  private var routes: [IndexedTable<NodeIndex, Routes>]
+  var routes: [IndexedTable<NodeIndex, Routes>]
   private var latestRoutes: [[Routes]]
 
   init(_ services: [ServicePlan]) {
@@ -252,7 +257,9 @@ struct EndpointTable: Sendable {
       podsByService[service].append(pods.nextIndex)
       podsByNode[index(ofNode: node, in: cluster)].append((pods.nextIndex, service))
       pods.append(
-        Pod(node: index(ofNode: node, in: cluster), id: id, isFaulty: object.defect == .errors))
+        Pod(
+          node: index(ofNode: node, in: cluster), id: id, ordinal: Int(object.ordinal),
+          isFaulty: object.defect == .errors))
       readinessChanges.append([])
       if object.defect == .unready { losses[service] += 1 }
     }
@@ -277,51 +284,6 @@ struct EndpointTable: Sendable {
       pod.stopsAt = .distantFuture
     }
     (pods[number], hasChanged) = (pod, true)
-  }
-
-  // MARK: Clusters without nodes
-
-  mutating func addLightCluster(_ group: ClusterID, at station: Station) {
-    lightSites.append(sites.nextIndex)
-    siteOfPlace.append(sites.nextIndex)
-    let node = nodes.nextIndex
-    nodes.append(Node(site: sites.nextIndex, place: places.count, hasPower: true, runsPods: true))
-    sites.append(
-      Site(cluster: groups.count, region: station.region, place: places.count, nodes: [node]))
-    groups.append(group)
-    places.append(station)
-    podsByNode.append([])
-    for service in routing.indices {
-      routes[service].append(Routes(pods: []))
-      replicas[service].append(0)
-      wasEmptied[service].append(false)
-    }
-  }
-
-  /// Gives a site that `addLightCluster` has added the pods in `counts`, by service.
-  mutating func updateLightSite(_ site: SiteIndex, isUp: Bool, _ counts: [LightPods]) {
-    let node = sites[site].nodes[0]
-    for (pod, service) in podsByNode[node] where !isUp && isRunning(pod) { losses[service] += 1 }
-    (nodes[node].hasPower, nodes[node].runsPods, hasChanged) = (isUp, isUp, true)
-    sites[site].runningNodes = isUp ? [node] : []
-    for (service, count) in counts.enumerated() {
-      var own = podsByNode[node].filter { $0.service == service }.map(\.pod)
-      while own.count < count.ready {
-        own.append(pods.nextIndex)
-        podsByService[service].append(pods.nextIndex)
-        podsByNode[node].append((pods.nextIndex, service))
-        pods.append(Pod(node: node))
-        readinessChanges.append([])
-      }
-      for (index, pod) in own.enumerated() {
-        let isReady = index < count.ready
-        pods[pod] = Pod(
-          node: node, hasStarted: isReady, isFaulty: index < count.faulty, isReady: isReady)
-        readinessChanges[pod] = isReady ? [Revision(0)] : []
-      }
-      routes[service][node].pods = Array(own.prefix(count.ready))
-      replicas[service][sites[site].cluster] = count.wanted
-    }
   }
 
   // MARK: The truth

@@ -51,7 +51,10 @@ struct LoadBalancers: Sendable {
         if global[load].isEmpty { global[load] = services.map { _ in nil } }
         guard global[load][service] == nil else { continue }
         addGlobalBalancer(of: service, for: load, states, &context)
-        if isEntered, healthyNodes[service].count == 0 { addNodeChecks(service, states, &context) }
+        guard isEntered, healthyNodes[service].count == 0, !services[service].isManaged else {
+          continue
+        }
+        addNodeChecks(service, states, &context)
       }
     }
   }
@@ -86,8 +89,8 @@ struct LoadBalancers: Sendable {
       // A hub can move pods to any member, where a global balancer finds them.
       let hub = own.replicas != nil && own.globalBalancer != nil ? plan.federation?.authority : nil
       return table.sites.indices.filter {
-        let cluster = table.sites[$0].cluster
-        return (table.replicas[service][cluster] > 0 || hub != nil && table.groups[cluster] != hub)
+        guard let group = table.group(of: table.sites[$0]) else { return false }
+        return (table.replicas[service][table.sites[$0].cluster] > 0 || hub != nil && group != hub)
           && (own.regions.isEmpty || own.regions.contains(table.sites[$0].region))
       }
     }
@@ -171,7 +174,7 @@ struct LoadBalancers: Sendable {
       // A caller in the cluster is replaced with its node. A load balancer resets the connections
       // to a node that has failed its checks.
       let isInUse =
-        !context.loads[load].plan.isInCluster
+        !context.loads[load].plan.isInCluster && !services[service].isManaged
         && healthyNodes[service][route.site].contains(route.entry)
       return isInUse && !entry.hasPower ? .silent : .reset
     }
@@ -179,7 +182,10 @@ struct LoadBalancers: Sendable {
       states.network.connects(
         entry.place, context.endpoints.place(ofPod: route.pod), context.engine)
     else { return .silent }
-    let leads = states.replicaGroups[service].map { $0.leader == route.pod } ?? true
+    let leads =
+      states.databases[service].map {
+        $0.primary(for: route.entry) == route.pod || $0.takesWrites(route.pod)
+      } ?? true
     return context.endpoints.answers(route.pod, at: context.now) && leads ? .open : .reset
   }
 

@@ -15,10 +15,14 @@ extension ServiceClients {
     {
       return .keptConnection
     }
+    if failure.service == call.server.service,
+      let blocker = databaseBlocker(of: call, failure.cause, context)
+    {
+      return blocker
+    }
     switch failure.cause {
     case .deadPod:
       return call.server.pod.flatMap { context.endpoints.blocker(ofDeadPod: $0) }
-    case .noLeader: return blocker(ofLeaderOf: failure.service, context.endpoints)
     case .overload:
       if isOverloadedByKeptConnections(call, context) { return .unevenConnections }
       guard let most = services[failure.service].maxReplicas, let pod = call.server.pod else {
@@ -68,24 +72,11 @@ extension ServiceClients {
       }
     }
   }
-
-  private func blocker(ofLeaderOf service: Int, _ table: EndpointTable) -> Blocker? {
-    guard let group = states.replicaGroups[service], let pod = group.leader else { return nil }
-    if group.failsOverAt != nil { return .failover }
-    guard let lock = group.lock else {
-      let waitsForMark = services[service].replication == .primary && table.pods[pod].isReady
-      return waitsForMark ? table.blocker(ofDeadPod: pod) : nil
-    }
-    if let blocker = table.states[table.cluster(ofPod: pod)].blocker, blocker.stopsAPI {
-      return blocker
-    }
-    return lock.isExpired ? nil : .lockExpiry
-  }
 }
 
 extension EndpointTable {
   /// Returns why calls still go to `pod`, which does not run; nil if it was shut down.
-  fileprivate func blocker(ofDeadPod pod: PodIndex) -> Blocker? {
+  func blocker(ofDeadPod pod: PodIndex) -> Blocker? {
     let node = nodes[pods[pod].node]
     let cluster = sites[node.site].cluster
     if pods[pod].hasCrashed { return .podCrash }

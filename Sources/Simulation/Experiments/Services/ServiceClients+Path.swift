@@ -55,6 +55,9 @@ extension ServiceClients {
     case .atCaller:
       guard answers(call.server, context) else { return drop(&call, slot, .deadPod, &context) }
       callNextDependency(&call, slot, &context)
+    case .committing:
+      guard let pod = call.server.pod else { preconditionFailure("a site cannot commit") }
+      commit(&call, slot, at: pod, &context)
     case .atClient:
       release(slot)
       guard let id = call.operation else { return endUserAttempt(call, at: context.now, &context) }
@@ -101,7 +104,7 @@ extension ServiceClients {
   )
     -> PodIndex?
   {
-    if services[service].replication != nil { return states.replicaGroups[service]?.leader }
+    if services[service].replication != nil { return states.databases[service]?.primary(for: node) }
     return context.endpoints.choosePod(of: service, from: node, &draws)
   }
 
@@ -146,7 +149,7 @@ extension ServiceClients {
       fail(&call, .deadPod, context)
     } else if let pod = server.pod, context.endpoints.pods[pod].isFaulty {
       fail(&call, .badVersion, context)
-    } else if states.replicaGroups[server.service]?.isServing == false {
+    } else if let pod = server.pod, !states.takesWrites(pod, of: server.service) {
       return drop(&call, slot, .noLeader, &context)
     } else if admission?.admits(call, network, context.queues) == false {
       fail(&call, .overload, context)
@@ -176,6 +179,9 @@ extension ServiceClients {
       next = chooseBackend(backend, for: id, fromIngressAt: server.place, &context).map {
         .init(service: service, place: $0)
       }
+    } else if let pod = server.pod, services[server.service].replication != nil {
+      call.writeTime = context.now
+      return commit(&call, slot, at: pod, &context)
     } else {
       return respond(&call, slot, &context)
     }
@@ -189,13 +195,12 @@ extension ServiceClients {
   }
 
   /// Sends the server's response or error to the pod that called it, or back to the client.
-  private mutating func respond(
+  mutating func respond(
     _ call: inout CallAttempt, _ slot: UInt32, after wait: SimDuration = .zero,
     _ context: inout ClientContext
   ) {
     let (server, now) = (call.server, context.now)
-    var delay =
-      call.failure == nil ? states.replicaGroups[server.service]?.commitTime ?? .zero : wait
+    var delay = wait
     let caller = callers[Int(slot)].popLast()
     if caller != nil || server.pod != nil {
       let path = network.path(from: server.place, to: caller?.place ?? call.entryPlace)
@@ -220,7 +225,7 @@ extension ServiceClients {
   }
 
   /// Schedules the attempt's next stage, or its timeout if that comes first.
-  private mutating func schedule(
+  mutating func schedule(
     _ call: inout CallAttempt, _ slot: UInt32, at time: SimTime, _ context: inout ClientContext
   ) {
     if time > call.deadline {
@@ -232,7 +237,7 @@ extension ServiceClients {
   }
 
   /// Ends the way of an attempt that gets no response, so that its client waits for the timeout.
-  private mutating func drop(
+  mutating func drop(
     _ call: inout CallAttempt, _ slot: UInt32, _ cause: CallFailure, _ context: inout ClientContext
   ) {
     fail(&call, cause, context)
@@ -271,7 +276,8 @@ extension ServiceClients {
     if let misdirection = balancers.misdirection(of: call, states, context) {
       call.failure = .init(cause: misdirection, service: call.service)
     } else {
-      let isVacant = states.replicaGroups[service]?.isServing == false
+      let isVacant =
+        states.databases[service].map { !($0.primary.map($0.takesWrites) ?? false) } ?? false
       call.failure = .init(cause: isVacant ? .noLeader : cause, service: service)
     }
     guard !context.looksUpEndpoints else { return }

@@ -43,6 +43,7 @@ extension ServiceClients {
     let kept = attempt.connection.flatMap { connections[$0].route?.site }
     guard
       let site = kept ?? context.homeSite(of: attempt.load)
+        ?? states.managedSite(of: attempt.service, for: attempt.load, context)
         ?? balancers.site(
           of: attempt.service, for: attempt.client, of: attempt.load, at: context.now)
     else { preconditionFailure("a service has no site") }

@@ -23,6 +23,8 @@ struct ServiceClients: ClientKind {
     case check(Int)
     /// What follows from the pods and the network is brought up to date.
     case refresh
+    /// A fault has begun or ended at this very moment, which decides what the replicas have got.
+    case replicasAffected
     case lookup(LookupRouter.Event)
 
     var digestCode: UInt8 { 30 }
@@ -57,6 +59,7 @@ struct ServiceClients: ClientKind {
 
   init(_ context: inout ClientContext) {
     Self.addLightClusters(&context)
+    context.endpoints.addManagedInstances(context.engine.plan)
     services = context.engine.plan.services
     network = CallNetwork(&context)
     draws = Draws(seed: context.engine.seed, .operations, randomStreamKey("routes"))
@@ -92,6 +95,9 @@ struct ServiceClients: ClientKind {
       if calls[id]?.attempt == attempt { retryOrFail(id, isTimeout: true, &context) }
     case .check(let index): balancers.runCheck(index, .wake, states, &context)
     case .refresh: refresh(&context)
+    case .replicasAffected:
+      Self.updateLightClusters(&context)
+      states.updateDatabases(&context)
     case .lookup(let event):
       router?.handle(event, &context)
       takeRoutedLookups(&context)
@@ -101,8 +107,17 @@ struct ServiceClients: ClientKind {
   mutating func handle(_ change: SystemChange, _ context: inout ClientContext) {
     router?.handle(change, &context)
     switch change {
-    case .faultChanged, .regionChanged: context.endpoints.hasChanged = true
+    case .faultChanged, .regionChanged:
+      context.endpoints.hasChanged = true
+      guard context.engine.plan.hasDatabase else { break }
+      context.schedule(Event.replicasAffected, for: LoadIndex(0), at: context.now)
+    case .kubernetesFault(_, let fault, _, let begins):
+      guard case .zone(let region, let zone) = fault.target else { break }
+      context.endpoints.setZone(zone, of: region, isLost: begins)
     case .runEnded:
+      for service in context.engine.plan.calledServices.ordered() {
+        states.databases[service]?.finish(&context.engine)
+      }
       recordOpenUserCalls(&context)
       for load in context.loads.indices {
         for id in context.loads[load].deadlines.all where context.operations.contains(id) {

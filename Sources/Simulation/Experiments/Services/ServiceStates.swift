@@ -23,7 +23,8 @@ struct ServiceStates: Sendable {
   let network: CallNetwork
   /// Whether a federation exports each service of the Kubernetes clusters.
   private let isExported: [Bool]
-  private(set) var replicaGroups: [ReplicaGroup?]
+  /// The database of each service; nil for one without replication.
+  var databases: [Database?]
   /// By service, the state of each site; empty unless a load calls it in Kubernetes clusters.
   private var siteStates: [IndexedTable<SiteIndex, SiteState>]
 
@@ -33,9 +34,7 @@ struct ServiceStates: Sendable {
     self.services = services
     self.network = network
     isExported = services.indices.map { plan.federation?.services[$0].isExported ?? false }
-    replicaGroups = services.indices.map {
-      ReplicaGroup($0, services[$0], context.endpoints, seed: context.engine.seed)
-    }
+    databases = services.indices.map { Database($0, services[$0], seed: context.engine.seed) }
     siteStates = services.map { _ in IndexedTable() }
     for load in plan.loads where plan.isEndUsers(load) {
       for service in plan.services(of: load) {
@@ -45,17 +44,22 @@ struct ServiceStates: Sendable {
     }
   }
 
-  /// Returns whether a timer of a replica group has expired, so that `update` is due.
+  /// Returns whether a timer of a database has expired, so that `update` is due.
   func hasExpiredTimer(at now: SimTime) -> Bool {
-    replicaGroups.contains { $0?.nextUpdate ?? .distantFuture <= now }
+    databases.contains { $0?.group?.nextUpdate ?? .distantFuture <= now }
+  }
+
+  mutating func updateDatabases(_ context: inout ClientContext) {
+    context.endpoints.updateManagedInstances(lostRegions: context.engine.lostRegions)
+    for service in services.indices {
+      databases[service]?.update(context.endpoints, network, context.engine)
+      context.endpoints.leaders[service] = databases[service]?.primary
+    }
   }
 
   /// Works out the leaders and the state of each site in Kubernetes clusters.
   mutating func update(_ context: inout ClientContext) {
-    for service in services.indices {
-      replicaGroups[service]?.update(context.endpoints, network, context.engine)
-      context.endpoints.leaders[service] = replicaGroups[service]?.leader
-    }
+    updateDatabases(&context)
     for service in services.indices {
       for site in siteStates[service].indices {
         siteStates[service][site] = findState(of: site, for: service, &context)
@@ -80,7 +84,7 @@ struct ServiceStates: Sendable {
     var state = SiteState.silent
     for node in context.endpoints.sites[site].runningNodes {
       let pods =
-        services[service].routing == .local && replicaGroups[service] == nil
+        services[service].routing == .local && databases[service] == nil
         ? context.endpoints.localRoutes(to: service, on: node)
         : candidates(of: service, from: node, &context)
       let from = context.endpoints.nodes[node].place
@@ -101,7 +105,7 @@ struct ServiceStates: Sendable {
   func candidates(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
     -> [PodIndex]
   {
-    replicaGroups[service].map { [$0.leader].compactMap(\.self) }
+    databases[service].map { [$0.primary(for: node)].compactMap(\.self) }
       ?? context.endpoints.routes(to: service, from: node)
   }
 
@@ -110,14 +114,14 @@ struct ServiceStates: Sendable {
   func importedSites(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
     -> [(site: SiteIndex?, count: Int)]
   {
-    guard isExported[service] else { return [] }
+    guard isExported[service], services[service].replication == nil else { return [] }
     let table = context.endpoints
     let own = table.groups[table.sites[table.nodes[node].site].cluster]
     guard let member = context.federation?.transport.localMembers[own],
       context.engine.members[member].isUp
     else { return [] }
     return context.knownEndpoints(of: ServiceID(service), at: member, in: nil).map { known in
-      let site = table.sites.firstIndex { table.groups[$0.cluster].number == known.site }
+      let site = table.sites.firstIndex { table.group(of: $0)?.number == known.site }
       return (known.site == own.number ? nil : site, known.count)
     }
   }
@@ -130,15 +134,16 @@ struct ServiceStates: Sendable {
 
   /// Returns whether a call that has reached `pod` can succeed, with all of its dependencies.
   private func succeeds(at pod: PodIndex, of service: Int, _ context: inout ClientContext) -> Bool {
-    guard !context.endpoints.pods[pod].isFaulty, replicaGroups[service]?.isServing != false else {
-      return false
-    }
+    guard !context.endpoints.pods[pod].isFaulty,
+      databases[service].map({ $0.commitTime(ofWriteAt: context.now, by: pod) != nil }) ?? true
+    else { return false }
     let (node, place) = (context.endpoints.pods[pod].node, context.endpoints.place(ofPod: pod))
     return services[service].dependencies.allSatisfy { next in
       let pods = candidates(of: next, from: node, &context)
       // One pod that answers stands for all, so that the search stays linear.
       let reached = pods.first { answers($0, from: place, context) }
-      return reached.map { succeeds(at: $0, of: next, &context) } ?? isExported[next]
+      return reached.map { succeeds(at: $0, of: next, &context) }
+        ?? (isExported[next] && databases[next] == nil)
     }
   }
 }

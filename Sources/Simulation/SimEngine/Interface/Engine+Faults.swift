@@ -25,6 +25,7 @@ struct NetworkFaults: Sendable {
   var linkChanges: [Int] = []
   /// The links as they are without those faults; empty until the first one begins.
   var originalLinks: [RegionLink] = []
+  var partitions: [Int] = []
   /// The partitions that refuse connections instead of dropping packets.
   var refusals: [(fault: Int, paths: PathFilter)] = []
 }
@@ -107,7 +108,8 @@ extension Engine {
       network.setCut(begins, at: now, where: paths.contains)
       for cluster in groups.indices { updateReachableLeader(of: cluster) }
       if begins, plan.faults[index].refuses { networkFaults.refusals.append((index, paths)) }
-      if begins { return }
+      if begins { return networkFaults.partitions.append(index) }
+      networkFaults.partitions.removeAll { $0 == index }
       networkFaults.refusals.removeAll { $0.fault == index }
       disruptions.lastHeal = now
       for member in members.indices { beginCatchUp(of: member, since: now) }
@@ -166,4 +168,14 @@ extension Engine {
 extension Engine {
   /// The indexes in the plan of the faults that now change the delay or loss of links.
   public var activeLinkFaults: [Int] { networkFaults.linkChanges }
+
+  /// Returns whether `region` is on the first side of a partition that now divides all regions into
+  /// two sides, as one with `isolate` does.
+  public func isIsolated(_ region: Int) -> Bool {
+    networkFaults.partitions.contains { index in
+      guard case .partition(let from, let to, _) = plan.faults[index].kind else { return false }
+      return from.contains(.region(region))
+        && plan.regions.indices.allSatisfy { (from + to).contains(.region($0)) }
+    }
+  }
 }

@@ -11,6 +11,8 @@ struct PodFlows {
   private struct Origin: Hashable {
     let service: Int
     let routes: EndpointTable.RouteKey
+    /// The primary that the node calls; nil unless the service is a database.
+    let primary: PodIndex?
     let isDependency: Bool
   }
 
@@ -38,7 +40,8 @@ struct PodFlows {
   {
     let isInside = context.loads[load].plan.isInCluster
     let sites: [(site: SiteIndex, share: Double)] =
-      context.homeSite(of: load).map { [($0, 1)] }
+      (context.homeSite(of: load) ?? states.managedSite(of: service, for: load, context))
+      .map { [($0, 1)] }
       ?? balancers.siteShares(of: service, for: load, context)
     return sites.compactMap { site, share in
       guard !context.engine.isCut(states.network.paths(of: load, to: context.place(of: site)))
@@ -52,7 +55,7 @@ struct PodFlows {
     _ pod: PodIndex, of service: Int, share: Double, _ context: inout ClientContext
   ) -> CallFlows.Target {
     let own = context.endpoints.pods[pod]
-    let works = !own.isFaulty && states.replicaGroups[service]?.isServing != false
+    let works = !own.isFaulty && states.takesWrites(pod, of: service)
     let dependencies = states.services[service].dependencies.map {
       flow(of: $0, from: own.node, isDependency: true, &context)
     }
@@ -98,7 +101,7 @@ struct PodFlows {
   ) -> Int {
     let origin = Origin(
       service: service, routes: context.endpoints.routeKey(to: service, from: node),
-      isDependency: isDependency)
+      primary: states.databases[service]?.primary(for: node), isDependency: isDependency)
     if let known = flowsByOrigin[origin] { return known }
     let pods = states.candidates(of: service, from: node, &context)
     let imported =

@@ -42,7 +42,8 @@ struct ServiceCapacity: Sendable {
   mutating func countRunningPods(_ table: EndpointTable) {
     for service in services.indices {
       runningPods[service] = network.places.map { _ in 0 }
-      for pod in table.podsByService[service] where table.isRunning(pod) {
+      for pod in table.podsByService[service]
+      where table.isRunning(pod) && !services[service].isManaged {
         runningPods[service][table.place(ofPod: pod)] += 1
       }
     }
@@ -102,7 +103,7 @@ struct ServiceCapacity: Sendable {
       }
       guard !regions.contains(plan.region) else { continue }
       regions.append(plan.region)
-      reach += services.indices.map { service in
+      reach += services.indices.filter { !services[$0].isManaged }.map { service in
         let pods = zip(running[service], isReached).reduce(0) { $0 + ($1.1 ? $1.0 : 0) }
         return .init(region: plan.region, service: service, pods: pods)
       }

@@ -1,0 +1,74 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimSimKernel
+import FedsimText
+
+/// Why the application's databases have lost writes, and what a figure of that loss leaves out.
+struct DataLossCauses {
+  @Indirect var outcome: Outcome
+  let card: Scorecard
+
+  /// Returns the services for which `metric` is above zero in any seed.
+  private func services(with metric: Metric, _ filter: Labels) -> [String] {
+    outcome.runs.flatMap { $0.wholeRunRecords(metric) }
+      .filter { $0.scalar > 0 && $0.labels.matches(filter) }
+      .compactMap { $0.labels[.service] }.distinct
+  }
+
+  /// The lost writes of the worst seed by their cause; nil if there are none.
+  var breakdown: Breakdown? {
+    guard let figure = card[.dataLoss], figure.value != nil else { return nil }
+    let parts = outcome.runs[figure.worstRun].wholeRunRecords(.dataLostWrites).compactMap {
+      record -> Breakdown.Part? in
+      guard let kind = record.labels[.kind].flatMap(WriteLoss.init) else { return nil }
+      let cause = cause(kind, in: record.labels[.service] ?? "")
+      return Breakdown.Part(cause.text, cause, record.scalar)
+    }
+    return Breakdown(.dataLoss, "lost writes", unit: .count, parts)
+  }
+
+  private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
+    let key = "services.\(service)"
+    let hasLag = outcome.duration(ofSetting: "\(key).replicationLag") ?? 0 > 0
+    return switch kind {
+    case .lag:
+      RootCause(
+        "the asynchronous replication of \(service), whose last writes were still on their way",
+        hasLag ? "\(key).replicationLag" : "\(key).synchronous")
+    case .partition:
+      RootCause(
+        "the primary of \(service) taking writes while it was cut off from the replica that "
+          + "replaced it", "\(key).synchronous")
+    case .replicaDown:
+      RootCause(
+        "the promotion of a replica of \(service) that had been down", "\(key).synchronous")
+    case .standbyGivenUp:
+      RootCause("Patroni giving up the synchronous standby of \(service)", nil)
+    case .twoPrimaries:
+      RootCause(
+        "the old primary of \(service) taking writes after another had been promoted",
+        "\(key).synchronous")
+    }
+  }
+
+  /// Sentences on a loss that the calls were too few to show, and on the condition of an automatic
+  /// failover to another region.
+  var sentences: [String] {
+    guard let figure = card[.dataLoss] else { return [] }
+    var found: [String] = []
+    let lag = outcome.value(.lagAtPromotion, .value).present.max() ?? 0
+    if let loss = figure.value, loss < lag / 2 {
+      found.append(
+        "The promoted replica was \(PlainNumber.duration(lag)) behind, so a higher rate of writes "
+          + "would lose that span.")
+    }
+    let operated = services(with: .promotions, Labels(.kind, Promotion.acrossRegions.rawValue))
+      .filter { outcome.settings["services.\($0).replication"] == "primary" }
+    if !operated.isEmpty {
+      found.append(
+        "The failover of \(operated.listed) to another region assumes that the database's "
+          + "operator has a standby there.")
+    }
+    return found
+  }
+}

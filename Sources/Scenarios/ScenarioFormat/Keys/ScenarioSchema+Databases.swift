@@ -1,0 +1,65 @@
+import FedsimPlans
+import FedsimSimKernel
+
+extension ServicePlan.Patroni: ScenarioSection {
+  static let defaults: ServicePlan.Patroni = ServicePlan.Patroni()
+}
+
+// The keys that make a service a replicated database.
+extension ScenarioSchema {
+  static let databaseKeys: [Key<ServicePlan>] = [
+    Key.stored(
+      "replication", \.replication, .optional(.choice()), fallback: "every replica answers alone",
+      "Makes the service a replicated database, for which every call is a write. With `quorum`, a "
+        + "leader answers while it reaches a majority of the replicas. With `primary`, one replica "
+        + "answers, and another in its cluster is promoted once Kubernetes has marked it as not "
+        + "ready. With `lock`, the primary also has to renew a lock in the Kubernetes API, as "
+        + "under Patroni. With `managed`, a cloud provider runs it outside of the clusters, in "
+        + "each of its `regions`. Requires `kubernetes`."),
+    Key.stored(
+      "failoverTime", \.failoverTime, .duration(.instant),
+      fallback: "{default}, \"2s\" for `lock`, and \"60s\" for `managed`",
+      "The time that an automatic failover takes, once the failure is known. Except for a "
+        + "`quorum`, it stays within a cluster, or within a region of a managed database. Requires "
+        + "`replication`."),
+    Key.stored(
+      "promoteAfter", \.promoteAfter, .either(.duration(.instant), or: "never"),
+      "The time from the failure of the primary until somebody has promoted a replica in another "
+        + "cluster, or in another region of a managed database. Requires `replication`, and does "
+        + "not apply to a `quorum`."),
+    Key.stored(
+      "replicationLag", \.replicationLag, .duration(.between("0s", "1h")),
+      fallback: "{default}, or \"1s\" for `managed`",
+      "The time by which an asynchronous replica trails the primary, in addition to half of the "
+        + "round trip. In a managed database, it applies only between regions. Requires "
+        + "`replication`."),
+    Key.stored(
+      "synchronous", \.isSynchronous, .boolean,
+      flag: "PostgreSQL synchronous_standby_names, Patroni synchronous_mode",
+      "Whether each write waits until one replica in another region has confirmed it. If all "
+        + "replicas are in one region, any other replica will do. Requires `replication`."),
+    Key.nested(
+      "patroni", \.patroni, patroniKeys, fallback: "Patroni's defaults",
+      "The settings of Patroni. Requires the replication `lock`."),
+  ]
+
+  private static let patroniKeys: KeyTable<ServicePlan.Patroni> = KeyTable(
+    "patroni", "the settings of Patroni", "The settings with which Patroni holds its lock.",
+    [
+      Key.stored(
+        "ttl", \.timeToLive, .duration(.between("20s", "1h")), flag: "Patroni ttl",
+        "The time after its last renewal at which the lock expires. It must be at least "
+          + "`loopWait` plus twice `retryTimeout`."),
+      Key.stored(
+        "loopWait", \.loopWait, .duration(.between("1s", "1h")), flag: "Patroni loop_wait",
+        "The time between two renewals of the lock."),
+      Key.stored(
+        "retryTimeout", \.retryTimeout, .duration(.between("3s", "1h")),
+        flag: "Patroni retry_timeout",
+        "The time for which the primary retries a renewal before it stops taking writes."),
+      Key.stored(
+        "failsafeMode", \.hasFailsafeMode, .boolean, flag: "Patroni failsafe_mode",
+        "Whether a primary without the Kubernetes API keeps its role while it reaches every other "
+          + "replica in its cluster."),
+    ])
+}
