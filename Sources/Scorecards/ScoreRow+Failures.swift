@@ -73,7 +73,8 @@ extension ScoreRow {
   ) { "\($0.value) of the operator's steps did not succeed" }
   package static let badVersion: ScoreRow = ScoreRow(
     "badVersion", .partsPerMillion, "bad version, share of pods",
-    "share of the application that gets the bad version", harm: .rank(13)
+    "share of the application that gets the bad version", harm: .rank(13),
+    unbounded: "no guarantee"
   ) { "the bad version is deployed to \($0.value) of the application" }
   package static let readTailInFault: ScoreRow = ScoreRow(
     "readTailInFault", .nanoseconds, "read, p99", "p99 read latency during the fault",

@@ -20,6 +20,12 @@ package struct Scorecard: Sendable {
     reader.readCapacity(into: &self)
   }
 
+  /// Returns the downtime of the users whose load and region match `filter`; nil without any.
+  package static func downtime(in outcome: Outcome, of filter: Labels) -> ScoreFigure? {
+    let loads = Labels(filter.pairs.filter { $0.name != .region })
+    return FigureReader(outcome: outcome, region: filter[.region]).longest(.callDowntime, loads)
+  }
+
   /// The figure of `row`; nil if the scenario does not simulate it.
   package subscript(row: ScoreRow) -> ScoreFigure? {
     get { figures[row.rawValue] }

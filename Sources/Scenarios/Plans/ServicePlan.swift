@@ -115,12 +115,20 @@ public struct ServicePlan: Equatable, Sendable {
     public init() {}
   }
 
+  /// Returns whether its pods in the Kubernetes cluster `group` may run in `region`.
+  public func mayRun(in region: Int, of group: Int) -> Bool {
+    let counts = backends.first { $0.group == group }?.byRegion ?? []
+    return (regions.isEmpty || regions.contains(region)) && (counts.isEmpty || counts[region] > 0)
+  }
+
   /// Whether it is a database that has no pods in any cluster.
   public var isManaged: Bool { replication == .managed }
 
   public struct Backend: Equatable, Sendable {
     public var group: Int
     public var endpoints: Int
+    /// The pods in each region of a Kubernetes cluster, by its index; empty if they run anywhere.
+    public var byRegion: [Int] = []
     public init(group: Int, endpoints: Int) {
       self.group = group
       self.endpoints = endpoints

@@ -21,23 +21,26 @@ struct GeographyWriter {
   }
 
   /// Returns the keys that declare the user's own regions, followed by the others of `sites`.
-  func keys(for sites: [Site]) -> JSONNode {
+  /// With `usesAllZones`, a cloud region has its usual zones, even if that scenario uses fewer.
+  func keys(for sites: [Site], usesAllZones: Bool = false) -> JSONNode {
     let sites = ((request.current?.sites ?? []) + sites).reduce(into: [Site]()) {
       if !$0.contains($1) { $0.append($1) }
     }
     var document: JSONNode = [
-      "regions": .array(sites.enumerated().map { regionJSON(index: $0.offset, site: $0.element) })
+      "regions": .array(
+        sites.enumerated().map { regionJSON(index: $0, site: $1, usesAllZones: usesAllZones) })
     ]
     if let network = current["network"] { document += ["network": network] }
     let links = links(among: sites)
     return links.isEmpty ? document : document + ["links": .array(links)]
   }
 
-  private func regionJSON(index: Int, site: Site) -> JSONNode {
+  private func regionJSON(index: Int, site: Site, usesAllZones: Bool) -> JSONNode {
     var keys: JSONNode = [:]
     // The regions of the user's scenario come first, in their own order.
     let declared = current["regions"]?.elements?.dropFirst(index).first
     for key in ["zones", "intraZone"] { if let value = declared?[key] { keys += [key: value] } }
+    if usesAllZones, site.cloud != nil { keys = keys.without("zones") }
     let published =
       site.cloud.map { RegionCatalogue.builtIn.interZoneRoundTrip(in: $0).duration }
       ?? .milliseconds(1)

@@ -62,9 +62,10 @@ extension KubernetesCluster {
     if let id = layout.addOnWorkloadID {
       // Like the leaders of the managers, the pod starts in the zone of the leader machine.
       let home = layout.locations[leaderMachine]
+      let free = layout.workers.filter { objects.pods(on: $0).count < settings.maxPods }
       let node =
-        layout.workers.last { layout.location(ofNode: $0) == home }
-        ?? layout.workers.last { layout.location(ofNode: $0).region == home.region }
+        free.last { layout.location(ofNode: $0) == home }
+        ?? free.last { layout.location(ofNode: $0).region == home.region } ?? free.last
         ?? layout.workers.last
       addDeployment(id, name: -1, replicas: 1, to: &objects, at: revision) { _, _, _ in node }
     }

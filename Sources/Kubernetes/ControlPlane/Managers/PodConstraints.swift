@@ -23,7 +23,7 @@ struct PodConstraints: Sendable {
     volumeZones = layout.services.map { service in
       guard service.isStateful else { return [] }
       // The regions take turns, so that the loss of one takes as few replicas as possible.
-      return places.indices.compactMap { zone -> [Int]? in
+      let zones = places.indices.compactMap { zone -> [Int]? in
         guard let place = places[zone],
           let rank = service.regions.isEmpty
             ? place.region : service.regions.firstIndex(of: place.region)
@@ -32,7 +32,33 @@ struct PodConstraints: Sendable {
           places.count { $0?.region == place.region && $0?.zone ?? 0 < place.zone }, rank, zone,
         ]
       }.sorted { $0.lexicographicallyPrecedes($1) }.map { $0[2] }
+      guard let most = service.replicasByRegion.max() else { return zones }
+      let byRegion = zones.filter { zone in zones.first { regions[$0] == regions[zone] } == zone }
+        .map { first in zones.filter { regions[$0] == regions[first] } }
+      return (0..<most).flatMap { turn in
+        byRegion.filter { turn < service.replicasByRegion[regions[$0[0]]] }.map {
+          $0[turn % $0.count]
+        }
+      }
     }
+  }
+
+  /// Returns for each region whether it lacks pods of the ReplicaSet of `pod`, which belongs to a
+  /// service with `replicasByRegion`.
+  private func regionsWithRoom(
+    for pod: APIObject.Pod, of service: KubernetesLayout.ServiceWorkload, in cache: ObjectCache,
+    assumedZone: (ObjectID) -> Int?
+  ) -> [Bool] {
+    var counts = service.replicasByRegion.map { _ in 0 }
+    for id in cache.dependents(of: pod.owner) {
+      guard let peer = cache[id]?.pod, !peer.isTerminating,
+        let zone = peer.node.map({ zone[$0] }) ?? assumedZone(id)
+      else { continue }
+      counts[regions[zone]] += 1
+    }
+    let wanted = cache[pod.deployment]?.deployment?.replicas ?? service.replicas
+    let total = service.replicasByRegion.reduce(0, +)
+    return zip(counts, service.replicasByRegion).map { $0 * total < $1 * wanted }
   }
 
   /// Returns for each zone whether `pod` may be bound to a node there.
@@ -50,7 +76,11 @@ struct PodConstraints: Sendable {
       let zones = volumeZones[index]
       return regions.indices.map { !zones.isEmpty && $0 == zones[Int(pod.ordinal) % zones.count] }
     }
-    let isEligible = regions.map { service.regions.isEmpty || service.regions.contains($0) }
+    var isEligible = regions.map { service.regions.isEmpty || service.regions.contains($0) }
+    if !service.replicasByRegion.isEmpty {
+      let hasRoom = regionsWithRoom(for: pod, of: service, in: cache, assumedZone: assumedZone)
+      isEligible = zip(isEligible, regions).map { $0 && hasRoom[$1] }
+    }
     guard service.hasHardSpread else { return isEligible }
     // A zone counts for as long as it has a Node, even a tainted one, and terminating pods do not
     // count (pkg/scheduler/framework/plugins/podtopologyspread/filtering.go).

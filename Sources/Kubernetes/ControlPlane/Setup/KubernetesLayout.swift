@@ -48,6 +48,9 @@ public struct KubernetesLayout: Equatable, Sendable {
     public var replicas: Int
     /// The regions in which the pods may run; empty for all.
     public var regions: [Int] = []
+    /// The replicas of each region at the start, by its index; empty if the scheduler decides. The
+    /// regions keep these proportions, as if each had a Deployment of its own.
+    public var replicasByRegion: [Int] = []
     /// Whether no zone may have two pods more than another (maxSkew 1 with DoNotSchedule).
     public var hasHardSpread: Bool = false
     /// Whether the pods form a StatefulSet, in which each has a volume in one zone.

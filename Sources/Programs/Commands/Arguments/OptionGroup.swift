@@ -32,7 +32,7 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--samples", "--federation", "--runs", "--campaign", "--budget", "--mutant", "--mutants",
         "--campaigns", "--members", "--proposals", "--max-term", "--duplicates", "--crashes",
         "--in-flight", "--nodes", "--lose", "--for", "--interval", "--control-plane", "--balancer",
-        "--utilization", "--database", "--clients",
+        "--utilization", "--database", "--promote-after", "--clients",
       ]
     case .input: ["--input-format", "--model", "--tuples", "--initial", "--failed-cas"]
     case .thresholds:
@@ -40,6 +40,7 @@ package enum OptionGroup: CaseIterable, Sendable {
         "--expect", "--find", "--fail-on", "--allow-mismatch", "--strict", "--survive",
         "--allow-wait", "--reads", "--rto", "--rpo", "--max-write-p99", "--max-deploy-outage",
         "--max-call-p99", "--max-rollout", "--max-blast-radius", "--max-cluster-outage",
+        "--max-data-loss",
       ]
     case .report:
       [

@@ -135,7 +135,7 @@ struct PlanCommand: Subcommand {
       guard let path = try save(files, in: context)?.folder else { return "" }
       let command = shellCommand(
         "fedsim run --seeds \(seeds.text)",
-        files: ["\(path)/\(ranking.designs[0].design.kind.rawValue)"])
+        files: ["\(path)/\(ranking.designs[0].kind.rawValue)"])
       return
         "\nRerun with '--chart why' for settings and assumptions. To repeat A's trials:\n  "
         + "\(command)\n"

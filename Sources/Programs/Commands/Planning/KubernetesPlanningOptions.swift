@@ -13,7 +13,7 @@ struct KubernetesPlanningOptions: Sendable {
     case managed
   }
 
-  enum Database: String, CaseIterable, Sendable { case none, quorum, primary, lock }
+  enum Database: String, CaseIterable, Sendable { case none, quorum, primary, lock, managed }
 
   static let nodes = ValueOption<Int>(
     "--nodes <n>", "Plan for Kubernetes with this many workers in all, without spare ones.",
@@ -29,8 +29,15 @@ struct KubernetesPlanningOptions: Sendable {
     "How busy the pods are in normal operation. (default: 60%, or as in --current)", in: 5...90)
   static let database = ValueOption<Database>(
     oneOf: "--database <kind>",
-    "The application's database: none, quorum (such as CockroachDB), primary (CloudNativePG) or "
-      + "lock (Patroni). (default: none)")
+    "The application's database: none, quorum (such as CockroachDB), primary (CloudNativePG), "
+      + "lock (Patroni) or managed (Aurora, Cloud SQL). (default: none)")
+  static let promoteAfter = PlanningOptions.durationOption(
+    "--promote-after <time>",
+    "Time until somebody promotes the database in another cluster or region. (default: 2m if it is "
+      + "managed and otherwise 5m, or as in --current)", .zero...(.seconds(21_600)))
+  static let maxDataLoss = PlanningOptions.durationOption(
+    "--max-data-loss <time>",
+    "Longest acceptable span of the database's writes that an outage loses; 0 for none.")
   static let clients = ValueOption<UserConnection>(
     oneOf: "--clients <kind>",
     "The users' connections: new, pool, http2 or http2Pings. (default: new, or as in --current)")
@@ -60,7 +67,8 @@ struct KubernetesPlanningOptions: Sendable {
     read: CompareOptions.price.read)
 
   static let specs: [OptionSpec] = [
-    nodes.spec, controlPlane.spec, balancer.spec, utilization.spec, database.spec, clients.spec,
+    nodes.spec, controlPlane.spec, balancer.spec, utilization.spec, database.spec,
+    promoteAfter.spec, clients.spec, maxDataLoss.spec,
     maxDeployOutage.spec, maxClusterOutage.spec, maxCallP99.spec,
     maxRollout.spec,
     maxBlastRadius.spec, nodePrice.spec, zonePrice.spec, providerPrice.spec,
@@ -77,6 +85,7 @@ struct KubernetesPlanningOptions: Sendable {
 
   private let nodes: Int?
   private let application: (utilization: Int64?, database: Database?, clients: UserConnection?)
+  private let promoteAfter: SimDuration?
   private let hasRate: Bool
   private let controlPlane: ControlPlane?
   private let balancer: KubernetesRequest.Balancer?
@@ -95,8 +104,16 @@ struct KubernetesPlanningOptions: Sendable {
       try parsed.last(Self.clients)
     )
     hasRate = parsed.isGiven(PlanningOptions.rate.spec)
+    promoteAfter = try parsed.last(Self.promoteAfter)
+    ownOption = Self.specs.first(where: parsed.isGiven)?.name
+    // Without an option for Kubernetes, --rpo asks for a plan for etcd.
+    let rpo = ownOption == nil ? nil : try parsed.last(PlanningOptions.rpo)
+    if rpo != nil, parsed.isGiven(Self.maxDataLoss.spec) {
+      throw parsed.error("'--rpo' and '--max-data-loss' mean the same here, so give only one.")
+    }
     let values: [(ScoreRow, Int64?)] = [
       (.callDowntime, try parsed.last(PlanningOptions.rto)?.nanoseconds),
+      (.dataLoss, (try parsed.last(Self.maxDataLoss) ?? rpo)?.nanoseconds),
       (.deployBlocked, try parsed.last(Self.maxDeployOutage)?.nanoseconds),
       (.badVersion, try parsed.last(Self.maxBlastRadius)),
       (.clusterFaultDowntime, try parsed.last(Self.maxClusterOutage)?.nanoseconds),
@@ -110,11 +127,11 @@ struct KubernetesPlanningOptions: Sendable {
       try parsed.last(Self.zonePrice),
       try parsed.last(Self.providerPrice)
     )
-    let etcdOnly = [
-      PlanningOptions.reads.spec, PlanningOptions.rpo.spec, PlanningOptions.maxWriteP99.spec,
-      PlanningOptions.clientTimeout.spec, PlanningOptions.member.spec,
-    ]
-    ownOption = Self.specs.first(where: parsed.isGiven)?.name
+    let etcdOnly =
+      (ownOption == nil ? [PlanningOptions.rpo.spec] : []) + [
+        PlanningOptions.reads.spec, PlanningOptions.maxWriteP99.spec,
+        PlanningOptions.clientTimeout.spec, PlanningOptions.member.spec,
+      ]
     etcdOption = etcdOnly.first(where: parsed.isGiven)?.name
     if let ownOption, let etcdOption {
       throw parsed.error(
@@ -140,6 +157,8 @@ struct KubernetesPlanningOptions: Sendable {
       context.note(
         "because of \(etcdOption), this plan covers only the cluster's etcd; leave it out to "
           + "compare designs for Kubernetes"
+          + (etcdOption == PlanningOptions.rpo.spec.name
+            ? ", and limit the application's data loss with --max-data-loss" : "")
       )
       return nil
     }
@@ -178,6 +197,26 @@ struct KubernetesPlanningOptions: Sendable {
     request.prices.managedControlPlane = prices.cluster ?? request.prices.managedControlPlane
     request.prices.zoneGigabyte = prices.zone ?? request.prices.zoneGigabyte
     request.prices.providerGigabyte = prices.provider ?? request.prices.providerGigabyte
+    request.promoteAfter = promoteAfter
+    try checkDatabase(of: request)
     return request
+  }
+
+  /// Refuses an option about the database if the application has none to which it could apply.
+  private func checkDatabase(of request: KubernetesRequest) throws(CommandFailure) {
+    let kinds = request.application.services.filter(\.isDatabase).map(\.replication)
+    let advice =
+      request.application.isFromFile
+      ? "Give a service that calls reach the key \"replication\"." : "Name it with '--database'."
+    if kinds.isEmpty, request.limit(on: .dataLoss) != nil {
+      throw CommandFailure(
+        .usage,
+        "A limit on the data loss ('--max-data-loss' or '--rpo') needs a database. \(advice)")
+    }
+    if promoteAfter != nil, kinds.allSatisfy({ $0 == .quorum }) {
+      throw CommandFailure(
+        .usage, "'--promote-after' needs a database of the kind primary, lock or managed. \(advice)"
+      )
+    }
   }
 }

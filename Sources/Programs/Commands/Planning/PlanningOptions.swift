@@ -40,7 +40,7 @@ struct PlanningOptions: Sendable {
   static let rpo = durationOption(
     "--rpo <time>",
     "Recovery point objective: the longest window of acknowledged writes that may be lost; 0 for "
-      + "none."
+      + "none. With --nodes, it means --max-data-loss."
   )
   static let maxWriteP99 = durationOption(
     "--max-write-p99 <time>", "Highest acceptable p99 write latency in any region, such as 100ms.")
@@ -49,8 +49,8 @@ struct PlanningOptions: Sendable {
     .milliseconds(100)...(.seconds(600)))
   static let outage = durationOption(
     "--outage <time>",
-    "Length of each simulated outage, 20s to 1h. (default: 15m, or for etcd five client "
-      + "timeouts and at least 30s)",
+    "Length of each simulated outage, 20s to 1h. (default: 15m and longer than a promotion, or for "
+      + "etcd five client timeouts and at least 30s)",
     .seconds(20)...(.seconds(3_600)))
   static let rate = ValueOption<Int>(
     "--rate <n>", "Total requests per second from all users, 1 to 10000. (default: 20)"

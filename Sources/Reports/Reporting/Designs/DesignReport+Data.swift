@@ -13,14 +13,15 @@ extension DesignReport {
       "topologies": .array(designs.map(encoded)),
       "tool": ResultFile.tool, "rule": .string(DesignRanking.rule),
       "assumptions": .strings(assumptions),
+      "rival": .string(ranking.rival?.kind.rawValue), "sizing": encodedSizing,
       "etcdFlags": .strings(etcdFlags), "setup": .strings(setupSteps),
-      "tooCloseToCall": .strings(ranking.tooCloseToCall.map(\.design.kind.rawValue)),
+      "tooCloseToCall": .strings(ranking.tooCloseToCall.map(\.kind.rawValue)),
     ]
     return document.text(.file) + "\n"
   }
 
   private func isRecommended(_ design: DesignAssessment) -> Bool {
-    design.design.kind == ranking.recommended?.design.kind
+    design.kind == ranking.recommended?.kind
   }
 
   /// Returns the median API write and read from `site`; nil if it has no kubectl user.
@@ -48,11 +49,23 @@ extension DesignReport {
       })
   }
 
+  private var encodedSizing: JSONNode {
+    .array(
+      sizedRegions.map { region in
+        let replicas = zip(request.application.services, region.replicas).filter { $1 > 0 }
+        return [
+          "region": .string(region.site.name), "nodes": .number(region.nodes),
+          "replicas": .object(replicas.map { ($0.name, .number($1)) }),
+          "database": .string(role(of: region.site)),
+        ]
+      })
+  }
+
   private func encoded(_ design: DesignAssessment) -> JSONNode {
     func outage(_ trial: DesignTrial, _ outcome: Outcome) -> JSONNode {
-      let times = downtimes(in: outcome, lost: trial.lostSites)
+      let times = downtimes(in: outcome, lost: trial.event.lost)
       return [
-        "lostRegions": .strings(trial.lostSites.map(\.name)), "unservedThere": .number(times[0]),
+        "lostRegions": .strings(trial.event.lost.map(\.name)), "unservedThere": .number(times[0]),
         "unservedElsewhere": .number(times[1]),
       ]
     }
@@ -70,22 +83,24 @@ extension DesignReport {
     let limits = request.limits.map { limit -> JSONNode in
       [
         "name": .string(String(limit.option.dropFirst(2))),
-        "met": .bool(design.card[limit.row] != nil && design.failures([limit]).isEmpty),
-        "limit": .number(limit.value), "value": .number(design.judgedValue(of: limit.row)),
+        "met": .bool(design.isWhole && design.failures([limit]).isEmpty),
+        "limit": .number(limit.value),
+        "value": .number(design.card[limit.row] == nil ? nil : design.judgedValue(of: limit.row)),
       ]
     }
     let outages = design.trials.filter { $0.trial.kind == .outage }.map { result -> JSONNode in
       [
         "lost": .string(result.trial.title),
-        "survives": .bool(result.card[.callDowntime]?.value != nil),
+        "survives": .bool(
+          result.isWhole && result.card[.callDowntime].map { $0.value != nil } ?? true),
       ]
         + outage(result.trial, result.outcome)
     }
     let figures: JSONNode = [
-      "name": .string(design.design.kind.rawValue), "title": .string(title(of: design.design)),
+      "name": .string(design.kind.rawValue), "title": .string(title(of: design.design)),
       "recommended": .bool(isRecommended(design)), "survives": .bool(design.survives),
       "users": .array(users),
-      "writesAtRisk": .null, "syncLag": .number(card[.lagMedian]?.value),
+      "writesAtRisk": .number(card[.dataLoss]?.value), "syncLag": .number(card[.lagMedian]?.value),
       "longestSyncLag": .number(card[.lagLongest]?.value),
       "staleReads": .number(0), "wanBytesPerMonth": .number(cost.wanBytes),
       "usdPerMonth": .verbatim(cost.total.decimalMillionths),
@@ -97,14 +112,17 @@ extension DesignReport {
       "requirements": .array(
         [survival] + limits.filter { ["rto", "budget"].contains($0["name"]?.string) }),
       "writeP99": .number(card[.writeTail]?.value), "downtime": .number(card[.callDowntime]?.value),
-      "lostUpdates": .number(0), "outages": .array(outages), "limits": .array(limits),
+      "lostUpdates": .null, "outages": .array(outages), "limits": .array(limits),
       "spareNodes": .number(cost.spareNodes), "regions": regions(of: design),
-      "complete": .bool(design.isComplete), "seeds": .number(design.seedCount),
+      "topology": .string(design.design.topology.rawValue),
+      "status": .string(standing(of: design).rawValue),
+      "complete": .bool(design.isWhole), "seeds": .number(design.seedCount),
       "scorecard": Scorecard.codec.encode(card),
       "trials": .array(
         design.trials.map {
           [
-            "name": .string($0.trial.name),
+            "name": .string($0.trial.name), "whole": .bool($0.isWhole),
+            "seeds": .array($0.outcome.runs.map { .number($0.seed) }),
             "scorecard": Scorecard.codec.encode(Scorecard($0.outcome)),
           ]
         }),
@@ -119,12 +137,13 @@ extension DesignReport {
       let (card, worst) = (design.card, design.worstOutage)
       let members = design.trials[0].trial.plan.groups.reduce(0) { $0 + $1.members.count }
       let failures =
-        (design.survives ? [] : ["survive"])
+        (design.staysDown ? ["survive"] : [])
         + design.failures(request.limits).map { String($0.option.dropFirst(2)) }
       let judged = [card[.callDowntime]?.value, card[.writeTail]?.value]
       let shared =
         [
-          "", text(design.cost.wanBytes), design.cost.total.decimalMillionths, "\(members)",
+          text(card[.dataLoss]?.value), text(design.cost.wanBytes),
+          design.cost.total.decimalMillionths, "\(members)",
           csvField(worst.trial.title),
         ]
         + judged.map(text) + [
@@ -133,9 +152,9 @@ extension DesignReport {
       return request.base.users.map { users in
         let times =
           latencies(of: design, from: users.site)
-          + downtimes(in: worst.outcome, lost: worst.trial.lostSites) + [nil]
+          + downtimes(in: worst.outcome, lost: worst.trial.event.lost) + [nil]
         let cells: [[String]] = [
-          [design.design.kind.rawValue, csvField(users.site.name), "\(users.weight)"],
+          [design.kind.rawValue, csvField(users.site.name), "\(users.weight)"],
           times.map(text), shared,
           (times + judged).map(Metric.Unit.duration.textInDisplayUnit),
           ["", decimal(design.cost.wanBytes, per: 1_000_000_000)],

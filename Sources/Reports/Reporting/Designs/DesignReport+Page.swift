@@ -20,20 +20,31 @@ extension DesignReport {
   }
 
   func pageSections(in frame: ReportFrame) -> [ReportSection] {
-    let leading = designs.indices.filter { $0 < 3 || featured.contains($0) }.prefix(4).map(\.self)
     let lists = details.filter { !$0.items.isEmpty }.enumerated().map { index, list in
       ReportSection(list.title, isCollapsed: index > 0, [.list(list.items)])
     }
-    return [
-      ReportSection("The worst outage", callChart(of: leading).map { [.lineChart($0)] } ?? []),
-      ReportSection(
-        "Cost against downtime", [.lineChart(costChart), .legend(legend(isShort: false))]),
-      ReportSection(
-        "Where the leading designs differ", table(of: leading).blocks(.major, in: frame)),
+    let chart = decidingTrial.flatMap { trial in
+      callChart(of: trial).map { ReportSection(trial.title.capitalizedFirst, [.lineChart($0)]) }
+    }
+    return [chart].compactMap(\.self) + [
+      ReportSection("The best design of each topology", blocks(of: featured, in: frame)),
+      ReportSection("Cost against downtime", [.lineChart(costChart)]),
+      sizingSection,
     ] + lists + [
       ReportSection(
-        "All figures", isCollapsed: true, table(of: Array(designs.indices)).blocks(in: frame))
+        "All designs", isCollapsed: true,
+        [.legend(legend(of: designs, isShort: false))] + wholeTable.blocks(in: frame))
     ]
+  }
+
+  /// The trial by which the recommended design beats its rival, or else its worst outage.
+  private var decidingTrial: DesignTrial? {
+    guard let rival = ranking.rival else { return designs[0].worstTrial(of: .outage)?.trial }
+    return switch losingRow(of: rival) {
+    case .clusterFaultDowntime?: rival.worstTrial(of: .clusterFault)?.trial
+    case .callDowntime?: rival.worstTrial(of: .outage)?.trial
+    default: designs[0].worstTrial(of: .outage)?.trial
+    }
   }
 
   /// Returns the sites of a design with their control-plane machines, workers and round trips.
@@ -47,7 +58,7 @@ extension DesignReport {
       }
     }
     let captions = sites.map { site -> String in
-      let isHub = design.design.kind.hasHub && design.design.controlSites.contains(site)
+      let isHub = design.kind.hasHub && design.design.controlSites.contains(site)
       guard let region = design.regions.first(where: { $0.site == site }) else {
         return isHub ? "hub" : "no workers"
       }
@@ -73,17 +84,24 @@ extension DesignReport {
       linkLegend: "Symbols are control-plane machines, and arcs are round trips.")
   }
 
-  /// Returns the successful calls of the designs at `indexes`, each in its own worst outage.
-  private func callChart(of indexes: [Int]) -> LineChart? {
-    let results = indexes.map { designs[$0].worstOutage }
-    guard let duration = results.map(\.outcome.duration).max(), duration > 0 else { return nil }
-    let curves = zip(indexes, results).enumerated().map { position, pair -> LineChart.Curve in
-      let (design, result) = (designs[pair.0], pair.1)
-      let run = result.outcome.runs[result.card[.callDowntime]?.worstRun ?? 0]
-      let series = StoryChart.successes(in: run, ofCalls: true).first
+  /// Returns the successful calls in `trial`, of the named designs that have run it.
+  private func callChart(of trial: DesignTrial) -> LineChart? {
+    let results = named.compactMap { design in
+      design.trials.first { $0.trial.title == trial.title }.map { (design: design, result: $0) }
+    }
+    guard let duration = results.map(\.result.outcome.duration).max(), duration > 0 else {
+      return nil
+    }
+    let curves = results.enumerated().map { position, pair -> LineChart.Curve in
+      let figure = pair.result.card[.callDowntime]
+      let run = pair.result.outcome.runs[figure?.worstRun ?? 0]
+      let all = run.series.filter { $0.metric == .callOKRatio }
+      let series =
+        all.first { $0.labels[.region] == figure?.filter[.region] }
+        ?? StoryChart.successes(in: run, ofCalls: true).first
       let values = series?.values ?? []
       // Few calls arrive in one step, so each point is the mean of several.
-      let size = max(1, Int(duration / 60 / max(1, series?.step ?? 1)))
+      let size = max(1, Int(duration / 90 / max(1, series?.step ?? 1)))
       let points = stride(from: 0, to: values.count, by: size).compactMap {
         start -> LineChart.Point? in
         let known = values[start...].prefix(size).compactMap(\.self)
@@ -93,52 +111,61 @@ extension DesignReport {
           y: Double(known.reduce(0, +)) / Double(known.count) / 1e6)
       }
       let name = BadgedName(
-        design.design.kind.rawValue, letter: letter(of: design), style: .series(position),
-        detail: result.trial.title)
-      return LineChart.Curve(name: name, points: points)
+        pair.design.kind.rawValue, letter: letter(of: pair.design), style: .series(position))
+      return LineChart.Curve(name: name, points: points, isDashed: position > 0)
     }
     return LineChart(
-      title: "Successful calls in the worst region. A curve ends once its design is steady.",
+      title: "Successful calls in the worst region. The fault is repaired after "
+        + "\(time(request.outage.nanoseconds)).",
       xTicks: TimeAxis(duration: duration, columns: 40).ticks,
       yTicks: [0, 50, 100].map { AxisTick(Double($0) / 100, "\($0)%") }, curves: curves, height: 190
     )
   }
 
+  /// The costs of the featured and the named designs, against their longest downtime in any trial.
   private var costChart: LineChart {
-    let (costs, times) = (designs.map(\.cost.total), designs.map { $0.card[.callDowntime]?.value })
-    let (low, high) = (Double(costs.min() ?? 0) * 0.9, Double(costs.max() ?? 0) * 1.08 + 1)
-    let step =
-      [10, 30, 60, 120, 300, 600, 1_200].map { Int64($0) * 1_000_000_000 }
-      .first { $0 * 4 >= times.compactMap(\.self).max() ?? 0 } ?? 1_200_000_000_000
+    let shown = designs.filter { own in (featured + named).contains { $0.kind == own.kind } }
+    let times = shown.map { worstDowntime(of: $0)?.figure.value }
+    let costStep = Self.roundStep(for: shown.map(\.cost.total).max() ?? 0, count: 3)
+    let timeStep =
+      [5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200].map { Int64($0) * 1_000_000_000 }
+      .first { $0 * 4 >= times.compactMap(\.self).max() ?? 0 } ?? 10_800_000_000_000
     var points: [LineChart.Point] = []
-    for (design, _) in zip(designs, times).sorted(by: { $0.1 ?? .max > $1.1 ?? .max }) {
-      let time = design.card[.callDowntime]
+    for (design, time) in zip(shown, times) {
       var point = LineChart.Point(
-        x: (Double(design.cost.total) - low) / (high - low),
-        y: time?.value.map { Double($0) / Double(step * 5) } ?? 1,
-        mark: design.passes(request.limits) ? .dot : .ring)
-      point.label = letter(of: design) + (design.isComplete || !design.survives ? "" : "+")
-      // Designs that nearly coincide share a label, which lists them from the top down.
+        x: Double(design.cost.total) / (Double(costStep) * 3.4),
+        y: time.map { Double($0) / Double(timeStep * 5) } ?? 1,
+        mark: design.passes(request.limits) ? .dot : .ring, label: letter(of: design))
+      // Designs that nearly coincide share a label.
       if let near = points.firstIndex(where: {
-        !$0.label.isEmpty && abs($0.x - point.x) < 0.05 && abs($0.y - point.y) < 0.13
+        !$0.label.isEmpty && abs($0.x - point.x) < 0.12 && abs($0.y - point.y) < 0.11
       }) {
-        (points[near].label, point.label) = (points[near].label + " " + point.label, "")
+        points[near].label += ", " + point.label
+        point.label = ""
       }
       points.append(point)
     }
+    let timeTicks = (1...4).map { count -> AxisTick in
+      let seconds = timeStep * Int64(count) / 1_000_000_000
+      return AxisTick(
+        Double(count) / 5, timeStep < 60_000_000_000 ? "\(seconds) s" : "\(seconds / 60) min")
+    }
     return LineChart(
-      title: "Users' downtime in the worst outage. A filled dot meets the requirements."
-        + (points.contains { $0.label.contains("+") }
-          ? " With +, the downtime may be longer." : ""),
-      xTicks: [0.1, 0.5, 0.9].map {
-        AxisTick($0, PlainNumber.dollars(Int64(low + $0 * (high - low))))
-      },
-      yTicks: (0...4).map {
-        AxisTick(Double($0) / 5, $0 == 0 ? "0" : PlainNumber.duration(step * $0))
-      } + [AxisTick(1, "endless")],
+      title: "The longest downtime of users in any trial. A filled dot is known to meet the "
+        + "requirements.",
+      xTicks: (0...3).map { AxisTick(Double($0) / 3.4, PlainNumber.dollars(costStep * Int64($0))) },
+      yTicks: [AxisTick(0, "0")] + timeTicks + [AxisTick(1, "endless")],
       curves: [
         .init(name: BadgedName("", style: .series(0)), points: points.flatMap { [$0, nil] })
       ],
       height: 230, xTitle: "cost per month")
+  }
+
+  /// Returns the smallest round number of dollars of which `count` reach `cost`.
+  private static func roundStep(for cost: Int64, count: Int64) -> Int64 {
+    var power: Int64 = 10_000_000
+    while power * 5 * count < cost { power *= 10 }
+    return [10, 15, 20, 25, 30, 40, 50].map { power / 10 * $0 }.first { $0 * count >= cost }
+      ?? power
   }
 }

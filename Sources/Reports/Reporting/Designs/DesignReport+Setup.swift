@@ -7,7 +7,7 @@ import FedsimTopologies
 extension DesignReport {
   /// The flags of a stretched etcd; empty if the best design has none.
   var etcdFlags: [String] {
-    guard designs[0].design.kind == .stretched else { return [] }
+    guard designs[0].kind == .stretched else { return [] }
     let heartbeat = DesignWriter(designs[0].design, request).heartbeat.nanoseconds / 1_000_000
     return ["\(Upstream.heartbeat)=\(heartbeat)", "\(Upstream.electionTimeout)=\(heartbeat * 10)"]
   }
@@ -15,17 +15,96 @@ extension DesignReport {
   /// The real flags and fields of the best design.
   var setupSteps: [String] {
     let design = designs[0].design
-    guard design.kind != .current else { return [] }
-    var steps = [
-      "Run \(capacity(of: designs[0])), spread over three zones. These include the spare nodes."
-    ]
-    for service in designs[0].trials[0].trial.plan.services {
-      guard let most = service.maxReplicas else { continue }
-      steps.append(
-        "Give \(service.name) a HorizontalPodAutoscaler in each cluster, with up to \(most) "
-          + "replicas and a target of \(service.targetUtilization / 10_000)% of what a pod can "
-          + "serve.")
+    guard !design.kind.usesTodaysMachines else {
+      return DesignWriter(design, request).changes.map { "\(text(of: $0).capitalizedFirst)." }
     }
+    return [nodeStep] + deliverySteps + autoscalerSteps + trafficSteps + databaseSteps
+  }
+
+  /// Returns a clause that tells how to make `change`.
+  func text(of change: DesignWriter.Change) -> String {
+    let services = request.application.services
+    let storage = (designs.first { $0.kind == .adjusted } ?? designs[0]).design.sizing.storage
+    return switch change {
+    case .balancer: "put a global balancer in front of the regions (`services.globalBalancer`)"
+    case .regionalRouting:
+      "keep calls in their region, with a service mesh or a Service for each (`services.routing`)"
+    case .webhook: "let Git notify the GitOps tool through a webhook (`gitops.webhook`)"
+    case .waves: "promote each version to one cluster at a time (`gitops.wave`)"
+    case .skipAfter:
+      "let the pipeline skip a cluster that it cannot reach for 1 min (`gitops.skipAfter`)"
+    case .promotion(let index):
+      "rehearse promoting \(services[index].name) elsewhere within "
+        + "\(time(storage[index]?.promoteAfter?.nanoseconds)) (`services.promoteAfter`)"
+    case .synchronous(let index):
+      "replicate \(services[index].name) synchronously (`services.synchronous`)"
+    }
+  }
+
+  private var nodeStep: String {
+    let design = designs[0].design
+    let sites =
+      design.controlSites + (design.topology == .independent ? design.workers.map(\.site) : [])
+    let managed = sites.count(where: request.isManaged(at:))
+    let control =
+      designs[0].kind == .stretched
+      ? ""
+      : managed == sites.count
+        ? " Use managed control planes."
+        : " Give each \(managed > 0 ? "self-run " : "")control plane a machine in each of "
+          + "three zones."
+    return "Run \(capacity(of: designs[0])), spread over three zones.\(control)"
+  }
+
+  private var autoscalerSteps: [String] {
+    designs[0].trials[0].trial.plan.services.compactMap { service in
+      service.maxReplicas.map {
+        "Give \(service.name) a HorizontalPodAutoscaler for each Deployment, with a target of "
+          + "\(service.targetUtilization / 10_000)% of what a pod can serve. Set "
+          + "\(Upstream.minReplicas) to that region's replicas, and \(Upstream.maxReplicas) to "
+          + "\($0)\(designs[0].kind.hasSeveralClusters ? "" : " in all"). Remove "
+          + "\(Upstream.replicas) from the manifests in Git, or each sync resets it."
+      }
+    }
+  }
+
+  private var databaseSteps: [String] {
+    let design = designs[0].design
+    let plan = designs[0].trials[0].trial.plan
+    return request.application.services.indices.compactMap { index in
+      guard let kind = request.application.services[index].replication,
+        let sites = design.sizing.storage[index]?.sites
+      else { return nil }
+      let service = plan.services[index]
+      var step =
+        "Run the \(kind == .quorum ? "leader" : "primary") of \(service.name) in "
+        + "\(names([sites[0]]))"
+      step += sites.count > 1 ? ", and replicas in \(names(Array(sites.dropFirst())))." : "."
+      if kind == .managed { step += " Give it a standby in a second zone of each region." }
+      if service.isSynchronous {
+        step +=
+          " Let each commit wait for any one standby\(sites.count > 1 ? " in another region" : "")."
+      }
+      if let time = service.promoteAfter {
+        step +=
+          " Write a runbook that promotes a replica, points the application to it and stops "
+          + "the old "
+          + "primary, and rehearse it until it takes \(self.time(time.nanoseconds))."
+      }
+      if needsOperatorStandby(designs[0]), kind == .primary {
+        step += " Run two replicas of the database's operator, in different regions."
+      }
+      return step
+    }
+  }
+
+  /// The steps for the control plane, and for the tool that delivers to the clusters.
+  private var deliverySteps: [String] {
+    let design = designs[0].design
+    var steps: [String] = []
+    let hubNodes =
+      design.controlSites.contains(where: request.isManaged(at:))
+      ? "a managed cluster with three workers" : "a cluster of three machines"
     let flux =
       "Run flux bootstrap in each cluster with a path of its own, and add a Receiver for a "
       + "webhook. Let "
@@ -37,7 +116,9 @@ extension DesignReport {
           Upstream.etcdReplicas, .serverReplicas, .managerReplicas, .schedulerReplicas,
           .webhookReplicas,
         ]
-        .map { "\($0)=3" }.joined(separator: " ") + ".",
+        .map { "\($0)=3" }.joined(separator: " ")
+        + ". Several etcd replicas also need \(Upstream.etcdStorage)=PVC, and "
+        + "\(Upstream.storageClass) with one of your storage classes.",
       "In \(Upstream.replicaScheduling) of each PropagationPolicy, set "
         + "\(Upstream.schedulingType): Divided and \(Upstream.divisionPreference): Weighted, and "
         + "weight each cluster by its replicas in \(Upstream.staticWeights).",
@@ -46,15 +127,15 @@ extension DesignReport {
         + "policy's \(Upstream.suspension).",
     ]
     switch design.kind {
-    case .current, .oneRegion: break
+    case .current, .adjusted, .oneRegion: break
     case .remoteWorkers:
       steps.append(
-        "Label each node with \(Upstream.regionLabel) and \(Upstream.zoneLabel).")
+        "Run the only control plane in \(names(design.controlSites)), and join all workers to it.")
     case .stretched:
       steps += [
         "Run one control-plane machine in each of \(names(design.controlSites)), and start "
-          + "etcd with \(etcdFlags.joined(separator: " ")).",
-        "Start kube-apiserver with \(Upstream.unreachableToleration)=60.",
+          + "etcd with \(etcdFlags.joined(separator: " ")). Move etcd's leader to "
+          + "\(names([design.controlSites[0]]))."
       ]
     case .flux: steps.append(flux)
     case .standby:
@@ -66,7 +147,7 @@ extension DesignReport {
       ]
     case .argoCD:
       steps.append(
-        "Run Argo CD in its own cluster in \(names(design.controlSites)), with a Git webhook. "
+        "Run Argo CD on \(hubNodes) in \(names(design.controlSites)), with a Git webhook. "
           + "Use an ApplicationSet with \(Upstream.syncStrategy): RollingSync and one step for "
           + "each cluster, the smallest first. Start the ApplicationSet controller with "
           + "\(Upstream.progressiveSyncs), without which it ignores the steps. The feature is in "
@@ -74,16 +155,19 @@ extension DesignReport {
       )
     case .karmadaPush:
       steps +=
-        ["Run the hub in \(names(design.controlSites)), and add each cluster with karmadactl join."]
+        [
+          "Run the hub on \(hubNodes) in \(names(design.controlSites)), and add each cluster with "
+            + "karmadactl join."
+        ]
         + karmada
     case .karmadaPull:
       steps +=
         [
-          "Run the hub in \(names(design.controlSites)), and add each cluster with karmadactl "
-            + "register."
+          "Run the hub on \(hubNodes) in \(names(design.controlSites)), and add each cluster with "
+            + "karmadactl register."
         ] + karmada
     }
-    return steps + trafficSteps
+    return steps
   }
 
   /// The steps for the routing and the global balancer, unless the current scenario has its own.
@@ -94,11 +178,13 @@ extension DesignReport {
       steps.append(
         "Keep calls in their zone with Service \(Upstream.trafficDistribution): PreferSameZone, "
           + "which is PreferClose before Kubernetes 1.34.")
-    } else if !request.application.isFromFile, design.workers.count > 1,
-      !design.kind.hasSeveralClusters
-    {
+    }
+    if design.workers.count > 1, !design.kind.hasSeveralClusters {
       steps.append(
-        "Keep calls in their region with a service mesh, or with a Service for each region.")
+        "Label each node with \(Upstream.regionLabel) and \(Upstream.zoneLabel), and give each "
+          + "region a Deployment of its own with a \(Upstream.nodeSelector) on the first. "
+          + "Keep calls "
+          + "in their region with a service mesh, or with a Service for each region.")
     }
     let hasOwn = request.base.current?.services.contains { $0.globalBalancer != nil } == true
     guard design.workers.count > 1, request.balancer != nil || !hasOwn else { return steps }
@@ -122,24 +208,26 @@ extension DesignReport {
     let estimated = designs.flatMap(\.trials[0].outcome.estimatedLinks).distinct
     return [
       "All designs run \(request.application.services.map(\.name).listed), beside the other pods "
-        + "of each node. Data loss, operating effort and data residency are not simulated.",
+        + "of each node. Operating effort, data residency and failing back are not simulated.",
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
         + "as down while fewer than 99% of their calls succeed.",
-      "Each outage lasts \(PlainNumber.duration(request.outage.nanoseconds)) (--outage), but a "
-        + "trial "
-        + "ends once it is steady. \"No recovery\" means that the problem lasts until the outage "
-        + "ends.",
-      "Argo CD's progressive sync counts as reaching every cluster, because a later step can "
+      "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The designs that "
+        + "the verdict "
+        + "names, and today's, run every trial through the repair and for "
+        + "\(time(DesignTrial.aftermath.nanoseconds)) more. The others are tried in part, so their "
+        + "figures can be worse. \"No recovery\" means that the problem lasts until the "
+        + "outage ends.",
+      "Argo CD's progressive sync guarantees no limit for a bad version, because a later step can "
         + "overtake.",
       "Control planes are "
         + "\(operators) (--control-plane). Git is a hosted service that survives the loss of "
         + "a region.",
       "A requirement is met if the worst of "
-        + "\(counted(designs[0].trials[0].outcome.runs.count, "seed")) (--seeds) meets it "
+        + "\(counted(designs[0].seedCount, "seed")) (--seeds) meets it "
         + "with a margin. That is the spread of the seeds, and at least a fifth of a time, or "
         + "half of the time without deployments.",
-      "Each region has enough spare nodes for the users that it gets in any one outage, except in "
-        + "the standby design, whose nodes during an outage are not priced.",
+      "Each region has the nodes and replicas for the users that it gets in any one outage, except "
+        + "in the standby design, whose nodes during an outage are not priced.",
       "A node costs \(dollars(prices.node)) a month (--price-per-node), and a managed control "
         + "plane \(dollars(prices.managedControlPlane)) (--price-per-cluster). A gigabyte "
         + "costs \(dollars(prices.zoneGigabyte)) between zones, "

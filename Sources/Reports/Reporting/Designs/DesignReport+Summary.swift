@@ -1,38 +1,60 @@
+import FedsimPlans
 import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 import FedsimText
 import FedsimTopologies
 
+// The verdict of a plan for Kubernetes: first whether to stretch or federate, and then the tool.
 extension DesignReport {
-  /// The recommendation and what it gives up, or else which requirements to relax.
+  /// The recommendation with its reasons, or else which requirements to relax.
   var summary: [String] {
-    guard let best = ranking.recommended else { return refusal + caveats(of: designs[0]) }
-    var first = [
-      "\(best.design.kind == .current ? "Keep" : "Run") \(title(of: best.design)) (A).",
-      "It has \(capacity(of: best)).",
-    ]
-    if let downtime = best.card[.callDowntime]?.value, downtime > 0 {
-      first.append(
-        "After \(best.worstOutage.trial.title), the worst outage, users' calls fail for "
-          + "\(PlainNumber.duration(downtime)).")
+    let paragraphs =
+      ranking.recommended.map { best in
+        [
+          recommendation(of: best) + requirements(metBy: best),
+          reasons(for: best) + toolChoice + todaysDesign,
+          worstResult(of: best) + alternativeSentence,
+        ]
+      } ?? [refusal]
+    return (paragraphs + [dataSentences, caveats]).filter { !$0.isEmpty }.map {
+      $0.joined(separator: " ")
     }
-    let tied = ranking.tooCloseToCall.map(letter(of:))
-    if !tied.isEmpty {
-      first.append(
-        "The choice between \((["A"] + tied).listed) is too close to call, so the simplest is "
-          + "recommended."
-      )
-    }
-    let second = concessions(of: best) + [runnerUpSentence].compactMap(\.self)
-    return ([first.joined(separator: " ")] + caveats(of: best) + [second.joined(separator: " ")])
-      .filter { !$0.isEmpty }
   }
 
-  /// Returns the workers and replicas of each region.
+  private func recommendation(of best: DesignAssessment) -> [String] {
+    let changes = DesignWriter(best.design, request).changes.map(text)
+    let answer =
+      switch best.design.topology {
+      case .independent: "Federate"
+      case .stretched: "Stretch"
+      case .remoteWorkers, .oneRegion: "Neither stretch nor federate"
+      }
+    let today = "Keep today's design in \(names(best.design.workers.map(\.site)))"
+    let lead =
+      !best.kind.usesTodaysMachines
+      ? "\(answer): run \(title(of: best.design)) (A)."
+      : changes.isEmpty ? "\(today) (A)." : "\(today), but \(changes.listed) (A)."
+    let hasManaged = request.application.services.contains { $0.replication == .managed }
+    let unpriced =
+      ["storage", "load balancers", "the application's traffic"]
+      + (hasManaged ? ["the managed database"] : [])
+      + (best.kind == .standby ? ["the nodes of an outage"] : [])
+    return [
+      lead,
+      "With \(capacity(of: best)), it costs \(PlainNumber.dollars(best.cost.total)) a month, not "
+        + "counting \(unpriced.listed).",
+    ]
+  }
+
+  /// Returns the workers and replicas of each region, without those of databases.
   func capacity(of design: DesignAssessment) -> String {
-    let texts = design.regions.map {
-      counted($0.nodes, "node") + ($0.replicas.map { " with " + counted($0, "replica") } ?? "")
+    let texts = design.regions.map { region -> String in
+      let own = design.design.sizing[region.site]?.replicas ?? []
+      let ofDatabases = zip(request.application.services, own).filter { $0.0.replication != nil }
+      let replicas = ofDatabases.reduce(region.replicas ?? 0) { $0 - $1.1 }
+      return counted(region.nodes, "node")
+        + (replicas > 0 ? " and " + counted(replicas, "replica") : "")
     }
     let list = texts.distinct.map { text in
       let sites = zip(design.regions, texts).filter { $1 == text }.map(\.0.site)
@@ -41,71 +63,182 @@ extension DesignReport {
     return list.joined(separator: ", and ")
   }
 
-  /// Returns a sentence on what is assumed about the application; none if nothing is.
-  private func caveats(of design: DesignAssessment) -> [String] {
-    let rival = designs.first { $0.design.kind != .current && $0.survives } ?? design
-    let clauses =
-      request.application.caveats + DesignWriter(rival.design, request).caveats
-      + (design.design.kind == .standby ? ["operators scale up after 2 min"] : [])
-    let isExcusing = design.trials.contains {
-      $0.trial.lostSites.isEmpty && !$0.trial.excusedSites.isEmpty
+  /// Returns the figures of `designs` in `row` for a sentence, in one unit.
+  func figures(of designs: [DesignAssessment], in row: ScoreRow) -> [String] {
+    let figures = designs.map { $0.card[row] }
+    return zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
+      $0?.value == nil && row == .deployBlocked
+        ? "the whole outage" : $0?.value == 0 && row.unit == .nanoseconds ? "0 s" : $1
     }
-    let sentences =
-      (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
-      + (isExcusing ? ["Users whom a partition cuts off from the database are not counted."] : [])
-    return sentences.isEmpty ? [] : [sentences.joined(separator: " ")]
   }
 
-  /// The rows in which a design can have a drawback, the most serious first.
-  private static let drawbackRows: [ScoreRow] = [
-    .callDowntime, .clusterFaultDowntime, .deployBlocked, .healthyEvicted, .badVersion, .cost,
-    .callTail, .rollout, .writeMedian,
-  ]
+  private func requirements(metBy best: DesignAssessment) -> [String] {
+    let clauses = request.limits.map {
+      "\($0.option) \($0.valueText) with \(figures(of: [best], in: $0.row)[0])"
+    }
+    return clauses.isEmpty ? [] : ["It meets \(clauses.listed)."]
+  }
 
-  /// Returns a clause on the most serious row in which `design` is clearly worse than one of
-  /// `rivals`.
-  private func drawback(of design: DesignAssessment, against rivals: [DesignAssessment]) -> String?
-  {
-    for row in Self.drawbackRows {
-      let better = rivals.filter { DesignRanking.separates(design, above: $0, in: row) }
-      guard
-        let rival = better.min(by: { $0.card[row]?.value ?? .max < $1.card[row]?.value ?? .max })
-      else { continue }
-      let figures = [design, rival].map { $0.card[row] }
-      let texts = zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
-        $0?.value == nil && !row.isNormal ? "the whole outage" : $1
+  /// Returns why `best` beats the best design with the other answer.
+  private func reasons(for best: DesignAssessment) -> [String] {
+    guard let rival = ranking.rival else { return ["No other design fits these sites."] }
+    let other = label(of: rival)
+    let downtimes = figures(of: [best, rival], in: .callDowntime)
+    let outage = "Losing a \(request.base.survives.rawValue)"
+    guard !rival.staysDown else {
+      return [
+        "\(outage) costs A's users \(downtimes[0]). In \(other), they stay down after "
+          + "\(rival.worstOutage.trial.title)\(cause(in: rival).map { ", \($0)" } ?? "")."
+      ]
+    }
+    let row = ranking.decidingRow(against: rival)
+    let isEven = [(best, rival), (rival, best)].allSatisfy {
+      !DesignRanking.separates($0, above: $1, in: .callDowntime)
+    }
+    let missed = rival.failures(request.limits)
+    let first =
+      isEven
+      ? "The worst outage costs A and \(other) about the same, \(downtimes.distinct.listed)."
+      : "The worst outage costs A \(downtimes[0]) and \(other) \(downtimes[1])"
+        + (row == .callDowntime && missed.isEmpty ? ", which decides." : ".")
+    guard missed.isEmpty else {
+      let clauses = missed.map {
+        "\($0.option) \($0.valueText)"
+          + ($0.row == .callDowntime ? "" : " with \(figures(of: [rival], in: $0.row)[0])")
       }
-      return "the \(row.subject) is \(texts[0]), against \(texts[1]) in \(letter(of: rival))"
+      let verb = rival.failsOnlyByMargin(request.limits) ? "misses the safety margin of" : "fails"
+      return [first, "\(letter(of: rival)) \(verb) \(clauses.listed)."]
     }
-    return nil
+    guard let row else {
+      return [first, "The choice is too close to call, so the simpler design is recommended."]
+    }
+    guard row != .callDowntime else { return [first] }
+    let texts = figures(of: [best, rival], in: row)
+    let subject = row == .clusterFaultDowntime ? "A broken cluster" : "The \(row.subject)"
+    return [first, "\(subject) decides: \(texts[0]) against \(texts[1])."]
   }
 
-  private func concessions(of best: DesignAssessment) -> [String] {
-    drawback(of: best, against: designs.filter { $0.survives && $0.isComplete }).map {
-      ["A's drawback is that \($0)."]
-    } ?? []
+  /// Why the recommended tool beats the others, and the ties that `reasons` has not declared.
+  private var toolChoice: [String] {
+    let best = designs[0]
+    let tied = ranking.tooCloseToCall.filter { $0.kind != ranking.rival?.kind }
+    let ties = tied.isEmpty ? [] : ["Against \(tied.map(label).listed), it is too close to call."]
+    guard best.kind.hasSeveralClusters else { return ties }
+    func tool(_ design: DesignAssessment) -> String {
+      design.kind == .argoCD ? "Argo CD" : design.kind.hasHub ? "Karmada" : "Flux"
+    }
+    let others = ["Flux", "Argo CD", "Karmada"].filter { $0 != tool(best) }.compactMap { name in
+      designs.first { $0.kind.hasSeveralClusters && tool($0) == name }
+    }
+    let rows = others.map(losingRow)
+    let clauses = rows.compactMap(\.self).distinct.map { row in
+      let losers = zip(others, rows).filter { $1 == row }.map(\.0)
+      return "\(losers.map(tool).listed) on the \(row.subject)"
+    }
+    return (clauses.isEmpty ? [] : ["As the tool, \(tool(best)) beats \(clauses.listed)."]) + ties
   }
 
-  private var runnerUpSentence: String? {
-    guard let (design, limits, dropped) = ranking.runnerUp else { return nil }
+  /// Returns the row in which `design` fails, or else loses to the first; nil if there is none.
+  func losingRow(of design: DesignAssessment) -> ScoreRow? {
+    design.staysDown
+      ? .callDowntime
+      : design.failures(request.limits).first?.row ?? ranking.decidingRow(against: design)
+  }
+
+  /// Why today's design loses, and how its adjusted form differs if the verdict names that.
+  private var todaysDesign: [String] {
+    var sentences: [String] = []
+    if let adjusted = named.dropFirst().first(where: { $0.kind == .adjusted }) {
+      let changes = DesignWriter(adjusted.design, request).changes.map(text)
+      sentences.append("For \(letter(of: adjusted)), keep today's machines and \(changes.listed).")
+    }
+    guard let today = designs.dropFirst().first(where: { $0.kind == .current }),
+      today.kind != ranking.rival?.kind, let row = losingRow(of: today)
+    else { return sentences }
+    let texts = figures(of: [today, designs[0]], in: row)
+    let clause =
+      today.staysDown
+      ? "users stay down after \(today.worstOutage.trial.title)"
+      : "the \(row.subject) is \(texts[0]), against \(texts[1])"
+    return sentences + ["In today's design (\(letter(of: today))), \(clause)."]
+  }
+
+  /// Returns the trial of any kind in which the users of `design` are down for longest.
+  func worstDowntime(of design: DesignAssessment) -> (figure: ScoreFigure, trial: DesignTrial)? {
+    let (outage, broken) = (design.card[.callDowntime], design.card[.clusterFaultDowntime])
+    guard let figure = ScoreFigure.worse(outage, broken),
+      let result = design.worstTrial(of: figure == outage ? .outage : .clusterFault)
+    else { return nil }
+    return (figure, result.trial)
+  }
+
+  private func worstResult(of best: DesignAssessment) -> [String] {
+    var clauses: [String] = []
+    if let (figure, trial) = worstDowntime(of: best), figure.value != 0 {
+      clauses.append(
+        "users \(figure.value == nil ? "stay down" : "are down for \(time(figure.value))") after "
+          + trial.title)
+    }
+    if let blocked = best.card[.deployBlocked], blocked.value == nil {
+      clauses.append("an outage can block all deployments until it ends")
+    }
+    if let share = best.card[.badVersion], share.value ?? .max >= 1_000_000 {
+      clauses.append("a bad version \(share.value == nil ? "can reach" : "reaches") every region")
+    }
+    return clauses.isEmpty
+      ? [] : ["A's worst result is that \(clauses.joined(separator: ", and that "))."]
+  }
+
+  private var alternativeSentence: [String] {
+    guard let alternative else { return [] }
+    let (design, limits, dropped) = (alternative.design, alternative.limits, alternative.dropped)
+    let options = limits.map { limit -> String in
+      let option = "\(limit.option) \(limit.valueText)"
+      // A tighter limit helps for as long as it rules out the designs that it rules out here.
+      let higher = designs.filter { $0.kind != design.kind && $0.isViable(request.limits) }
+        .compactMap { $0.judgedValue(of: limit.row) }.filter { $0 > limit.value + 1_000_000_000 }
+      guard limit.row == .callDowntime, designs[0].judgedValue(of: limit.row) ?? 0 > limit.value,
+        let least = higher.min()
+      else { return option }
+      return
+        "an \(limit.option) below \(time(least / 1_000_000_000 * 1_000_000_000)), such as "
+        + "\(limit.valueText)"
+    }
     let changes =
-      (limits.isEmpty ? [] : ["with " + limits.map { "\($0.option) \($0.valueText)" }.listed])
+      (options.isEmpty ? [] : ["with " + options.listed])
       + (dropped.isEmpty ? [] : ["without " + dropped.map(\.option).listed])
-    return "\(letter(of: design)) (\(design.design.kind.rawValue)) would win "
-      + changes.joined(separator: " and ")
-      + (drawback(of: design, against: [designs[0]]).map { ", but \($0)." } ?? ".")
+    let isCheaper = DesignRanking.separates(designs[0], above: design, in: .cost)
+    return [
+      "\(label(of: design)) would win \(changes.joined(separator: " and "))"
+        + (isCheaper ? ", and costs \(PlainNumber.dollars(design.cost.total))." : ".")
+    ]
+  }
+
+  /// Sentences on what is assumed about the application.
+  private var caveats: [String] {
+    let proposed = designs.first { !$0.kind.usesTodaysMachines && $0.design.workers.count > 1 }
+    let shown = designs[0].kind.usesTodaysMachines ? proposed ?? designs[0] : designs[0]
+    let clauses =
+      request.application.caveats + DesignWriter(shown.design, request).caveats
+      + (designs[0].kind == .standby ? ["operators scale up after 2 min"] : [])
+    let isExcusing = designs[0].trials.contains(where: \.trial.excusesUsers)
+    return (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
+      + (isExcusing ? ["Users in an isolated region do not count if they need the database."] : [])
   }
 
   /// The smallest changes of the requirements with which a design would pass.
   private var refusal: [String] {
-    guard designs.contains(where: \.survives) else {
+    let reason = cause(in: designs[0]).map {
+      "After \(designs[0].worstOutage.trial.title), the users of A are down \($0)."
+    }
+    guard !designs.allSatisfy(\.staysDown) else {
       let domain = request.base.survives.rawValue
       let advice =
         designs.allSatisfy { $0.design.workers.count == 1 } && request.base.survives != .zone
         ? "That needs a second \(domain) at least 100 km away. Add one with --regions or "
           + "--matrix, or use --survive zone."
-        : cause ?? "Try a longer --outage, in which a slow recovery can finish."
-      return ["No design serves its users again during the loss of a \(domain). \(advice)"]
+        : reason ?? "Try a longer --outage, in which a slow recovery can finish."
+      return ["No design serves its users again during the loss of a \(domain).", advice]
     }
     let advice = ranking.nearMisses.map { design in
       let changes = design.failures(request.limits).map { limit in
@@ -113,40 +246,15 @@ extension DesignReport {
           "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
         } ?? "drop \(limit.option)"
       }
-      return
-        "\(letter(of: design)) (\(design.design.kind.rawValue)) passes if you \(changes.listed)."
+      return "\(label(of: design)) passes if you \(changes.listed)."
     }
     let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
-    return [
-      (["No design meets all requirements."] + advice + (isSlow ? [cause].compactMap(\.self) : []))
-        .joined(separator: " ")
-    ]
+    return ["No design meets all requirements."] + advice
+      + (isSlow ? [reason].compactMap(\.self) : [])
   }
 
-  /// A sentence on why users are down in the best design; nil if no cause was measured.
-  private var cause: String? {
-    let worst = designs[0].worstOutage
-    return ReportSummary([worst.outcome]).causes[0].reason(for: .callDowntime).map {
-      "After \(worst.trial.title), the users of A are down \($0)."
-    }
-  }
-
-  func costSentence(of design: DesignAssessment) -> String {
-    let cost = design.cost
-    let parts = [
-      (cost.machines, counted(cost.nodes, "node")),
-      (cost.headroom, counted(cost.spareNodes, "spare node")),
-      (cost.controlPlanes, "control planes"), (cost.traffic, "traffic"),
-    ].map { "\(PlainNumber.dollars($0)) for \($1)" }
-    return
-      "\(letter(of: design)), \(title(of: design.design)), costs "
-      + "\(PlainNumber.dollars(cost.total)): \(parts.listed). It runs \(capacity(of: design))."
-  }
-
-  func downtimeSentence(of design: DesignAssessment) -> String {
-    let outages = design.trials.filter { [.outage, .clusterFault].contains($0.trial.kind) }
-    let texts = ScoreRow.callDowntime.texts(ofFigures: outages.map { $0.card[.callDowntime] })
-    return "\(letter(of: design)): "
-      + zip(outages, texts).map { "\($1) after \($0.trial.title)" }.listed + "."
+  /// Returns why the users of `design` are down in its worst outage; nil if no cause was measured.
+  private func cause(in design: DesignAssessment) -> String? {
+    ReportSummary([design.worstOutage.outcome]).causes[0].reason(for: .callDowntime)
   }
 }

@@ -6,33 +6,51 @@ import FedsimTopologies
 
 /// The report of a plan for Kubernetes: the designs, their scorecards and a recommendation.
 package struct DesignReport: Exportable {
+  /// What the trials have shown about a design. The raw values are those of the JSON key `status`.
+  enum Standing: String {
+    case recommended, meets, fails
+    /// Its figures are within the limits, but not by the safety margin.
+    case failsMargin
+    /// It has not failed, but was stopped once it could not win.
+    case triedInPart
+  }
+
   let ranking: DesignRanking
+  /// The other design that the verdict says could win.
+  let alternative: DesignRanking.Alternative?
 
-  /// The rows that can decide between designs. They are shown by default where they differ.
-  private static let decidingRows: [ScoreRow] = [
-    .callTail, .writeMedian, .rollout, .cost, .callDowntime, .deployBlocked, .healthyEvicted,
-    .badVersion, .clusterFaultDowntime, .clusterFaultDeployBlocked,
-  ]
-
-  package init(_ ranking: DesignRanking) { self.ranking = ranking }
+  package init(_ ranking: DesignRanking) {
+    self.ranking = ranking
+    alternative = ranking.recommended == nil ? nil : ranking.alternative
+  }
 
   var request: KubernetesRequest { ranking.request }
   var designs: [DesignAssessment] { ranking.designs }
 
   func letter(of design: DesignAssessment) -> String {
-    FedsimReporting.letter(designs.firstIndex { $0.design.kind == design.design.kind } ?? 0)
+    FedsimReporting.letter(designs.firstIndex { $0.kind == design.kind } ?? 0)
+  }
+
+  /// Returns the letter and the name of `design`, as in "C (stretched)".
+  func label(of design: DesignAssessment) -> String {
+    "\(letter(of: design)) (\(design.kind.rawValue))"
   }
 
   func names(_ sites: [Site]) -> String { sites.map(request.base.shortName).listed }
+
+  func time(_ nanoseconds: Int64?) -> String { PlainNumber.duration(nanoseconds ?? 0) }
 
   /// Returns a description of `design` that can stand in a sentence.
   func title(of design: Design) -> String {
     let (workers, control) = (names(design.workers.map(\.site)), names(design.controlSites))
     return switch design.kind {
     case .current: "today's design in \(workers)"
+    case .adjusted: "today's design in \(workers) with other settings"
     case .oneRegion: "one cluster in three zones of \(workers)"
     case .remoteWorkers: "one control plane in \(control) with workers in \(workers)"
-    case .stretched: "one cluster whose control plane is stretched over \(control)"
+    case .stretched:
+      "one cluster whose \(request.isManaged ? "self-run " : "")control plane is stretched over "
+        + control
     case .flux: "independent clusters under Flux in \(workers)"
     case .standby: "independent clusters under Flux in \(workers), which grow only during an outage"
     case .argoCD: "independent clusters in \(workers), under Argo CD in \(control)"
@@ -42,48 +60,47 @@ package struct DesignReport: Exportable {
     }
   }
 
+  func standing(of design: DesignAssessment) -> Standing {
+    guard design.isViable(request.limits) else {
+      return design.failsOnlyByMargin(request.limits) ? .failsMargin : .fails
+    }
+    return !design.isWhole ? .triedInPart : design.kind == designs[0].kind ? .recommended : .meets
+  }
+
   /// Returns a few words on whether `design` meets the requirements.
   func status(of design: DesignAssessment) -> String {
-    guard design.survives else {
+    guard !design.staysDown else {
       return "fails: users stay down after \(design.worstOutage.trial.title)"
     }
-    let failures = design.failures(request.limits)
-    guard failures.isEmpty else {
-      return "fails \(design.isComplete ? "" : "at least ")\(failures.map(\.option).listed)"
+    let missed = design.failures(request.limits).map(\.option).listed
+    let part = design.isWhole ? "" : "; tried in part"
+    return switch standing(of: design) {
+    case .recommended: "recommended"
+    case .meets: "meets the requirements"
+    case .fails: "fails \(missed)\(part)"
+    case .failsMargin: "misses only the safety margin of \(missed)\(part)"
+    case .triedInPart:
+      (ranking.tooCloseToCall.contains { $0.kind == design.kind } ? "ties with A" : "cannot win")
+        + part
     }
-    return design.design.kind == ranking.recommended?.design.kind
-      ? "recommended" : "meets the requirements"
   }
 
   func name(of design: DesignAssessment) -> BadgedName {
     let style: Style =
-      !design.passes(request.limits) ? .bad : letter(of: design) == "A" ? .good : .plain
-    return BadgedName(design.design.kind.rawValue, letter: letter(of: design), style: style)
+      !design.isViable(request.limits) ? .bad : letter(of: design) == "A" ? .good : .plain
+    return BadgedName(design.kind.rawValue, letter: letter(of: design), style: style)
   }
 
-  /// Returns the table of the designs at `indexes`, whose deciding rows are those that differ.
-  func table(of indexes: [Int]) -> ScorecardTable {
-    let cards = indexes.map { designs[$0].card }
-    let differing = Self.decidingRows.filter { row in
-      let figures = cards.compactMap { $0[row] }
-      return cards.count == 1 && row != .healthyEvicted
-        || Set(row.texts(ofFigures: figures)).count > 1
-    }
-    return ScorecardTable(
-      cards: cards, names: indexes.map { name(of: designs[$0]) },
-      provider: designs.flatMap(\.trials[0].outcome.regions).commonProvider,
-      failureTitle: "Worst trial (\(PlainNumber.duration(request.outage.nanoseconds)) outage)",
-      isComparable: (true, indexes.allSatisfy { designs[$0].isComplete }), decidingRows: differing)
+  /// The best design of each topology, and today's.
+  var featured: [DesignAssessment] {
+    let best = ranking.bestOfEachTopology.map(\.kind) + [.current]
+    return designs.filter { best.contains($0.kind) || $0.kind == ranking.rival?.kind }
   }
 
-  /// The indexes of the three designs that a reader most wants to compare.
-  var featured: [Int] {
-    let all = designs.map(\.design.kind)
-    let preferred: [Design.Kind?] = [
-      all.first, .current, ranking.runnerUp?.design.design.kind, .stretched,
-    ]
-    let kinds = (preferred.compactMap(\.self).filter(all.contains) + all).distinct.prefix(3)
-    return designs.indices.filter { kinds.contains(all[$0]) }
+  /// The designs that the verdict compares.
+  var named: [DesignAssessment] {
+    let kinds = [designs[0].kind, ranking.rival?.kind, alternative?.design.kind]
+    return designs.filter { kinds.contains($0.kind) }
   }
 
   var details: [(title: String, items: [String])] {
@@ -94,10 +111,10 @@ package struct DesignReport: Exportable {
     ]
   }
 
-  /// Returns what each letter stands for.
-  func legend(isShort: Bool) -> [BadgedName] {
-    let width = designs.map(\.design.kind.rawValue).width
-    return designs.map { design in
+  /// Returns what the letter of each of `shown` stands for.
+  func legend(of shown: [DesignAssessment], isShort: Bool) -> [BadgedName] {
+    let width = shown.map(\.kind.rawValue).width
+    return shown.map { design in
       var name = name(of: design)
       name.text =
         isShort
@@ -107,23 +124,29 @@ package struct DesignReport: Exportable {
     }
   }
 
-  package func report(in frame: ReportFrame) -> Report {
-    guard frame.format != .html else {
-      return Report(cover: { cover }, sections: pageSections(in: frame))
-    }
-    let legend = legend(isShort: frame.format == .terminal)
-    let lines = ReportBlock.lines(
-      legend.flatMap { name -> [Line] in
+  func legendBlock(of shown: [DesignAssessment], in frame: ReportFrame) -> ReportBlock {
+    let names = legend(of: shown, isShort: frame.format == .terminal)
+    guard frame.format == .terminal else { return .legend(names) }
+    return .lines(
+      names.flatMap { name -> [Line] in
         let text = "\(name.letter) \(name.text)"
         return (text.columns > frame.width ? text.wrapped(to: frame.width) : [text]).map {
           Line($0)
         }
       })
-    var whole = table(of: Array(designs.indices))
-    whole.decidingRows = table(of: featured).decidingRows
+  }
+
+  package func report(in frame: ReportFrame) -> Report {
+    guard frame.format != .html else {
+      return Report(cover: { cover }, sections: pageSections(in: frame))
+    }
+    guard frame.format != .terminal || frame.options.charts?.isEmpty == false else {
+      let screen = blocks(of: featured, in: frame) + [.group(ReportBlock.paragraphs(summary))]
+      return Report(cover: { cover }, sections: [ReportSection("", screen)])
+    }
     let screen = PlanScreen(
-      designs: [frame.format == .terminal ? lines : .legend(legend)], table: whole,
-      featured: featured, verdict: summary, details: details)
-    return Report(cover: { cover }, sections: screen.sections(pictures: [], in: frame))
+      designs: [legendBlock(of: designs, in: frame)], table: wholeTable, featured: [],
+      verdict: summary, details: details)
+    return Report(cover: { cover }, sections: screen.sections(pictures: [sizingSection], in: frame))
   }
 }

@@ -16,8 +16,6 @@ struct ScorecardTable {
   var failureTitle: String = "Failures"
   /// Whether the designs had the same load, and the same faults.
   var isComparable: (normal: Bool, failures: Bool) = (false, false)
-  /// The rows to show unless all are wanted; nil to choose them by what happened.
-  var decidingRows: [ScoreRow]?
   var costTitle: String = ScoreRow.cost.title
 
   /// Returns the indexes of the designs that are clearly best in `row`. There are none unless all
@@ -57,9 +55,6 @@ struct ScorecardTable {
 
   /// Returns the rows to show.
   func rows(_ detail: Detail) -> [ScoreRow] {
-    if let decidingRows, detail > .all {
-      return decidingRows.filter { row in cards.contains { $0[row] != nil } }
-    }
     let (harms, latency) = (harms, leadingLatency)
     return ScoreRow.allCases.filter { row in
       let isAlwaysShown = row.isNormal || row.has(.alwaysShown)

@@ -48,9 +48,7 @@ struct PlanScreen {
       ]
     }
     let forms =
-      ScorecardTable.Detail.allCases.filter { $0 > .all || table.decidingRows == nil }.map {
-        ($0, verdict.count)
-      }
+      ScorecardTable.Detail.allCases.map { ($0, verdict.count) }
       + (1..<max(1, verdict.count)).reversed().map { (.harms, $0) }
     return forms.lazy.map(blocks).first { frame.height(of: $0) + Self.closingLines <= limit }
       ?? blocks(.harms, 1)

@@ -29,7 +29,9 @@ extension ScenarioSchema {
       Key.stored("namespace", \.namespace, .name, "The namespace of the service."),
       Key.manual(
         "endpoints", .perCluster(.integer(0...100_000)),
-        "The clusters that run the service, each with its initial number of ready pods."),
+        "The clusters that run the service, each with its initial number of ready pods. It can "
+          + "also name several regions of one Kubernetes cluster, which then keep their pods as if "
+          + "each had a Deployment of its own."),
       Key.stored(
         "replicas", \.replicas, .optional(.integer(1...10_000)),
         flag: "Kubernetes Deployment spec.replicas",

@@ -115,6 +115,12 @@ extension ResolvedPlan {
     if !service.dependencies.isEmpty {
       values += ["dependsOn": .array(service.dependencies.map(self.service))]
     }
+    let regional = service.backends.flatMap { backend in
+      backend.byRegion.enumerated().filter { $1 > 0 }.map {
+        (plan.regions[$0].name, JSONNode.number($1))
+      }
+    }
+    if !regional.isEmpty { values += ["endpointsByRegion": .object(regional)] }
     if service.isManaged {
       values += ["zones": .array(service.managedZoneCounts.map(JSONNode.number))]
     }

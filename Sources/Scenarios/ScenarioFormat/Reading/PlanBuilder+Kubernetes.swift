@@ -39,6 +39,7 @@ extension PlanBuilder {
       plan.kubernetes.append(cluster)
       loads += cluster.serverLoads(of: groups[group].plan)
     }
+    readKubernetesEndpoints()
     readFederatedClusters(views)
     readGitOps()
   }

@@ -136,6 +136,8 @@ extension PlanBuilder {
       for (cluster, count) in counts.enumerated() {
         var workload = KubernetesLayout.ServiceWorkload(replicas: count)
         (workload.regions, workload.isStateful) = (service.regions, service.hasVolumes)
+        workload.replicasByRegion =
+          service.backends.first { $0.group == plan.kubernetes[cluster].group }?.byRegion ?? []
         workload.hasHardSpread = service.spread == .hard
         (workload.maxReplicas, workload.targetUtilization) = (
           service.maxReplicas, service.targetUtilization

@@ -22,7 +22,9 @@ extension PlanBuilder {
       }
       var service = read(ScenarioSchema.serviceKeys, from: view)
       service.globalBalancer = globalBalancer(view)
-      service.backends = byGroup(view, "endpoints").sorted { $0.key < $1.key }.map {
+      // Those of Kubernetes clusters can depend on their workers, which are read later.
+      let endpoints = root.node("kubernetes") == nil ? byGroup(view, "endpoints") : [:]
+      service.backends = endpoints.sorted { $0.key < $1.key }.map {
         ServicePlan.Backend(group: $0.key, endpoints: $0.value)
       }
       let named =

@@ -8,6 +8,9 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case apiRate = "--kube-api-qps"
   case trafficDistribution = "spec.trafficDistribution"
   case replicas = "spec.replicas"
+  case minReplicas = "spec.minReplicas"
+  case maxReplicas = "spec.maxReplicas"
+  case nodeSelector
   case tolerationSeconds
   case whenUnsatisfiable
   case outOfService = "node.kubernetes.io/out-of-service"
@@ -34,6 +37,8 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case maxDelay = "--rate-limiter-max-delay"
   case noExecutePolicy = "--allow-no-execute-taint-policy"
   case etcdReplicas = "--etcd-replicas"
+  case etcdStorage = "--etcd-storage-mode"
+  case storageClass = "--storage-classes-name"
   case serverReplicas = "--karmada-apiserver-replicas"
   case managerReplicas = "--karmada-controller-manager-replicas"
   case schedulerReplicas = "--karmada-scheduler-replicas"
@@ -60,9 +65,11 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
     case .etcdServers: ("Kubernetes 1.35", "staging/src/k8s.io/apiserver/pkg/server/options")
     case .evictionRate, .nodeGrace: ("Kubernetes 1.35", "cmd/kube-controller-manager/app/options")
     case .apiRate: ("Kubernetes 1.35", "staging/src/k8s.io/controller-manager/options")
-    case .trafficDistribution, .tolerationSeconds, .whenUnsatisfiable:
+    case .trafficDistribution, .nodeSelector, .tolerationSeconds, .whenUnsatisfiable:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/core/v1/types.go")
     case .replicas: ("Kubernetes 1.35", "staging/src/k8s.io/api/apps/v1/types.go")
+    case .minReplicas, .maxReplicas:
+      ("Kubernetes 1.35", "staging/src/k8s.io/api/autoscaling/v2/types.go")
     case .outOfService, .regionLabel, .zoneLabel:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/core/v1")
     case .readIdleTimeout, .pingTimeout:
@@ -77,7 +84,8 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
       ("Karmada 1.18", "cmd/controller-manager/app/options")
     case .maxDelay: ("Karmada 1.18", "pkg/sharedcli/ratelimiterflag")
     case .noExecutePolicy: ("Karmada 1.18", "cmd/webhook/app/options")
-    case .etcdReplicas, .serverReplicas, .managerReplicas, .schedulerReplicas, .webhookReplicas:
+    case .etcdReplicas, .etcdStorage, .storageClass, .serverReplicas, .managerReplicas,
+      .schedulerReplicas, .webhookReplicas:
       ("Karmada 1.18", "pkg/karmadactl/cmdinit")
     case .taintConditions, .taintRemoval, .replicaScheduling, .schedulingType, .divisionPreference,
       .staticWeights, .clusterTolerations, .suspension:

@@ -9,6 +9,8 @@ package struct Design: Sendable {
   /// The kinds, from the simplest to operate. The raw values name the folders of saved scenarios.
   package enum Kind: String, CaseIterable, Sendable {
     case current
+    /// Today's machines with other settings.
+    case adjusted = "current-adjusted"
     case oneRegion = "one-region"
     case remoteWorkers = "remote-workers"
     case flux
@@ -19,91 +21,96 @@ package struct Design: Sendable {
     case karmadaPush = "karmada-push"
     case karmadaPull = "karmada-pull"
 
-    /// Whether each site has a cluster of its own.
+    /// Whether it is a proposed design in which each site has a cluster of its own.
     package var hasSeveralClusters: Bool { self == .flux || self == .standby || hasHub }
     package var hasHub: Bool { [.argoCD, .karmadaPush, .karmadaPull].contains(self) }
+    package var usesTodaysMachines: Bool { self == .current || self == .adjusted }
   }
 
-  /// The workers of one site.
-  package struct Pool: Sendable {
-    package let site: Site
-    /// Their number, including the spare ones.
-    package var count: Int
-    /// The share of the application that they run, and the highest share of the calls that they get
-    /// in an outage. Both are 0 at a site that only completes the quorum of a database.
-    var share: Double = 0
-    var peak: Double = 0
+  /// The answers to the question of stretching or federating.
+  package enum Topology: String, CaseIterable, Sendable {
+    case independent, stretched, remoteWorkers, oneRegion
   }
 
   package let kind: Kind
-  package let workers: [Pool]
+  package let topology: Topology
+  /// The application as it runs in this design; for a standby, once that has grown.
+  package let sizing: ApplicationSizing
   /// The sites of the only control plane, its leader's first, or the site of the hub.
   package let controlSites: [Site]
 
-  /// All sites whose loss can affect the design.
-  package var sites: [Site] {
-    workers.map(\.site) + controlSites.filter { site in !workers.contains { $0.site == site } }
+  /// The regions that have nodes, as they are in normal operation.
+  package var workers: [ApplicationSizing.Region] {
+    sizing.regions.filter { $0.nodes > 0 }.map { kind == .standby ? $0.asStandby : $0 }
   }
 
-  /// Returns the designs that are possible with the sites of `request`.
+  /// All sites whose loss can affect the design.
+  package var sites: [Site] {
+    (workers.map(\.site) + controlSites + sizing.regions.map(\.site)).withoutRepeats
+  }
+
+  /// Returns the designs that are possible with the sites of `request`. All that span regions get
+  /// the same sizing.
   static func candidates(for request: KubernetesRequest, _ application: PlannedApplication)
     -> [Design]
   {
     let (base, homes) = (request.base, request.workerSites)
     guard let center = request.mostCentral(of: homes) else { return [] }
-    var designs = [current(in: request)].compactMap(\.self)
+    let sizing = ApplicationSizing(application, at: homes, request)
+    let only = sizing.primarySite ?? center
+    var designs = current(application, request)
     designs.append(
-      Design(kind: .oneRegion, workers: request.pools(at: [center]), controlSites: [center]))
-    guard homes.count > 1 else { return designs }
-    var witnesses: [Pool] = []
-    if base.survives != .zone,
-      application.services.contains(where: { $0.replication == .quorum && $0.sites.isEmpty })
-    {
-      witnesses = (request.voterSites(center: center, homes: homes) ?? []).filter {
-        !homes.contains($0)
-      }
-      .map { Pool(site: $0, count: 3) }
+      Design(
+        kind: .oneRegion, topology: .oneRegion,
+        sizing: ApplicationSizing(application, at: [only], request, addsSites: false),
+        controlSites: [only]))
+    let workers = sizing.regions.filter { $0.nodes > 0 }.map(\.site)
+    guard workers.count > 1 else { return designs }
+    func add(_ kind: Kind, _ topology: Topology, control: [Site]) {
+      designs.append(Design(kind: kind, topology: topology, sizing: sizing, controlSites: control))
     }
-    let workers = request.pools(at: homes) + witnesses
     // A managed control plane takes only nodes of its own region.
     if !request.isManaged || center.cloud == nil {
-      designs.append(Design(kind: .remoteWorkers, workers: workers, controlSites: [center]))
+      add(.remoteWorkers, .remoteWorkers, control: [center])
     }
-    designs.append(Design(kind: .flux, workers: workers, controlSites: []))
+    add(.flux, .independent, control: [])
     // Without a limit on the pods, a standby would seem to need no growth. A site of one's own has
     // no machines to order.
-    if application.hasCapacity, base.survives != .zone, homes.allSatisfy({ $0.cloud != nil }) {
-      let small = request.pools(at: homes, hasSpares: false) + witnesses
-      designs.append(Design(kind: .standby, workers: small, controlSites: []))
+    if application.hasCapacity, base.survives != .zone, homes.allSatisfy({ $0.cloud != nil }),
+      sizing.regions.contains(where: { $0.asStandby.nodes < $0.nodes })
+    {
+      add(.standby, .independent, control: [])
     }
-    if let voters = request.voterSites(center: center, homes: homes) {
-      designs.append(Design(kind: .stretched, workers: workers, controlSites: voters))
-    }
+    let voters = request.extended([center], toIndependent: 3, preferring: workers)
+    if voters.count == 3 { add(.stretched, .stretched, control: voters) }
     // A hub can move pods out of a lost region only if it is not lost with it.
     let apart = base.candidates.filter { site in
-      base.survives != .zone && !workers.contains { $0.site.isNear(site) }
+      base.survives != .zone && !workers.contains { $0.isNear(site) }
     }
     let hub = request.nearest(to: center, of: apart) ?? center
+    for kind in Kind.allCases where kind.hasHub { add(kind, .independent, control: [hub]) }
     return designs
-      + Kind.allCases.filter(\.hasHub).map {
-        Design(kind: $0, workers: workers, controlSites: [hub])
-      }
   }
 
-  private static func current(in request: KubernetesRequest) -> Design? {
-    guard let plan = request.base.current, !plan.kubernetes.isEmpty else { return nil }
-    let (sites, counts) = (plan.sites, plan.workersByRegion)
-    let members = plan.kubernetes.flatMap { cluster -> [Int] in
+  /// Returns today's design, and the same with other settings if any could help it.
+  private static func current(_ application: PlannedApplication, _ request: KubernetesRequest)
+    -> [Design]
+  {
+    guard let plan = request.base.current, !plan.kubernetes.isEmpty else { return [] }
+    let control = plan.kubernetes.flatMap { cluster -> [Site] in
       let etcd = plan.groups[cluster.group]
-      return [etcd.preferredLeaderRegion ?? etcd.members[0].region] + etcd.members.map(\.region)
-    }
-    let control = members.reduce(into: [Site]()) {
-      if !$0.contains(sites[$1]) { $0.append(sites[$1]) }
-    }
-    let used = sites.indices.filter { counts[$0] > 0 }
-    var pools = request.pools(at: used.map { sites[$0] })
-    for (position, region) in used.enumerated() { pools[position].count = counts[region] }
-    return Design(kind: .current, workers: pools, controlSites: control)
+      return ([etcd.preferredLeaderRegion ?? etcd.members[0].region] + etcd.members.map(\.region))
+        .map { plan.sites[$0] }
+    }.withoutRepeats
+    let sizing = ApplicationSizing(application, asIn: plan, request)
+    let hasNodes = plan.kubernetes.filter { $0.podNodeCount(of: plan.groups[$0.group]) > 0 }
+    let spansRegions = sizing.regions.contains { $0.nodes > 0 && $0.site != control[0] }
+    let topology: Topology =
+      hasNodes.count > 1
+      ? .independent : control.count > 1 ? .stretched : spansRegions ? .remoteWorkers : .oneRegion
+    return [Kind.current, .adjusted].map {
+      Design(kind: $0, topology: topology, sizing: sizing, controlSites: control)
+    }.filter { $0.kind == .current || !DesignWriter($0, request).changes.isEmpty }
   }
 }
 
@@ -125,52 +132,12 @@ extension Plan {
 }
 
 extension KubernetesRequest {
-  /// Returns the workers that `sites` need. With spares, a site can take its peak at once, and one
-  /// without users runs the whole application of the site that it stands in for.
-  func pools(at sites: [Site], hasSpares: Bool = true) -> [Design.Pool] {
-    let (normal, outages) = (shares(of: sites), sharesInOutages(of: sites))
-    return sites.indices.map { index in
-      let peak = outages.reduce(normal[index]) { max($0, $1.shares[index]) }
-      let share = normal[index] > 0 || !hasSpares ? normal[index] : peak
-      let count = max(3, ((hasSpares ? peak : share) * Double(nodes)).roundedUp)
-      return Design.Pool(
-        site: sites[index], count: base.survives == .zone ? (count + 2) / 3 * 3 : count,
-        share: share,
-        peak: peak)
-    }
-  }
-
-  /// Returns whether one outage of the kind to survive can hit both sites.
-  private func failTogether(_ one: Site, _ other: Site) -> Bool {
-    one.isNear(other) || base.survives == .provider && one.provider == other.provider
-  }
-
   /// The candidate nearest to each group of users, and a standby if one outage could hit them all.
   fileprivate var workerSites: [Site] {
-    let homes = base.users.compactMap { nearest(to: $0.site, of: base.candidates) }
-      .reduce(into: [Site]()) { if !$0.contains($1) { $0.append($1) } }
-    guard base.survives != .zone, let first = homes.first,
-      homes.allSatisfy({ failTogether(first, $0) })
-    else { return homes }
-    let others = base.candidates.filter { site in !homes.contains { failTogether($0, site) } }
-    return homes + [nearest(to: first, of: others)].compactMap(\.self)
-  }
-
-  /// Returns three sites of which no outage hits two, preferring those with workers; nil if there
-  /// are not that many.
-  fileprivate func voterSites(center: Site, homes: [Site]) -> [Site]? {
-    var voters = [center]
-    while voters.count < 3 {
-      func usable(_ sites: [Site]) -> [Site] {
-        sites.filter { site in !voters.contains { failTogether($0, site) } }
-      }
-      guard
-        let next = nearest(to: center, of: usable(homes))
-          ?? nearest(to: center, of: usable(base.candidates))
-      else { return nil }
-      voters.append(next)
-    }
-    return voters
+    let homes = base.users.compactMap { nearest(to: $0.site, of: base.candidates) }.withoutRepeats
+    guard base.survives != .zone, !homes.isEmpty else { return homes }
+    let replicas = application.services.filter(\.isDatabase).flatMap(\.sites)
+    return extended(homes, toIndependent: 2, preferring: replicas)
   }
 }
 

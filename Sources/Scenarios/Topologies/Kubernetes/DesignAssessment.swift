@@ -5,97 +5,84 @@ import FedsimResults
 import FedsimScorecards
 import FedsimSimKernel
 
-/// What one trial has shown.
-package struct TrialResult: Sendable {
-  package let trial: DesignTrial
-  package let outcome: Outcome
-  /// Its figures. An outage that will not end before its fault has no value.
-  package let card: Scorecard
-  /// Whether a longer run would tell nothing more.
-  let isSettled: Bool
-
-  init(_ trial: DesignTrial, _ outcome: Outcome, _ request: KubernetesRequest) {
-    var card = Scorecard(outcome)
-    if !trial.excusedSites.isEmpty {
-      let others = request.base.users.filter { !trial.excusedSites.contains($0.site) }
-      card[.callDowntime] = others.map { Scorecard(outcome, region: $0.site.name)[.callDowntime] }
-        .reduce(nil, ScoreFigure.worse)
-    }
-    func isOpen(_ row: ScoreRow, beyond limit: Int64) -> Bool {
-      card[row]?.isUnrecovered == true || card[row]?.value ?? 0 > limit
-    }
-    // A run is steady if it has spent its last three tenths without an outage that could still end.
-    let steady = trial.length.nanoseconds / 10 * 7
-    let isTransient = outcome.labelValues(.kind, of: .deployBlockedBy).contains(
-      Blocker.gitOpsPod.rawValue)
-    let isChanging =
-      trial.kind == .normal
-      ? card[.rollout]?.value == nil
-      : trial.canRecover && isOpen(.callDowntime, beyond: steady)
-        || trial.kind == .outage && isTransient && isOpen(.deployBlocked, beyond: steady)
-    isSettled = trial.isWhole || !isChanging
-    for row in [ScoreRow.callDowntime, .deployBlocked, .podsMissingFor]
-    where (isSettled || row != .callDowntime) && !trial.plan.faults.isEmpty
-      && isOpen(row, beyond: DesignTrial.longestRecovery(in: trial.length))
-    {
-      card[row]?.value = nil
-    }
-    (self.trial, self.outcome, self.card) = (trial, outcome, card)
-  }
-}
-
-/// The figures of one design over the trials that have been simulated.
+/// The figures of one design over the trials that have been simulated. Further trials can only make
+/// them worse.
 package struct DesignAssessment: Sendable {
   package let design: Design
-  /// The results, normal operation first.
+  /// The longest result of each trial, normal operation first.
   package let trials: [TrialResult]
-  /// The trials that were left out, because the design had failed already.
+  /// The trials that were left out, because the design could not win any more.
   package let skipped: [DesignTrial]
   package let cost: DesignCost
   /// Normal operation from the first trial, and each row of failures from its worst trial.
-  package private(set) var card: Scorecard
+  package let card: Scorecard
+  /// The same from the shortened trials alone, which have all seeds.
+  private let shortenedCard: Scorecard
+  package let seedCount: Int
+  /// Whether every trial has become steady, and whether every one has been simulated to its end.
+  package let isCovered: Bool
+  package let isWhole: Bool
 
+  /// `results` has the shortened run of each trial, and its whole run if that is another one.
   init(
-    _ design: Design, _ trials: [TrialResult], skipped: [DesignTrial], _ request: KubernetesRequest
+    _ design: Design, _ results: [(shortened: TrialResult, whole: TrialResult?)],
+    skipped: [DesignTrial], _ request: KubernetesRequest
   ) {
-    (self.design, self.trials, self.skipped) = (design, trials, skipped)
+    let shortened = results.map(\.shortened)
+    self.design = design
+    self.skipped = skipped
+    trials = results.map { $0.whole ?? $0.shortened }
     cost = DesignCost(design, request, plan: trials[0].trial.plan, outcome: trials[0].outcome)
-    card = trials[0].card
+    shortenedCard = Self.card(of: shortened, cost: cost)
+    // A whole run has only one seed, so the others still count with what has ended in them.
+    let others = results.filter { $0.whole != nil }.map(\.shortened.closed)
+    card = Self.card(of: trials + others, cost: cost)
+    seedCount = shortened.map(\.outcome.runs.count).min() ?? 0
+    isCovered = skipped.isEmpty && shortened.allSatisfy(\.isSettled)
+    isWhole = isCovered && trials.allSatisfy(\.isWhole)
+  }
+
+  private static func card(of results: [TrialResult], cost: DesignCost) -> Scorecard {
+    var card = results[0].card
     card[.cost] = ScoreFigure(value: cost.total)
-    for result in trials {
-      switch result.trial.kind {
-      case .normal: break
-      case .outage: card.addFailures(of: result.card)
-      case .badRollout: card[.badVersion] = result.card[.badVersion]
-      case .clusterFault:
-        for (row, own) in [
-          (ScoreRow.clusterFaultDowntime, ScoreRow.callDowntime),
-          (.clusterFaultDeployBlocked, .deployBlocked),
-        ] {
-          card[row] = ScoreFigure.worse(card[row], result.card[own])
+    for result in results {
+      let rows: [(row: ScoreRow, own: ScoreRow)] =
+        switch result.trial.kind {
+        case .normal, .outage: []
+        case .badRollout: [(.badVersion, .badVersion)]
+        case .clusterFault:
+          [
+            (.clusterFaultDowntime, .callDowntime), (.clusterFaultDeployBlocked, .deployBlocked),
+            (.dataLoss, .dataLoss),
+          ]
         }
-      }
+      for (row, own) in rows { card[row] = ScoreFigure.worse(card[row], result.card[own]) }
+      if result.trial.kind == .outage { card.addFailures(of: result.card) }
     }
     // A later step of a progressive sync can overtake an earlier one, which a few seeds may not
     // show.
-    if trials[0].trial.plan.gitOps?.settings.isCentral == true, card[.badVersion] != nil {
-      card[.badVersion] = ScoreFigure(value: 1_000_000)
+    if let gitOps = results[0].trial.plan.gitOps?.settings, gitOps.isCentral, gitOps.wave != nil {
+      card[.badVersion] = ScoreFigure(value: nil)
     }
+    return card
   }
 
-  /// Whether every trial has been simulated to its end.
-  package var isComplete: Bool { skipped.isEmpty && trials.allSatisfy(\.isSettled) }
-  package var seedCount: Int { trials.map(\.outcome.runs.count).min() ?? 0 }
+  package var kind: Design.Kind { design.kind }
 
-  /// Whether no outage has been found during which the users stay down.
-  package var survives: Bool { card[.callDowntime]?.value != nil }
+  /// Whether an outage has been found during which the users stay down.
+  package var staysDown: Bool { card[.callDowntime].map { $0.value == nil } ?? false }
 
-  /// The outage with the longest downtime of users.
-  package var worstOutage: TrialResult {
-    let outages = trials.filter { $0.trial.kind == .outage }
-    return outages.first { $0.card[.callDowntime] == card[.callDowntime] } ?? outages.first
-      ?? trials[0]
+  /// Whether whole trials have shown that the users are served again in every outage.
+  package var survives: Bool { isWhole && !staysDown }
+
+  /// Returns the trial of this `kind` with the longest downtime of users; nil if none was tried.
+  package func worstTrial(of kind: DesignEvent.Kind) -> TrialResult? {
+    let own = trials.filter { $0.trial.kind == kind }
+    let worst = own.map { $0.card[.callDowntime] }.reduce(nil, ScoreFigure.worse)
+    return own.first { $0.card[.callDowntime] == worst }
   }
+
+  package var worstOutage: TrialResult { worstTrial(of: .outage) ?? trials[0] }
 
   /// The workers and the replicas of each site when a run begins.
   package var regions: [(site: Site, nodes: Int, replicas: Int?)] {
@@ -113,35 +100,73 @@ package struct DesignAssessment: Sendable {
     }
   }
 
-  /// Returns how much `row` varies between seeds. For a time from one seed, a fifth is assumed.
-  func spread(of row: ScoreRow) -> Int64 {
-    guard let figure = card[row], row.unit == .nanoseconds else { return 0 }
-    return figure.bySeed.count > 1 ? figure.spread : (figure.value ?? 0) / 5
+  /// Returns the figure of `row`, which is zero at best while its trials are still to come.
+  func bestCase(of row: ScoreRow) -> ScoreFigure? {
+    card[row] ?? (isCovered || row.isNormal ? nil : ScoreFigure(value: 0))
+  }
+
+  /// Returns how much `row` varies between seeds. A few seeds can agree by chance, so it is at
+  /// least a fifth of a time, and for a downtime the 5 s by which the phase of a health check moves
+  /// it.
+  package func spread(of row: ScoreRow) -> Int64 {
+    guard let figure = shortenedCard[row], row.unit == .nanoseconds, row != .dataLoss else {
+      return 0
+    }
+    let least: Int64 =
+      switch row {
+      case .callDowntime, .clusterFaultDowntime, .deployBlocked: 5_000_000_000
+      // The p99 of calls within a region varies by milliseconds with the zones of the pods.
+      case .callTail: 5_000_000
+      // A few seconds of a rollout are no reason to choose a design.
+      case .rollout: 30_000_000_000
+      default: 0
+      }
+    return max(figure.spread, (figure.value ?? 0) / 5, least)
+  }
+
+  /// Returns the worst seed of `row`; nil if the figure has no bound.
+  package func worstValue(of row: ScoreRow) -> Int64? {
+    guard let figure = bestCase(of: row) else { return nil }
+    guard let value = figure.value else { return row == .badVersion ? 1_000_000 : nil }
+    return row.isNormal ? figure.bySeed.compactMap(\.self).reduce(value, max) : value
   }
 
   /// Returns the number that is compared with a limit: the worst seed, plus a margin for the seeds
   /// that were not simulated. It is nil if the figure has no bound.
   package func judgedValue(of row: ScoreRow) -> Int64? {
-    guard let figure = card[row], let value = figure.value else { return nil }
-    let worst = max(value, figure.bySeed.compactMap(\.self).max() ?? 0)
+    guard let worst = worstValue(of: row) else { return nil }
+    let spread = shortenedCard[row]?.spread ?? 0
     return switch row {
-    case .cost, .badVersion: value
+    case .cost, .badVersion, .dataLoss: worst
     // The takeover of a manager depends on several timers whose phases vary.
-    case .deployBlocked: worst + max(figure.spread, worst / 2)
-    default: worst + max(figure.spread, worst / 5)
+    case .deployBlocked: worst + max(spread, worst / 2)
+    default: worst + max(spread, worst / 5)
     }
+  }
+
+  /// Returns the longest downtime whose judged value meets `limit`.
+  package func longestPassing(_ limit: DesignLimit) -> Int64 {
+    min(limit.value / 6 * 5, limit.value - (shortenedCard[limit.row]?.spread ?? 0))
   }
 
   /// Returns those of `limits` that the design is known not to meet.
   package func failures(_ limits: [DesignLimit]) -> [DesignLimit] {
     limits.filter { limit in
-      let isKnown =
-        isComplete || card[limit.row] != nil && (limit.row != .rollout || trials[0].isSettled)
-      return isKnown && judgedValue(of: limit.row) ?? .max > limit.value
+      bestCase(of: limit.row) != nil && (limit.row != .rollout || trials[0].isSettled)
+        && judgedValue(of: limit.row) ?? .max > limit.value
     }
   }
 
-  package func passes(_ limits: [DesignLimit]) -> Bool {
-    isComplete && survives && failures(limits).isEmpty
+  /// Returns whether every figure is within its limit, although some lack the safety margin.
+  package func failsOnlyByMargin(_ limits: [DesignLimit]) -> Bool {
+    let missed = failures(limits)
+    return !staysDown && !missed.isEmpty
+      && missed.allSatisfy { worstValue(of: $0.row) ?? .max <= $0.value }
   }
+
+  /// Returns whether nothing that has been tried rules the design out.
+  package func isViable(_ limits: [DesignLimit]) -> Bool { !staysDown && failures(limits).isEmpty }
+
+  /// Returns whether whole trials have shown that it meets `limits`.
+  package func passes(_ limits: [DesignLimit]) -> Bool { isWhole && isViable(limits) }
 }

@@ -22,18 +22,11 @@ package struct DesignCost: Sendable {
   /// `outcome` is that of `plan`, the design's trial without faults.
   init(_ design: Design, _ request: KubernetesRequest, plan: Plan, outcome: Outcome) {
     let prices = request.prices
-    var workers = design.workers.reduce(0) { $0 + $1.count }
-    // Today's clusters are simulated with room for all pods, unless the file says what they can
-    // take.
-    if design.kind == .current,
-      request.base.current?.services.contains(where: { $0.podRate != nil }) != true
-    {
-      workers = max(
-        workers, request.pools(at: design.workers.map(\.site)).reduce(0) { $0 + $1.count })
-    }
-    (nodes, spareNodes) = (min(workers, request.nodes), max(0, workers - request.nodes))
+    let workers = design.workers.reduce(0) { $0 + $1.nodes }
+    nodes = design.kind.usesTodaysMachines ? workers : min(workers, request.nodes)
+    spareNodes = workers - nodes
     (machines, headroom) = (prices.node * Int64(nodes), prices.node * Int64(spareNodes))
-    let hubNodes = plan.workersByRegion.reduce(0, +) - design.workers.reduce(0) { $0 + $1.count }
+    let hubNodes = plan.workersByRegion.reduce(0, +) - design.workers.reduce(0) { $0 + $1.nodes }
     controlPlanes = plan.kubernetes.reduce(prices.node * Int64(hubNodes)) { sum, cluster in
       let members = plan.groups[cluster.group].members.count { !$0.joinsLater }
       let workers = cluster.podNodeCount(of: plan.groups[cluster.group]) - cluster.workerCount

@@ -6,18 +6,26 @@ import FedsimSimKernel
 
 /// The designs of a plan from the best to the worst, and what would change that order.
 package struct DesignRanking: Sendable {
+  /// Another design, with the change of the requirements under which it would be recommended.
+  package struct Alternative: Sendable {
+    package let design: DesignAssessment
+    package let limits: [DesignLimit]
+    package let dropped: [DesignLimit]
+  }
+
   /// The rows that decide between designs that meet the requirements, in order.
   private static let criteria: [ScoreRow] = [
-    .callDowntime, .clusterFaultDowntime, .callTail, .deployBlocked, .cost, .badVersion,
+    .callDowntime, .clusterFaultDowntime, .dataLoss, .callTail, .deployBlocked, .cost, .badVersion,
   ]
 
   package static let rule: String =
-    "Of the designs that meet every requirement, the one with the shortest downtime for users "
-    + "wins. Ties go to the shorter downtime when a whole cluster breaks, then to the lower p99 "
-    + "call latency, the shorter time without deployments, the lower cost, the smaller share for a "
-    + "bad version, and finally the simpler design. Times within your limit are a tie, and --rto "
-    + "counts for both downtimes, so a loose limit buys a lower cost. Figures are also a tie "
-    + "within the spread of the seeds, and within a tenth, or 2% for costs."
+    "Of the designs that meet every requirement, those that recover from a broken cluster come "
+    + "first. Then the one with the shortest downtime for users wins. Ties go to the shorter "
+    + "downtime when a whole cluster breaks, then to the smaller data loss, the lower p99 call "
+    + "latency, the shorter time without deployments, the lower cost, the smaller share for a bad "
+    + "version, and finally the simpler design. Figures within your limit are a tie, and --rto "
+    + "counts for both downtimes, so a loose limit buys a lower cost. Times are also a tie within "
+    + "the spread of the seeds, which is at least a fifth, and costs within 2%."
 
   @Indirect package private(set) var request: KubernetesRequest
   package let designs: [DesignAssessment]
@@ -26,20 +34,21 @@ package struct DesignRanking: Sendable {
     self.request = request
     var (ranked, rest): ([DesignAssessment], [DesignAssessment]) = ([], all)
     func shortfall(_ design: DesignAssessment) -> Int {
-      guard design.survives else {
+      guard !design.staysDown else {
         // Of the designs that leave users down, the one that got furthest has most to tell.
         let survived = design.trials.count {
           $0.trial.kind == .outage && $0.card[.callDowntime]?.value != nil
         }
         return 1_000 - 2 * survived + (design.design.workers.count == 1 ? 1 : 0)
       }
-      return design.failures(request.limits).count + (design.isComplete ? 0 : 10)
+      let failures = design.failures(request.limits).count
+      return failures == 0 ? (design.isCovered ? 0 : 1) : failures + (design.isCovered ? 10 : 20)
     }
     while let least = rest.map(shortfall).min(),
       let next = Self.leaders(of: rest.filter { shortfall($0) == least }, request.limits).first
     {
       ranked.append(next)
-      rest.removeAll { $0.design.kind == next.design.kind }
+      rest.removeAll { $0.kind == next.kind }
     }
     designs = ranked
   }
@@ -49,33 +58,65 @@ package struct DesignRanking: Sendable {
     designs.first.flatMap { $0.passes(request.limits) ? $0 : nil }
   }
 
+  /// The designs that nothing has ruled out yet, the best first.
+  var viable: [DesignAssessment] { designs.filter { $0.isViable(request.limits) } }
+
+  /// The best design of each topology, in their order of rank.
+  package var bestOfEachTopology: [DesignAssessment] {
+    designs.filter { own in
+      designs.first { $0.design.topology == own.design.topology }?.kind == own.kind
+    }
+  }
+
+  /// The best design with the other answer to the question of stretching or federating. If all of
+  /// those fail, it is the usual one for that answer. It is nil if the plan has only one design.
+  package var rival: DesignAssessment? {
+    let federates = designs[0].design.topology == .independent
+    let others = designs.filter { ($0.design.topology == .independent) != federates }
+    return others.first { $0.isViable(request.limits) }
+      ?? others.first { $0.kind == (federates ? .stretched : .flux) } ?? others.first
+      ?? designs.dropFirst().first
+  }
+
   /// Returns whether `one` is clearly worse than `other` in `row`. Values up to `floor` are equal.
   package static func separates(
     _ one: DesignAssessment, above other: DesignAssessment, in row: ScoreRow, floor: Int64 = 0
   ) -> Bool {
-    guard let high = one.card[row], high.value ?? .max > floor, let low = other.card[row] else {
-      return false
-    }
-    // The p99 of calls within a region varies by milliseconds with the zones of the pods.
-    let spread = max(one.spread(of: row), other.spread(of: row), row == .callTail ? 5_000_000 : 0)
-    return row.isClearlyWorse(high.value, than: low.value, spread: spread)
+    guard let high = one.bestCase(of: row), high.value ?? .max > floor,
+      let low = other.bestCase(of: row)
+    else { return false }
+    return row.isClearlyWorse(
+      high.value, than: low.value, spread: max(one.spread(of: row), other.spread(of: row)))
   }
 
-  /// Returns the designs that no criterion separates from the best one, the simplest first.
-  private static func leaders(of designs: [DesignAssessment], _ limits: [DesignLimit])
-    -> [DesignAssessment]
-  {
+  /// Returns the steps of the ranking, each a row with the value up to which it is a tie.
+  private static func steps(_ limits: [DesignLimit]) -> [(row: ScoreRow, floor: Int64)] {
     func limit(_ row: ScoreRow) -> Int64? { limits.first { $0.row == row && row != .cost }?.value }
     let enough = criteria.map {
       ($0, limit($0) ?? ($0 == .clusterFaultDowntime ? limit(.callDowntime) : nil) ?? 0)
     }
-    let tied = (enough + criteria.map { ($0, 0) }).reduce(designs) { left, criterion in
-      let (row, floor) = criterion
-      guard let best = left.min(by: { $0.card[row]?.value ?? .max < $1.card[row]?.value ?? .max })
-      else { return left }
-      return left.filter { !separates($0, above: best, in: row, floor: floor) }
+    return [(.clusterFaultDowntime, .max - 1)] + enough + criteria.map { ($0, 0) }
+  }
+
+  /// Returns the designs that no criterion separates from the best one, the simplest first. Those
+  /// that have not had all trials count with the best figures that they could still get.
+  static func leaders(of designs: [DesignAssessment], _ limits: [DesignLimit]) -> [DesignAssessment]
+  {
+    let tied = steps(limits).reduce(designs) { left, step in
+      func value(_ design: DesignAssessment) -> Int64 {
+        design.bestCase(of: step.row)?.value ?? .max
+      }
+      guard let best = left.min(by: { value($0) < value($1) }) else { return left }
+      return left.filter { !separates($0, above: best, in: step.row, floor: step.floor) }
     }
-    return Design.Kind.allCases.flatMap { kind in tied.filter { $0.design.kind == kind } }
+    return Design.Kind.allCases.flatMap { kind in tied.filter { $0.kind == kind } }
+  }
+
+  /// Returns the row by which the first design beats `other`; nil if none does.
+  package func decidingRow(against other: DesignAssessment) -> ScoreRow? {
+    Self.steps(request.limits).first {
+      Self.separates(other, above: designs[0], in: $0.row, floor: $0.floor)
+    }?.row
   }
 
   /// The designs that need the least relaxed limits: the nearest one for each set of limits, and at
@@ -91,7 +132,7 @@ package struct DesignRanking: Sendable {
     func rows(_ design: DesignAssessment) -> [ScoreRow] {
       design.failures(request.limits).map(\.row)
     }
-    let sorted = designs.filter { $0.survives && $0.isComplete }
+    let sorted = designs.filter { !$0.staysDown && $0.isCovered }
       .sorted { (rows($0).count, excess($0)) < (rows($1).count, excess($1)) }
     let nearest = sorted.reduce(into: [DesignAssessment]()) { found, design in
       if !found.contains(where: { rows($0).allSatisfy(rows(design).contains) }) {
@@ -101,10 +142,9 @@ package struct DesignRanking: Sendable {
     return Array(nearest.prefix(3))
   }
 
-  /// The passing designs that the seeds do not separate from the recommended one.
+  /// The designs that the seeds do not separate from the recommended one.
   package var tooCloseToCall: [DesignAssessment] {
-    Array(
-      Self.leaders(of: designs.filter { $0.passes(request.limits) }, request.limits).dropFirst())
+    Array(Self.leaders(of: viable.filter(\.isCovered), request.limits).dropFirst())
   }
 
   /// Returns the lowest round limit on `row` that `design` meets; nil if its figure has no bound.
@@ -112,35 +152,42 @@ package struct DesignRanking: Sendable {
     design.judgedValue(of: row).map { DesignLimit.justAbove($0, in: row) }
   }
 
-  /// The best other design that a change of the requirements would recommend, with the new limits
-  /// and the limits to drop.
-  package var runnerUp: (design: DesignAssessment, limits: [DesignLimit], dropped: [DesignLimit])? {
-    for design in designs.dropFirst() where design.survives && design.isComplete {
-      let failures = design.failures(request.limits)
-      let dropped = failures.filter { design.judgedValue(of: $0.row) == nil }
-      let tightened = DesignLimit.options.compactMap { row, _ in limit(metBy: design, in: row) }
-      let relaxed = tightened.filter { limit in failures.contains { $0.row == limit.row } }
-      // A limit that only noise separates from the winner's figure would not be a reason to choose.
-      let decisive = tightened.filter {
-        Self.separates(designs[0], above: design, in: $0.row) && !relaxed.contains($0)
-          && $0.value < designs[0].card[$0.row]?.value ?? .max
-      }
-      // A cheaper design may win once a limit that it meets makes its longer downtime acceptable.
-      let loose = DesignLimit.options.prefix(1).compactMap { row, _ -> DesignLimit? in
-        let values = [row, .clusterFaultDowntime].map(design.judgedValue).compactMap(\.self)
-        return relaxed.contains { $0.row == row }
-          ? nil : values.max().map { .justAbove($0, in: row) }
-      }
-      for change in [relaxed] + (loose + decisive).map({ relaxed + [$0] })
-      where !(change + dropped).isEmpty {
-        let limits =
-          request.limits.filter { old in !(change + dropped).contains { $0.row == old.row } }
-          + change
-        if Self.leaders(of: designs.filter { $0.passes(limits) }, limits).first?.design.kind
-          == design.design.kind
-        {
-          return (design, change, dropped)
-        }
+  /// The best other design that would clearly win after a change of the requirements, the rival if
+  /// that would. While it has not had all trials, it only could.
+  package var alternative: Alternative? {
+    let others = [rival].compactMap(\.self) + designs.dropFirst()
+    return others.lazy.filter { !$0.staysDown }.compactMap(alternative).first
+  }
+
+  private func alternative(with design: DesignAssessment) -> Alternative? {
+    let failures = design.failures(request.limits)
+    let dropped = failures.filter { design.judgedValue(of: $0.row) == nil }
+    // Another limit on the data loss would change the replication of every design.
+    guard !failures.contains(where: { $0.row == .dataLoss }) else { return nil }
+    let met = DesignLimit.options.filter { $0.row != .dataLoss }.compactMap {
+      limit(metBy: design, in: $0.row)
+    }
+    let relaxed = met.filter { limit in failures.contains { $0.row == limit.row } }
+    // A limit that only noise separates from the winner's figure would not be a reason to choose.
+    let decisive = met.filter {
+      design.card[$0.row] != nil && !relaxed.contains($0)
+        && Self.separates(designs[0], above: design, in: $0.row)
+    }
+    // A cheaper design may win once a limit that it meets makes its longer downtime acceptable.
+    let downtime = [.callDowntime, .clusterFaultDowntime].compactMap(design.judgedValue).max()
+    let loose = downtime.map { DesignLimit.justAbove($0, in: .callDowntime) }
+      .flatMap { $0.value > request.limit(on: .callDowntime)?.value ?? 0 ? $0 : nil }
+    let changes =
+      [relaxed]
+      + [loose].compactMap(\.self).map { relaxed.filter { $0.row != .callDowntime } + [$0] }
+      + decisive.map { relaxed + [$0] }
+    for change in changes where !(change + dropped).isEmpty {
+      let limits =
+        request.limits.filter { old in !(change + dropped).contains { $0.row == old.row } } + change
+      let field = designs.filter { $0.isViable(limits) }
+      let winners = Self.leaders(of: field, limits).map(\.kind)
+      if winners.first == design.kind, !winners.contains(designs[0].kind) {
+        return Alternative(design: design, limits: change, dropped: dropped)
       }
     }
     return nil

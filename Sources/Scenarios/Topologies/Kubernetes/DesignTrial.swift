@@ -7,100 +7,94 @@ import FedsimScorecards
 import FedsimSimKernel
 
 /// One scenario that a design is tried against. A trial begins with a short run, and is repeated
-/// with a longer one only if it has not become steady.
+/// with a longer one if it has not become steady. Its whole run lasts through the fault's repair.
 package struct DesignTrial: Sendable {
-  package enum Kind: Sendable {
-    case normal, badRollout, outage
-    /// The loss of a cluster's whole control plane, or of all its pods.
-    case clusterFault
-  }
-
-  package let kind: Kind
-  /// The name of its file without the extension, such as "lose-us-east-1".
-  package let name: String
-  /// A phrase such as "the loss of us-east-1".
-  package let title: String
-  /// The sites that lose all their machines.
-  package let lostSites: [Site]
-  /// The sites whose users do not count, because no design could serve them.
-  package let excusedSites: [Site]
-  /// Whether any pod is left with which the users could be served again.
-  let canRecover: Bool
+  package let event: DesignEvent
+  /// The regions and loads of the users who count. The others wait for a lost region by the user's
+  /// choice, or need a database from which a partition cuts them off.
+  let countedUsers: [Labels]
+  /// Whether the partition excuses any users.
+  package let excusesUsers: Bool
   /// The runs from the shortest to the whole trial, each with the time for which it follows the
   /// fault.
   let runs: [(plan: Plan, length: SimDuration)]
   /// The index of the run that counts.
   var stage: Int = 0
 
+  package var kind: DesignEvent.Kind { event.kind }
+  package var name: String { event.name }
+  package var title: String { event.title }
   package var plan: Plan { runs[stage].plan }
   package var length: SimDuration { runs[stage].length }
   var isWhole: Bool { stage == runs.count - 1 }
 
-  private static let start: SimDuration = .seconds(15)
-
-  private struct Event {
-    var kind: Kind = .outage
-    let name: String
-    let title: String
-    var faults: [JSONNode] = []
-    var steps: [JSONNode] = []
-    var lost: [Site] = []
-    var isolated: [Site] = []
-    /// The sites whose pods stop, or lose the users of other sites; nil if no user has to move.
-    var failing: [Site]?
-    var canRecover: Bool = true
+  /// The same trial at its whole length.
+  var whole: DesignTrial {
+    var trial = self
+    trial.stage = runs.count - 1
+    return trial
   }
+
+  private static let start: SimDuration = .seconds(15)
+  /// The time for which a whole trial goes on after the repair. It outlasts a balancer's checks and
+  /// TTL, and the restart of a region.
+  package static let aftermath: SimDuration = .seconds(180)
 
   /// Returns the trials of `design`, normal operation first.
   static func all(of design: Design, _ request: KubernetesRequest) throws(PlanningError)
     -> [DesignTrial]
   {
     let writer = DesignWriter(design, request)
-    let update: JSONNode = [
-      "at": "5s", "do": "updateDeployment", "name": .string(writer.application.updated.name),
-    ]
-    let normal = try DesignTrial(
-      Event(kind: .normal, name: "normal", title: "normal operation", steps: [update]), writer)
-    let bad = Event(
-      kind: .badRollout, name: "bad-rollout", title: "a bad rollout",
-      steps: [update + ["defect": "unready"]])
-    let events = [bad] + outages(of: design, request) + clusterFaults(in: normal.plan, request)
+    let rollouts = DesignEvent.rollouts(of: writer.application.updated?.name)
+    let normal = try DesignTrial(rollouts[0], writer, users: nil)
+    let events =
+      rollouts.dropFirst() + DesignEvent.outages(of: design, request)
+      + DesignEvent.clusterFaults(of: design, in: normal.plan, request)
     return try [normal]
-      + events.map { event throws(PlanningError) in try DesignTrial(event, writer) }
+      + events.map { event throws(PlanningError) in
+        try DesignTrial(event, writer, users: normal.plan)
+      }
   }
 
   /// Returns the times for which the runs of a trial last, or follow its fault.
-  private static func lengths(of event: Event, _ design: Design, _ request: KubernetesRequest)
+  private static func lengths(of event: DesignEvent, _ writer: DesignWriter, _ normal: Plan?)
     -> [SimDuration]
   {
+    let (design, outage) = (writer.design, writer.request.outage)
     // Today's GitOps tool may poll for a commit, where the other designs get a webhook.
-    let isPolling =
-      design.kind == .current && request.base.current?.gitOps?.settings.hasWebhook == false
-    let poll: SimDuration = isPolling ? .seconds(200) : .zero
+    let gitOps = design.kind.usesTodaysMachines ? writer.request.base.current?.gitOps : nil
+    let poll = gitOps?.settings.pollPauses.upperBound ?? .zero
+    let isPolling = gitOps?.settings.hasWebhook == false && !writer.changes.contains(.webhook)
+    let wait = isPolling ? poll : .zero
     switch event.kind {
     case .normal:
-      let stages =
-        design.kind.hasSeveralClusters || design.kind == .current ? design.workers.count : 0
-      let usual = poll + .seconds(70 + 15 * Int64(stages))
-      return [usual, usual * 4]
-    case .badRollout: return [poll + .seconds(30)]
+      let stages = Int64(design.topology == .independent ? design.workers.count : 0)
+      let usual = wait + .seconds(70 + 15 * stages)
+      return [usual, usual * max(4, stages + 1)]
+    case .badRollout: return [wait + .seconds(30), wait * 2 + .seconds(360)]
     case .outage, .clusterFault:
       let grows = design.kind == .standby && event.failing != nil
-      return (grows ? [540] : [180, 360]).map { .seconds($0) }.filter { $0 < request.outage } + [
-        request.outage
-      ]
+      var lengths = (grows ? [540] : [180, 360]).map(SimDuration.seconds)
+      // Users who are all excused do not show that a promotion is still to come.
+      if let promotion = normal?.services.compactMap(\.promoteAfter).max(),
+        design.sizing.primarySite.map({ event.failing?.contains($0) == true }) == true
+      {
+        let least = SimDuration.seconds((promotion.nanoseconds / 42_000_000_000 + 1) * 60)
+        lengths = lengths[0] < least ? [least] : lengths
+      }
+      return lengths.filter { $0 < outage } + [outage]
     }
   }
 
-  private init(_ event: Event, _ writer: DesignWriter) throws(PlanningError) {
-    (kind, name, title) = (event.kind, event.name, event.title)
-    (lostSites, canRecover) = (event.lost, event.canRecover)
+  /// `users` is the plan of the design without faults; nil while that is being written.
+  private init(_ event: DesignEvent, _ writer: DesignWriter, users: Plan?) throws(PlanningError) {
     let (design, request) = (writer.design, writer.request)
-    // Users in an isolated site can reach neither another site nor a majority of a database.
-    let excused =
-      (request.base.excusesLostUsers ? event.lost : [])
-      + (writer.application.hasDatabase && request.base.users.count > 1 ? event.isolated : [])
-    excusedSites = excused
+    self.event = event
+    let waiting = request.base.excusesLostUsers ? event.lost : []
+    let regions = request.base.users.map { Labels([.init(.region, $0.site.name)]) }
+    let counted = users?.users(without: waiting, isolated: event.isolated) ?? regions
+    countedUsers = counted
+    excusesUsers = counted != users?.users(without: waiting, isolated: []) ?? regions
     let growth =
       design.kind == .standby && request.outage > DesignWriter.reactionTime
       ? event.failing.map { writer.growthSteps(from: Self.start, lost: $0) } ?? [] : []
@@ -108,19 +102,16 @@ package struct DesignTrial: Sendable {
     var keys = writer.keys(isFull: !growth.isEmpty)
     if !(event.steps + growth).isEmpty { keys += ["steps": .array(event.steps + growth)] }
     if !event.faults.isEmpty { keys += ["faults": .array(event.faults.map { times + $0 })] }
-    runs = try Self.lengths(of: event, design, request).map { length throws(PlanningError) in
-      let after: SimDuration = length == request.outage ? .seconds(15) : .zero
+    runs = try Self.lengths(of: event, writer, users).map { length throws(PlanningError) in
+      let after = length == request.outage ? Self.aftermath : .zero
       let head: JSONNode = [
         "format": .string(ScenarioSchema.format), "x-tool": ResultFile.tool,
         "title": .string("The design \(design.kind.rawValue) under \(event.title)"),
         "duration": .time(event.faults.isEmpty ? length : Self.start + length + after),
       ]
+      let rules = Self.expectations(of: event, request, users: counted, length: length)
       let root =
-        head + keys + [
-          "expect": .array(
-            Self.expectations(of: event.kind, request, excused: excused, length: length)),
-          "suppressWarnings": .strings(["W202", "W208"]),
-        ]
+        head + keys + ["expect": .array(rules), "suppressWarnings": .strings(["W202", "W208"])]
       let result = ScenarioReader.read(
         bytes: Array(root.text(.document).utf8), name: "\(event.name).json")
       guard var plan = result.plan else {
@@ -134,122 +125,62 @@ package struct DesignTrial: Sendable {
     }
   }
 
-  /// Returns the faults of the cluster with the most replicas: the loss of its API servers, and a
-  /// change that stops all its pods, as a broken network plugin does.
-  private static func clusterFaults(in plan: Plan, _ request: KubernetesRequest) -> [Event] {
-    func replicas(_ cluster: KubernetesPlan) -> Int {
-      cluster.services.reduce(0) { $0 + $1.replicas }
-    }
-    func load(_ cluster: KubernetesPlan) -> Int {
-      cluster.pools.reduce(0) { sum, pool in
-        sum
-          + request.base.users.filter { $0.site == plan.sites[pool.region] }.reduce(0) {
-            $0 + $1.weight
-          }
-      }
-    }
-    let serving = plan.kubernetes.filter { replicas($0) > 0 }
-    guard let cluster = serving.max(by: { (load($0), replicas($0)) < (load($1), replicas($1)) })
-    else { return [] }
-    let etcd = plan.groups[cluster.group]
-    let group: JSONNode = ["group": .string(etcd.name)]
-    let crashes = Set(cluster.machines(of: etcd).map { etcd.members[$0].region }).sorted().map {
-      ["kind": "crash", "process": "apiServer", "target": .string(plan.sites[$0].name)] + group
-    }
-    return [
-      Event(
-        kind: .clusterFault, name: "break-cluster",
-        title: "a change that stops all pods of a cluster",
-        faults: [["kind": "nodeLoss"] + group],
-        failing: cluster.pools.map { plan.sites[$0.region] },
-        canRecover: serving.count > 1),
-      Event(
-        kind: .clusterFault, name: "lose-control-plane", title: "the loss of a control plane",
-        faults: crashes),
-    ]
-  }
-
-  /// Returns the loss of each failure domain, the loss of the hub, and a partition.
-  private static func outages(of design: Design, _ request: KubernetesRequest) -> [Event] {
-    let base = request.base
-    func fileName(_ text: String) -> String {
-      String(text.lowercased().map { $0.isLetter || $0.isNumber ? $0 : "-" })
-    }
-    var events: [Event] = []
-    for site in design.sites {
-      let outage = Outage(at: site, base)
-      let name =
-        "lose-"
-        + fileName(base.survives == .zone ? "zone-of-\(base.shortName(site))" : outage.title)
-      guard !events.contains(where: { $0.name == name }) else { continue }
-      let lost = design.sites.filter(outage.destroys)
-      // The first zone has the first leader of each control plane.
-      let faults: [JSONNode] =
-        base.survives == .zone
-        ? [["kind": "zoneLoss", "region": .string(site.name), "zone": .number(0)]]
-        : lost.map { ["kind": "regionLoss", "region": .string($0.name)] }
-      events.append(
-        Event(
-          name: name, title: "the loss of \(outage.title)", faults: faults, lost: lost,
-          failing: lost,
-          canRecover: !design.workers.allSatisfy { lost.contains($0.site) }))
-    }
-    guard design.sites.count > 1 else { return events }
-    let center =
-      design.controlSites.first ?? request.mostCentral(of: design.sites) ?? design.sites[0]
-    if design.kind.hasHub, !request.isManaged, design.workers.contains(where: { $0.site == center })
-    {
-      let fault: JSONNode = [
-        "kind": "crash", "process": "machine", "group": .string(DesignWriter.hub),
-        "target": .string(center.name),
-      ]
-      events.append(Event(name: "lose-hub", title: "the loss of the hub", faults: [fault]))
-    }
-    // Every design loses contact with workers. Only Karmada acts on members that it cannot reach,
-    // so only its hub is worth a partition of its own.
-    let workers = design.workers.map(\.site)
-    let cut = workers.contains(center) ? center : request.mostCentral(of: workers) ?? workers[0]
-    let cutsHub = cut != center && [.karmadaPush, .karmadaPull].contains(design.kind)
-    return events
-      + ([("partition", cut)] + (cutsHub ? [("partition-hub", center)] : [])).map { name, site in
-        Event(
-          name: name, title: "the isolation of \(base.shortName(site))",
-          faults: [["kind": "partition", "isolate": .string(site.name)]], isolated: [site],
-          failing: [site])
-      }
-  }
-
   /// Returns the expectations with which a saved scenario guards the requirements.
   private static func expectations(
-    of kind: Kind, _ request: KubernetesRequest, excused: [Site], length: SimDuration
-  )
-    -> [JSONNode]
-  {
-    func limit(_ row: ScoreRow) -> DesignLimit? { request.limits.first { $0.row == row } }
+    of event: DesignEvent, _ request: KubernetesRequest, users: [Labels], length: SimDuration
+  ) -> [JSONNode] {
     func rule(_ metric: Metric, _ limit: DesignLimit?, _ more: JSONNode = [:]) -> [JSONNode] {
       limit.map {
         [["metric": .string(metric.rawValue)] + more + ["atMost": .string($0.valueText)]]
       } ?? []
     }
     func recovery(_ row: ScoreRow) -> DesignLimit {
-      DesignLimit(row, min(limit(row)?.value ?? .max, longestRecovery(in: length)))
+      DesignLimit(row, min(request.limit(on: row)?.value ?? .max, longestRecovery(in: length)))
     }
-    func inEachRegion(_ rules: (JSONNode) -> [JSONNode]) -> [JSONNode] {
-      request.base.users.filter { !excused.contains($0.site) }
-        .flatMap { rules(["where": ["region": .string($0.site.name)]]) }
+    let filters = users.map { labels -> JSONNode in
+      ["where": .object(labels.pairs.map { ($0.name.rawValue, .string($0.value)) })]
     }
-    return switch kind {
+    // A cluster that cannot recover shows what it has lost only after the repair.
+    let showsLoss = event.isolated.isEmpty && (event.canRecover || length == request.outage)
+    let loss = showsLoss ? rule(.dataLoss, request.limit(on: .dataLoss)) : []
+    return switch event.kind {
     case .normal:
-      inEachRegion { rule(.callLatency, limit(.callTail), ["stat": "p99"] + $0) }
-        + rule(.rolloutTime, limit(.rollout), ["stat": "max"])
-    case .badRollout: rule(.blastRadius, limit(.badVersion), ["where": ["kind": "rollout"]])
+      filters.flatMap { rule(.callLatency, request.limit(on: .callTail), ["stat": "p99"] + $0) }
+        + rule(
+          .rolloutTime, event.steps.isEmpty ? nil : request.limit(on: .rollout), ["stat": "max"])
+    case .badRollout:
+      rule(.blastRadius, request.limit(on: .badVersion), ["where": ["kind": "rollout"]])
     case .outage:
-      inEachRegion { rule(.callDowntime, recovery(.callDowntime), $0) }
-        + rule(.deployBlocked, limit(.deployBlocked).map { recovery($0.row) })
-    case .clusterFault: rule(.callDowntime, limit(.clusterFaultDowntime).map { recovery($0.row) })
+      filters.flatMap { rule(.callDowntime, recovery(.callDowntime), $0) } + loss
+        + rule(.deployBlocked, request.limit(on: .deployBlocked).map { recovery($0.row) })
+    case .clusterFault:
+      rule(.callDowntime, request.limit(on: .clusterFaultDowntime).map { recovery($0.row) }) + loss
     }
   }
 
   /// Returns the longest downtime that counts as a recovery during an outage of this `length`.
   static func longestRecovery(in length: SimDuration) -> Int64 { length.nanoseconds / 10 * 9 }
+}
+
+extension Plan {
+  /// Returns the labels of the users outside the `lost` sites. In the `isolated` ones, only the
+  /// loads count whose calls need no database.
+  fileprivate func users(without lost: [Site], isolated: [Site]) -> [Labels] {
+    regions.indices.filter { !lost.contains(sites[$0]) }.flatMap { region -> [Labels] in
+      let own = loads.filter { isEndUsers($0) && $0.region == region }
+      let counted = own.filter {
+        !isolated.contains(sites[region]) || !services(of: $0).contains(where: needsDatabase)
+      }
+      let place = Labels.Pair(.region, regions[region].name)
+      return counted.count == own.count && !own.isEmpty
+        ? [Labels([place])] : counted.map { Labels([place, .init(.load, $0.name)]) }
+    }
+  }
+
+  /// Returns whether a call to `service` reaches a replicated database, or a lone pod with volumes.
+  private func needsDatabase(_ service: Int) -> Bool {
+    let own = services[service]
+    return own.replication != nil || own.dependencies.contains(where: needsDatabase)
+      || own.hasVolumes && own.backends.reduce(0) { $0 + $1.endpoints } == 1
+  }
 }

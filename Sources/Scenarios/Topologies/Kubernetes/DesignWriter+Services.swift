@@ -4,51 +4,62 @@ import FedsimPlans
 import FedsimSimKernel
 import FedsimText
 
-// The replicas and autoscalers with which a design runs the application.
+// Writes the sizing of the application as the services of a scenario.
 extension DesignWriter {
-  private typealias Service = PlannedApplication.Service
-
-  /// The highest utilization of the surviving pods for which replicas are planned.
-  private static let highestUtilization: Double = 0.85
   /// The assumed time until operators begin to scale a standby up.
   package static let reactionTime: SimDuration = .seconds(120)
 
   private var isUnderKarmada: Bool { [.karmadaPush, .karmadaPull].contains(design.kind) }
-  private var keepsFile: Bool { design.kind == .current && application.isFromFile }
 
   var services: [JSONNode] {
-    application.services.map { service in
-      guard !keepsFile else { return service.keys }
+    application.services.indices.map { index in
+      let service = application.services[index]
+      guard !design.kind.usesTodaysMachines else { return todaysKeys(of: index) }
       var keys = service.keys.without("replicas").without("endpoints").without("regions")
-      if service.isEntry, keys["globalBalancer"] == nil, design.workers.count > 1 {
-        keys += ["globalBalancer": application.balancer]
+      if service.isEntry, service.replication != .managed, design.workers.count > 1 {
+        keys = keys.adding("globalBalancer", application.balancer)
       }
-      return service.isStateful ? stateful(service, keys) : stateless(service, keys)
+      if let routing = routing(of: service) {
+        keys = keys.without("routing") + ["routing": routing]
+      }
+      return service.isStateful ? stateful(index, keys) : stateless(index, keys)
     }
   }
 
+  /// Returns the routing that keeps calls to `service` in their region; nil if its own does.
+  package func routing(of service: PlannedApplication.Service) -> JSONNode? {
+    let isLone = service.isStateful && service.replicas == 1
+    let hasOwn = service.keys["routing"]?.string ?? "any" != "any"
+    return hasOwn || isLone || service.replication != nil ? nil : "region"
+  }
+
   var loads: [JSONNode] {
-    let hasLocalWorkers = request.base.users.allSatisfy { users in
-      design.workers.contains { $0.site == users.site }
-    }
-    return application.loads.map { hasLocalWorkers || keepsFile ? $0 : $0.without("inCluster") }
+    let keepsCallers =
+      design.kind.usesTodaysMachines
+      || request.base.users.allSatisfy { users in design.workers.contains { $0.site == users.site }
+      }
+    return application.loads.map { keepsCallers ? $0 : $0.without("inCluster") }
   }
 
   /// Clauses on what this design has to change about the services of the current scenario.
   package var caveats: [String] {
-    guard application.isFromFile, !keepsFile else { return [] }
+    guard application.isFromFile, !design.kind.usesTodaysMachines else { return [] }
     var clauses: [String] = []
     if design.workers.count > 1,
       application.services.contains(where: { $0.isEntry && $0.keys["globalBalancer"] == nil })
     {
       clauses.append("a new design gets DNS failover, which the file lacks (--balancer)")
     }
-    let moved = application.services.filter { service in
-      service.keys["endpoints"] != nil
-        || !service.sites.isEmpty && (!service.isStateful || sites(of: service) != service.sites)
+    for (service, storage) in zip(application.services, design.sizing.storage)
+    where service.replication != nil {
+      let added = storage?.sites.filter { !service.sites.contains($0) } ?? []
+      guard !added.isEmpty else { continue }
+      clauses.append(
+        "\(service.name) may have a replica in \(added.map(request.base.shortName).listed)")
     }
-    if !moved.isEmpty { clauses.append("a new design places \(moved.map(\.name).listed) itself") }
-    if isUnderKarmada, application.services.contains(where: { $0.keys["maxReplicas"] != nil }) {
+    let moved = application.services.filter { !$0.isStateful && $0.keys["regions"] != nil }
+    if !moved.isEmpty { clauses.append("\(moved.map(\.name).listed) may run in any region") }
+    if isUnderKarmada, application.services.contains(where: { $0.maxReplicas != nil }) {
       clauses.append("Karmada runs without the pod autoscalers")
     }
     if loads.count(where: { $0["inCluster"] != nil })
@@ -59,146 +70,98 @@ extension DesignWriter {
     return clauses
   }
 
-  // MARK: Stateless services
+  /// Returns the replicas of a service in each cluster, or in each region of the only one.
+  private func endpoints(of service: Int) -> JSONNode {
+    let counts = members.filter { $1.replicas[service] > 0 }.map { name, pool in
+      (design.kind.hasSeveralClusters ? name : pool.site.name, pool.replicas[service])
+    }
+    guard counts.count == 1, !design.kind.hasSeveralClusters else {
+      return ["endpoints": .object(counts.map { ($0, .number($1)) })]
+    }
+    return ["replicas": .number(counts[0].1), "regions": .strings([counts[0].0])]
+  }
 
-  private func stateless(_ service: Service, _ keys: JSONNode) -> JSONNode {
-    guard design.kind.hasSeveralClusters, !isUnderKarmada else {
-      let serving = design.workers.filter { $0.peak > 0 }.map(\.site.name)
-      let total = pooledReplicas(of: service)
-      var keys = keys + ["replicas": .number(total)]
-      if serving.count < design.workers.count, !isUnderKarmada {
-        keys += ["regions": .strings(serving)]
+  /// Returns the weight of a member of Karmada, which divides all services alike.
+  func weight(of pool: ApplicationSizing.Region) -> Int {
+    zip(application.services, pool.replicas).reduce(0) { $0 + ($1.0.isStateful ? 0 : $1.1) }
+  }
+
+  private func stateless(_ index: Int, _ keys: JSONNode) -> JSONNode {
+    let counts = design.sizing.regions.map { $0.replicas[index] }.filter { $0 > 0 }
+    guard !isUnderKarmada else {
+      // The total is one at which the weights leave no member short.
+      let weights = Double(design.workers.reduce(0) { $0 + weight(of: $1) })
+      let totals = design.workers.filter { weight(of: $0) > 0 }.map {
+        (Double($0.replicas[index]) * weights / Double(weight(of: $0))).roundedUp
       }
-      guard let most = service.maxReplicas else { return keys }
-      return isUnderKarmada
-        ? keys.without("maxReplicas").without("targetUtilization")
-        : keys.without("maxReplicas") + ["maxReplicas": .number(max(most, total))]
+      return keys.without("maxReplicas").without("targetUtilization")
+        + ["replicas": .number(min(10_000, totals.max() ?? 1))]
     }
-    let counts = members.map { ($0.name, replicas(of: service, in: $0.pool)) }
-    var keys = keys + ["endpoints": .object(counts.map { ($0, .number($1)) })]
-    let (own, needed) = (service.maxReplicas, mostReplicas(of: service))
-    guard let most = [own, needed].compactMap(\.self).max() else { return keys }
-    keys =
-      keys.without("maxReplicas") + ["maxReplicas": .number(counts.reduce(most) { max($0, $1.1) })]
-    guard own == nil, let utilization = service.utilization else { return keys }
-    // A target just above the normal load leaves the autoscaler idle until an outage.
-    return keys + [
-      "targetUtilization": .string("\(min(95, Int((utilization * 100).rounded()) + 10))%")
-    ]
-  }
-
-  /// Returns the limit of the pod autoscaler that takes over a lost region's users; nil for none.
-  private func mostReplicas(of service: Service) -> Int? {
-    guard [.flux, .argoCD].contains(design.kind), service.utilization != nil,
-      request.base.survives != .zone
-    else { return nil }
-    return design.workers.map { scaled(service, by: $0.peak) }.max()
-  }
-
-  private func scaled(_ service: Service, by share: Double) -> Int {
-    min(10_000, max(min(3, service.replicas), (Double(service.replicas) * share).roundedUp))
-  }
-
-  /// Returns the replicas of a service in the cluster of `pool`, which get no help from elsewhere.
-  private func replicas(of service: Service, in pool: Design.Pool) -> Int {
-    guard !service.isStateful else {
-      let sites = sites(of: service)
-      let total = isSpread(service) ? max(service.replicas, sites.count) : service.replicas
-      return (0..<total).count { sites[$0 % sites.count] == pool.site }
+    guard let own = application.services[index].maxReplicas else {
+      return keys + endpoints(of: index)
     }
-    guard pool.peak > 0 else { return 0 }
-    guard request.base.survives == .zone else { return scaled(service, by: pool.share) }
-    let inOutage = pool.peak * (service.utilization ?? 0) / Self.highestUtilization
-    return (scaled(service, by: max(pool.share, inOutage)) + 2) / 3 * 3
+    let most = counts.reduce(own, max) * (design.kind.hasSeveralClusters ? 1 : counts.count)
+    return keys.without("maxReplicas") + endpoints(of: index)
+      + ["maxReplicas": .number(min(10_000, most))]
   }
 
-  /// Returns the replicas of a service that one scheduler or hub divides among the sites, and moves
-  /// out of a lost one. Neither knows where the users are, so the busiest site decides.
-  private func pooledReplicas(of service: Service) -> Int {
-    let pools = design.workers.filter { $0.peak > 0 }
-    let (sites, nodes) = (pools.map(\.site), Double(pools.reduce(0) { $0 + $1.count }))
-    // The scheduler spreads pods over both zones and nodes, so a site may get the lower of two
-    // shares.
-    let weights = pools.map {
-      isUnderKarmada ? $0.share : min(1 / Double(pools.count), Double($0.count) / nodes)
-    }
-    func factor(_ shares: [Double], isLost: [Bool]) -> Double {
-      let alive = pools.indices.filter { !isLost[$0] }
-      let lost = pools.indices.filter { isLost[$0] }.reduce(0) { $0 + weights[$1] }
-      let total = isUnderKarmada ? weights.reduce(0, +) : 1
-      return alive.map { shares[$0] * (total - lost) / weights[$0] }.max() ?? 0
-    }
-    let busy = (service.utilization ?? 0) / Self.highestUtilization
-    let needed = request.sharesInOutages(of: sites).map {
-      factor($0.shares, isLost: $0.isLost) * busy
-    }
-    let normal = factor(request.shares(of: sites), isLost: pools.map { _ in false })
-    let total = max(pools.count, scaled(service, by: needed.reduce(normal, max)))
-    let zones = request.base.survives == .zone && service.utilization != nil ? 3 * pools.count : 1
-    return min(10_000, (total + zones - 1) / zones * zones)
-  }
-
-  // MARK: Databases
-
-  /// Whether a service with volumes needs a replica in each cluster, because calls cannot leave
-  /// one.
-  private func isSpread(_ service: Service) -> Bool {
-    service.replication == nil && service.replicas > 1
-  }
-
-  /// Returns the sites that take the replicas of a service with volumes in turn.
-  private func sites(of service: Service) -> [Site] {
-    let all = design.workers.sorted { $0.share > $1.share }.map(\.site)
-    let own = service.sites.filter(all.contains)
-    if design.kind.hasSeveralClusters, isSpread(service) { return all }
-    let staysTogether =
-      request.base.survives == .zone
-      || service.replication == .lock && design.kind.hasSeveralClusters
-    let sites = own.isEmpty ? all : own
-    return staysTogether && (own.isEmpty || design.kind.hasSeveralClusters) ? [sites[0]] : sites
-  }
-
-  private func stateful(_ service: Service, _ keys: JSONNode) -> JSONNode {
-    guard design.kind.hasSeveralClusters else {
-      return keys + [
-        "replicas": .number(service.replicas), "regions": .strings(sites(of: service).map(\.name)),
-      ]
-    }
-    let counts = members.map { ($0.name, replicas(of: service, in: $0.pool)) }.filter { $1 > 0 }
+  private func stateful(_ index: Int, _ keys: JSONNode) -> JSONNode {
+    let service = application.services[index]
+    var keys = keys.without("promoteAfter").without("synchronous") + replication(of: index)
+    if keys["synchronous"] != nil { keys = keys.without("replicationLag") }
     // A lone pod is its own primary, which lets the other clusters call it.
-    let isLone = service.replication == nil && !isSpread(service)
-    return (isLone ? keys.without("routing") + ["replication": "primary"] : keys)
-      + ["endpoints": .object(counts.map { ($0, .number($1)) })]
+    if service.replication == nil, service.replicas == 1, design.kind.hasSeveralClusters {
+      keys = keys.without("routing") + ["replication": "primary"]
+    }
+    let sites = design.sizing.storage[index]?.sites ?? []
+    return keys + (service.replication == .managed ? [:] : endpoints(of: index).without("regions"))
+      + ["regions": .strings(sites.map(\.name))]
+  }
+
+  /// Returns the keys of the replication of a service as the sizing has it.
+  func replication(of index: Int) -> JSONNode {
+    guard let storage = design.sizing.storage[index] else { return [:] }
+    let isManaged = application.services[index].replication == .managed
+    let needsPerson = storage.sites.count > 1 && (isManaged || design.topology == .independent)
+    let promotion: JSONNode? = storage.promoteAfter.map { ["promoteAfter": .time($0)] }
+    return (needsPerson ? promotion ?? [:] : [:])
+      + (storage.isSynchronous ? ["synchronous": .bool(true)] : [:])
   }
 
   // MARK: The standby
 
   /// Returns the pods of the application that fit on a full node of `pool`, and the free places.
-  func room(in pool: Design.Pool) -> (perNode: Int, free: Int) {
+  func room(in pool: ApplicationSizing.Region) -> (perNode: Int, free: Int) {
     // Flux's controller is one more pod.
-    let pods = application.services.reduce(1) { $0 + replicas(of: $1, in: pool) }
-    let perNode = (pods + pool.count - 1) / pool.count
-    return (perNode, perNode * pool.count - pods)
+    let pods = pool.replicas.reduce(1, +)
+    let perNode = (pods + pool.nodes - 1) / pool.nodes
+    return (perNode, perNode * pool.nodes - pods)
   }
 
   /// Returns the steps of a standby in an outage that begins at `start`. Other workloads fill its
   /// nodes, and operators scale up the clusters outside the `lost` sites.
   func growthSteps(from start: SimDuration, lost: [Site]) -> [JSONNode] {
-    members.filter { !lost.contains($0.pool.site) && $0.pool.peak > $0.pool.share }.flatMap {
-      name, pool -> [JSONNode] in
+    members.filter { !lost.contains($0.pool.site) }.flatMap { name, pool -> [JSONNode] in
+      let full = design.sizing[pool.site]?.replicas ?? pool.replicas
+      let scalings = full.indices.filter { full[$0] > pool.replicas[$0] }.map { index -> JSONNode in
+        [
+          "at": .time(start + Self.reactionTime), "do": "scaleDeployment",
+          "name": .string(application.services[index].name), "group": .string(name),
+          "replicas": .number(full[index]), "timeout": "1h",
+        ]
+      }
       let filler: JSONNode = [
         "at": "1s", "do": "createDeployment", "name": "other-workloads", "group": .string(name),
         "replicas": .number(room(in: pool).free), "timeout": "1h",
       ]
-      let scalings = application.services.filter { !$0.isStateful }.map { service -> JSONNode in
-        [
-          "at": .time(start + Self.reactionTime), "do": "scaleDeployment",
-          "name": .string(service.name),
-          "group": .string(name), "replicas": .number(scaled(service, by: pool.peak)),
-          "timeout": "1h",
-        ]
-      }
-      return [filler] + scalings
+      return scalings.isEmpty ? [] : [filler] + scalings
     }
+  }
+}
+
+extension JSONNode {
+  /// Returns this object with `value` for `key`, unless it has that key already.
+  func adding(_ key: String, _ value: JSONNode) -> JSONNode {
+    self[key] == nil ? self + .object([(key, value)]) : self
   }
 }

@@ -14,7 +14,7 @@ package struct DesignWriter {
 
   /// The name of the cluster that manages the others.
   static let hub: String = "hub"
-  /// The time for which pods stay on a lost node, or in a lost cluster, before they are moved.
+  /// The time for which a pipeline or a hub waits for a lost cluster.
   package static let toleration: String = "1m"
 
   package init(_ design: Design, _ request: KubernetesRequest) {
@@ -26,7 +26,9 @@ package struct DesignWriter {
   /// The keys of the design without faults, steps or expectations. A standby that `isFull` has no
   /// room for further pods once the steps of `fillers` have run, and orders nodes for them.
   func keys(isFull: Bool = false) -> JSONNode {
-    GeographyWriter(request.base).keys(for: design.sites + request.base.users.map(\.site))
+    GeographyWriter(request.base).keys(
+      for: design.sites + request.base.users.map(\.site),
+      usesAllZones: !design.kind.usesTodaysMachines)
       + clusters(isFull: isFull) + ["services": .array(services), "load": .array(loads)]
   }
 
@@ -39,26 +41,24 @@ package struct DesignWriter {
 
   /// The pools with the names of their clusters. The smallest comes first, because it is the first
   /// wave of a rollout.
-  var members: [(name: String, pool: Design.Pool)] {
-    design.workers.sorted { ($0.share, $0.site.name) < ($1.share, $1.site.name) }.enumerated()
+  var members: [(name: String, pool: ApplicationSizing.Region)] {
+    design.workers.sorted { ($0.size, $0.site.name) < ($1.size, $1.site.name) }.enumerated()
       .map { ("member-\($0 + 1)", $1) }
   }
 
-  private func isManaged(_ site: Site) -> Bool { request.isManaged && site.cloud != nil }
-
   private func controlPlane(at site: Site) -> JSONNode {
-    .string((isManaged(site) ? "managed:" : "") + site.name)
+    .string((request.isManaged(at: site) ? "managed:" : "") + site.name)
   }
 
   /// The other pods of each node. Spare nodes add room, and no pods.
   var podsPerNode: Int {
     let usual = request.base.current?.kubernetes.first?.settings.podsPerNode ?? 30
-    return min(usual, usual * request.nodes / design.workers.reduce(0) { $0 + $1.count })
+    return min(usual, usual * request.nodes / design.workers.reduce(0) { $0 + $1.nodes })
   }
 
   private func clusters(isFull: Bool) -> JSONNode {
     let ownClusters = current["kubernetes"].map { $0.elements ?? [$0] } ?? []
-    guard design.kind != .current else { return currentClusters(ownClusters) }
+    guard !design.kind.usesTodaysMachines else { return currentClusters(ownClusters) }
     let shared =
       JSONNode.object(
         ["version", "maxPods", "podStart"].compactMap { key in
@@ -66,17 +66,17 @@ package struct DesignWriter {
         })
       + ["podsPerNode": .number(podsPerNode)]
     guard design.kind.hasSeveralClusters else {
-      let nodes = JSONNode.object(design.workers.map { ($0.site.name, .number($0.count)) })
+      let nodes = JSONNode.object(design.workers.map { ($0.site.name, .number($0.nodes)) })
       return ["kubernetes": onlyControlPlane + ["nodes": nodes] + shared]
     }
     let members = members.map { name, pool -> JSONNode in
       let head: JSONNode =
         [
           "name": .string(name), "controlPlane": controlPlane(at: pool.site),
-          "nodes": .number(pool.count),
+          "nodes": .number(pool.nodes),
         ] + etcd()
       guard isFull else { return head + shared }
-      let most = max(pool.count, (pool.peak * Double(request.nodes)).roundedUp)
+      let most = design.sizing[pool.site]?.nodes ?? pool.nodes
       return head + shared.without("maxPods") + [
         "maxPods": .number(podsPerNode + room(in: pool).perNode),
         "autoscaler": ["maxNodesPerZone": .number(most)],
@@ -86,7 +86,7 @@ package struct DesignWriter {
     let hub = design.controlSites.map { site -> JSONNode in
       [
         "name": .string(Self.hub), "controlPlane": controlPlane(at: site),
-        "nodes": .number(isManaged(site) ? 3 : 0), "podsPerNode": .number(0),
+        "nodes": .number(request.isManaged(at: site) ? 3 : 0), "podsPerNode": .number(0),
       ]
     }
     return ["kubernetes": .array(members + hub)] + delivery
@@ -101,7 +101,7 @@ package struct DesignWriter {
       "electionTimeout": .time(heartbeat * EtcdTiming.advisedRoundTrips),
     ]
     let machines = JSONNode.object(design.controlSites.map { ($0.name, .number(1)) })
-    return ["controlPlane": machines] + etcd(timers) + ["toleration": .string(Self.toleration)]
+    return ["controlPlane": machines] + etcd(timers)
   }
 
   /// Returns the key `etcd` with `settings`, and with the current scenario's `skipIdleHeartbeats`.
@@ -115,8 +115,8 @@ package struct DesignWriter {
 
   private func currentClusters(_ own: [JSONNode]) -> JSONNode {
     // The reader adds the etcd clusters of `kubernetes` again.
-    let delivery = ["gitops", "federation"].compactMap { key in
-      current[key].map { (key: key, value: $0.without("services")) }
+    let delivery = [("gitops", todaysGitOps), ("federation", current["federation"])].compactMap {
+      key, value in value.map { (key: key, value: $0.without("services")) }
     }
     let plan = request.base.current
     let document = plan.flatMap { try? JSONParser.parseStrictly(Array($0.document.utf8)) }
@@ -138,8 +138,7 @@ package struct DesignWriter {
     case .standby: return ["gitops": flux + ["applyInterval": "1000h"]]
     case .argoCD: return ["gitops": ["tool": "argocd", "cluster": .string(Self.hub)] + staged]
     default:
-      let weights = JSONNode.object(
-        members.map { ($0, .number(Int(($1.share * 1_000).rounded()))) })
+      let weights = JSONNode.object(members.map { ($0, .number(weight(of: $1))) })
       return [
         "federation": [
           "preset": .string(design.kind.rawValue), "hub": .string(Self.hub),

@@ -29,6 +29,9 @@ package struct KubernetesRequest: Sendable {
   /// The choices that the user has made for the application; nil for the file's, or the default.
   package var balancer: Balancer?
   package var database: ServicePlan.Replication?
+  /// The time until somebody promotes a database in another cluster; nil for the file's, or that of
+  /// a rehearsed promotion.
+  package var promoteAfter: SimDuration?
   package var connection: UserConnection?
   /// The share of the pods' capacity that is used in normal operation, in parts per million.
   package var utilization: Int64?
@@ -48,15 +51,50 @@ package struct KubernetesRequest: Sendable {
   package var application: PlannedApplication { PlannedApplication(self) }
 
   /// The length of each outage. By default it is that of the longest one in the current scenario,
-  /// within 15 to 20 min, so that evictions, failovers and new nodes can finish.
+  /// within 15 to 20 min, so that evictions, failovers and new nodes can finish. It also outlasts
+  /// the promotion of a database.
   package var outage: SimDuration {
+    if let given = base.givenOutage { return given }
     let own = base.current?.outages.map { SimDuration(nanoseconds: $0.window.to - $0.window.from) }
       .max()
     let slowest = base.current?.services.first?.globalBalancer.map {
       ($0.check.interval + $0.check.timeout) * Int64($0.check.threshold + 1) + $0.timeToLive * 2
     }
-    return base.givenOutage
-      ?? min(.seconds(1_200), max(.seconds(900), own ?? .zero, slowest ?? .zero))
+    let usual = min(.seconds(1_200), max(.seconds(900), own ?? .zero, slowest ?? .zero))
+    let promotions =
+      [promoteAfter] + (promoteAfter == nil ? base.current?.services.map(\.promoteAfter) ?? [] : [])
+    let minutes = (promotions.compactMap(\.self).max() ?? .zero).nanoseconds / 48_000_000_000
+    return max(usual, .seconds(60 * (minutes + 5)))
+  }
+
+  /// Returns whether a control plane at `site` is managed, which only a cloud region's can be.
+  package func isManaged(at site: Site) -> Bool { isManaged && site.cloud != nil }
+
+  package func limit(on row: ScoreRow) -> DesignLimit? { limits.first { $0.row == row } }
+
+  /// Returns whether one outage of the kind to survive can hit both sites.
+  func failTogether(_ one: Site, _ other: Site) -> Bool {
+    base.survives == .provider ? one.provider == other.provider : one.isNear(other)
+  }
+
+  /// Returns `sites` with further ones, until no outage hits all of `count` groups among them or no
+  /// candidate is left. Those of `preferred` come first, and then those nearest to the first site.
+  func extended(_ sites: [Site], toIndependent count: Int, preferring preferred: [Site]) -> [Site] {
+    var all = sites
+    var independent = sites.reduce(into: [Site]()) { found, site in
+      if !found.contains(where: { failTogether($0, site) }) { found.append(site) }
+    }
+    while independent.count < count {
+      let choices = [preferred, base.candidates].map {
+        $0.filter { site in !independent.contains { failTogether($0, site) } }
+      }
+      guard let next = choices.lazy.compactMap({ nearest(to: sites[0], of: $0) }).first else {
+        break
+      }
+      independent.append(next)
+      if !all.contains(next) { all.append(next) }
+    }
+    return all
   }
 
   /// Returns the round trip in nanoseconds, which is 0 within a site and very long if it is
@@ -79,15 +117,12 @@ package struct KubernetesRequest: Sendable {
     return sites.min { cost($0) < cost($1) }
   }
 
-  /// Returns the shares of all calls that `sites` get in each outage, and which of them it
-  /// destroys.
-  func sharesInOutages(of sites: [Site]) -> [(shares: [Double], isLost: [Bool])] {
+  /// Returns the highest share of all calls that each of `sites` gets in any one outage.
+  func peakShares(of sites: [Site]) -> [Double] {
     // Two of three zones have to carry the calls of a region.
-    guard base.survives != .zone else {
-      return [(shares(of: sites).map { $0 * 1.5 }, sites.map { _ in false })]
-    }
-    return sites.map { Outage(at: $0, base) }.map {
-      (shares(of: sites, lost: $0.destroys), sites.map($0.destroys))
+    guard base.survives != .zone else { return shares(of: sites).map { $0 * 1.5 } }
+    return sites.reduce(shares(of: sites)) { peaks, site in
+      zip(peaks, shares(of: sites, lost: Outage(at: site, base).destroys)).map(max)
     }
   }
 
@@ -111,6 +146,7 @@ package struct DesignLimit: Equatable, Sendable {
     (.callDowntime, "--rto"), (.deployBlocked, "--max-deploy-outage"),
     (.badVersion, "--max-blast-radius"), (.clusterFaultDowntime, "--max-cluster-outage"),
     (.callTail, "--max-call-p99"), (.rollout, "--max-rollout"), (.cost, "--budget"),
+    (.dataLoss, "--max-data-loss"),
   ]
 
   package let row: ScoreRow
@@ -125,6 +161,8 @@ package struct DesignLimit: Equatable, Sendable {
     switch row.unit {
     case .microdollars: "\((value + 999_999) / 1_000_000)"
     case .partsPerMillion: UnitTable.percentage.text(value)
+    case _ where value > 0 && value % 3_600_000_000_000 == 0: "\(value / 3_600_000_000_000)h"
+    case _ where value > 0 && value % 60_000_000_000 == 0: "\(value / 60_000_000_000)m"
     default: value % 1_000_000_000 == 0 ? "\(value / 1_000_000_000)s" : durationText(value)
     }
   }

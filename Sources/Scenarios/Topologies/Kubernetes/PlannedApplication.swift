@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimControllers
 import FedsimJSON
 import FedsimLayoutSearch
@@ -18,11 +19,20 @@ package struct PlannedApplication: Sendable {
     /// Whether users call it directly.
     var isEntry: Bool = true
     package var isStateful: Bool = false
-    var replication: ServicePlan.Replication?
-    /// The sites to which it is bound; empty for none.
+    /// Whether any call reaches it.
+    var isCalled: Bool = true
+    package var replication: ServicePlan.Replication?
+    /// Its replication as the file has it.
+    var lag: SimDuration = .zero
+    var isSynchronous: Bool = false
+    var promoteAfter: SimDuration?
+    /// The sites of its volumes in the file, beginning with the first replica's; empty for none.
     var sites: [Site] = []
     /// The limit of its own pod autoscaler; nil if it has none.
-    var maxReplicas: Int?
+    package var maxReplicas: Int?
+
+    /// Whether it is a database whose lost writes the trials measure.
+    package var isDatabase: Bool { replication != nil && isCalled }
   }
 
   package private(set) var services: [Service] = []
@@ -38,23 +48,18 @@ package struct PlannedApplication: Sendable {
 
   /// Whether it is known how many calls the pods can serve.
   package var hasCapacity: Bool { services.contains { !$0.isStateful && $0.utilization != nil } }
-  /// Whether calls depend on the leader of a replicated database, or on a single pod with volumes.
-  package var hasDatabase: Bool {
-    services.contains { $0.isStateful && ($0.replication != nil || $0.replicas == 1) }
+  package var hasDatabase: Bool { services.contains(where: \.isDatabase) }
+  /// The service whose rollouts are tried; nil if none has pods.
+  var updated: Service? {
+    services.first { !$0.isStateful && $0.isCalled }
+      ?? services.first { $0.replication != .managed }
   }
-  /// The service whose rollouts are tried.
-  var updated: Service { services.first { !$0.isStateful } ?? services[0] }
 
   init(_ request: KubernetesRequest) {
     let dns: JSONNode = ["preset": "route53", "interval": "10s", "ttl": "30s"]
     balancer = request.balancer == .anycast ? "anycast" : dns
     isFromFile = request.base.current?.kubernetesServices.isEmpty == false
-    loads = zip(request.base.users, request.base.rates).map { users, rate in
-      [
-        "from": .string(users.site.name), "operation": "call",
-        "arrivals": ["poisson": .string("\(max(1, rate / 1_000))/s")],
-      ]
-    }
+    loads = Self.loads(like: [(["operation": "call"], 1)], request)
     let rate = Double(request.base.rates.reduce(0) { $0 + max(1, $1 / 1_000) })
     if isFromFile, let plan = request.base.current {
       adopt(plan, request, generatedRate: rate)
@@ -75,9 +80,30 @@ package struct PlannedApplication: Sendable {
   /// Gives `service` the capacity of which `rate` calls per second use `utilization`.
   private static func limit(_ service: inout Service, rate: Double, utilization: Int64) {
     let share = Double(utilization) / 1e6
-    let thousandths = max(1, Int((rate / share / Double(service.replicas) * 1_000).rounded(.up)))
-    let text = "\(thousandths / 1_000).\(String(1_000 + thousandths % 1_000).dropFirst())/s"
-    (service.keys, service.utilization) = (service.keys + ["podRate": .string(text)], share)
+    let podRate = text(ofRate: rate / share / Double(service.replicas))
+    service.keys = service.keys.without("podRate") + ["podRate": podRate]
+    service.utilization = share
+  }
+
+  private static func text(ofRate rate: Double) -> JSONNode {
+    let thousandths = max(1, (rate * 1_000).roundedUp)
+    let fraction =
+      thousandths % 1_000 == 0 ? "" : ".\(String(1_000 + thousandths % 1_000).dropFirst())"
+    return .string("\(thousandths / 1_000)\(fraction)/s")
+  }
+
+  /// Returns the loads of the users of `request`, in which each of `kinds` has its share.
+  private static func loads(
+    like kinds: [(keys: JSONNode, share: Double)], _ request: KubernetesRequest
+  )
+    -> [JSONNode]
+  {
+    zip(request.base.users, request.base.rates).flatMap { users, rate in
+      kinds.map { keys, share in
+        ["from": .string(users.site.name)] + keys
+          + ["arrivals": ["poisson": text(ofRate: Double(max(1, rate / 1_000)) * share)]]
+      }
+    }
   }
 
   private mutating func invent(_ request: KubernetesRequest, rate: Double) {
@@ -92,7 +118,8 @@ package struct PlannedApplication: Sendable {
       services.append(
         Service(
           name: "db", keys: ["name": "db", "replication": .string(kind.rawValue)],
-          replicas: kind == .quorum ? 3 : 2, isEntry: false, isStateful: true, replication: kind))
+          replicas: kind == .quorum ? 3 : 2, isEntry: false, isStateful: true, replication: kind,
+          lag: kind.usualLag))
     }
     let assumed: [(isAssumed: Bool, clause: String)] = [
       (request.utilization == nil, "pods are 60% busy (--utilization)"),
@@ -106,28 +133,31 @@ package struct PlannedApplication: Sendable {
   private mutating func adopt(_ plan: Plan, _ request: KubernetesRequest, generatedRate: Double) {
     let document = GeographyWriter(request.base).current
     func list(_ key: String) -> [JSONNode] { document[key].map { $0.elements ?? [$0] } ?? [] }
-    let own = request.keepsUsers ? plan.loads.filter(plan.isEndUsers) : []
     let calls = list("load").filter {
       $0["operation"]?.string == "call" || $0["mix"]?["call"] != nil
     }
-    if own.isEmpty {
-      if let kind = calls.first?["connection"] { loads = loads.map { $0 + ["connection": kind] } }
-      if calls.isEmpty { caveats.append("users call every service on which no other depends") }
-    } else {
+    let ownLoads = plan.loads.filter(plan.isEndUsers)
+    let ownRate = ownLoads.reduce(0) { $0 + $1.arrivals.perSecond }
+    let keepsLoads = request.keepsUsers && !ownLoads.isEmpty
+    // Users who name no service call those on which no other depends.
+    let roots = plan.services.indices.filter { index in
+      !plan.services.contains { $0.dependencies.contains(index) }
+    }
+    let demand =
+      ownLoads.isEmpty
+      ? [(roots, generatedRate)] : ownLoads.map { (plan.services(of: $0), $0.arrivals.perSecond) }
+    if keepsLoads {
       // A design may add regions, which have no users.
       let everywhere: JSONNode = ["from": .strings(plan.sites.map(\.name))]
       loads = calls.map {
         $0["from"]?.string == "everywhere" ? $0.without("from") + everywhere : $0
       }
       .map { $0.without("during") }
+    } else if ownLoads.isEmpty {
+      caveats.append("users call every service on which no other depends")
+    } else {
+      loads = Self.loads(like: Self.kinds(of: ownLoads, calls, plan), request)
     }
-    // Users who name no service call those on which no other depends.
-    let roots = plan.services.indices.filter { index in
-      !plan.services.contains { $0.dependencies.contains(index) }
-    }
-    let demand =
-      own.isEmpty
-      ? [(roots, generatedRate)] : own.map { (plan.services(of: $0), $0.arrivals.perSecond) }
     var rates = plan.services.map { _ in 0.0 }
     func add(_ rate: Double, to index: Int) {
       rates[index] += rate
@@ -136,19 +166,17 @@ package struct PlannedApplication: Sendable {
     for (entries, rate) in demand {
       for index in entries { add(rate / Double(entries.count), to: index) }
     }
-    for (index, (own, keys)) in zip(plan.services, list("services")).enumerated() {
-      let replicas = max(1, own.replicas ?? own.backends.reduce(0) { $0 + $1.endpoints })
-      var service = Service(
-        name: own.name, keys: keys, replicas: replicas,
-        utilization: own.podRate.map {
-          rates[index] * Double($0.interval.nanoseconds) / 1e9 / Double(replicas)
-        },
-        isEntry: demand.contains { $0.0.contains(index) }, isStateful: own.hasVolumes,
-        replication: own.replication, sites: own.regions.map { plan.sites[$0] },
-        maxReplicas: own.maxReplicas)
-      if let utilization = request.utilization, !own.hasVolumes, rates[index] > 0 {
-        service.keys = keys.without("podRate")
-        Self.limit(&service, rate: rates[index], utilization: utilization)
+    // Other users call at another rate, at which the pods are as busy as they are today.
+    let scale = keepsLoads || ownLoads.isEmpty ? 1 : generatedRate / ownRate
+    let isGuessed = ownLoads.isEmpty && plan.services.contains { $0.podRate != nil }
+    if isGuessed, request.utilization == nil { caveats.append("pods are 60% busy (--utilization)") }
+    for (index, keys) in list("services").enumerated() {
+      var service = Service(index, of: plan, keys: keys, rate: rates[index])
+      service.isEntry = demand.contains { $0.0.contains(index) }
+      let given = service.isStateful ? nil : request.utilization
+      let today = service.utilization.map { isGuessed ? Self.defaultUtilization : Int64($0 * 1e6) }
+      if let utilization = given ?? (scale != 1 || isGuessed ? today : nil), rates[index] > 0 {
+        Self.limit(&service, rate: rates[index] * scale, utilization: max(1, utilization))
       }
       services.append(service)
     }
@@ -158,5 +186,55 @@ package struct PlannedApplication: Sendable {
     {
       caveats.append("the file's steps and its other or temporary loads do not matter")
     }
+  }
+
+  /// Returns the keys of a load for each service that `loads` call, with its share of their calls.
+  /// `documents` are those loads as the file has them.
+  private static func kinds(of loads: [LoadPlan], _ documents: [JSONNode], _ plan: Plan)
+    -> [(keys: JSONNode, share: Double)]
+  {
+    let total = loads.reduce(0) { $0 + $1.arrivals.perSecond }
+    return ([nil] + plan.services.indices.map(Optional.some)).compactMap { service in
+      let rate = loads.filter { $0.service == service }.reduce(0) { $0 + $1.arrivals.perSecond }
+      let name = service.map { plan.services[$0].name }
+      guard rate > 0 else { return nil }
+      let own = documents.first { $0["service"]?.string == name } ?? [:]
+      let kept = ["connection", "connectionCount", "timeout", "retries", "objective", "ignoreTTL"]
+        .compactMap { key in own[key].map { (key, $0) } }
+      let target: JSONNode = name.map { ["service": .string($0)] } ?? [:]
+      return (["operation": "call"] + target + .object(kept), rate / total)
+    }
+  }
+}
+
+extension PlannedApplication.Service {
+  /// Creates the service `index` of `plan`, which gets `rate` calls per second.
+  fileprivate init(_ index: Int, of plan: Plan, keys: JSONNode, rate: Double) {
+    let own = plan.services[index]
+    let replicas = max(1, own.replicas ?? own.backends.reduce(0) { $0 + $1.endpoints })
+    self.init(
+      name: own.name, keys: keys, replicas: replicas,
+      utilization: own.podRate.map {
+        rate * Double($0.interval.nanoseconds) / 1e9 / Double(replicas)
+      },
+      isStateful: own.hasVolumes, isCalled: rate > 0, replication: own.replication,
+      lag: own.replicationLag, isSynchronous: own.isSynchronous, promoteAfter: own.promoteAfter,
+      maxReplicas: own.maxReplicas)
+    guard own.hasVolumes else { return }
+    let order = own.regions.isEmpty ? Array(plan.regions.indices) : own.regions
+    let used = plan.kubernetes.flatMap { cluster in
+      order.filter {
+        own.mayRun(in: $0, of: cluster.group) && plan.workerCount(of: cluster, in: $0) > 0
+      }.prefix(cluster.services[index].replicas)
+    }
+    let first = own.regions.prefix(1).filter(used.contains)
+    sites = (own.isManaged ? own.regions : first + used).map { plan.sites[$0] }.withoutRepeats
+  }
+}
+
+extension [Site] {
+  /// The sites in their order, each of them once.
+  var withoutRepeats: [Site] {
+    reduce(into: []) { if !$0.contains($1) { $0.append($1) } }
   }
 }

@@ -29,6 +29,8 @@ struct KubernetesObserver: Sendable {
   /// The measured writes and their bytes, by `APIObject.kindIndex`.
   private var writes: [(count: Int64, bytes: Int64)] = APIObject.kindNames.map { _ in (0, 0) }
   private var skippedRenewals: Int64 = 0
+  /// The labels of the calls of each user and action, which are costly to build. Never iterated.
+  private var callLabels: [[UserAction: (latency: Labels, reads: Labels, writes: Labels)]]
 
   init(_ plan: KubernetesPlan, objects: ObjectCache, in whole: Plan) {
     (self.plan, layout) = (plan, plan.layout(of: whole.groups[plan.group]))
@@ -38,6 +40,7 @@ struct KubernetesObserver: Sendable {
     nodePool = NodePoolObserver(objects, layout, plan.settings, &recorder)
     rollouts = RolloutObserver(stepNames: whole.steps.map(\.text))
     lastWrites = plan.userRegions.map { _ in nil }
+    callLabels = plan.userRegions.map { _ in [:] }
     commandsInFault = plan.userRegions.map { _ in (0, 0) }
     for metric in [Metric.apiRestarts, .informerLists, .informerListBytes] {
       recorder.count(metric, recorder.labels(), 0)
@@ -188,12 +191,17 @@ struct KubernetesObserver: Sendable {
       recorder.sample(.apiRecoveredAfter, labels, since: min(since, began))
     }
     guard began >= engine.measuredFrom else { return }
-    let labels = recorder.labels(region: plan.userRegions[user], [.operation: action.rawValue])
-    recordLatency(action.isWrite ? .apiWrite : .apiRead, labels, began: began, engine)
-    for (kind, count) in [("read", response.etcdReads), ("write", response.etcdWrites)] {
-      recorder.sample(
-        .apiEtcdRequests, recorder.labels([.operation: action.rawValue, .kind: kind]), Int64(count))
+    if callLabels[user][action] == nil {
+      callLabels[user][action] = (
+        recorder.labels(region: plan.userRegions[user], [.operation: action.rawValue]),
+        recorder.labels([.operation: action.rawValue, .kind: "read"]),
+        recorder.labels([.operation: action.rawValue, .kind: "write"])
+      )
     }
+    guard let labels = callLabels[user][action] else { return }
+    recordLatency(action.isWrite ? .apiWrite : .apiRead, labels.latency, began: began, engine)
+    recorder.sample(.apiEtcdRequests, labels.reads, Int64(response.etcdReads))
+    recorder.sample(.apiEtcdRequests, labels.writes, Int64(response.etcdWrites))
   }
 
   private mutating func recordLatency(

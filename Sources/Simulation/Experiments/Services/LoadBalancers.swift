@@ -91,7 +91,7 @@ struct LoadBalancers: Sendable {
       return table.sites.indices.filter {
         guard let group = table.group(of: table.sites[$0]) else { return false }
         return (table.replicas[service][table.sites[$0].cluster] > 0 || hub != nil && group != hub)
-          && (own.regions.isEmpty || own.regions.contains(table.sites[$0].region))
+          && own.mayRun(in: table.sites[$0].region, of: group.number)
       }
     }
     let numbers =

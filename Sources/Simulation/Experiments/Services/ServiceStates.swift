@@ -110,11 +110,17 @@ struct ServiceStates: Sendable {
   }
 
   /// Returns the numbers of endpoints of `service` that the cluster of `node` has imported, by
-  /// site. The site is nil for the endpoints in that cluster itself.
+  /// site. The site is nil for the endpoints in that cluster itself. A routing that prefers nearby
+  /// pods uses other clusters only if that one has none.
   func importedSites(of service: Int, from node: NodeIndex, _ context: inout ClientContext)
     -> [(site: SiteIndex?, count: Int)]
   {
     guard isExported[service], services[service].replication == nil else { return [] }
+    if [.zone, .region].contains(services[service].routing),
+      !context.endpoints.routes(to: service, from: node).isEmpty
+    {
+      return []
+    }
     let table = context.endpoints
     let own = table.groups[table.sites[table.nodes[node].site].cluster]
     guard let member = context.federation?.transport.localMembers[own],

@@ -1,0 +1,141 @@
+import FedsimPlans
+import FedsimResults
+import FedsimScorecards
+import FedsimSimKernel
+import FedsimText
+import FedsimTopologies
+
+// The tables of a plan for Kubernetes.
+extension DesignReport {
+  /// The rows that can decide between designs, with their titles in the short table.
+  private static let decidingRows: KeyValuePairs<ScoreRow, String> = [
+    .cost: "cost per month", .callTail: "call, p99", .writeMedian: "API write, median",
+    .rollout: "rollout", .callDowntime: "outage: users down", .dataLoss: "outage: data lost",
+    .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: users down",
+    .strandedWrites: "partition: writes stranded", .badVersion: "bad version: share of pods",
+  ]
+  /// Those that are shown even if all designs agree in them.
+  private static let essentialRows: [ScoreRow] = [
+    .cost, .callDowntime, .dataLoss, .clusterFaultDowntime, .strandedWrites, .badVersion,
+  ]
+
+  /// Every row of every design.
+  var wholeTable: ScorecardTable {
+    ScorecardTable(
+      cards: designs.map(\.card), names: designs.map(name),
+      provider: designs.flatMap(\.trials[0].outcome.regions).commonProvider,
+      failureTitle: "Worst trial (\(time(request.outage.nanoseconds)) outage)",
+      isComparable: (true, designs.allSatisfy(\.isWhole)))
+  }
+
+  /// Returns the legend of `shown`, and the table of the rows that decide between them.
+  func blocks(of shown: [DesignAssessment], in frame: ReportFrame) -> [ReportBlock] {
+    // A design that leaves its users down has few figures, and gives way if there is no room.
+    let wanted = shown.filter { own in !own.staysDown || named.contains { $0.kind == own.kind } }
+    let ordered = (wanted + shown.filter { $0.kind == .current } + shown).map(\.kind).distinct
+    let columns = shown.filter { ordered.prefix(max(3, min(4, wanted.count))).contains($0.kind) }
+    var table = ReportTable("")
+    for design in columns {
+      var name = name(of: design)
+      name.text = ""
+      table.add(.init(title: name.letter, gap: 2, style: name.style, pageName: name))
+    }
+    for (row, title) in Self.decidingRows {
+      let isWanted =
+        Self.essentialRows.contains(row) || request.limit(on: row) != nil
+        || row != .rollout
+          && columns.contains { one in columns.contains { isWorse(one, than: $0, in: row) } }
+      guard isWanted, columns.contains(where: { $0.card[row] != nil }) else { continue }
+      table.rows.append([Span(title)] + cells(of: columns, in: row))
+    }
+    return [legendBlock(of: shown, in: frame), .table(table)]
+  }
+
+  private func isWorse(_ one: DesignAssessment, than other: DesignAssessment, in row: ScoreRow)
+    -> Bool
+  {
+    one.card[row] != nil && other.card[row] != nil
+      && DesignRanking.separates(one, above: other, in: row)
+  }
+
+  /// Returns the figures of a row, in which the worst stand out if any other is clearly better.
+  private func cells(of columns: [DesignAssessment], in row: ScoreRow) -> [Span] {
+    let texts = row.texts(ofFigures: columns.map { $0.card[row] }, as: .compactCell)
+    return zip(columns, texts).map { design, text in
+      guard let figure = design.card[row] else {
+        return Span(design.isCovered ? "n/a" : "not tried", .faint)
+      }
+      let isWorst =
+        figure.value == nil
+        || columns.contains { isWorse(design, than: $0, in: row) }
+          && !columns.contains { isWorse($0, than: design, in: row) }
+      let bound = figure.isUnrecovered && figure.value != nil ? "over " + text.dropLast() : text
+      return Span(bound, isWorst ? .harm : .plain)
+    }
+  }
+
+  // MARK: The sizing
+
+  /// The sizing that the proposed designs share.
+  private var sizing: ApplicationSizing {
+    (designs.first { $0.kind == .flux } ?? designs.first { $0.kind == .oneRegion } ?? designs[0])
+      .design.sizing
+  }
+
+  var sizedRegions: [ApplicationSizing.Region] { sizing.regions }
+
+  /// Returns the role of `site` in the first database; nil if it has none.
+  func role(of site: Site) -> String? {
+    let services = request.application.services
+    guard let index = services.firstIndex(where: \.isDatabase), let storage = sizing.storage[index],
+      let position = storage.sites.firstIndex(of: site)
+    else { return nil }
+    if services[index].replication == .quorum { return position == 0 ? "leader" : "voter" }
+    return position == 0 ? "primary" : storage.isSynchronous ? "sync replica" : "replica"
+  }
+
+  var sizingSection: ReportSection {
+    let (regions, services) = (sizedRegions, request.application.services)
+    var table = ReportTable("", labels: ["nodes"])
+    for region in regions {
+      table.add(.number(request.base.shortName(region.site), gap: 2), [region.nodes.grouped])
+    }
+    for (index, service) in services.enumerated() where service.replication != .managed {
+      table.addRow(["replicas of \(service.name)"] + regions.map { $0.replicas[index].grouped })
+    }
+    if request.application.hasDatabase {
+      table.addRow(["database"] + regions.map { role(of: $0.site) ?? "" })
+    }
+    let scaled = services.filter { $0.maxReplicas != nil }.map(\.name)
+    let note =
+      "Every proposed design with several regions runs this, and keeps calls in their region. "
+      + (scaled.isEmpty
+        ? "No service has an autoscaler." : "The autoscalers of \(scaled.listed) remain.")
+      + (designs.contains { $0.kind == .standby } ? " The standby grows to it in an outage." : "")
+    var section = ReportSection("The application", [.table(table)] + ReportBlock.paragraphs([note]))
+    section.titleFormats = ReportFormat.allCases
+    return section
+  }
+
+  // MARK: The details
+
+  func costSentence(of design: DesignAssessment) -> String {
+    let cost = design.cost
+    let parts = [
+      (cost.machines, counted(cost.nodes, "node")),
+      (cost.headroom, counted(cost.spareNodes, "spare node")),
+      (cost.controlPlanes, "control planes"), (cost.traffic, "traffic"),
+    ].filter { $0.0 > 0 }.map { "\(PlainNumber.dollars($0)) for \($1)" }
+    return "\(letter(of: design)), \(title(of: design.design)), costs "
+      + "\(PlainNumber.dollars(cost.total))\(parts.isEmpty ? "" : ": \(parts.listed)")."
+  }
+
+  func downtimeSentence(of design: DesignAssessment) -> String {
+    let outages = design.trials.filter {
+      [.outage, .clusterFault].contains($0.trial.kind) && $0.card[.callDowntime] != nil
+    }
+    let texts = ScoreRow.callDowntime.texts(ofFigures: outages.map { $0.card[.callDowntime] })
+    return "\(letter(of: design))\(design.isWhole ? "" : ", tried in part"): "
+      + zip(outages, texts).map { "\($1) after \($0.trial.title)" }.listed + "."
+  }
+}

@@ -1,0 +1,175 @@
+import FedsimPlans
+import FedsimScorecards
+import FedsimSimKernel
+
+/// The nodes, replicas and database roles of each region. Every design that spans regions receives
+/// the same value, so that the trials compare topologies and not their equipment.
+package struct ApplicationSizing: Sendable {
+  package struct Region: Sendable {
+    package let site: Site
+    /// Its workers, including the spare ones; 0 if it has only a replica of a managed database.
+    package var nodes: Int = 0
+    /// The replicas of each service.
+    package var replicas: [Int]
+    /// The part of the whole application for which it has room.
+    var size: Double = 0
+    /// The nodes and replicas that its own users need.
+    fileprivate var usual: (nodes: Int, replicas: [Int])?
+
+    /// The region without what it needs only in an outage.
+    package var asStandby: Region {
+      var small = self
+      small.nodes = usual?.nodes ?? nodes
+      small.replicas = usual?.replicas ?? replicas
+      return small
+    }
+  }
+
+  /// The placement and the replication of a service with volumes.
+  package struct Storage: Sendable {
+    /// The sites that take its replicas in turn, beginning with the primary's.
+    package var sites: [Site]
+    package var isSynchronous: Bool = false
+    /// The time until somebody promotes a replica elsewhere; nil if the service needs nobody.
+    package var promoteAfter: SimDuration?
+  }
+
+  /// The highest utilization of the surviving pods for which today's headroom counts as enough.
+  private static let highestUtilization: Double = 0.85
+
+  package private(set) var regions: [Region]
+  /// The storage of each service; nil for one without volumes.
+  package private(set) var storage: [Storage?]
+  /// The primary's site of the first database; nil without one.
+  package private(set) var primarySite: Site?
+
+  package subscript(site: Site) -> Region? { regions.first { $0.site == site } }
+
+  /// Sizes `application` for users who are served at `homes`. Each of those gets the replicas and
+  /// nodes for its peak in any one outage. With `addsSites`, a database gets the sites that it
+  /// needs.
+  init(
+    _ application: PlannedApplication, at homes: [Site], _ request: KubernetesRequest,
+    addsSites: Bool = true
+  ) {
+    let services = application.services
+    storage = services.map { Self.storage(of: $0, at: homes, request, addsSites: addsSites) }
+    primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
+    let factors = services.map { Self.growth(of: $0, application, request) }
+    let nodeFactor = zip(services, factors).filter { !$0.0.isStateful }.map(\.1).max() ?? 1
+    let step = request.base.survives == .zone ? 3 : 1
+    func count(_ total: Int, _ size: Double, atLeast least: Int) -> Int {
+      (min(9_999, max(least, (Double(total) * size).roundedUp)) + step - 1) / step * step
+    }
+    let (shares, peaks) = (request.shares(of: homes), request.peakShares(of: homes))
+    regions = zip(homes, zip(shares, peaks)).map { site, load in
+      func replicas(_ size: (_ factor: Double) -> Double) -> [Int] {
+        zip(services, factors).map {
+          $0.isStateful ? 0 : count($0.replicas, size($1), atLeast: min(3, $0.replicas))
+        }
+      }
+      let size = max(load.0, load.1 * nodeFactor)
+      return Region(
+        site: site, nodes: count(request.nodes, size, atLeast: 3),
+        replicas: replicas { max(load.0, load.1 * $0) }, size: size,
+        usual: (count(request.nodes, load.0, atLeast: 3), replicas { _ in load.0 }))
+    }
+    placeVolumes(of: services)
+  }
+
+  /// Describes the clusters of `plan` as they are.
+  init(_ application: PlannedApplication, asIn plan: Plan, _ request: KubernetesRequest) {
+    let workers = zip(plan.sites, plan.workersByRegion).filter { $1 > 0 }
+    let services = application.services
+    storage = services.map { service in
+      let homes = service.sites.isEmpty ? workers.map(\.0) : service.sites
+      return Self.storage(of: service, at: homes, request, addsSites: false)
+    }
+    primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
+    let total = Double(workers.reduce(0) { $0 + $1.1 })
+    regions = workers.map {
+      Region(site: $0, nodes: $1, replicas: services.map { _ in 0 }, size: Double($1) / total)
+    }
+    placeVolumes(of: services)
+  }
+
+  private mutating func placeVolumes(of services: [PlannedApplication.Service]) {
+    for (index, service) in services.enumerated() {
+      guard let sites = storage[index]?.sites else { continue }
+      let isManaged = service.replication == .managed
+      let total = isManaged ? 0 : max(service.replicas, sites.count)
+      for (position, site) in sites.enumerated() {
+        if self[site] == nil {
+          regions.append(Region(site: site, replicas: services.map { _ in 0 }))
+        }
+        guard !isManaged, let own = regions.firstIndex(where: { $0.site == site }) else { continue }
+        let count = (0..<total).count { $0 % sites.count == position }
+        if regions[own].nodes == 0 { regions[own].nodes = 3 }
+        regions[own].replicas[index] = count
+        regions[own].usual?.replicas[index] = count
+      }
+    }
+  }
+
+  /// Returns the part of its peak share for which a region needs replicas of `service`. It is below
+  /// 1 if today's clusters have headroom, which the designs need not buy again.
+  static func growth(
+    of service: PlannedApplication.Service, _ application: PlannedApplication,
+    _ request: KubernetesRequest
+  ) -> Double {
+    guard let plan = request.base.current else { return 1 }
+    let known = application.services.filter { !$0.isStateful }.compactMap(\.utilization).max()
+    if let utilization = service.utilization ?? known {
+      return min(1, utilization / highestUtilization)
+    }
+    // Without any limit on the pods, clusters that already span regions are taken to be enough.
+    let workers = zip(plan.sites, plan.workersByRegion).filter { $1 > 0 }
+    guard workers.count > 1 || request.base.survives == .zone else { return 1 }
+    let total = Double(workers.reduce(0) { $0 + $1.1 })
+    return zip(workers, request.peakShares(of: workers.map(\.0))).reduce(1) {
+      $1.1 > 0 ? min($0, Double($1.0.1) / total / $1.1) : $0
+    }
+  }
+
+  /// Returns where the volumes of `service` go; nil if it has none. A primary stays where the file
+  /// has it, or else is nearest to most users.
+  private static func storage(
+    of service: PlannedApplication.Service, at homes: [Site], _ request: KubernetesRequest,
+    addsSites: Bool
+  ) -> Storage? {
+    guard service.isStateful else { return nil }
+    let shares = request.shares(of: homes)
+    let busiest = zip(homes, shares).filter { $1 == shares.max() }.map(\.0)
+    let own = service.sites.filter { addsSites && service.isCalled || homes.contains($0) }
+    let first = own.first ?? request.mostCentral(of: busiest) ?? homes[0]
+    guard let kind = service.replication else {
+      // Calls cannot leave a cluster for pods that answer alone, so each region needs some.
+      return Storage(sites: service.replicas > 1 ? ([first] + homes).withoutRepeats : [first])
+    }
+    func sites(_ count: Int) -> [Site] {
+      let start = ([first] + own).withoutRepeats
+      guard request.base.survives != .zone, service.isCalled else { return start }
+      return request.extended(start, toIndependent: count, preferring: homes)
+        .filter { addsSites || homes.contains($0) }
+    }
+    guard kind != .quorum else { return Storage(sites: sites(3)) }
+    let pair = sites(2)
+    let distance = pair.filter { !request.failTogether(first, $0) }.map {
+      request.distance(first, $0)
+    }.min()
+    // The zones of a managed database share their storage, and other zones are under 2 ms apart.
+    let lag =
+      request.base.survives != .zone
+      ? service.lag + SimDuration(nanoseconds: (distance ?? 0) / 2)
+      : kind == .managed ? .zero : service.lag + .milliseconds(1)
+    let isTooSlow = request.limit(on: .dataLoss)?.value ?? .max < lag.nanoseconds
+    var storage = Storage(sites: pair)
+    if service.isSynchronous || isTooSlow && service.isCalled {
+      storage.sites = sites(3)
+      storage.isSynchronous = storage.sites.count > 1 || kind != .managed && service.replicas > 1
+    }
+    storage.promoteAfter =
+      request.promoteAfter ?? service.promoteAfter ?? .seconds(kind == .managed ? 120 : 300)
+    return storage
+  }
+}

@@ -1,0 +1,151 @@
+import FedsimControlPlane
+import FedsimJSON
+import FedsimPlans
+import FedsimResults
+
+/// What happens to a design in one of its trials.
+package struct DesignEvent: Sendable {
+  package enum Kind: Sendable {
+    case normal, badRollout, outage
+    /// The loss of a cluster's whole control plane, or of all its pods.
+    case clusterFault
+  }
+
+  package var kind: Kind = .outage
+  /// The name of the trial's file without the extension, such as "lose-us-east-1".
+  package let name: String
+  /// A phrase such as "the loss of us-east-1".
+  package let title: String
+  var faults: [JSONNode] = []
+  var steps: [JSONNode] = []
+  /// The sites that lose all their machines, and those that a partition cuts off.
+  package var lost: [Site] = []
+  package var isolated: [Site] = []
+  /// The sites whose pods stop, or lose the users of other sites; nil if no user has to move.
+  var failing: [Site]?
+  /// Whether any pod is left with which the users could be served again.
+  var canRecover: Bool = true
+  /// Whether the primary of the database is in a lost site.
+  var losesPrimary: Bool = false
+
+  /// Returns normal operation and a bad rollout of the service `name`, if there is one.
+  static func rollouts(of name: String?) -> [DesignEvent] {
+    var normal = DesignEvent(kind: .normal, name: "normal", title: "normal operation")
+    guard let name else { return [normal] }
+    normal.steps = [["at": "5s", "do": "updateDeployment", "name": .string(name)]]
+    let steps = [normal.steps[0] + ["defect": "unready"]]
+    return [
+      normal,
+      DesignEvent(kind: .badRollout, name: "bad-rollout", title: "a bad rollout", steps: steps),
+    ]
+  }
+
+  /// Returns the faults of the busiest cluster: the loss of its API servers, and a change that
+  /// stops all its pods, as a broken network plugin does. That change also hits the primary's
+  /// cluster.
+  static func clusterFaults(of design: Design, in plan: Plan, _ request: KubernetesRequest)
+    -> [DesignEvent]
+  {
+    func replicas(_ cluster: KubernetesPlan) -> Int {
+      cluster.services.reduce(0) { $0 + $1.replicas }
+    }
+    func sites(_ cluster: KubernetesPlan) -> [Site] {
+      plan.regions.indices.filter { plan.workerCount(of: cluster, in: $0) > 0 }.map {
+        plan.sites[$0]
+      }
+    }
+    let homes = design.workers.filter { $0.size > 0 }.map(\.site)
+    func rank(_ cluster: KubernetesPlan) -> (Double, Int, Int) {
+      let own = sites(cluster)
+      let load = zip(homes, request.shares(of: homes)).filter { own.contains($0.0) }.map(\.1)
+      return (load.reduce(0, +), own.count { $0 == design.sizing.primarySite }, replicas(cluster))
+    }
+    let serving = plan.kubernetes.filter { replicas($0) > 0 }
+    guard let busiest = serving.max(by: { rank($0) < rank($1) }) else { return [] }
+    func stop(_ cluster: KubernetesPlan, _ name: String, _ title: String) -> DesignEvent {
+      DesignEvent(
+        kind: .clusterFault, name: name, title: "a change that stops all pods of \(title)",
+        faults: [["kind": "nodeLoss", "group": .string(plan.groups[cluster.group].name)]],
+        failing: sites(cluster), canRecover: serving.count > 1)
+    }
+    let etcd = plan.groups[busiest.group]
+    let crashes = Set(busiest.machines(of: etcd).map { etcd.members[$0].region }).sorted().map {
+      [
+        "kind": "crash", "process": "apiServer", "target": .string(plan.sites[$0].name),
+        "group": .string(etcd.name),
+      ] as JSONNode
+    }
+    let ofPrimary = serving.filter { cluster in
+      rank(busiest).1 == 0 && rank(cluster).1 > 0
+        && zip(plan.services, cluster.services).contains {
+          $0.replication != nil && $1.replicas > 0
+        }
+    }
+    return [stop(busiest, "break-cluster", "a cluster")]
+      + ofPrimary.prefix(1).map { stop($0, "break-primary-cluster", "the primary's cluster") } + [
+        DesignEvent(
+          kind: .clusterFault, name: "lose-control-plane", title: "the loss of a control plane",
+          faults: crashes)
+      ]
+  }
+
+  /// Returns the loss of each failure domain, the loss of the hub, and the partitions.
+  static func outages(of design: Design, _ request: KubernetesRequest) -> [DesignEvent] {
+    let base = request.base
+    func fileName(_ text: String) -> String {
+      String(text.lowercased().map { $0.isLetter || $0.isNumber ? $0 : "-" })
+    }
+    var events: [DesignEvent] = []
+    for site in design.sites {
+      let outage = Outage(at: site, base)
+      let name =
+        "lose-"
+        + fileName(base.survives == .zone ? "zone-of-\(base.shortName(site))" : outage.title)
+      guard !events.contains(where: { $0.name == name }) else { continue }
+      let lost = design.sites.filter(outage.destroys)
+      // The first zone has the first leader of each control plane.
+      let faults: [JSONNode] =
+        base.survives == .zone
+        ? [["kind": "zoneLoss", "region": .string(site.name), "zone": .number(0)]]
+        : lost.map { ["kind": "regionLoss", "region": .string($0.name)] }
+      events.append(
+        DesignEvent(
+          name: name, title: "the loss of \(outage.title)", faults: faults, lost: lost,
+          failing: lost, canRecover: !design.workers.allSatisfy { lost.contains($0.site) },
+          losesPrimary: lost.contains { $0 == design.sizing.primarySite }))
+    }
+    guard design.sites.count > 1 else { return events }
+    let center =
+      design.controlSites.first ?? request.mostCentral(of: design.sites) ?? design.sites[0]
+    if design.kind.hasHub, !request.isManaged, design.workers.contains(where: { $0.site == center })
+    {
+      let fault: JSONNode = [
+        "kind": "crash", "process": "machine", "group": .string(DesignWriter.hub),
+        "target": .string(center.name),
+      ]
+      events.append(DesignEvent(name: "lose-hub", title: "the loss of the hub", faults: [fault]))
+    }
+    // Every design loses contact with the same workers. Only Karmada acts on members that it cannot
+    // reach, so only its hub is worth a partition of its own.
+    let workers = design.workers.filter { $0.size > 0 }.map(\.site)
+    let cut = request.mostCentral(of: workers) ?? center
+    var cuts = [("partition", cut)]
+    if let primary = design.sizing.primarySite, primary != cut {
+      cuts.append(("partition-primary", primary))
+    }
+    if cut != center, [.karmadaPush, .karmadaPull].contains(design.kind) {
+      cuts.append(("partition-hub", center))
+    } else if design.topology != .independent, workers.contains(center),
+      !cuts.contains(where: { $1 == center })
+    {
+      cuts.append(("partition-leader", center))
+    }
+    return events
+      + cuts.map { name, site in
+        DesignEvent(
+          name: name, title: "the isolation of \(base.shortName(site))",
+          faults: [["kind": "partition", "isolate": .string(site.name)]], isolated: [site],
+          failing: [site])
+      }
+  }
+}
