@@ -63,7 +63,7 @@ extension DesignReport {
         return isHub ? "hub" : "no workers"
       }
       return (isHub ? "hub\n" : "") + counted(region.nodes, "worker")
-        + (region.replicas.map { "\n" + counted($0, "replica") } ?? "")
+        + (replicas(at: site, of: design).map { "\n" + counted($0, "replica") } ?? "")
     }
     // Beyond four sites, the arcs between all of them would hide each other.
     let pairs = sites.indices.flatMap { one in sites.indices[(one + 1)...].map { (one, $0) } }
@@ -112,7 +112,7 @@ extension DesignReport {
       }
       let name = BadgedName(
         pair.design.kind.rawValue, letter: letter(of: pair.design), style: .series(position))
-      return LineChart.Curve(name: name, points: points, isDashed: position > 0)
+      return LineChart.Curve(name: name, points: points)
     }
     return LineChart(
       title: "Successful calls in the worst region. The fault is repaired after "
@@ -153,7 +153,9 @@ extension DesignReport {
     return LineChart(
       title: "The longest downtime of users in any trial. A filled dot is known to meet the "
         + "requirements.",
-      xTicks: (0...3).map { AxisTick(Double($0) / 3.4, PlainNumber.dollars(costStep * Int64($0))) },
+      xTicks: (0...3).map {
+        AxisTick(Double($0) / 3.4, $0 == 0 ? "$0" : PlainNumber.dollars(costStep * Int64($0)))
+      },
       yTicks: [AxisTick(0, "0")] + timeTicks + [AxisTick(1, "endless")],
       curves: [
         .init(name: BadgedName("", style: .series(0)), points: points.flatMap { [$0, nil] })

@@ -47,14 +47,19 @@ extension DesignReport {
     ]
   }
 
-  /// Returns the workers and replicas of each region, without those of databases.
+  /// Returns the replicas that `design` runs at `site`, without those of databases; nil for none.
+  func replicas(at site: Site, of design: DesignAssessment) -> Int? {
+    let all = design.regions.first { $0.site == site }?.replicas ?? 0
+    let count = zip(request.application.services, design.design.sizing[site]?.replicas ?? [])
+      .filter { $0.0.replication != nil }.reduce(all) { $0 - $1.1 }
+    return count > 0 ? count : nil
+  }
+
+  /// Returns the workers and replicas of each region.
   func capacity(of design: DesignAssessment) -> String {
-    let texts = design.regions.map { region -> String in
-      let own = design.design.sizing[region.site]?.replicas ?? []
-      let ofDatabases = zip(request.application.services, own).filter { $0.0.replication != nil }
-      let replicas = ofDatabases.reduce(region.replicas ?? 0) { $0 - $1.1 }
-      return counted(region.nodes, "node")
-        + (replicas > 0 ? " and " + counted(replicas, "replica") : "")
+    let texts = design.regions.map {
+      counted($0.nodes, "node")
+        + (replicas(at: $0.site, of: design).map { " and " + counted($0, "replica") } ?? "")
     }
     let list = texts.distinct.map { text in
       let sites = zip(design.regions, texts).filter { $1 == text }.map(\.0.site)
