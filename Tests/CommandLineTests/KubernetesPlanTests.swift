@@ -21,51 +21,44 @@ final class KubernetesPlanTests: XCTestCase {
     return try XCTUnwrap(plan["topologies"] as? [Object])
   }
 
-  private func passing(_ designs: [Object]) -> Set<String> {
-    Set(
-      designs.filter { $0["meetsRequirements"] as? Bool == true }.compactMap {
-        $0["name"] as? String
-      })
+  private func answer(_ options: String, in folder: String) throws -> String {
+    let plan = try document("plan \(options) --keep runs --save plan", in: folder)
+    return try XCTUnwrap(plan["answer"] as? [String]).joined(separator: " ")
   }
 
-  func testRecommendationsHoldOnFreshSeedsPart1() throws { try checkRandomRequests(part: 0) }
-  func testRecommendationsHoldOnFreshSeedsPart2() throws {
-    try LongRun.requireFull()
-    try checkRandomRequests(part: 1)
-  }
-
-  /// Each part tries requests until five have a recommendation, or one in the sample. A
-  /// recommendation must pass on other seeds.
-  private func checkRandomRequests(part: UInt64) throws {
-    let programs = try Programs.release()
-    let regions = [
-      "us-east-1", "us-west-2", "eu-west-1", "eu-central-1", "ap-southeast-1", "sa-east-1",
-    ]
-    let choices = [
-      "--survive zone", "--balancer anycast", "--control-plane managed", "--utilization 40%",
-      "--database quorum", "--clients pool",
-    ]
-    let limits = [
-      "--rto 3m", "--rto 1h", "--max-deploy-outage 2m", "--max-rollout 2m", "--max-call-p99 1s",
-    ]
-    let wanted = LongRun.choose(quick: 1, sample: 1, long: 5)
-    var checked = 0
-    for seed in UInt64(1)...10 where checked < wanted {
-      var draws = Draws(seed: seed, .operations, part)
-      let users = Set((0..<draws.int(in: 1...2)).map { _ in draws.pick(regions) }).sorted()
+  func testAManagedDatabaseGetsTwoClustersAndAPromotionThatMayBeAsLateAsItSays() throws {
+    try withFolder { folder in
       let request =
-        "--users \(users.joined(separator: ",")) --nodes \(draws.int(in: 6...18)) "
-        + "\(draws.pick(choices)) \(draws.pick(limits))"
-      try withFolder { folder in
-        let best = try designs(request, in: folder)[0]
-        guard best["recommended"] as? Bool == true else { return }
-        checked += 1
-        let fresh = try programs.run(
-          "fedsim run plan/\(best["name"] ?? "") --seeds 101..102", in: folder)
-        XCTAssertEqual(fresh.status, 0, "\(request)\n\(fresh.output.suffix(2_000))")
+        "--users us-east-2,us-west-2 --nodes 6 --control-plane managed --database managed --rto 5m "
+        + "--rpo 1m --seeds 1"
+      let verdict = try answer(request, in: folder)
+      for words in ["Federate: ", "--rto 5m with 12", "--max-data-loss 1m with 1 s", "strands"] {
+        XCTAssertTrue(verdict.contains(words), verdict)
       }
+      let latest = try XCTUnwrap(verdict.firstMatch(of: /comes within (\d+) (s|min)/)).output
+      let time = "\(latest.1)\(latest.2.prefix(1))"
+      let late = try Programs.release().run(
+        "fedsim run plan/flux/lose-us-east-2.json --set services.1.promoteAfter=\(time)", in: folder
+      )
+      XCTAssertEqual(late.status, 0, late.output)
     }
-    XCTAssertEqual(checked, wanted)
+  }
+
+  func testADesignDoesNotPassBecauseItsHarmBeginsLate() throws {
+    try withFolder { folder in
+      let file = """
+        kubernetes: { controlPlane: 'aws:eu-west-1', nodes: 3, podsPerNode: 0 }
+        gitops: { tool: flux, interval: 8m }
+        services: [{ name: shop, replicas: 3 }]
+        """
+      try write(file, to: "\(folder)/today.yaml")
+      let all = try designs(
+        "--current today.yaml --survive zone --max-blast-radius 10% --outage 4m --seeds 2..2",
+        in: folder)
+      let today = try XCTUnwrap(all.first { $0["name"] as? String == "current" })
+      XCTAssertEqual(today["status"] as? String, "fails")
+      XCTAssertEqual(today["complete"] as? Bool, true)
+    }
   }
 
   func testCostsTheRankingAndTheNearestLimit() throws {
@@ -86,8 +79,10 @@ final class KubernetesPlanTests: XCTestCase {
       XCTAssertEqual(all[0]["name"] as? String, "flux")
       let loose = try designs("\(request) --rto 4h", in: folder)
       XCTAssertEqual(loose[0]["name"] as? String, "standby")
-      XCTAssertTrue(
-        passing(try designs("\(request) --rto 5m", in: folder)).isSubset(of: passing(loose)))
+      for design in all + loose where design["complete"] as? Bool != true {
+        XCTAssertEqual(design["survives"] as? Bool, false)
+        XCTAssertEqual(design["meetsRequirements"] as? Bool, false)
+      }
       let refusal = try document(
         "plan \(request) --budget 700 --keep runs --save plan", in: folder)["answer"]
       XCTAssertTrue(
@@ -145,8 +140,12 @@ final class KubernetesPlanTests: XCTestCase {
     }
   }
 
-  func testOptionsOfTheOtherKindOfPlanAreRefused() {
-    for options in [["--nodes", "9", "--rpo", "0"], ["--max-rollout", "1m"]] {
+  func testOptionsThatCannotApplyAreRefused() {
+    for options in [
+      ["--nodes", "9", "--reads", "fresh"], ["--max-rollout", "1m"],
+      ["--nodes", "9", "--rpo", "0"],
+      ["--nodes", "9", "--database", "quorum", "--promote-after", "1m"],
+    ] {
       XCTAssertEqual(Stage().run(["plan", "--users", "us-east-1"] + options), .usage)
     }
   }

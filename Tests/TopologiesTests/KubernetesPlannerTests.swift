@@ -1,6 +1,10 @@
+import FedsimControlPlane
+import FedsimControllers
+import FedsimJSON
 import FedsimPlans
 import FedsimResults
 import FedsimScenarioFormat
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimTestSupport
 import XCTest
@@ -74,7 +78,7 @@ final class KubernetesPlannerTests: XCTestCase {
       let designs = candidates(request([0], survives: domain))
       XCTAssertEqual(designs.count, 8)
       for design in designs.dropFirst() {
-        XCTAssertEqual(design.workers.map(\.count), [30, design.kind == .standby ? 3 : 30])
+        XCTAssertEqual(design.workers.map(\.nodes), [30, design.kind == .standby ? 3 : 30])
         if domain == .provider { XCTAssertEqual(Set(design.workers.map(\.site.provider)).count, 2) }
       }
     }
@@ -84,13 +88,111 @@ final class KubernetesPlannerTests: XCTestCase {
     let request = request([0, 2, 3])
     for design in candidates(request) {
       let trials = try DesignTrial.all(of: design, request)
-      XCTAssertEqual(trials.flatMap(\.lostSites), design.sites, "\(design.kind)")
+      XCTAssertEqual(trials.flatMap(\.event.lost), design.sites, "\(design.kind)")
       XCTAssertEqual(trials.count { $0.name == "partition" }, design.sites.count > 1 ? 1 : 0)
       for trial in trials where trial.name == "partition" {
         let titles = design.workers.map { "the isolation of \(request.base.shortName($0.site))" }
         XCTAssertTrue(titles.contains(trial.title), "\(design.kind): \(trial.title)")
       }
       if design.kind.hasHub { XCTAssertEqual(design.sites.count, design.workers.count + 1) }
+    }
+  }
+
+  private func request(current yaml: String, users: [Int]) throws -> KubernetesRequest {
+    var base = request(users).base
+    let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "today.yaml")
+    let plan = try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))")
+    base.current = plan
+    return KubernetesRequest(base, nodes: plan.workersByRegion.reduce(0, +))
+  }
+
+  private func normalPlans(_ request: KubernetesRequest) throws -> [(kind: Design.Kind, plan: Plan)]
+  {
+    try candidates(request).map { design in
+      let text = DesignWriter(design, request).keys().text(.document)
+      let read = ScenarioReader.read(bytes: Array(text.utf8), name: "design.json")
+      return (design.kind, try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))"))
+    }
+  }
+
+  func testEveryDesignGetsTheSameApplicationAndTheSamePrimary() throws {
+    try forEverySeed(count: LongRun.choose(quick: 3, long: 20)) { draws in
+      var request = request(
+        Array(Set((0..<3).map { _ in draws.int(in: 0...5) })).sorted(),
+        survives: draws.pick([.region, .provider]))
+      request.database = draws.pick(ServicePlan.Replication.allCases)
+      let isStrict = request.database != .quorum && draws.int(in: 0...1) == 0
+      request.limits = isStrict ? [DesignLimit(.dataLoss, 0)] : []
+      let plans = try normalPlans(request)
+      let primaries = plans.map { $0.plan.sites[$0.plan.services[1].regions[0]] }
+      XCTAssertEqual(Set(primaries).count, 1)
+      let full = plans.filter { ![.oneRegion, .standby].contains($0.kind) }.map(\.plan)
+      let replicas = full.map { $0.services[0].backends.reduce(0) { $0 + $1.endpoints } }
+      XCTAssertEqual(Set(replicas).count, 1, "\(replicas)")
+      for plan in full {
+        XCTAssertNil(plan.services[0].maxReplicas)
+        XCTAssertEqual(plan.services[1].isSynchronous, isStrict)
+        XCTAssertEqual(
+          plan.services[1].regions.count, isStrict || request.database == .quorum ? 3 : 2)
+        for cluster in plan.kubernetes where plan.groups[cluster.group].name != DesignWriter.hub {
+          XCTAssertTrue(cluster.services.contains { $0.replicas > 0 })
+        }
+      }
+    }
+  }
+
+  func testOtherUsersCallTheSameServicesAndKeepThePodsAsBusy() throws {
+    var request = try request(
+      current: """
+        kubernetes: { controlPlane: 'aws:us-east-1', nodes: 6 }
+        services: [{ name: shop, replicas: 4, podRate: 1/s }, { name: admin, replicas: 2 }]
+        load: [{ from: 'aws:us-east-1', service: shop, operation: call,
+          arrivals: { poisson: 2/s } }]
+        """, users: [0, 3])
+    request.keepsUsers = false
+    let plan = try normalPlans(request)[0].plan
+    let users = plan.loads.filter(plan.isEndUsers)
+    XCTAssertEqual(users.map(\.service), [0, 0])
+    let interval = Double(try XCTUnwrap(plan.services[0].podRate).interval.nanoseconds) / 1e9
+    XCTAssertEqual(
+      users.reduce(0) { $0 + $1.arrivals.perSecond } * interval / 4, 0.5, accuracy: 0.01)
+  }
+
+  func testTodaysHeadroomIsUsedAndAMissingSettingIsADesignOfItsOwn() throws {
+    let request = try request(
+      current: """
+        regions: [{ name: 'aws:us-east-1', zones: 1 }]
+        kubernetes:
+          - { name: east, controlPlane: 'managed:aws:us-east-1', nodes: 6 }
+          - { name: west, controlPlane: 'managed:aws:us-west-2', nodes: 6 }
+        gitops: { tool: flux, wave: 1 }
+        services: [{ name: shop, replicas: 8, podRate: 10/s, globalBalancer: anycast }]
+        load: [{ from: ['aws:us-east-1', 'aws:us-west-2'], operation: call,
+          arrivals: { poisson: 10/s } }]
+        """, users: [0, 2])
+    let designs = candidates(request)
+    XCTAssertEqual(designs.first { $0.kind == .flux }?.workers.map(\.nodes), [6, 6])
+    XCTAssertEqual(DesignWriter(designs[1], request).changes, [.skipAfter])
+    for (kind, plan) in try normalPlans(request) where [.current, .oneRegion].contains(kind) {
+      let zones = plan.kubernetes[0].pools[0].countsByZone.count { $0 > 0 }
+      XCTAssertEqual(zones, kind == .current ? 1 : 3)
+    }
+  }
+
+  func testAPartitionExcusesOnlyTheUsersWhoseCallsNeedADatabase() throws {
+    for (dependency, isExcused) in [("", false), (", dependsOn: store", true)] {
+      let request = try request(
+        current: """
+          kubernetes: { controlPlane: 'aws:us-east-1',
+            nodes: { 'aws:us-east-1': 3, 'aws:us-west-2': 3 } }
+          services: [{ name: shop, replicas: 6\(dependency) },
+            { name: store, replicas: 1, volumes: true }]
+          load: [{ from: ['aws:us-east-1', 'aws:us-west-2'], service: shop, operation: call,
+            arrivals: { poisson: 10/s } }]
+          """, users: [0, 2])
+      for trial in try DesignTrial.all(of: candidates(request)[0], request) {
+        XCTAssertEqual(trial.excusesUsers, isExcused && !trial.event.isolated.isEmpty, trial.name)
+      }
     }
   }
 

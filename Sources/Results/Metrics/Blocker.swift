@@ -55,6 +55,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   /// Only a replica in another cluster could take over, and somebody has yet to promote it, or
   /// nobody will.
   case promotion, noPromotion
+  /// No replica of a database runs, or no majority of a quorum's replicas is connected.
+  case noReplica, noMajority
   /// Replicas run, but all of them lack writes without which they must not be promoted.
   case staleReplicas
   /// A synchronous write waits, because no replica that could confirm it is connected.

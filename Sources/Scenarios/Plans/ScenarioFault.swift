@@ -85,6 +85,8 @@ public struct ScenarioFault: Equatable, Sendable {
   public var duration: SimDuration?
   /// Whether a partition turns connections of control planes away, instead of swallowing all.
   public var refuses = false
+  /// Whether a partition cuts its first side off from the world, and not only from the other side.
+  public var isolates: Bool = false
   /// Short name for charts: "cut eu-west-1".
   public var text: String
 

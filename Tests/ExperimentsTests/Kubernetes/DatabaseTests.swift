@@ -141,6 +141,38 @@ final class DatabaseTests: XCTestCase {
     XCTAssertEqual(promoted.value(.dataLoss, .value).present, [0])
   }
 
+  func testALinkThatPassesNothingLeadsToAPromotionHoweverItIsWritten() throws {
+    let faults = [
+      "partition, from: a, to: b", "partition, from: b, to: a",
+      "linkLoss, between: [a, b], loss: 100%",
+    ]
+    for fault in faults {
+      let outcome = try simulate(
+        yaml: scenario(
+          "replicas: 2, replication: primary, promoteAfter: 2s", for: 12,
+          faults: "{ at: 5s, kind: \(fault) }"))
+      XCTAssertEqual(outcome.seconds(.dataLoss, .value), 7, accuracy: 0.5, fault)
+    }
+  }
+
+  func testAPrimaryThatAStepRemovesIsReplaced() throws {
+    let yaml = scenario("replicas: 2, replication: primary, promoteAfter: 3s", for: 42, faults: "")
+    let outcome = try simulate(
+      yaml: yaml + "\nsteps: [{ at: 2s, do: scaleDeployment, group: a, replicas: 0 }]")
+    XCTAssertEqual(downtime(outcome), 3, accuracy: 0.5)
+  }
+
+  func testTheLossOfAllReplicasIsNotBlamedOnTheControlPlane() throws {
+    let cases: KeyValuePairs<String, Blocker> = [
+      "endpoints: { a: 2 }, replication: primary": .noReplica,
+      "endpoints: { a: 2, b: 1 }, replication: quorum": .noMajority,
+    ]
+    for (database, cause) in cases {
+      XCTAssertEqual(
+        mainCause(try simulate(yaml: scenario(database, for: 10, faults: lostRegion))), cause)
+    }
+  }
+
   func testSettingsThatCannotWorkAreRefused() {
     let cases: KeyValuePairs<String, String> = [
       "replicas: 3, replication: quorum, promoteAfter: 1m": "cannot be used with \"quorum\"",

@@ -148,6 +148,21 @@ final class UserMechanismTests: XCTestCase {
     }
   }
 
+  func testTheRegionsOfOneClusterKeepTheirPodsThroughARolloutAndAScaling() throws {
+    let yaml = """
+      duration: 50s
+      regions: [a, { name: b, rtt: { a: 10ms } }]
+      kubernetes: { controlPlane: { a: 1 }, nodes: { a: 3, b: 3 }, podsPerNode: 0 }
+      services: [{ name: shop, endpoints: { a: 6, b: 2 }, routing: region }]
+      load: [{ from: a, operation: call, arrivals: { poisson: 5/s } }]
+      steps: [{ at: 2s, do: updateDeployment }, { at: 25s, do: scaleDeployment, replicas: 12 }]
+      faults: [{ at: 45s, kind: regionLoss, region: b }]
+      """
+    let outcome = try simulate(yaml: yaml)
+    XCTAssertEqual(["a", "b"].map { outcome.sum(.podsTotal, [.region: $0]) }, [6, 2])
+    XCTAssertEqual(outcome.sum(.podsStopped), 3)
+  }
+
   func testAnAnycastProxyEndsKeptConnectionsAtItsEdge() throws {
     for (balancer, downtime) in [("anycast", 12.5), ("{ interval: 5s, ttl: 0s }", 35)] {
       let outcome = try SmallClusters.run(

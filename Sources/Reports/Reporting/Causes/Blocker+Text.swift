@@ -79,14 +79,17 @@ extension Blocker {
       ("lock", "the wait until the lock of the primary of \(service) expires", "\(key).patroni.ttl")
     case .promotion:
       (
-        "promotion", "the wait until somebody promotes a replica of \(service) in \(elsewhere)",
+        "promotion", "the wait for somebody to promote a replica of \(service) in \(elsewhere)",
         "\(key).promoteAfter"
       )
     case .noPromotion:
       (
-        "no promotion", "the lack of anybody who promotes a replica of \(service) in \(elsewhere)",
+        "no promotion", "a replica of \(service) in \(elsewhere) that nobody promotes",
         "\(key).promoteAfter"
       )
+    case .noReplica: ("no replica", "the loss of every replica of \(service)", "\(key).regions")
+    case .noMajority:
+      ("no majority", "the loss of a majority of the replicas of \(service)", "\(key).regions")
     case .staleReplicas:
       ("stale replicas", "the lack of a replica of \(service) that has all of its writes", nil)
     case .noStandby:

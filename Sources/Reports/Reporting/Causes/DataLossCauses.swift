@@ -30,7 +30,9 @@ struct DataLossCauses {
   private func cause(_ kind: WriteLoss, in service: String) -> RootCause {
     let key = "services.\(service)"
     let hasLag = outcome.duration(ofSetting: "\(key).replicationLag") ?? 0 > 0
-    return switch kind {
+    // Only Patroni lets a synchronous primary write alone.
+    let isSynchronous = outcome.settings["\(key).synchronous"] == "true"
+    return switch isSynchronous ? .standbyGivenUp : kind {
     case .lag:
       RootCause(
         "the asynchronous replication of \(service), whose last writes were still on their way",
@@ -51,24 +53,14 @@ struct DataLossCauses {
     }
   }
 
-  /// Sentences on a loss that the calls were too few to show, and on the condition of an automatic
-  /// failover to another region.
+  /// The sentence on the condition of an automatic failover to another region, if there was one.
   var sentences: [String] {
-    guard let figure = card[.dataLoss] else { return [] }
-    var found: [String] = []
-    let lag = outcome.value(.lagAtPromotion, .value).present.max() ?? 0
-    if let loss = figure.value, loss < lag / 2 {
-      found.append(
-        "The promoted replica was \(PlainNumber.duration(lag)) behind, so a higher rate of writes "
-          + "would lose that span.")
-    }
     let operated = services(with: .promotions, Labels(.kind, Promotion.acrossRegions.rawValue))
       .filter { outcome.settings["services.\($0).replication"] == "primary" }
-    if !operated.isEmpty {
-      found.append(
-        "The failover of \(operated.listed) to another region assumes that the database's "
-          + "operator has a standby there.")
-    }
-    return found
+    guard !operated.isEmpty else { return [] }
+    return [
+      "The failover of \(operated.listed) to another region assumes that the database's operator "
+        + "has a standby there."
+    ]
   }
 }

@@ -9,12 +9,15 @@ import FedsimTopologies
 extension DesignReport {
   var dataSentences: [String] {
     guard request.application.hasDatabase else { return [] }
-    let conditional = featured.filter(needsOperatorStandby).filter { !$0.staysDown }
+    let conditional = featured.filter(needsOperatorStandby).filter {
+      !$0.staysDown && $0.card[.dataLoss] != nil
+    }
     let condition =
       "The automatic failover of \(conditional.map(letter).listed) needs a standby of the "
       + "database's "
       + "operator in another region."
-    return lossSentence + promotionSentences + (conditional.isEmpty ? [] : [condition])
+    return placeSentence + lossSentence + promotionSentences
+      + (conditional.isEmpty ? [] : [condition])
       + strandedSentence
   }
 
@@ -24,6 +27,20 @@ extension DesignReport {
       && zip(request.application.services, design.design.sizing.storage).contains {
         $0.isDatabase && $0.replication == .primary && $1?.sites.count ?? 0 > 1
       }
+  }
+
+  /// Where the first design has its database, if that spans regions.
+  private var placeSentence: [String] {
+    let all = zip(request.application.services, designs[0].design.sizing.storage)
+    guard ranking.recommended != nil, !designs[0].kind.usesTodaysMachines,
+      let (service, storage) = all.first(where: { $0.0.isDatabase }), let sites = storage?.sites,
+      sites.count > 1
+    else { return [] }
+    return [
+      "The database has its \(service.replication == .quorum ? "leader" : "primary") in "
+        + "\(names([sites[0]])), and \(sites.count > 2 ? "replicas" : "a replica") in "
+        + "\(names(Array(sites.dropFirst())))."
+    ]
   }
 
   private var lossSentence: [String] {
@@ -83,14 +100,25 @@ extension DesignReport {
         // Seeds and designs differ by fractions of a second, which would hide the groups.
         let rounded =
           value < 2_000_000_000 ? value : (value + 500_000_000) / 1_000_000_000 * 1_000_000_000
-        return value == 0 ? "no writes" : time(rounded)
+        return value == 0 ? "nothing" : "\(time(rounded)) of writes"
       }
     }
-    let all = texts.groupedByText
-    let groups = all.map { text, letters in
-      "\(text) in \(all.count == 1 ? "each design with a second region" : letters.listed)"
+    // The largest group comes last, where it needs no letters.
+    let all = texts.groupedByText.sorted {
+      ($0.letters.count, $0.text) < ($1.letters.count, $1.text)
     }
-    return groups.isEmpty
-      ? [] : ["A partition that isolates the primary strands \(groups.joined(separator: "; "))."]
+    guard let last = all.last else { return [] }
+    let rest = last.text == "nothing" ? "any" : "every"
+    let groups =
+      all.dropLast().map { "\($0) in \($1.listed)" }
+      + ["\(last.text) in \(rest)\(all.count > 1 ? " other" : "") design with a second region"]
+    let givesUp = designs[0].trials[0].trial.plan.services.contains {
+      $0.isSynchronous && $0.replication == .lock
+    }
+    return [
+      "A partition that isolates the primary strands \(groups.joined(separator: ", and "))"
+        + (givesUp && all.contains { $0.text != "nothing" }
+          ? ", because Patroni gives up its standby." : ".")
+    ]
   }
 }

@@ -57,9 +57,10 @@ extension DesignReport {
 
   /// Returns the workers and replicas of each region.
   func capacity(of design: DesignAssessment) -> String {
+    let noun = request.application.hasDatabase ? "application pod" : "replica"
     let texts = design.regions.map {
       counted($0.nodes, "node")
-        + (replicas(at: $0.site, of: design).map { " and " + counted($0, "replica") } ?? "")
+        + (replicas(at: $0.site, of: design).map { " and " + counted($0, noun) } ?? "")
     }
     let list = texts.distinct.map { text in
       let sites = zip(design.regions, texts).filter { $1 == text }.map(\.0.site)

@@ -9,7 +9,7 @@ import FedsimTopologies
 extension DesignReport {
   /// The rows that can decide between designs, with their titles in the short table.
   private static let decidingRows: KeyValuePairs<ScoreRow, String> = [
-    .cost: "cost per month", .callTail: "call, p99", .writeMedian: "API write, median",
+    .cost: "cost per month", .callTail: "call, p99", .writeMedian: "kubectl write, median",
     .rollout: "rollout", .callDowntime: "outage: users down", .dataLoss: "outage: data lost",
     .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: users down",
     .strandedWrites: "partition: writes stranded", .badVersion: "bad version: share of pods",
@@ -43,6 +43,7 @@ extension DesignReport {
     for (row, title) in Self.decidingRows {
       let isWanted =
         Self.essentialRows.contains(row) || request.limit(on: row) != nil
+        || row == .callTail && request.application.hasDatabase
         || row != .rollout
           && columns.contains { one in columns.contains { isWorse(one, than: $0, in: row) } }
       guard isWanted, columns.contains(where: { $0.card[row] != nil }) else { continue }

@@ -1,11 +1,28 @@
 import FedsimResults
 import FedsimText
 
-/// Finds scenarios whose simulated calls or connections are too few to measure the users' downtime.
+/// Finds scenarios whose simulated calls or connections are too few to measure the users' downtime,
+/// or the data loss.
 struct CallSampling {
   let outcomes: [Outcome]
 
-  var warnings: [String] { lowRate + fewConnections }
+  var warnings: [String] { lowRate + fewConnections + fewWrites }
+
+  /// The warning that chance has kept the writes of a seed out of most of a replica's lag.
+  private var fewWrites: [String] {
+    let lags = outcomes.flatMap(\.runs).compactMap { run -> Int64? in
+      guard let lag = run.number(.lagAtPromotion), let loss = run.number(.dataLoss) else {
+        return nil
+      }
+      return loss < lag / 2 && lag >= 1_000_000 ? lag : nil
+    }
+    guard let lag = lags.max() else { return [] }
+    return [
+      "The promoted replica was \(PlainNumber.duration(lag)) behind, so a database with "
+        + "more writes "
+        + "than these calls would lose that span. The metric `database.lagAtPromotion` has it."
+    ]
+  }
 
   /// The warning that there are too few calls to measure the users' downtime within 15% or 5 s;
   /// empty if there are enough, or if nothing could have failed a call.

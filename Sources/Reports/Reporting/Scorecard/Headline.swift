@@ -54,14 +54,15 @@ struct Headline {
     if !normal.isEmpty, outcomes.contains(where: \.isDisturbed) {
       normal[0] = "\(PeriodWords(disturbed).before), \(normal[0])"
     }
-    let effects = rows.filter { !$0.isNormal }.map(sentence)
+    let effects = rows.filter { !$0.isNormal && $0 != .dataLoss }.map(sentence)
+    let data = table.harms.dropFirst().filter { $0 == .dataLoss }.map(sentence)
     let unharmed = [unharmed].compactMap(\.self)
     // A row for which there is no room must not disappear from the verdict.
     let verdict = [ranking(self.rows(limit: .max))].compactMap(\.self)
     let all: [[String]] =
       if let worst {
         [
-          [sentence(worst) + reason(for: worst)], faults, clients, unharmed, effects, normal,
+          [sentence(worst) + reason(for: worst)], data, faults, clients, unharmed, effects, normal,
           verdict,
         ]
       } else if outcomes.contains(where: \.isDisturbed) {

@@ -174,11 +174,12 @@ extension Plan {
           UnitTable.percentage.text(service.targetUtilization)
         },
         "failoverTime": durationText(service.failoverTime.nanoseconds),
-        "promoteAfter": service.promoteAfter.map { durationText($0.nanoseconds) },
+        "promoteAfter": service.replication.map { _ in service.promoteAfter?.compactText ?? "never"
+        },
         "replicationLag": service.replication.map { _ in
           durationText(service.replicationLag.nanoseconds)
         },
-        "synchronous": service.isSynchronous ? "true" : nil,
+        "synchronous": service.replication.map { _ in "\(service.isSynchronous)" },
         "patroni.ttl": service.replication == .lock
           ? durationText(service.patroni.timeToLive.nanoseconds) : nil,
       ]

@@ -14,6 +14,7 @@ extension PlanBuilder {
       rejectDuplicateID(view, among: faults)
       var draft = EventDraft(read(ScenarioSchema.faultKeys, from: view), view, dependency: after)
       (draft.plan.kind, draft.plan.start) = (kind, start)
+      draft.plan.isolates = view.has("isolate")
       draft.plan.text = draft.id ?? faultText(kind)
       readDuration(view, into: &draft)
       faults.append(draft)

@@ -15,7 +15,9 @@ public struct ResolvedPlan {
   /// The top-level values that are not stored keys.
   var sections: JSONNode {
     let faults = plan.faults.map { fault in
-      let object = write(ScenarioSchema.faultKeys, fault)
+      // Only a database's operators act on which side is isolated.
+      let side: JSONNode = fault.isolates && plan.hasDatabase ? ["isolates": .bool(true)] : [:]
+      let object = write(ScenarioSchema.faultKeys, fault) + side
       return fault.refuses ? object : object.without("refuse")
     }
     let sections: JSONNode = [

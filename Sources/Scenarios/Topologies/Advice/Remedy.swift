@@ -40,6 +40,7 @@ package struct Remedy: Sendable {
     let hasFailedCalls = wants(.callDowntime, .callsFailed)
     let groups: [(Bool, [Remedy])] = [
       (plan.faults.count > 1 && targets.contains { !$0.isNormal }, catalog.withoutEachFault),
+      (hasFailedCalls || wants(.dataLoss), catalog.forDatabases),
       (hasFailedCalls || wants(.callTailInFault, .callMedian), catalog.forCalls),
       (targets.contains(.badVersion), catalog.forBadVersions),
       (hasFailedCalls && targets.contains(.apiDowntime), catalog.otherPlacements),

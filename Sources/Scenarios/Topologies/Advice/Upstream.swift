@@ -52,6 +52,8 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case clusterTolerations = "spec.placement.clusterTolerations"
   case suspension = "spec.suspension.dispatchingOnClusters"
 
+  case failsafeMode = "failsafe_mode"
+
   case requestInterval = "RequestInterval"
   case failureThreshold = "FailureThreshold"
 
@@ -90,6 +92,7 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
     case .taintConditions, .taintRemoval, .replicaScheduling, .schedulingType, .divisionPreference,
       .staticWeights, .clusterTolerations, .suspension:
       ("Karmada 1.18", "pkg/apis/policy/v1alpha1")
+    case .failsafeMode: ("Patroni 4.1", "docs/dynamic_configuration.rst")
     case .requestInterval, .failureThreshold: ("Route 53 API 2013-04-01", "HealthCheckConfig")
     }
   }

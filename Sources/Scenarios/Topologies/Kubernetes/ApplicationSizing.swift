@@ -56,7 +56,10 @@ package struct ApplicationSizing: Sendable {
     storage = services.map { Self.storage(of: $0, at: homes, request, addsSites: addsSites) }
     primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
     let factors = services.map { Self.growth(of: $0, application, request) }
-    let nodeFactor = zip(services, factors).filter { !$0.0.isStateful }.map(\.1).max() ?? 1
+    // Any other number of nodes than today's is meant to be without spare ones.
+    let hasTodaysNodes = request.base.current?.workersByRegion.reduce(0, +) == request.nodes
+    let nodeFactor =
+      zip(services, factors).filter { !$0.0.isStateful && hasTodaysNodes }.map(\.1).max() ?? 1
     let step = request.base.survives == .zone ? 3 : 1
     func count(_ total: Int, _ size: Double, atLeast least: Int) -> Int {
       (min(9_999, max(least, (Double(total) * size).roundedUp)) + step - 1) / step * step

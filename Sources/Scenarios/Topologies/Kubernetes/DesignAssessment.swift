@@ -59,6 +59,12 @@ package struct DesignAssessment: Sendable {
       for (row, own) in rows { card[row] = ScoreFigure.worse(card[row], result.card[own]) }
       if result.trial.kind == .outage { card.addFailures(of: result.card) }
     }
+    // The other trials lose nothing, which says nothing about the one that is still open.
+    if results.contains(where: { $0.trial.event.losesPrimary && !$0.isSettled }),
+      card[.dataLoss]?.value == 0
+    {
+      card[.dataLoss] = nil
+    }
     // A later step of a progressive sync can overtake an earlier one, which a few seeds may not
     // show.
     if let gitOps = results[0].trial.plan.gitOps?.settings, gitOps.isCentral, gitOps.wave != nil {
@@ -161,7 +167,9 @@ package struct DesignAssessment: Sendable {
   package func failsOnlyByMargin(_ limits: [DesignLimit]) -> Bool {
     let missed = failures(limits)
     return !staysDown && !missed.isEmpty
-      && missed.allSatisfy { worstValue(of: $0.row) ?? .max <= $0.value }
+      && missed.allSatisfy {
+        card[$0.row]?.isUnrecovered != true && worstValue(of: $0.row) ?? .max <= $0.value
+      }
   }
 
   /// Returns whether nothing that has been tried rules the design out.

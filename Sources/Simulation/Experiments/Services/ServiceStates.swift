@@ -46,7 +46,7 @@ struct ServiceStates: Sendable {
 
   /// Returns whether a timer of a database has expired, so that `update` is due.
   func hasExpiredTimer(at now: SimTime) -> Bool {
-    databases.contains { $0?.group?.nextUpdate ?? .distantFuture <= now }
+    databases.contains { $0?.nextUpdate ?? .distantFuture <= now }
   }
 
   mutating func updateDatabases(_ context: inout ClientContext) {

@@ -169,13 +169,11 @@ extension Engine {
   /// The indexes in the plan of the faults that now change the delay or loss of links.
   public var activeLinkFaults: [Int] { networkFaults.linkChanges }
 
-  /// Returns whether `region` is on the first side of a partition that now divides all regions into
-  /// two sides, as one with `isolate` does.
+  /// Returns whether a partition with `isolate` now cuts `region` off.
   public func isIsolated(_ region: Int) -> Bool {
     networkFaults.partitions.contains { index in
-      guard case .partition(let from, let to, _) = plan.faults[index].kind else { return false }
-      return from.contains(.region(region))
-        && plan.regions.indices.allSatisfy { (from + to).contains(.region($0)) }
+      guard case .partition(let from, _, _) = plan.faults[index].kind else { return false }
+      return plan.faults[index].isolates && from.contains(.region(region))
     }
   }
 }

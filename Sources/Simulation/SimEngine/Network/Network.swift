@@ -265,6 +265,11 @@ public struct Network: Sendable {
   /// Whether a fault cuts the stream now.
   public func isCut(_ id: PathID) -> Bool { streams[Int(id.index)].cuts > 0 }
 
+  /// Whether the stream is cut, or loses every packet.
+  public func dropsEverything(_ id: PathID) -> Bool {
+    isCut(id) || lossPartsPerMillion(ofStream: Int(id.index)) == 1_000_000
+  }
+
   /// Returns whether path `id` passes all packets at `now`, and none is more than `slack` late.
   func isClear(_ id: PathID, within slack: SimDuration, at now: SimTime) -> Bool {
     let i = Int(id.index)

@@ -23,6 +23,8 @@ struct Database: Sendable {
   private var replicaOfPod: [PodIndex: Int] = [:]
   /// The replica that each node takes for the primary.
   private var targets: IndexedTable<NodeIndex, Int> = IndexedTable()
+  /// The time at which `update` has to be called even if nothing has changed; nil for never.
+  private(set) var nextUpdate: SimTime?
 
   /// Creates the database of the service with the index `service`; nil if it is not replicated.
   init?(_ service: Int, _ plan: ServicePlan, seed: UInt64) {
@@ -68,6 +70,8 @@ struct Database: Sendable {
     }
     group?.update(view, at: engine.now)
     announcePrimary(table, network, engine)
+    let shutdowns = pods.map { table.pods[$0].stopsAt }.filter { $0 > engine.now }
+    nextUpdate = (shutdowns + [group?.nextUpdate].compactMap(\.self)).min()
   }
 
   /// Gives each volume its newest pod, unless an older one answers and the newest does not.
@@ -106,10 +110,10 @@ struct Database: Sendable {
     }
     let links = places.map { one in
       places.map { other in
-        ReplicaView.Link(
-          roundTrip: engine.network.medianDelay(of: network.path(from: one, to: other))
-            + engine.network.medianDelay(of: network.path(from: other, to: one)),
-          isCut: !network.connects(one, other, engine))
+        let paths = [network.path(from: one, to: other), network.path(from: other, to: one)]
+        return ReplicaView.Link(
+          roundTrip: paths.reduce(.zero) { $0 + engine.network.medianDelay(of: $1) },
+          isCut: paths.contains(where: engine.network.dropsEverything))
       }
     }
     return ReplicaView(

@@ -92,9 +92,13 @@ extension ReplicaGroup {
     return mostAdvanced(of: followers.filter { streams[$0].isFlowing(at: now) && isAvailable($0) })
   }
 
-  /// What keeps the primary from being replaced; nil if it needs no successor, if none runs, or if
-  /// Kubernetes has yet to act.
+  /// What keeps the primary from being replaced; nil if it needs no successor, or if Kubernetes has
+  /// yet to act.
   var blocker: Blocker? {
+    if plan.replication == .quorum, !view.replicas.indices.contains(where: view.reachesMajority) {
+      return .noMajority
+    }
+    if !own.isUp, followers.isEmpty { return .noReplica }
     if failsOverAt != nil, !needsOtherCluster { return .failover }
     if needsOtherCluster, plan.promoteAfter == nil {
       // A primary that has only lost its API needs that API back, and no successor.
