@@ -146,7 +146,7 @@ struct KubernetesPlanningOptions: Sendable {
     throws(CommandFailure) -> KubernetesRequest?
   {
     var base = base
-    let workers = base.current?.workersByRegion ?? []
+    let workers = base.current?.applicationWorkers ?? []
     guard let count = nodes ?? (workers.contains { $0 > 0 } ? workers.reduce(0, +) : nil) else {
       guard let ownOption else { return nil }
       throw CommandFailure(

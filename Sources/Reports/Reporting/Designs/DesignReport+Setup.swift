@@ -16,9 +16,11 @@ extension DesignReport {
   var setupSteps: [String] {
     let design = designs[0].design
     guard !design.kind.usesTodaysMachines else {
-      return DesignWriter(design, request).changes.map { "\(text(of: $0).capitalizedFirst)." }
+      return DesignWriter(design, request).changes.map {
+        $0 == .balancer ? balancerStep : "\(text(of: $0).capitalizedFirst)."
+      }
     }
-    return [nodeStep] + deliverySteps + autoscalerSteps + trafficSteps + databaseSteps
+    return sizeSteps + deliverySteps + autoscalerSteps + trafficSteps + databaseSteps
   }
 
   /// Returns a clause that tells how to make `change`.
@@ -41,19 +43,34 @@ extension DesignReport {
     }
   }
 
-  private var nodeStep: String {
+  /// The steps for the machines, and for the replicas of each service that has no replication.
+  private var sizeSteps: [String] {
     let design = designs[0].design
     let sites =
       design.controlSites + (design.topology == .independent ? design.workers.map(\.site) : [])
     let managed = sites.count(where: request.isManaged(at:))
     let control =
-      designs[0].kind == .stretched
+      design.kind == .stretched
       ? ""
       : managed == sites.count
         ? " Use managed control planes."
-        : " Give each \(managed > 0 ? "self-run " : "")control plane a machine in each of "
-          + "three zones."
-    return "Run \(capacity(of: designs[0])), spread over three zones.\(control)"
+        : " Give each \(managed > 0 ? "self-run " : "")control plane three machines, spread "
+          + "likewise."
+    func list(_ count: (ApplicationSizing.Region) -> Int) -> String {
+      design.workers.filter { count($0) > 0 }.map { "\(count($0).grouped) in \(names([$0.site]))" }
+        .listed
+    }
+    let shared =
+      request.hasSharedMachines ? " The machines of the control plane count as nodes." : ""
+    return [
+      "Spread the nodes over up to three zones of each region: \(list(\.nodes)).\(control)\(shared)"
+    ]
+      + request.application.services.enumerated().filter { $1.replication == nil }.map {
+        index, service in
+        let copies = service.isStateful && design.workers.count { $0.replicas[index] > 0 } > 1
+        return "Run these replicas of \(service.name): \(list { $0.replicas[index] })."
+          + (copies ? " Keep the data on their volumes in step, which is not simulated." : "")
+      }
   }
 
   private var autoscalerSteps: [String] {
@@ -142,8 +159,11 @@ extension DesignReport {
       steps += [
         flux,
         "Run Cluster Autoscaler in each cluster, and reserve the quota for its growth. Write a "
-          + "runbook that commits the full number of replicas for the surviving clusters, and "
-          + "rehearse it.",
+          + "runbook that commits the application's full number of replicas for the "
+          + "surviving clusters"
+          + (autoscalerSteps.isEmpty
+            ? "" : ", as \(Upstream.minReplicas) where there is an autoscaler")
+          + ", and rehearse it.",
       ]
     case .argoCD:
       steps.append(
@@ -188,13 +208,15 @@ extension DesignReport {
     }
     let hasOwn = request.base.current?.services.contains { $0.globalBalancer != nil } == true
     guard design.workers.count > 1, request.balancer != nil || !hasOwn else { return steps }
-    return steps + [
-      request.balancer == .anycast
-        ? "Put an anycast proxy in front of the regions, with a health check every 5 s and a "
-          + "threshold of 2."
-        : "Give each region a Route 53 latency record with a TTL of 30 and a health check "
-          + "with \(Upstream.requestInterval) 10 and \(Upstream.failureThreshold) 3."
-    ]
+    return steps + [balancerStep]
+  }
+
+  private var balancerStep: String {
+    request.balancer == .anycast
+      ? "Put an anycast proxy in front of the regions, with a health check every 5 s and a "
+        + "threshold of 2."
+      : "Give each region a Route 53 latency record with a TTL of 30 and a health check "
+        + "with \(Upstream.requestInterval) 10 and \(Upstream.failureThreshold) 3."
   }
 
   /// The assumptions behind the numbers, with the option that changes each.

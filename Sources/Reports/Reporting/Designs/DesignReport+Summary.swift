@@ -34,7 +34,7 @@ extension DesignReport {
     let lead =
       !best.kind.usesTodaysMachines
       ? "\(answer): run \(title(of: best.design)) (A)."
-      : changes.isEmpty ? "\(today) (A)." : "\(today), but \(changes.listed) (A)."
+      : changes.isEmpty ? "\(today) (A)." : "\(today) (A), and \(changes.listed)."
     let hasManaged = request.application.services.contains { $0.replication == .managed }
     let unpriced =
       ["storage", "load balancers", "the application's traffic"]
@@ -57,7 +57,7 @@ extension DesignReport {
 
   /// Returns the workers and replicas of each region.
   func capacity(of design: DesignAssessment) -> String {
-    let noun = request.application.hasDatabase ? "application pod" : "replica"
+    let noun = request.application.services.count > 1 ? "application pod" : "replica"
     let texts = design.regions.map {
       counted($0.nodes, "node")
         + (replicas(at: $0.site, of: design).map { " and " + counted($0, noun) } ?? "")
@@ -87,13 +87,15 @@ extension DesignReport {
 
   /// Returns why `best` beats the best design with the other answer.
   private func reasons(for best: DesignAssessment) -> [String] {
-    guard let rival = ranking.rival else { return ["No other design fits these sites."] }
+    guard let rival = ranking.rival else {
+      return ["With all workers in one region, there is no other design to compare."]
+    }
     let other = label(of: rival)
     let downtimes = figures(of: [best, rival], in: .callDowntime)
-    let outage = "Losing a \(request.base.survives.rawValue)"
     guard !rival.staysDown else {
       return [
-        "\(outage) costs A's users \(downtimes[0]). In \(other), they stay down after "
+        "In the worst outage, users are down for \(downtimes[0]) in A. In \(other), they "
+          + "stay down after "
           + "\(rival.worstOutage.trial.title)\(cause(in: rival).map { ", \($0)" } ?? "")."
       ]
     }
@@ -102,11 +104,17 @@ extension DesignReport {
       !DesignRanking.separates($0, above: $1, in: .callDowntime)
     }
     let missed = rival.failures(request.limits)
+    let verdict =
+      isEven || !missed.isEmpty
+      ? ""
+      : row == .callDowntime
+        ? ", which decides" : request.limit(on: .callDowntime) == nil ? "" : ", both within --rto"
     let first =
       isEven
-      ? "The worst outage costs A and \(other) about the same, \(downtimes.distinct.listed)."
-      : "The worst outage costs A \(downtimes[0]) and \(other) \(downtimes[1])"
-        + (row == .callDowntime && missed.isEmpty ? ", which decides." : ".")
+      ? "The worst outage takes users down about as long in A as in \(other): "
+        + "\(downtimes.distinct.listed)."
+      : "The worst outage takes users down for \(downtimes[0]) in A and \(downtimes[1]) in "
+        + "\(other)\(verdict)."
     guard missed.isEmpty else {
       let clauses = missed.map {
         "\($0.option) \($0.valueText)"
@@ -139,7 +147,12 @@ extension DesignReport {
     let rows = others.map(losingRow)
     let clauses = rows.compactMap(\.self).distinct.map { row in
       let losers = zip(others, rows).filter { $1 == row }.map(\.0)
-      return "\(losers.map(tool).listed) on the \(row.subject)"
+      let least = losers.min { $0.card[row]?.value ?? .max < $1.card[row]?.value ?? .max }
+      var texts = figures(of: [best, least ?? best], in: row)
+      if !row.isNormal, least?.isWhole == false, least?.card[row]?.bound != nil {
+        texts[1] = "at least " + texts[1]
+      }
+      return "\(losers.map(tool).listed) on the \(row.subject) (\(texts[0]) against \(texts[1]))"
     }
     return (clauses.isEmpty ? [] : ["As the tool, \(tool(best)) beats \(clauses.listed)."]) + ties
   }
@@ -162,11 +175,12 @@ extension DesignReport {
       today.kind != ranking.rival?.kind, let row = losingRow(of: today)
     else { return sentences }
     let texts = figures(of: [today, designs[0]], in: row)
+    let why = row == .callDowntime ? cause(in: today).map { ", \($0)" } ?? "" : ""
     let clause =
       today.staysDown
-      ? "users stay down after \(today.worstOutage.trial.title)"
-      : "the \(row.subject) is \(texts[0]), against \(texts[1])"
-    return sentences + ["In today's design (\(letter(of: today))), \(clause)."]
+      ? "leaves users down after \(today.worstOutage.trial.title)"
+      : "loses on the \(row.subject), with \(texts[0]) against \(texts[1])"
+    return sentences + ["Today's design (\(letter(of: today))) \(clause)\(why)."]
   }
 
   /// Returns the trial of any kind in which the users of `design` are down for longest.
@@ -203,7 +217,8 @@ extension DesignReport {
       // A tighter limit helps for as long as it rules out the designs that it rules out here.
       let higher = designs.filter { $0.kind != design.kind && $0.isViable(request.limits) }
         .compactMap { $0.judgedValue(of: limit.row) }.filter { $0 > limit.value + 1_000_000_000 }
-      guard limit.row == .callDowntime, designs[0].judgedValue(of: limit.row) ?? 0 > limit.value,
+      guard limit.row == .callDowntime, limits.count == 1,
+        designs[0].judgedValue(of: limit.row) ?? 0 > limit.value,
         let least = higher.min()
       else { return option }
       return
@@ -213,7 +228,9 @@ extension DesignReport {
     let changes =
       (options.isEmpty ? [] : ["with " + options.listed])
       + (dropped.isEmpty ? [] : ["without " + dropped.map(\.option).listed])
-    let isCheaper = DesignRanking.separates(designs[0], above: design, in: .cost)
+    let isCheaper =
+      DesignRanking.separates(designs[0], above: design, in: .cost)
+      && !limits.contains { $0.row == .cost }
     return [
       "\(label(of: design)) would win \(changes.joined(separator: " and "))"
         + (isCheaper ? ", and costs \(PlainNumber.dollars(design.cost.total))." : ".")
@@ -230,37 +247,5 @@ extension DesignReport {
     let isExcusing = designs[0].trials.contains(where: \.trial.excusesUsers)
     return (clauses.isEmpty ? [] : ["This assumes that \(clauses.listed)."])
       + (isExcusing ? ["Users in an isolated region do not count if they need the database."] : [])
-  }
-
-  /// The smallest changes of the requirements with which a design would pass.
-  private var refusal: [String] {
-    let reason = cause(in: designs[0]).map {
-      "After \(designs[0].worstOutage.trial.title), the users of A are down \($0)."
-    }
-    guard !designs.allSatisfy(\.staysDown) else {
-      let domain = request.base.survives.rawValue
-      let advice =
-        designs.allSatisfy { $0.design.workers.count == 1 } && request.base.survives != .zone
-        ? "That needs a second \(domain) at least 100 km away. Add one with --regions or "
-          + "--matrix, or use --survive zone."
-        : reason ?? "Try a longer --outage, in which a slow recovery can finish."
-      return ["No design serves its users again during the loss of a \(domain).", advice]
-    }
-    let advice = ranking.nearMisses.map { design in
-      let changes = design.failures(request.limits).map { limit in
-        ranking.limit(metBy: design, in: limit.row).map {
-          "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
-        } ?? "drop \(limit.option)"
-      }
-      return "\(label(of: design)) passes if you \(changes.listed)."
-    }
-    let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
-    return ["No design meets all requirements."] + advice
-      + (isSlow ? [reason].compactMap(\.self) : [])
-  }
-
-  /// Returns why the users of `design` are down in its worst outage; nil if no cause was measured.
-  private func cause(in design: DesignAssessment) -> String? {
-    ReportSummary([design.worstOutage.outcome]).causes[0].reason(for: .callDowntime)
   }
 }

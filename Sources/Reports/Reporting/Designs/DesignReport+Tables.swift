@@ -112,7 +112,7 @@ extension DesignReport {
       "Every proposed design with several regions runs this, and keeps calls in their region. "
       + (scaled.isEmpty
         ? "No service has an autoscaler." : "The autoscalers of \(scaled.listed) remain.")
-      + (designs.contains { $0.kind == .standby } ? " The standby grows to it in an outage." : "")
+      + (designs.contains { $0.kind == .standby } ? " The design standby starts smaller." : "")
     var section = ReportSection("The application", [.table(table)] + ReportBlock.paragraphs([note]))
     section.titleFormats = ReportFormat.allCases
     return section

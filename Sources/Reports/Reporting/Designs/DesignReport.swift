@@ -91,10 +91,11 @@ package struct DesignReport: Exportable {
     return BadgedName(design.kind.rawValue, letter: letter(of: design), style: style)
   }
 
-  /// The best design of each topology, and today's.
+  /// The best design of each topology, those that the verdict names, and today's.
   var featured: [DesignAssessment] {
-    let best = ranking.bestOfEachTopology.map(\.kind) + [.current]
-    return designs.filter { best.contains($0.kind) || $0.kind == ranking.rival?.kind }
+    let best =
+      (ranking.bestOfEachTopology + ranking.tooCloseToCall + named).map(\.kind) + [.current]
+    return designs.filter { best.contains($0.kind) }
   }
 
   /// The designs that the verdict compares.

@@ -53,6 +53,15 @@ extension PlanBuilder {
       return nil
     }
     let region = groups.contains { $0.plan.name == member.key } ? nil : regionIndex[member.key]
+    if plan.kubernetes.count == 1, region == nil, member.key.contains(":"),
+      !groups.contains(where: { $0.plan.name == member.key })
+    {
+      let known = regions.indices.filter { runsPods(plan.kubernetes[0], in: $0) }
+      findings.add(
+        .unknownRegion, "the cluster has no workers in \(quoted(member.key))", at: member.keySpan,
+        help: "regions with workers: \(known.map { regions[$0].name }.joined(separator: ", "))")
+      return nil
+    }
     var group: Int?
     if let region, !groups.contains(where: { $0.plan.members.contains { $0.region == region } }) {
       let hosts = plan.kubernetes.filter { runsPods($0, in: region) }

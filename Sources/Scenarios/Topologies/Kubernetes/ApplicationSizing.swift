@@ -57,13 +57,18 @@ package struct ApplicationSizing: Sendable {
     primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
     let factors = services.map { Self.growth(of: $0, application, request) }
     // Any other number of nodes than today's is meant to be without spare ones.
-    let hasTodaysNodes = request.base.current?.workersByRegion.reduce(0, +) == request.nodes
+    let hasTodaysNodes = request.base.current?.applicationWorkers.reduce(0, +) == request.nodes
     let nodeFactor =
       zip(services, factors).filter { !$0.0.isStateful && hasTodaysNodes }.map(\.1).max() ?? 1
     let step = request.base.survives == .zone ? 3 : 1
     func count(_ total: Int, _ size: Double, atLeast least: Int) -> Int {
       (min(9_999, max(least, (Double(total) * size).roundedUp)) + step - 1) / step * step
     }
+    let today: [(site: Site, share: Double)] =
+      request.base.current.map { plan in
+        zip(plan.sites, plan.applicationWorkers).filter { $1 > 0 && hasTodaysNodes }
+          .map { ($0, Double($1) / Double(request.nodes)) }
+      } ?? []
     let (shares, peaks) = (request.shares(of: homes), request.peakShares(of: homes))
     regions = zip(homes, zip(shares, peaks)).map { site, load in
       func replicas(_ size: (_ factor: Double) -> Double) -> [Int] {
@@ -71,18 +76,23 @@ package struct ApplicationSizing: Sendable {
           $0.isStateful ? 0 : count($0.replicas, size($1), atLeast: min(3, $0.replicas))
         }
       }
-      let size = max(load.0, load.1 * nodeFactor)
+      // A region of today's that has fewer nodes than its share of the users may keep that number.
+      let base = min(load.0, today.first { $0.site == site }?.share ?? 1)
+      let size = max(base, load.1 * nodeFactor)
       return Region(
         site: site, nodes: count(request.nodes, size, atLeast: 3),
-        replicas: replicas { max(load.0, load.1 * $0) }, size: size,
-        usual: (count(request.nodes, load.0, atLeast: 3), replicas { _ in load.0 }))
+        replicas: replicas { max(base, load.1 * $0) }, size: size,
+        usual: (
+          count(request.nodes, max(base, load.0 * nodeFactor), atLeast: 3),
+          replicas { max(base, load.0 * $0) }
+        ))
     }
     placeVolumes(of: services)
   }
 
   /// Describes the clusters of `plan` as they are.
   init(_ application: PlannedApplication, asIn plan: Plan, _ request: KubernetesRequest) {
-    let workers = zip(plan.sites, plan.workersByRegion).filter { $1 > 0 }
+    let workers = zip(plan.sites, plan.applicationWorkers).filter { $1 > 0 }
     let services = application.services
     storage = services.map { service in
       let homes = service.sites.isEmpty ? workers.map(\.0) : service.sites
@@ -126,7 +136,7 @@ package struct ApplicationSizing: Sendable {
       return min(1, utilization / highestUtilization)
     }
     // Without any limit on the pods, clusters that already span regions are taken to be enough.
-    let workers = zip(plan.sites, plan.workersByRegion).filter { $1 > 0 }
+    let workers = zip(plan.sites, plan.applicationWorkers).filter { $1 > 0 }
     guard workers.count > 1 || request.base.survives == .zone else { return 1 }
     let total = Double(workers.reduce(0) { $0 + $1.1 })
     return zip(workers, request.peakShares(of: workers.map(\.0))).reduce(1) {

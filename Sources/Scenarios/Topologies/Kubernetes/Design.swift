@@ -2,6 +2,7 @@ import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
 import FedsimResults
+import FedsimScorecards
 import FedsimSimKernel
 
 /// A way to run Kubernetes that people can install, with the placement of its parts.
@@ -76,7 +77,8 @@ package struct Design: Sendable {
     add(.flux, .independent, control: [])
     // Without a limit on the pods, a standby would seem to need no growth. A site of one's own has
     // no machines to order.
-    if application.hasCapacity, base.survives != .zone, homes.allSatisfy({ $0.cloud != nil }),
+    if application.hasCapacity, !request.hasSharedMachines, base.survives != .zone,
+      homes.allSatisfy({ $0.cloud != nil }),
       sizing.regions.contains(where: { $0.asStandby.nodes < $0.nodes })
     {
       add(.standby, .independent, control: [])
@@ -103,7 +105,9 @@ package struct Design: Sendable {
         .map { plan.sites[$0] }
     }.withoutRepeats
     let sizing = ApplicationSizing(application, asIn: plan, request)
-    let hasNodes = plan.kubernetes.filter { $0.podNodeCount(of: plan.groups[$0.group]) > 0 }
+    let hasNodes = plan.kubernetes.filter {
+      $0.podNodeCount(of: plan.groups[$0.group]) > 0 && !plan.otherClusters.contains($0)
+    }
     let spansRegions = sizing.regions.contains { $0.nodes > 0 && $0.site != control[0] }
     let topology: Topology =
       hasNodes.count > 1
@@ -114,30 +118,27 @@ package struct Design: Sendable {
   }
 }
 
-extension Plan {
-  /// The number of nodes that run pods in each region.
-  package var workersByRegion: [Int] {
-    regions.indices.map { region in
-      kubernetes.reduce(0) { $0 + workerCount(of: $1, in: region) }
-    }
-  }
-
-  func workerCount(of cluster: KubernetesPlan, in region: Int) -> Int {
-    let etcd = groups[cluster.group]
-    let machines =
-      cluster.podNodeCount(of: etcd) > cluster.workerCount ? cluster.machines(of: etcd) : []
-    return cluster.pools.filter { $0.region == region }.reduce(0) { $0 + $1.count }
-      + machines.count { etcd.members[$0].region == region }
-  }
-}
-
 extension KubernetesRequest {
-  /// The candidate nearest to each group of users, and a standby if one outage could hit them all.
+  /// The round trip up to which today's workers are near enough to a group of users.
+  private static let nearby: Int64 = 40_000_000
+
+  /// The sites that serve the users: today's, the candidate nearest to each group that has none
+  /// nearby, and a standby if one outage could hit them all.
   fileprivate var workerSites: [Site] {
-    let homes = base.users.compactMap { nearest(to: $0.site, of: base.candidates) }.withoutRepeats
+    let today =
+      (base.current.map { zip($0.sites, $0.applicationWorkers).filter { $1 > 0 }.map(\.0) } ?? [])
+      .filter(base.candidates.contains)
+    let reach = min(Self.nearby, (limit(on: .callTail)?.value ?? .max) / 2)
+    let closest = base.users.compactMap { nearest(to: $0.site, of: base.candidates) }
+    let homes = zip(base.users, closest).map { users, closest in
+      nearest(to: users.site, of: today).flatMap { distance(users.site, $0) <= reach ? $0 : nil }
+        ?? closest
+    }.withoutRepeats
     guard base.survives != .zone, !homes.isEmpty else { return homes }
-    let replicas = application.services.filter(\.isDatabase).flatMap(\.sites)
-    return extended(homes, toIndependent: 2, preferring: replicas)
+    let existing = application.services.filter(\.isDatabase).flatMap(\.sites) + today
+    let second = extended(homes, toIndependent: 2, preferring: existing)
+    return second.dropFirst(homes.count).allSatisfy(existing.contains)
+      ? second : extended(homes, toIndependent: 2, preferring: closest)
   }
 }
 

@@ -112,10 +112,10 @@ package struct DesignAssessment: Sendable {
   }
 
   /// Returns how much `row` varies between seeds. A few seeds can agree by chance, so it is at
-  /// least a fifth of a time, and for a downtime the 5 s by which the phase of a health check moves
+  /// least a fifth, and for a downtime the 5 s by which the phase of a health check moves
   /// it.
   package func spread(of row: ScoreRow) -> Int64 {
-    guard let figure = shortenedCard[row], row.unit == .nanoseconds, row != .dataLoss else {
+    guard let figure = shortenedCard[row], row != .cost, row != .dataLoss else {
       return 0
     }
     let least: Int64 =

@@ -22,18 +22,28 @@ package struct DesignCost: Sendable {
   /// `outcome` is that of `plan`, the design's trial without faults.
   init(_ design: Design, _ request: KubernetesRequest, plan: Plan, outcome: Outcome) {
     let prices = request.prices
-    let workers = design.workers.reduce(0) { $0 + $1.nodes }
-    nodes = design.kind.usesTodaysMachines ? workers : min(workers, request.nodes)
-    spareNodes = workers - nodes
-    (machines, headroom) = (prices.node * Int64(nodes), prices.node * Int64(spareNodes))
-    let hubNodes = plan.workersByRegion.reduce(0, +) - design.workers.reduce(0) { $0 + $1.nodes }
-    controlPlanes = plan.kubernetes.reduce(prices.node * Int64(hubNodes)) { sum, cluster in
-      let members = plan.groups[cluster.group].members.count { !$0.joinsLater }
-      let workers = cluster.podNodeCount(of: plan.groups[cluster.group]) - cluster.workerCount
-      return sum
-        + (cluster.settings.isManaged
-          ? prices.managedControlPlane : prices.node * Int64(members - workers))
+    func size(of cluster: KubernetesPlan, in plan: Plan) -> (nodes: Int, control: Int64) {
+      let etcd = plan.groups[cluster.group]
+      let nodes = cluster.podNodeCount(of: etcd)
+      let dedicated = etcd.members.count { !$0.joinsLater } - (nodes - cluster.workerCount)
+      return (
+        nodes,
+        cluster.settings.isManaged ? prices.managedControlPlane : prices.node * Int64(dedicated)
+      )
     }
+    let others =
+      request.base.current.map { today in today.otherClusters.map { size(of: $0, in: today) } }
+      ?? []
+    let all =
+      plan.kubernetes.map { size(of: $0, in: plan) }
+      + (design.kind.usesTodaysMachines ? [] : others)
+    let workers = design.workers.reduce(0) { $0 + $1.nodes }
+    spareNodes = design.kind.usesTodaysMachines ? 0 : max(0, workers - request.nodes)
+    nodes = others.reduce(workers - spareNodes) { $0 + $1.nodes }
+    machines = prices.node * Int64(nodes)
+    headroom = prices.node * Int64(spareNodes)
+    let hubNodes = all.reduce(0) { $0 + $1.nodes } - nodes - spareNodes
+    controlPlanes = all.reduce(prices.node * Int64(hubNodes)) { $0 + $1.control }
     let providers = plan.sites.map { ($0.name, $0.provider) }
     func provider(_ name: String?) -> String? { providers.first { $0.0 == name }?.1 }
     var (time, bytes, price): (Int128, Int128, Int128) = (0, 0, 0)

@@ -15,17 +15,18 @@ package struct DesignRanking: Sendable {
 
   /// The rows that decide between designs that meet the requirements, in order.
   private static let criteria: [ScoreRow] = [
-    .callDowntime, .clusterFaultDowntime, .dataLoss, .callTail, .deployBlocked, .cost, .badVersion,
+    .callDowntime, .clusterFaultDowntime, .dataLoss, .callTail, .deployBlocked, .cost,
   ]
 
   package static let rule: String =
     "Of the designs that meet every requirement, those that recover from a broken cluster come "
     + "first. Then the one with the shortest downtime for users wins. Ties go to the shorter "
     + "downtime when a whole cluster breaks, then to the smaller data loss, the lower p99 call "
-    + "latency, the shorter time without deployments, the lower cost, the smaller share for a bad "
-    + "version, and finally the simpler design. Figures within your limit are a tie, and --rto "
-    + "counts for both downtimes, so a loose limit buys a lower cost. Times are also a tie within "
-    + "the spread of the seeds, which is at least a fifth, and costs within 2%."
+    + "latency, the shorter time without deployments and the lower cost. Figures within your limit "
+    + "are a tie at first, and --rto counts for both downtimes, so a loose limit buys a lower "
+    + "cost. At equal cost, those figures decide after all, then the share for a bad version, and "
+    + "finally the simpler design. Figures are also a tie within the spread of the seeds, which "
+    + "counts as at least a fifth, and costs within 2%."
 
   @Indirect package private(set) var request: KubernetesRequest
   package let designs: [DesignAssessment]
@@ -95,7 +96,9 @@ package struct DesignRanking: Sendable {
     let enough = criteria.map {
       ($0, limit($0) ?? ($0 == .clusterFaultDowntime ? limit(.callDowntime) : nil) ?? 0)
     }
-    return [(.clusterFaultDowntime, .max - 1)] + enough + criteria.map { ($0, 0) }
+    return [(.clusterFaultDowntime, .max - 1)] + enough + criteria.map { ($0, 0) } + [
+      (.badVersion, 0)
+    ]
   }
 
   /// Returns the designs that no criterion separates from the best one, the simplest first. Those
@@ -177,10 +180,12 @@ package struct DesignRanking: Sendable {
     let downtime = [.callDowntime, .clusterFaultDowntime].compactMap(design.judgedValue).max()
     let loose = downtime.map { DesignLimit.justAbove($0, in: .callDowntime) }
       .flatMap { $0.value > request.limit(on: .callDowntime)?.value ?? 0 ? $0 : nil }
+    // People choose by downtime and cost sooner than by any other row.
+    let usual = decisive.filter { [.callDowntime, .cost].contains($0.row) }
     let changes =
       [relaxed]
       + [loose].compactMap(\.self).map { relaxed.filter { $0.row != .callDowntime } + [$0] }
-      + decisive.map { relaxed + [$0] }
+      + (usual + decisive).map { relaxed + [$0] }
     for change in changes where !(change + dropped).isEmpty {
       let limits =
         request.limits.filter { old in !(change + dropped).contains { $0.row == old.row } } + change

@@ -15,6 +15,8 @@ package struct DesignTrial: Sendable {
   let countedUsers: [Labels]
   /// Whether the partition excuses any users.
   package let excusesUsers: Bool
+  /// Whether the application has a database, and not only a pod that a design treats as a primary.
+  let measuresDataLoss: Bool
   /// The runs from the shortest to the whole trial, each with the time for which it follows the
   /// fault.
   let runs: [(plan: Plan, length: SimDuration)]
@@ -90,6 +92,7 @@ package struct DesignTrial: Sendable {
   private init(_ event: DesignEvent, _ writer: DesignWriter, users: Plan?) throws(PlanningError) {
     let (design, request) = (writer.design, writer.request)
     self.event = event
+    measuresDataLoss = writer.application.hasDatabase
     let waiting = request.base.excusesLostUsers ? event.lost : []
     let regions = request.base.users.map { Labels([.init(.region, $0.site.name)]) }
     let counted = users?.users(without: waiting, isolated: event.isolated) ?? regions

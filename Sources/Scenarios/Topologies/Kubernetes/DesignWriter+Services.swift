@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimJSON
 import FedsimLayoutSearch
 import FedsimPlans
@@ -48,14 +49,26 @@ extension DesignWriter {
     if design.workers.count > 1,
       application.services.contains(where: { $0.isEntry && $0.keys["globalBalancer"] == nil })
     {
-      clauses.append("a new design gets DNS failover, which the file lacks (--balancer)")
+      clauses.append("DNS failover is added (--balancer)")
     }
     for (service, storage) in zip(application.services, design.sizing.storage)
-    where service.replication != nil {
+    where service.replication != nil || service.isCalled {
       let added = storage?.sites.filter { !service.sites.contains($0) } ?? []
       guard !added.isEmpty else { continue }
+      let places = added.map(request.base.shortName).listed
       clauses.append(
-        "\(service.name) may have a replica in \(added.map(request.base.shortName).listed)")
+        service.replication == nil
+          ? "something copies the volumes of \(service.name) to \(places)"
+          : "\(service.name) may have a replica in \(places)")
+    }
+    let others = request.base.current.map { plan in
+      plan.otherClusters.map { plan.groups[$0.group].name }
+    }
+    if let others, !others.isEmpty {
+      clauses.append(
+        "\(others.listed) \(others.count > 1 ? "stay" : "stays") and "
+          + "\(others.count > 1 ? "are" : "is") paid for"
+      )
     }
     let moved = application.services.filter { !$0.isStateful && $0.keys["regions"] != nil }
     if !moved.isEmpty { clauses.append("\(moved.map(\.name).listed) may run in any region") }

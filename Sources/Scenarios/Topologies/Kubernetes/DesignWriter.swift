@@ -56,24 +56,41 @@ package struct DesignWriter {
     return min(usual, usual * request.nodes / design.workers.reduce(0) { $0 + $1.nodes })
   }
 
+  /// Returns the nodes of `pool` that are not also machines of the control plane.
+  private func dedicatedNodes(in pool: ApplicationSizing.Region) -> Int {
+    guard request.hasSharedMachines,
+      design.kind.hasSeveralClusters || design.controlSites.contains(pool.site)
+    else { return pool.nodes }
+    return pool.nodes - (design.kind == .stretched ? 1 : 3)
+  }
+
   private func clusters(isFull: Bool) -> JSONNode {
     let ownClusters = current["kubernetes"].map { $0.elements ?? [$0] } ?? []
     guard !design.kind.usesTodaysMachines else { return currentClusters(ownClusters) }
     let shared =
       JSONNode.object(
-        ["version", "maxPods", "podStart"].compactMap { key in
-          ownClusters.first?[key].map { (key, $0) }
-        })
+        (["version", "maxPods", "podStart"] + (request.hasSharedMachines ? ["distribution"] : []))
+          .compactMap { key in
+            ownClusters.first?[key].map { (key, $0) }
+          })
       + ["podsPerNode": .number(podsPerNode)]
+      + (request.hasSharedMachines ? ["podsOnControlPlane": .bool(true)] : [:])
     guard design.kind.hasSeveralClusters else {
-      let nodes = JSONNode.object(design.workers.map { ($0.site.name, .number($0.nodes)) })
-      return ["kubernetes": onlyControlPlane + ["nodes": nodes] + shared]
+      let nodes = JSONNode.object(
+        design.workers.filter { dedicatedNodes(in: $0) > 0 }.map {
+          ($0.site.name, .number(dedicatedNodes(in: $0)))
+        })
+      return [
+        "kubernetes": onlyControlPlane + [
+          "nodes": nodes.members?.isEmpty == true ? .number(0) : nodes
+        ] + shared
+      ]
     }
     let members = members.map { name, pool -> JSONNode in
       let head: JSONNode =
         [
           "name": .string(name), "controlPlane": controlPlane(at: pool.site),
-          "nodes": .number(pool.nodes),
+          "nodes": .number(dedicatedNodes(in: pool)),
         ] + etcd()
       guard isFull else { return head + shared }
       let most = design.sizing[pool.site]?.nodes ?? pool.nodes

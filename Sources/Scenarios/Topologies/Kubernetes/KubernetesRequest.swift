@@ -1,3 +1,4 @@
+import FedsimControlPlane
 import FedsimJSON
 import FedsimPlans
 import FedsimResults
@@ -69,6 +70,12 @@ package struct KubernetesRequest: Sendable {
 
   /// Returns whether a control plane at `site` is managed, which only a cloud region's can be.
   package func isManaged(at site: Site) -> Bool { isManaged && site.cloud != nil }
+
+  /// Whether today's control-plane machines also run the pods, as those of a new design then do.
+  package var hasSharedMachines: Bool {
+    !isManaged && base.current?.kubernetes.isEmpty == false
+      && base.current?.kubernetes.allSatisfy { $0.settings.machineRole == .allRoles } == true
+  }
 
   package func limit(on row: ScoreRow) -> DesignLimit? { limits.first { $0.row == row } }
 

@@ -31,6 +31,9 @@ package struct PlannedApplication: Sendable {
     /// The limit of its own pod autoscaler; nil if it has none.
     package var maxReplicas: Int?
 
+    /// Whether calls need its only pod, which has a volume and so cannot move.
+    package var isLonePod: Bool { isStateful && isCalled && replication == nil && replicas == 1 }
+
     /// Whether it is a database whose lost writes the trials measure.
     package var isDatabase: Bool { replication != nil && isCalled }
   }

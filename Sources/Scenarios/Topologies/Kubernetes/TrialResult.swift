@@ -52,6 +52,7 @@ package struct TrialResult: Sendable {
       : trial.event.canRecover && isOpen(.callDowntime, beyond: steady)
         || trial.kind == .outage && isTransient && isOpen(.deployBlocked, beyond: steady)
     isSettled = trial.isWhole || !isChanging
+    if !trial.measuresDataLoss { card[.dataLoss] = nil }
     guard !trial.event.faults.isEmpty else { return }
     judgeData()
     for row in [ScoreRow.callDowntime, .deployBlocked, .podsMissingFor, .strandedWrites]

@@ -1,0 +1,61 @@
+import FedsimPlans
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+import FedsimTopologies
+
+// The verdict of a plan in which no design meets the requirements.
+extension DesignReport {
+  /// The smallest changes of the requirements with which a design would pass.
+  var refusal: [String] {
+    let reason = cause(in: designs[0]).map {
+      "After \(designs[0].worstOutage.trial.title), the users of A are down \($0)."
+    }
+    guard !designs.allSatisfy(\.staysDown) else {
+      let domain = request.base.survives.rawValue
+      let advice =
+        designs.allSatisfy { $0.design.workers.count == 1 } && request.base.survives != .zone
+        ? "That needs a second \(domain) at least 100 km away. Add one with --regions or "
+          + "--matrix, or use --survive zone."
+        : reason ?? "Try a longer --outage, in which a slow recovery can finish."
+      return ["No design serves its users again during the loss of a \(domain).", advice] + remedies
+    }
+    let advice = ranking.nearMisses.map { design in
+      let changes = design.failures(request.limits).map { limit in
+        ranking.limit(metBy: design, in: limit.row).map {
+          "raise \(limit.option) from \(limit.valueText) to \($0.valueText)"
+        } ?? "drop \(limit.option)"
+      }
+      return "\(label(of: design)) passes if you \(changes.listed)."
+    }
+    let isSlow = designs[0].failures(request.limits).contains { $0.row == .callDowntime }
+    return ["No design meets all requirements."] + advice
+      + (isSlow ? [reason].compactMap(\.self) + remedies : [])
+  }
+
+  /// What to try against the causes of the first design's downtime, where an option or a key could
+  /// remove them.
+  private var remedies: [String] {
+    let lone = request.application.services.filter(\.isLonePod).map(\.name)
+    guard lone.isEmpty else {
+      return [
+        "Calls need the only pod of \(lone.listed), whose volume cannot move. Give it "
+          + "`replication`."
+      ]
+    }
+    let kinds = designs[0].worstOutage.outcome.labelValues(.kind, of: .callRootCauses)
+    guard request.balancer != .anycast, designs[0].design.workers.count > 1 else { return [] }
+    if kinds.contains(Blocker.keptConnection.rawValue), request.connection == .http2 {
+      return ["Try --clients http2Pings or --balancer anycast."]
+    }
+    let isBalancer =
+      kinds.contains(CallFailure.staleDNS.rawValue)
+      && !kinds.contains(Blocker.promotion.rawValue)
+    return isBalancer ? ["Try --balancer anycast, which moves users sooner than DNS."] : []
+  }
+
+  /// Returns why the users of `design` are down in its worst outage; nil if no cause was measured.
+  func cause(in design: DesignAssessment) -> String? {
+    ReportSummary([design.worstOutage.outcome]).causes[0].reason(for: .callDowntime)
+  }
+}
