@@ -98,8 +98,10 @@ final class KubernetesPlannerTests: XCTestCase {
     }
   }
 
-  private func request(current yaml: String, users: [Int]) throws -> KubernetesRequest {
-    var base = request(users).base
+  private func request(
+    current yaml: String, users: [Int], survives: PlanningRequest.FailureDomain = .region
+  ) throws -> KubernetesRequest {
+    var base = request(users, survives: survives).base
     let read = ScenarioReader.read(bytes: Array(yaml.utf8), name: "today.yaml")
     let plan = try XCTUnwrap(read.plan, "\(read.diagnostics.map(\.message))")
     base.current = plan
@@ -194,6 +196,25 @@ final class KubernetesPlannerTests: XCTestCase {
         XCTAssertEqual(trial.excusesUsers, isExcused && !trial.event.isolated.isEmpty, trial.name)
       }
     }
+  }
+
+  func testEachPrimaryIsIsolatedAndASynchronousOneNeverHasASingleRemoteStandby() throws {
+    var request = try request(
+      current: """
+        kubernetes: { controlPlane: 'aws:us-east-1',
+          nodes: { 'aws:us-east-1': 3, 'aws:us-west-2': 3 } }
+        services:
+          - { name: shop, replicas: 6, dependsOn: [one, two] }
+          - { name: one, replicas: 2, replication: primary }
+          - { name: two, replicas: 2, replication: lock,
+              regions: ['aws:us-west-2', 'aws:us-east-1'] }
+        """, users: [0, 2], survives: .zone)
+    request.limits = [DesignLimit(.dataLoss, 0)]
+    let flux = try XCTUnwrap(candidates(request).first { $0.kind == .flux })
+    XCTAssertEqual(flux.sizing.storage.map { $0?.sites.count }, [nil, 3, 3])
+    XCTAssertEqual(
+      Set(DesignEvent.outages(of: flux, request).flatMap(\.isolated)),
+      [Self.sites[0], Self.sites[2]])
   }
 
   func testALimitThatIsAdvisedIsMet() {

@@ -29,34 +29,31 @@ extension DesignReport {
       }
   }
 
-  /// Where the first design has its database, if that spans regions.
+  /// Where the first design has each database that spans regions.
   private var placeSentence: [String] {
-    let all = zip(request.application.services, designs[0].design.sizing.storage)
-    guard ranking.recommended != nil, !designs[0].kind.usesTodaysMachines,
-      let (service, storage) = all.first(where: { $0.0.isDatabase }), let sites = storage?.sites,
-      sites.count > 1
-    else { return [] }
-    return [
-      "The database has its \(service.replication == .quorum ? "leader" : "primary") in "
-        + "\(names([sites[0]])), and \(sites.count > 2 ? "replicas" : "a replica") in "
+    guard ranking.recommended != nil, !designs[0].kind.usesTodaysMachines else { return [] }
+    return zip(request.application.services, designs[0].design.sizing.storage).compactMap {
+      service, storage in
+      guard service.isDatabase, let sites = storage?.sites, sites.count > 1 else { return nil }
+      return
+        "The \(service.replication == .quorum ? "leader" : "primary") of \(service.name) is in "
+        + "\(names([sites[0]])), with \(sites.count > 2 ? "replicas" : "a replica") in "
         + "\(names(Array(sites.dropFirst())))."
-    ]
+    }
   }
 
   private var lossSentence: [String] {
     let best = designs[0]
     guard let loss = best.card[.dataLoss], !best.staysDown else { return [] }
     let normal = best.trials[0]
-    guard normal.trial.plan.services.contains(where: \.isSynchronous),
-      let wait = normal.outcome.value(.commitWait, .value).present.max()
-    else {
-      let amount = loss.value.map { $0 == 0 ? "no writes" : "up to \(time($0)) of writes" }
-      return ["In an outage, A loses \(amount ?? "an unknown span of writes")."]
+    let waits = normal.trial.plan.services.filter(\.isSynchronous).compactMap { service in
+      normal.outcome.value(.commitWait, .value, filter: Labels(.service, service.name)).present
+        .max()
+        .map { "\(time($0)) to each write of \(service.name)" }
     }
-    return [
-      "A replicates synchronously, which adds \(time(wait)) to every write, and its data loss is "
-        + "\(figures(of: [best], in: .dataLoss)[0])."
-    ]
+    let amount = loss.value.map { $0 == 0 ? "no writes" : "up to \(time($0)) of writes" }
+    return (waits.isEmpty ? [] : ["Synchronous replication adds \(waits.listed)."])
+      + ["In an outage, A loses \(amount ?? "an unknown span of writes")."]
   }
 
   /// The assumed promotion, and how late it may be.
@@ -115,10 +112,8 @@ extension DesignReport {
     let givesUp = designs[0].trials[0].trial.plan.services.contains {
       $0.isSynchronous && $0.replication == .lock
     }
-    return [
-      "A partition that isolates the primary strands \(groups.joined(separator: ", and "))"
-        + (givesUp && all.contains { $0.text != "nothing" }
-          ? ", because Patroni gives up its standby." : ".")
-    ]
+    let strands = designs[0].card[.strandedWrites].map { $0.value != 0 } == true
+    return ["A partition that isolates a primary strands \(groups.joined(separator: ", and "))."]
+      + (givesUp && strands ? ["That is possible because Patroni gives up its standby."] : [])
   }
 }

@@ -8,17 +8,20 @@ import FedsimTopologies
 extension DesignReport {
   /// The smallest changes of the requirements with which a design would pass.
   var refusal: [String] {
-    let reason = cause(in: designs[0]).map {
+    let hasLonePod = request.application.services.contains(where: \.isLonePod)
+    let reason = cause(in: designs[0]).flatMap { hasLonePod ? nil : $0 }.map {
       "After \(designs[0].worstOutage.trial.title), the users of A are down \($0)."
     }
     guard !designs.allSatisfy(\.staysDown) else {
       let domain = request.base.survives.rawValue
-      let advice =
+      let advice: String? =
         designs.allSatisfy { $0.design.workers.count == 1 } && request.base.survives != .zone
         ? "That needs a second \(domain) at least 100 km away. Add one with --regions or "
           + "--matrix, or use --survive zone."
-        : reason ?? "Try a longer --outage, in which a slow recovery can finish."
-      return ["No design serves its users again during the loss of a \(domain).", advice] + remedies
+        : reason
+          ?? (hasLonePod ? nil : "Try a longer --outage, in which a slow recovery can finish.")
+      return ["No design serves its users again during the loss of a \(domain).", advice]
+        .compactMap(\.self) + remedies
     }
     let advice = ranking.nearMisses.map { design in
       let changes = design.failures(request.limits).map { limit in

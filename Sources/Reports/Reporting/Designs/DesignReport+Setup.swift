@@ -236,7 +236,8 @@ extension DesignReport {
       "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The designs that "
         + "the verdict "
         + "names, and today's, run every trial through the repair and for "
-        + "\(time(DesignTrial.aftermath.nanoseconds)) more. The others are tried in part, so their "
+        + "at least \(time(DesignTrial.aftermath.nanoseconds)) more. The others are tried "
+        + "in part, so their "
         + "figures can be worse. \"No recovery\" means that the problem lasts until the "
         + "outage ends.",
       "Argo CD's progressive sync guarantees no limit for a bad version, because a later step can "

@@ -27,6 +27,12 @@ extension RemedyCatalog {
             "services.\(index).patroni.failsafeMode=true", field: "Patroni \(Upstream.failsafeMode)"
           ))
       }
+      if occurs(.callRootCauses, [Blocker.noStandby.rawValue]) {
+        found.append(
+          Remedy(
+            "services.\(index).synchronous=false", field: "asynchronous replication",
+            risk: "A failover then loses writes, which a third site would avoid."))
+      }
       if !service.isSynchronous, occurs(.dataLostWrites, WriteLoss.allCases.map(\.rawValue)) {
         found.append(
           Remedy(

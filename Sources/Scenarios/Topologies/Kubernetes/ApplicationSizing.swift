@@ -40,8 +40,8 @@ package struct ApplicationSizing: Sendable {
   package private(set) var regions: [Region]
   /// The storage of each service; nil for one without volumes.
   package private(set) var storage: [Storage?]
-  /// The primary's site of the first database; nil without one.
-  package private(set) var primarySite: Site?
+  /// The sites of the databases' primaries, in the order of the services.
+  package private(set) var primarySites: [Site]
 
   package subscript(site: Site) -> Region? { regions.first { $0.site == site } }
 
@@ -54,7 +54,8 @@ package struct ApplicationSizing: Sendable {
   ) {
     let services = application.services
     storage = services.map { Self.storage(of: $0, at: homes, request, addsSites: addsSites) }
-    primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
+    primarySites =
+      zip(services, storage).filter(\.0.isDatabase).compactMap { $1?.sites.first }.withoutRepeats
     let factors = services.map { Self.growth(of: $0, application, request) }
     // Any other number of nodes than today's is meant to be without spare ones.
     let hasTodaysNodes = request.base.current?.applicationWorkers.reduce(0, +) == request.nodes
@@ -98,7 +99,8 @@ package struct ApplicationSizing: Sendable {
       let homes = service.sites.isEmpty ? workers.map(\.0) : service.sites
       return Self.storage(of: service, at: homes, request, addsSites: false)
     }
-    primarySite = zip(services, storage).first { $0.0.isDatabase }?.1?.sites.first
+    primarySites =
+      zip(services, storage).filter(\.0.isDatabase).compactMap { $1?.sites.first }.withoutRepeats
     let total = Double(workers.reduce(0) { $0 + $1.1 })
     regions = workers.map {
       Region(site: $0, nodes: $1, replicas: services.map { _ in 0 }, size: Double($1) / total)
@@ -161,7 +163,10 @@ package struct ApplicationSizing: Sendable {
     }
     func sites(_ count: Int) -> [Site] {
       let start = ([first] + own).withoutRepeats
-      guard request.base.survives != .zone, service.isCalled else { return start }
+      // A zone's loss needs no other region, unless it can take the only remote standby.
+      let needsRegions =
+        request.base.survives != .zone || start.count > 1 && kind != .managed && count == 3
+      guard needsRegions, service.isCalled else { return start }
       return request.extended(start, toIndependent: count, preferring: homes)
         .filter { addsSites || homes.contains($0) }
     }

@@ -58,7 +58,7 @@ package struct Design: Sendable {
     let (base, homes) = (request.base, request.workerSites)
     guard let center = request.mostCentral(of: homes) else { return [] }
     let sizing = ApplicationSizing(application, at: homes, request)
-    let only = sizing.primarySite ?? center
+    let only = sizing.primarySites.first ?? center
     var designs = current(application, request)
     designs.append(
       Design(

@@ -25,7 +25,7 @@ package struct DesignEvent: Sendable {
   var failing: [Site]?
   /// Whether any pod is left with which the users could be served again.
   var canRecover: Bool = true
-  /// Whether the primary of the database is in a lost site.
+  /// Whether the primary of a database is in a lost site.
   var losesPrimary: Bool = false
 
   /// Returns normal operation and a bad rollout of the service `name`, if there is one.
@@ -58,7 +58,9 @@ package struct DesignEvent: Sendable {
     func rank(_ cluster: KubernetesPlan) -> (Double, Int, Int) {
       let own = sites(cluster)
       let load = zip(homes, request.shares(of: homes)).filter { own.contains($0.0) }.map(\.1)
-      return (load.reduce(0, +), own.count { $0 == design.sizing.primarySite }, replicas(cluster))
+      return (
+        load.reduce(0, +), own.count(where: design.sizing.primarySites.contains), replicas(cluster)
+      )
     }
     let serving = plan.kubernetes.filter { replicas($0) > 0 }
     guard let busiest = serving.max(by: { rank($0) < rank($1) }) else { return [] }
@@ -76,13 +78,15 @@ package struct DesignEvent: Sendable {
       ] as JSONNode
     }
     let ofPrimary = serving.filter { cluster in
-      rank(busiest).1 == 0 && rank(cluster).1 > 0
+      cluster.group != busiest.group && rank(cluster).1 > 0
         && zip(plan.services, cluster.services).contains {
           $0.replication != nil && $1.replicas > 0
         }
     }
     return [stop(busiest, "break-cluster", "a cluster")]
-      + ofPrimary.prefix(1).map { stop($0, "break-primary-cluster", "the primary's cluster") } + [
+      + ofPrimary.enumerated().map {
+        stop($1, "break-primary-cluster" + ($0 > 0 ? "-\($0 + 1)" : ""), "a primary's cluster")
+      } + [
         DesignEvent(
           kind: .clusterFault, name: "lose-control-plane", title: "the loss of a control plane",
           faults: crashes)
@@ -112,7 +116,7 @@ package struct DesignEvent: Sendable {
         DesignEvent(
           name: name, title: "the loss of \(outage.title)", faults: faults, lost: lost,
           failing: lost, canRecover: !design.workers.allSatisfy { lost.contains($0.site) },
-          losesPrimary: lost.contains { $0 == design.sizing.primarySite }))
+          losesPrimary: lost.contains(where: design.sizing.primarySites.contains)))
     }
     guard design.sites.count > 1 else { return events }
     let center =
@@ -130,8 +134,8 @@ package struct DesignEvent: Sendable {
     let workers = design.workers.filter { $0.size > 0 }.map(\.site)
     let cut = request.mostCentral(of: workers) ?? center
     var cuts = [("partition", cut)]
-    if let primary = design.sizing.primarySite, primary != cut {
-      cuts.append(("partition-primary", primary))
+    for primary in design.sizing.primarySites where primary != cut {
+      cuts.append(("partition-primary" + (cuts.count > 1 ? "-\(cuts.count)" : ""), primary))
     }
     if cut != center, [.karmadaPush, .karmadaPull].contains(design.kind) {
       cuts.append(("partition-hub", center))

@@ -39,7 +39,8 @@ package struct DesignTrial: Sendable {
 
   private static let start: SimDuration = .seconds(15)
   /// The time for which a whole trial goes on after the repair. It outlasts a balancer's checks and
-  /// TTL, and the restart of a region.
+  /// TTL, and the restart of a region. A federation gets three times as long, because its hub can
+  /// evict a cluster minutes after that has returned.
   package static let aftermath: SimDuration = .seconds(180)
 
   /// Returns the trials of `design`, normal operation first.
@@ -79,7 +80,7 @@ package struct DesignTrial: Sendable {
       var lengths = (grows ? [540] : [180, 360]).map(SimDuration.seconds)
       // Users who are all excused do not show that a promotion is still to come.
       if let promotion = normal?.services.compactMap(\.promoteAfter).max(),
-        design.sizing.primarySite.map({ event.failing?.contains($0) == true }) == true
+        event.failing?.contains(where: design.sizing.primarySites.contains) == true
       {
         let least = SimDuration.seconds((promotion.nanoseconds / 42_000_000_000 + 1) * 60)
         lengths = lengths[0] < least ? [least] : lengths
@@ -106,7 +107,8 @@ package struct DesignTrial: Sendable {
     if !(event.steps + growth).isEmpty { keys += ["steps": .array(event.steps + growth)] }
     if !event.faults.isEmpty { keys += ["faults": .array(event.faults.map { times + $0 })] }
     runs = try Self.lengths(of: event, writer, users).map { length throws(PlanningError) in
-      let after = length == request.outage ? Self.aftermath : .zero
+      let aftermath = Self.aftermath * (users?.federation == nil ? 1 : 3)
+      let after = length == request.outage ? aftermath : .zero
       let head: JSONNode = [
         "format": .string(ScenarioSchema.format), "x-tool": ResultFile.tool,
         "title": .string("The design \(design.kind.rawValue) under \(event.title)"),

@@ -128,7 +128,8 @@ package struct KubernetesPlanner: Sendable {
     let (design, trials, results) = (
       entries[entry].design, entries[entry].trials, entries[entry].results
     )
-    let busiest = design.sizing.primarySite ?? request.mostCentral(of: design.workers.map(\.site))
+    let busiest =
+      design.sizing.primarySites.first ?? request.mostCentral(of: design.workers.map(\.site))
     let first = trials.firstIndex {
       $0.kind == .outage
         && ($0.event.lost.contains { $0 == busiest } || request.base.survives == .zone)
@@ -137,7 +138,7 @@ package struct KubernetesPlanner: Sendable {
       let event = trials[index].event
       if results[index] != nil, seeds.count > 1 { return 0 }
       // The verdict gives the writes that a partition strands for every design.
-      let strands = event.isolated.contains { $0 == design.sizing.primarySite }
+      let strands = event.isolated.contains(where: design.sizing.primarySites.contains)
       if index == 0 || index == first || strands { return 0 }
       let hitsHub =
         design.kind.hasHub && (event.lost == design.controlSites || event.name == "lose-hub")
