@@ -165,7 +165,8 @@ package struct ApplicationSizing: Sendable {
       let start = ([first] + own).withoutRepeats
       // A zone's loss needs no other region, unless it can take the only remote standby.
       let needsRegions =
-        request.base.survives != .zone || start.count > 1 && kind != .managed && count == 3
+        request.base.survives != .zone
+        || start.count > 1 && count == 3 && [.primary, .lock].contains(kind)
       guard needsRegions, service.isCalled else { return start }
       return request.extended(start, toIndependent: count, preferring: homes)
         .filter { addsSites || homes.contains($0) }
