@@ -194,7 +194,9 @@ final class ResolvedPlanTests: XCTestCase {
         to("kind", \.kind, .overreach(group: 0)), to("start", \.start, .at(second)),
         to("duration", \.duration, second), to("refuses", \.refuses, true),
         to("text", \.text, "other"),
-      ])
+      ],
+      // This counts only in a scenario with a database, as `DatabaseTests` checks.
+      unseen: ["isolates"])
     check(
       \.steps[0],
       [
@@ -362,6 +364,7 @@ final class ResolvedPlanTests: XCTestCase {
         to("routes", \.routes, [IngressRoute(host: nil, path: "/", service: 1)]),
         to("affinity", \.affinity, second), to("ports", \.ports, [1: 81]),
         to("exportedAt", \.exportedAt, [1: second]),
+        to("managedZoneCounts", \.managedZoneCounts, [2]),
       ],
       // These follow from the steps, the loads and the other services.
       unseen: ["isExported", "mostReplicas", "isCreatedByStep"])

@@ -20,7 +20,7 @@ extension Metric {
     meaning: "Number of those writes. `kind` is their cause, one of "
       + WriteLoss.allCases.map(\.rawValue).joined(separator: ", ") + ".")
   public static let lossUnknown: Metric = Metric(
-    .scalar, "database.lossUnknown", "databases with an unknown loss", .count, .lower, [.service],
+    .scalar, "database.lossUnknown", "unknown data losses", .count, .lower, [.service],
     needs: [.database],
     meaning: "Number of databases whose primary is down at the end of the run, with no replica "
       + "promoted in its place. Their loss depends on whether that primary ever returns.")

@@ -127,6 +127,13 @@ final class DatabaseTests: XCTestCase {
         faults: "{ at: 5s, kind: partition, isolate: b }"))
     XCTAssertEqual(outcome.sum(.promotions), 0)
     XCTAssertEqual(mainCause(outcome), .primaryCutOff)
+    // A kept run of the same cut between two sides must not stand in for this one.
+    let digests = ["isolate: b", "from: b, to: [a, c]"].map { sides in
+      let yaml = scenario(
+        "replicas: 2, replication: primary", faults: "{ at: 5s, kind: partition, \(sides) }")
+      return ScenarioReader.read(bytes: Array(yaml.utf8), name: "a.yaml").plan?.scenarioDigest
+    }
+    XCTAssertEqual(Set(digests.compactMap(\.self)).count, 2)
   }
 
   func testASynchronousWriteWaitsForItsStandbyButAPromotedReplicaDoesNot() throws {

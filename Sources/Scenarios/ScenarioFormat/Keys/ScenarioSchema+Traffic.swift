@@ -121,7 +121,7 @@ extension ResolvedPlan {
       }
     }
     if !regional.isEmpty { values += ["endpointsByRegion": .object(regional)] }
-    if service.isManaged {
+    if !service.managedZoneCounts.isEmpty {
       values += ["zones": .array(service.managedZoneCounts.map(JSONNode.number))]
     }
     return values
