@@ -217,6 +217,19 @@ final class KubernetesPlannerTests: XCTestCase {
       [Self.sites[0], Self.sites[2]])
   }
 
+  func testTodaysHubIsIsolatedLikeAProposedOne() throws {
+    let request = try request(
+      current: """
+        kubernetes:
+          - { name: east, controlPlane: 'aws:us-east-1', nodes: 3 }
+          - { name: west, controlPlane: 'aws:us-west-2', nodes: 3 }
+          - { name: hub, controlPlane: 'aws:us-east-2', nodes: 0 }
+        federation: { preset: karmada-push, hub: hub }
+        """, users: [0, 2])
+    let events = DesignEvent.outages(of: candidates(request)[0], request)
+    XCTAssertEqual(events.first { $0.name == "partition-hub" }?.isolated, [Self.sites[1]])
+  }
+
   func testALimitThatIsAdvisedIsMet() {
     forEverySeed(count: 200) { draws in
       let value = Int64(draws.int(in: 0...900_000_000_000))

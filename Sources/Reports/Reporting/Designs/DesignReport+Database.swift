@@ -31,7 +31,7 @@ extension DesignReport {
 
   /// Where the first design has each database that spans regions.
   private var placeSentence: [String] {
-    guard ranking.recommended != nil, !designs[0].kind.usesTodaysMachines else { return [] }
+    guard ranking.recommended != nil else { return [] }
     return zip(request.application.services, designs[0].design.sizing.storage).compactMap {
       service, storage in
       guard service.isDatabase, let sites = storage?.sites, sites.count > 1 else { return nil }

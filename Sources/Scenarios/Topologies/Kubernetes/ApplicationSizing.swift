@@ -163,10 +163,10 @@ package struct ApplicationSizing: Sendable {
     }
     func sites(_ count: Int) -> [Site] {
       let start = ([first] + own).withoutRepeats
-      // A zone's loss needs no other region, unless it can take the only remote standby.
+      // A zone's loss needs no other region, but two regions cannot confirm writes in a partition.
       let needsRegions =
         request.base.survives != .zone
-        || start.count > 1 && count == 3 && [.primary, .lock].contains(kind)
+        || start.count > 1 && count == 3 && kind != .managed
       guard needsRegions, service.isCalled else { return start }
       return request.extended(start, toIndependent: count, preferring: homes)
         .filter { addsSites || homes.contains($0) }

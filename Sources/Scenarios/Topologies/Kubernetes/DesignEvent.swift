@@ -137,8 +137,10 @@ package struct DesignEvent: Sendable {
     for primary in design.sizing.primarySites where primary != cut {
       cuts.append(("partition-primary" + (cuts.count > 1 ? "-\(cuts.count)" : ""), primary))
     }
-    if cut != center, [.karmadaPush, .karmadaPull].contains(design.kind) {
-      cuts.append(("partition-hub", center))
+    let todaysHub = design.kind.usesTodaysMachines ? request.base.current?.federationHub : nil
+    let hub = [.karmadaPush, .karmadaPull].contains(design.kind) ? center : todaysHub
+    if let hub, !cuts.contains(where: { $1 == hub }) {
+      cuts.append(("partition-hub", hub))
     } else if design.topology != .independent, workers.contains(center),
       !cuts.contains(where: { $1 == center })
     {

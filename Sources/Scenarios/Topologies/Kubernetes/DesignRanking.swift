@@ -180,6 +180,7 @@ package struct DesignRanking: Sendable {
     let downtime = [.callDowntime, .clusterFaultDowntime].compactMap(design.judgedValue).max()
     let loose = downtime.map { DesignLimit.justAbove($0, in: .callDowntime) }
       .flatMap { $0.value > request.limit(on: .callDowntime)?.value ?? 0 ? $0 : nil }
+      .flatMap { designs[0].failures([$0]).isEmpty ? $0 : nil }
     // People choose by downtime and cost sooner than by any other row.
     let usual = decisive.filter { [.callDowntime, .cost].contains($0.row) }
     let changes =
