@@ -153,10 +153,16 @@ let package = Package(
         "Plans", "ScenarioFormat", "Scorecards", "Controllers", "ControlPlane", "Federation",
       ]),
     library(
+      "Advice", on: "Scenarios", .unoptimized,
+      needs: [
+        "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
+        "Federation", "LayoutSearch",
+      ]),
+    library(
       "Reporting", on: "Reports", .unoptimized,
       needs: [
         "Text", "JSON", "SimKernel", "Statistics", "Results", "Scorecards", "Plans", "Topologies",
-        "LayoutSearch",
+        "LayoutSearch", "Advice",
       ]),
 
     // How long and how much: what `fedsim run` simulates.
@@ -214,7 +220,7 @@ let package = Package(
       needs: [
         "SimKernel", "Federation", "Controllers", "Regions", "Statistics", "Results", "Plans",
         "ScenarioFormat", "Experiments", "Reporting", "Text", "JSON", "Topologies",
-        "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane",
+        "InvariantCatalogue", "Runner", "ClusterImport", "Scorecards", "ControlPlane", "Advice",
       ]),
     program("fedsim", needs: ["Commands"]),
     program(

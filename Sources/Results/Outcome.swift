@@ -28,8 +28,8 @@ public struct Outcome: Sendable {
   public var hasFederation: Bool = false
   public var faults: [FaultSummary] = []
   public var rules: [ExpectRule] = []
-  /// Warnings about the scenario's configuration, one sentence each.
-  public var warnings: [String] = []
+  /// Warnings about the scenario's configuration.
+  public var warnings: [ScenarioWarning] = []
   /// The result of each run, in ascending order of seed.
   public var runs: [SeedResult] = []
   /// The layout as a phrase, such as "one cluster over three regions"; empty in old result files.
@@ -59,6 +59,11 @@ public struct Outcome: Sendable {
     }
   }
   public struct FaultSummary: Hashable, Sendable {
+    /// The kinds of fault that reports tell apart.
+    public enum Kind: String, CaseIterable, Sendable {
+      case partition, packetLoss, other
+    }
+
     /// Short name, such as "cut eu-west-1".
     public var text: String
     /// The start and end in nanoseconds; nil if a trigger starts the fault, or if it never ends.
@@ -66,6 +71,10 @@ public struct Outcome: Sendable {
     public var end: Int64?
     /// The fault as a clause, such as "eu-west-1 is cut off"; empty in old result files.
     public var clause: String
+    public var kind: Kind = .other
+    /// The etcd members that a partition cuts off from all others.
+    public var isolatedMembers: [String] = []
+
     public init(text: String, start: Int64?, end: Int64?, clause: String = "") {
       self.text = text
       self.start = start

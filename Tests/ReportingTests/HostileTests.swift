@@ -37,7 +37,7 @@ final class HostileTests: XCTestCase {
     outcome.hasFederation = true
     outcome.faults = regions.map { .init(text: $0, start: 5, end: 4) }
     outcome.rules = rules(&random)
-    outcome.warnings = regions
+    outcome.warnings = regions.map { ScenarioWarning($0) }
     outcome.runs = runs
     return outcome
   }

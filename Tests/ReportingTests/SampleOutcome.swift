@@ -54,15 +54,21 @@ enum SampleOutcome {
     outcome.hasFederation = true
     outcome.faults = faults
     outcome.rules = rules
-    outcome.warnings = ["electionTimeout is shorter than 10 round trips."]
+    outcome.warnings = [ScenarioWarning("electionTimeout is shorter than 10 round trips.")]
     outcome.runs = seeds.map { federatedRun($0) }
     return outcome
   }
 
   static let faults = [
-    Outcome.FaultSummary(text: "cut eu-west", start: 32 * second, end: 46 * second),
-    Outcome.FaultSummary(text: "crash leader", start: 65 * second, end: 79 * second),
+    partition, Outcome.FaultSummary(text: "crash leader", start: 65 * second, end: 79 * second),
   ]
+
+  private static var partition: Outcome.FaultSummary {
+    var fault = Outcome.FaultSummary(text: "cut eu-west", start: 32 * second, end: 46 * second)
+    fault.kind = .partition
+    fault.isolatedMembers = ["eu-west-1", "eu-west-2", "eu-westa", "eu-westb", "eu-westc"]
+    return fault
+  }
 
   static func digest(_ key: UInt64) -> String {
     var random = SplitMix(state: key)

@@ -1,4 +1,5 @@
 import FedsimPlans
+import FedsimResults
 import FedsimScenarioFormat
 import XCTest
 
@@ -145,7 +146,7 @@ final class WarningTests: XCTestCase {
 
     let plan = try readPlan(group("\"members\": { \"east\": 2 }"))
     XCTAssertEqual(
-      plan.warnings,
+      plan.warnings.map(\.text),
       ["the cluster has an even number of voters (2 voters tolerate 0 failures, the same as 1)"])
   }
 }

@@ -20,6 +20,20 @@ struct ResultDocument {
     set { outcome.savedBy = newValue }
   }
 
+  private var warningTexts: [String] {
+    get { outcome.warnings.map(\.text) }
+    set { outcome.warnings = newValue.map { ScenarioWarning($0) } }
+  }
+
+  private var warningCodes: [String] {
+    get { outcome.warnings.map(\.code) }
+    set {
+      for (index, code) in zip(outcome.warnings.indices, newValue) {
+        outcome.warnings[index].code = code
+      }
+    }
+  }
+
   /// The top-level fields. "runs" comes before the lists whose items are added to the runs.
   static var fields: [JSONField<Self>] {
     let expectations = JSONCodec<[Judgement.Item]>.list(.savedObject)
@@ -32,7 +46,14 @@ struct ResultDocument {
         "exitCode",
         .integer.described("The exit code of the command; see 'fedsim help exit-codes'.")
       ) { $0.exitCode.rawValue },
-      .stored("warnings", \.outcome.warnings, .list(.string)),
+      .stored("warnings", \.warningTexts, .list(.string)),
+      .stored(
+        "warningCodes", \.warningCodes,
+        .list(.string.described("The code of the warning at this index; empty if it has none.")),
+        .optional),
+      .decodingStep { file, document in
+        if file["warningCodes"] == nil { document.outcome.inferFactsFromTexts() }
+      },
       reportField(
         "scorecard", "array", "One entry for each row of the scorecard, as in 'fedsim schema plan'."
       ),

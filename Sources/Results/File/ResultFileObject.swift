@@ -49,6 +49,8 @@ extension Outcome.FaultSummary: ResultFileObject {
       .stored("startNs", \.start, .nullable(.amount)),
       .stored("endNs", \.end, .nullable(.amount)),
       .stored("clause", \.clause, .string.described(clause), .optional),
+      .stored("kind", \.kind, .enumeration("kind of fault"), .optional),
+      .stored("isolatedMembers", \.isolatedMembers, .list(.string), .optional),
     ]
   }
 }

@@ -35,8 +35,8 @@ public struct Plan: Sendable {
   public var rules: [ExpectRule]
   /// What the scenario is held against, if anything.
   @Indirect public var published: PublishedClaim?
-  /// Domain warnings, one sentence each.
-  public var warnings: [String]
+  /// The warnings that reading the scenario gave.
+  public var warnings: [ScenarioWarning]
   /// The document as it was read, after `--set`.
   public var document: String
 
@@ -44,7 +44,7 @@ public struct Plan: Sendable {
     name: String, title: String, question: String, duration: SimDuration, warmup: SimDuration,
     seed: UInt64, regions: [RegionPlan], links: [LinkPlan], groups: [GroupPlan],
     loads: [LoadPlan], federation: FederationPlan?, faults: [ScenarioFault], steps: [StepPlan] = [],
-    rules: [ExpectRule], warnings: [String], document: String
+    rules: [ExpectRule], warnings: [ScenarioWarning], document: String
   ) {
     self.name = name
     self.title = title

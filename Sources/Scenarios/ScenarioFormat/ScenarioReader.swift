@@ -1,5 +1,6 @@
 import FedsimJSON
 import FedsimPlans
+import FedsimResults
 import FedsimSimKernel
 
 /// The reason why a file that a scenario names could not be read.
@@ -120,7 +121,8 @@ private struct Reading {
     let shown = diagnostics.count { $0.severity == .error }
     var plan = findings.errorCount == 0 ? plan : nil
     plan?.warnings = diagnostics.map {
-      $0.label.isEmpty ? $0.message : "\($0.message) (\($0.label))"
+      ScenarioWarning(
+        $0.label.isEmpty ? $0.message : "\($0.message) (\($0.label))", code: $0.code.rawValue)
     }
     return ReadResult(
       plan: plan, diagnostics: diagnostics, omittedErrors: findings.errorCount - shown)

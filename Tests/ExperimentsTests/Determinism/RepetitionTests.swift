@@ -21,7 +21,7 @@ final class RepetitionTests: XCTestCase {
       watched.warmup = .milliseconds(1_200)
       watched.title = "Another title"
       watched.document = "{}"
-      watched.warnings = ["a warning"]
+      watched.warnings = [ScenarioWarning("a warning")]
       for i in watched.faults.indices { watched.faults[i].text = "renamed \(i)" }
       for i in watched.links.indices { watched.links[i].source = "elsewhere" }
       let seen = try Experiment(plan: watched).run(seed: 1)

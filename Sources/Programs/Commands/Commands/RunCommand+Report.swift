@@ -1,6 +1,6 @@
+import FedsimAdvice
 import FedsimReporting
 import FedsimResults
-import FedsimTopologies
 
 extension RunCommand {
   /// The report of scenarios that were run one by one, in every format.

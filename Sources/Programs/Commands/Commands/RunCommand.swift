@@ -3,7 +3,7 @@ import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
-import FedsimTopologies
+import FedsimAdvice
 
 /// `fedsim run`: simulates scenarios, reports, and judges their expectations.
 package struct RunCommand: Subcommand {

@@ -1,10 +1,10 @@
+import FedsimAdvice
 import FedsimPlans
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
 import FedsimScorecards
 import FedsimSimKernel
-import FedsimTopologies
 
 /// Reruns a scenario with each change that could improve it, for `run --advise`.
 struct Advisor {

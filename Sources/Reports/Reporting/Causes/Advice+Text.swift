@@ -1,7 +1,7 @@
+import FedsimAdvice
 import FedsimResults
 import FedsimScorecards
 import FedsimText
-import FedsimTopologies
 
 extension Advice {
   /// Returns the tested causes, and a table of the changes that help most.

@@ -41,7 +41,7 @@ extension DowntimeStage {
     // Clients that are cut off could not reach another cluster either.
     case .noQuorum
     where settings["load.failover"] != nil
-      && !facts.outcome.faults.contains { $0.text.hasPrefix("cut ") }:
+      && !facts.outcome.faults.contains { $0.kind == .partition }:
       return RootCause(
         "the loss of quorum in their own cluster, from which they cannot fail over", "load.failover"
       )

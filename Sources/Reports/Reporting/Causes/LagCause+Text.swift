@@ -69,7 +69,7 @@ extension LagCause {
     case .retransmission:
       RootCause(
         "the retransmission of lost packets",
-        outcome.faults.contains { $0.text.contains(" loses ") } ? "faults.loss" : "loss")
+        outcome.faults.contains { $0.kind == .packetLoss } ? "faults.loss" : "loss")
     case .transit: RootCause("round trips and commits on the way", "rtt")
     }
   }

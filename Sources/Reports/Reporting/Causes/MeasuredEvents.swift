@@ -27,8 +27,8 @@ struct MeasuredEvents {
     var found =
       unfinishedRollout == nil ? DisruptionDescription(outcome: outcome).unfinishedSteps : []
     if harms.contains(.healthyNotReady) {
-      found += outcome.warnings.filter { $0.hasPrefix("healthy nodes will go NotReady") }.map {
-        $0.capitalizedFirst + "."
+      found += outcome.warnings.filter { $0.code == ScenarioWarning.timersMustFail }.map {
+        $0.text.capitalizedFirst + "."
       }
     }
     guard !harms.isEmpty else { return found }

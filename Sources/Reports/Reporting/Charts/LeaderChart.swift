@@ -25,7 +25,7 @@ struct LeaderChart {
       let members = outcome.clusters.flatMap { cluster in cluster.members.map { (cluster.name, $0) }
       }
       lines += members.prefix(Self.mostMembers).map {
-        plot.labeledRow($1, roleTimelineText(of: $1, in: $0, run, axis, until: outcome.duration))
+        plot.labeledRow($1, roleTimelineText(of: $1, in: $0, run, axis, outcome))
       }
       let rest = members.count - Self.mostMembers
       if rest > 0 { lines.append(plot.labeledRow("", "\(counted(rest, "more member")) not shown")) }
@@ -40,14 +40,17 @@ struct LeaderChart {
 
   /// Returns the role of `member` in each column of `axis`. Later marks cover earlier ones.
   private func roleTimelineText(
-    of member: String, in cluster: String, _ run: SeedResult, _ axis: TimeAxis, until end: Int64
+    of member: String, in cluster: String, _ run: SeedResult, _ axis: TimeAxis, _ outcome: Outcome
   ) -> String {
+    let end = outcome.duration
     var cells = [Character](repeating: "─", count: axis.columns)
     func fillColumns(_ from: Int64, _ to: Int64, _ glyph: Character) {
       let (first, last) = (axis.column(from), to >= axis.duration ? axis.columns : axis.column(to))
       for column in first..<max(first, last) { cells[column] = glyph }
     }
-    for (from, to) in run.partitions(of: member, until: end) { fillColumns(from, to, "╌") }
+    for (from, to) in run.partitions(of: member, by: outcome.faults, until: end) {
+      fillColumns(from, to, "╌")
+    }
     for interval in run.leaders(of: cluster, until: end) where interval.leader == member {
       fillColumns(interval.start, interval.end, "█")
       let (first, text) = (axis.column(interval.start) + 2, " t\(interval.term) ")

@@ -36,7 +36,7 @@ extension Comparison {
       "summary": .string(outcome.summary), "scenarioDigest": .string(outcome.scenarioDigest),
       "runs": .array(
         outcome.runs.map { ["seed": .number($0.seed), "digest": .string($0.digest)] }),
-      "warnings": .strings(outcome.warnings),
+      "warnings": .strings(outcome.warnings.map(\.text)),
     ]
   }
 

@@ -1,3 +1,4 @@
+import FedsimAdvice
 import FedsimPlans
 import FedsimResults
 import FedsimSimKernel

@@ -39,7 +39,8 @@ struct MemberHistory {
       leaders[cluster.name] = run.leaders(of: cluster.name, until: outcome.duration)
     }
     for member in members {
-      partitions[member.name] = run.partitions(of: member.name, until: outcome.duration)
+      partitions[member.name] = run.partitions(
+        of: member.name, by: outcome.faults, until: outcome.duration)
     }
     for event in run.timeline where event.kind == .crash || event.kind == .restart {
       lifecycle[Member(cluster: event.cluster, name: event.subject), default: []].append(event)

@@ -17,7 +17,7 @@ struct RunSetup {
       outcome.runs.allSatisfy { $0.untested.contains(name) }
     }
     let warnings =
-      outcome.warnings.map { "warning: \($0)" }
+      outcome.warnings.map { "warning: \($0.text)" }
       + (untested.isEmpty
         ? [] : ["These invariants were not exercised: " + untested.joined(separator: ", ")])
     return joined([
@@ -32,7 +32,7 @@ struct RunSetup {
       [description, "Runs: \(runs)"] + outcome.faults.map { "Fault: \($0.textWithTimes)" }
     items += outcome.sources.map { "Source of round trips: \($0)" }
     items += estimatedLinks.map { ["Round trips that are estimated, not measured: \($0)"] } ?? []
-    return items + outcome.warnings.map { "Warning: \($0)" }
+    return items + outcome.warnings.map { "Warning: \($0.text)" }
   }
 
   private var description: String { "\(outcome.name): \(outcome.summary)" }

@@ -1,8 +1,8 @@
+import FedsimAdvice
 import FedsimJSON
 import FedsimResults
 import FedsimScorecards
 import FedsimText
-import FedsimTopologies
 
 /// The report of one scenario, or of two to four side by side with the first as the baseline.
 package struct ScenarioReport: Exportable {

@@ -33,14 +33,15 @@ extension SeedResult {
     timeline.first { $0.time >= start.time && $0.ends(start) }?.time
   }
 
-  /// Returns the periods in which a "cut <location>" fault partitioned the location that `member`'s
-  /// name starts with. A partition that never heals lasts until `end`.
-  func partitions(of member: String, until end: Int64) -> [(start: Int64, end: Int64)] {
-    timeline.filter { $0.kind == .faultStarted && $0.text.hasPrefix("cut ") }.compactMap { start in
-      let location = start.text.dropFirst(4).split(separator: ":").last ?? ""
-      guard !location.isEmpty, member.hasPrefix(location) else { return nil }
-      return (start.time, endTime(of: start) ?? end)
-    }
+  /// Returns the periods in which one of `faults` has cut `member` off from all others. A partition
+  /// that never heals lasts until `end`.
+  func partitions(of member: String, by faults: [Outcome.FaultSummary], until end: Int64)
+    -> [(start: Int64, end: Int64)]
+  {
+    timeline.filter {
+      $0.kind == .faultStarted && faults.indices.contains($0.fault)
+        && faults[$0.fault].isolatedMembers.contains(member)
+    }.map { ($0.time, endTime(of: $0) ?? end) }
   }
 }
 

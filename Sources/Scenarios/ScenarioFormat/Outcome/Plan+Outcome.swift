@@ -25,7 +25,7 @@ extension Plan {
     outcome.hasFederation = federation != nil
     outcome.faults = faults.map(summary)
     outcome.rules = rules
-    outcome.warnings = warnings + lostClients
+    outcome.warnings = warnings + lostClients.map { ScenarioWarning($0) }
     outcome.runs = runs.sorted { $0.seed < $1.seed }
     outcome.topology = topologyText
     outcome.clients = clientsText
@@ -124,14 +124,40 @@ extension Plan {
   }
 
   private func summary(of fault: ScenarioFault) -> Outcome.FaultSummary {
-    let clause = clause(of: fault.kind)
-    guard case .at(let start) = fault.start else {
-      return Outcome.FaultSummary(text: fault.text, start: nil, end: nil, clause: clause)
+    var summary = Outcome.FaultSummary(
+      text: fault.text, start: nil, end: nil, clause: clause(of: fault.kind))
+    if case .at(let start) = fault.start {
+      summary.start = start.nanoseconds
+      summary.end =
+        fault.kind.isInstant ? start.nanoseconds : fault.duration.map { (start + $0).nanoseconds }
     }
-    return Outcome.FaultSummary(
-      text: fault.text, start: start.nanoseconds,
-      end: fault.kind.isInstant
-        ? start.nanoseconds : fault.duration.map { (start + $0).nanoseconds }, clause: clause)
+    switch fault.kind {
+    case .partition(let from, let to, let bothWays):
+      summary.kind = .partition
+      summary.isolatedMembers = bothWays ? isolatedMembers(between: from, and: to) : []
+    case .linkLoss, .memberLoss: summary.kind = .packetLoss
+    default: break
+    }
+    return summary
+  }
+
+  /// Returns the names of the members on the smaller side of a partition, if it has every member
+  /// on one of its sides.
+  private func isolatedMembers(
+    between one: [ScenarioFault.Endpoint], and other: [ScenarioFault.Endpoint]
+  ) -> [String] {
+    let sides = [one, other].map { side in
+      groups.enumerated().flatMap { group, plan in
+        plan.members.enumerated().filter { index, member in
+          side.contains(.region(member.region))
+            || side.contains(.member(group: group, member: index))
+        }.map(\.element.name)
+      }
+    }
+    guard sides[0].count + sides[1].count >= groups.reduce(0, { $0 + $1.members.count }) else {
+      return []
+    }
+    return one.count == 1 || sides[0].count <= sides[1].count ? sides[0] : sides[1]
   }
 
   private func summary(of step: StepPlan) -> Outcome.FaultSummary {

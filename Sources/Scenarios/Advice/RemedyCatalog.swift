@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimFederation
 import FedsimJSON
+import FedsimLayoutSearch
 import FedsimPlans
 import FedsimRegions
 import FedsimResults
