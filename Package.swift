@@ -156,7 +156,7 @@ let package = Package(
       "Advice", on: "Scenarios", .unoptimized,
       needs: [
         "JSON", "SimKernel", "Regions", "Results", "Plans", "Scorecards", "ControlPlane",
-        "Federation", "LayoutSearch",
+        "Federation", "LayoutSearch", "Text",
       ]),
     library(
       "Reporting", on: "Reports", .unoptimized,

@@ -14,19 +14,23 @@ extension FigureReader {
   /// Returns the age up to which a change or event with this usual delay is merely in flight.
   private func usualAge(_ delay: ScoreFigure?) -> Int64 { min(delay?.value ?? 0, .max / 3) * 3 }
 
-  /// Returns the share of the requests that failed during the fault, in the worst region.
-  private func shareInFault(_ failed: Metric, of all: Metric) -> ScoreFigure? {
+  /// Returns the share of the requests that failed in the worst region, in the fault or in the
+  /// whole run. The requests to the `lost` clusters are left out.
+  private func failedShare(
+    _ failed: Metric, of all: Metric, in phase: RunPhase?, without lost: [String] = []
+  ) -> ScoreFigure? {
     worstRegion(of: all) { filter in
       var figure = computed(failed, filter) { run in
         func sum(_ metric: Metric) -> Int64 {
-          let records = run.records(of: metric, byPhase: true).filter {
-            $0.phase == .fault && $0.labels.matches(filter)
+          let records = run.records(of: metric, byPhase: phase != nil).filter {
+            $0.phase == phase && $0.window == nil && $0.labels.matches(filter)
+              && !lost.contains($0.labels[.cluster] ?? "")
           }
           return Int64(clamping: records.reduce(Int128(0)) { $0 + Int128($1.value.scalar ?? 0) })
         }
         return share(sum(failed), of: Int128(sum(all)))
       }
-      figure?.phase = .fault
+      figure?.phase = phase
       return figure
     }
   }
@@ -90,20 +94,21 @@ extension FigureReader {
       }
     }
     card[.callDowntime] = longest(.callDowntime)
-    card[.callsFailedInOutage] = longest(.callOutageShare)
+    card.callOutages = callOutages
+    card[.callsFailedInOutage] = shareOfFailedCalls(in: card.callOutages)
     card[.leasesLost] = total(.leasesLost)
     card[.stepsFailed] = total(.stepsFailed)
     card[.deployBlocked] = total(.deployBlocked)
-    card[.deployPartlyBlocked] = total(.deployPartlyBlocked)
+    let lost = card.lostClusters
+    card[.deployPartlyBlocked] =
+      lost.isEmpty || region != nil
+      ? total(.deployPartlyBlocked)
+      : withoutLostClusters(.deployPartlyBlocked, parts: .deployPartlyBlockedBy)
     guard !isKubernetes else {
-      card[.apiDowntime] = longest(.apiDowntime)
-      card[.requestsFailedInFault] = shareInFault(.apiFailed, of: .apiCommands)
-      card[.requestsFailed] = worstRegion(of: .apiCommands) { filter in
-        computed(.apiFailed, filter) {
-          share(
-            $0.number(.apiFailed, filter) ?? 0, of: Int128($0.number(.apiCommands, filter) ?? 0))
-        }
-      }
+      card[.apiDowntime] = worstRegion(of: .apiDowntime) { apiDowntime($0, without: lost) }
+      card[.requestsFailedInFault] = failedShare(
+        .apiFailed, of: .apiCommands, in: .fault, without: lost)
+      card[.requestsFailed] = failedShare(.apiFailed, of: .apiCommands, in: nil, without: lost)
       return
     }
     // The counts of requests include the calls, which have rows of their own.
@@ -119,7 +124,8 @@ extension FigureReader {
     }
     guard card[.requestsFailed] != nil else { return }
     if card[.callsFailed] == nil {
-      card[.requestsFailedInFault] = shareInFault(.operationsFailed, of: .operationsOffered)
+      card[.requestsFailedInFault] = failedShare(
+        .operationsFailed, of: .operationsOffered, in: .fault)
     }
     let byOperation = ["write", "read"].map { longest(.unserved, Labels([.init(.operation, $0)])) }
     let any = card[.callsFailed] == nil ? longest(.unserved) : nil
@@ -137,10 +143,14 @@ extension FigureReader {
     guard let metric = (card[.callDowntime] ?? card[.apiDowntime])?.metric else { return }
     let regions = outcome.labelValues(.region, of: metric).map { Labels([.init(.region, $0)]) }
     guard regions.count > 1 else { return }
+    let lost = card.lostClusters
     card[.regionsDown] = computed(metric) { run in
       Int64(
         regions.count { region in
-          run.records(of: metric).contains { $0.labels.matches(region) && $0.value.scalar ?? 0 > 0 }
+          run.records(of: metric).contains {
+            $0.labels.matches(region) && $0.value.scalar ?? 0 > 0
+              && !lost.contains($0.labels[.cluster] ?? "")
+          }
         })
     }
   }
@@ -181,11 +191,12 @@ extension FigureReader {
     if outcome.hasData(.readyCapacity) {
       // Results before 0.4 have only the capacity that each region's users can reach.
       card[.podsDown] =
-        total(.capacityLost)
+        byService(.capacityLost).reduce(nil, ScoreFigure.worse)
         ?? computed(.readyCapacity) {
           $0.number(.readyCapacity).map { 1_000_000 - min(max($0, 0), 1_000_000) }
         }
-      card[.podsMissingFor] = total(.capacityLostFor) ?? total(.capacityShortFor)
+      card[.podsMissingFor] =
+        byService(.capacityLostFor).reduce(nil, ScoreFigure.worse) ?? total(.capacityShortFor)
       if card[.podsDown]?.value != 1_000_000 { card[.headroom] = total(.headroom) }
     } else if isKubernetes {
       card[.podsDown] = computed(.podsStopped) { run in

@@ -16,6 +16,23 @@ package struct PeriodWords: Sendable {
 
 /// The parts from which a row builds its clause about one figure.
 package struct Phrasing: Sendable {
+  /// Whom a figure concerns, as far as it does not say so itself.
+  package struct Scope: Sendable {
+    /// The share of the calls or pods that are affected; nil if it is not known.
+    package var share: String?
+    /// Whether that is more than half of them.
+    package var isMajority: Bool = false
+    /// The words that replace those for the figure's region, with a leading space.
+    package var place: String?
+    /// The service, or a noun phrase for the cluster; nil if there is only one.
+    package var owner: String?
+    /// Whether that service has one replica.
+    package var isOnlyPod: Bool = false
+
+    package init() {}
+  }
+
+  package var scope: Scope = Scope()
   let figure: ScoreFigure
   /// The figure with its unit.
   let value: String
@@ -42,6 +59,8 @@ package struct Phrasing: Sendable {
 
   /// The noun for the writes that the figure measures.
   var write: String { figure.metric == .apiWrite ? "API write" : "write" }
+
+  var pods: String { scope.owner.map { "the pods of \($0)" } ?? "the pods" }
 
   /// Returns the figure followed by the singular or the plural.
   func counted(_ singular: String, _ plural: String) -> String {

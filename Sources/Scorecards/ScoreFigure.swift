@@ -41,6 +41,13 @@ package struct ScoreFigure: Equatable, Sendable {
     unrecoveredRun ?? bySeed.indices.max { bySeed[$0] ?? -1 < bySeed[$1] ?? -1 } ?? 0
   }
 
+  /// Takes the figure from the worst of the runs whose outage has not ended, if there are any.
+  mutating func markUnrecovered(in isUnrecovered: (_ run: Int) -> Bool) {
+    unrecoveredRun = bySeed.indices.filter { bySeed[$0] ?? 0 > 0 && isUnrecovered($0) }
+      .max { bySeed[$0] ?? 0 < bySeed[$1] ?? 0 }
+    if let unrecoveredRun { value = bySeed[unrecoveredRun] }
+  }
+
   /// Returns the worse of two figures, or `one` if they are equal. An outage that has not ended is
   /// worse than any that has.
   package static func worse(_ one: ScoreFigure?, _ other: ScoreFigure?) -> ScoreFigure? {
@@ -100,7 +107,8 @@ struct FigureReader {
     return figure
   }
 
-  private func worstSeed(_ metric: Metric, _ filter: Labels, usualAge: Int64 = 0) -> ScoreFigure? {
+  /// Returns a scalar, or the maximum of a distribution, in the worst seed.
+  func worstSeed(_ metric: Metric, _ filter: Labels, usualAge: Int64 = 0) -> ScoreFigure? {
     let isScalar = metric.entry.kind == .scalar
     guard
       var figure = computed(
@@ -111,11 +119,15 @@ struct FigureReader {
         })
     else { return nil }
     figure.statistic = isScalar ? .value : .max
-    let mark = Labels(filter.pairs.filter { $0.name != .kind }).with(kind: metric.rawValue)
-    figure.unrecoveredRun = outcome.runs.indices.filter {
-      outcome.runs[$0].number(.unrecovered, mark) ?? 0 > usualAge && figure.bySeed[$0] ?? 0 > 0
-    }.max { figure.bySeed[$0] ?? 0 < figure.bySeed[$1] ?? 0 }
-    if let run = figure.unrecoveredRun { figure.value = figure.bySeed[run] }
+    let mark = Labels(filter.pairs.filter { ![.kind, .service].contains($0.name) })
+      .with(kind: metric.rawValue)
+    figure.markUnrecovered { run in
+      outcome.runs[run].records(of: .unrecovered).contains {
+        // Results before 0.5 do not name the service.
+        $0.labels.matches(mark) && $0.value.scalar ?? 0 > usualAge
+          && $0.labels[.service] ?? filter[.service] == filter[.service] ?? $0.labels[.service]
+      }
+    }
     return figure
   }
 

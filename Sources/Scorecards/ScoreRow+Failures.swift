@@ -14,40 +14,51 @@ extension ScoreRow {
 
   package static let callsFailed: ScoreRow = ScoreRow(
     "callsFailed", .partsPerMillion, "calls failed, share of run", "share of failed calls",
-    harm: .rank(3), replacement: .callsFailedInOutage, traits: [.alwaysShown]
+    harm: .aboveZero, main: .callDowntime, replacement: .callsFailedInOutage, traits: [.alwaysShown]
   ) { "over the whole run, \($0.value) of the users' calls\($0.origin) fail" }
   package static let callDowntime: ScoreRow = ScoreRow(
-    "callDowntime", .nanoseconds, "user downtime, total", "users' downtime", harm: .rank(0),
+    "callDowntime", .nanoseconds, "user downtime, total", "users' downtime", harm: .aboveZero,
     traits: [.alwaysShown]
-  ) { "users\($0.place) are down for \($0.value)" }
+  ) {
+    let place = $0.scope.place ?? $0.place
+    guard let share = $0.scope.share else { return "calls\(place) fail for \($0.value)" }
+    return $0.scope.isMajority
+      ? "users\(place) are down for \($0.value) (\(share) of their calls fail)"
+      : "\(share) of the calls\(place) fail for \($0.value)"
+  }
   package static let callsFailedInOutage: ScoreRow = ScoreRow(
     "callsFailedInOutage", .partsPerMillion, "calls failed in that time",
-    "share of failed calls during the outage", harm: .rank(2), traits: [.unranked]
+    "share of failed calls during the outage", harm: .aboveZero, main: .callDowntime,
+    traits: [.unranked]
   ) { "during the outage, \($0.value) of the users' calls\($0.origin) fail" }
   package static let callTailInFault: ScoreRow = ScoreRow(
     "callTailInFault", .nanoseconds, "call, p99", "p99 call latency during the fault",
-    harm: .rank(22, atLeast: 100, factor: 2), baseline: .callTail, traits: [.unranked]
+    harm: .atLeast(milliseconds: 100, factor: 2), baseline: .callTail, traits: [.unranked]
   ) { "\($0.periods.during), the p99 latency of successful calls is \($0.value)\($0.place)" }
   package static let dataLoss: ScoreRow = ScoreRow(
-    "dataLoss", .nanoseconds, "data loss (RPO)", "data loss", harm: .rank(1),
+    "dataLoss", .nanoseconds, "data loss (RPO)", "data loss", harm: .aboveZero,
     traits: [.alwaysShown, .essential], unbounded: "unknown"
   ) { "\($0.value) of acknowledged writes are lost" }
   package static let leasesLost: ScoreRow = ScoreRow(
-    "leasesLost", .count, "leases lost", "number of lost leases", harm: .rank(7)
+    "leasesLost", .count, "leases lost", "number of lost leases", harm: .aboveZero
   ) { "\($0.counted("lease expires", "leases expire")) while in use" }
   package static let requestsFailed: ScoreRow = ScoreRow(
     "requestsFailed", .partsPerMillion, "requests failed, share of run",
-    "share of failed API requests", harm: .rank(11), main: .apiDowntime,
+    "share of failed API requests", harm: .aboveZero, main: .apiDowntime,
     replacement: .requestsFailedInFault, traits: [.alwaysShown]
   ) { "over the whole run, \($0.value) of the API requests\($0.origin) fail" }
   package static let requestsFailedInFault: ScoreRow = ScoreRow(
     "requestsFailedInFault", .partsPerMillion, "requests failed in the fault",
-    "share of failed API requests during the fault", harm: .rank(10), main: .apiDowntime
+    "share of failed API requests during the fault", harm: .aboveZero, main: .apiDowntime
   ) { "\($0.periods.during), \($0.value) of the API requests\($0.origin) fail" }
   package static let apiDowntime: ScoreRow = ScoreRow(
-    "apiDowntime", .nanoseconds, "API downtime, total", "API downtime", harm: .rank(6),
+    "apiDowntime", .nanoseconds, "API downtime, total", "API downtime", harm: .aboveZero,
     traits: [.alwaysShown]
   ) {
+    if let cluster = $0.scope.owner {
+      let origin = $0.figure.isEverywhere ? "" : $0.origin
+      return "the API of \(cluster) accepts no write\(origin) for \($0.value)"
+    }
     let kind = $0.figure.affectsAllRequests ? nil : $0.figure.filter[.operation]
     let operation = $0.figure.metric == .apiDowntime ? "API write" : kind ?? "request"
     let place = $0.figure.isEverywhere ? " in any region" : $0.place
@@ -59,102 +70,109 @@ extension ScoreRow {
   ) { "\($0.counted("region has", "regions have")) downtime" }
   package static let deployBlocked: ScoreRow = ScoreRow(
     "deployBlocked", .nanoseconds, "no cluster can deploy, total",
-    "time in which nothing can be deployed", harm: .rank(9)
+    "time in which nothing can be deployed", harm: .aboveZero
   ) { "nothing can be deployed for \($0.value)" }
   package static let deployPartlyBlocked: ScoreRow = ScoreRow(
     "deployPartlyBlocked", .nanoseconds, "a cluster cannot deploy, total",
     "time in which some cluster cannot deploy",
-    harm: Harm(rank: 17) { value, _, card in value > card[.deployBlocked]?.value ?? 0 },
+    harm: Harm { value, _, card in value > card[.deployBlocked]?.value ?? 0 },
     traits: [.minor]
-  ) { "at least one cluster cannot deploy for \($0.value)" }
+  ) { "\($0.scope.owner ?? "at least one cluster") cannot deploy for \($0.value)" }
   package static let stepsFailed: ScoreRow = ScoreRow(
     "stepsFailed", .count, "operator steps failed", "number of failed operator steps",
-    harm: Harm(rank: 12) { value, _, card in value > 0 && !card.hasUnfinishedRollout }
+    harm: Harm { value, _, card in value > 0 && !card.hasUnfinishedRollout }
   ) { "\($0.value) of the operator's steps did not succeed" }
   package static let badVersion: ScoreRow = ScoreRow(
     "badVersion", .partsPerMillion, "bad version, share of pods",
-    "share of the application that gets the bad version", harm: .rank(13),
+    "share of the application that gets the bad version", harm: .aboveZero,
     unbounded: "no guarantee"
   ) { "the bad version is deployed to \($0.value) of the application" }
   package static let readTailInFault: ScoreRow = ScoreRow(
     "readTailInFault", .nanoseconds, "read, p99", "p99 read latency during the fault",
-    harm: .rank(24, atLeast: 1_000, factor: 3), baseline: .readMedian, traits: [.minor, .unranked]
+    harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .readMedian,
+    traits: [.minor, .unranked]
   ) { "\($0.periods.during), the p99 latency of successful reads is \($0.value)\($0.place)" }
   package static let writeMedianInFault: ScoreRow = ScoreRow(
     "writeMedianInFault", .nanoseconds, "write, median", "median write latency during the fault",
-    harm: .rank(21, atLeast: 10, factor: 4 / 3), baseline: .writeMedian, traits: [.unranked]
+    harm: .atLeast(milliseconds: 10, factor: 4 / 3), baseline: .writeMedian, traits: [.unranked]
   ) { "\($0.periods.during), the median successful \($0.write) takes \($0.value)\($0.place)" }
   package static let writeTailInFault: ScoreRow = ScoreRow(
     "writeTailInFault", .nanoseconds, "write, p99", "p99 write latency during the fault",
-    harm: .rank(23, atLeast: 100, factor: 2), baseline: .writeTail, main: .writeMedianInFault,
+    harm: .atLeast(milliseconds: 100, factor: 2), baseline: .writeTail, main: .writeMedianInFault,
     traits: [.minor, .unranked]
   ) { "\($0.periods.during), the p99 latency of successful \($0.write)s is \($0.value)\($0.place)" }
   package static let writeMedianAfter: ScoreRow = ScoreRow(
     "writeMedianAfter", .nanoseconds, "write afterward, median",
-    "median write latency after the fault", harm: .rank(25, atLeast: 10, factor: 4 / 3),
+    "median write latency after the fault", harm: .atLeast(milliseconds: 10, factor: 4 / 3),
     baseline: .writeMedian, traits: [.minor, .shownIfHarmed]
   ) { "\($0.periods.after), the median \($0.write) takes \($0.value)\($0.place)" }
   package static let watchLongest: ScoreRow = ScoreRow(
     "watchLongest", .nanoseconds, "watch delay, longest", "longest watch delay",
-    harm: .rank(30, atLeast: 1_000, factor: 3), baseline: .watchMedian,
+    harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .watchMedian,
     traits: [.minor, .shownIfHarmed]
   ) { "the slowest watch event takes \($0.value)\($0.place)" }
   package static let rolloutInFault: ScoreRow = ScoreRow(
     "rolloutInFault", .nanoseconds, "disturbed rollout, longest",
     "longest rollout time during the fault",
-    harm: Harm(rank: 19) { value, _, _ in value > 60_000_000_000 }, unbounded: "unfinished"
+    harm: Harm { value, _, _ in value > 60_000_000_000 }, unbounded: "unfinished"
   ) { "\($0.periods.during), a rollout takes \($0.value)" }
   package static let nodesLost: ScoreRow = ScoreRow(
     "nodesLost", .count, "dead nodes", "number of dead nodes", traits: [.essential, .unranked]
   ) { "\($0.counted("node loses", "nodes lose")) power" }
   package static let nodesUnmanaged: ScoreRow = ScoreRow(
     "nodesUnmanaged", .count, "running nodes out of contact",
-    "number of running nodes out of contact", harm: .rank(18), main: .healthyNotReady,
+    "number of running nodes out of contact", harm: .aboveZero, main: .healthyNotReady,
     traits: [.minor]
   ) { "\($0.counted("running node loses", "running nodes lose")) contact with the control plane" }
   package static let healthyNotReady: ScoreRow = ScoreRow(
     "healthyNotReady", .count, "healthy nodes NotReady", "number of healthy nodes marked NotReady",
-    harm: .rank(14)
+    harm: .aboveZero
   ) { "\($0.counted("healthy node is", "healthy nodes are")) marked NotReady" }
   package static let healthyEvicted: ScoreRow = ScoreRow(
     "healthyEvicted", .count, "running pods evicted", "number of running pods evicted",
-    harm: .rank(15)
+    harm: .aboveZero
   ) { "\($0.counted("running pod is", "running pods are")) evicted" }
   package static let podsDown: ScoreRow = ScoreRow(
     "podsDown", .partsPerMillion, "pods down, peak share", "peak share of unavailable pods",
-    harm: .rank(16), main: .podsMissingFor
-  ) { "at the worst moment, \($0.value) of the pods are unavailable" }
+    harm: .aboveZero, main: .podsMissingFor
+  ) { "at the worst moment, \($0.value) of \($0.pods) are unavailable" }
   package static let podsMissingFor: ScoreRow = ScoreRow(
     "podsMissingFor", .nanoseconds, "pods missing, longest", "time for which pods are missing",
-    harm: .rank(8)
-  ) { "pods are missing for \($0.value)" }
+    harm: .aboveZero
+  ) {
+    if $0.scope.isOnlyPod, let service = $0.scope.owner {
+      return "the only pod of \(service) is missing for \($0.value)"
+    }
+    let share = $0.scope.share.map { "up to \($0)" } ?? "some"
+    return "\(share) of \($0.pods) are missing for \($0.value)"
+  }
   package static let doubleRun: ScoreRow = ScoreRow(
     "doubleRun", .nanoseconds, "duplicate pods, longest", "time with duplicate pods",
-    harm: .rank(26)
+    harm: .aboveZero
   ) { "some pods run both in their old cluster and in a new one for \($0.value)" }
   package static let headroom: ScoreRow = ScoreRow(
     "headroom", .partsPerMillion, "headroom needed", "headroom needed", traits: [.minor]
   ) { "the surviving pods get \($0.value) more calls" }
   package static let lostWrites: ScoreRow = ScoreRow(
-    "lostWrites", .count, "acknowledged writes lost", "number of lost writes", harm: .rank(4)
+    "lostWrites", .count, "acknowledged writes lost", "number of lost writes", harm: .aboveZero
   ) { "\($0.counted("acknowledged write is", "acknowledged writes are")) lost" }
   package static let dataLossWindow: ScoreRow = ScoreRow(
     "dataLossWindow", .nanoseconds, "data loss window (RPO)", "data loss window",
     traits: [.alwaysShown, .essential], unbounded: "unlimited"
   ) { "the writes of the last \($0.value) can be lost" }
   package static let lostUpdates: ScoreRow = ScoreRow(
-    "lostUpdates", .count, "updates overwritten", "number of overwritten updates", harm: .rank(5)
+    "lostUpdates", .count, "updates overwritten", "number of overwritten updates", harm: .aboveZero
   ) { "\($0.counted("update is", "updates are")) silently overwritten by another cluster" }
   package static let lagLongest: ScoreRow = ScoreRow(
     "lagLongest", .nanoseconds, "replication lag, longest", "longest replication lag",
-    harm: .rank(28, atLeast: 1_000, factor: 3), baseline: .lagTail,
+    harm: .atLeast(milliseconds: 1_000, factor: 3), baseline: .lagTail,
     traits: [.minor, .shownIfHarmed]
   ) { "the replication lag reaches \($0.value)\($0.place)" }
   // Only a plan has these two, from the trials in which one cluster breaks as a whole.
   package static let clusterFaultDowntime: ScoreRow = ScoreRow(
-    "clusterFaultDowntime", .nanoseconds, "broken cluster: users down",
+    "clusterFaultDowntime", .nanoseconds, "broken cluster: calls fail",
     "users' downtime when a cluster breaks"
-  ) { "when a cluster breaks, users are down for \($0.value)" }
+  ) { "when a cluster breaks, calls fail for \($0.value)" }
   package static let clusterFaultDeployBlocked: ScoreRow = ScoreRow(
     "clusterFaultDeployBlocked", .nanoseconds, "broken cluster: no deploys",
     "time without deployments when a cluster breaks"
@@ -166,6 +184,6 @@ extension ScoreRow {
   ) { "a partition strands \($0.value) of acknowledged writes" }
   package static let drift: ScoreRow = ScoreRow(
     "drift", .nanoseconds, "manual edit stays, longest", "lifetime of a manual edit",
-    harm: .rank(31, atLeast: 1_000)
+    harm: .atLeast(milliseconds: 1_000)
   ) { "a manual edit stays in place for \($0.value)\($0.place)" }
 }

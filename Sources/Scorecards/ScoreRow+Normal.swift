@@ -11,7 +11,7 @@ extension ScoreRow {
     traits: [.essential]
   ) { "the median call of an end user takes \($0.value)\($0.worstPlace)" }
   package static let callTail: ScoreRow = ScoreRow(
-    "callTail", .nanoseconds, "call, p99", "p99 call latency", traits: [.minor]
+    "callTail", .nanoseconds, "call, p99", "p99 call latency", main: .callMedian, traits: [.minor]
   ) { "the p99 latency of calls is \($0.value)\($0.worstPlace)" }
   package static let lookupMedian: ScoreRow = ScoreRow(
     "lookupMedian", .nanoseconds, "lookup, median", "median lookup latency", traits: [.minor]
@@ -27,7 +27,7 @@ extension ScoreRow {
     "writeMedian", .nanoseconds, "write, median", "median write latency"
   ) { "the median \($0.write) takes \($0.value)\($0.worstPlace)" }
   package static let writeTail: ScoreRow = ScoreRow(
-    "writeTail", .nanoseconds, "write, p99", "p99 write latency"
+    "writeTail", .nanoseconds, "write, p99", "p99 write latency", main: .writeMedian
   ) { "the p99 latency of \($0.write)s is \($0.value)\($0.worstPlace)" }
   package static let updateMedian: ScoreRow = ScoreRow(
     "updateMedian", .nanoseconds, "update, median", "median update latency"
@@ -37,18 +37,19 @@ extension ScoreRow {
   ) { "the median keepalive takes \($0.value)\($0.worstPlace)" }
   package static let watchMedian: ScoreRow = ScoreRow(
     "watchMedian", .nanoseconds, "watch delay, median", "median watch delay",
-    harm: .rank(29, atLeast: 1_000)
+    harm: .atLeast(milliseconds: 1_000)
   ) { "the median watch event arrives after \($0.value)\($0.worstPlace)" }
   package static let rollout: ScoreRow = ScoreRow(
     "rollout", .nanoseconds, "rollout, longest", "longest rollout time",
-    harm: Harm(rank: 20) { _, _, _ in false }, traits: [.essential], unbounded: "unfinished"
+    harm: Harm { _, _, _ in false }, traits: [.essential], unbounded: "unfinished"
   ) { "the longest rollout takes \($0.value)" }
   package static let lagMedian: ScoreRow = ScoreRow(
     "lagMedian", .nanoseconds, "replication lag, median", "median replication lag",
-    harm: .rank(27, atLeast: 1_000), traits: [.essential]
+    harm: .atLeast(milliseconds: 1_000), traits: [.essential]
   ) { "the median replication lag is \($0.value)\($0.worstPlace)" }
   package static let lagTail: ScoreRow = ScoreRow(
-    "lagTail", .nanoseconds, "replication lag, p99", "p99 replication lag", traits: [.minor]
+    "lagTail", .nanoseconds, "replication lag, p99", "p99 replication lag", main: .lagMedian,
+    traits: [.minor]
   ) { "the p99 replication lag is \($0.value)\($0.worstPlace)" }
   package static let staleReads: ScoreRow = ScoreRow(
     "staleReads", .partsPerMillion, "stale reads, share", "share of stale reads",

@@ -1,7 +1,8 @@
 /// A row of the scorecard. Lower is better in every row.
 ///
 /// Each row is declared once, in `ScoreRow+Normal` or `ScoreRow+Failures`, and named in the list at
-/// the top of that file. Tables, sentences, JSON and advice all derive from that declaration.
+/// the top of that file. Its weight is in `Scorecard+Severity`. Tables, sentences, JSON and advice
+/// all derive from that declaration.
 package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConvertible {
   package enum Unit: String, Sendable {
     case nanoseconds = "ns"
@@ -25,12 +26,8 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
 
   /// When a figure with a bound means that users or operators were harmed.
   struct Harm: Sendable {
-    /// The position among all harms; the most serious has the lowest.
-    let rank: Int
     /// Decides from the figure, that of the row's baseline, and the whole scorecard.
-    var applies: @Sendable (_ value: Int64, _ usual: Int64, Scorecard) -> Bool = { value, _, _ in
-      value > 0
-    }
+    var applies: @Sendable (_ value: Int64, _ usual: Int64, Scorecard) -> Bool
   }
 
   package struct Declaration: Sendable {
@@ -78,10 +75,6 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
   /// users see, what operators can do, the latency of changes, capacity, data, and cost.
   package static let allCases: [ScoreRow] = normalRows + failureRows
 
-  /// The rows that can show harm, the most serious first.
-  package static let bySeverity: [ScoreRow] = allCases.filter { $0.declaration.harm != nil }
-    .sorted { $0.declaration.harm?.rank ?? 0 < $1.declaration.harm?.rank ?? 0 }
-
   package var declaration: Declaration { storage.declaration }
   package var rawValue: String { declaration.id }
   package var description: String { rawValue }
@@ -115,12 +108,12 @@ package struct ScoreRow: CaseIterable, Equatable, Sendable, CustomStringConverti
 extension ScoreRow.Harm {
   /// Returns the harm of a duration that is at least `milliseconds` long, and more than `factor`
   /// times its baseline.
-  static func rank(_ rank: Int, atLeast milliseconds: Int64, factor: Double = 0) -> Self {
-    Self(rank: rank) { value, usual, _ in
+  static func atLeast(milliseconds: Int64, factor: Double = 0) -> Self {
+    Self { value, usual, _ in
       value >= milliseconds * 1_000_000 && Double(value) > factor * Double(usual)
     }
   }
 
-  /// Returns the harm of any figure above zero.
-  static func rank(_ rank: Int) -> Self { Self(rank: rank) }
+  /// The harm of any figure above zero.
+  static var aboveZero: Self { Self { value, _, _ in value > 0 } }
 }

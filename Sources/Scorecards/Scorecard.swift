@@ -7,10 +7,19 @@ import FedsimResults
 package struct Scorecard: Sendable {
   /// The figures by the name of their row. Never iterated.
   private var figures: [String: ScoreFigure] = [:]
+  /// The downtime of each load in each region that has any.
+  package internal(set) var callOutages: [CallOutage] = []
+  /// The clusters that were lost as a whole while others remained. Neither the time in which their
+  /// API is down nor that in which they cannot deploy is counted.
+  package private(set) var lostClusters: [String] = []
+  /// The length of the runs in nanoseconds.
+  let duration: Int64
 
   /// Reads the figures of the worst regions from `outcome`, or those of one `region`.
   package init(_ outcome: Outcome, region: String? = nil) {
     let reader = FigureReader(outcome: outcome, region: region)
+    duration = outcome.duration
+    lostClusters = reader.lostClusters
     reader.readLatencies(into: &self)
     reader.readFailures(into: &self)
     reader.readReplication(into: &self)
@@ -39,15 +48,13 @@ package struct Scorecard: Sendable {
     }
   }
 
-  /// The rows in which users or operators were harmed, the most serious first.
-  package var harms: [ScoreRow] { ScoreRow.bySeverity.filter(showsHarm) }
-
   /// Whether a rollout does not finish.
-  var hasUnfinishedRollout: Bool {
+  package var hasUnfinishedRollout: Bool {
     [self[.rollout], self[.rolloutInFault]].contains { $0 != nil && $0?.value == nil }
   }
 
-  private func showsHarm(_ row: ScoreRow) -> Bool {
+  /// Returns whether users or operators were harmed in `row`.
+  package func showsHarm(_ row: ScoreRow) -> Bool {
     guard let figure = self[row], let harm = row.declaration.harm else { return false }
     guard let value = figure.value else { return true }
     return harm.applies(value, row.baseline.flatMap { self[$0]?.value } ?? 0, self)

@@ -94,7 +94,7 @@ final class AnswerTests: XCTestCase {
       let screen = ScenarioReport([outcome], [Judgement(outcome)]).rendered(
         as: .terminal, ReportOptions(width: 120)
       )
-      .replacing("\n", with: " ")
+      .replacing(/\s+/, with: " ")
       for words in one.says { XCTAssertTrue(screen.contains(words), screen, line: one.line) }
       for words in one.never { XCTAssertFalse(screen.contains(words), screen, line: one.line) }
     }

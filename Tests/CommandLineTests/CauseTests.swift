@@ -30,8 +30,9 @@ final class CauseTests: XCTestCase {
     _ statistic: Statistic = .value, line: UInt = #line
   ) throws {
     let (bad, cured) = (try outcome(overrides), try outcome(overrides + ["\(setting)=\(value)"]))
-    let summary = ReportSummary([bad]).paragraphs().joined(separator: " ")
-    XCTAssertTrue(summary.contains("(`\(setting)`"), summary, line: line)
+    let verdict = ReportSummary([bad]).verdict()
+    let summary = ([verdict.lead] + verdict.items).joined(separator: " ")
+    XCTAssertTrue(summary.contains("`\(setting)`"), summary, line: line)
     let before = try XCTUnwrap(bad.value(metric, statistic).merged, summary, line: line)
     let after = cured.value(metric, statistic).merged ?? 0
     XCTAssertLessThan(after * 2, before, summary, line: line)

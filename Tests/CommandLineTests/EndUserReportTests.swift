@@ -26,7 +26,7 @@ final class EndUserReportTests: XCTestCase {
         let text = stage.printed.split(whereSeparator: \.isWhitespace).joined(separator: " ")
         XCTAssertTrue(text.contains("call, median 1"), text)
         XCTAssertTrue(text.contains("Users are down for"), text)
-        XCTAssertTrue(text.contains("due to the overload of the pods of shop"), text)
+        XCTAssertTrue(text.contains("because of the overload of the pods of shop"), text)
       }
     }
   }

@@ -30,15 +30,15 @@ final class FederationAnswerTests: XCTestCase {
     ScenarioReport([outcome], [Judgement(outcome)]).rendered(
       as: .terminal, ReportOptions(width: 80, charts: [.answer])
     )
-    .split(separator: "\n").joined(separator: " ")
+    .replacing(/\s+/, with: " ")
   }
 
   func testAReportShowsThePresetTheFailoverAndIntermittentCallFailures() throws {
     let moving = try outcome(#""evictAfter": "10s","#)
     let text = report(of: moving)
     for words in [
-      "Preset karmada-pull with evictAfter 10s.", "to move the pods to other clusters",
-      "of the users' calls fail",
+      "Preset karmada-pull with evictAfter 10s.", "health check of the lost cluster",
+      "calls fail",
     ] {
       XCTAssertTrue(text.contains(words), text)
     }

@@ -88,13 +88,14 @@ final class FirstScreenTests: XCTestCase {
       let read = ScenarioReader.read(bytes: Array(text.utf8), name: ["today", "stretched"][number])
       return try XCTUnwrap(read.plan, "\(read.diagnostics)").simulated()
     }
-    let story = ReportSummary(outcomes).headline().joined(separator: "\n")
+    let story = ReportSummary(outcomes).verdict().sentences.joined(separator: "\n")
     let medians = outcomes.map {
       ClientExperience(outcome: $0).baselineLatency(.write)?.median ?? 0
     }
     XCTAssertTrue((1.5...2.5).contains(Double(medians[1]) / Double(medians[0])), story)
-    XCTAssertTrue(story.contains("Before the fault, the median write latency"), story)
-    XCTAssertTrue(story.hasPrefix("The API downtime in the worst region is 31 s in A"), story)
+    XCTAssertTrue(story.contains("before the fault, the median write latency"), story)
+    XCTAssertTrue(
+      story.hasPrefix("B (stretched) is 3.4 times better than A: the API downtime"), story)
   }
 
   private func check(_ outcome: Outcome, _ screen: String, _ met: [Met], _ story: String) throws {

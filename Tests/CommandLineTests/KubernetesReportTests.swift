@@ -25,7 +25,7 @@ final class KubernetesReportTests: XCTestCase {
     let cases: [(events: String, phrases: [String])] = [
       (
         fault(#""kind": "nodeLoss", "count": 1, "for": "10s""#),
-        ["Pods are missing for 12 s", "10 s is due to the wait for a node that returns"]
+        ["pods are missing for 12 s", "because of the wait for a node that returns"]
       ),
       (
         fault(#""kind": "crash", "process": "apiServer", "target": "us-east-1""#),
@@ -52,8 +52,8 @@ final class KubernetesReportTests: XCTestCase {
       let text = try report(
         fault(#""kind": "nodeLoss", "count": 1"#), keys: keys, "--format", format)
       for phrase in [
-        "33% of the pods are unavailable", "The last lost pod is missing for",
-        "`kubernetes.nodeGrace` is 12 s", "dead nodes",
+        "Up to 33% of the pods are missing for",
+        "`kubernetes.nodeGrace` is 12s", "dead nodes",
       ] {
         XCTAssertTrue(text.contains(phrase), "\(phrase): \(text)")
       }

@@ -27,6 +27,14 @@ struct PrintedReport: Decodable {
     var total: Int64 { parts.reduce(0) { $0 + $1.amount } }
   }
 
+  private struct Metric: Decodable {
+    struct Seed: Decodable { let value: Int64? }
+
+    let id: String
+    let perSeed: [Seed]?
+  }
+
+  private let metrics: [Metric]
   let scorecard: [Cell]
   let harms: [String]
   let verdict: [String]
@@ -34,7 +42,7 @@ struct PrintedReport: Decodable {
   /// The default terminal report.
   private(set) var screen: String = ""
 
-  private enum CodingKeys: CodingKey { case scorecard, harms, verdict, causes }
+  private enum CodingKeys: CodingKey { case metrics, scorecard, harms, verdict, causes }
 
   /// Runs the scenario `yaml` with the fastest build that is available.
   static func of(_ yaml: String, _ overrides: [String] = [], seed: UInt64 = 1) throws -> Self {
@@ -50,6 +58,31 @@ struct PrintedReport: Decodable {
   }
 
   subscript(id: String) -> Cell? { scorecard.first { $0.id == id } }
+
+  /// Returns the values of the metric `id` for all of its labels.
+  func values(of id: String) -> [Int64] {
+    metrics.filter { $0.id == id }.flatMap { $0.perSeed ?? [] }.compactMap(\.value)
+  }
+
+  /// The lead and the list items of the verdict on the screen, each as one line.
+  var findings: [String] {
+    let lines = (screen.split(separator: "\n\n").last ?? "").split(separator: "\n")
+    var found: [String] = [""]
+    for (index, line) in lines.enumerated() {
+      let isInLead = found.count == 1 && (index == 0 || !lines[index - 1].hasSuffix("."))
+      if line.hasPrefix("- ") {
+        found.append("")
+      } else if !isInLead,
+        !line.hasPrefix(
+          "  "
+            + "")
+      {
+        break
+      }
+      found[found.count - 1] += (found.last == "" ? "" : " ") + line.drop { "- ".contains($0) }
+    }
+    return found
+  }
 
   func cause(of row: String) -> Cause? { causes.first { $0.row == row } }
 }

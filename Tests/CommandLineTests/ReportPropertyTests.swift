@@ -1,7 +1,11 @@
+import FedsimScenarioFormat
+import FedsimScorecards
 import FedsimSimKernel
 import FedsimTestSupport
 import Foundation
 import XCTest
+
+@testable import FedsimReporting
 
 /// What a report says must hold up when the scenario is changed and run again. The full form
 /// tries 300 random scenarios, in parts that can run in parallel.
@@ -20,10 +24,55 @@ final class ReportPropertyTests: XCTestCase {
         "\nFEDSIM_SEED=\(seed) repeats it. --seeds \(design.seed)\n\(design.text)\n\(report.screen)"
       XCTAssertLessThanOrEqual(report.screen.count { $0 == "\n" }, 40, context)
       checkNumbers(in: report, context)
+      checkUnendedHarms(in: report, context)
+      checkKeys(of: design, report, context)
+      try checkComparison(of: design, context)
       try checkLongerRun(of: design, report, context)
       try checkHarmlessFault(of: design, report, context)
       try checkSetting(of: design, report, context)
     }
+  }
+
+  /// Each harm that has not ended has a sentence with a cause, before any on normal operation.
+  private func checkUnendedHarms(in report: PrintedReport, _ context: String) {
+    let open = report.harms.filter { report[$0]?.status != "measured" }
+    let sentences = report.findings.prefix { !$0.hasPrefix("Before the fault") }.filter {
+      $0.contains(/no recovery by the end|does not finish|is unknown|primaries remain/)
+        && $0.contains(/because|while|same reason/)
+    }
+    XCTAssertGreaterThanOrEqual(sentences.count, open.count, "\(open)\(context)")
+  }
+
+  /// The scenario accepts the key of every part of every cause.
+  private func checkKeys(of design: RandomDesign, _ report: PrintedReport, _ context: String) {
+    for cause in report.causes {
+      for key in cause.parts.compactMap(\.setting) {
+        let read = ScenarioReader.read(
+          bytes: Array(design.text.utf8), name: "random.yaml",
+          overrides: Cure(of: cause, in: design).overrides(for: key) ?? ["\(key)=1ms"])
+        // Only the key is in question here, and not the value.
+        let refusals = read.diagnostics.filter {
+          [.unknownKey, .badOverride, .conflictingKeys].contains($0.code)
+        }
+        XCTAssertEqual(refusals.map(\.message), [], key + context)
+      }
+    }
+  }
+
+  /// If a variant clearly differs in any row, the first sentence is about a row that differs.
+  private func checkComparison(of design: RandomDesign, _ context: String) throws {
+    let outcomes = try [[], ["rtt=30ms"]].map(design.outcome)
+    let summary = ReportSummary(outcomes)
+    let differing = ScoreRow.allCases.filter { row in
+      let figures = summary.table.cards.compactMap { $0[row] }
+      return figures.count == 2 && !row.has(.unranked)
+        && [(0, 1), (1, 0)].contains {
+          row.isClearlyWorse(figures[$0].bound, than: figures[$1].bound)
+        }
+    }
+    let verdict = summary.verdict()
+    guard !differing.isEmpty else { return }
+    XCTAssertTrue(differing.contains { $0 == verdict.findings[0].row }, verdict.lead + context)
   }
 
   /// A longer run changes no duration that was reported as ended.
@@ -90,13 +139,18 @@ final class ReportPropertyTests: XCTestCase {
     XCTAssertLessThan(remaining, part.amount, message)
   }
 
-  /// Every number in the verdict is the value of a cell, and every number in the sentence of a
-  /// cause is that of a part or of the total.
+  /// Every number in the verdict is the value of a cell or of one region's outage, and every number
+  /// in the sentence of a cause is that of a part or of the total.
   private func checkNumbers(in report: PrintedReport, _ context: String) {
-    let cells = report.scorecard.compactMap { cell in cell.value.map { ($0, cell.unit) } }
-    // One sentence repeats the scenario's faults.
+    let cells =
+      report.scorecard.compactMap { cell in cell.value.map { ($0, cell.unit) } }
+      + ["client.call.downtime", "client.capacity.lostFor", "run.unrecovered"].flatMap(
+        report.values
+      ).map { ($0, "ns") }
+      + report.values(of: "client.call.failedInOutage").map { ($0, "ppm") }
+    // One sentence repeats the scenario's faults, and others may end with those that still last.
     for sentence in report.verdict where !sentence.hasPrefix("In this run") {
-      check(sentence, hasOnly: cells, context)
+      check(sentence.replacing(/, while .*/, with: ""), hasOnly: cells, context)
     }
     for cause in report.causes {
       let amounts = [cause.total] + cause.parts.map(\.amount)
@@ -137,7 +191,7 @@ private struct Cure {
     "evictAfter": "1h", "webhook": "true", "routing": "region", "ttl": "1s", "maxPods": "250",
     "globalBalancer": #"{"preset":"anycast","interval":"1s","timeout":"1s"}"#,
     "reportEvery": "100ms", "preVote": "true", "workers": "50", "deleteLostNodesAfter": "1s",
-    "rtt": "2ms",
+    "rtt": "2ms", "nodeCheck": #"{"interval":"1s"}"#, "wave": "3", "outOfServiceAfter": "1s",
   ]
 
   private let cause: PrintedReport.Cause
@@ -162,7 +216,7 @@ private struct Cure {
         + design.faults.indices.filter { design.faults[$0].contains("slowDisk") }.map {
           "faults.\($0).target=\(home)"
         }
-    case "for": return design.faults.indices.map { "faults.\($0).for=1s" }
+    case "for": return design.faults.indices.map { "faults.\($0).for=1s" } + ["\(key)=1s"]
     case "leader": return ["\(key)=\(region)"]
     case "hub": return ["\(key)=\(design.text.contains("hub: c2") ? "c0" : region)"]
     case "failover": return ["\(key)=true", "federation.conflicts=lastWriter", "load.timeout=1s"]

@@ -44,7 +44,11 @@ final class ScorecardTests: XCTestCase {
       }
       let measured = outcome.value(
         metric, figure.statistic, filter: figure.filter, phase: figure.phase)
-      XCTAssertEqual(measured.merged ?? 0, value, "\(row)\n\(context)")
+      if card.lostClusters.isEmpty || ![.apiDowntime, .deployPartlyBlocked].contains(row) {
+        XCTAssertEqual(measured.merged ?? 0, value, "\(row)\n\(context)")
+      } else {
+        XCTAssertLessThanOrEqual(value, measured.merged ?? 0, "\(row)\n\(context)")
+      }
       let word = [Statistic.p50: "median", .p99: "p99"][figure.statistic]
       if let word {
         XCTAssertTrue(
@@ -56,7 +60,7 @@ final class ScorecardTests: XCTestCase {
 
   /// Checks that each sentence on a cause has only one unit of time.
   private func checkUnits(of summary: ReportSummary, _ context: String) {
-    for sentence in summary.explanations() {
+    for sentence in summary.verdict().causes {
       let units = Set(sentence.matches(of: /\d (ms|s|min)\b/).map(\.output.1))
       XCTAssertLessThanOrEqual(units.count, 1, sentence)
     }
@@ -68,7 +72,7 @@ final class ScorecardTests: XCTestCase {
     XCTAssertLessThanOrEqual(lines.count, 40, context)
     let visible = lines.suffix(23).joined(separator: " ").split(separator: " ").joined(
       separator: " ")
-    XCTAssertTrue(visible.contains(ReportSummary(outcomes).headline()[0]), context)
+    XCTAssertTrue(visible.contains(ReportSummary(outcomes).verdict().lead), context)
     for outcome in outcomes {
       let isKubernetes = outcome.hasData(.nodesTotal)
       let rows: [(Metric, ScoreRow)] = [
@@ -77,7 +81,14 @@ final class ScorecardTests: XCTestCase {
         (isKubernetes ? .apiDowntime : .unserved, .apiDowntime), (.deployBlocked, .deployBlocked),
         (.nodesHealthyNotReady, .healthyNotReady), (.podsHealthyEvicted, .healthyEvicted),
       ]
+      let lost = Labels.none.with(kind: Blocker.clusterLost.rawValue)
       for (metric, row) in rows where outcome.total(metric) > 0 {
+        // The API of a lost cluster is no harm.
+        if [.apiFailed, .apiDowntime].contains(metric),
+          outcome.hasData(.apiDowntimeBy, filter: lost)
+        {
+          continue
+        }
         XCTAssertTrue(
           Scorecard(outcome).harms.contains(row)
             && [row, row.declaration.replacement ?? row].contains { screen.contains($0.title) },

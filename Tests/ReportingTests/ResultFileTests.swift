@@ -3,6 +3,18 @@ import FedsimStatistics
 import XCTest
 
 final class ResultFileTests: XCTestCase {
+  func testOnlyAnOldFileGetsTheKindsOfItsFaultsFromTheirTexts() throws {
+    var outcome = SampleOutcome.stretched(seeds: 1..<2)
+    outcome.faults = ["cut eu-west", "a - b loses 5%"].map { .init(text: $0, start: 0, end: nil) }
+    outcome.warnings = [ScenarioWarning("healthy nodes will go NotReady, because")]
+    let text = String(decoding: ResultFile.encode(outcome), as: UTF8.self)
+    XCTAssertEqual(try ResultFile.decode(Array(text.utf8)).faults.map(\.kind), [.other, .other])
+    let old = try ResultFile.decode(Array(text.replacing("warningCodes", with: "unknown").utf8))
+    XCTAssertEqual(old.faults.map(\.kind), [.partition, .packetLoss])
+    XCTAssertEqual(old.faults[0].isolatedMembers, ["eu-west-1", "eu-west-2"])
+    XCTAssertEqual(old.warnings.map(\.code), [ScenarioWarning.timersMustFail])
+  }
+
   private func everyRule() -> [ExpectRule] {
     var twoRows = ExpectRule(
       subject: .metric(.readLatency, .mean), comparison: .atLeast, limit: 1_500_000)

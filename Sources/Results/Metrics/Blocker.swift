@@ -1,6 +1,9 @@
 /// Something that the system was waiting for, according to the state of the simulation at that
 /// time. These are `kind` labels of the metrics that give the root causes of a harm.
 public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
+  /// One of several clusters has lost its control plane and all of its nodes, or is still starting
+  /// after that.
+  case clusterLost
   /// No etcd member of the cluster runs.
   case controlPlaneDown
   /// Some members run, but no majority of them is connected.
@@ -21,6 +24,8 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case gitOpsPod, healthChecks
   /// The Git repository is down or cannot be reached.
   case repository
+  /// A wave of a rollout waits for a lost cluster of an earlier wave.
+  case earlierWave
   /// A controller's calls wait for its client-side rate limit.
   case rateLimit
   /// The hub has moved a service's pods out of a cluster that still runs.
@@ -32,14 +37,16 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case toleration
   /// Pods run, but have left their Service because their nodes are marked NotReady.
   case markedNodes
+  /// Running pods were evicted while their nodes were out of contact, and have been shut down.
+  case evicted
   /// A pod's containers have crashed.
   case podCrash
   /// A kept connection leads to a pod or a site that no longer answers.
   case keptConnection
   /// Kept connections overload their pods, while pods that started later have room.
   case unevenConnections
-  /// A horizontal pod autoscaler has yet to add pods, or their nodes are not there yet.
-  case podAutoscaler
+  /// A horizontal pod autoscaler has yet to add pods, or has reached its limit.
+  case podAutoscaler, replicaLimit
   /// The lock of a lost primary has not expired yet.
   case lockExpiry
   /// A volume is still attached to a dead node.
@@ -69,12 +76,17 @@ public enum Blocker: String, CaseIterable, BitwiseCopyable, Sendable {
   case noNodes
   /// A StatefulSet waits until the object of its old pod is gone.
   case oldPod
+  /// The only replica of a service has its volume in a zone without a running node.
+  case onlyReplica
   /// A Pending pod waits for the autoscaler, for room on any node, for a node that its spread
   /// constraint allows, or for a node in the zone of its volume.
   case newNode, noRoom, spread, volumeZone
+  /// A Pending pod waits for a node, but the autoscaler has added as many as it may.
+  case nodeLimit
 
   /// Whether the cluster's API takes no writes.
   public var stopsAPI: Bool {
-    [.controlPlaneDown, .noQuorum, .slowDisk, .etcdElection, .apiServers].contains(self)
+    [.clusterLost, .controlPlaneDown, .noQuorum, .slowDisk, .etcdElection, .apiServers].contains(
+      self)
   }
 }

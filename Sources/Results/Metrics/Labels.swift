@@ -25,6 +25,15 @@ public struct Labels: Hashable, Sendable, Comparable {
   /// Returns these labels, which must not have a `kind`, with that label added.
   public func with(kind: String) -> Labels { Labels(pairs + [Pair(.kind, kind)]) }
 
+  /// Returns these labels, which must not have one called `name`, with that label added.
+  package func adding(_ name: LabelName, _ value: String) -> Labels {
+    Labels(pairs + [Pair(name, value)])
+  }
+
+  /// Returns these labels with the one by which `Metric.stillBlockedBy` refers to the outage whose
+  /// parts the metric `outage` has.
+  package func with(outage: Metric) -> Labels { adding(.from, outage.rawValue) }
+
   /// Whether every pair of `filter` is among these.
   public func matches(_ filter: Labels) -> Bool {
     filter.pairs.isEmpty || filter.pairs.allSatisfy { pairs.contains($0) }

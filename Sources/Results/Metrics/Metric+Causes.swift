@@ -1,16 +1,32 @@
 extension Metric {
   /// The metrics that say why a harm lasted and whether it ended, in the order of all output.
   static let causeMetrics: [Metric] = [
-    .unrecovered, .callRootCauses, .apiRootCauses, .deployBlockedBy, .deployPartlyBlockedBy,
-    .rolloutWaits, .podOutageStage, .podOutageStart,
+    .unrecovered, .stillBlockedBy, .callDowntimeBy, .apiDowntimeBy, .callRootCauses, .apiRootCauses,
+    .deployBlockedBy, .deployPartlyBlockedBy, .rolloutWaits, .podOutageStage, .serviceOutageStage,
+    .podOutageStart,
   ]
 
   public static let unrecovered: Metric = Metric(
     .scalar, "run.unrecovered", "outage at the end", .duration, .lower,
-    [.cluster, .region, .operation, .to, .kind], aggregation: .maximum,
+    [.cluster, .region, .operation, .to, .kind, .service], aggregation: .maximum,
     meaning: "Age of an outage that was still in progress when the run ended. `kind` is the name "
       + "of the metric that measures it, whose value is then only a lower bound. The metric is "
       + "absent if everything has recovered.")
+  public static let stillBlockedBy: Metric = Metric(
+    .scalar, "run.stillBlockedBy", "blocker at the end", .count, .lower,
+    [.cluster, .region, .load, .operation, .from, .kind, .service], aggregation: .maximum,
+    meaning: "1 for what still blocked the recovery from an outage when the run ended. `from` "
+      + "is the name of the metric that divides the outage into parts, and `kind` is one of those "
+      + "parts.")
+  public static let callDowntimeBy: Metric = Metric(
+    .scalar, "client.call.downtimeBy", "user downtime, by cause", .duration, .lower,
+    [.region, .load, .kind, .service], needs: [.calls],
+    meaning: "The parts of client.call.downtime. Each second counts for the root cause of most of "
+      + "its failed calls. `kind` is as in client.call.rootCauses.")
+  public static let apiDowntimeBy: Metric = Metric(
+    .scalar, "kubernetes.api.downtimeBy", "API downtime, by cause", .duration, .lower,
+    [.cluster, .region, .kind], needs: [.kubernetes],
+    meaning: "The parts of kubernetes.api.downtime. `kind` is as in kubernetes.api.rootCauses.")
   public static let callRootCauses: Metric = Metric(
     .scalar, "client.call.rootCauses", "failed calls by root cause", .count, .lower,
     [.region, .kind, .service], needs: [.calls],
@@ -25,7 +41,9 @@ extension Metric {
   public static let deployBlockedBy: Metric = Metric(
     .scalar, "kubernetes.deploy.blockedBy", "no deployments, by cause", .duration, .lower,
     [.cluster, .kind], needs: [.kubernetes],
-    meaning: "The parts of kubernetes.deploy.blocked, by the first cluster that a change could not "
+    meaning:
+      "The parts of kubernetes.deploy.blocked, by the first remaining cluster that a change "
+      + "could not "
       + "reach and by what it would have waited for. `kind` is as in client.call.rootCauses.")
   public static let deployPartlyBlockedBy: Metric = Metric(
     .scalar, "kubernetes.deploy.partlyBlockedBy", "frozen cluster, by cause", .duration, .lower,
@@ -41,8 +59,15 @@ extension Metric {
     [.cluster, .kind], needs: [.kubernetes],
     meaning: "The parts of the longest kubernetes.pods.stoppedFor, of a service's pod if any "
       + "stopped. `kind` is as in kubernetes.pods.replacementStage.")
+  public static let serviceOutageStage: Metric = Metric(
+    .scalar, "kubernetes.pods.serviceOutageStage", "stage of a service's outage", .duration, .lower,
+    [.cluster, .kind, .service], needs: [.kubernetes],
+    meaning: "The same as kubernetes.pods.outageStage for the pods of each service.")
   public static let podOutageStart: Metric = Metric(
     .scalar, "kubernetes.pods.outageStart", "start of the pod outage", .duration, .neither,
-    [.cluster], needs: [.kubernetes], aggregation: .maximum,
-    meaning: "Time at which the pod of kubernetes.pods.outageStage stopped.")
+    [.cluster, .service], needs: [.kubernetes], aggregation: .maximum,
+    meaning:
+      "Time at which the pod of kubernetes.pods.outageStage stopped, or with `service` that "
+      + "of kubernetes.pods.serviceOutageStage."
+  )
 }

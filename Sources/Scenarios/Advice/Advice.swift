@@ -9,7 +9,7 @@ package struct Advice: Sendable {
   package struct Trial: Sendable {
     package let remedy: Remedy
     package let card: Scorecard
-    /// The rows that clearly improve, the most serious first.
+    /// The rows that clearly improve: the targets, and then the others.
     package let improved: [ScoreRow]
     /// The rows that clearly get worse.
     package let worsened: [ScoreRow]
@@ -34,7 +34,7 @@ package struct Advice: Sendable {
   package static let confirmationSeedCount: Int = 2
 
   package let baseline: Scorecard
-  /// The rows of which a change must improve one: the worst harm, or else the latencies.
+  /// The rows of which a change must improve one.
   package let targets: [ScoreRow]
   package let seeds: [UInt64]
   package private(set) var confirmationSeeds: [UInt64] = []
@@ -48,26 +48,38 @@ package struct Advice: Sendable {
     return card.harms.isEmpty ? normal.filter { card[$0] != nil } : card.harms
   }
 
+  /// Returns the rows of which a change must improve one: the worst harm, lost data and each harm
+  /// that has not ended, or else the latencies.
+  static func targets(of card: Scorecard) -> [ScoreRow] {
+    let concerns = concerns(of: card)
+    guard !card.harms.isEmpty else { return concerns }
+    return concerns.filter {
+      $0 == concerns[0] || card.isUnended($0) || $0 == .dataLoss
+    }
+  }
+
   /// `outcome` must have the same seeds as each of the `reruns`.
   package init(_ outcome: Outcome, reruns: [(Remedy, Outcome)]) {
     let baseline = Scorecard(outcome)
-    let concerns = Self.concerns(of: baseline)
-    let targets = baseline.harms.isEmpty ? concerns : [concerns[0]]
+    let (concerns, targets) = (Self.concerns(of: baseline), Self.targets(of: baseline))
     let byRegion = outcome.regions.map { Scorecard(outcome, region: $0) }
-    (self.baseline, self.targets, seeds) = (baseline, targets, outcome.runs.map(\.seed))
+    self.baseline = baseline
+    self.targets = targets
+    seeds = outcome.runs.map(\.seed)
     trials = reruns.map { remedy, rerun in
       let effect = ChangeEffect(from: outcome, baseline, to: rerun)
-      let (improved, worsened) = (concerns.filter(effect.improves), effect.worsenedRows)
+      let improved = (targets + concerns.filter { !targets.contains($0) }).filter(effect.improves)
+      // A service with more pods has more of them to lose.
+      let worsened = effect.worsenedRows.filter {
+        !remedy.addsPods || ![.podsMissingFor, .podsDown].contains($0)
+      }
       let gain = improved.reduce(0.0) { sum, row in
-        let weight = targets == [row] ? 10 : 1 / Double(1 + (concerns.firstIndex(of: row) ?? 0))
+        let isWorstHarm = baseline.harms.first == row
+        let weight = isWorstHarm ? 10 : 1 / Double(1 + (concerns.firstIndex(of: row) ?? 0))
         return sum + weight * effect.relativeGain(in: row)
       }
-      // A change must not buy its gain with something more serious.
-      let limit = improved.first.flatMap(ScoreRow.bySeverity.firstIndex) ?? .max
-      let isBackfiring = worsened.contains {
-        ScoreRow.bySeverity.firstIndex(of: $0) ?? .max < limit
-      }
-      let helps = improved.contains(where: targets.contains) && !isBackfiring
+      let helps =
+        improved.contains(where: targets.contains) && !effect.backfires(improved, worsened)
       return Trial(
         remedy: remedy, card: effect.after, improved: improved, worsened: worsened,
         regionalLosses: helps
@@ -84,7 +96,18 @@ package struct Advice: Sendable {
     let distinct = ranked.filter { index in
       ranked.first { trials[$0].remedy.keys == trials[index].remedy.keys } == index
     }
-    return Array(distinct.prefix(Self.maxFinalists))
+    return first(Self.maxFinalists, of: distinct)
+  }
+
+  /// Returns the first `count` of the `ranked` trials, with a place for the best one of each
+  /// target.
+  private func first(_ count: Int, of ranked: [Int]) -> [Int] {
+    var chosen: [Int] = []
+    let leaders = targets.compactMap { row in ranked.first { trials[$0].improved.contains(row) } }
+    for index in leaders + ranked where chosen.count < count && !chosen.contains(index) {
+      chosen.append(index)
+    }
+    return ranked.filter(chosen.contains)
   }
 
   /// Keeps the finalists that also help on other seeds, and harm on none. `outcome` has the
@@ -108,7 +131,7 @@ package struct Advice: Sendable {
 
   /// The few changes that help most and hold on other seeds, the best first.
   package var best: [Trial] {
-    Array(finalists.map { trials[$0] }.filter { $0.isConfirmed == true }.prefix(4))
+    first(4, of: finalists.filter { trials[$0].isConfirmed == true }).map { trials[$0] }
   }
 
   /// Every rerun with its scorecard, for the key "advice" of a result.

@@ -50,6 +50,13 @@ struct ChangeEffect {
     }
   }
 
+  /// Returns whether the change buys its gain with a harm that is more serious.
+  func backfires(_ improved: [ScoreRow], _ worsened: [ScoreRow]) -> Bool {
+    func rise(_ row: ScoreRow) -> Double { after.severity(of: row) - before.severity(of: row) }
+    let gain = improved.filter(before.showsHarm).map { -rise($0) }.max() ?? 0
+    return worsened.contains { after.showsHarm($0) && rise($0) >= gain }
+  }
+
   private static let latencies: [ScoreRow] = [.callMedian, .writeMedian, .readMedian, .rollout]
 
   /// Returns the downtimes and latencies of single regions that clearly get worse. `cards` are the

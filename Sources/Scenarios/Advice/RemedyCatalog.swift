@@ -18,7 +18,7 @@ struct RemedyCatalog {
   }
   /// The path of etcd's settings.
   private var etcd: String { isKubernetes ? "kubernetes.etcd" : "groups" }
-  private var document: JSONNode? { try? JSONParser.parseStrictly(Array(plan.document.utf8)) }
+  var document: JSONNode? { try? JSONParser.parseStrictly(Array(plan.document.utf8)) }
 
   /// The scenario without each of its faults, if it has at most four.
   var withoutEachFault: [Remedy] {
@@ -33,28 +33,24 @@ struct RemedyCatalog {
     }
   }
 
+  var servicesPath: String { document?["services"] == nil ? "federation.services" : "services" }
+
+  var anycast: Remedy {
+    Remedy(
+      "\(servicesPath).globalBalancer=anycast", field: "an anycast proxy with health checks",
+      risk: "All calls then depend on that proxy.")
+  }
+
   var forCalls: [Remedy] {
     guard !plan.services.isEmpty else { return [] }
-    let path = document?["services"] == nil ? "federation.services" : "services"
-    let needed = outcome.value(.neededReplicas, .value).present.max() ?? 0
-    let isOverloaded = outcome.value(
-      .callFailures, .value, filter: Labels.none.with(kind: "overload")
-    ).present.contains { $0 > 0 }
+    let path = servicesPath
     var all = [
       Remedy(
         "\(path).globalBalancer={\"preset\":\"route53\",\"interval\":\"10s\",\"ttl\":\"10s\"}",
         field: "Route 53 \(Upstream.requestInterval) and the record's TTL",
         risk: "It needs more probes and DNS queries."),
-      Remedy(
-        "\(path).globalBalancer=anycast", field: "an anycast proxy with health checks",
-        risk: "All calls then depend on that proxy."),
+      anycast,
     ]
-    if isOverloaded, needed > 0, plan.services.count == 1 {
-      all.append(
-        Remedy(
-          "\(path).replicas=\(needed)", field: "Deployment \(Upstream.replicas)",
-          risk: "The pods need more nodes."))
-    }
     guard isKubernetes else {
       return all + [
         Remedy(
@@ -69,12 +65,6 @@ struct RemedyCatalog {
     if plan.loads.contains(where: { $0.connection == .http2 && plan.keepsConnections($0) }) {
       all.append(
         Remedy("load.connection=http2Pings", field: "HTTP/2 keepalive pings in the clients"))
-    }
-    if plan.services.contains(where: \.hasVolumes) {
-      all.append(
-        Remedy(
-          "kubernetes.outOfServiceAfter=1m", field: "the taint \(Upstream.outOfService)",
-          risk: "A node that is tainted while it still runs can corrupt its volumes."))
     }
     let uneven = "The load on the pods becomes uneven."
     return all + [
@@ -116,16 +106,7 @@ struct RemedyCatalog {
     let grace = Remedy(
       "kubernetes.nodeGrace=25s", field: "kube-controller-manager \(Upstream.nodeGrace)",
       risk: "A slow control plane then marks healthy nodes NotReady.")
-    let lacksRoom = outcome.value(.nodesShort, .value).present.contains { $0 > 0 }
     return hubFailover + [toleration, grace, controllerRate, taints, together]
-      + (lacksRoom ? [Remedy("kubernetes.autoscaler=true", field: "Cluster Autoscaler")] : [])
-      + (plan.services.contains { $0.spread == .hard }
-        ? [
-          Remedy(
-            "services.spread=soft", field: "topologySpreadConstraints \(Upstream.whenUnsatisfiable)"
-          )
-        ]
-        : [])
   }
 
   private var controllerRate: Remedy {
@@ -198,6 +179,14 @@ struct RemedyCatalog {
     let hub =
       plan.federation?.strategy.hasHub == true ? plan.federation?.hub ?? 0 : plan.managementCluster
     guard let group = plan.groups.count == 1 ? 0 : isKubernetes ? hub : nil else { return [] }
+    // Where the members are matters only if too many of them were lost or cut off.
+    let losses: [Blocker] = [.noQuorum, .controlPlaneDown, .clusterLost, .partition]
+    guard
+      !isKubernetes
+        || losses.contains(where: {
+          outcome.hasData(.apiDowntimeBy, filter: Labels.none.with(kind: $0.rawValue))
+        })
+    else { return [] }
     let sites = plan.sites
     var voters = plan.groups[group].members.filter { !$0.isLearner }.reduce(into: [Site]()) {
       if !$0.contains(sites[$1.region]) { $0.append(sites[$1.region]) }
@@ -272,14 +261,26 @@ struct RemedyCatalog {
     ]
   }
 
-  /// The changes that replace the lost pod of a GitOps controller sooner.
-  var forGitOpsPod: [Remedy] {
-    guard plan.kubernetes.contains(where: { $0.addOns?.workload != nil }) else { return [] }
-    return [
-      Remedy(
-        "kubernetes.outOfServiceAfter=1m", field: "the taint \(Upstream.outOfService)",
-        risk: "A node that is tainted while it still runs can corrupt its volumes.")
-    ]
+  /// The changes that let a GitOps tool deploy without its lost pod, or past a lost cluster.
+  var forGitOps: [Remedy] {
+    guard let settings = plan.gitOps?.settings else { return [] }
+    var all = plan.kubernetes.contains { $0.addOns?.workload != nil } ? [outOfService] : []
+    if settings.isCentral {
+      all.append(Remedy("gitops.perCluster=true", field: "an Argo CD in each cluster"))
+    }
+    if settings.wave != nil {
+      all.append(
+        Remedy(
+          "gitops.skipAfter=1m", field: "a pipeline that skips a cluster which it cannot reach",
+          risk: "The later clusters then get a version that was not tried."))
+    }
+    return all
+  }
+
+  var outOfService: Remedy {
+    Remedy(
+      "kubernetes.outOfServiceAfter=1m", field: "the taint \(Upstream.outOfService)",
+      risk: "A node that is tainted while it still runs can corrupt its volumes.")
   }
 
   var forLag: [Remedy] {

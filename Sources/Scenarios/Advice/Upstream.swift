@@ -10,6 +10,7 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
   case replicas = "spec.replicas"
   case minReplicas = "spec.minReplicas"
   case maxReplicas = "spec.maxReplicas"
+  case averageUtilization
   case nodeSelector
   case tolerationSeconds
   case whenUnsatisfiable
@@ -70,7 +71,7 @@ package enum Upstream: String, CaseIterable, CustomStringConvertible, Sendable {
     case .trafficDistribution, .nodeSelector, .tolerationSeconds, .whenUnsatisfiable:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/core/v1/types.go")
     case .replicas: ("Kubernetes 1.35", "staging/src/k8s.io/api/apps/v1/types.go")
-    case .minReplicas, .maxReplicas:
+    case .minReplicas, .maxReplicas, .averageUtilization:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/autoscaling/v2/types.go")
     case .outOfService, .regionLabel, .zoneLabel:
       ("Kubernetes 1.35", "staging/src/k8s.io/api/core/v1")

@@ -11,11 +11,11 @@ final class ObjectiveMeterTests: XCTestCase {
   private func downtime(atRate rate: Int64, failing: (_ second: Int64) -> UInt64) -> Double {
     let results = (UInt64(1)...20).map { seed in
       var draws = Draws(seed: seed, .operations, 0)
-      var meter = ObjectiveMeter(objective: 990_000)
+      var meter = ObjectiveMeter<Int>(objective: 990_000)
       for _ in 0..<300 * rate {
         let time = SimTime.zero + draws.duration(below: .seconds(300))
         let succeeded = draws.below(100) >= failing(time.nanoseconds / 1_000_000_000)
-        meter.record(began: time, succeeded: succeeded)
+        meter.record(began: time, failure: succeeded ? nil : 0)
       }
       return Double(meter.finish().downtime.nanoseconds) / 1e9
     }
@@ -27,6 +27,19 @@ final class ObjectiveMeterTests: XCTestCase {
       let found = downtime(atRate: rate) { $0 < 200 && $0 % 25 >= 20 ? 100 : 0 }
       XCTAssertEqual(found, 40, accuracy: 3, "\(rate)/s")
     }
+  }
+
+  func testTheDowntimeIsDividedByTimeAndNotByFailedCalls() {
+    var meter = ObjectiveMeter<String>(objective: 990_000)
+    for call in Int64(0)..<7_000 {
+      let failure = call < 1_000 ? "short and total" : call % 10 == 0 ? "long and slight" : nil
+      meter.record(began: .zero + .milliseconds(10 * call), failure: failure)
+    }
+    let result = meter.finish()
+    XCTAssertEqual(
+      result.causes.parts.map { ($0.time.nanoseconds + 500_000_000) / 1_000_000_000 }, [10, 60])
+    XCTAssertEqual(result.causes.parts.reduce(.zero) { $0 + $1.time }, result.downtime)
+    XCTAssertEqual(result.remainingCause, "long and slight")
   }
 
   func testAPartialOutageIsNotShortenedOrSplit() {

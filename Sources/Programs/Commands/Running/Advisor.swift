@@ -22,9 +22,9 @@ struct Advisor {
     let card = Scorecard(outcome)
     var baseline = outcome
     baseline.runs = [outcome.runs[card.harms.first.flatMap { card[$0]?.worstRun } ?? 0]]
-    let (seed, concerns) = (baseline.runs[0].seed, Advice.concerns(of: Scorecard(baseline)))
+    let seed = baseline.runs[0].seed
     var variants: [(remedy: Remedy, plan: Plan)] = []
-    for remedy in Remedy.candidates(for: plan, baseline, targets: concerns)
+    for remedy in Remedy.candidates(for: plan, baseline)
     where variants.count < Advice.maxChanges {
       if let variant = variant(of: plan, with: remedy) { variants.append(variant) }
     }

@@ -14,9 +14,11 @@ struct DisruptionDescription {
     if events.count == 1 { return distinct[0] + durationClause(first) }
     switch distinct.count {
     case 1: return "\(distinct[0]) (\(events.count) times)"
-    case 2, 3: return distinct.listed
+    case 2...4: return distinct.listed
     default:
-      return "\(events.count) faults and steps happen, and in the first of them \(distinct[0])"
+      return
+        "\(events.count) \(outcome.steps.isEmpty ? "faults" : "faults and steps") happen, "
+        + "and in the first of them \(distinct[0])"
     }
   }
 

@@ -17,6 +17,9 @@ extension Advice {
     }
     let opening = ReportBlock.group(ReportBlock.paragraphs(causes + [introduction]))
     guard !best.isEmpty else { return [opening] }
+    let namesRows =
+      baseline.harms.isEmpty && targets.count > 1
+      || best.flatMap(\.improved).distinct.count(where: targets.contains) > 1
     let rows = best.map { trial -> [String] in
       let row = trial.improved[0]
       let figures = row.texts(ofFigures: [baseline[row], trial.card[row]], as: .compactCell)
@@ -31,7 +34,7 @@ extension Advice {
       }
       return [
         trial.remedy.overrides.map { "--set \(shellQuoted($0))" }.joined(separator: " "),
-        trial.remedy.field + (targets.count > 1 ? " (\(row.subject))" : ""), figures[0], figures[1],
+        trial.remedy.field + (namesRows ? " (\(row.subject))" : ""), figures[0], figures[1],
         cost.isEmpty ? "None was measured." : cost.joined(separator: " "),
       ]
     }
@@ -49,14 +52,21 @@ extension Advice {
 
   private var introduction: String {
     let count = trials.count { !$0.remedy.removesFault }
-    let goal = targets.count == 1 ? "the \(targets[0].subject)" : "the latency"
     let tried = "\(counted(count, "change").capitalizedFirst) \(count == 1 ? "was" : "were") tried."
+    func goal(_ rows: [ScoreRow], _ word: String) -> String {
+      baseline.harms.isEmpty
+        ? "the latency" : rows.map { "the \($0.subject)" }.joined(separator: " \(word) ")
+    }
     guard !best.isEmpty else {
       let scope = finalists.isEmpty ? "" : " on other seeds too"
-      return "\(tried) Nothing clearly reduces \(goal)\(scope). To try other designs, use "
-        + "`fedsim plan --current`."
+      return "\(tried) Nothing clearly reduces \(goal(targets, "or"))\(scope). To try other "
+        + "designs, use `fedsim plan --current`."
     }
-    return "\(tried) \(best.count == 1 ? "This one reduces" : "These reduce") \(goal) with seed "
+    let met = targets.filter { row in best.contains { $0.improved.contains(row) } }
+    let unmet = baseline.harms.isEmpty ? [] : targets.filter { !met.contains($0) }
+    return "\(tried) \(unmet.isEmpty ? "" : "Nothing clearly reduces \(goal(unmet, "or")). ")"
+      + "\(best.count == 1 ? "This one reduces" : "These reduce") "
+      + "\(goal(met, best.count == 1 ? "and" : "or")) with seed "
       + "\(seedText(seeds)), and also with seeds \(confirmationSeeds.map(String.init).listed):"
   }
 

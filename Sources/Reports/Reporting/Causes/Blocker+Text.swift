@@ -13,8 +13,40 @@ extension Blocker {
       isHub && settings["gitops.tool"] == nil
       ? " in the hub"
       : outcome.clusters.count > 1 ? cluster.map { " in the cluster \($0)" } ?? "" : ""
-    let (title, text, key) = words(place: place, service: service, settings)
+    let (title, text, key) =
+      wordsAboutLoss(of: outcome.clusters.count > 1 ? cluster : nil, in: outcome)
+      ?? words(place: place, service: service, settings)
     return Breakdown.Part(title, text, key, amount)
+  }
+
+  /// Returns the words of a blocker that follows from the loss of `cluster`, which is one of
+  /// several.
+  private func wordsAboutLoss(of cluster: String?, in outcome: Outcome)
+    -> (title: String, text: String, setting: String?)?
+  {
+    let (name, tool) = (cluster.map { "the cluster \($0)" } ?? "a cluster", outcome.gitOpsTool)
+    switch self {
+    case .clusterLost: return ("cluster lost", "the loss of \(name)", nil)
+    case .earlierWave:
+      let text = "an earlier wave of the rollout that waits for \(name), which is lost"
+      return ("earlier wave", text, tool == nil ? "federation.placement.wave" : "gitops.wave")
+    case .noNodes where cluster != nil:
+      let text = "the loss of every node of \(name)"
+      let isHubDown = outcome.hasData(.deployBlockedBy, filter: Labels(.kind, Self.hub.rawValue))
+      return switch outcome.system?.failover {
+      case .on where isHubDown:
+        ("no nodes", "\(text), whose replicas the hub cannot move while it is down", nil)
+      case .on: ("no nodes", text, "federation.evictAfter")
+      case .off:
+        ("no nodes", "\(text), whose replicas the hub does not move", "federation.evictAfter")
+      case .noHub, nil:
+        (
+          "no nodes",
+          "\(text), whose replicas \(tool.map { "\($0) does not move" } ?? "nothing moves")", nil
+        )
+      }
+    default: return nil
+    }
   }
 
   private func words(place: String, service: String, _ settings: [String: String])
@@ -87,6 +119,13 @@ extension Blocker {
         "no promotion", "a replica of \(service) in \(elsewhere) that nobody promotes",
         "\(key).promoteAfter"
       )
+    case .onlyReplica:
+      (
+        "only replica", "the only replica of \(service), whose volume is in a lost zone",
+        "\(key).replication"
+      )
+    case .noReplica where settings["\(key).replicas"] == "1":
+      ("no replica", "the loss of the only replica of \(service)", "\(key).replicas")
     case .noReplica: ("no replica", "the loss of every replica of \(service)", "\(key).regions")
     case .noMajority:
       ("no majority", "the loss of a majority of the replicas of \(service)", "\(key).regions")
@@ -120,6 +159,11 @@ extension Blocker {
         "nodes NotReady", "nodes that are marked NotReady, whose running pods leave the Service",
         nil
       )
+    case .evicted:
+      (
+        "eviction", "the eviction of running pods whose nodes were out of contact",
+        "kubernetes.toleration"
+      )
     case .podCrash: ("crash", "the crash of a pod", nil)
     case .keptConnection:
       (
@@ -133,8 +177,13 @@ extension Blocker {
       )
     case .podAutoscaler:
       (
-        "autoscaling", "the time that the autoscalers need to add pods and nodes",
+        "autoscaling", "the time that the pod autoscaler needs to add pods",
         "\(ofService).targetUtilization"
+      )
+    case .replicaLimit:
+      (
+        "replica limit", "an overload of \(service), whose autoscaler is at its limit",
+        "\(ofService).maxReplicas"
       )
     case .volumeDetach:
       (
@@ -149,18 +198,40 @@ extension Blocker {
     case .noNodes: ("no nodes", "the loss of every node\(place)", nil)
     case .oldPod:
       (
-        "old pod", "the StatefulSet's wait until its pod on the dead node is deleted",
+        "old pod",
+        "the StatefulSet\(service.isEmpty ? "" : " \(service)"), which replaces no pod "
+          + "while its dead Node exists",
         "kubernetes.deleteLostNodesAfter"
       )
-    case .newNode: ("new node", "the wait for the autoscaler to add a node", nil)
+    default: wordsAboutScheduling(service: ofService)
+    }
+  }
+
+  /// `service` is the path of the service's keys.
+  private func wordsAboutScheduling(service: String) -> (
+    title: String, text: String, setting: String?
+  ) {
+    switch self {
+    case .newNode:
+      ("new node", "the wait for the autoscaler to add a node", "kubernetes.autoscaler.nodeStart")
+    case .nodeLimit:
+      (
+        "node limit", "full nodes, to which the autoscaler may add no more",
+        "kubernetes.autoscaler.maxNodesPerZone"
+      )
     case .noRoom: ("no room", "the lack of a ready node with room", "kubernetes.maxPods")
     case .spread:
       (
         "spread constraint", "a hard spread constraint that requires a zone without ready nodes",
-        "\(ofService).spread"
+        "\(service).spread"
       )
     case .volumeZone: ("zone of the volume", "a volume in a zone without ready nodes", nil)
     default: preconditionFailure("\(self) has no words")
     }
   }
+}
+
+extension Outcome {
+  /// The name of the GitOps tool; nil without one.
+  var gitOpsTool: String? { settings["gitops.tool"].map { $0 == "flux" ? "Flux" : "Argo CD" } }
 }

@@ -22,12 +22,14 @@ struct Breakdown {
 
   /// The row of the scorecard that the breakdown explains.
   let row: ScoreRow
-  /// A clause in which "@" stands for the total time, or else the noun for what is counted.
+  /// A clause that the total time completes, or else the noun for what is counted.
   let subject: String
   let unit: ScoreRow.Unit
   let parts: [Part]
   /// The index of the part to name.
   var main: Int
+  /// Whether that part still blocked the recovery when the run ended.
+  private(set) var isStillBlocked: Bool = false
   /// The index of the run in which the parts follow each other during an outage; nil if they
   /// are not stages of a recovery.
   var recoveryRun: Int?
@@ -57,6 +59,25 @@ struct Breakdown {
 
   var total: Int64 { Int64(clamping: parts.reduce(Int128(0)) { $0 + Int128($1.amount) }) }
 
+  /// Returns the stages of a recovery that lie in its first `length` nanoseconds.
+  func prefix(_ length: Int64) -> Breakdown? {
+    var rest = length
+    let early = parts.map { part in
+      defer { rest -= min(rest, part.amount) }
+      return Part(part.title, part.cause, min(rest, part.amount))
+    }
+    var found = Breakdown(row, subject, run: recoveryRun, early)
+    found?.recoveryStart = recoveryStart
+    return found
+  }
+
+  /// Makes the part with this cause the main one, because the outage has not ended for it.
+  mutating func blame(_ cause: RootCause?) {
+    guard let index = parts.firstIndex(where: { $0.cause == cause }) else { return }
+    main = index
+    isStillBlocked = true
+  }
+
   /// Returns the sentence that names the main part.
   func sentence(in outcome: Outcome) -> String {
     let part = parts[main]
@@ -74,8 +95,11 @@ struct Breakdown {
     let (whole, own) = (
       PlainNumber.duration(total, in: scale), PlainNumber.duration(part.amount, in: scale)
     )
+    guard !isStillBlocked || isWhole else {
+      return "\(subject.capitalizedFirst) \(whole). What still blocks the recovery is \(cause)."
+    }
     let share = whole == own ? "All of that" : isWhole ? "Almost all of that" : "Of that, \(own)"
-    return "\(subject.replacing("@", with: whole).capitalizedFirst). \(share) is due to \(cause)."
+    return "\(subject.capitalizedFirst) \(whole). \(share) is due to \(cause)."
   }
 
   /// Returns the entry in the key "causes" of a result file.
@@ -95,7 +119,7 @@ struct Breakdown {
   /// The title of a table or chart of the parts, without its unit.
   var title: String {
     unit == .nanoseconds
-      ? subject.replacing("@", with: PlainNumber.duration(total)).capitalizedFirst
+      ? "\(subject.capitalizedFirst) \(PlainNumber.duration(total))"
       : "Causes of the \(subject)"
   }
 
@@ -117,4 +141,9 @@ struct Breakdown {
     return frame.titleLines(title)
       + ReportTable(parts: parts.map(\.title), [column], frame).lines(in: frame.options.width)
   }
+}
+
+extension ScoreFigure {
+  /// The words before the value of an outage that has not ended; empty for any other figure.
+  var atLeast: String { isUnrecovered ? " at least" : "" }
 }

@@ -75,7 +75,8 @@ extension DowntimeStage {
     case .pinnedMember:
       return RootCause("clients that use only one member, which cannot serve them", "load.members")
     case .unreachable:
-      return RootCause("a fault that separates the clients from every working member", "faults.for")
+      return RootCause(
+        "a fault that separates the clients from every member that could serve them", "faults.for")
     case .catchUp:
       guard let queue = Bottleneck(in: facts.outcome, waitingAtLeast: 100_000_000) else {
         return RootCause("a member catching up on what it missed during the fault", "faults.for")

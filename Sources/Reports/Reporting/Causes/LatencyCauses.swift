@@ -37,8 +37,8 @@ struct LatencyCauses {
       + (operation == .watch ? "watch event" : operation == .read ? "read" : operation.noun)
     let subject =
       isTail
-      ? "\(period)the slowest 1% of \(noun)s\(origin) take @"
-      : "\(period)the average \(noun)\(origin) takes @"
+      ? "\(period)the slowest 1% of \(noun)s\(origin) take"
+      : "\(period)the average \(noun)\(origin) takes"
     var all = parts(of: own, isTail ? own.p99 : own.mean)
     if local == nil, let remote {
       let cause = "the round trip to the nearest working API server, in \(own.shortRegion)"

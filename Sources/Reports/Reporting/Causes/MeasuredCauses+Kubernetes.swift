@@ -4,28 +4,39 @@ import FedsimStatistics
 
 // The breakdowns of failed calls, of missing pods and of rollouts.
 extension MeasuredCauses {
+  /// Returns the parts of one outage of users; nil for results before 0.5, which only count calls.
+  func callDowntime(_ figure: ScoreFigure) -> Breakdown? {
+    let region = card[.callDowntime]?.region == nil ? nil : figure.filter[.region]
+    let place = region.map { " in \(outcome.withoutProvider($0))" } ?? ""
+    return time(
+      .callDowntime, "calls\(place) fail for", figure, parts: .callDowntimeBy, part: failedCalls)
+  }
+
   func failedCalls(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     // Results before 0.4 have no root causes.
     let causes = counts(of: .callRootCauses, like: figure)
-    let parts = (causes.isEmpty ? counts(of: .callFailures, like: figure) : causes).compactMap {
-      labels, count -> Breakdown.Part? in
-      let (kind, service) = (labels[.kind] ?? "", labels[.service] ?? "")
-      if var part = Blocker(rawValue: kind)?.part(count, service: service, in: outcome) {
-        if Blocker(rawValue: kind)?.stopsAPI == true {
-          part.cause.brief = part.cause.text
-          let holdsLock = outcome.settings["services.\(service).replication"] == "lock"
-          part.cause.text +=
-            holdsLock
-            ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
-        }
-        return part
-      }
+    let all = causes.isEmpty ? counts(of: .callFailures, like: figure) : causes
+    return Breakdown(
+      row, "failed calls\(place(of: figure))", unit: .count, all.compactMap(failedCalls))
+  }
+
+  /// Returns the part for the calls whose root cause `labels` name.
+  private func failedCalls(_ labels: Labels, _ amount: Int64) -> Breakdown.Part? {
+    let (kind, service) = (labels[.kind] ?? "", labels[.service] ?? "")
+    guard let blocker = Blocker(rawValue: kind) else {
       return CallFailure(rawValue: kind).map { failure in
         let cause = cause(of: failure, at: service)
-        return .init(cause.text, cause, count)
+        return Breakdown.Part(cause.text, cause, amount)
       }
     }
-    return Breakdown(row, "failed calls\(place(of: figure))", unit: .count, parts)
+    var part = blocker.part(amount, service: service, in: outcome)
+    guard blocker.stopsAPI else { return part }
+    part.cause.brief = part.cause.text
+    let holdsLock = outcome.settings["services.\(service).replication"] == "lock"
+    part.cause.text +=
+      holdsLock
+      ? ", which makes \(service) read-only" : ", so that Kubernetes cannot repair \(service)"
+    return part
   }
 
   private func cause(of failure: CallFailure, at service: String) -> RootCause {
@@ -57,7 +68,8 @@ extension MeasuredCauses {
       RootCause("dead pods that the Service \(service) still lists", nil)
     case .noEndpoint: RootCause("the Service \(service) having no ready pod", nil)
     case .badVersion: RootCause("a bad version of \(service) that passes its readiness probe", nil)
-    case .overload: RootCause("the overload of the pods of \(service)", key("podRate"))
+    case .overload:
+      RootCause("the overload of the pods of \(service)", key("replicas") ?? key("podRate"))
     case .noLeader: RootCause("\(service) having no leader or primary", nil)
     case .timeout: RootCause("responses that take longer than the users wait", nil)
     case .lookup: RootCause("failed lookups of the name \(service)", nil)
@@ -66,11 +78,10 @@ extension MeasuredCauses {
 
   /// Returns the parts of the time without deployments, which the metric `parts` has by cause.
   func blockedDeployments(_ row: ScoreRow, _ figure: ScoreFigure, parts: Metric) -> Breakdown? {
-    let all = counts(of: parts, like: figure).compactMap { labels, time in
+    let subject = row == .deployBlocked ? "nothing can be deployed" : "a cluster cannot deploy"
+    return time(row, "\(subject) for", figure, parts: parts) { labels, time in
       labels[.kind].flatMap(Blocker.init)?.part(time, cluster: labels[.cluster], in: outcome)
     }
-    let subject = row == .deployBlocked ? "nothing can be deployed" : "a cluster cannot deploy"
-    return Breakdown(row, "\(subject) for \(figure.isUnrecovered ? "at least " : "")@", all)
   }
 
   /// Returns the stages of the outage of pods whose length is closest to `figure`: those in their
@@ -78,27 +89,36 @@ extension MeasuredCauses {
   func missingPods(_ figure: ScoreFigure) -> Breakdown? {
     let (run, length) = (outcome.runs[figure.worstRun], figure.value ?? 0)
     // Results before 0.4 have only the stages of a replacement.
-    let metric: Metric = outcome.hasData(.podOutageStage) ? .podOutageStage : .replacementStage
+    let metric: Metric =
+      figure.filter[.service] != nil && outcome.hasData(.serviceOutageStage)
+      ? .serviceOutageStage : outcome.hasData(.podOutageStage) ? .podOutageStage : .replacementStage
     let clusters = run.wholeRunRecords(metric).compactMap { $0.labels[.cluster] }.distinct
     let all =
       [figure.isUnrecovered ? nil : hubFailover(figure)]
       + clusters.map { stages(of: metric, in: $0, figure) }
-    return all.compactMap(\.self).filter { $0.total >= length / 10 * 8 }.min {
+    let long = all.compactMap(\.self).filter { $0.total >= length / 10 * 8 || $0.isStillBlocked }
+    let open = long.filter(\.isStillBlocked)
+    // An autoscaler can end the shortage before the lost pod is replaced.
+    return (open.isEmpty ? long : open).min {
       ($0.total &- length).magnitude < ($1.total &- length).magnitude
-    }
+    }.flatMap { $0.total > length &+ length / 10 && !figure.isUnrecovered ? $0.prefix(length) : $0 }
   }
 
   /// Returns the stages of a lost pod of `cluster`, in the order in which a pod passes them.
   private func stages(of metric: Metric, in cluster: String, _ figure: ScoreFigure) -> Breakdown? {
-    let (run, labels) = (outcome.runs[figure.worstRun], Labels(.cluster, cluster))
+    // Results before 0.5 do not say to which service the stages belong.
+    let service = metric == .serviceOutageStage ? figure.filter[.service] ?? "" : ""
+    let (run, place) = (outcome.runs[figure.worstRun], Labels(.cluster, cluster))
+    let labels = service.isEmpty ? place : place.adding(.service, service)
     func time(_ kind: String) -> Int64 { run.number(metric, labels.with(kind: kind)) ?? 0 }
-    func parts(_ blockers: Blocker...) -> [Breakdown.Part] {
-      blockers.map { $0.part(time($0.rawValue), cluster: cluster, in: outcome) }
+    typealias Stage = (kind: String, part: Breakdown.Part)
+    func parts(_ blockers: Blocker...) -> [Stage] {
+      blockers.map {
+        ($0.rawValue, $0.part(time($0.rawValue), cluster: cluster, service: service, in: outcome))
+      }
     }
-    func part(_ kind: String, _ title: String, _ text: String, _ key: String? = nil)
-      -> [Breakdown.Part]
-    {
-      [Breakdown.Part(title, text, key.map { "kubernetes.\($0)" }, time(kind))]
+    func part(_ kind: String, _ title: String, _ text: String, _ key: String? = nil) -> [Stage] {
+      [(kind, Breakdown.Part(title, text, key.map { "kubernetes.\($0)" }, time(kind)))]
     }
     let all = [
       parts(.noPower, .noNodes, .controlPlaneDown, .noQuorum, .slowDisk, .apiServers),
@@ -114,13 +134,17 @@ extension MeasuredCauses {
       part(
         "outOfService", "out of service", "the wait for the out-of-service taint",
         "outOfServiceAfter"),
-      parts(.oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode, .volumeDetach),
+      parts(
+        .oldPod, .scheduler, .noRoom, .spread, .volumeZone, .newNode, .nodeLimit, .volumeDetach),
       part("startup", "pod start", "scheduling and starting the new pod"), parts(.podRestart),
     ]
     var found = Breakdown(
       .podsMissingFor,
-      "the last lost pod is missing for \(figure.isUnrecovered ? "at least " : "")@",
-      run: figure.worstRun, Array(all.joined()))
+      "lost pods are missing for\(figure.atLeast)",
+      run: figure.worstRun, all.joined().map(\.part))
+    if figure.isUnrecovered, let last = run.remainingBlockers(of: metric, labels).first {
+      found?.blame(all.joined().first { $0.kind == last[.kind] }?.part.cause)
+    }
     found?.recoveryStart = run.number(.podOutageStart, labels)
     return found
   }
@@ -190,7 +214,7 @@ extension MeasuredCauses {
       parts[longest].amount -= time
       parts.append(blocker.part(time, in: outcome))
     }
-    return Breakdown(row, "the longest rollout takes @", parts)
+    return Breakdown(row, "the longest rollout takes", parts)
   }
 
   /// Turns the times at which consecutive `stages` end into their lengths.

@@ -37,22 +37,21 @@ struct MeasuredCauses {
     }
   }
 
-  /// Returns the words that give the main cause of `row`, such as "mainly because of the
-  /// partition"; nil if no cause was measured.
-  func reason(for row: ScoreRow) -> String? {
+  /// Returns the words that give the main cause of `row`; nil if no cause was measured.
+  func reason(for row: ScoreRow) -> Reason? {
     if card[row]?.value == nil { return row == .dataLoss ? nil : events.unfinishedRollout }
     if !outcome.isDisturbed, [.apiDowntime, .requestsFailed].contains(row),
       Overload(ofRequestsIn: outcome) != nil
     {
-      return "because of an overload"
+      return Reason("because of an overload")
     }
-    guard let found = allBreakdowns.first(where: { $0.row == row }) else { return nil }
-    let part = found.parts[found.main]
-    guard part.cause != LatencyCauses.unexplained else { return nil }
-    let degree =
-      part.amount >= found.total / 10 * 9
-      ? "" : part.amount >= found.total / 2 ? "mainly " : "partly "
-    return "\(degree)because of \(part.cause.brief ?? part.cause.text)"
+    // A mean that is far below the tail does not show what the slowest requests wait for.
+    let isTail = card[row]?.statistic == .p99 && row.baseline != nil
+    guard let found = allBreakdowns.first(where: { $0.row == row }),
+      found.parts[found.main].cause != LatencyCauses.unexplained,
+      !isTail || found.total >= (card[row]?.value ?? 0) / 4
+    else { return events.reason(for: row) }
+    return Reason(found, in: outcome)
   }
 
   private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
@@ -64,27 +63,35 @@ struct MeasuredCauses {
         || breakdowns.contains { $0.parts[$0.main].cause.setting == "faults.extra" })
   }
 
-  /// One sentence for each cause, the most serious first.
-  var sentences: [String] {
+  /// Returns one sentence for each cause, the most serious first. The causes of the `explained`
+  /// rows have been given already.
+  /// With `isBrief`, no latency is explained beside an outage whose cause is known.
+  func sentences(besides explained: [ScoreRow], isBrief: Bool = false) -> [String] {
+    let hasOutage = allBreakdowns.contains { !$0.row.isNormal && $0.row.baseline == nil }
     let events = events
     let overloads = [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(
       \.?.sentence)
-    let explained = breakdowns.filter { $0.parts[$0.main].cause != LatencyCauses.unexplained }
-    let (harms, found) = (card.harms, explained.map { $0.sentence(in: outcome) })
-    let count = explained.count { harms.contains($0.row) }
+    let others = breakdowns.filter {
+      $0.parts[$0.main].cause != LatencyCauses.unexplained && !explained.contains($0.row)
+        && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))
+    }
+    let found = others.map { $0.sentence(in: outcome) }
+    let count = others.count { card.showsHarm($0.row) }
     // An overload during a fault is usually an effect of it, and not the story.
     return events.origins + (outcome.isDisturbed ? [] : overloads) + found.prefix(count)
-      + data.sentences + events.effects
+      + data.sentences + events.effects(besides: explained)
       + (outcome.isDisturbed ? overloads : []) + found.dropFirst(count)
   }
 
   private func breakdown(of row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let latency = LatencyCauses(outcome: outcome, row: row, figure: figure)
     return switch row {
-    case .callDowntime, .callsFailed: failedCalls(row, figure)
+    case .callDowntime:
+      card.mainCallOutage.flatMap { callDowntime($0.downtime) } ?? failedCalls(row, figure)
+    case .callsFailed: failedCalls(row, figure)
     case .dataLoss: data.breakdown
     case .apiDowntime where figure.metric == .unserved: downtime(figure)
-    case .apiDowntime: failedRequests(row, figure)
+    case .apiDowntime: apiDowntime(figure) ?? failedRequests(row, figure)
     case .requestsFailed, .requestsFailedInFault:
       figure.value ?? 0 >= 10_000 ? failedRequests(row, figure) : nil
     case .deployBlocked: blockedDeployments(row, figure, parts: .deployBlockedBy)
@@ -124,17 +131,64 @@ struct MeasuredCauses {
       let cause = stage.cause(in: facts, downtime: figure.value ?? 0)
       return .init(stage.title, cause, own.reduce(0) { $0 &+ $1.scalar })
     }
-    return Breakdown(
-      .apiDowntime,
-      "the API downtime\(place(of: figure)) lasts \(figure.isUnrecovered ? "at least " : "")@",
+    var found = Breakdown(
+      .apiDowntime, "the API downtime\(place(of: figure)) lasts\(figure.atLeast)",
       run: figure.worstRun, parts)
+    let last = outcome.runs[figure.worstRun].remainingBlockers(of: .downtimeStage, figure.filter)
+      .first { $0[.cluster] == cluster && $0[.operation] == figure.filter[.operation] }
+    found?.blame(
+      last?[.kind].flatMap(DowntimeStage.init)?.cause(in: facts, downtime: figure.value ?? 0))
+    return found
   }
 
-  /// Returns the counts of `metric` by their `kind` label, in the run and the region of `figure`.
+  /// Returns the parts of a time, which `metric` has by cause. If the outage has not ended, the
+  /// main part is the one that still blocks the recovery.
+  func time(
+    _ row: ScoreRow, _ subject: String, _ figure: ScoreFigure, parts metric: Metric,
+    part: (Labels, Int64) -> Breakdown.Part?
+  ) -> Breakdown? {
+    let all = counts(of: metric, like: figure).compactMap(part)
+    var found = Breakdown(row, subject + figure.atLeast, all)
+    guard figure.isUnrecovered else { return found }
+    let last = outcome.runs[figure.worstRun].remainingBlockers(of: metric, figure.filter).first
+    found?.blame(last.flatMap { part($0, 0) }?.cause)
+    return found
+  }
+
+  private func apiDowntime(_ figure: ScoreFigure) -> Breakdown? {
+    let subject = "the API downtime\(place(of: figure)) lasts"
+    return time(.apiDowntime, subject, figure, parts: .apiDowntimeBy, part: failedCommands)
+  }
+
+  /// Returns the part for the kubectl commands whose root cause or failure `labels` name.
+  private func failedCommands(_ labels: Labels, _ amount: Int64) -> Breakdown.Part {
+    let kind = labels[.kind] ?? ""
+    if let blocker = Blocker(rawValue: kind) {
+      return blocker.part(amount, cluster: labels[.cluster], in: outcome)
+    }
+    let isFull =
+      ClientExperience(outcome: outcome).mainError?.contains("database space exceeded") == true
+    let cause: RootCause =
+      switch kind {
+      case "unreachable": RootCause("connections to API servers that are broken or refused", nil)
+      case "rejected": RootCause("API servers that have no free seats", "kubernetes.seats")
+      default:
+        isFull
+          ? RootCause(error: "database space exceeded")
+          : RootCause("API servers that get no answer from etcd", nil)
+      }
+    return Breakdown.Part(kind, cause, amount)
+  }
+
+  /// Returns the counts of `metric` by their `kind` label, in the run and the scope of `figure`.
+  /// Those of lost clusters are left out, as they are in the figure.
   func counts(of metric: Metric, like figure: ScoreFigure) -> [(labels: Labels, count: Int64)] {
-    let filter = figure.filter[.region].map { Labels(.region, $0) } ?? .none
+    let filter = Labels(
+      figure.filter.pairs.filter { [.region, .cluster, .load].contains($0.name) })
     let records = outcome.runs[figure.worstRun].wholeRunRecords(metric).filter {
       $0.labels.matches(filter) && $0.scalar > 0
+        && ($0.labels[.kind] != Blocker.clusterLost.rawValue || card.lostClusters.isEmpty
+          || metric == .deployBlockedBy)
     }
     func key(_ record: MetricRecord) -> Labels {
       Labels(record.labels.pairs.filter { [.kind, .service, .cluster].contains($0.name) })
@@ -146,28 +200,14 @@ struct MeasuredCauses {
 
   private func failedRequests(_ row: ScoreRow, _ figure: ScoreFigure) -> Breakdown? {
     let isKubernetes = figure.metric == .apiFailed || figure.metric == .apiDowntime
-    let isFull =
-      ClientExperience(outcome: outcome).mainError?.contains("database space exceeded") == true
     // Results before 0.4 have no root causes.
     let causes = isKubernetes ? counts(of: .apiRootCauses, like: figure) : []
     let all =
       causes.isEmpty ? counts(of: isKubernetes ? .apiFailed : .errors, like: figure) : causes
-    let parts = all.map { labels, count -> Breakdown.Part in
+    let parts = all.map { labels, count in
       let kind = labels[.kind] ?? ""
-      if isKubernetes, let blocker = Blocker(rawValue: kind) {
-        return blocker.part(count, cluster: labels[.cluster], in: outcome)
-      }
-      let cause: RootCause =
-        switch kind {
-        case _ where !isKubernetes: RootCause(error: kind)
-        case "unreachable": RootCause("API servers that are down or unreachable", nil)
-        case "rejected": RootCause("API servers that have no free seats", "kubernetes.seats")
-        default:
-          isFull
-            ? RootCause(error: "database space exceeded")
-            : RootCause("API servers that get no answer from etcd", nil)
-        }
-      return .init(kind, cause, count)
+      return isKubernetes
+        ? failedCommands(labels, count) : Breakdown.Part(kind, RootCause(error: kind), count)
     }
     // That requests time out is not a cause.
     guard let found = Breakdown(row, "failed requests\(place(of: figure))", unit: .count, parts)

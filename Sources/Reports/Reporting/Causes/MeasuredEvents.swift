@@ -56,25 +56,57 @@ struct MeasuredEvents {
     return found
   }
 
-  /// What the control plane went through, and what it did not do.
-  var effects: [String] {
+  /// Returns the cause of a harm that has no breakdown; nil if none is known.
+  func reason(for row: ScoreRow) -> Reason? {
+    if row == .leasesLost {
+      let cause = RootCause("keepalives that do not get through within the TTL", "load.lease.ttl")
+      return Reason(cause, in: outcome)
+    }
+    if row == .doubleRun, outcome.system?.failover == .on {
+      let cause = RootCause(
+        "the hub's eviction of a cluster that still runs them", "federation.evictAfter")
+      return Reason(cause, in: outcome)
+    }
+    let defects = outcome.steps.compactMap { outcome.settings["steps.\($0.text).defect"] }
+    if [.podsMissingFor, .podsDown].contains(row), defects.contains("unready") {
+      return Reason("because the pods of the bad version never become ready")
+    }
+    guard card.isUnended(row), let run = card[row].map({ outcome.runs[$0.worstRun] }) else {
+      return nil
+    }
+    let inForce = run.timeline.filter {
+      $0.kind == .faultStarted && outcome.faults.indices.contains($0.fault)
+        && run.endTime(of: $0) ?? .max >= run.endTime
+    }.map { outcome.withoutProvider(outcome.faults[$0.fault].clause) }.filter { !$0.isEmpty }
+    if !inForce.isEmpty { return Reason("while \(inForce.distinct.prefix(2).map(\.self).listed)") }
+    let isOverloaded = Overload(ofRequestsIn: outcome) ?? Overload(ofChangesIn: outcome) != nil
+    return isOverloaded ? Reason("because of an overload") : nil
+  }
+
+  /// Returns what the control plane went through, and what it did not do. The causes of the
+  /// `explained` rows have been given already.
+  func effects(besides explained: [ScoreRow]) -> [String] {
     let harms = card.harms
-    // The verdict gives the reason if the unfinished rollout is the worst harm.
-    let isInVerdict = harms.first.map { card[$0]?.value == nil && $0 != .dataLoss } == true
-    let rollout = isInVerdict ? nil : unfinishedRollout.map { "The rollout does not finish \($0)." }
+    let isExplained = explained.contains { card[$0]?.value == nil && $0 != .dataLoss }
+    let rollout =
+      isExplained ? nil : unfinishedRollout.map { "The rollout does not finish \($0.detailed)." }
     var found = [rollout, newQuorum].compactMap(\.self) + federationEvents
     if harms.contains(.podsMissingFor) { found += unmovedPods }
-    if harms.contains(.leasesLost) {
-      let cause = RootCause("keepalives that do not get through within the TTL", "load.lease.ttl")
-      found.append("The leases expire because of \(cause.textWithSetting(in: outcome)).")
-    }
-    if worst(.callFailures, Labels(.kind, CallFailure.overload.rawValue)) > 0,
-      worst(.neededReplicas) > 0
+    if harms.contains(.leasesLost), !explained.contains(.leasesLost),
+      let why = reason(for: .leasesLost)
     {
+      found.append("The leases expire \(why.detailed).")
+    }
+    // More replicas do not help pods that wait for something else.
+    let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
+    for service in outcome.labelValues(.service, of: .neededReplicas) {
+      let own = Labels(.service, service)
+      guard worst(causes, own.with(kind: CallFailure.overload.rawValue)) * 10 > worst(.callsFailed)
+      else { continue }
       found.append(
-        "With \(worst(.neededReplicas).grouped) replicas, the busiest pods would be at most "
-          + "90% busy."
-      )
+        "With \(worst(.neededReplicas, own).grouped) replicas, the busiest pods of "
+          + "\(service) would "
+          + "be at most 90% busy.")
     }
     guard outcome.hasData(.nodesTotal), !harms.isEmpty else { return found }
     let counts: [(Metric, String)] = [
@@ -135,14 +167,8 @@ struct MeasuredEvents {
   /// Why lost pods are not started elsewhere.
   private var unmovedPods: [String] {
     let (stopped, replaced) = (worst(.podsStopped), worst(.podsReplaced))
-    if let tool = outcome.settings["gitops.tool"], outcome.clusters.count > 1, replaced == 0,
-      stopped > 0
-    {
-      return [
-        "\(tool == "flux" ? "Flux" : "Argo CD") does not move replicas out of a lost cluster."
-      ]
-    }
-    if outcome.system?.failover == .off, replaced == 0 {
+    // The stages of a Kubernetes cluster's pods say so themselves.
+    if outcome.system?.failover == .off, replaced == 0, stopped == 0 {
       return ["The hub does not move replicas out of a lost cluster, because its failover is off."]
     }
     var found: [String] = []
@@ -162,7 +188,7 @@ struct MeasuredEvents {
   }
 
   /// The recorded reason why a rollout does not finish, from "because" on; nil if all do.
-  var unfinishedRollout: String? {
+  var unfinishedRollout: Reason? {
     let figures = [card[.rollout], card[.rolloutInFault]].compactMap(\.self)
     guard let filter = figures.first(where: { $0.value == nil })?.filter else { return nil }
     let reasons: KeyValuePairs<String, String> = [
@@ -179,20 +205,30 @@ struct MeasuredEvents {
     if worst(.rolloutsUnfinished, filter.with(kind: "notApplied")) > 0,
       worst(.failedSyncs, Labels(.kind, "abandoned")) > 0
     {
-      return "because Argo CD has used up its retries for the commit"
+      return Reason("because Argo CD has used up its retries for the commit")
     }
     if worst(.rolloutsUnfinished, filter.with(kind: "unscheduled")) > 0,
-      let blocker = [Blocker.spread, .volumeZone, .newNode, .noRoom].first(where: {
+      let blocker = [Blocker.spread, .volumeZone, .newNode, .nodeLimit, .noRoom].first(where: {
         worst(.rolloutWaits, filter.with(kind: $0.rawValue)) > 0
       })
     {
-      let cause = blocker.part(0, in: outcome).cause.textWithSetting(in: outcome)
-      return "because of \(cause), so that its pods stay Pending"
+      var cause = blocker.part(0, in: outcome).cause
+      cause.text += ", so that its pods stay Pending"
+      return Reason(cause, in: outcome)
+    }
+    // A change that reaches no cluster waits for whatever still blocks deployments.
+    if worst(.rolloutsUnfinished, filter.with(kind: "notApplied")) > 0,
+      let last = outcome.runs.lazy.flatMap({
+        $0.remainingBlockers(of: .deployPartlyBlockedBy, .none)
+      }).first,
+      let blocker = last[.kind].flatMap(Blocker.init)
+    {
+      return Reason(blocker.part(0, cluster: last[.cluster], in: outcome).cause, in: outcome)
     }
     let isStuck = outcome.settings["steps.\(filter[.load] ?? "").defect"] == "unready"
     let reason =
       isStuck
       ? reasons[0] : reasons.first { worst(.rolloutsUnfinished, filter.with(kind: $0.key)) > 0 }
-    return reason.map { "because \($0.value)" }
+    return reason.map { Reason("because \($0.value)") }
   }
 }

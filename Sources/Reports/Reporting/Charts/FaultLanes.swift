@@ -4,17 +4,18 @@ import FedsimText
 /// Draws the faults and operator steps of a run on a time axis, each as a bar with its name:
 /// "[====] lose us-east-1".
 struct FaultLanes {
+  /// The number of faults that can overlap before their bars are merged.
+  static let maxLanes: Int = 8
+
   let axis: TimeAxis
   let run: SeedResult
 
-  /// Returns up to `count` lines of bars. A bar without room for its name is drawn without it.
-  func lanes(atMost count: Int = 4) -> [String] {
+  /// Returns the lines of bars. A bar without room for its name is drawn without it.
+  func lanes() -> [String] {
+    let count = Self.maxLanes
     var lanes: [[Character?]] = []
     var named: [String] = []
-    var starts = run.timeline.filter(\.startsDisruption)
-    // In a single lane, the name of a short fault must not cover the bar of a long one.
-    if count == 1 { starts.sort { barText(for: $0).text.count > barText(for: $1).text.count } }
-    for start in starts {
+    for start in run.timeline.filter(\.startsDisruption) {
       let span = barText(for: start)
       let name = named.contains(start.text) ? "" : start.text.singleWidth
       named.append(start.text)
@@ -61,6 +62,12 @@ struct FaultLanes {
     ]
     if name.count + 4 <= span.text.count {
       forms.insert((span.first, "[ \(name) " + span.text.dropFirst(name.count + 3)), at: 0)
+    }
+    // A name that fits nowhere is cut to the largest of those places.
+    let (before, after) = (span.first - 2, axis.columns - span.first - span.text.count - 2)
+    let room = max(before, after, span.text.count - 4)
+    if name.count > room, room >= 4 {
+      return labelPlacements(of: span, name.prefix(room - 1) + "~")
     }
     return forms.filter { $0 >= 0 && $0 + $1.count <= axis.columns }.map { ($0, Array($1)) }
   }

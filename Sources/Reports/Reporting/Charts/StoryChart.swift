@@ -35,7 +35,7 @@ struct StoryChart {
     self.outcomes = outcomes
     let recovery =
       causes.count > 1
-      ? nil : causes[0].breakdowns.first { $0.recoveryRun != nil && $0.parts.count > 1 }
+      ? nil : causes[0].allBreakdowns.first { $0.recoveryRun != nil && $0.parts.count > 1 }
     self.recovery = recovery
     runs = causes.map { causes in
       causes.outcome.runs[
@@ -145,6 +145,21 @@ struct StoryChart {
     }.filter { $0.end &- $0.start >= recovery.total / 50 }.prefix(9).map(\.self)
   }
 
+  /// The number, the name and the length of each stage.
+  private var stageLegend: [String] {
+    let scale = PlainNumber.commonScale(for: stages.map { $0.end &- $0.start })
+    return stages.enumerated().map {
+      "\($0 + 1) \($1.title) \(PlainNumber.duration($1.end &- $1.start, in: scale))"
+    }
+  }
+
+  /// One run for each different set of faults, with the title of its lanes.
+  private var faultRuns: [(title: String, run: SeedResult)] {
+    let sets = outcomes.map { $0.faults + $0.steps }
+    guard sets.distinct.count > 1 else { return [("faults", runs[0])] }
+    return runs.enumerated().map { ("\(letter($0)) faults", $1) }
+  }
+
   /// Returns the chart for a terminal, with a plot of `rows` rows. More than four curves would hide
   /// each other, so each of them then gets a strip.
   func lines(rows: Int, in frame: ReportFrame) -> [Line] {
@@ -176,8 +191,8 @@ struct StoryChart {
         drawn, ticks: isLag ? axis.ticks : [AxisTick(1, "100%"), AxisTick(0, "0%")],
         rows: max(rows, curves.count))
     }
-    lines += FaultLanes(axis: time, run: runs[0]).lanes(atMost: 1).map {
-      plot.labeledRow(outcomes.common(\.faults) == nil ? "A faults" : "faults", $0)
+    for (title, run) in faultRuns {
+      lines += FaultLanes(axis: time, run: run).lanes().map { plot.labeledRow(title, $0) }
     }
     guard !stages.isEmpty else { return lines + plot.xAxisLines(time.ticks) }
     var bar = [Character](repeating: " ", count: plot.columns)
@@ -185,12 +200,8 @@ struct StoryChart {
       for column in time.column(stage.start)...max(time.column(stage.start), time.column(stage.end))
       { bar[column] = Character("\(index + 1)") }
     }
-    let scale = PlainNumber.commonScale(for: stages.map { $0.end &- $0.start })
-    let legend = stages.enumerated().map {
-      "\($0 + 1) \($1.title) \(PlainNumber.duration($1.end &- $1.start, in: scale))"
-    }
     return lines + [plot.labeledRow("recovery", String(bar))] + plot.xAxisLines(time.ticks)
-      + folded(legend, to: frame.options.width)
+      + folded(stageLegend, to: frame.options.width)
   }
 
   /// Returns the height of `series`, from 0 to 1, at each of `count` points of the time axis.
@@ -217,12 +228,11 @@ struct StoryChart {
         name: BadgedName(curve.name, style: .series(curve.style)), points: points,
         isDashed: curve.noun == "pods")
     }
-    let faults = runs[0].timeline.filter(\.startsDisruption).prefix(8).enumerated().map {
-      index, start in
+    let faults = runs[0].timeline.filter(\.startsDisruption).prefix(8).map { start in
       ReplayView.Interval(
         from: Double(start.time) / duration,
         to: runs[0].endTime(of: start).map { Double($0) / duration } ?? 1,
-        label: index == 0 ? "fault" : "", kind: .fault)
+        label: "", kind: .fault)
     }
     let ticks =
       isLag
@@ -231,6 +241,28 @@ struct StoryChart {
     return LineChart(
       title: title, xTicks: TimeAxis(duration: outcomes.longestDuration, columns: 40).ticks,
       yTicks: ticks,
-      curves: lines, height: 170, bands: faults)
+      curves: lines, height: 170, bands: faults, lanes: pageLanes(duration: duration),
+      note: stageLegend.isEmpty ? "" : "Recovery: \(stageLegend.joined(separator: ", ")).")
+  }
+
+  /// Returns the labeled bars of the faults and of the stages of the recovery.
+  private func pageLanes(duration: Double) -> [ReplayView.Lane] {
+    let faults = faultRuns.flatMap { title, run in
+      let intervals = run.timeline.filter(\.startsDisruption).map { start in
+        ReplayView.Interval(
+          from: Double(start.time) / duration,
+          to: run.endTime(of: start).map { Double($0) / duration } ?? 1, label: start.text,
+          kind: start.kind == .faultStarted ? .fault : .step)
+      }
+      return ReplayView.Lane.packing(intervals, title: faultRuns.count > 1 ? title : "")
+    }
+    let recovery = stages.enumerated().map { index, stage in
+      let (from, to) = (Double(stage.start) / duration, Double(stage.end) / duration)
+      let label = "\(index + 1) \(stage.title)"
+      let fits = to - from >= SVGLayout.textWidth(label) / SVGLayout.phoneWidth
+      return ReplayView.Interval(
+        from: from, to: to, label: fits ? label : "\(index + 1)", kind: .stage)
+    }
+    return faults + (recovery.isEmpty ? [] : [ReplayView.Lane(title: "", intervals: recovery)])
   }
 }

@@ -148,9 +148,9 @@ struct TimelineChart {
     }
     let isShared = Set(outcomes.map { $0.faults + $0.steps }).count == 1
     let faults = scenarios.prefix(isShared ? 1 : 4).map { source -> RowBelowPlot in
-      let (run, most) = (runs[source.scenario], !isBrief ? 4 : isShared ? 2 : 1)
+      let run = runs[source.scenario]
       let name = isShared ? "" : source.name
-      return ("faults", { FaultLanes(axis: $0, run: run).lanes(atMost: most) }, name, .plain)
+      return ("faults", { FaultLanes(axis: $0, run: run).lanes() }, name, .plain)
     }
     guard !isBrief else { return failures + faults }
     let rates = scenarios.compactMap { source -> RowBelowPlot? in

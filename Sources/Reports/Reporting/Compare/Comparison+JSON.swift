@@ -10,10 +10,10 @@ extension Comparison {
   /// Returns the JSON document of `fedsim compare`.
   func json(_ judgements: [Judgement], exitCode: ExitCode, price: Int64?) -> String {
     let summary = ReportSummary(outcomes, judgements, price: price)
+    let verdict = summary.verdict()
     let document: JSONNode = [
       "format": .string(Self.format),
-      "answer": .strings(
-        summary.headline() + summary.explanations()),
+      "answer": .strings(verdict.sentences + verdict.causes),
       "notes": .strings(summary.warnings),
       "interrupted": .bool(summary.interruption != nil),
       "tool": ResultFile.tool,

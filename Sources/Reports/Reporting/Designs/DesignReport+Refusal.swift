@@ -10,7 +10,7 @@ extension DesignReport {
   var refusal: [String] {
     let hasLonePod = request.application.services.contains(where: \.isLonePod)
     let reason = cause(in: designs[0]).flatMap { hasLonePod ? nil : $0 }.map {
-      "After \(designs[0].worstOutage.trial.title), the users of A are down \($0)."
+      "After \(designs[0].worstOutage.trial.title), calls fail in A \($0)."
     }
     guard !designs.allSatisfy(\.staysDown) else {
       let domain = request.base.survives.rawValue
@@ -57,8 +57,8 @@ extension DesignReport {
     return isBalancer ? ["Try --balancer anycast, which moves users sooner than DNS."] : []
   }
 
-  /// Returns why the users of `design` are down in its worst outage; nil if no cause was measured.
+  /// Returns why calls fail in `design` in its worst outage; nil if no cause was measured.
   func cause(in design: DesignAssessment) -> String? {
-    ReportSummary([design.worstOutage.outcome]).causes[0].reason(for: .callDowntime)
+    ReportSummary([design.worstOutage.outcome]).causes[0].reason(for: .callDowntime)?.brief
   }
 }

@@ -233,7 +233,7 @@ extension DesignReport {
       "All designs run \(request.application.services.map(\.name).listed), beside the other pods "
         + "of each node. Operating effort, data residency and failing back are not simulated.",
       "Users call the nearest healthy region through a global balancer (--balancer). They count "
-        + "as down while fewer than 99% of their calls succeed.",
+        + "as having downtime while fewer than 99% of their calls succeed.",
       "Each outage lasts \(time(request.outage.nanoseconds)) (--outage). The designs that "
         + "the verdict "
         + "names, and today's, run every trial through the repair and for "

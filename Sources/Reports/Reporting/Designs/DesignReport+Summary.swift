@@ -94,8 +94,8 @@ extension DesignReport {
     let downtimes = figures(of: [best, rival], in: .callDowntime)
     guard !rival.staysDown else {
       return [
-        "In the worst outage, users are down for \(downtimes[0]) in A. In \(other), they "
-          + "stay down after "
+        "In the worst outage, calls fail for \(downtimes[0]) in A. In \(other), they "
+          + "keep failing after "
           + "\(rival.worstOutage.trial.title)\(cause(in: rival).map { ", \($0)" } ?? "")."
       ]
     }
@@ -111,9 +111,9 @@ extension DesignReport {
         ? ", which decides" : request.limit(on: .callDowntime) == nil ? "" : ", both within --rto"
     let first =
       isEven
-      ? "The worst outage takes users down about as long in A as in \(other): "
+      ? "In the worst outage, calls fail about as long in A as in \(other): "
         + "\(downtimes.distinct.listed)."
-      : "The worst outage takes users down for \(downtimes[0]) in A and \(downtimes[1]) in "
+      : "In the worst outage, calls fail for \(downtimes[0]) in A and \(downtimes[1]) in "
         + "\(other)\(verdict)."
     guard missed.isEmpty else {
       let clauses = missed.map {
@@ -178,7 +178,7 @@ extension DesignReport {
     let why = row == .callDowntime ? cause(in: today).map { ", \($0)" } ?? "" : ""
     let clause =
       today.staysDown
-      ? "leaves users down after \(today.worstOutage.trial.title)"
+      ? "keeps failing calls after \(today.worstOutage.trial.title)"
       : "loses on the \(row.subject), with \(texts[0]) against \(texts[1])"
     return sentences + ["Today's design (\(letter(of: today))) \(clause)\(why)."]
   }
@@ -196,7 +196,7 @@ extension DesignReport {
     var clauses: [String] = []
     if let (figure, trial) = worstDowntime(of: best), figure.value != 0 {
       clauses.append(
-        "users \(figure.value == nil ? "stay down" : "are down for \(time(figure.value))") after "
+        "calls \(figure.value == nil ? "keep failing" : "fail for \(time(figure.value))") after "
           + trial.title)
     }
     if let blocked = best.card[.deployBlocked], blocked.value == nil {

@@ -10,8 +10,8 @@ extension DesignReport {
   /// The rows that can decide between designs, with their titles in the short table.
   private static let decidingRows: KeyValuePairs<ScoreRow, String> = [
     .cost: "cost per month", .callTail: "call, p99", .writeMedian: "kubectl write, median",
-    .rollout: "rollout", .callDowntime: "outage: users down", .dataLoss: "outage: data lost",
-    .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: users down",
+    .rollout: "rollout", .callDowntime: "outage: calls fail", .dataLoss: "outage: data lost",
+    .deployBlocked: "outage: no deploys", .clusterFaultDowntime: "broken cluster: calls fail",
     .strandedWrites: "partition: writes stranded", .badVersion: "bad version: share of pods",
   ]
   /// Those that are shown even if all designs agree in them.

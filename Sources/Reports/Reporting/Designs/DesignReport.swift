@@ -70,7 +70,7 @@ package struct DesignReport: Exportable {
   /// Returns a few words on whether `design` meets the requirements.
   func status(of design: DesignAssessment) -> String {
     guard !design.staysDown else {
-      return "fails: users stay down after \(design.worstOutage.trial.title)"
+      return "fails: calls keep failing after \(design.worstOutage.trial.title)"
     }
     let missed = design.failures(request.limits).map(\.option).listed
     let part = design.isWhole ? "" : "; tried in part"

@@ -26,7 +26,7 @@ struct PageCover {
   /// Whether the opening sentence is a short verdict, which is emphasized.
   var isLeadEmphasized: Bool = false
   var tiles: [KeyFigureTile] = []
-  /// The pictures between the tiles and the further paragraphs.
+  /// The pictures and lists between the tiles and the further paragraphs.
   var pictures: [ReportBlock] = []
   /// The result of the scenarios' expectations; nil if they have none. A failure is shown as an
   /// alert. A success is shown only in the footer, because a scenario that passes may still have

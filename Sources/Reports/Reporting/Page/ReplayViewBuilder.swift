@@ -84,9 +84,11 @@ struct ReplayViewBuilder {
   private var lanes: [ReplayView.Lane] {
     let title = history.disruptions.map { $0.isFault ? "faults" : "operator steps" }.distinct.listed
       .capitalizedFirst
-    let faults = faultLanes.enumerated().map {
-      ReplayView.Lane(title: $0 == 0 ? title : "", intervals: $1)
+    let intervals = history.disruptions.map { from, to, name, isFault in
+      ReplayView.Interval(
+        from: axisFraction(from), to: axisFraction(to), label: name, kind: isFault ? .fault : .step)
     }
+    let faults = ReplayView.Lane.packing(intervals, title: title)
     let all = outcome.clusters.map { ($0.name, run.leaders(of: $0.name, until: outcome.duration)) }
     if all.count == 1 { return faults + [leaderLane("Leader", all[0].1)] }
     // A cluster that keeps its first leader has two intervals, and gets no lane.
@@ -103,27 +105,6 @@ struct ReplayViewBuilder {
         kind: $0.leader == nil ? .noLeader : .leader)
     }
     return ReplayView.Lane(title: title, intervals: intervals)
-  }
-
-  /// The faults and operator steps packed into up to four timeline rows, with room for their labels
-  /// where possible. An interval that fits in no row is left out.
-  private var faultLanes: [[ReplayView.Interval]] {
-    var lanes: [[ReplayView.Interval]] = []
-    for (from, to, name, isFault) in history.disruptions {
-      let interval = ReplayView.Interval(
-        from: axisFraction(from), to: axisFraction(to), label: name, kind: isFault ? .fault : .step)
-      func freeLane(margin: Double) -> Int? {
-        lanes.firstIndex { $0[$0.count - 1].to + margin <= interval.from }
-      }
-      if let index = freeLane(margin: 0.02 * Double(name.count) + 0.03) {
-        lanes[index].append(interval)
-      } else if lanes.count < 4 {
-        lanes.append([interval])
-      } else if let index = freeLane(margin: 0) {
-        lanes[index].append(interval)
-      }
-    }
-    return lanes
   }
 
   // MARK: Charts

@@ -5,30 +5,28 @@ import FedsimText
 /// The parts of a scenario report that only its HTML page shows.
 struct ScenarioPage {
   private let report: ScenarioReport
-  private let verdict: ReportSummary
+  private let summary: ReportSummary
   private let frame: ReportFrame
 
-  init(_ report: ScenarioReport, _ verdict: ReportSummary, _ frame: ReportFrame) {
-    (self.report, self.verdict, self.frame) = (report, verdict, frame)
+  init(_ report: ScenarioReport, _ summary: ReportSummary, _ frame: ReportFrame) {
+    (self.report, self.summary, self.frame) = (report, summary, frame)
   }
 
   private var outcomes: [Outcome] { report.shown }
   private var judgements: [Judgement] { report.judgements }
-  private var storyChart: StoryChart? { StoryChart(outcomes, verdict.causes) }
+  private var storyChart: StoryChart? { StoryChart(outcomes, summary.causes) }
 
   // MARK: Cover
 
   var cover: PageCover {
-    let headline = verdict.headline().filter { $0 != verdict.interruption }
+    var text = summary.verdict(causes: 4)
+    text.alerts.removeAll { $0 == summary.interruption }
     var cover = PageCover(
       title: outcomes[0].pageTitle, subtitle: outcomes[0].question,
-      alerts: [verdict.interruption].compactMap(\.self),
-      summary: [
-        headline[0], headline.dropFirst().joined(separator: " "),
-        verdict.explanations(limit: 4).joined(separator: " "),
-      ], isLeadEmphasized: true, tiles: verdict.table.keyFigures,
-      pictures: storyChart.map { [.lineChart($0.pageChart)] }
-        ?? PageCharts(outcomes: outcomes).percentiles,
+      alerts: [summary.interruption].compactMap(\.self),
+      summary: [text.lead], isLeadEmphasized: true, tiles: summary.table.keyFigures,
+      pictures: (storyChart.map { [.lineChart($0.pageChart)] }
+        ?? PageCharts(outcomes: outcomes).percentiles) + text.details,
       footer: outcomes.pageFooter)
     if judgements.violationCount > 0 {
       let count = counted(judgements.violationCount, "invariant violation")
@@ -61,7 +59,7 @@ struct ScenarioPage {
   var story: [ReportSection] {
     [
       ReportSection(
-        "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: verdict.causes)),
+        "Causes", in: [.html], PageCharts(outcomes: outcomes).waterfalls(of: summary.causes)),
       ReportSection("Results by region", in: [.html], report.regionTable),
     ]
   }
@@ -98,10 +96,11 @@ struct ScenarioPage {
 
   /// The short form of a single scenario's report, without charts, for a page of several.
   var condensed: [ReportBlock] {
-    let opening = ReportBlock.paragraphs(
-      [outcomes[0].question] + verdict.paragraphs() + verdict.assumptions)
+    let opening =
+      ReportBlock.paragraphs([outcomes[0].question]) + summary.verdict().blocks
+      + ReportBlock.paragraphs(summary.assumptions)
     let expectations = ExpectationTable(outcomes: outcomes, judgements: judgements, frame: frame)
-    return opening + verdict.table.blocks(in: frame) + ReportBlock.paragraphs(verdict.warnings)
+    return opening + summary.table.blocks(in: frame) + ReportBlock.paragraphs(summary.warnings)
       + violations + publishedClaim + expectations.blocks
   }
 

@@ -21,6 +21,12 @@ extension ReportTable {
         let others = kept.dropFirst().filter { columns[$0].priority != highest }
         kept = others.isEmpty ? kept.dropLast() : [0] + others
       }
+      // A column without a title annotates the one before it, so they move together.
+      while kept.count > 2, let last = kept.last, shown.contains(last + 1),
+        columns[last + 1].title.isEmpty
+      {
+        kept.removeLast()
+      }
       let forced = kept.map { $0 == 0 ? width / 2 : width - width / 2 - columns[$0].gap }
       blocks.append(
         tableLines(ofColumns: kept, widths: columnWidths(of: kept, in: width) ?? forced))

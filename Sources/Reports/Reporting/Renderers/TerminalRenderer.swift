@@ -44,7 +44,10 @@ struct TerminalRenderer {
 
   /// Returns the lines of a list item that starts with `marker` and has a hanging indent.
   private func listItemLines(_ text: String, marker: String) -> [Line] {
-    text.folded(to: frame.width, head: marker, indent: marker.count).map { Line($0) }
+    let indent = String(repeating: " ", count: marker.count)
+    return text.wrapped(to: frame.width - marker.count).enumerated().map {
+      Line(($0 == 0 ? marker : indent) + $1)
+    }
   }
 
   /// Returns `line` cut to the width, without trailing spaces and ended by a line feed.

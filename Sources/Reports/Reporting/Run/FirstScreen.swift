@@ -23,38 +23,41 @@ struct FirstScreen {
     Layout(detail: .brief, headlineRows: 4, causes: 2, notes: 1),
     Layout(detail: .brief, headlineRows: 3, causes: 2, notes: 0),
     Layout(detail: .harms, headlineRows: 3, causes: 1, notes: 0),
+    Layout(detail: .harms, headlineRows: 3, causes: 0, notes: 0),
     Layout(detail: .major, headlineRows: 4, causes: 2, notes: 1, hasChart: false),
     Layout(detail: .brief, headlineRows: 3, causes: 1, notes: 0, hasChart: false),
     Layout(detail: .harms, headlineRows: 2, causes: 0, notes: 0, hasChart: false),
   ]
 
   let report: ScenarioReport
-  let verdict: ReportSummary
+  let summary: ReportSummary
   let frame: ReportFrame
 
   /// The longest form of the report that fits.
   var blocks: [ReportBlock] {
-    let story = frame.draws ? StoryChart(report.shown, verdict.causes) : nil
+    let story = frame.draws ? StoryChart(report.shown, summary.causes) : nil
     let charts = TerminalCharts(outcomes: report.shown, judgements: report.judgements, frame: frame)
     func chart(rows: Int) -> [Line] {
       story?.lines(rows: rows, in: frame) ?? charts.latencyChart(rows: rows)
     }
     let (smallest, notes, failures) = (
-      chart(rows: 4), verdict.warnings + verdict.assumptions, failureLines
+      chart(rows: 4), summary.warnings + summary.assumptions, failureLines
     )
     let legend = ReportBlock.lines(frame.scenarioLegend(report.shown))
     // A narrow terminal needs more lines for the same text.
     let limit = max(Self.maxLines * 80 / min(80, frame.width), frame.height - 2)
-    let essentialCount = verdict.samplingWarnings.count
+    let essentialCount = summary.samplingWarnings.count
     var blocks: [ReportBlock] = []
     for layout in Self.layouts {
       let shown = notes.prefix(max(layout.notes, essentialCount))
       let remarks = ReportBlock.paragraphs(Array(shown)) + [.lines(failures)]
-      let text = verdict.blocks(rows: layout.headlineRows, causes: layout.causes)
+      let text = summary.verdict(rows: layout.headlineRows, causes: layout.causes)
+      var table = summary.table
+      table.featured = text.findings.compactMap(\.row)
       blocks = [
-        .group([legend] + verdict.table.blocks(layout.detail, in: frame) + remarks),
+        .group([legend] + table.blocks(layout.detail, in: frame) + remarks),
         .group(
-          text + [.lines(lastLines(isShortened: layout.detail > .all))]),
+          text.blocks + [.lines(lastLines(isShortened: layout.detail > .all))]),
       ]
       let spare = limit - frame.height(of: blocks) - (layout.hasChart ? smallest.count + 1 : 0)
       guard spare >= 0 else { continue }
@@ -83,7 +86,7 @@ struct FirstScreen {
       judged == 0 ? "" : " Expectations: \(report.judgements.metCount) of \(judged) met."
     let more = isShortened ? "--chart answer,why" : "--chart why"
     let advice =
-      !report.isComparison && !verdict.table.cards[0].harms.isEmpty && report.advice == nil
+      !report.isComparison && !summary.table.cards[0].harms.isEmpty && report.advice == nil
       ? ", --advise" : ""
     return frame.wrapped("\(counted(count, "seed")).\(expectations) More: \(more)\(advice).")
       + report.effectiveExitCode.lines

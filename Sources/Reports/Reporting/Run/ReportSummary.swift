@@ -12,55 +12,40 @@ struct ReportSummary {
   private let outcomes: [Outcome]
   /// The sentence about violated invariants, which comes first; empty if there are none.
   private let violations: [String]
-  /// The sentences on each scenario's causes.
-  private let causeSentences: [[String]]
 
   /// `price` is that of a gigabyte between regions, in millionths of a dollar.
   init(_ all: [Outcome], _ judgements: [Judgement] = [], price: Int64? = nil) {
     outcomes = all.map(\.completeOrAll)
     table = ScorecardTable(outcomes, price: price)
     causes = zip(outcomes, table.cards).map(MeasuredCauses.init)
-    causeSentences = causes.map(\.sentences)
     interruption = ReportCaveats.interruptionNotice(of: all)
     violations = judgements.flatMap(\.violations).prefix(1).map {
       "The invariant \($0.violation.invariant) was violated with seed \($0.seed)."
     }
   }
 
-  /// Returns the sentences about at most `limit` rows of the scorecard.
-  func headline(limit: Int = 5) -> [String] {
-    [interruption].compactMap(\.self) + violations
-      + Headline(table: table, causes: causes).sentences(limit: limit)
-  }
-
-  /// Returns at most `limit` sentences on causes. A comparison has one for each design.
-  func explanations(limit: Int = .max) -> [String] {
-    guard outcomes.count > 1 else { return Array(causeSentences[0].prefix(limit)) }
-    return causeSentences.map(\.first).groupedByText.prefix(limit).map {
-      "In \($1.listed), \($0.uncapitalizedFirst)"
+  /// Returns the verdict on `rows` rows of the scorecard, with at most `causes` further causes. A
+  /// comparison has at most one of those for each design.
+  func verdict(rows: Int = 5, causes limit: Int = .max) -> Conclusion {
+    let headline = Headline(table, causes, limit: rows)
+    let all = causes.enumerated().map { index, causes in
+      causes.sentences(
+        besides: headline.findings.filter { $0.explained.contains(index) }.compactMap(\.row),
+        isBrief: limit != .max)
     }
-  }
-
-  /// Returns the headline and the causes as a paragraph each.
-  func paragraphs(rows: Int = 5, causes: Int = .max) -> [String] {
-    [headline(limit: rows), explanations(limit: causes)].map { $0.joined(separator: " ") }.filter {
-      !$0.isEmpty
-    }
-  }
-
-  /// Returns the first sentence with emphasis, followed by the rest of `paragraphs(rows:causes:)`.
-  func blocks(rows: Int = 5, causes: Int = .max) -> [ReportBlock] {
-    let headline = headline(limit: rows)
-    return [.emphasized(headline[0])]
-      + ReportBlock.paragraphs(
-        [Array(headline.dropFirst()), explanations(limit: causes)].map { $0.joined(separator: " ") }
-      )
+    let further =
+      all.count == 1
+      ? all[0] : all.map(\.first).groupedByText.map { "In \($1.listed), \($0.uncapitalizedFirst)" }
+    return Conclusion(
+      alerts: [interruption].compactMap(\.self) + violations, findings: headline.findings,
+      causes: Array(further.prefix(limit)), context: headline.context)
   }
 
   /// The keys of a single scenario's result file that say what went wrong, and why.
   var encoded: JSONNode {
     [
-      "harms": .strings(table.cards[0].harms.map(\.rawValue)), "verdict": .strings(headline()),
+      "harms": .strings(table.cards[0].harms.map(\.rawValue)),
+      "verdict": .strings(verdict().sentences),
       "causes": .array(causes[0].allBreakdowns.map { $0.encoded(in: outcomes[0]) }),
     ]
   }

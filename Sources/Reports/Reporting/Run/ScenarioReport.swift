@@ -52,19 +52,19 @@ package struct ScenarioReport: Exportable {
   package func csv(_ options: ReportOptions) -> String { MetricCSV.csv(outcomes) }
 
   package func report(in frame: ReportFrame) -> Report {
-    let verdict = ReportSummary(outcomes, judgements, price: frame.options.pricePerGigabyte)
-    let page = ScenarioPage(self, verdict, frame)
+    let summary = ReportSummary(outcomes, judgements, price: frame.options.pricePerGigabyte)
+    let page = ScenarioPage(self, summary, frame)
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
     let notes = ReportBlock.paragraphs(
-      frame.format == .terminal ? [] : verdict.warnings + verdict.assumptions)
+      frame.format == .terminal ? [] : summary.warnings + summary.assumptions)
     let advice = ReportSection(
-      "What would help", advice?.blocks(provider: verdict.table.provider, in: frame) ?? [])
+      "What would help", advice?.blocks(provider: summary.table.provider, in: frame) ?? [])
     var sections = [
-      ReportSection(in: [.terminal], terminalBlocks(verdict, frame)),
+      ReportSection(in: [.terminal], terminalBlocks(summary, frame)),
       ReportSection(
-        in: [.markdown], markdownHeading + verdict.blocks()),
+        in: [.markdown], markdownHeading + summary.verdict().blocks),
       ReportSection(in: [.html], page.violations),
-      ReportSection("Scorecard", in: [.markdown, .html], verdict.table.blocks(in: frame) + notes),
+      ReportSection("Scorecard", in: [.markdown, .html], summary.table.blocks(in: frame) + notes),
     ]
     sections += page.story + [advice] + page.chartSections
     sections += [
@@ -78,23 +78,23 @@ package struct ScenarioReport: Exportable {
   }
 
   /// Returns the first screen, or the charts that the options select followed by the verdict.
-  private func terminalBlocks(_ verdict: ReportSummary, _ frame: ReportFrame) -> [ReportBlock] {
+  private func terminalBlocks(_ summary: ReportSummary, _ frame: ReportFrame) -> [ReportBlock] {
     // Asking for labels or metrics replaces the first screen with the table of all metrics.
     let isDetailed = frame.options.by != nil || frame.options.metrics != nil && isComparison
     guard let kinds = frame.options.charts ?? (isDetailed ? [.table, .percentiles] : nil) else {
-      return FirstScreen(report: self, verdict: verdict, frame: frame).blocks
+      return FirstScreen(report: self, summary: summary, frame: frame).blocks
     }
     let checks = ExpectationTable(outcomes: shown, judgements: judgements, frame: frame)
-    let text = verdict.blocks(causes: kinds.contains(.why) ? 0 : .max)
-    return kinds.flatMap { blocks(for: $0, verdict, frame) } + [
-      .group(ReportBlock.paragraphs(verdict.warnings + verdict.assumptions)),
+    let text = summary.verdict(causes: kinds.contains(.why) ? 0 : .max).blocks
+    return kinds.flatMap { blocks(for: $0, summary, frame) } + [
+      .group(ReportBlock.paragraphs(summary.warnings + summary.assumptions)),
       .lines(judgements.flatMap { $0.violationLines(frame) }), .lines(checks.lines(isBrief: false)),
       .group(text + [.lines(effectiveExitCode.lines)]),
     ]
   }
 
   /// Returns the tables or the chart that `--chart` selects with `kind`.
-  private func blocks(for kind: ChartKind, _ verdict: ReportSummary, _ frame: ReportFrame)
+  private func blocks(for kind: ChartKind, _ summary: ReportSummary, _ frame: ReportFrame)
     -> [ReportBlock]
   {
     func forEachScenario(_ lines: (Outcome) -> [Line]) -> [ReportBlock] {
@@ -102,7 +102,7 @@ package struct ScenarioReport: Exportable {
     }
     return switch kind {
     case .answer:
-      [.lines(frame.scenarioLegend(shown))] + verdict.table.blocks(in: frame) + regionTable
+      [.lines(frame.scenarioLegend(shown))] + summary.table.blocks(in: frame) + regionTable
     case .table where isComparison: [.lines(ComparisonTable(shown, judgements, frame).lines())]
     case .table, .summary: forEachScenario { SummaryTable(outcome: $0, frame: frame).lines() }
     case .setup: forEachScenario { RunSetup(outcome: $0, frame: frame).lines() }

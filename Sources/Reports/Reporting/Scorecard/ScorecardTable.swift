@@ -16,29 +16,20 @@ struct ScorecardTable {
   var failureTitle: String = "Failures"
   /// Whether the designs had the same load, and the same faults.
   var isComparable: (normal: Bool, failures: Bool) = (false, false)
-  var costTitle: String = ScoreRow.cost.title
+  /// Whether the row of costs has only that of the traffic, and whether any design has a fault.
+  var isCostOfTraffic: Bool = false
+  var isDisturbed: Bool = true
+  /// The rows that the verdict speaks of, which every level of detail shows.
+  var featured: [ScoreRow] = []
 
-  /// Returns the indexes of the designs that are clearly best in `row`. There are none unless all
-  /// designs measured the same thing under the same conditions.
-  func best(in row: ScoreRow) -> [Int] {
-    let figures = cards.compactMap { $0[row] }
-    guard row.isNormal ? isComparable.normal : isComparable.failures, !row.has(.unranked),
-      figures.count == cards.count, figures.filter({ $0.value != nil }).common(\.metric) != nil
-    else { return [] }
-    let ranked = figures.indices.sorted { figures[$0].bound ?? .max < figures[$1].bound ?? .max }
-    // A figure with a wide spread is not marked if a lower one is not.
-    let best = ranked.prefix {
-      let (own, least) = (figures[$0], figures[ranked[0]])
-      return !row.isClearlyWorse(
-        own.bound, than: least.bound, spread: max(own.spread, least.spread))
-    }
-    return best.count < figures.count ? best.sorted() : []
-  }
+  private var costTitle: String { ScoreRow.cost.title + (isCostOfTraffic ? ", traffic only" : "") }
 
   /// The rows in which any design shows harm, the most serious first.
   var harms: [ScoreRow] {
-    let all = cards.flatMap(\.harms)
-    return ScoreRow.bySeverity.filter { all.contains($0) && !isReplaced($0) }
+    let rows = Scorecard.rankedRows.filter { row in
+      cards.contains { $0.showsHarm(row) } && !isReplaced(row)
+    }
+    return Scorecard.ordered(rows) { row in cards.map { $0.severity(of: row) }.max() ?? 0 }
   }
 
   /// The latency with which a summary of normal operation begins.
@@ -47,7 +38,7 @@ struct ScorecardTable {
   }
 
   /// Returns whether another row shows the failures of `row` in every design that has any.
-  private func isReplaced(_ row: ScoreRow) -> Bool {
+  func isReplaced(_ row: ScoreRow) -> Bool {
     guard let other = row.declaration.replacement else { return false }
     let failing = cards.filter { $0[row]?.value ?? 0 > 0 }
     return !failing.isEmpty && failing.allSatisfy { $0[other]?.value ?? 0 > 0 }
@@ -57,6 +48,7 @@ struct ScorecardTable {
   func rows(_ detail: Detail) -> [ScoreRow] {
     let (harms, latency) = (harms, leadingLatency)
     return ScoreRow.allCases.filter { row in
+      if featured.contains(row) { return true }
       let isAlwaysShown = row.isNormal || row.has(.alwaysShown)
       guard cards.compactMap({ $0[row] }).contains(where: { isAlwaysShown || $0.value != 0 }),
         !isReplaced(row), !row.has(.shownIfHarmed) || harms.contains(row)
@@ -66,7 +58,7 @@ struct ScorecardTable {
       case .major: !row.has(.minor) || harms.contains(row)
       case .brief: harms.contains(row) || row.has(.essential) || row == latency
       case .harms:
-        harms.contains(row) && !row.has(.minor) || harms.first == row || row == latency
+        harms.contains(row) && !row.has(.minor) || harms.prefix(2).contains(row) || row == latency
           || row == .cost
       }
     }
@@ -85,6 +77,10 @@ struct ScorecardTable {
     }
     if !absent.isEmpty, detail < .harms {
       notes.append("Not simulated: \(absent.map(\.name).listed).")
+    }
+    let lost = cards.flatMap(\.lostClusters).distinct
+    if !lost.isEmpty, detail < .brief {
+      notes.append("The API of a lost cluster (\(lost.listed)) is not counted.")
     }
     let method =
       "Lower is better. Each figure is that of the worst region. Percentiles pool all seeds, and "
@@ -132,6 +128,14 @@ struct ScorecardTable {
           return isCompact ? "[\((regions.firstIndex(of: name) ?? 0) + 1)]" : name
         })
     }
+    // Columns of footnote marks align the figures, but may take the room of the row labels.
+    if isCompact, frame.format == .terminal, table.naturalWidth + 4 * cards.count > frame.width {
+      for (row, index) in places.indices.flatMap({ row in cards.indices.map { (row, $0) } })
+      where !places[row][index].isEmpty {
+        table.rows[row][index + 1].text += " " + places[row][index]
+        places[row][index] = ""
+      }
+    }
     for index in cards.indices.reversed() where places.contains(where: { !$0[index].isEmpty }) {
       table.columns.insert(
         .text(isCompact ? "" : "worst region", gap: isCompact || cards.count > 1 ? 1 : 2),
@@ -159,7 +163,10 @@ extension ScorecardTable {
   /// The figures for the top of a web page: the worst harms, and then those of normal operation.
   var keyFigures: [KeyFigureTile] {
     let normal = [leadingLatency].compactMap(\.self) + [.callMedian, .rollout, .lagMedian, .cost]
-    let rows = (harms.prefix(3) + normal + harms).distinct.filter { row in
+    let main = (differences.prefix(1) + harms).distinct.filter {
+      $0.declaration.main.map(harms.contains) != true
+    }
+    let rows = (main.prefix(3) + normal + harms).distinct.filter { row in
       cards.contains { $0[row] != nil }
     }
     return rows.prefix(4).map { row in
@@ -191,7 +198,8 @@ extension ScorecardTable {
     failureTitle = outcomes.contains(where: \.isDisturbed) ? "From the fault on" : "Failures"
     let hasSameLoad = outcomes.common(\.loadSignature) != nil
     isComparable = (hasSameLoad, hasSameLoad && outcomes.common(\.faults) != nil)
-    costTitle = "cost per month, traffic only"
+    isCostOfTraffic = true
+    isDisturbed = outcomes.contains(where: \.isDisturbed)
   }
 }
 

@@ -26,7 +26,7 @@ package struct TopologyReport: Exportable, Sendable {
       provider: outcomes.flatMap(\.regions).commonProvider, failureTitle: "In the worst outage",
       isComparable: (true, true))
     if request.prices.member == 0, request.prices.cluster == 0 {
-      table.costTitle = "cost per month, traffic only"
+      table.isCostOfTraffic = true
     }
     let featured = layouts.indices.filter {
       $0 == 0 || layouts[$0].topology == runnerUp?.topology

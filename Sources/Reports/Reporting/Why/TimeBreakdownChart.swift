@@ -12,7 +12,7 @@ struct TimeBreakdownChart {
     let causes = outcomes.enumerated().map { index, outcome -> [Line] in
       let causes = MeasuredCauses(outcome, Scorecard(outcome))
       let blocks =
-        [causes.sentences.flatMap { frame.wrapped($0) }]
+        [causes.sentences(besides: []).flatMap { frame.wrapped($0) }]
         + causes.breakdowns.map { $0.lines(in: frame) } + [skippedRenewals(in: outcome)]
       return blocks.allSatisfy(\.isEmpty) ? [] : outcomes.scenarioHeading(index) + joined(blocks)
     }

@@ -1,6 +1,7 @@
 import FedsimControlPlane
 import FedsimControllers
 import FedsimFederation
+import FedsimJSON
 import FedsimPlans
 import FedsimSimKernel
 
@@ -79,6 +80,11 @@ extension Plan {
     }
     guard let federation else { return settings }
     settings["federation.preset"] = federation.system.name
+    if !federation.services.isEmpty,
+      (try? JSONParser.parseStrictly(Array(document.utf8)))?["services"] == nil
+    {
+      settings["federation.services"] = ""
+    }
     if federation.tracksReadiness {
       let placement = federation.placement
       settings["federation.placement.deletion"] = placement.deletion.rawValue
@@ -160,6 +166,10 @@ extension Plan {
       ),
       ("load.ignoreTTL", ignoring.map { UnitTable.percentage.text($0) }),
     ]
+    // With one service that users call, its name would only lengthen a sentence.
+    for load in callers where Set(callers.map(\.service)).count > 1 {
+      all += load.service.map { [("load.\(load.name).service", [services[$0].name])] } ?? []
+    }
     for service in services
     where !kubernetesServices.isEmpty || service.globalBalancer != nil || service.podRate != nil {
       let ttl = service.globalBalancer.map { durationText($0.timeToLive.nanoseconds) }
@@ -210,6 +220,9 @@ extension Plan {
       "localAPIServer": hitsAPIServer && all.contains { $0.usesLocalAPIServer && !$0.isManaged }
         ? ["true"] : [],
       "maxPods": all.map { "\($0.maxPods)" },
+      "autoscaler.nodeStart": all.compactMap(\.autoscaler).map {
+        durationText($0.nodeStart.nanoseconds)
+      },
       "largeZoneAbove": all.map { "\($0.largeZoneThreshold)" },
       "kubeletCalls": all.map { "\($0.kubeletCallLimit.perSecondText)/s" },
       "connectionTimeout": times(\.connectionTimeout), "balancer": all.map(\.balancing.rawValue),

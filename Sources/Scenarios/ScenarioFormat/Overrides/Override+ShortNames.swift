@@ -29,10 +29,10 @@ extension Override {
   }
 
   /// Returns the shortest paths to the objects that have a key `name`, in the sections that
-  /// `root` has. Faults and steps count only if nothing else has such a key.
+  /// `root` has. Faults and steps count only if nothing else has such a key, and services last.
   private static func parentPaths(ofKey name: String, in root: JSONNode) -> [[String]] {
     for sections in [
-      ["groups", "load", "federation", "kubernetes"], ["faults", "steps", "regions"],
+      ["groups", "load", "federation", "kubernetes"], ["faults", "steps", "regions"], ["services"],
     ] {
       var level = sections.filter { root[$0] != nil }.compactMap { key in
         ScenarioSchema.root.field(key)?.type.object.map { (path: [key], object: $0) }

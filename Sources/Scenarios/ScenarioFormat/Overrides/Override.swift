@@ -92,6 +92,7 @@ extension Override {
       return
     }
     let isWildcard = segment.text == Self.wildcard
+    if let object, object.field(segment.text) != nil { Self.expandShorthand(&node, to: object) }
     switch node.value {
     case .object(var members):
       node.value = .null
@@ -138,6 +139,17 @@ extension Override {
         "cannot set \(quoted(segment.text)) inside a value that is not an object or list",
         at: segment.span,
         label: "its parent is \(node.kindName)", related: [(node.caret, "the parent value")])
+    }
+  }
+
+  /// Replaces a value that stands for an `object`, as in `autoscaler: true` or in `globalBalancer:
+  /// route53`, with that object, so that one of its keys can be set.
+  private static func expandShorthand(_ node: inout JSONNode, to object: SchemaObject) {
+    switch node.value {
+    case .bool: node.value = .object([])
+    case .string where object.field("preset") != nil:
+      node.value = .object([JSONMember(key: "preset", keySpan: node.span, value: node)])
+    default: break
     }
   }
 

@@ -17,6 +17,8 @@ struct DowntimeTally: Sendable {
   /// The finished stages of the current gap, which may or may not turn out to be an outage.
   private var open: Durations = []
   private var current: (wait: Wait, since: SimTime)?
+  /// What held up the end of the latest outage; nil before the first.
+  private(set) var finalStage: DowntimeStage?
 
   /// Enters `wait` at `now`. The first stage of a gap extends back to `gapStart`.
   mutating func enter(_ wait: Wait, at now: SimTime, gapStart: SimTime) {
@@ -36,7 +38,11 @@ struct DowntimeTally: Sendable {
   /// of the time.
   mutating func count(from gapStart: SimTime, to end: SimTime, fallback: Wait) {
     let (last, since) = current ?? (fallback, gapStart)
-    for (wait, time) in open + [(last, end - since)] { Self.add(time, to: wait, in: &total) }
+    Self.add(end - since, to: last, in: &open)
+    for (wait, time) in open { Self.add(time, to: wait, in: &total) }
+    // Clients pass through these stages with each request, whatever else they wait for.
+    let isBrief = [.clientPause, .slowRequests, .lostRequest, .clientTimeout].contains(last.stage)
+    finalStage = isBrief ? open.max { $0.time < $1.time }?.wait.stage : last.stage
     discard()
   }
 

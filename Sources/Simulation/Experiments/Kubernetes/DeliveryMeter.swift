@@ -11,10 +11,13 @@ struct DeliveryMeter: Sendable {
     /// The total, and the length of the period in progress, in nanoseconds.
     private(set) var total: Int64 = 0
     private(set) var current: Int64 = 0
+    /// The cluster and the blocker of the latest second; nil if nothing was blocked in it.
+    private(set) var cause: Labels?
 
-    mutating func record(isBlocked: Bool) {
-      current = isBlocked ? current + 1_000_000_000 : 0
-      if isBlocked { total += 1_000_000_000 }
+    mutating func record(_ cause: Labels?) {
+      self.cause = cause
+      current = cause == nil ? 0 : current + 1_000_000_000
+      if cause != nil { total += 1_000_000_000 }
     }
   }
 
@@ -26,6 +29,8 @@ struct DeliveryMeter: Sendable {
   /// The time in which no cluster, and in which not every cluster, could be reached.
   private var whole: BlockedTime = BlockedTime()
   private var partly: BlockedTime = BlockedTime()
+  /// The clusters that were lost as a whole, and have not been able to deploy since.
+  private var lost: [ClusterID] = []
   /// The highest weights of the clusters that no change could reach, and that had a bad version.
   private var mostBlocked: Int = 0
   private var mostDefective: Int = 0
@@ -68,6 +73,9 @@ struct DeliveryMeter: Sendable {
         blocker =
           clusters[index].blocker(context.engine) ?? blocker
           ?? gitOps?.deliveryBlocker(of: index, clusters, context.engine)
+        if blocker != nil, lost.contains(cluster) || clusters[index].isWhollyDown(context.engine) {
+          blocker = .clusterLost
+        }
         isDefective = clusters[index].model.hasDefectiveDeployment
       }
       if let blocker {
@@ -76,14 +84,20 @@ struct DeliveryMeter: Sendable {
       }
       if isDefective == true { defective += weight }
     }
+    lost = found.filter { $0.blocker == .clusterLost }.map(\.cluster)
     for cluster in laterWaves(behind: closed, gitOps, context) { closed.insert(cluster) }
     let blocked = targets.filter { closed.contains($0.cluster) }
     mostBlocked = max(mostBlocked, blocked.reduce(0) { $0 + $1.weight })
     mostDefective = max(mostDefective, defective)
-    partly.record(isBlocked: !blocked.isEmpty)
-    whole.record(isBlocked: !blocked.isEmpty && blocked.count == targets.count)
-    guard let first = found.first else { return [] }
-    let labels = context.engine.plan.labels(cluster: first.cluster, kind: first.blocker.rawValue)
+    // A cluster that remains says more than one that is lost.
+    var main = found.first { $0.blocker != .clusterLost } ?? found.first
+    if main?.blocker == .clusterLost, blocked.count > found.count { main?.blocker = .earlierWave }
+    let cause = main.map {
+      context.engine.plan.labels(cluster: $0.cluster, kind: $0.blocker.rawValue)
+    }
+    partly.record(cause)
+    whole.record(blocked.count == targets.count ? cause : nil)
+    guard let first = main, let labels = cause else { return [] }
     context.engine.emit(.count(.deployPartlyBlockedBy, labels, 1_000_000_000))
     if whole.current > 0 { context.engine.emit(.count(.deployBlockedBy, labels, 1_000_000_000)) }
     return blocked.map { target in
@@ -127,9 +141,14 @@ struct DeliveryMeter: Sendable {
   func finish(_ engine: Engine) {
     guard !targets.isEmpty else { return }
     let total = targets.reduce(0) { $0 + $1.weight }
-    for (metric, time) in [(Metric.deployBlocked, whole), (.deployPartlyBlocked, partly)] {
+    let times: [(Metric, parts: Metric, BlockedTime)] = [
+      (.deployBlocked, .deployBlockedBy, whole),
+      (.deployPartlyBlocked, .deployPartlyBlockedBy, partly),
+    ]
+    for (metric, parts, time) in times {
       engine.emit(.count(metric, .none, time.total))
-      guard time.current > 0 else { continue }
+      guard let cause = time.cause else { continue }
+      engine.emit(.count(.stillBlockedBy, cause.with(outage: parts), 1))
       engine.emit(.count(.unrecovered, Labels.none.with(kind: metric.rawValue), time.current))
     }
     for (kind, weight) in [("controlPlane", mostBlocked), ("rollout", mostDefective)] {

@@ -13,13 +13,25 @@ struct ControlPlaneState: Sendable {
   var hasSlowDisk: Bool = false
   /// Whether a volume is still attached to a dead node.
   var holdsVolumes: Bool = false
-  /// The kubectl users who cannot reach any API server that is ready.
-  var cutOffUsers: [Int] = []
+  /// Whether the cluster is one of several, and has been lost as a whole.
+  var isLost: Bool = false
+  /// For each kubectl user, the fault of the network on the way to the API servers; nil for none.
+  var networkFaults: [Blocker?] = []
+  /// For each service, what keeps its newest Pending pod from a node; nil if nothing does.
+  var obstacles: [Blocker?] = []
+
+  func obstacle(to service: Int) -> Blocker? {
+    service < obstacles.count ? obstacles[service] : nil
+  }
 
   /// Returns why a command of `user` has failed; nil if this state does not explain it.
   func cause(ofFailureFor user: Int) -> Blocker? {
-    if let blocker, blocker.stopsAPI { return blocker }
-    return cutOffUsers.contains(user) ? .partition : hasSlowDisk ? .slowDisk : nil
+    if isLost { return .clusterLost }
+    let network = user < networkFaults.count ? networkFaults[user] : nil
+    // Elections and restarts follow from a bad link between the members.
+    let isSymptom = network != .partition && [.etcdElection, .apiServers].contains(blocker)
+    if let blocker, blocker.stopsAPI { return isSymptom ? network ?? blocker : blocker }
+    return network == .partition || !hasSlowDisk ? network : .slowDisk
   }
 }
 
@@ -30,13 +42,13 @@ extension HostedCluster {
   /// Passes the state of the cluster to its services and its observer, and the usage of the
   /// services' pods to the cluster. It is called once a second.
   mutating func sampleState(_ context: inout ClientContext) {
-    let users = layout.userLocations
+    let blocker = blocker(context.engine)
+    isLost = isLost ? blocker != nil : isWhollyDown(context.engine)
     let state = ControlPlaneState(
-      blocker: blocker(context.engine), hasSlowDisk: hasSlowDisk(context.engine),
-      holdsVolumes: model.holdsVolumes,
-      cutOffUsers: (0..<users.count).filter {
-        !isReachable(from: users.lowerBound + $0, context.engine)
-      })
+      blocker: blocker, hasSlowDisk: hasSlowDisk(context.engine), holdsVolumes: model.holdsVolumes,
+      isLost: isLost,
+      networkFaults: layout.userLocations.map { networkFault(from: $0, context.engine) },
+      obstacles: obstacles(context.engine))
     context.endpoints.setState(state, of: index)
     context.emit(.controlPlaneSampled(cluster: index, state))
     if context.engine.plan.kubernetesServices.contains(where: {
@@ -51,6 +63,35 @@ extension HostedCluster {
       }
       let pods = context.endpoints.podStates(of: service, in: index)
       model.recordUsage(context.queues.scrape(pods, at: context.now), of: service)
+    }
+  }
+
+  /// Returns whether the cluster is one of several, and none of its machines runs.
+  func isWhollyDown(_ engine: Engine) -> Bool {
+    engine.plan.kubernetes.count > 1 && layout.workers.allSatisfy(stoppedNodes.contains)
+      && blocker(engine) == .controlPlaneDown
+  }
+
+  private func networkFault(from location: Int, _ engine: Engine) -> Blocker? {
+    guard isReachable(from: location, engine) else { return .partition }
+    guard !engine.activeLinkFaults.isEmpty else { return nil }
+    let machines = layout.locations.prefix(layout.machineCount).map(\.region)
+    return engine.linkFault(among: machines + [layout.locations[location].region])
+  }
+
+  /// Returns what keeps the newest Pending pod of each service from a node. Only the cause of an
+  /// overload needs that for a service that still has pods.
+  private func obstacles(_ engine: Engine) -> [Blocker?] {
+    let objects = model.objects
+    return layout.services.indices.map { service in
+      let id = layout.deploymentID(ofService: service)
+      guard let deployment = objects[id]?.deployment, deployment.readyPods < deployment.replicas,
+        deployment.readyPods == 0 || engine.plan.kubernetesServices[service].podRate != nil
+      else { return nil }
+      let pending = objects.pods(of: id).lazy.compactMap { objects[$0]?.pod }.last {
+        $0.node == nil && !$0.isTerminating
+      }
+      return pending.flatMap { diagnosis.blocker(of: $0, in: objects) }
     }
   }
 

@@ -50,6 +50,9 @@ struct HostedCluster: Sendable {
   var addOnLeader: Int?
   /// The nodes that have lost power, and have not started their pods again. Never iterated.
   private(set) var stoppedNodes: Set<Int> = []
+  /// Whether the cluster is one of several, has lost all of its machines, and does not work yet.
+  var isLost: Bool = false
+  let diagnosis: SchedulingDiagnosis
   /// The faults in force that keep the GitOps controller's pod crashed. Never iterated.
   var agentFaults: Set<Int> = []
   /// The machine whose API server the add-on uses, and whether that server is ready.
@@ -72,21 +75,14 @@ struct HostedCluster: Sendable {
 
   /// Creates the cluster `index` of the plan, opens its paths and stores its objects in etcd.
   init(_ index: Int, _ context: inout ClientContext) {
-    let whole = context.engine.plan
-    var plan = whole.kubernetes[index]
-    // A hub has divided the replicas by now.
-    for (service, own) in (whole.federation?.services ?? []).enumerated().prefix(
-      plan.services.count)
-    where own.replicas != nil {
-      plan.services[service].replicas =
-        context.federation?.pods.wanted[ServiceID(service)][ClusterID(plan.group)] ?? 0
-    }
+    let (whole, plan) = (context.engine.plan, Self.plan(ofCluster: index, context))
     (agentMachine, addOnLeader) = (
       plan.leaderMachine, plan.addOns?.election == nil ? nil : plan.leaderMachine
     )
     hasLocalApplier = context.isFederated || whole.gitOps?.settings.isCentral == false
     let etcd = context.engine.groups[ClusterID(plan.group)]
     (self.index, group, layout) = (index, ClusterID(plan.group), plan.layout(of: etcd.plan))
+    diagnosis = SchedulingDiagnosis(layout, plan.settings)
     loads = context.loads.indices.filter {
       whole.loads[$0].apiServerZone != nil && whole.loads[$0].group == plan.group
     }
@@ -140,6 +136,17 @@ struct HostedCluster: Sendable {
     context.endpoints.addCluster(group, etcd.plan.name, layout, objects: objects)
     context.emit(.kubernetesBegan(cluster: index, objects))
     if hasLocalApplier { model.connect(.local, from: agentMachine, at: .zero) }
+  }
+
+  /// Returns the plan of a cluster with the replicas that a hub has given it.
+  private static func plan(ofCluster index: Int, _ context: ClientContext) -> KubernetesPlan {
+    var plan = context.engine.plan.kubernetes[index]
+    let services = (context.engine.plan.federation?.services ?? []).prefix(plan.services.count)
+    for (service, own) in services.enumerated() where own.replicas != nil {
+      plan.services[service].replicas =
+        context.federation?.pods.wanted[ServiceID(service)][ClusterID(plan.group)] ?? 0
+    }
+    return plan
   }
 
   /// Schedules an event of this cluster. It is mutating only to avoid a copy of `self`.

@@ -6,16 +6,13 @@ import FedsimSimKernel
 
 /// Measures the API, the managers and the rollouts of one Kubernetes cluster.
 struct KubernetesObserver: Sendable {
-  /// The gap between two successful writes from which a user counts as unable to write.
-  private static let downtimeThreshold: SimDuration = .seconds(5)
-
   private let plan: KubernetesPlan
   private let layout: KubernetesLayout
   private var recorder: KubernetesRecorder
   private var pods: PodObserver
   private var nodePool: NodePoolObserver
-  /// The time of each user's last successful write; nil before the measured period.
-  private var lastWrites: [SimTime?]
+  /// The downtime of each user.
+  private var gaps: [WriteGapMeter]
   /// The start of the outage of each user who has not written since a recovery. Never iterated.
   private var recoveringSince: [Int: SimTime] = [:]
   /// The user and the start of the latest create of each ConfigMap. Never iterated.
@@ -39,7 +36,7 @@ struct KubernetesObserver: Sendable {
     pods = PodObserver(objects, layout, plan.settings, &recorder)
     nodePool = NodePoolObserver(objects, layout, plan.settings, &recorder)
     rollouts = RolloutObserver(stepNames: whole.steps.map(\.text))
-    lastWrites = plan.userRegions.map { _ in nil }
+    gaps = plan.userRegions.map { [recorder] in WriteGapMeter(recorder.labels(region: $0)) }
     callLabels = plan.userRegions.map { _ in [:] }
     commandsInFault = plan.userRegions.map { _ in (0, 0) }
     for metric in [Metric.apiRestarts, .informerLists, .informerListBytes] {
@@ -72,6 +69,7 @@ struct KubernetesObserver: Sendable {
 
   mutating func record(_ state: ControlPlaneState, at now: SimTime) {
     self.state = state
+    for user in gaps.indices { gaps[user].sample(state.cause(ofFailureFor: user)) }
     guard let obstacle = pods.sample(state, at: now), state.blocker == nil else { return }
     rollouts.recordWait(for: obstacle)
   }
@@ -102,8 +100,8 @@ struct KubernetesObserver: Sendable {
     case .podCrashed(let pod, let isCrashed): pods.setCrashed(isCrashed, pod: pod, &recorder)
     case .evictedPodStopped(let pod): pods.recordStop(ofEvicted: pod, &recorder)
     case .restored(let changes):
-      for user in lastWrites.indices where recoveringSince[user] == nil {
-        recoveringSince[user] = recorder.troubleStart(after: lastWrites[user] ?? .zero)
+      for user in gaps.indices where recoveringSince[user] == nil {
+        recoveringSince[user] = recorder.troubleStart(after: gaps[user].lastWrite ?? .zero)
       }
       pods.restore(changes.filter { !isOfGitOpsController($0) }, &recorder)
     case .taintsRestricted(let reasons): pods.setRestrictions(reasons, &recorder)
@@ -177,6 +175,7 @@ struct KubernetesObserver: Sendable {
     recorder.count(.apiFailed, labels.with(kind: failure.rawValue))
     recorder.series.add(1, to: .apiFailed, labels, at: began)
     if isInFault { commandsInFault[user].failed += 1 }
+    gaps[user].latestFailure = failure
     let cause = state.cause(ofFailureFor: user)?.rawValue ?? failure.rawValue
     recorder.count(.apiRootCauses, labels.with(kind: cause))
   }
@@ -185,7 +184,9 @@ struct KubernetesObserver: Sendable {
     _ action: UserAction, by user: Int, began: SimTime, _ response: APIResponse,
     _ engine: Engine
   ) {
-    if action.isWrite { recordWrite(by: user, engine) }
+    if action.isWrite, engine.isMeasuring {
+      gaps[user].recordWrite(at: recorder.now, into: &recorder.records)
+    }
     if action.isWrite, let since = recoveringSince.removeValue(forKey: user) {
       let labels = recorder.labels(region: plan.userRegions[user])
       recorder.sample(.apiRecoveredAfter, labels, since: min(since, began))
@@ -212,17 +213,6 @@ struct KubernetesObserver: Sendable {
     recorder.records.sample(metric, labels, (recorder.now - began).nanoseconds, phase: phase)
   }
 
-  private mutating func recordWrite(by user: Int, _ engine: Engine) {
-    guard engine.isMeasuring else { return }
-    // Slow writes still end at their usual intervals, except for the first.
-    if let last = lastWrites[user], recorder.now - last > Self.downtimeThreshold {
-      recorder.count(
-        .apiDowntime, recorder.labels(region: plan.userRegions[user]),
-        (recorder.now - last).nanoseconds)
-    }
-    lastWrites[user] = recorder.now
-  }
-
   private mutating func recordTimeWithoutManager(_ kind: ManagerKind) {
     let start = recorder.troubleStart(after: lastRenewals[kind] ?? .zero)
     recorder.count(
@@ -239,13 +229,9 @@ struct KubernetesObserver: Sendable {
     rollouts.finish(&recorder) { [pods] in pods.obstacle(to: $0, at: end) }
     pods.finish(&recorder)
     nodePool.finish(&recorder)
-    for user in lastWrites.indices {
+    for user in gaps.indices {
       let labels = recorder.labels(region: plan.userRegions[user])
-      let last = lastWrites[user] ?? min(engine.measuredFrom, end)
-      if end - last > Self.downtimeThreshold {
-        recorder.count(.apiDowntime, labels, (end - last).nanoseconds)
-        recorder.records.markUnrecovered(.apiDowntime, labels, age: end - last)
-      }
+      gaps[user].finish(from: min(engine.measuredFrom, end), to: end, into: &recorder.records)
       let (all, failed) = commandsInFault[user]
       guard all > 0 else { continue }
       recorder.records.add(labels, [.apiCommands: all, .apiFailed: failed], phase: .fault)

@@ -13,11 +13,13 @@ struct KubernetesRecorder: Sendable {
   var series: RunSeries
   private let cluster: String
   private let regions: [String]
+  private let services: [String]
   /// The labels of the cluster alone, followed by those of each region. Every pod needs them.
   private var plainLabels: [Labels] = []
   private let windows: [ExpectRule.Window?]
 
   init(_ plan: Plan, group: Int) {
+    services = plan.kubernetesServices.map(\.name)
     (cluster, regions) = (plan.groups[group].name, plan.regions.map(\.name))
     windows = Windows(plan).all
     series = RunSeries(until: .zero + plan.duration)
@@ -25,6 +27,8 @@ struct KubernetesRecorder: Sendable {
   }
 
   func labels(region: Int? = nil) -> Labels { plainLabels[(region ?? -1) + 1] }
+
+  func labels(service: Int) -> Labels { labels([.service: services[service]]) }
 
   func labels(region: Int? = nil, _ others: KeyValuePairs<LabelName, String>) -> Labels {
     Labels(

@@ -33,18 +33,24 @@ extension PodObserver {
 
   mutating func endStop(of id: ObjectID, _ recorder: inout KubernetesRecorder) {
     guard let pod = stopped.removeValue(forKey: id) else { return }
-    let (labels, node) = (labels(of: pod.node, recorder), nodes[pod.node])
+    let labels = labels(of: pod.node, recorder)
     recorder.series.add(-1, to: .podsStopped, recorder.labels(), at: recorder.now, isLevel: true)
     recorder.sample(.podsStoppedFor, labels, since: pod.since)
+    let course = course(of: pod)
+    if course.nodeReturned != .distantFuture {
+      recorder.sample(.podsRestartDelay, labels, since: course.nodeReturned)
+    }
+    outages.recordOutage(course, of: layout.service(ofDeployment: pod.deployment), at: recorder.now)
+  }
+
+  private func course(of pod: StoppedPod) -> PodOutages.Course {
     var course = pod.course ?? course(on: pod.node, of: pod.deployment, since: pod.since)
     course.incident.began = pod.since
     course.hasCrashed = pod.hasCrashed
-    if pod.course == nil, node.offSince == nil, !pod.hasCrashed {
-      recorder.sample(.podsRestartDelay, labels, since: node.onSince)
-      course.nodeReturned = node.onSince
+    if pod.course == nil, nodes[pod.node].offSince == nil, !pod.hasCrashed {
+      course.nodeReturned = nodes[pod.node].onSince
     }
-    let isOfService = layout.service(ofDeployment: pod.deployment) != nil
-    outages.recordOutage(course, isOfService: isOfService, at: recorder.now)
+    return course
   }
 
   /// Returns how far a pod of `deployment` on `node` has got toward its eviction since `start`.
@@ -94,6 +100,21 @@ extension PodObserver {
     return isLost ? "lostNodes" : nil
   }
 
+  /// Records the stage of the oldest of the `open` outages, and of the oldest of each service.
+  private func recordRemainingStages(of open: [StoppedPod], _ recorder: inout KubernetesRecorder) {
+    func record(_ pods: [StoppedPod], as metric: Metric, _ labels: Labels) {
+      guard let oldest = pods.min(by: { $0.since < $1.since }),
+        let stage = outages.currentStage(of: course(of: oldest), at: recorder.now)
+      else { return }
+      recorder.records.markStillBlocked(metric, labels.with(kind: stage))
+    }
+    record(open, as: .podOutageStage, recorder.labels())
+    for service in layout.services.indices {
+      let own = open.filter { $0.deployment == layout.deploymentID(ofService: service) }
+      record(own, as: .serviceOutageStage, recorder.labels(service: service))
+    }
+  }
+
   /// Closes the measurements that are in progress at the end of the run.
   mutating func finish(_ recorder: inout KubernetesRecorder) {
     var missing = 0
@@ -116,6 +137,7 @@ extension PodObserver {
       recorder.records.markUnrecovered(
         .podsStoppedFor, recorder.labels(), age: recorder.now - since)
     }
+    recordRemainingStages(of: open, &recorder)
     recorder.count(.podsMissing, recorder.labels(), Int64(missing))
     for node in nodes.indices {
       endSilence(of: node, &recorder)

@@ -31,9 +31,12 @@ struct PodOutages: Sendable {
   /// The stages of the slowest replacement, and of the longest outage of a stopped pod.
   private var slowest: [OutageStage] = []
   private var longest: (isOfService: Bool, stages: [OutageStage]) = (false, [])
+  /// The stages of the longest outage of a pod of each service.
+  private var longestByService: [[OutageStage]]
 
   init(_ layout: KubernetesLayout, _ settings: KubernetesSettings) {
     (self.settings, diagnosis) = (settings, SchedulingDiagnosis(layout, settings))
+    longestByService = layout.services.map { _ in [] }
   }
 
   /// Records the state of the cluster, and returns what keeps its newest Pending pod from a node.
@@ -43,13 +46,9 @@ struct PodOutages: Sendable {
     let blocker = state.blocker
     pending.removeAll { objects[$0]?.pod.map { $0.node != nil || $0.isTerminating } ?? true }
     let pod = pending.last.flatMap { objects[$0]?.pod }
-    let obstacle: Blocker? =
-      switch pod.flatMap({ diagnosis.obstacle(to: $0, in: objects) }) {
-      case .noRoom: settings.autoscaler == nil ? .noRoom : .newNode
-      case .spread: .spread
-      case .volumeZone: .volumeZone
-      case nil: state.holdsVolumes ? .volumeDetach : nil
-      }
+    let obstacle =
+      pod.flatMap { diagnosis.blocker(of: $0, in: objects) }
+      ?? (state.holdsVolumes ? .volumeDetach : nil)
     let isTakeover = blocker == .manager || blocker == .etcdElection
     controlPlane.enter(
       isTakeover ? "takeover" : blocker == .scheduler ? nil : blocker?.rawValue, at: now)
@@ -67,7 +66,17 @@ struct PodOutages: Sendable {
     }
   }
 
-  mutating func recordOutage(_ course: Course, isOfService: Bool, at now: SimTime) {
+  /// Returns the stage in which a pod is that has not been replaced yet.
+  func currentStage(of course: Course, at now: SimTime) -> String? {
+    stages(course, until: now).last { $0.to > $0.from }?.name
+  }
+
+  /// Records the outage of a pod, which belongs to `service` unless that is nil.
+  mutating func recordOutage(_ course: Course, of service: Int?, at now: SimTime) {
+    if let service, now - course.incident.began > Self.length(of: longestByService[service]) {
+      longestByService[service] = stages(course, until: now)
+    }
+    let isOfService = service != nil
     guard
       isOfService == longest.isOfService
         ? now - course.incident.began > Self.length(of: longest.stages) : isOfService
@@ -88,16 +97,18 @@ struct PodOutages: Sendable {
     if end < now, incident.tainted > end,
       end - incident.began <= settings.nodeGrace + settings.toleration
     {
-      return [
+      return withoutNodes.overlaid(on: [
         OutageStage(name: Blocker.noPower.rawValue, from: incident.began, to: end),
         OutageStage(name: Blocker.podRestart.rawValue, from: end, to: now),
-      ]
+      ])
     }
     let marked = min(incident.marked, end)
     // The grace period ends with the next pass of the node controller, at most 10 s later.
     let isQueued = marked - incident.takeover > settings.nodeGrace + .seconds(10)
+    // An eviction does not free the name of a StatefulSet's pod, so its timers delay nothing.
+    let removal = course.removal ?? (course.isStateful ? Blocker.oldPod.rawValue : nil)
     let untilEviction: [(String, SimTime)] =
-      course.removal.map {
+      removal.map {
         [("takeover", incident.takeover), ("grace", marked), ($0, course.evicted)]
       }
       ?? [
@@ -124,14 +135,31 @@ struct PodOutages: Sendable {
   }
 
   func finish(_ recorder: inout KubernetesRecorder) {
-    for (metric, stages) in [(Metric.replacementStage, slowest), (.podOutageStage, longest.stages)]
-    {
+    func record(_ stages: [OutageStage], as metric: Metric, _ labels: Labels) {
       for stage in stages {
-        let time = (stage.to - stage.from).nanoseconds
-        recorder.count(metric, recorder.labels([.kind: stage.name]), time)
+        recorder.count(metric, labels.with(kind: stage.name), (stage.to - stage.from).nanoseconds)
       }
+      guard metric != .replacementStage, let start = stages.first?.from else { return }
+      recorder.count(.podOutageStart, labels, start.nanoseconds)
     }
-    guard let start = longest.stages.first?.from else { return }
-    recorder.count(.podOutageStart, recorder.labels(), start.nanoseconds)
+    record(slowest, as: .replacementStage, recorder.labels())
+    record(longest.stages, as: .podOutageStage, recorder.labels())
+    for (service, stages) in longestByService.enumerated() {
+      record(stages, as: .serviceOutageStage, recorder.labels(service: service))
+    }
+  }
+}
+
+extension SchedulingDiagnosis {
+  /// Returns what keeps `pod` from being bound to a node; nil if a node could take it.
+  func blocker(of pod: APIObject.Pod, in objects: ObjectCache) -> Blocker? {
+    switch obstacle(to: pod, in: objects) {
+    case .noRoom: .noRoom
+    case .newNode: .newNode
+    case .nodeLimit: .nodeLimit
+    case .spread: .spread
+    case .volumeZone: .volumeZone
+    case nil: nil
+    }
   }
 }

@@ -14,11 +14,26 @@ struct CallMetrics: Sendable {
     var latency: Histogram = Histogram()
   }
 
+  /// What a failed call is blamed on.
+  private struct RootCause: Equatable, Sendable {
+    let kind: String
+    let service: Int
+
+    init(_ failure: CallAttempt.Failure) {
+      kind = failure.blocker?.rawValue ?? failure.cause.rawValue
+      service = failure.service
+    }
+
+    func added(to labels: [Labels.Pair], _ plan: Plan) -> Labels {
+      Labels(labels + [.init(.kind, kind), .init(.service, plan.services[service].name)])
+    }
+  }
+
   private struct LoadMeasurements: Sendable {
     let region: Int
     /// The time after which every call has ended.
     let longestCall: SimDuration
-    var meter: ObjectiveMeter
+    var meter: ObjectiveMeter<RootCause>
     /// The counts by index in `Windows.all`. The latencies of the whole run are those by phase.
     var counts: [Counts]
     var latencies: [Histogram] = RunPhase.allCases.map { _ in Histogram() }
@@ -79,11 +94,11 @@ struct CallMetrics: Sendable {
     }
     switch call.outcome {
     case .pending: break
-    case .failed:
-      own.meter.record(began: call.began, succeeded: false)
+    case .failed(let failure):
+      own.meter.record(began: call.began, failure: RootCause(failure))
       series?.recordFailure(due: call.began, in: own.region)
     case .answered:
-      own.meter.record(began: call.began, succeeded: true)
+      own.meter.record(began: call.began, failure: nil)
       own.latencies[call.phase.index].record(latency)
       series?.record(
         latency: latency, metric: ClientMetrics.callLatencyIndex, due: call.began, in: own.region,
@@ -106,6 +121,12 @@ struct CallMetrics: Sendable {
           .callOutageShare: outage.downtime > .zero ? outage.failed * 1_000_000 / outage.calls : 0,
         ])
       records.markUnrecovered(.callDowntime, Labels(region), age: outage.unrecovered)
+      for (cause, time) in outage.causes.parts where time > .zero {
+        records.count(.callDowntimeBy, cause.added(to: labels.pairs, plan), time.nanoseconds)
+      }
+      if let cause = outage.remainingCause {
+        records.markStillBlocked(.callDowntimeBy, cause.added(to: labels.pairs, plan))
+      }
       for (phase, latency) in zip(RunPhase.allCases, own.latencies) where series != nil {
         records.add(.callLatency, labels, latency, phase: phase)
         own.counts[0].latency.merge(latency)
@@ -135,8 +156,7 @@ struct CallMetrics: Sendable {
           ]
           records.count(.callFailures, Labels(region + pairs), count, window: window)
           guard window == nil, count > 0 else { continue }
-          let cause = failure.blocker?.rawValue ?? failure.cause.rawValue
-          records.count(.callRootCauses, Labels(region + [pairs[1]]).with(kind: cause), count)
+          records.count(.callRootCauses, RootCause(failure).added(to: region, plan), count)
         }
       }
     }

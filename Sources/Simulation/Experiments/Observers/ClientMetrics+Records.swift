@@ -128,6 +128,9 @@ extension ClientMetrics {
       let pairs = labels.pairs + (kind.map { [.init(.operation, $0)] } ?? [])
       records.add(Labels(pairs), [.unserved: meter.downtime.nanoseconds])
       records.markUnrecovered(.unserved, Labels(pairs), age: meter.unrecovered)
+      if meter.unrecovered > .zero, let stage = meter.stages.finalStage {
+        records.markStillBlocked(.downtimeStage, Labels(pairs).with(kind: stage.rawValue))
+      }
       for (wait, time) in meter.stages.total {
         let stage = [
           Labels.Pair(.kind, wait.stage.rawValue), .init(.to, members[wait.member.number]),

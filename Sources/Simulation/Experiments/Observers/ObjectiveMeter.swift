@@ -9,7 +9,9 @@ import FedsimSimKernel
 /// Two corrections keep its length from depending on the rate of calls. A recovery that is shorter
 /// than a group does not count. The first and the last failure are on average one gap between
 /// failures away from the real ends, so a period that has ended gets two such gaps more.
-struct ObjectiveMeter: Sendable {
+///
+/// The time up to the failures of a second counts for the cause that most of them have.
+struct ObjectiveMeter<Cause: Equatable & Sendable>: Sendable {
   private struct Tally: Sendable {
     var calls: Int64 = 0
     var failed: Int64 = 0
@@ -25,6 +27,9 @@ struct ObjectiveMeter: Sendable {
     var recoveredCalls: Int64 = 0
     /// The longest other time between two failures in different seconds.
     var longestPause: SimDuration = .zero
+    /// The parts of `length`, and the cause of the first second with failures.
+    var causes: TimeByCause<Cause> = TimeByCause()
+    var firstCause: Cause?
 
     /// The calls from the second of the first failure to that of the last, without recoveries.
     var spanned: Int64 { calls - before - after - recoveredCalls }
@@ -36,12 +41,15 @@ struct ObjectiveMeter: Sendable {
       let (first, last) = (failed == 0 ? calls + other.before : before, after)
       if failed == 0 {
         endedRecovery = other.endedRecovery
+        firstCause = other.firstCause
       } else if let calls = other.endedRecovery {
         recoveredFor += other.firstFailure - lastFailure
         recoveredCalls += calls
-      } else if other.failed > 0 {
+      } else if let cause = other.firstCause {
         longestPause = max(longestPause, other.firstFailure - lastFailure)
+        causes.add(other.firstFailure - lastFailure, to: cause)
       }
+      causes.add(other.causes)
       recoveredFor += other.recoveredFor
       recoveredCalls += other.recoveredCalls
       longestPause = max(longestPause, other.longestPause)
@@ -67,21 +75,29 @@ struct ObjectiveMeter: Sendable {
     var unrecovered: SimDuration = .zero
     /// The time by which `downtime` could differ if there were many more calls.
     var uncertainty: SimDuration = .zero
+    /// The parts of `downtime`.
+    var causes: TimeByCause<Cause> = TimeByCause()
+    /// The main cause in the last seconds of a period that has not ended; otherwise nil.
+    var remainingCause: Cause?
   }
 
-  private static let leastCalls: Int64 = 200
+  private static var leastCalls: Int64 { 200 }
   /// A period counts as ended once this many calls would have failed at its rate, and none has.
   /// The chance of that during the period is below 1%.
-  private static let missedFailures: Int64 = 5
+  private static var missedFailures: Int64 { 5 }
   /// The calls in an outage that is just noticed: one that fails a tenth of them, and so the three
   /// that take a group below 99%.
-  private static let shortestOutage: Int64 = 30
+  private static var shortestOutage: Int64 { 30 }
+  /// The number of seconds with failures from which the cause at the end of a run is taken.
+  private static var recentSeconds: Int { 7 }
 
   /// The share of calls that should succeed, in parts per million.
   private let objective: Int64
   /// The seconds in which calls that have not ended may have begun, and the number of the first.
   private var seconds: [Tally] = []
   private var firstSecond: Int = 0
+  /// The causes of the latest seconds with failures.
+  private var recentCauses: [Cause] = []
   private var recoveries: RecoveryDetector = RecoveryDetector()
   private var group: Tally = Tally()
   /// The groups that have missed the objective since the last that met it.
@@ -94,16 +110,21 @@ struct ObjectiveMeter: Sendable {
 
   init(objective: Int64) { self.objective = objective }
 
-  mutating func record(began: SimTime, succeeded: Bool) {
+  /// Records a call, which has succeeded if `failure` is nil.
+  mutating func record(began: SimTime, failure: Cause?) {
     let index = Int(began.nanoseconds / 1_000_000_000) - firstSecond
     precondition(index >= 0, "a call ended after its second had been judged")
     calls += 1
     firstCall = min(firstCall, began)
     lastCall = max(lastCall, began)
     while seconds.count <= index { seconds.append(Tally()) }
-    seconds[index].add(
-      succeeded
-        ? Tally(calls: 1) : Tally(calls: 1, failed: 1, firstFailure: began, lastFailure: began))
+    guard let failure else {
+      seconds[index].calls += 1
+      return
+    }
+    seconds[index].add(Tally(calls: 1, failed: 1, firstFailure: began, lastFailure: began))
+    // Until the second is closed, each failure is one vote for its cause.
+    seconds[index].causes.add(.seconds(1), to: failure)
   }
 
   /// Judges the calls that began before `time`, all of which must have been recorded.
@@ -111,6 +132,12 @@ struct ObjectiveMeter: Sendable {
     let count = max(0, Int(time.nanoseconds / 1_000_000_000) - firstSecond)
     for var second in seconds.prefix(count) {
       second.endedRecovery = recoveries.record(calls: second.calls, failed: second.failed)
+      if let cause = second.causes.largest {
+        second.firstCause = cause
+        second.causes = TimeByCause()
+        second.causes.add(second.length, to: cause)
+        recentCauses = recentCauses.suffix(Self.recentSeconds - 1) + [cause]
+      }
       group.append(second)
       if group.calls >= Self.leastCalls { judgeGroup() }
     }
@@ -136,6 +163,7 @@ struct ObjectiveMeter: Sendable {
     guard period.failed > 0 else { return }
     let meanGap = period.length / max(1, period.failed - 1)
     result.downtime += period.length + (hasRecovered ? meanGap * 2 : .zero)
+    result.causes.add(period.causes)
     // The ends are known to about one gap, and the longest pause may hide a recovery.
     result.uncertainty += period.longestPause + meanGap
     (result.calls, result.failed) = (result.calls + period.spanned, result.failed + period.failed)
@@ -152,6 +180,9 @@ struct ObjectiveMeter: Sendable {
     {
       (period, result.unrecovered) = (last, last.length)
       endPeriod(hasRecovered: false)
+      var votes = TimeByCause<Cause>()
+      for cause in recentCauses.reversed() { votes.add(.seconds(1), to: cause) }
+      result.remainingCause = result.unrecovered > .zero ? votes.largest : nil
     } else {
       judgeGroup()
       endPeriod()
@@ -159,6 +190,7 @@ struct ObjectiveMeter: Sendable {
     guard calls > 1 else { return result }
     let span = lastCall - firstCall
     result.downtime = min(result.downtime, span)
+    result.causes = result.causes.scaled(to: result.downtime)
     if result.downtime == .zero {
       result.uncertainty = min(span, span / (calls - 1) * Self.shortestOutage)
     }

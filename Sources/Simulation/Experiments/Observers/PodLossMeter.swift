@@ -34,7 +34,7 @@ struct PodLossMeter: Sendable {
   }
 
   mutating func finish(at end: SimTime, _ labels: Labels, into records: inout RunRecords) {
-    records.markUnrecovered(.capacityLostFor, .none, age: end - (since ?? end))
+    records.markUnrecovered(.capacityLostFor, labels, age: end - (since ?? end))
     endPeriod(at: end)
     records.add(labels, [.capacityLost: highestShare, .capacityLostFor: longest.nanoseconds])
   }

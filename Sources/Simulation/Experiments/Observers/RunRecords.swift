@@ -33,6 +33,11 @@ struct RunRecords: Sendable {
     counters[key] = max(counters[key] ?? 0, age.nanoseconds)
   }
 
+  /// Records which of the `parts` of an outage is in progress when the run ends.
+  mutating func markStillBlocked(_ parts: Metric, _ labels: Labels) {
+    counters[MetricSeriesKey(metric: .stillBlockedBy, labels: labels.with(outage: parts))] = 1
+  }
+
   /// Adds one value to a distribution.
   mutating func sample(
     _ metric: Metric, _ labels: Labels, _ value: Int64, window: ExpectRule.Window? = nil,

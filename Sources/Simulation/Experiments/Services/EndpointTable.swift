@@ -43,6 +43,8 @@ struct EndpointTable: Sendable {
     var hasStarted: Bool = false
     var isTerminating: Bool = false
     var isEvicted: Bool = false
+    /// Whether its object was deleted after an eviction.
+    var wasEvicted: Bool = false
     var hasCrashed: Bool = false
     /// Whether it answers every call with an error.
     var isFaulty: Bool = false
@@ -276,6 +278,7 @@ struct EndpointTable: Sendable {
     {
       losses[service] += 1
     }
+    pod.wasEvicted = pod.wasEvicted || object == nil && pod.isEvicted
     pod.isEvicted = object?.isDisrupted == true
     // A kubelet deletes the object when it begins the shutdown. Only a restore of etcd undoes that.
     if object == nil {

@@ -22,15 +22,17 @@ extension ServiceClients {
     }
     switch failure.cause {
     case .deadPod:
-      return call.server.pod.flatMap { context.endpoints.blocker(ofDeadPod: $0) }
+      guard let pod = call.server.pod else { return nil }
+      let table = context.endpoints
+      return blocker(ofVolumesOf: failure.service, in: table.cluster(ofPod: pod), table)
+        ?? table.blocker(ofDeadPod: pod)
     case .overload:
       if isOverloadedByKeptConnections(call, context) { return .unevenConnections }
-      guard let most = services[failure.service].maxReplicas, let pod = call.server.pod else {
-        return nil
+      return call.server.pod.flatMap {
+        blocker(
+          ofShortageOf: failure.service, in: context.endpoints.cluster(ofPod: $0), context.endpoints
+        )
       }
-      let cluster = context.endpoints.cluster(ofPod: pod)
-      let running = capacity.runningCount(of: failure.service, in: cluster, context.endpoints)
-      return running >= most ? nil : context.endpoints.states[cluster].blocker ?? .podAutoscaler
     case .timeout:
       let places = [call.entryPlace, call.server.place, call.backend?.place ?? call.server.place]
       let regions =
@@ -45,11 +47,54 @@ extension ServiceClients {
         return .evictedByHub
       }
       guard failure.cause == .noEndpoint else { return nil }
-      return context.endpoints.blocker(
-        ofEmpty: failure.service, in: site.cluster, isStateful: services[failure.service].hasVolumes
-      )
+      return blocker(ofVolumesOf: failure.service, in: site.cluster, context.endpoints)
+        ?? context.endpoints.blocker(ofEmpty: failure.service, in: site.cluster)
     default: return nil
     }
+  }
+
+  /// Returns why a service with volumes has no running pod that callers in `cluster` could use; nil
+  /// if it has one, or if its volumes are not the reason. No timer of a Deployment's pod applies.
+  private func blocker(ofVolumesOf service: Int, in cluster: Int, _ table: EndpointTable)
+    -> Blocker?
+  {
+    guard services[service].hasVolumes, cluster < table.states.count else { return nil }
+    let all = table.podsByService[service]
+    let own = all.filter { table.cluster(ofPod: $0) == cluster }
+    let pods = own.isEmpty ? all : own
+    guard !pods.contains(where: table.isRunning),
+      let last = pods.last(where: { table.pods[$0].hasStarted }),
+      !table.nodes[table.pods[last].node].hasPower
+    else { return nil }
+    let (place, home) = (table.place(ofPod: last), table.cluster(ofPod: last))
+    let neighbors = table.sites[table.siteOfPlace[place]].runningNodes
+    guard neighbors.contains(where: { table.nodes[$0].place == place }) else {
+      return table.replicas[service].reduce(0, +) == 1 ? .onlyReplica : .volumeZone
+    }
+    guard home < table.states.count else { return nil }
+    if table.states[home].holdsVolumes { return .volumeDetach }
+    return table.pods[last].stopsAt == .distantFuture ? .oldPod : nil
+  }
+
+  /// Returns why `service` does not get the further pods that it needs in `cluster`; nil if nobody
+  /// asks for any.
+  private func blocker(ofShortageOf service: Int, in cluster: Int, _ table: EndpointTable)
+    -> Blocker?
+  {
+    guard cluster < table.states.count else { return nil }
+    let (state, wanted) = (table.states[cluster], table.replicas[service][cluster])
+    let isShort = capacity.runningCount(of: service, in: cluster, table) < wanted
+    if isShort, let obstacle = state.obstacle(to: service) { return obstacle }
+    let limit = services[service].maxReplicas
+    if let limit, wanted < limit { return state.blocker ?? .podAutoscaler }
+    guard isShort else { return limit == nil ? nil : .replicaLimit }
+    let lost = table.podsByService[service].last {
+      table.cluster(ofPod: $0) == cluster && table.pods[$0].hasStarted && !table.isRunning($0)
+        && !table.pods[$0].isTerminating
+    }
+    guard let lost else { return state.blocker ?? (limit == nil ? nil : .podAutoscaler) }
+    let blocker = table.blocker(ofDeadPod: lost)
+    return blocker == .endpoints ? .toleration : blocker
   }
 
   /// Returns whether the pod of `call` rejects it while a pod that a new connection could choose
@@ -75,21 +120,23 @@ extension ServiceClients {
 }
 
 extension EndpointTable {
-  /// Returns why calls still go to `pod`, which does not run; nil if it was shut down.
+  /// Returns why calls still go to `pod`, which does not run; nil after an orderly shutdown.
   func blocker(ofDeadPod pod: PodIndex) -> Blocker? {
     let node = nodes[pods[pod].node]
     let cluster = sites[node.site].cluster
     if pods[pod].hasCrashed { return .podCrash }
-    guard !node.runsPods, cluster < states.count else { return nil }
+    guard !node.runsPods, cluster < states.count else {
+      return pods[pod].wasEvicted ? .evicted : nil
+    }
     if let blocker = states[cluster].blocker, blocker != .scheduler { return blocker }
     if node.hasPower { return .podRestart }
     return !pods[pod].isReady ? .endpoints : node.isMarked ? .markingQueue : .grace
   }
 
   /// Returns why the Service of `service` has no ready pod in `cluster`; nil if that is not known.
-  fileprivate func blocker(ofEmpty service: Int, in cluster: Int, isStateful: Bool) -> Blocker? {
+  fileprivate func blocker(ofEmpty service: Int, in cluster: Int) -> Blocker? {
     guard cluster < states.count else { return nil }
-    if isStateful, states[cluster].holdsVolumes { return .volumeDetach }
+    if let obstacle = states[cluster].obstacle(to: service) { return obstacle }
     let pod = podsByService[service].last {
       self.cluster(ofPod: $0) == cluster && pods[$0].stopsAt == .distantFuture
     }
@@ -97,13 +144,14 @@ extension EndpointTable {
     if pods[pod].hasCrashed { return .podCrash }
     if isRunning(pod) { return nodes[pods[pod].node].isMarked ? .markedNodes : nil }
     if let blocker = states[cluster].blocker { return blocker }
-    return !pods[pod].isTerminating ? .toleration : isStateful ? .oldPod : nil
+    if nodes[pods[pod].node].hasPower { return .podRestart }
+    return pods[pod].isTerminating ? nil : .toleration
   }
 }
 
 extension Engine {
   /// Returns the kind of the latest fault that degrades a link between two of `regions`.
-  fileprivate func linkFault(among regions: [Int]) -> Blocker? {
+  func linkFault(among regions: [Int]) -> Blocker? {
     for index in activeLinkFaults.reversed() {
       switch plan.faults[index].kind {
       case .linkLoss(let from, let to, _, _) where regions.contains(from) && regions.contains(to):

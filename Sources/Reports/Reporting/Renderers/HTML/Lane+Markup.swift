@@ -2,6 +2,25 @@ extension ReplayView.Lane {
   /// The minimum width of an interval as a fraction of the lane, which keeps instants visible.
   private static let minWidth: Double = 0.003
 
+  /// Returns as few lanes as hold `intervals`, which are in order of their start, with room for
+  /// their labels where possible. The first lane has the `title`.
+  static func packing(_ intervals: [ReplayView.Interval], title: String) -> [Self] {
+    var lanes: [[ReplayView.Interval]] = []
+    for interval in intervals {
+      func freeLane(margin: Double) -> Int? {
+        lanes.firstIndex { $0[$0.count - 1].to + margin <= interval.from }
+      }
+      if let index = freeLane(margin: 0.02 * Double(interval.label.count) + 0.03)
+        ?? (lanes.count < 4 ? nil : freeLane(margin: 0))
+      {
+        lanes[index].append(interval)
+      } else if lanes.count < FaultLanes.maxLanes {
+        lanes.append([interval])
+      }
+    }
+    return lanes.enumerated().map { Self(title: $0 == 0 ? title : "", intervals: $1) }
+  }
+
   var markup: Markup {
     let parts = intervals.enumerated().flatMap { index, interval in
       let from = min(interval.from.clampedToUnit, 1 - Self.minWidth)

@@ -38,11 +38,18 @@ struct LineChart {
   var xTitle: String = ""
   /// The shaded ranges of the x axis, such as faults and the warm-up.
   var bands: [ReplayView.Interval] = []
+  /// The rows of labeled intervals between the plot and its x axis.
+  var lanes: [ReplayView.Lane] = []
+  /// The text under the chart that explains them; empty for none.
+  var note: String = ""
 
   var markup: Markup {
     let hasEnds = curves.contains { !$0.endLabel.isEmpty }
     let title = xTitle.isEmpty ? Markup.none : Markup("p", class: "axis-title", xTitle)
-    let plot = [drawing, SVGLayout.xAxis(xTicks), title]
+    let plot =
+      [drawing] + lanes.map(\.markup) + [
+        SVGLayout.xAxis(xTicks), title, note.isEmpty ? .none : Markup("p", class: "note", note),
+      ]
     return Markup(
       "figure", [caption, Markup("div", class: hasEnds ? "inset ends" : "inset", plot)])
   }

@@ -108,6 +108,7 @@ enum PageStyle {
     svg { display: block; flex: none; overflow: visible; }
     svg text { font-size: 12px; fill: var(--soft); }
     .inset, .tracks { margin-left: var(--gutter); } .inset { margin-right: 8px; }
+    .inset .track { margin-top: 2px; container-type: inline-size; }
     .ends { margin-right: 84px; }
     .grid { stroke: var(--line); } .axis line { stroke: var(--gray); }
     .axis-title { margin: 2px 0 0; max-width: none; text-align: center; font-size: 13px;
@@ -176,10 +177,10 @@ enum PageStyle {
     .cursor { position: absolute; top: 0; bottom: 20px; width: 2px; margin-left: -1px;
       background: var(--ink); opacity: .6; pointer-events: none; }
     .lane .fault { fill: var(--bad); } .lane .step { fill: var(--soft); }
-    .lane .reign { fill: var(--line); stroke: var(--back); }
+    .lane .reign, .lane .stage { fill: var(--line); stroke: var(--back); }
     .lane .gap { fill: none; stroke: var(--bad); stroke-dasharray: 3 3; }
     .lane .on-fault, .lane .on-step { fill: var(--back); }
-    .lane .on-reign, .lane .beside { fill: var(--ink); }
+    .lane .on-reign, .lane .on-stage, .lane .beside { fill: var(--ink); }
     @container (max-width: 780px) { .wide { display: none; } }
 
     @media (max-width: 760px) {

@@ -1,0 +1,48 @@
+import FedsimResults
+import FedsimScorecards
+
+/// The end of a sentence that gives the cause of its figure.
+struct Reason: Equatable {
+  /// The words, such as "mainly because of the partition".
+  let brief: String
+  /// The same with the cause's part of the figure, and with its setting.
+  let detailed: String
+  /// The cause; nil if it is not that of a breakdown.
+  private(set) var cause: RootCause?
+  /// "mainly " or "partly " if that cause does not explain all of the figure.
+  private var degree: String = ""
+
+  init(_ words: String) {
+    brief = words
+    detailed = words
+  }
+
+  init(_ cause: RootCause, in outcome: Outcome, degree: String = "", part: String? = nil) {
+    self.cause = cause
+    self.degree = degree
+    brief = "\(degree)because of \(cause.brief ?? cause.text)"
+    detailed = "\(degree)because of \(cause.textWithSetting(in: outcome, after: part))"
+  }
+
+  /// Returns the detailed words, without repeating those of the sentence before.
+  func detailed(after previous: Reason?) -> String {
+    cause != nil && cause == previous?.cause ? "\(degree)for the same reason" : detailed
+  }
+
+  /// Creates the reason that names the main part of `breakdown`.
+  init(_ breakdown: Breakdown, in outcome: Outcome) {
+    let (part, total) = (breakdown.parts[breakdown.main], breakdown.total)
+    guard !breakdown.isStillBlocked, part.amount < total / 10 * 9 else {
+      self.init(part.cause, in: outcome)
+      return
+    }
+    // The parts of a latency are those of its mean, which the sentence does not give.
+    let isOutage =
+      breakdown.unit == .nanoseconds && breakdown.row.baseline == nil && !breakdown.row.isNormal
+    self.init(
+      part.cause, in: outcome, degree: part.amount >= total / 2 ? "mainly " : "partly ",
+      part: isOutage
+        ? "\(PlainNumber.duration(part.amount, in: PlainNumber.commonScale(for: [total]))) of it"
+        : nil)
+  }
+}

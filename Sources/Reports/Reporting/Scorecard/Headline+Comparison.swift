@@ -1,0 +1,166 @@
+import FedsimResults
+import FedsimScorecards
+import FedsimText
+
+// The verdict of a comparison: what differs, which design wins by how much, and what is equal.
+extension Headline {
+  /// The share of the most serious difference below which another one makes no trade-off.
+  private static let leastTradeOff: Double = 0.1
+
+  func comparison(limit: Int) -> ([Finding], [String]) {
+    let (differences, harms) = (table.differences, table.harms)
+    let weighty = differences.filter { isWeighty($0, beside: differences[0]) }
+    let chosen = (weighty + differences.filter { !$0.has(.minor) }).distinct.prefix(
+      max(1, limit - 1))
+    let unended = harms.filter { row in table.cards.contains { $0.isUnended(row) } }
+    // The latency of normal operation is the price of a design, so it keeps a place.
+    var rows = differences.filter {
+      chosen.contains($0) || unended.contains($0) || $0 == table.leadingLatency
+    }
+    let others = harms.filter {
+      !differences.contains($0) && $0.declaration.main.map(harms.contains) != true
+        && (table.lowest(in: $0).isEmpty || unended.contains($0))
+    }
+    let equal = others.filter { !unended.contains($0) && isEqual($0) }
+    // A harm that only some designs measure can be neither ranked nor called equal.
+    rows +=
+      others.filter { unended.contains($0) }
+      + others.filter { !unended.contains($0) && !equal.contains($0) }.prefix(limit > 3 ? 1 : 0)
+    if rows.isEmpty { rows = Array((others + [table.leadingLatency].compactMap(\.self)).prefix(1)) }
+    // Only the first finding may put normal operation before a harm that has not ended.
+    let isLate = { (row: ScoreRow) in row.isNormal && !unended.contains(row) && !unended.isEmpty }
+    rows =
+      rows.prefix(1) + rows.dropFirst().filter { !isLate($0) } + rows.dropFirst().filter(isLate)
+    let findings = rows.indices.map { finding(about: rows[$0], after: rows[..<$0].last) }
+    return (
+      findings,
+      ranking(differences, weighty) + equality(of: equal.filter { !rows.contains($0) }) + faults
+        + (limit > 3 ? clients : []) + unharmed
+    )
+  }
+
+  /// Returns whether the difference in `row` counts against that in the most serious row, `first`.
+  /// The usual latency and the cost are paid all the time, so they count against any harm if they
+  /// differ by half.
+  private func isWeighty(_ row: ScoreRow, beside first: ScoreRow) -> Bool {
+    if row == first || table.gap(in: row) >= table.gap(in: first) * Self.leastTradeOff {
+      return true
+    }
+    guard !first.isNormal, [table.leadingLatency, .callMedian, .cost].contains(row),
+      let values = table.cards.compactMap({ $0[row]?.value }).range
+    else { return false }
+    return values.upperBound / 3 >= values.lowerBound / 2
+  }
+
+  /// Returns whether all designs have the same figure in `row`, as far as the seeds can tell.
+  private func isEqual(_ row: ScoreRow) -> Bool {
+    let figures = table.cards.compactMap { $0[row] }
+    guard figures.count == table.cards.count, let values = figures.compactMap(\.bound).range else {
+      return false
+    }
+    return !row.isClearlyWorse(
+      values.upperBound, than: values.lowerBound, spread: figures.map(\.spread).max() ?? 0)
+  }
+
+  /// Returns the design that does worst in `row`, and the cause of its harm there.
+  private func worst(in row: ScoreRow) -> (design: Int, reason: Reason?) {
+    let figures = table.cards.map { $0[row] }
+    let design = figures.firstIndex(of: figures.reduce(nil, ScoreFigure.worse)) ?? 0
+    return (design, table.cards[design].showsHarm(row) ? causes[design].reason(for: row) : nil)
+  }
+
+  private func finding(about row: ScoreRow, after earlier: ScoreRow?) -> Finding {
+    let ((design, reason), previous) = (worst(in: row), earlier.flatMap { worst(in: $0).reason })
+    let isShared =
+      table.lowest(in: row).isEmpty
+      && causes.allSatisfy { $0.reason(for: row)?.brief == reason?.brief }
+    let values = row.isNormal ? beforeTheFault([values(in: row)])[0] : values(in: row)
+    var finding = Finding(row, winner(in: row, isNamed: earlier == nil) + values) { isDetailed in
+      guard let words = isDetailed ? reason?.detailed(after: previous) : reason?.brief else {
+        return ""
+      }
+      return isShared ? ", \(words)" : "; in \(letter(design)), that is \(words)"
+    }
+    finding.explained = reason == nil ? [] : isShared ? Array(causes.indices) : [design]
+    return finding
+  }
+
+  /// Returns the opening that names the best designs in `row` and their lead over the worst; empty
+  /// if none is best. `isNamed` adds the name of a single winner to its letter.
+  private func winner(in row: ScoreRow, isNamed: Bool) -> String {
+    let (best, bounds) = (table.best(in: row), table.cards.map { $0[row]?.bound ?? .max })
+    guard let low = best.map({ bounds[$0] }).max(), let high = bounds.max() else { return "" }
+    let worst = bounds.indices.filter {
+      !best.contains($0)
+        && !row.isClearlyWorse(
+          high == .max ? nil : high, than: bounds[$0] == .max ? nil : bounds[$0])
+    }
+    let name = isNamed && best.count == 1 ? " (\(outcomes[best[0]].name))" : ""
+    let thousandths = Int64(min(1e15, Double(high) / Double(max(1, low)) * 1_000))
+    let ratio =
+      low > 0 && high < .max ? "\(PlainNumber.number(thousandths, per: 1_000)) times " : ""
+    return "\(best.map(letter).listed)\(name) \(best.count > 1 ? "are" : "is") \(ratio)better than "
+      + "\(worst.map(letter).listed): "
+  }
+
+  /// Returns the clause that gives the figure of each design in `row`.
+  private func values(in row: ScoreRow) -> String {
+    let figures = table.cards.map { $0[row] }
+    let texts = zip(figures, row.texts(ofFigures: figures, as: .sentence)).map {
+      $0 == nil ? nil : $1 as String?
+    }
+    let groups = texts.groupedByText
+    let absent = figures.indices.filter { figures[$0] == nil }.map(letter)
+    let list =
+      groups.count == 1 && absent.isEmpty
+      ? "\(groups[0].text) in \(allDesigns)"
+      : groups.map { "\($0) in \($1.listed)" }.joined(
+        separator: groups.count == 2 && texts.count == 2 ? " and " : ", ")
+    let hasRegions = figures.contains { $0?.region != nil && $0?.isEverywhere == false }
+    let hasServices = outcomes.contains { $0.labelValues(.service, of: .capacityLost).count > 1 }
+    let scope =
+      hasRegions
+      ? " in the worst region"
+      : hasServices && figures.contains { $0?.filter[.service] != nil }
+        ? " in the worst service" : ""
+    return "the \(row.subject)\(scope) is \(list)"
+      + (absent.isEmpty ? "" : ", and it is not simulated in \(absent.listed)")
+  }
+
+  private var allDesigns: String { table.cards.count == 2 ? "both designs" : "all designs" }
+
+  /// Returns one clause on the first two of the harms that are equal; empty if there are none.
+  private func equality(of rows: [ScoreRow]) -> [String] {
+    let items = rows.prefix(2).map { row in
+      "\(row.subject) (\(row.text(of: table.cards.compactMap { $0[row]?.value }.max())))"
+    }
+    return items.isEmpty ? [] : ["\(allDesigns) have about the same \(items.listed)"]
+  }
+
+  /// Returns the clause that says which design is best in the `weighty` ones of the rows that
+  /// differ; empty if the designs cannot be ranked.
+  private func ranking(_ all: [ScoreRow], _ weighty: [ScoreRow]) -> [String] {
+    let decided = weighty.map { (row: $0, best: table.best(in: $0)) }.filter { !$0.best.isEmpty }
+    guard let first = decided.first else {
+      let isComparable = table.isComparable.normal && table.isComparable.failures
+      return all.isEmpty && isComparable ? ["no design is clearly better"] : []
+    }
+    let word = table.cards.count > 2 ? "best" : "better"
+    func subject(_ best: [Int]) -> String {
+      best.map(letter).listed + (best.count > 1 ? " do" : " does")
+    }
+    let overall = first.best.filter { index in decided.allSatisfy { $0.best.contains(index) } }
+    guard overall.isEmpty else { return ["overall, \(subject(overall)) \(word)"] }
+    // Each further row is one that none of the designs wins that have won all rows before it.
+    var (named, leaders) = ([first], first.best)
+    for next in decided where named.count < 3 && !named.contains(where: { $0.best == next.best }) {
+      let remaining = leaders.filter(next.best.contains)
+      if remaining.isEmpty { named.append(next) } else if named.count == 1 { leaders = remaining }
+    }
+    let others = named.dropFirst().map { "\($0.best.map(letter).listed) on the \($0.row.subject)" }
+    return [
+      "the choice is a trade-off: \(subject(first.best)) \(word) on the \(first.row.subject), "
+        + (others.dropLast() + others.suffix(1).map { "and \($0)" }).joined(separator: ", ")
+    ]
+  }
+}

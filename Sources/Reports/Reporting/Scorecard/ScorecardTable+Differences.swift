@@ -1,0 +1,86 @@
+import FedsimResults
+import FedsimScorecards
+
+// In which rows the designs differ, and which of them are best there.
+extension ScorecardTable {
+  /// Returns the indexes of the designs that are clearly best in `row`. There are none unless all
+  /// designs measured the same thing under the same conditions, and the best did the same work.
+  func best(in row: ScoreRow) -> [Int] {
+    guard row.isNormal ? isComparable.normal : isComparable.failures,
+      cards.allSatisfy({ $0[row] != nil })
+    else { return [] }
+    return lowest(in: row)
+  }
+
+  /// Returns the designs with the lowest figure in `row`, if that differs from another design's by
+  /// more than the margin and the spread between seeds.
+  func lowest(in row: ScoreRow) -> [Int] {
+    let figures = cards.enumerated().compactMap { index, card in
+      card[row].map { (index: index, figure: $0) }
+    }
+    guard !row.has(.unranked),
+      figures.filter({ $0.figure.value != nil }).map(\.figure.metric).distinct.count <= 1
+    else { return [] }
+    let ranked = figures.filter { !fails(theWorkOf: row, $0.index) }.sorted {
+      ($0.figure.bound ?? .max, $0.index) < ($1.figure.bound ?? .max, $1.index)
+    }
+    // A design counts as best only if all designs with a lower figure do, whatever its own spread.
+    let best = ranked.prefix {
+      let least = ranked[0].figure
+      return !row.isClearlyWorse(
+        $0.figure.bound, than: least.bound, spread: max($0.figure.spread, least.spread))
+    }
+    return best.count < ranked.count ? best.map(\.index).sorted() : []
+  }
+
+  /// Returns whether `design` leaves undone some of the work that causes the figures of `row`,
+  /// while another design does it. A low figure is then no merit.
+  private func fails(theWorkOf row: ScoreRow, _ design: Int) -> Bool {
+    let own = cards[design]
+    func isClearlyWorse(in other: ScoreRow, atLeast least: Int64) -> Bool {
+      own[other].map { $0.bound ?? .max >= least } == true
+        && cards.contains { other.isClearlyWorse(own[other]?.bound, than: $0[other]?.bound) }
+    }
+    // Only an advantage is in question, so a design that also has the worst figure still loses.
+    guard
+      cards.contains(where: {
+        row.isClearlyWorse($0[row]?.bound, than: own[row]?.bound) && $0[row] != nil
+      })
+    else { return false }
+    switch row {
+    case .podsDown, .podsMissingFor, .badVersion, .doubleRun:
+      // A rollout of a bad version should not finish.
+      return own.hasUnfinishedRollout
+        && (own[.badVersion] == nil && cards.contains { !$0.hasUnfinishedRollout }
+          || isClearlyWorse(in: .deployBlocked, atLeast: .max))
+    case .healthyNotReady, .healthyEvicted:
+      return isClearlyWorse(in: .deployBlocked, atLeast: 60_000_000_000)
+    case .cost where !isCostOfTraffic: return false
+    // Traffic is that of the whole run, and the other rows of normal operation end at a fault.
+    case .traffic, .cost, .writeMedianAfter: break
+    default: guard row.isNormal, !isDisturbed else { return false }
+    }
+    return [.callsFailed, .requestsFailed].contains { isClearlyWorse(in: $0, atLeast: 50_000) }
+  }
+
+  /// Returns how much more severe `row` is in the worst design than in the one with the lowest
+  /// figure.
+  func gap(in row: ScoreRow) -> Double {
+    let sizes = cards.filter { $0[row] != nil }.map { $0.severity(of: row) }
+    return (sizes.max() ?? 0) - (sizes.min() ?? 0)
+  }
+
+  /// The rows in which the designs differ, the most serious difference first. A second figure of a
+  /// failure is among them only if it favors other designs than the main one.
+  var differences: [ScoreRow] {
+    guard cards.count > 1 else { return [] }
+    let rows = Scorecard.rankedRows.filter { row in
+      let low = lowest(in: row)
+      guard !low.isEmpty, !isReplaced(row) || row == .callsFailed else { return false }
+      // A design that cannot deploy at all has clusters that cannot.
+      if row == .deployPartlyBlocked, lowest(in: .deployBlocked) == low { return false }
+      return row.declaration.main.map { Set(lowest(in: $0)).isDisjoint(with: low) } ?? true
+    }
+    return Scorecard.ordered(rows, by: gap)
+  }
+}

@@ -1,0 +1,153 @@
+import FedsimResults
+import FedsimScorecards
+
+/// Words the figures of one design, each with its scope: the share of the calls or pods, and the
+/// region, cluster or service.
+struct Statement {
+  let causes: MeasuredCauses
+  /// The prefix that all regions have in common, such as "aws:".
+  let provider: String
+
+  private var card: Scorecard { causes.card }
+  private var outcome: Outcome { causes.outcome }
+
+  /// Returns whether the clause of another row gives the figure of `row` too.
+  func isPartOfAnother(_ row: ScoreRow) -> Bool {
+    row == .callsFailedInOutage && card.showsHarm(.callDowntime)
+      || row == .podsDown && card.showsHarm(.podsMissingFor)
+        && card[row]?.filter[.service] == card[.podsMissingFor]?.filter[.service]
+  }
+
+  /// Returns the clause about `row`, which must have a figure.
+  func clause(about row: ScoreRow) -> String {
+    if row == .callDowntime, let outage = card.mainCallOutage { return clause(about: outage) }
+    guard let figure = card[row] else { preconditionFailure("\(row) has no figure") }
+    guard figure.value != nil else {
+      return row == .dataLoss
+        ? "the data loss is unknown, because no replica has replaced the lost primary"
+        : "a rollout does not finish"
+    }
+    return clause(row, figure, scope(of: row, figure))
+  }
+
+  /// Returns the outages of `row` that its figure does not show, each with its reason: those of
+  /// other users or services that have another cause, and the longest.
+  func others(in row: ScoreRow) -> [(clause: String, reason: Reason?)] {
+    func reason(_ breakdown: Breakdown?) -> Reason? { breakdown.map { Reason($0, in: outcome) } }
+    var all: [(clause: String, reason: Reason?, isNeeded: Bool)] = []
+    if row == .callDowntime, let main = card.mainCallOutage {
+      let serious = card.callOutages.filter {
+        $0 != main
+          && ($0 == card.longestCallOutage || $0.downtime.isUnrecovered
+            || $0.downtime.value ?? 0 >= (main.downtime.value ?? 0) / 3)
+      }
+      all = serious.sorted { $0.severity > $1.severity }.map {
+        (clause(about: $0), reason(causes.callDowntime($0.downtime)), $0 == card.longestCallOutage)
+      }
+    } else if row == .podsMissingFor {
+      all = Scorecard.missingPods(in: outcome).filter { $0.isUnrecovered && $0 != card[row] }.map {
+        (clause(row, $0, scope(of: row, $0)), reason(causes.missingPods($0)), false)
+      }
+    }
+    var known = [causes.reason(for: row)?.cause]
+    let new = all.filter { _, reason, isNeeded in
+      defer { known.append(reason?.cause) }
+      return isNeeded || reason != nil && !known.contains(reason?.cause)
+    }
+    return new.prefix(2).map { ($0.clause, $0.reason) }
+  }
+
+  /// Returns the words for an outage that has not ended. Its figure may include earlier outages.
+  private func ending(of figure: ScoreFigure) -> String {
+    let ending = ", with no recovery by the end of the run"
+    let filter = Labels(figure.filter.pairs.filter { ![.load, .kind].contains($0.name) })
+    guard let metric = figure.metric, let value = figure.value,
+      let age = outcome.runs[figure.worstRun].number(
+        .unrecovered, filter.with(kind: metric.rawValue)),
+      age < value / 10 * 9
+    else { return ending }
+    return "\(ending) (the last outage has lasted \(PlainNumber.duration(age)))"
+  }
+
+  private func clause(_ row: ScoreRow, _ figure: ScoreFigure, _ scope: Phrasing.Scope) -> String {
+    var phrasing = Phrasing(
+      figure, value: row.text(of: figure.value), region: figure.region.map(shortName), in: outcome)
+    phrasing.scope = scope
+    let ending =
+      row == .dataLoss
+      ? ", and two primaries remain at the end of the run"
+      : ending(of: figure)
+    return row.declaration.clause(phrasing) + (figure.isUnrecovered ? ending : "")
+  }
+
+  private func shortName(_ region: String) -> String { String(region.trimmingPrefix(provider)) }
+
+  private func clause(about outage: CallOutage) -> String {
+    var scope = Phrasing.Scope()
+    scope.share = outage.share.map(PlainNumber.share)
+    scope.isMajority = outage.share ?? 0 > 500_000
+    scope.place = load(of: outage) + place(of: outage)
+    return clause(.callDowntime, outage.downtime, scope)
+  }
+
+  /// Returns whether two outages differ by less than a fifth in their length and in their share.
+  private func isAlike(_ one: CallOutage, _ other: CallOutage) -> Bool {
+    [(one.downtime.value, other.downtime.value), (one.share, other.share)].allSatisfy {
+      min($0 ?? 0, $1 ?? 0) >= max($0 ?? 0, $1 ?? 0) / 5 * 4
+    } && one.downtime.isUnrecovered == other.downtime.isUnrecovered
+  }
+
+  /// Returns the words for the load of `outage`; empty if all loads of its region fare alike.
+  private func load(of outage: CallOutage) -> String {
+    let own = outage.downtime.filter
+    if let service = outcome.settings["load.\(own[.load] ?? "").service"] {
+      return " of \(service)"
+    }
+    let all = outcome.runs[0].wholeRunRecords(.callDowntime).count {
+      $0.labels[.region] == own[.region]
+    }
+    let alike = card.callOutages.count {
+      $0.downtime.filter[.region] == own[.region] && isAlike($0, outage)
+    }
+    return alike >= all ? "" : own[.load].map { " of the load \($0)" } ?? ""
+  }
+
+  private func place(of outage: CallOutage) -> String {
+    let all = outcome.labelValues(.region, of: .callDowntime)
+    guard all.count > 1, let region = outage.downtime.filter[.region].map(shortName) else {
+      return ""
+    }
+    let alike = card.callOutages.filter { isAlike($0, outage) }.map { $0.downtime.filter[.region] }
+    if alike.distinct.count == all.count { return " in every region" }
+    guard let count = card[.regionsDown]?.value, count > 1, outage == card.longestCallOutage,
+      outage == card.mainCallOutage
+    else { return " in \(region)" }
+    return " in \(region), one of \(count) affected regions,"
+  }
+
+  private func scope(of row: ScoreRow, _ figure: ScoreFigure) -> Phrasing.Scope {
+    var scope = Phrasing.Scope()
+    switch row {
+    case .podsMissingFor, .podsDown:
+      scope.owner = figure.filter[.service]
+      scope.isOnlyPod = scope.owner.map { outcome.settings["services.\($0).replicas"] } == "1"
+      scope.share =
+        card[.podsDown]?.filter[.service] == scope.owner
+        ? card[.podsDown]?.value.map(PlainNumber.share) : nil
+    case .apiDowntime where figure.metric == .apiDowntime:
+      scope.owner = figure.filter[.cluster].map(name)
+    case .deployPartlyBlocked:
+      let parts = causes.counts(of: .deployPartlyBlockedBy, like: figure).map(\.labels)
+      // The cluster of a wave's part is the one that is waited for.
+      let isOwn = !parts.contains { $0[.kind] == Blocker.earlierWave.rawValue }
+      scope.owner = isOwn ? parts.common { $0[.cluster] }?.map(name) : nil
+    default: break
+    }
+    return scope
+  }
+
+  private func name(ofCluster cluster: String) -> String {
+    outcome.settings["federation.hub"] == cluster && outcome.system?.failover != .noHub
+      ? "the hub" : "the cluster \(cluster)"
+  }
+}

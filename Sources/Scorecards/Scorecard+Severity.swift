@@ -1,0 +1,82 @@
+import FedsimResults
+
+extension ScoreRow {
+  /// The weight of each row, by which its figure becomes the number of seconds of a complete outage
+  /// for users that would be about as bad. The figure counts in seconds, in dollars, as a fraction,
+  /// or by the binary digits of a count. Rows of equal severity keep this order.
+  ///
+  /// The weights are a judgment. They decide only the order in which reports and advice take up the
+  /// rows, and which differences are too small to mention.
+  static let weights: [(row: ScoreRow, weight: Double)] = [
+    (.callDowntime, 1), (.dataLoss, 2), (.callsFailedInOutage, 0), (.callsFailed, 1),
+    (.lostWrites, 10), (.lostUpdates, 10), (.apiDowntime, 0.1), (.leasesLost, 0.5),
+    (.podsMissingFor, 0.01), (.deployBlocked, 0.09), (.requestsFailedInFault, 1),
+    (.requestsFailed, 1), (.stepsFailed, 5), (.badVersion, 50), (.healthyNotReady, 0.3),
+    (.healthyEvicted, 0.3), (.podsDown, 1), (.deployPartlyBlocked, 0.03), (.nodesUnmanaged, 0.05),
+    (.rolloutInFault, 0.005), (.rollout, 0.005), (.writeMedianInFault, 1), (.callTailInFault, 0.1),
+    (.writeTailInFault, 0.02), (.readTailInFault, 0.01), (.writeMedianAfter, 0.5),
+    (.doubleRun, 0.002), (.lagMedian, 0.02), (.lagLongest, 0.002), (.watchMedian, 0.01),
+    (.watchLongest, 0.001), (.drift, 0.001), (.regionsDown, 1), (.dataLossWindow, 0.001),
+    (.callMedian, 20), (.writeMedian, 5), (.updateMedian, 2), (.readMedian, 1),
+    (.serializableReadMedian, 1), (.lookupMedian, 1), (.keepAliveMedian, 1), (.staleReads, 0.1),
+    (.cost, 0.001), (.callTail, 0.1), (.writeTail, 0.02), (.lagTail, 0.001), (.headroom, 0.01),
+    (.traffic, 0),
+  ]
+}
+
+extension Scorecard {
+  /// The seconds for which a harm counts at least if it has not ended.
+  private static let unendedSeconds: Double = 3_600
+  /// The least severity of lost data, which no recovery brings back.
+  private static let leastForLostData: Double = 10
+
+  /// The rows that have a weight, in the order that decides among equally severe ones.
+  package static let rankedRows: [ScoreRow] = ScoreRow.weights.map(\.row)
+
+  /// The rows in which users or operators were harmed, the most severe first.
+  package var harms: [ScoreRow] {
+    Self.ordered(Self.rankedRows.filter(showsHarm), by: severity)
+  }
+
+  /// Returns whether `row` shows a harm that had not ended with the run.
+  package func isUnended(_ row: ScoreRow) -> Bool {
+    showsHarm(row) && self[row]?.bound == nil
+  }
+
+  /// Returns `rows` with the highest `severity` first. Equal ones keep their order.
+  package static func ordered(_ rows: [ScoreRow], by severity: (ScoreRow) -> Double) -> [ScoreRow] {
+    let sizes = rows.map(severity)
+    return rows.indices.sorted { (sizes[$1], $0) < (sizes[$0], $1) }.map { rows[$0] }
+  }
+
+  /// Returns the weighted figure of `row`; see `ScoreRow.weights`. A second figure of a failure is
+  /// never more severe than its main one.
+  package func severity(of row: ScoreRow) -> Double {
+    guard let figure = self[row], figure.value != 0,
+      let weight = ScoreRow.weights.first(where: { $0.row == row })?.weight
+    else { return 0 }
+    let size = weight * Self.extent(of: figure, in: row.unit)
+    let own: Double =
+      switch row {
+      case .callDowntime: callOutages.map(\.severity).max() ?? size
+      case .callsFailed: size * Double(duration) / 1e9
+      case .podsMissingFor:
+        size * (self[.podsDown].map { Self.extent(of: $0, in: .partsPerMillion) } ?? 1)
+      // Without Kubernetes, the clients of etcd are the users.
+      case .apiDowntime where figure.metric != .apiDowntime: size / weight
+      case .dataLoss: figure.value == nil ? Self.leastForLostData : max(size, Self.leastForLostData)
+      default: size
+      }
+    guard let main = row.declaration.main, showsHarm(main) else { return own }
+    return min(own, severity(of: main))
+  }
+
+  static func extent(of figure: ScoreFigure, in unit: ScoreRow.Unit) -> Double {
+    guard let value = figure.value else { return unit == .nanoseconds ? unendedSeconds : 1 }
+    return switch unit {
+    case .nanoseconds: max(Double(value) / 1e9, figure.isUnrecovered ? unendedSeconds : 0)
+    case .partsPerMillion, .microdollars, .bytesPerSecond: Double(value) / 1e6
+    case .count: Double(Int64.bitWidth - value.leadingZeroBitCount)
+    }
+  }
+}

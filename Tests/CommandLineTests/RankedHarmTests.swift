@@ -1,0 +1,154 @@
+import FedsimTestSupport
+import XCTest
+
+/// A report leads with the harm that matters, and gives its true cause and its scope.
+final class RankedHarmTests: XCTestCase {
+  private let timers: String =
+    "podsPerNode: 0, nodeGrace: 20s, toleration: 10s, rollout: false, "
+    + "etcd: { heartbeat: 500ms, electionTimeout: 2500ms }"
+
+  private func scenario(_ seconds: Int, _ lines: String...) -> String {
+    (["duration: \(seconds)s", "regions: [{ name: a, rtt: { b: 10ms } }, b]"] + lines)
+      .joined(separator: "\n")
+  }
+
+  private func twoClusters(nodes: Int = 2, _ keys: String = "") -> String {
+    let all = ["a", "b"].map {
+      "{ name: c\($0), controlPlane: { \($0): 1 }, nodes: \(nodes), \(keys)\(timers) }"
+    }
+    return "kubernetes: [\(all.joined(separator: ", "))]"
+  }
+
+  private func users(_ rate: Int, from regions: String = "[a, b]") -> String {
+    "load: [{ from: \(regions), operation: call, arrivals: { poisson: \(rate)/s } }]"
+  }
+
+  /// Checks that the first line has all `parts`, and returns the report.
+  @discardableResult
+  private func check(_ text: String, leadsWith parts: String..., line: UInt = #line) throws
+    -> PrintedReport
+  {
+    let report = try PrintedReport.of(text)
+    for part in parts {
+      XCTAssertTrue(report.findings[0].contains(part), "\(part)\n\(report.screen)", line: line)
+    }
+    return report
+  }
+
+  private func advice(for text: String) throws -> String {
+    let arguments = ["run", "-", "--seeds", "1", "--advise"]
+    return String(
+      decoding: try Programs.release().output(of: arguments, input: text), as: UTF8.self)
+  }
+
+  private var lostArgoPod: String {
+    scenario(
+      90, twoClusters(nodes: 3), "gitops: { tool: argocd, webhook: true }",
+      "services: [{ name: shop, replicas: 6 }]", users(5),
+      "steps: [{ at: 60s, do: updateDeployment, name: shop }]",
+      "faults: [{ at: 5s, kind: nodeLoss, region: a, zone: 0 }]")
+  }
+
+  private var cappedAutoscaler: String {
+    scenario(
+      90, twoClusters(),
+      "services: [{ name: shop, replicas: 4, podRate: 5/s, maxReplicas: 2, globalBalancer: "
+        + "anycast }]",
+      users(7), "faults: [{ at: 5s, kind: regionLoss, region: b }]")
+  }
+
+  private var fullNodes: String {
+    scenario(
+      170, twoClusters("maxPods: 1, autoscaler: true, "),
+      "services: [{ name: shop, replicas: 4, podRate: 5/s, maxReplicas: 8, globalBalancer: "
+        + "anycast }]",
+      users(7), "faults: [{ at: 5s, kind: regionLoss, region: b }]")
+  }
+
+  func testAHarmThatNeverEndsComesBeforeAShortOne() throws {
+    let report = try check(lostArgoPod, leadsWith: "Nothing can be deployed", "Argo CD's only")
+    let calls = try XCTUnwrap(report.findings.first { $0.contains("calls") }, report.screen)
+    XCTAssertTrue(calls.contains(/^\d+% of the calls in a fail for/), calls)
+  }
+
+  func testAnAutoscalerAtItsLimitIsNamedAndALostClustersAPIIsNot() throws {
+    let report = try check(cappedAutoscaler, leadsWith: "`services.shop.maxReplicas` is 2")
+    XCTAssertFalse(report.screen.contains("down for"), report.screen)
+    for row in ["apiDowntime", "deployPartlyBlocked"] { XCTAssertEqual(report[row]?.value, 0, row) }
+  }
+
+  func testPodsThatWaitForNodesNameAKeyThatTheShortFormAccepts() throws {
+    try LongRun.require()
+    try check(fullNodes, leadsWith: "no recovery", "`kubernetes.autoscaler.nodeStart`")
+    let cured = try PrintedReport.of(fullNodes, ["kubernetes.autoscaler.nodeStart=10s"])
+    XCTAssertEqual(cured["callDowntime"]?.status, "measured", cured.screen)
+  }
+
+  func testTheOnlyPodOfAStatefulSetIsNamedAtAnyLengthOfTheRun() throws {
+    for (seconds, nodes, cause) in [
+      (20, 6, "StatefulSet db"), (60, 6, "StatefulSet db"), (20, 3, "only replica of db"),
+    ] {
+      let text = scenario(
+        seconds, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: \(nodes) }, \(timers) }",
+        "services: [{ name: db, replicas: 1, volumes: true }]", users(10, from: "a"),
+        "faults: [{ at: 3s, kind: nodeLoss, service: db }]")
+      let report = try check(text, leadsWith: "Users are down", cause)
+      XCTAssertTrue(report.findings[1].hasPrefix("The only pod of db is missing"), report.screen)
+    }
+  }
+
+  func testWhatStillBlocksTheRecoveryIsNamedAndEveryFaultIsDrawn() throws {
+    let text = scenario(
+      40, "groups: [{ name: etcd, members: { a: 3 } }]",
+      "load: [{ from: b, operation: put, arrivals: { poisson: 10/s } }]",
+      "faults: [{ at: 3s, for: 25s, kind: partition, isolate: b }, { at: 25s, kind: crash, "
+        + "target: a }]"
+    )
+    let report = try check(text, leadsWith: "no recovery", "quorum")
+    XCTAssertTrue(["cut b", "crash a"].allSatisfy(report.screen.contains), report.screen)
+  }
+
+  func testOutagesOfSeveralServicesEachGetTheirOwnCause() throws {
+    let text = scenario(
+      40, "kubernetes: { controlPlane: { b: 1 }, nodes: { a: 6 }, \(timers) }",
+      "services: [{ name: db, replicas: 1, volumes: true },",
+      "  { name: search, replicas: 1, podRate: 5/s, maxReplicas: 1, regions: [a] }]",
+      "load: [{ name: x, from: a, operation: call, service: db, arrivals: { poisson: 10/s } },",
+      "  { name: y, from: a, operation: call, service: search, arrivals: { poisson: 8/s } }]",
+      "faults: [{ at: 3s, kind: nodeLoss, service: db }]")
+    let report = try check(text, leadsWith: "Users of db are down", "StatefulSet db")
+    XCTAssertTrue(report.findings[1].contains(/of search .*no recovery.*because/), report.screen)
+  }
+
+  func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
+    let text = scenario(
+      40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(timers) }",
+      "faults: [{ at: 5s, kind: linkLoss, between: [a, b], loss: 70% }]")
+    let report = try PrintedReport.of(text)
+    let cause = try XCTUnwrap(report.cause(of: "apiDowntime"), report.screen)
+    XCTAssertEqual(cause.parts[cause.main].setting, "faults.loss", report.screen)
+  }
+
+  func testAdviceCoversCapacityAndEachHarmThatHasNotEnded() throws {
+    try LongRun.require()
+    let expected = [
+      (cappedAutoscaler, ["maxReplicas="]), (fullNodes, ["nodeStart=", "maxPods="]),
+      (lostArgoPod, ["gitops.perCluster=true"]),
+    ]
+    for (text, keys) in expected {
+      let screen = try advice(for: text)
+      XCTAssertTrue(keys.allSatisfy(screen.contains), screen)
+    }
+  }
+
+  func testAComparisonLeadsWithTheDifferenceAndInventsNoTradeOff() throws {
+    try LongRun.require()
+    let arguments = ["compare", "-", "--seeds", "1", "--vary", "gitops.tool=argocd,flux"]
+    let text = lostArgoPod.replacing("duration: 90s", with: "duration: 150s")
+    let output = try Programs.release().output(of: arguments, input: text)
+    let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
+    XCTAssertTrue(
+      screen.contains("B (tool=flux) is better than A: the time in which nothing"), screen)
+    XCTAssertTrue(screen.contains("Overall, B does better."), screen)
+  }
+}
