@@ -276,6 +276,7 @@ let package = Package(
       "ImportTests",
       needs: [
         "ClusterImport", "YAML", "JSON", "Plans", "ScenarioFormat", "SimKernel", "TestSupport",
+        "Results", "SimulationSupport",
       ]),
     tests(
       "TopologiesTests",

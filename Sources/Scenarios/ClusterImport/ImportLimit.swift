@@ -22,7 +22,7 @@ package enum ImportLimit: CaseIterable, Sendable {
     case .zones: (26, "zones in a region")
     case .nodes: (20_000, "nodes in a cluster")
     case .members: (51, "etcd members in a cluster")
-    case .workloads: (50_000, "Deployments, StatefulSets and Services in a cluster")
+    case .workloads: (50_000, "objects of the application in a cluster")
     case .scrapes: (1_000, "scrapes in a file")
     case .series: (2_000, "series of interest in a scrape")
     case .peers: (50, "peers in a scrape")

@@ -28,7 +28,7 @@ extension ImportedScenario {
       (
         clusters.count > 1 || inventory.isManaged,
         application.count > 0 ? "" : "add the application, to see what its users would notice",
-        "kubectl get deploy,sts,svc,ingress,hpa -A -o json > application.json"
+        ImportInput.applicationCommand + " > application.json"
       ),
       (
         !inventory.membership.isComplete && !inventory.membership.isEmpty

@@ -23,6 +23,7 @@ package struct ImportedScenario {
   package init(_ input: ImportInput, assignments: [RegionAssignment], interval: Int64?)
     throws(ImportError)
   {
+    if let refusal = input.refusal { throw refusal }
     let inventories = try ClusterInventory.all(in: input)
     let bare = assignments.filter { $0.key == nil }
     guard inventories.count == 1 || bare.isEmpty || bare.count == inventories.count else {
@@ -92,9 +93,12 @@ package struct ImportedScenario {
       "Imported \(clusters.count > 1 ? "\(clusters.count) clusters: " : "")\(parts)\(services)."
   }
 
+  /// The lines of a tree of the services that users reach; empty if there are none.
+  package var callTree: [String] { application.tree }
+
   /// Sentences on what decides a verdict although no file can show it.
   package var assumptions: [String] {
-    guard application.count > 0 else { return [] }
+    guard !application.graph.entries.isEmpty else { return [] }
     return application.assumptions + [
       "Users are where the nodes are, and open a connection for each call (connection)."
     ]

@@ -67,6 +67,14 @@ public struct ServicePlan: Equatable, Sendable {
   public var targetUtilization: Int64 = 800_000
   /// The services that a pod calls, one after the other, before it answers.
   public var dependencies: [Int] = []
+  /// Whether a pod calls only one of them, as an ingress controller does.
+  public var isProxy: Bool = false
+
+  /// The most calls between pods that one call of a user may cause.
+  public static let mostNestedCalls: Int = 64
+
+  /// The share of the service's calls that each of its dependencies gets.
+  public var shareOfEachDependency: Double { isProxy ? 1 / Double(max(1, dependencies.count)) : 1 }
 
   /// The pods among which kube-proxy chooses.
   public enum Routing: String, CaseIterable, Hashable, Sendable {

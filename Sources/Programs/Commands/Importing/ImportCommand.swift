@@ -28,7 +28,9 @@ struct ImportCommand: Subcommand {
       + "name, address or credential is copied. Warnings about the input appear even with --quiet.",
     usage: "[<options>] <file> ...",
     arguments: [
-      .init("<file>", "One of the files below, or '-' for stdin. The content tells them apart.")
+      .init(
+        "<file>",
+        "One of the files below, a folder of them, or '-' for stdin. The content tells them apart.")
     ],
     count: 1...ImportLimit.files.maximum,
     options: [regions.spec, interval.spec, ScenarioOutput.yaml.spec, ScenarioOutput.force.spec],
@@ -41,7 +43,9 @@ struct ImportCommand: Subcommand {
         title: "FILES",
         rows: [
           .init("Nodes", "kubectl get nodes -o json, as YAML or as a table; one list per cluster"),
-          .init("Services", "kubectl get deploy,sts,svc,ingress,hpa -A -o json"),
+          .init("Services", ImportInput.applicationCommand + ", or manifests"),
+          .init(
+            "Databases", "The resources of CloudNativePG, Zalando's operator or Crunchy Data's"),
           .init("Leader", "etcdctl endpoint status --cluster, as JSON, a table or plain lines"),
           .init("Members", "etcdctl member list or endpoint health, in the same forms"),
           .init("Scrapes", "curl -s http://127.0.0.1:2381/metrics, on each member"),
@@ -99,6 +103,11 @@ struct ImportCommand: Subcommand {
     var input = ImportInput()
     for path in paths {
       context.explain("reading \(path)")
+      if path != "-", InputFile.isFolder(path) {
+        let files = try files(in: path)
+        try refusing { () throws(ImportError) in try input.read(folder: files) }
+        continue
+      }
       let name = path == "-" ? "<stdin>" : path
       let bytes = try InputFile.read(path, limit: .clusterOutput, in: context.terminal)
       try refusing { () throws(ImportError) in try input.read(bytes, name: name) }
@@ -107,6 +116,23 @@ struct ImportCommand: Subcommand {
       try ImportedScenario(input, assignments: assignments, interval: interval?.nanoseconds)
     }
     return (scenario, input.account)
+  }
+
+  /// Returns the files below `folder` that can hold manifests or the output of a command.
+  private func files(in folder: String) throws(CommandFailure) -> [(name: String, bytes: [UInt8])] {
+    let all = try InputFile.files(in: folder, extensions: ["yaml", "yml", "json", "txt"])
+    // Hidden folders hold the files of other tools, such as workflows.
+    let paths = all.filter { !("/" + $0.dropFirst(folder.count)).contains("/.") }
+    guard !paths.isEmpty, paths.count <= ImportLimit.files.maximum else {
+      throw CommandFailure(
+        .badInput,
+        "The folder '\(folder)' has \(paths.count.grouped) files to import, but an import "
+          + "takes 1 to "
+          + "\(ImportLimit.files.maximum.grouped).")
+    }
+    return try paths.map { path throws(CommandFailure) in
+      (path, try InputFile.bytes(of: path, limit: .clusterOutput).get())
+    }
   }
 
   /// Reads "REGION" or "KEY=REGION". A name that starts with "site-" is the user's own site.

@@ -53,6 +53,10 @@ struct ImportReport {
         }
         .joined(),
     ]
+    if !cluster.callTree.isEmpty {
+      parts.append(
+        "The calls of the application:\n" + cluster.callTree.map { "  \($0)\n" }.joined())
+    }
     if !cluster.assumptions.isEmpty {
       let items = cluster.assumptions.map {
         "  " + $0.wrapped(to: max(20, width - 4)).joined(separator: "\n    ") + "\n"

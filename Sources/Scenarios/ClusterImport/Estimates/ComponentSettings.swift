@@ -67,7 +67,7 @@ struct ComponentSettings {
 
   /// Applies or names the controllers that a scenario can have.
   private mutating func addControllers(among names: [String]) {
-    if names.contains(where: { $0.contains("cluster-autoscaler") }) {
+    if names.contains(where: { $0.contains("cluster-autoscaler") && !$0.contains("operator") }) {
       values.append(
         CommentedValue("autoscaler", .bool(true), .read("a Deployment of Cluster Autoscaler")))
     }

@@ -180,7 +180,9 @@ struct ClusterInventory {
     case .etcd(let report): try membership.add(report, from: file)
     case .scrape(let scrape): scrapes.append(scrape)
     case .configuration(let other): configuration.add(other)
-    case .workloads(let list): try application.add(list)
+    case .workloads(let list):
+      application.append(list)
+      try ImportLimit.workloads.check(application.count)
     }
   }
 

@@ -143,6 +143,7 @@ extension PasteReader {
   /// Adds a manifest or a file of configuration, and returns whether `value` is one.
   private mutating func addConfiguration(_ value: JSONNode, isWhole: Bool, isDamaged: Bool) -> Bool
   {
+    guard value["kind"]?.string != "Secret" else { return false }
     var reader = ConfigurationReader()
     let hasEnd = reader.read(document: value, isWhole: isWhole, isDamaged: isDamaged)
     guard reader.configuration.isPresent else { return false }

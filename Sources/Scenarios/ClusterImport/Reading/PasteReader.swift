@@ -172,7 +172,7 @@ struct PasteReader {
           + "import all of 'kubectl get nodes -o json'", at: nil)
       pieces.append(.nodes(looseNodes))
     }
-    if !looseWorkloads.workloads.isEmpty || !looseWorkloads.isEmpty && !pieces.isEmpty {
+    if !looseWorkloads.isEmpty {
       unused.hasOpenEnd = true
       pieces.append(.workloads(looseWorkloads))
     }

@@ -42,7 +42,7 @@ struct UnusedInput {
     ),
     (
       [" READY ", "CLUSTER-IP"], "a table of objects other than nodes",
-      "Run 'kubectl get deploy,sts,svc,ingress,hpa -A -o json'."
+      "Run '\(ImportInput.applicationCommand)'."
     ),
     (
       ["PEER ADDRS", ", started, ", "| started |"], "a member list whose rows are wrapped or cut",
@@ -73,6 +73,9 @@ struct UnusedInput {
     return counts.filter { $0.1 > 0 }.map { counted($0.1, $0.0) }
   }
 
+  /// Whether the file consists of whole Kubernetes objects of other kinds, or of empty lists.
+  var hasOnlyOtherObjects: Bool { !objects.isEmpty && damage == 0 && clue == nil }
+
   /// The sentences that say what the file seems to be.
   var explanation: String? { clue.map { "The file holds \($0.kind). \($0.advice)" } }
 
@@ -86,10 +89,19 @@ struct UnusedInput {
     try ImportLimit.damagedLines.check(damage)
   }
 
-  mutating func count(_ noun: String) {
+  /// Adds what another file has left out.
+  mutating func add(_ other: UnusedInput) {
+    for (noun, number) in other.objects { count(noun, number) }
+    damage += other.damage
+    hasOpenEnd = hasOpenEnd || other.hasOpenEnd
+  }
+
+  mutating func count(_ noun: String, _ number: Int = 1) {
     let noun = objects.count < 10 || objects.contains { $0.noun == noun } ? noun : "other object"
     if !objects.contains(where: { $0.noun == noun }) { objects.append((noun, 0)) }
-    for index in objects.indices where objects[index].noun == noun { objects[index].count += 1 }
+    for index in objects.indices where objects[index].noun == noun {
+      objects[index].count += number
+    }
   }
 
   mutating func note(_ line: String) {

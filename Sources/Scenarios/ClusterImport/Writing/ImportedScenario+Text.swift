@@ -54,9 +54,10 @@ extension ImportedScenario {
       $0.loads(less: $0.simulatedWrites, to: $1)
     }
     let users = clusters.flatMap(\.layout.ownRegions).distinct.map { regions[$0].name }
+    let longest = links.map(\.roundTrip.value).max() ?? 0
     return [
       clusters.count > 1 ? CommentedValue("kubernetes", list: entries) : entries[0],
-      application.value, list(of: application.loads(from: users) + loads),
+      application.value, list(of: application.loads(from: users, roundTrip: longest) + loads),
     ]
   }
 

@@ -36,9 +36,13 @@ extension ScenarioSchema {
       "podRate", \.podRate, .optional(.rate, nilAs: "unlimited"), fallback: "unlimited",
       "The rate of calls that one pod can serve. Calls above that rate fail."),
     Key.manual(
-      "dependsOn", .either([.service, .list(.service, 0...16)]),
+      "dependsOn", .either([.service, .list(.service, 0...64)]),
       "The services that a pod calls, one after the other, before it answers a call. Requires "
         + "`kubernetes`."),
+    Key.manual(
+      "forwardsTo", .either([.service, .list(.service, 1...1_000)]),
+      "Makes the service an ingress controller or a gateway, whose pods pass each call to one of "
+        + "these services, at random. Requires `kubernetes`, and excludes `dependsOn`."),
   ]
 
   static let workloadKeys: [Key<ServicePlan>] = [
@@ -112,8 +116,9 @@ extension ResolvedPlan {
     if [.zone, .local].contains(service.routing) || service.nodeCheck != .defaults {
       values += ["nodeCheck": write(ScenarioSchema.healthCheckKeys, service.nodeCheck)]
     }
-    if !service.dependencies.isEmpty {
-      values += ["dependsOn": .array(service.dependencies.map(self.service))]
+    if !service.dependencies.isEmpty || service.isProxy {
+      let key = service.isProxy ? "forwardsTo" : "dependsOn"
+      values += .object([(key, .array(service.dependencies.map(self.service)))])
     }
     let regional = service.backends.flatMap { backend in
       backend.byRegion.enumerated().filter { $1 > 0 }.map {

@@ -9,16 +9,17 @@ extension PlanBuilder {
   /// The keys of a service that apply only in Kubernetes clusters, and only in a federation.
   static let kubernetesServiceKeys: [String] =
     [
-      "routing", "nodeCheck", "dependsOn", "regions", "spread", "replication", "maxReplicas",
+      "routing", "nodeCheck", "dependsOn", "forwardsTo", "regions", "spread", "replication",
+      "maxReplicas",
       "targetUtilization",
     ] + replicationKeys
   private static let federationServiceKeys: KeyValuePairs<String, String> = [
     "startTime": "set \"podStart\" in \"kubernetes\"",
-    "routes": "declare the ingress as a service, with its backend in \"dependsOn\"", "ports": "",
+    "routes": "declare the ingress as a service, with its backends in \"forwardsTo\"", "ports": "",
     "exportedAt": "", "headless": "", "externalEndpoints": "", "externalName": "", "affinity": "",
   ]
-  /// The most calls between pods that one call of a user may cause.
-  private static let mostNestedCalls: Int = 64
+  /// The most paths along which the calls of one service can go on.
+  private static let mostPaths: Int = 10_000
 
   /// Reads the top-level services, unless a federation has taken them.
   mutating func readKubernetesServices() {
@@ -34,7 +35,8 @@ extension PlanBuilder {
     guard views.count == plan.kubernetesServices.count else { return }
     for (index, view) in views.enumerated() {
       var service = plan.kubernetesServices[index]
-      let named = view.node("dependsOn").map { $0.elements ?? [$0] } ?? []
+      service.isProxy = view.has("forwardsTo")
+      let named = view.node(service.dependencyKey).map { $0.elements ?? [$0] } ?? []
       service.dependencies = named.compactMap { self.service($0) }
       service.nodeCheck = read(
         ScenarioSchema.healthCheckKeys, from: view.view("nodeCheck"),
@@ -59,6 +61,11 @@ extension PlanBuilder {
         at: view.nameSpan,
         help: "app-1, app-2 and so on name the pods of \"podsPerNode\"")
     }
+    if service.isProxy {
+      for key in ["dependsOn", "replication"] {
+        rejectIfSet(key, in: view, "cannot be used with \"forwardsTo\", which passes each call on")
+      }
+    }
     checkAutoscaling(of: service, view)
     if service.hasVolumes { warnIfSet("spread", in: view, "on pods that have a volume in a zone") }
     checkReplication(of: service, view)
@@ -67,14 +74,15 @@ extension PlanBuilder {
   /// Reports a cycle of dependencies, and a call that would cause too many others.
   private mutating func checkDependencies(_ views: [ObjectView]) {
     for (index, view) in views.enumerated() {
-      // Each path of dependencies from this service is one call.
+      let key = services[index].dependencyKey
+      // Each path of dependencies from this service is one call that it may cause.
       var (paths, count) = ([[index]], 0)
-      while let path = paths.popLast(), count <= Self.mostNestedCalls {
+      while let path = paths.popLast(), count <= Self.mostPaths {
         for next in services[path[path.count - 1]].dependencies {
           if next == index {
             for other in services.indices { plan.kubernetesServices[other].dependencies = [] }
             return findings.add(
-              .conflictingKeys, "the dependencies form a cycle", at: view.caret("dependsOn"),
+              .conflictingKeys, "the dependencies form a cycle", at: view.caret(key),
               label: (path + [next]).map { services[$0].name }.joined(separator: " -> "),
               help: "a call would never end; remove one of these dependencies")
           }
@@ -82,11 +90,25 @@ extension PlanBuilder {
           count += 1
         }
       }
-      guard count > Self.mostNestedCalls else { continue }
+      guard count > Self.mostPaths || nestedCalls(of: [index]) > ServicePlan.mostNestedCalls else {
+        continue
+      }
       return findings.add(
-        .outOfRange, "one call may cause at most \(Self.mostNestedCalls) further calls",
-        at: view.caret("dependsOn"))
+        .outOfRange,
+        "one call may cause at most \(ServicePlan.mostNestedCalls) further calls"
+          + (services[index].isProxy
+            ? ", on at most \(Self.mostPaths.grouped) different paths" : ""),
+        at: view.caret(key))
     }
+  }
+
+  /// Returns the most calls that the last service of `path` can cause, without those of a cycle.
+  private func nestedCalls(of path: [Int]) -> Int {
+    let service = services[path[path.count - 1]]
+    let counts = service.dependencies.map {
+      path.contains($0) ? 0 : 1 + nestedCalls(of: path + [$0])
+    }
+    return service.isProxy ? counts.max() ?? 0 : counts.reduce(0, +)
   }
 
   /// Returns the number of nodes of `cluster` on which the pods of `service` may run.
@@ -172,7 +194,8 @@ extension PlanBuilder {
       findings.add(
         .withoutEffect,
         "\(quoted(groups[lacking.group].plan.name)) has no pod of \(quoted(services[other].name)), "
-          + "so every call there fails", at: view.caret("dependsOn"),
+          + "so \(services[index].isProxy ? "its calls there fail" : "every call there fails")",
+        at: view.caret(services[index].dependencyKey),
         help: "give it replicas there, or \"replication\", with which calls leave their cluster")
     }
   }
@@ -197,7 +220,7 @@ extension PlanBuilder {
       )
     }
     let isCalled = loads.contains { $0.mix.contains { $0.operation == .call } }
-    for key in ["globalBalancer", "routing", "podRate", "dependsOn"] where !isCalled {
+    for key in ["globalBalancer", "routing", "podRate", "dependsOn", "forwardsTo"] where !isCalled {
       warnIfSet(key, in: view, "because no load uses \"call\"")
     }
     if isCalled,
@@ -246,4 +269,9 @@ extension PlanBuilder {
       warnIfSet(key, in: view, "on calls, which go to the nearest healthy site of their service")
     }
   }
+}
+
+extension ServicePlan {
+  /// The key that lists the service's dependencies.
+  fileprivate var dependencyKey: String { isProxy ? "forwardsTo" : "dependsOn" }
 }

@@ -164,7 +164,9 @@ package struct PlannedApplication: Sendable {
     var rates = plan.services.map { _ in 0.0 }
     func add(_ rate: Double, to index: Int) {
       rates[index] += rate
-      for next in plan.services[index].dependencies { add(rate, to: next) }
+      for next in plan.services[index].dependencies {
+        add(rate * plan.services[index].shareOfEachDependency, to: next)
+      }
     }
     for (entries, rate) in demand {
       for index in entries { add(rate / Double(entries.count), to: index) }

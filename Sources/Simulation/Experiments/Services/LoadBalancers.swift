@@ -71,8 +71,12 @@ struct LoadBalancers: Sendable {
     let settings = services[service].globalBalancer
     let (table, isLookedUp) = (context.endpoints, context.looksUpEndpoints)
     global[load][service] = GlobalBalancer(sites: sites, timeToLive: settings?.timeToLive ?? .zero)
-    {
-      isLookedUp || table.replicas[service][table.sites[$0].cluster] > 0
+    { site in
+      guard !isLookedUp else { return true }
+      // With local traffic, a site has failed its probes long ago unless a pod runs there.
+      return services[service].routing == .local
+        ? table.podsByService[service].contains { table.nodes[table.pods[$0].node].site == site }
+        : table.replicas[service][table.sites[site].cluster] > 0
     }
     guard let settings else { return }
     for (site, _) in sites {

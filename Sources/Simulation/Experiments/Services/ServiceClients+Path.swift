@@ -165,8 +165,12 @@ extension ServiceClients {
     guard call.failure == nil else { return respond(&call, slot, &context) }
     let service: Int
     var next: CallAttempt.Server?
-    if let pod = server.pod, made < services[server.service].dependencies.count {
-      service = services[server.service].dependencies[made]
+    let (count, isProxy) = (
+      services[server.service].dependencies.count, services[server.service].isProxy
+    )
+    if let pod = server.pod, made < (isProxy ? 1 : count) {
+      service =
+        services[server.service].dependencies[isProxy ? Int(draws.below(UInt64(count))) : made]
       let node = context.endpoints.pods[pod].node
       let imported = chooseImportedPod(of: service, from: node, &context)
       next = (imported ?? choosePod(of: service, from: node, &context)).map {

@@ -144,13 +144,15 @@ struct ServiceStates: Sendable {
       databases[service].map({ $0.commitTime(ofWriteAt: context.now, by: pod) != nil }) ?? true
     else { return false }
     let (node, place) = (context.endpoints.pods[pod].node, context.endpoints.place(ofPod: pod))
-    return services[service].dependencies.allSatisfy { next in
+    func works(_ next: Int) -> Bool {
       let pods = candidates(of: next, from: node, &context)
       // One pod that answers stands for all, so that the search stays linear.
       let reached = pods.first { answers($0, from: place, context) }
       return reached.map { succeeds(at: $0, of: next, &context) }
         ?? (isExported[next] && databases[next] == nil)
     }
+    let all = services[service].dependencies
+    return services[service].isProxy ? all.contains(where: works) : all.allSatisfy(works)
   }
 }
 

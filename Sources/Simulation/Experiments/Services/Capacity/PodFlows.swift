@@ -56,8 +56,12 @@ struct PodFlows {
   ) -> CallFlows.Target {
     let own = context.endpoints.pods[pod]
     let works = !own.isFaulty && states.takesWrites(pod, of: service)
-    let dependencies = states.services[service].dependencies.map {
+    var dependencies = states.services[service].dependencies.map {
       flow(of: $0, from: own.node, isDependency: true, &context)
+    }
+    if states.services[service].isProxy {
+      let each = states.services[service].shareOfEachDependency
+      dependencies = [flows.add(branches: dependencies.map { ($0, each) })]
     }
     return CallFlows.Target(
       server: pod.number, share: share, capacity: states.services[service].podCapacity,

@@ -86,7 +86,8 @@ struct ServiceCapacity: Sendable {
         for site in pool { received[site] += rates[from] * Double(running[service][site]) / pods }
       }
       for site in sites.indices { demand[service][site] += received[site] }
-      for next in services[service].dependencies { spread(received, over: next, isExternal: false) }
+      let passed = received.map { $0 * services[service].shareOfEachDependency }
+      for next in services[service].dependencies { spread(passed, over: next, isExternal: false) }
     }
     var (reach, regions): ([CapacitySample.Reach], [Int]) = ([], [])
     var rates = demand

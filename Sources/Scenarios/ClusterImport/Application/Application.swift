@@ -1,0 +1,238 @@
+import FedsimJSON
+import FedsimPlans
+import FedsimSimKernel
+import FedsimText
+
+/// The services of a scenario and their calls, from the workloads of all its clusters.
+struct Application {
+  private(set) var services: [ImportedService] = []
+  private(set) var graph: CallGraph = CallGraph(count: 0)
+  private(set) var warnings: [String] = []
+  /// Sentences on what the scenario says about the application although no file can show it.
+  private(set) var assumptions: [String] = []
+  /// The keys of each service.
+  private var values: [[CommentedValue]] = []
+
+  /// The most services that a scenario gets. It keeps those with the most replicas.
+  private static let mostServices: Int = 100
+
+  init(_ clusters: [ImportedCluster]) {
+    let workloads = clusters.map {
+      ClusterWorkloads($0.inventory.application, podNodes: $0.podNodes)
+    }
+    // A scenario limits the product of services and nodes.
+    let most = min(Self.mostServices, 400_000 / max(1, clusters.reduce(0) { $0 + $1.podNodes }))
+    let indexes = addServices(of: workloads, atMost: most)
+    let hosts = Set(clusters.flatMap(\.inventory.nodes).flatMap(\.hosts))
+    for index in services.indices {
+      services[index].name = Self.name(services[index].present[0].id.name, hosts: hosts)
+    }
+    services = services.withDistinctNames(\.name)
+    if services.map(\.present[0].id.name).distinct.count < services.count {
+      warnings.append(
+        "some services have the same name in several namespaces, so the later ones in the "
+          + "input have a number"
+      )
+    }
+    // Tools are the application if there is no other.
+    if !services.contains(where: { $0.role == .application }) {
+      for index in services.indices where services[index].role == .tool {
+        services[index].isPartOfApplication = true
+      }
+    }
+    let routes = zip(workloads, indexes).flatMap { own, indexes in
+      own.routes.map { (classes: $0.classes, backends: $0.backends.compactMap { indexes[$0] }) }
+    }
+    for cluster in workloads.indices {
+      addReferences(in: cluster, workloads[cluster], indexes[cluster])
+    }
+    let builder = CallGraphBuilder(services, routes: routes)
+    graph = builder.graph
+    let writer = ServiceWriter(services, graph, rate: rate, clusters)
+    let entries = services.indices.map(writer.entry)
+    values = entries.map(\.values)
+    assumptions = (builder.assumptions + entries.flatMap(\.assumptions)).distinct
+    let ignored = entries.flatMap(\.ignored.distinct)
+    warnings +=
+      builder.warnings + gaps
+      + ignored.distinct.map { setting in
+        "ignored for \(counted(ignored.count { $0 == setting }, "service")): \(setting)"
+      }
+    warnings += workloads.flatMap(\.warnings).distinct
+  }
+
+  /// Adds a service for each name, and returns the service of each workload of each cluster.
+  private mutating func addServices(of clusters: [ClusterWorkloads], atMost most: Int) -> [[Int?]] {
+    var positions: [[String]: Int] = [:]
+    let all = clusters.enumerated().map { cluster, own in
+      own.groups.map { group in
+        var key = [group.id.namespace, group.id.name]
+        // Two groups of one cluster can have come by the same name.
+        while let known = positions[key], services[known].groups[cluster] != nil {
+          key.append(group.main.name)
+        }
+        let position = positions[key] ?? services.count
+        positions[key] = position
+        if position == services.count {
+          services.append(ImportedService(groups: clusters.map { _ in nil }))
+        }
+        services[position].groups[cluster] = group
+        return position
+      }
+    }
+    let sizes = services.map { -$0.replicas.reduce(0, +) }
+    let kept = services.indices.sorted { (sizes[$0], $0) < (sizes[$1], $1) }.prefix(most).sorted()
+    let leftOut =
+      clusters.flatMap(\.leftOut)
+      + services.dropFirst(most).map { _ in "beyond the \(most) with the most replicas" }
+    warnings = leftOut.distinct.map { reason in
+      "left out: \(counted(leftOut.count { $0 == reason }, "workload")) \(reason)"
+    }
+    services = kept.map { services[$0] }
+    let renumbered = Dictionary(uniqueKeysWithValues: zip(kept, kept.indices))
+    return zip(clusters, all).map { own, positions in own.groupOf.map { renumbered[positions[$0]] }
+    }
+  }
+
+  /// Adds what the workloads of one cluster name. `indexes` has the service of each workload.
+  private mutating func addReferences(in cluster: Int, _ own: ClusterWorkloads, _ indexes: [Int?]) {
+    let references = own.references
+    for index in services.indices {
+      let members = services[index].groups[cluster]?.indexes ?? []
+      for number in members + members.flatMap({ references.maps[$0] }).distinct {
+        let source = references.sources[number]
+        let users = source.users.map { own.groupOf[$0] }.distinct
+        var targets = source.targets.joined().compactMap { indexes[$0] }.distinct
+        // A ConfigMap that most of the services in it share is a directory, not a list of calls.
+        let sharers = Set(source.users.compactMap { indexes[$0] })
+        let peers = targets.filter { !services[$0].holdsData }
+        if peers.count(where: sharers.contains) * 2 > peers.count, peers.contains(index),
+          !services[index].looksLikeFront, !services[index].isExposed
+        {
+          targets.removeAll(where: peers.contains)
+        }
+        for target in targets where target != index {
+          if [.tool, .loadGenerator].contains(services[target].role) {
+            services[index].droppedReferences.append(target)
+          } else {
+            services[index].references.append(
+              CallGraph.Edge(target: target, isGuessed: users.count > 1))
+          }
+        }
+        if source.namesOtherDatabase { services[index].namesOtherDatabase = true }
+      }
+      if members.contains(where: references.incomplete.contains) {
+        services[index].lacksConfigMap = true
+      }
+      let all = services[index].references
+      services[index].references = all.filter { !$0.isGuessed } + all.filter(\.isGuessed)
+      // A gateway that names the services that it calls is no ingress controller.
+      let words = services[index].main.name.words
+      if services[index].role == .proxy,
+        !words.contains(where: ["ingress", "controller", "ingressgateway"].contains),
+        all.contains(where: { services[$0.target].role == .application })
+      {
+        services[index].isPartOfApplication = true
+      }
+    }
+    // An address of an ingress controller says nothing about the service behind it.
+    for index in services.indices {
+      services[index].references = services[index].references.filter {
+        services[$0.target].role != .proxy
+      }
+    }
+  }
+
+  /// The warnings about the parts of the application that the input does not show.
+  private var gaps: [String] {
+    func names(where condition: (Int, ImportedService) -> Bool) -> String? {
+      let all = services.enumerated().filter(condition).map(\.element.name)
+      return all.isEmpty ? nil : all.abbreviated(to: 5)
+    }
+    let external = names { index, service in
+      let callsDatabase = graph.calls[index].contains { services[$0.target].holdsData }
+      return graph.isReached(index) && service.role != .database
+        && (service.namesOtherDatabase
+          || service.main.configuration.hidesDatabaseAddress && !callsDatabase)
+    }
+    let dropped = Set(
+      services.indices.filter(graph.isReached).flatMap { services[$0].droppedReferences })
+    let unselected = services.count { !$0.isSelected && $0.role == .application }
+    return [
+      external.map {
+        "left out: a database of \($0) that is outside of the cluster or not in the input; declare "
+          + "it as a service with \"replication\": \"managed\", and add it to \"dependsOn\""
+      },
+      names { graph.isReached($0) && $1.lacksConfigMap && $1.role == .application }.map {
+        "the input lacks a ConfigMap of \($0), which may name further services"
+      },
+      names { index, _ in dropped.contains(index) }.map {
+        "left out: the calls to \($0), because no call of a user is taken to wait for a tool"
+      },
+      names { !graph.isReached($0) && $1.role != .loadGenerator && !dropped.contains($0) }.map {
+        "no call of a user reaches \($0); add \"dependsOn\" if users need that"
+      },
+      unselected == 0
+        ? nil
+        : "the input has no Service for \(counted(unselected, "workload")), so the default "
+          + "routing is assumed",
+    ].compactMap(\.self)
+  }
+
+  var count: Int { services.count }
+
+  /// Returns the number of replicas of all services in one cluster.
+  func replicas(in cluster: Int) -> Int { services.reduce(0) { $0 + $1.replicas[cluster] } }
+
+  /// The scenario's list of services; nil if there are none.
+  var value: CommentedValue? {
+    let entries = zip(services, values).map {
+      CommentedValue(nil, object: [CommentedValue("name", .string($0.name))] + $1)
+    }
+    return entries.isEmpty ? nil : CommentedValue("services", list: entries)
+  }
+
+  /// The calls per second that the users of one region make to each entry.
+  private var rate: Int { max(1, 10 / max(1, graph.entries.count)) }
+
+  /// Returns the loads of end users in `regions`. `roundTrip` is the longest one between any
+  /// regions, in seconds.
+  func loads(from regions: [String], roundTrip: Double) -> [CommentedValue] {
+    graph.entries.enumerated().map { index, entry in
+      let origin: Origin =
+        entry.isGuessed
+        ? .assumed("nothing is exposed")
+        : .read(
+          services[entry.target].isExposed ? "its Service is exposed" : "an Ingress or a route")
+      // Each call may cross the longest link, and so may the user's handshake.
+      let longest = Double(graph.nestedCalls[entry.target] + 4) * roundTrip * 1.5
+      let needsTime = longest * 1e9 > Double(LoadPlan.endUserTimeout.nanoseconds)
+      return CommentedValue(
+        nil,
+        object: [
+          CommentedValue("name", .string(index == 0 ? "users" : "users-\(index + 1)")),
+          CommentedValue("from", .strings(regions), .assumed("users are where the nodes are")),
+          CommentedValue("operation", "call"),
+          CommentedValue("service", .string(services[entry.target].name), origin),
+          CommentedValue(
+            "arrivals", ["poisson": .string("\(rate)/s")], .assumed("no object gives a rate")),
+          needsTime
+            ? CommentedValue(
+              "timeout", .string("\(Int(longest) + 1)s"), .assumed("the nested calls cross regions")
+            )
+            : nil,
+        ])
+    }
+  }
+
+  /// Returns a workload's name, unless it could be that of a host or an address.
+  private static func name(_ name: String, hosts: Set<String>) -> String {
+    let isPlain = name.wholeMatch(of: /[a-z][a-z0-9-]{0,50}/) != nil && !hosts.contains(name)
+    guard isPlain, name.split(separator: "-").count(where: { Int($0) != nil }) < 4 else {
+      return "service"
+    }
+    // The scenario's other pods have the names app-1, app-2 and so on.
+    return name == "app" || name.hasPrefix("app-") && Int(name.dropFirst(4)) != nil
+      ? "service-" + name : name
+  }
+}

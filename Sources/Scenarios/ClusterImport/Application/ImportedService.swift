@@ -1,0 +1,50 @@
+/// One service of the scenario: the workloads of one name, which can run in several clusters.
+struct ImportedService {
+  var name: String = ""
+  /// Its workloads in each cluster; nil where it does not run.
+  var groups: [ClusterWorkloads.Group?]
+  /// The services that its configuration names, in order.
+  var references: [CallGraph.Edge] = []
+  /// Whether it names a database that is not in the input, or needs a ConfigMap that is not.
+  var namesOtherDatabase: Bool = false
+  var lacksConfigMap: Bool = false
+
+  private static let frontWords: Set<String> = [
+    "frontend", "front", "web", "webapp", "ui", "www", "website", "storefront", "portal", "nginx",
+  ]
+
+  /// The clusters that run it.
+  var homes: [Int] { groups.indices.filter { groups[$0] != nil } }
+  var present: [ClusterWorkloads.Group] { groups.compactMap(\.self) }
+  /// The workload that stands for all: the largest one in the first cluster.
+  var main: WorkloadObject { present[0].main }
+  var replicas: [Int] { groups.map { $0?.replicas ?? 0 } }
+  var database: ReplicatedDatabase? { present[0].database }
+
+  /// The role of its workload, unless the other services show that it is part of the application.
+  var role: WorkloadRole { isPartOfApplication ? .application : main.role }
+  var isPartOfApplication: Bool = false
+  /// The tools and load generators that it names, for which no call waits.
+  var droppedReferences: [Int] = []
+
+  var isSelected: Bool { database != nil || present.contains { !$0.fronts.isEmpty } }
+  var isExposed: Bool { present.contains { $0.fronts.contains(where: \.isExposed) } }
+  /// Whether it keeps data, so that users are not guessed to call it.
+  var holdsData: Bool { role == .database || role == .pooler || main.isStateful }
+  /// Whether its name is one that services for users have.
+  var looksLikeFront: Bool { name.words.contains(where: Self.frontWords.contains) }
+
+  /// Returns whether its name is that of a store for `other`, as "carts-db" is for "carts".
+  func belongs(to other: ImportedService) -> Bool {
+    let (own, others) = (
+      name.words, other.name.words.filter { !["service", "svc", "api"].contains($0) }
+    )
+    return name.hasPrefix(other.name + "-")
+      || !others.isEmpty && own.filter { !WorkloadRole.databases.contains($0) } == others
+  }
+
+  /// Returns whether calls from `caller` find a pod of this service in every cluster.
+  func canServe(_ caller: ImportedService) -> Bool {
+    database != nil || caller.homes.allSatisfy { groups[$0] != nil }
+  }
+}

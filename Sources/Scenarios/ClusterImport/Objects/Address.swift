@@ -1,0 +1,139 @@
+/// The name of a variable, a flag or a key, and what it says about its value.
+struct ValueName {
+  private let text: String
+
+  init(_ name: some StringProtocol) { text = name.lowercased() }
+
+  private func has(_ parts: String...) -> Bool { parts.contains { text.contains($0) } }
+  private func ends(in parts: String...) -> Bool { parts.contains(where: text.hasSuffix) }
+
+  /// Whether the value is a credential, the workload's own address, or one that no call waits for.
+  var isIrrelevant: Bool {
+    ends(in: "password", "passwd", "pass", "pwd", "secret", "token", "key", "user", "username")
+      || has("origin", "redirect", "callback", "public", "no_proxy", "allowed", "cors", "advertise")
+      || has("otel", "otlp", "zipkin", "jaeger", "trace", "tracing", "statsd", "sentry", "metrics")
+  }
+
+  var isOfAddress: Bool {
+    has("host", "addr", "url", "uri", "endpoint", "server", "broker", "backend", "upstream")
+      || has("seeds", "nodes", "target", "dsn", "connect", "source")
+      || ends(in: "service", "svc") || text == "-h"
+  }
+
+  var isOfDatabase: Bool {
+    has("database", "datasource", "postgres", "mysql", "mariadb", "mongo", "redis", "jdbc")
+      || text.hasPrefix("pg") || text.words.contains("db")
+  }
+
+  /// Returns whether a bare word as its value is a host, as in `DB_HOST=db` or `REDIS=redis`.
+  func takesHost(_ word: String) -> Bool {
+    isOfAddress && !ends(in: "_name", "-name", "type", "port", "scheme", "driver")
+      || text.words == word.words
+  }
+}
+
+/// A host that a value names. It holds no user name or password, and is never printed.
+struct Address: Hashable {
+  let host: String
+  /// Whether it has a scheme or a port, which leave no doubt that it is an address.
+  let isCertain: Bool
+  let isOfDatabase: Bool
+
+  /// The bytes of one value that are searched.
+  private static let longestValue: Int = 65_536
+  private static let databaseSchemes: Set<String> = [
+    "postgres", "postgresql", "mysql", "mariadb", "mongodb", "redis", "rediss", "sqlserver",
+  ]
+  private static let databasePorts: Set<Int> = [1433, 3306, 5432, 6379, 26257, 27017]
+
+  /// Returns the addresses in `value`, which is that of the variable or the file `name`.
+  static func all(in value: String, of name: String) -> [Address] {
+    guard !ValueName(name).isIrrelevant else { return [] }
+    let text = String(decoding: value.utf8.prefix(longestValue), as: UTF8.self)
+    let lines = text.split(whereSeparator: \.isNewline)
+    return lines.flatMap { line -> [Address] in
+      let words = line.filter { !"\"'`".contains($0) }.split(whereSeparator: \.isWhitespace)
+      guard let first = words.first, !first.hasPrefix("#"), !first.hasPrefix("//") else {
+        return []
+      }
+      var key = lines.count == 1 ? name : ""
+      var found: [Address] = []
+      for (index, word) in words.enumerated() {
+        // A script waits for a host as in `nc -z db 5432`.
+        let next = words.dropFirst(index + 1).first?.prefix { $0 != ";" }
+        let port = key.hasPrefix("-") ? next.flatMap { UInt16($0) } : nil
+        found += all(inWord: withoutCredentials(word) + (port.map { ":\($0)" } ?? ""), &key)
+      }
+      return found
+    }.distinct
+  }
+
+  /// Removes a user name and a password, which may contain any separator.
+  private static func withoutCredentials(_ word: Substring) -> String {
+    guard let end = word.lastIndex(of: "@") else { return String(word) }
+    let start =
+      word[..<end].firstRange(of: "://")?.upperBound
+      ?? word[..<end].firstIndex(of: "=").map(word.index(after:)) ?? word.startIndex
+    return String(word[..<start] + word[word.index(after: end)...])
+  }
+
+  /// `key` is the name of the word's value, and becomes that of the next word's.
+  private static func all(inWord word: String, _ key: inout String) -> [Address] {
+    var found: [Address] = []
+    var nextKey = word.hasSuffix(",") ? key : ""
+    // The query of a URL names no host.
+    let head = word.contains("://") ? word.prefix { $0 != "?" } : word[...]
+    for part in head.split(whereSeparator: { ",;()[]{}<>|".contains($0) }) {
+      var value = part
+      while let sign = value.firstIndex(of: "="), !value[..<sign].contains("://") {
+        key = String(value[..<sign])
+        value = value[sign...].dropFirst()
+      }
+      if value.isEmpty || value.hasPrefix("-") || value.hasSuffix(":") {
+        if !value.isEmpty { key = String(value.hasSuffix(":") ? value.dropLast() : value) }
+        nextKey = key
+      } else if let address = Address(value, of: ValueName(key)) {
+        found.append(address)
+      }
+    }
+    key = nextKey
+    return found
+  }
+
+  private init?(_ value: Substring, of key: ValueName) {
+    guard !key.isIrrelevant else { return nil }
+    let separator = value.firstRange(of: "://")
+    let rest = (separator.map { value[$0.upperBound...] } ?? value).drop {
+      separator != nil && $0 == "/"
+    }
+    let parts = rest.prefix { $0 != "/" }.split(separator: ":", omittingEmptySubsequences: false)
+    let port = parts.count > 1 ? Int(parts[1]) : nil
+    // Compact JSON has a key and a colon before the value.
+    if separator == nil, parts.count > 1, port == nil, !parts[1].hasPrefix("$") {
+      self.init(value.dropFirst(parts[0].count + 1).prefix(300), of: ValueName(parts[0]))
+      return
+    }
+    let host = parts[0].lowercased()
+    let isCertain = separator != nil || parts.count > 1 || host.contains(".svc")
+    guard !host.isEmpty, host.count <= 253, isCertain || key.takesHost(host),
+      host.allSatisfy({ $0.isLetter || $0.isNumber || "-.".contains($0) })
+    else { return nil }
+    let scheme = separator.map { String(value[..<$0.lowerBound]).words } ?? []
+    let hasPort = port.map(Self.databasePorts.contains) == true
+    self.init(
+      host: host, isCertain: isCertain,
+      isOfDatabase: scheme.contains(where: Self.databaseSchemes.contains) || hasPort
+        || key.isOfDatabase && key.isOfAddress)
+  }
+
+  init(host: String, isCertain: Bool = true, isOfDatabase: Bool = false) {
+    self.host = host.lowercased()
+    self.isCertain = isCertain
+    self.isOfDatabase = isOfDatabase
+  }
+
+  /// Whether it is the pod itself, or a value such as "true" or "5" that no host has.
+  var isLocal: Bool {
+    ["localhost", "127.0.0.1", "0.0.0.0", "true", "false"].contains(host) || Int(host) != nil
+  }
+}

@@ -1,0 +1,130 @@
+import FedsimJSON
+
+/// A PostgreSQL cluster under CloudNativePG, or under Patroni as with the operators of Zalando and
+/// Crunchy Data. It is known from the operator's resource or from the StatefulSets of its
+/// instances.
+struct ReplicatedDatabase {
+  enum Operator: String {
+    case cloudNativePG = "CloudNativePG"
+    case zalando = "Zalando's operator"
+    case crunchy = "Crunchy Data's operator"
+    case patroni = "Patroni"
+  }
+
+  private static let crunchyLabel: String = "postgres-operator.crunchydata.com/cluster"
+  static let cloudNativeLabel: String = "cnpg.io/cluster"
+
+  let id: ObjectName
+  let manager: Operator
+  private(set) var isSynchronous: Bool = false
+  /// Whether it follows a primary in another cluster.
+  private(set) var isStandby: Bool = false
+  /// The seconds for which CloudNativePG waits before a failover.
+  private(set) var failoverDelay: Int = 0
+  /// The keys of the scenario's `patroni` that the resource sets.
+  private(set) var patroni: [(key: String, value: JSONNode)] = []
+  private(set) var ignored: [String] = []
+
+  private init(_ id: ObjectName, _ manager: Operator) {
+    self.id = id
+    self.manager = manager
+  }
+
+  /// Creates the database of which a StatefulSet runs instances; nil if it runs none under Patroni.
+  init?(_ own: ObjectName, labels: JSONNode, _ configuration: PodConfiguration) {
+    if let name = labels[Self.crunchyLabel]?.text {
+      // The host of the backups has the cluster's label too.
+      guard labels["postgres-operator.crunchydata.com/instance"] != nil else { return nil }
+      self.init(ObjectName(name, in: own.namespace), .crunchy)
+    } else if labels["application"]?.text == "spilo" {
+      self.init(ObjectName(labels["cluster-name"]?.text ?? own.name, in: own.namespace), .zalando)
+    } else if configuration.variableNames.contains(where: { $0.hasPrefix("PATRONI_KUBERNETES_") }) {
+      self.init(own, .patroni)
+    } else {
+      return nil
+    }
+  }
+
+  /// Returns the database that an operator's resource declares, with its number of instances; nil
+  /// for any other object.
+  static func read(resource: JSONNode, _ id: ObjectName) -> (ReplicatedDatabase, instances: Int)? {
+    let (spec, group) = (resource["spec"] ?? [:], resource["apiVersion"]?.text ?? "")
+    switch resource["kind"]?.string {
+    case "Cluster" where group.hasPrefix("postgresql.cnpg.io/"):
+      var database = Self(id, .cloudNativePG)
+      let confirmations = spec["postgresql"]?["synchronous"]?["number"] ?? spec["minSyncReplicas"]
+      database.isSynchronous =
+        max(number(confirmations) ?? 0, number(spec["maxSyncReplicas"]) ?? 0) > 0
+      if number(confirmations) ?? 0 > 1 {
+        database.ignored.append("more than one synchronous replica")
+      }
+      database.isStandby =
+        spec["replica"]?["enabled"]?.text == "true"
+        || spec["replica"]?["primary"]?.text.map { $0 != spec["replica"]?["self"]?.text ?? id.name }
+          == true
+      database.failoverDelay = number(spec["failoverDelay"]) ?? 0
+      return (database, number(spec["instances"]) ?? 1)
+    case "postgresql" where spec["numberOfInstances"] != nil:
+      var database = Self(id, .zalando)
+      let settings = spec["patroni"] ?? [:]
+      database.readPatroni(settings, ttl: settings["ttl"], loopWait: settings["loop_wait"])
+      database.isStandby = spec["standby"] != nil
+      return (database, number(spec["numberOfInstances"]) ?? 1)
+    case "PostgresCluster" where spec["instances"] != nil:
+      var database = Self(id, .crunchy)
+      database.readPatroni(
+        spec["patroni"]?["dynamicConfiguration"] ?? [:],
+        ttl: spec["patroni"]?["leaderLeaseDurationSeconds"],
+        loopWait: spec["patroni"]?["syncPeriodSeconds"])
+      database.isStandby = spec["standby"]?["enabled"]?.text == "true"
+      let sets = spec["instances"]?.elements ?? []
+      return (database, sets.reduce(0) { $0 + (number($1["replicas"]) ?? 1) })
+    default: return nil
+    }
+  }
+
+  /// Returns the name of the database to which pods with these labels belong; nil if none.
+  static func owner(of labels: JSONNode) -> String? {
+    (labels[cloudNativeLabel] ?? labels[crunchyLabel] ?? labels["cluster-name"])?.text
+  }
+
+  private static func number(_ node: JSONNode?) -> Int? {
+    node?.text.flatMap { UInt16($0) }.map { Int($0) }
+  }
+
+  private mutating func readPatroni(_ settings: JSONNode, ttl: JSONNode?, loopWait: JSONNode?) {
+    func isOn(_ key: String) -> Bool { ["true", "on", "quorum"].contains(settings[key]?.text) }
+    isSynchronous = isOn("synchronous_mode")
+    if isOn("synchronous_mode_strict") { ignored.append("Patroni's synchronous_mode_strict") }
+    if isOn("failsafe_mode") { patroni.append(("failsafeMode", .bool(true))) }
+    let given = [ttl, loopWait, settings["retry_timeout"]]
+    let times = zip(given, [30, 10, 10]).map { $0 == nil ? $1 : Self.number($0) ?? 0 }
+    guard 20...3_600 ~= times[0], times[1] >= 1, times[2] >= 3, times[1] + 2 * times[2] <= times[0]
+    else { return ignored.append("timers that Patroni would not accept") }
+    for (index, key) in ["ttl", "loopWait", "retryTimeout"].enumerated() where given[index] != nil {
+      patroni.append((key, .string("\(times[index])s")))
+    }
+  }
+
+  /// The names of the Services that the operator creates, which manifests do not have.
+  var serviceNames: [String] {
+    let suffixes: [String] =
+      switch manager {
+      case .cloudNativePG: ["-rw", "-ro", "-r", "-any"]
+      case .zalando: ["", "-repl", "-pooler", "-config"]
+      case .crunchy: ["-primary", "-ha", "-replicas", "-pods", "-pgbouncer"]
+      case .patroni: [""]
+      }
+    return suffixes.map { id.name + $0 }
+  }
+
+  /// Returns whether the operator would give this name to a Secret with the database's credentials.
+  func hasSecret(named name: String) -> Bool {
+    switch manager {
+    case .cloudNativePG: name == id.name + "-app" || name == id.name + "-superuser"
+    case .zalando: name.contains(".\(id.name).credentials")
+    case .crunchy: name.hasPrefix(id.name + "-pguser-")
+    case .patroni: false
+    }
+  }
+}

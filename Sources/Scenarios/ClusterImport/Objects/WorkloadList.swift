@@ -1,0 +1,93 @@
+import FedsimJSON
+import FedsimText
+
+/// The namespace and the name of a Kubernetes object.
+struct ObjectName: Hashable {
+  /// The namespace of an object whose manifest leaves that to kubectl or Kustomize.
+  static let unspecified: String = "default"
+
+  let namespace: String
+  let name: String
+
+  init(_ name: String, in namespace: String) {
+    self.name = name
+    self.namespace = namespace
+  }
+}
+
+/// The objects of an application, from any number of files. Secrets are not among them.
+struct WorkloadList {
+  private(set) var workloads: [WorkloadObject] = []
+  private(set) var services: [ServiceObject] = []
+  private(set) var autoscalers: [AutoscalerObject] = []
+  private(set) var routes: [RouteObject] = []
+  /// The data of each ConfigMap. Never iterated.
+  private(set) var configMaps: [ObjectName: [JSONMember]] = [:]
+
+  /// The replicas of the Deployments whose pods a Rollout runs in their place. Never iterated.
+  private(set) var adopted: [ObjectName: Int] = [:]
+
+  var count: Int {
+    workloads.count + services.count + autoscalers.count + routes.count + configMaps.count
+      + adopted.count
+  }
+  var isEmpty: Bool { count == 0 }
+
+  var description: String {
+    let kinds = workloads.map(\.kind)
+    let counts =
+      WorkloadObject.Kind.allCases.map { kind in (kinds.count { $0 == kind }, kind.rawValue) } + [
+        (services.count, "Service"), (autoscalers.count, "HorizontalPodAutoscaler"),
+        (adopted.count, "Rollout"), (routes.count, "route"), (configMaps.count, "ConfigMap"),
+      ]
+    return counts.filter { $0.0 > 0 }.map(counted).listed
+  }
+
+  /// Adds `object`, and returns whether it is a whole object of one of these kinds.
+  mutating func add(_ object: JSONNode) throws(ImportError) -> Bool {
+    guard let name = object["metadata"]?["name"]?.text, let kind = object["kind"]?.string else {
+      return false
+    }
+    let id = ObjectName(name, in: object["metadata"]?["namespace"]?.text ?? ObjectName.unspecified)
+    switch (kind, object["spec"]) {
+    case ("ConfigMap", _): configMaps[id] = object["data"]?.members ?? []
+    case (_, nil): return false
+    case ("Service", let spec?): services.append(ServiceObject(object, id, spec: spec))
+    case ("HorizontalPodAutoscaler", let spec?):
+      autoscalers.append(AutoscalerObject(namespace: id.namespace, spec: spec))
+    case ("Rollout", let spec?) where spec["workloadRef"] != nil:
+      let target = ObjectName(spec["workloadRef"]?["name"]?.text ?? name, in: id.namespace)
+      adopted[target] = spec["replicas"]?.text.flatMap { UInt16($0) }.map { Int($0) } ?? 1
+    default:
+      if let workload = WorkloadObject(object, id) {
+        workloads.append(workload)
+      } else if let route = RouteObject(object, namespace: id.namespace) {
+        routes.append(route)
+      } else {
+        return false
+      }
+    }
+    try ImportLimit.workloads.check(count)
+    return true
+  }
+
+  mutating func append(_ other: WorkloadList) {
+    workloads += other.workloads
+    services += other.services
+    autoscalers += other.autoscalers
+    routes += other.routes
+    configMaps.merge(other.configMaps) { $1 }
+    adopted.merge(other.adopted) { $1 }
+  }
+
+  static func isWorkload(_ object: JSONNode) -> Bool {
+    ["Deployment", "StatefulSet"].contains(object["kind"]?.string)
+  }
+}
+
+extension String {
+  /// The lowercase parts of a name, between its dashes, dots and the like.
+  var words: [String] {
+    lowercased().split { !$0.isLetter && !$0.isNumber }.map(String.init)
+  }
+}

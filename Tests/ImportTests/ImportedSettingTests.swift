@@ -1,0 +1,112 @@
+import FedsimClusterImport
+import XCTest
+
+/// The settings of databases and autoscalers are applied, or named as ignored.
+final class ImportedSettingTests: XCTestCase {
+  private typealias M = Manifests
+
+  private func web(_ container: String) -> String {
+    M.served("web", container: container, isExposed: true)
+  }
+
+  private func secret(_ name: String) -> String {
+    "env: [{ name: DB_URL, valueFrom: { secretKeyRef: { name: \(name), key: uri } } }], "
+  }
+
+  func testEachOperatorsDatabaseGetsItsReplication() throws {
+    let cloudNative = M.object(
+      "Cluster", "pg", "spec: { instances: 3, failoverDelay: 5, minSyncReplicas: 1 }",
+      api: "postgresql.cnpg.io/v1")
+    let extra = M.object("Service", "extra", "spec: { selector: { cnpg.io/cluster: pg } }")
+    for container in [M.env(["HOST": "pg-rw"]), M.env(["HOST": "extra"]), secret("pg-app")] {
+      let result = try M.application(web(container), cloudNative, extra)
+      try assertValues(
+        result,
+        [
+          "services.0.dependsOn": "[pg]", "services.1.replicas": "3",
+          "services.1.replication": "primary",
+          "services.1.synchronous": "true", "services.1.failoverTime": "15s",
+        ])
+      XCTAssertEqual(result.warnings, [])
+      XCTAssertFalse(result.callTree.joined().contains("guessed"))
+    }
+    let zalando = M.object(
+      "postgresql", "pg",
+      "spec: { numberOfInstances: 2, patroni: { ttl: 60, failsafe_mode: true } }")
+    try assertValues(
+      M.application(web(secret("web.pg.credentials.postgresql.acid.zalan.do")), zalando),
+      ["services.1.replication": "lock", "services.1.patroni": "{failsafeMode:true,ttl:60s}"])
+    assertWarns(
+      try M.application(web(""), zalando.replacing("60", with: "21")), "Patroni would not accept")
+  }
+
+  func testTheStatefulSetsOfADatabaseAreOneServiceWithOrWithoutItsResource() throws {
+    let label = "postgres-operator.crunchydata.com"
+    let sets = ["pg-a-x", "pg-a-y"].map {
+      M.workload(
+        $0, 1, kind: "StatefulSet", labels: "\(label)/cluster: pg, \(label)/instance: \($0), ")
+    }
+    let others =
+      M.workload("pg-repo-host", 1, kind: "StatefulSet", labels: "\(label)/cluster: pg, ")
+      + M.object("Service", "pg-pods", "spec: { selector: { \(label)/cluster: pg } }")
+    let resource = M.object("PostgresCluster", "pg", "spec: { instances: [{ replicas: 2 }] }")
+    for parts in [sets.joined() + others, sets.joined() + others + resource, resource] {
+      try assertValues(
+        M.application(web(M.env(["PGHOST": "pg-primary.shop.svc"])), parts),
+        [
+          "services.0.dependsOn": "[pg]", "services.1.replicas": "2",
+          "services.1.replication": "lock",
+        ])
+    }
+    let pooler =
+      M.workload("pg-pgbouncer", labels: "\(label)/cluster: pg, ") + M.service("pg-pgbouncer")
+    let pooled = web(secret("pg-pguser-web").replacing("key: uri", with: "key: pgbouncer-uri"))
+    try assertValues(
+      M.application(pooled, pooler, resource),
+      ["services.0.dependsOn": "[pg-pgbouncer]", "services.1.dependsOn": "[pg]"])
+    let patroni =
+      M.workload("pg", 3, kind: "StatefulSet", container: M.env(["PATRONI_KUBERNETES_LABELS": "x"]))
+      + M.object("Service", "pg-main", "spec: { selector: { app: pg, role: master } }")
+    let result = try M.application(web(M.env(["PGHOST": "pg-main"])), patroni)
+    try assertValues(result, ["services.0.dependsOn": "[pg]", "services.1.replication": "lock"])
+    XCTAssertEqual(result.warnings, [])
+  }
+
+  func testADatabaseOutsideOfTheClusterIsNamedWithoutItsAddress() throws {
+    let alias = M.object(
+      "Service", "db", "spec: { type: ExternalName, externalName: secret.example }")
+    let containers = [
+      M.env(["A": "postgres://u:secret@secret.rds.example/x"]), M.env(["DB_HOST": "10.9.0.1"]),
+      M.env(["DB_HOST": "db"]), secret("secret"),
+    ]
+    for container in containers {
+      let result = try M.application(web(container), alias)
+      assertWarns(result, "a database of web that is outside of the cluster", "managed")
+      XCTAssertFalse(([result.text] + result.warnings).joined().contains(/secret|10\.9/))
+    }
+  }
+
+  func testAnAutoscalersSettingsAreAppliedOrNamed() throws {
+    func scaled(_ keys: String, _ container: String = "") throws -> ImportedScenario {
+      try M.application(
+        web(container), M.autoscaler(of: "web", "minReplicas: 6, maxReplicas: 20, " + keys))
+    }
+    let high = "targetCPUUtilizationPercentage: 150"
+    let limited = try scaled(high, "resources: { requests: { cpu: 250m }, limits: { cpu: 1 } }, ")
+    try assertValues(limited, ["services.0.replicas": "6", "services.0.targetUtilization": "37%"])
+    XCTAssertEqual(limited.warnings, [])
+    assertWarns(try scaled(high), "target of 150%")
+    assertWarns(
+      try scaled("behavior: { scaleUp: { stabilizationWindowSeconds: 300 } }"), "behavior")
+    assertWarns(
+      try scaled("metrics: [{ pods: { metric: { name: requests } } }]"), "metric other than")
+    let memory = try scaled("metrics: [{ resource: { name: memory } }]")
+    try assertValues(memory, ["services.0.replicas": "6", "services.0.maxReplicas": nil])
+    assertWarns(memory, "memory")
+  }
+
+  func testTheOperatorOfOpenShiftsAutoscalerIsNoAutoscaler() throws {
+    try assertValues(
+      M.application(M.workload("cluster-autoscaler-operator")), ["kubernetes.autoscaler": nil])
+  }
+}
