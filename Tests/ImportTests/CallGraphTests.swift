@@ -31,11 +31,13 @@ final class CallGraphTests: XCTestCase {
       "env: [{ name: A, valueFrom: { configMapKeyRef: { name: own, key: conf } } }], ",
     ]
     let map = M.object(
-      "ConfigMap", "own", "data:\n  conf: |\n    # http://other\n    proxy_pass http://api;")
+      "ConfigMap", "own",
+      "data:\n  conf: |\n    proxy_pass http://api;\n    # peers: [\"other:80\"]")
     for form in forms {
       let result = try M.application(
         M.served("web", container: form, isExposed: true), M.served("api"), map)
       XCTAssertEqual(try outline(result), "web .api", form)
+      XCTAssertFalse(result.warnings.joined().contains("not recognized"), form)
       let output = [result.text] + result.warnings + result.assumptions + result.callTree
       XCTAssertFalse(output.joined().contains("secret"), form)
     }

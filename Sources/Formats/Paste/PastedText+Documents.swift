@@ -43,7 +43,9 @@ extension PastedText {
       while text < bytes.count, bytes[text].isSpace { text += 1 }
       let next = min(bytes.count, lineEnd(from: text) + 1)
       defer { offset = next }
-      if text == bytes.count || bytes[text] == .lineFeed || bytes[text] == 0x23 { continue }
+      if text == bytes.count || bytes[text] == .lineFeed { continue }
+      // An indented comment can be the last line of a block scalar.
+      if bytes[text] == 0x23, text - offset <= column { continue }
       if text - offset < column { break }
       if text - offset == column, !bytes.has("- ", at: text), !bytes.has("-\n", at: text) {
         let isQuoted = bytes[text] == 0x22 || bytes[text] == 0x27

@@ -42,8 +42,11 @@ extension DesignReport {
     let lone = request.application.services.filter(\.isLonePod).map(\.name)
     guard lone.isEmpty else {
       return [
-        "Calls need the only pod of \(lone.listed), whose volume cannot move. Give it "
-          + "`replication`."
+        lone.count == 1
+          ? "Calls need the only pod of \(lone[0]), whose volume cannot move. Give it "
+            + "`replication`."
+          : "Calls need \(lone.listed), each a single pod whose volume cannot move. Give "
+            + "them `replication`."
       ]
     }
     let kinds = designs[0].worstOutage.outcome.labelValues(.kind, of: .callRootCauses)

@@ -29,7 +29,7 @@ struct PodConfiguration {
   /// The limit on the first container's CPU as a multiple of its request; nil without either.
   private(set) var burst: Double?
 
-  init(_ spec: JSONNode) {
+  init(_ spec: JSONNode, namespace: String) {
     let containers = (spec["containers"]?.elements ?? []) + (spec["initContainers"]?.elements ?? [])
     let images = containers.map {
       String(($0["image"]?.text?.split(separator: "/").last ?? "").prefix { !":@".contains($0) })
@@ -40,7 +40,7 @@ struct PodConfiguration {
     }
     let cpu = ["requests", "limits"].map { Self.cores(containers.first?["resources"]?[$0]?["cpu"]) }
     if let request = cpu[0], let limit = cpu[1] { burst = limit / request }
-    for container in containers { read(container) }
+    for container in containers { read(container, namespace: namespace) }
     for volume in spec["volumes"]?.elements ?? [] {
       for source in [volume] + (volume["projected"]?["sources"]?.elements ?? []) {
         use(source["configMap"])
@@ -57,7 +57,7 @@ struct PodConfiguration {
     return text.hasSuffix("m") ? number / 1_000 : number
   }
 
-  private mutating func read(_ container: JSONNode) {
+  private mutating func read(_ container: JSONNode, namespace: String) {
     var known: [Substring: String] = [:]
     /// Replaces each "$(NAME)" with the value of that earlier variable, as the kubelet does.
     func expanded(_ text: String) -> String {
@@ -74,6 +74,9 @@ struct PodConfiguration {
       if let text = variable["value"]?.text.map(expanded) {
         values.append((name, text))
         if text.utf8.count <= 253 { known[name[...]] = text }
+      }
+      if variable["valueFrom"]?["fieldRef"]?["fieldPath"]?.text == "metadata.namespace" {
+        known[name[...]] = namespace
       }
       use(variable["valueFrom"]?["configMapKeyRef"], for: name)
       guard let secret = variable["valueFrom"]?["secretKeyRef"]?["name"]?.text else { continue }

@@ -43,7 +43,7 @@ struct WorkloadObject {
       kind = .database
       role = .database
       labels = [:]
-      configuration = PodConfiguration([:])
+      configuration = PodConfiguration([:], namespace: id.namespace)
       replicas = instances
       self.database = database
       ignored = database.ignored
@@ -55,7 +55,7 @@ struct WorkloadObject {
     else { return nil }
     self.kind = kind
     labels = pod["metadata"]?["labels"] ?? [:]
-    configuration = PodConfiguration(pod["spec"] ?? [:])
+    configuration = PodConfiguration(pod["spec"] ?? [:], namespace: id.namespace)
     database = kind == .statefulSet ? ReplicatedDatabase(id, labels: labels, configuration) : nil
     role =
       database == nil ? WorkloadRole(id, image: configuration.image, labels: labels) : .database
