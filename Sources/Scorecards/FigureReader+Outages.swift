@@ -122,6 +122,6 @@ extension Scorecard {
   /// The outage to speak of first: the longest one, unless another fails clearly more calls.
   package var mainCallOutage: CallOutage? {
     guard let worst = callOutages.max(by: { $0.severity < $1.severity }) else { return nil }
-    return longestCallOutage.flatMap { $0.severity * 1.5 >= worst.severity ? $0 : nil } ?? worst
+    return longestCallOutage.flatMap { $0.severity * 1.25 >= worst.severity ? $0 : nil } ?? worst
   }
 }

@@ -10,8 +10,8 @@ extension ScoreRow {
   static let weights: [(row: ScoreRow, weight: Double)] = [
     (.callDowntime, 1), (.dataLoss, 2), (.callsFailedInOutage, 0), (.callsFailed, 1),
     (.lostWrites, 10), (.lostUpdates, 10), (.apiDowntime, 0.1), (.leasesLost, 0.5),
-    (.podsMissingFor, 0.01), (.deployBlocked, 0.09), (.requestsFailedInFault, 1),
-    (.requestsFailed, 1), (.stepsFailed, 5), (.badVersion, 50), (.healthyNotReady, 0.3),
+    (.podsMissingFor, 0.01), (.deployBlocked, 0.09), (.requestsFailedInFault, 0.1),
+    (.requestsFailed, 0.1), (.stepsFailed, 5), (.badVersion, 50), (.healthyNotReady, 0.3),
     (.healthyEvicted, 0.3), (.podsDown, 1), (.deployPartlyBlocked, 0.03), (.nodesUnmanaged, 0.05),
     (.rolloutInFault, 0.005), (.rollout, 0.005), (.writeMedianInFault, 1), (.callTailInFault, 0.1),
     (.writeTailInFault, 0.02), (.readTailInFault, 0.01), (.writeMedianAfter, 0.5),
@@ -64,11 +64,21 @@ extension Scorecard {
         size * (self[.podsDown].map { Self.extent(of: $0, in: .partsPerMillion) } ?? 1)
       // Without Kubernetes, the clients of etcd are the users.
       case .apiDowntime where figure.metric != .apiDowntime: size / weight
+      case .requestsFailed, .requestsFailedInFault:
+        Double(self[.requestsFailed]?.value ?? 0) / 1e6 * Double(duration) / 1e9
+          * (figure.metric == .apiFailed ? weight : 1)
+      case .rolloutInFault where lacksOnlyLostClusters: size / 100
       case .dataLoss: figure.value == nil ? Self.leastForLostData : max(size, Self.leastForLostData)
       default: size
       }
     guard let main = row.declaration.main, showsHarm(main) else { return own }
     return min(own, severity(of: main))
+  }
+
+  /// Whether a rollout is unfinished although every cluster that remains can deploy.
+  private var lacksOnlyLostClusters: Bool {
+    hasUnfinishedRollout && !lostClusters.isEmpty && self[.badVersion] == nil
+      && ![.deployBlocked, .deployPartlyBlocked].contains(where: isUnended)
   }
 
   static func extent(of figure: ScoreFigure, in unit: ScoreRow.Unit) -> Double {

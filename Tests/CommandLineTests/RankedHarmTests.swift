@@ -120,6 +120,22 @@ final class RankedHarmTests: XCTestCase {
     XCTAssertTrue(report.findings[1].contains(/of search .*no recovery.*because/), report.screen)
   }
 
+  func testAnOverloadComesBeforeItsLatencyAndATieIsSaidFirst() throws {
+    let text = scenario(
+      12, "groups: [{ name: etcd, members: { a: 1 }, disk: 900ms }]",
+      "load: [{ from: a, operation: put, arrivals: { fixed: 30/s }, timeout: 1s }]")
+    func screen(_ variation: String) throws -> String {
+      let output = try Programs.fastest().output(
+        of: ["compare", "-", "--seeds", "1", "--vary", variation], input: text)
+      return String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
+    }
+    let overloaded = try screen("disk=900ms,1ms")
+    XCTAssertTrue(
+      overloaded.contains("B (disk=1ms) is better than A: the share of failed"), overloaded)
+    let equal = try screen("quota=1GB,2GB")
+    XCTAssertTrue(equal.contains("No design is clearly better: "), equal)
+  }
+
   func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
     let text = scenario(
       40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(timers) }",

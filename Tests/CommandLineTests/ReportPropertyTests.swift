@@ -38,7 +38,7 @@ final class ReportPropertyTests: XCTestCase {
     let open = report.harms.filter { report[$0]?.status != "measured" }
     let sentences = report.findings.prefix { !$0.hasPrefix("Before the fault") }.filter {
       $0.contains(/no recovery by the end|does not finish|is unknown|primaries remain/)
-        && $0.contains(/because|while|same reason/)
+        && $0.contains(/because|same reason/)
     }
     XCTAssertGreaterThanOrEqual(sentences.count, open.count, "\(open)\(context)")
   }
@@ -150,7 +150,7 @@ final class ReportPropertyTests: XCTestCase {
       + report.values(of: "client.call.failedInOutage").map { ($0, "ppm") }
     // One sentence repeats the scenario's faults, and others may end with those that still last.
     for sentence in report.verdict where !sentence.hasPrefix("In this run") {
-      check(sentence.replacing(/, while .*/, with: ""), hasOnly: cells, context)
+      check(sentence.replacing(/a fault that has not ended .*/, with: ""), hasOnly: cells, context)
     }
     for cause in report.causes {
       let amounts = [cause.total] + cause.parts.map(\.amount)

@@ -48,7 +48,10 @@ extension RemedyCatalog {
     let own = Labels.none.adding(.service, service.name)
     let (needed, moreNodes) = (highest(.neededReplicas, own), "The pods need more nodes.")
     var all: [Remedy] = []
-    if let limit = service.maxReplicas, hasWaited(for: .replicaLimit, at: service.name) {
+    // Pods that wait for nodes never reach the limit, which may be too low all the same.
+    if let limit = service.maxReplicas,
+      hasWaited(for: .replicaLimit, .newNode, .noRoom, .nodeLimit, at: service.name)
+    {
       all.append(
         Remedy(
           "\(path).maxReplicas=\(max(2 * Int64(limit), needed))",
@@ -83,7 +86,8 @@ extension RemedyCatalog {
 
   private var forNodes: [Remedy] {
     var all: [Remedy] = []
-    if hasWaited(for: .newNode) {
+    let starts = plan.kubernetes.compactMap(\.settings.autoscaler?.nodeStart)
+    if hasWaited(for: .newNode), starts.contains(where: { $0 > .seconds(30) }) {
       all.append(
         Remedy(
           "kubernetes.autoscaler.nodeStart=30s",

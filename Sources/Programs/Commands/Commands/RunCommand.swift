@@ -1,9 +1,9 @@
+import FedsimAdvice
 import FedsimPlans
 import FedsimReporting
 import FedsimResults
 import FedsimRunner
 import FedsimScenarioFormat
-import FedsimAdvice
 
 /// `fedsim run`: simulates scenarios, reports, and judges their expectations.
 package struct RunCommand: Subcommand {

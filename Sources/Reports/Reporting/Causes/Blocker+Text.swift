@@ -29,7 +29,7 @@ extension Blocker {
     case .clusterLost: return ("cluster lost", "the loss of \(name)", nil)
     case .earlierWave:
       let text = "an earlier wave of the rollout that waits for \(name), which is lost"
-      return ("earlier wave", text, tool == nil ? "federation.placement.wave" : "gitops.wave")
+      return ("earlier wave", text, tool == nil ? "federation.placement.wave" : "gitops.skipAfter")
     case .noNodes where cluster != nil:
       let text = "the loss of every node of \(name)"
       let isHubDown = outcome.hasData(.deployBlockedBy, filter: Labels(.kind, Self.hub.rawValue))

@@ -43,6 +43,8 @@ extension LagCause {
         ?? QueueKind.bandwidth.cause(in: outcome)
     case .gossip:
       RootCause("gossip, which carries only a few updates per round", "federation.strategy")
+    case .outage where outcome.faults.map(\.kind).distinct == [.partition]:
+      RootCause("the partition", "faults.for")
     case .outage:
       RootCause("a cluster being down or cut off", nil)
     case .lostCommit:

@@ -54,6 +54,11 @@ struct MeasuredCauses {
     return Reason(found, in: outcome)
   }
 
+  /// The sentences on the overload of etcd and of the replication.
+  var overloads: [String] {
+    [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(\.?.sentence)
+  }
+
   private var data: DataLossCauses { DataLossCauses(outcome: outcome, card: card) }
 
   private var events: MeasuredEvents {
@@ -68,9 +73,7 @@ struct MeasuredCauses {
   /// With `isBrief`, no latency is explained beside an outage whose cause is known.
   func sentences(besides explained: [ScoreRow], isBrief: Bool = false) -> [String] {
     let hasOutage = allBreakdowns.contains { !$0.row.isNormal && $0.row.baseline == nil }
-    let events = events
-    let overloads = [Overload(ofRequestsIn: outcome), Overload(ofChangesIn: outcome)].compactMap(
-      \.?.sentence)
+    let (events, overloads) = (events, overloads)
     let others = breakdowns.filter {
       $0.parts[$0.main].cause != LatencyCauses.unexplained && !explained.contains($0.row)
         && !(isBrief && hasOutage && ($0.row.baseline != nil || !card.showsHarm($0.row)))

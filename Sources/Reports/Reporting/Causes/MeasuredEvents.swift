@@ -78,7 +78,10 @@ struct MeasuredEvents {
       $0.kind == .faultStarted && outcome.faults.indices.contains($0.fault)
         && run.endTime(of: $0) ?? .max >= run.endTime
     }.map { outcome.withoutProvider(outcome.faults[$0.fault].clause) }.filter { !$0.isEmpty }
-    if !inForce.isEmpty { return Reason("while \(inForce.distinct.prefix(2).map(\.self).listed)") }
+    if !inForce.isEmpty {
+      return Reason(
+        "because of a fault that has not ended (\(inForce.distinct.prefix(2).map(\.self).listed))")
+    }
     let isOverloaded = Overload(ofRequestsIn: outcome) ?? Overload(ofChangesIn: outcome) != nil
     return isOverloaded ? Reason("because of an overload") : nil
   }
@@ -100,11 +103,23 @@ struct MeasuredEvents {
     // More replicas do not help pods that wait for something else.
     let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
     for service in outcome.labelValues(.service, of: .neededReplicas) {
-      let own = Labels(.service, service)
+      let (own, key) = (Labels(.service, service), "services.\(service).maxReplicas")
+      let needed = worst(.neededReplicas, own)
+      // A limit that the pods never reach in this run would hold them back next.
+      if let limit = outcome.settings[key].flatMap({ Int64($0) }), limit < needed,
+        outcome.clusters.count == 1,
+        card.isUnended(.callDowntime),
+        worst(causes, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
+      {
+        found.append(
+          "The autoscaler's limit is too low as well: \(service) needs \(needed.grouped) "
+            + "replicas (`\(key)` is \(limit.grouped))."
+        )
+      }
       guard worst(causes, own.with(kind: CallFailure.overload.rawValue)) * 10 > worst(.callsFailed)
       else { continue }
       found.append(
-        "With \(worst(.neededReplicas, own).grouped) replicas, the busiest pods of "
+        "With \(needed.grouped) replicas, the busiest pods of "
           + "\(service) would "
           + "be at most 90% busy.")
     }
@@ -175,7 +190,7 @@ struct MeasuredEvents {
     if replaced > 0, replaced < stopped {
       found.append(
         "Only \(replaced.grouped) of the \(stopped.grouped) stopped pods are replaced, and "
-          + "the others wait for their nodes."
+          + "the rest wait for their nodes."
       )
     }
     if worst(.nodesShort) > 0, worst(.podsEvicted) > 0 {

@@ -35,7 +35,8 @@ struct ReportSummary {
     }
     let further =
       all.count == 1
-      ? all[0] : all.map(\.first).groupedByText.map { "In \($1.listed), \($0.uncapitalizedFirst)" }
+      ? all[0].filter { $0 != headline.findings[0].brief }
+      : all.map(\.first).groupedByText.map { "In \($1.listed), \($0.uncapitalizedFirst)" }
     return Conclusion(
       alerts: [interruption].compactMap(\.self) + violations, findings: headline.findings,
       causes: Array(further.prefix(limit)), context: headline.context)

@@ -4,14 +4,12 @@ import FedsimText
 
 // The verdict of a comparison: what differs, which design wins by how much, and what is equal.
 extension Headline {
-  /// The share of the most serious difference below which another one makes no trade-off.
-  private static let leastTradeOff: Double = 0.1
-
   func comparison(limit: Int) -> ([Finding], [String]) {
     let (differences, harms) = (table.differences, table.harms)
-    let weighty = differences.filter { isWeighty($0, beside: differences[0]) }
-    let chosen = (weighty + differences.filter { !$0.has(.minor) }).distinct.prefix(
-      max(1, limit - 1))
+    let weighty = table.weightyDifferences
+    let chosen = (weighty + differences.filter { !$0.has(.minor) && table.gap(in: $0) > 0 })
+      .distinct.prefix(
+        max(1, limit - 1))
     let unended = harms.filter { row in table.cards.contains { $0.isUnended(row) } }
     // The latency of normal operation is the price of a design, so it keeps a place.
     var rows = differences.filter {
@@ -31,25 +29,14 @@ extension Headline {
     let isLate = { (row: ScoreRow) in row.isNormal && !unended.contains(row) && !unended.isEmpty }
     rows =
       rows.prefix(1) + rows.dropFirst().filter { !isLate($0) } + rows.dropFirst().filter(isLate)
-    let findings = rows.indices.map { finding(about: rows[$0], after: rows[..<$0].last) }
+    let findings = rows.indices.map {
+      finding(about: rows[$0], after: rows[..<$0].last, causes: limit - 2)
+    }
     return (
       findings,
-      ranking(differences, weighty) + equality(of: equal.filter { !rows.contains($0) }) + faults
+      ranking(weighty) + equality(of: equal.filter { !rows.contains($0) }) + faults
         + (limit > 3 ? clients : []) + unharmed
     )
-  }
-
-  /// Returns whether the difference in `row` counts against that in the most serious row, `first`.
-  /// The usual latency and the cost are paid all the time, so they count against any harm if they
-  /// differ by half.
-  private func isWeighty(_ row: ScoreRow, beside first: ScoreRow) -> Bool {
-    if row == first || table.gap(in: row) >= table.gap(in: first) * Self.leastTradeOff {
-      return true
-    }
-    guard !first.isNormal, [table.leadingLatency, .callMedian, .cost].contains(row),
-      let values = table.cards.compactMap({ $0[row]?.value }).range
-    else { return false }
-    return values.upperBound / 3 >= values.lowerBound / 2
   }
 
   /// Returns whether all designs have the same figure in `row`, as far as the seeds can tell.
@@ -69,19 +56,34 @@ extension Headline {
     return (design, table.cards[design].showsHarm(row) ? causes[design].reason(for: row) : nil)
   }
 
-  private func finding(about row: ScoreRow, after earlier: ScoreRow?) -> Finding {
+  /// `limit` is the number of further designs whose cause it may give.
+  private func finding(about row: ScoreRow, after earlier: ScoreRow?, causes limit: Int) -> Finding
+  {
     let ((design, reason), previous) = (worst(in: row), earlier.flatMap { worst(in: $0).reason })
     let isShared =
       table.lowest(in: row).isEmpty
       && causes.allSatisfy { $0.reason(for: row)?.brief == reason?.brief }
-    let values = row.isNormal ? beforeTheFault([values(in: row)])[0] : values(in: row)
-    var finding = Finding(row, winner(in: row, isNamed: earlier == nil) + values) { isDetailed in
-      guard let words = isDetailed ? reason?.detailed(after: previous) : reason?.brief else {
-        return ""
-      }
-      return isShared ? ", \(words)" : "; in \(letter(design)), that is \(words)"
+    let values =
+      row.isNormal && ![.traffic, .cost].contains(row)
+      ? beforeTheFault([values(in: row)])[0] : values(in: row)
+    // A harm that has not ended gets its cause in every design that has another.
+    var known = [reason?.cause]
+    let others = causes.indices.compactMap { index -> (design: Int, reason: Reason)? in
+      guard table.cards[index].isUnended(row), let own = causes[index].reason(for: row),
+        !known.contains(own.cause)
+      else { return nil }
+      known.append(own.cause)
+      return (index, own)
+    }.prefix(limit)
+    let isTie = earlier == nil && table.differences.isEmpty && isRanked
+    let opening = isTie ? "no design is clearly better: " : winner(in: row, isNamed: earlier == nil)
+    var finding = Finding(row, opening + values) { isDetailed in
+      let words = isDetailed ? reason?.detailed(after: previous) : reason?.brief
+      let first = words.map { isShared ? ", \($0)" : "; in \(letter(design)), that is \($0)" } ?? ""
+      return first + others.map { "; in \(letter($0)), it is \($1.brief)" }.joined()
     }
-    finding.explained = reason == nil ? [] : isShared ? Array(causes.indices) : [design]
+    finding.explained =
+      (reason == nil ? [] : isShared ? Array(causes.indices) : [design]) + others.map(\.design)
     return finding
   }
 
@@ -127,6 +129,9 @@ extension Headline {
       + (absent.isEmpty ? "" : ", and it is not simulated in \(absent.listed)")
   }
 
+  /// Whether all designs had the same load and the same faults.
+  private var isRanked: Bool { table.isComparable.normal && table.isComparable.failures }
+
   private var allDesigns: String { table.cards.count == 2 ? "both designs" : "all designs" }
 
   /// Returns one clause on the first two of the harms that are equal; empty if there are none.
@@ -138,12 +143,12 @@ extension Headline {
   }
 
   /// Returns the clause that says which design is best in the `weighty` ones of the rows that
-  /// differ; empty if the designs cannot be ranked.
-  private func ranking(_ all: [ScoreRow], _ weighty: [ScoreRow]) -> [String] {
+  /// differ.
+  private func ranking(_ weighty: [ScoreRow]) -> [String] {
     let decided = weighty.map { (row: $0, best: table.best(in: $0)) }.filter { !$0.best.isEmpty }
     guard let first = decided.first else {
-      let isComparable = table.isComparable.normal && table.isComparable.failures
-      return all.isEmpty && isComparable ? ["no design is clearly better"] : []
+      return isRanked
+        ? [] : ["the designs have different loads or faults, so none is ranked on those figures"]
     }
     let word = table.cards.count > 2 ? "best" : "better"
     func subject(_ best: [Int]) -> String {
@@ -151,15 +156,21 @@ extension Headline {
     }
     let overall = first.best.filter { index in decided.allSatisfy { $0.best.contains(index) } }
     guard overall.isEmpty else { return ["overall, \(subject(overall)) \(word)"] }
-    // Each further row is one that none of the designs wins that have won all rows before it.
+    // The designs that win the first row are told apart by the next row in which they differ.
     var (named, leaders) = ([first], first.best)
     for next in decided where named.count < 3 && !named.contains(where: { $0.best == next.best }) {
       let remaining = leaders.filter(next.best.contains)
-      if remaining.isEmpty { named.append(next) } else if named.count == 1 { leaders = remaining }
+      if remaining.isEmpty {
+        named.append(next)
+      } else if named.count == 1, remaining != leaders {
+        named = [(next.row, remaining)]
+        leaders = remaining
+      }
     }
     let others = named.dropFirst().map { "\($0.best.map(letter).listed) on the \($0.row.subject)" }
     return [
-      "the choice is a trade-off: \(subject(first.best)) \(word) on the \(first.row.subject), "
+      "the choice is a trade-off: \(subject(named[0].best)) \(word) on the "
+        + "\(named[0].row.subject), "
         + (others.dropLast() + others.suffix(1).map { "and \($0)" }).joined(separator: ", ")
     ]
   }

@@ -74,6 +74,9 @@ struct Headline {
     }
     let normal = beforeTheFault(
       (latency + others.prefix(max(0, min(2, limit - 1) - harms.count))).map(statement.clause))
+    if findings.isEmpty, let overload = causes.overloads.first {
+      findings = [Finding(nil, String(overload.dropLast()))]
+    }
     guard findings.isEmpty else { return (findings, faults + clients + unharmed + normal) }
     let isDisturbed = outcomes[0].isDisturbed
     return ([], isDisturbed ? unharmed + faults + normal : normal + faults + unharmed)

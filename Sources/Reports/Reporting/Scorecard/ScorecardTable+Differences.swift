@@ -3,6 +3,12 @@ import FedsimScorecards
 
 // In which rows the designs differ, and which of them are best there.
 extension ScorecardTable {
+  /// The most that a difference counts if no design is harmed in its row, so that a latency,
+  /// however high, does not come before an outage.
+  private static let largestHarmlessGap: Double = 2
+  /// The share of the most serious difference below which another one makes no trade-off.
+  private static let leastTradeOff: Double = 0.1
+
   /// Returns the indexes of the designs that are clearly best in `row`. There are none unless all
   /// designs measured the same thing under the same conditions, and the best did the same work.
   func best(in row: ScoreRow) -> [Int] {
@@ -67,7 +73,8 @@ extension ScorecardTable {
   /// figure.
   func gap(in row: ScoreRow) -> Double {
     let sizes = cards.filter { $0[row] != nil }.map { $0.severity(of: row) }
-    return (sizes.max() ?? 0) - (sizes.min() ?? 0)
+    let gap = (sizes.max() ?? 0) - (sizes.min() ?? 0)
+    return cards.contains { $0.showsHarm(row) } ? gap : min(gap, Self.largestHarmlessGap)
   }
 
   /// The rows in which the designs differ, the most serious difference first. A second figure of a
@@ -82,5 +89,29 @@ extension ScorecardTable {
       return row.declaration.main.map { Set(lowest(in: $0)).isDisjoint(with: low) } ?? true
     }
     return Scorecard.ordered(rows, by: gap)
+  }
+
+  /// The differences that count for the choice: those that are not much smaller than the first, and
+  /// those that decide among the designs which are best in that.
+  var weightyDifferences: [ScoreRow] {
+    let all = differences
+    guard let first = all.first else { return [] }
+    var leaders = self
+    leaders.cards = lowest(in: first).map { cards[$0] }
+    let deciding = leaders.weightyDifferences
+    return all.filter { isWeighty($0, beside: first) || deciding.contains($0) }
+  }
+
+  /// Returns whether the difference in `row` counts against that in the most serious row, `first`.
+  /// The usual latency and the cost are paid all the time, so they count against any harm if they
+  /// differ by half.
+  private func isWeighty(_ row: ScoreRow, beside first: ScoreRow) -> Bool {
+    if row == first || gap(in: row) >= gap(in: first) * Self.leastTradeOff {
+      return true
+    }
+    guard !first.isNormal, [leadingLatency, .callMedian, .cost].contains(row),
+      let values = cards.compactMap({ $0[row]?.value }).range
+    else { return false }
+    return values.upperBound / 3 >= values.lowerBound / 2
   }
 }

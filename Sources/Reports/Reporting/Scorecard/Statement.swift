@@ -8,6 +8,8 @@ struct Statement {
   /// The prefix that all regions have in common, such as "aws:".
   let provider: String
 
+  private static let everywhere: String = " in every region"
+
   private var card: Scorecard { causes.card }
   private var outcome: Outcome { causes.outcome }
 
@@ -84,8 +86,11 @@ struct Statement {
 
   private func clause(about outage: CallOutage) -> String {
     var scope = Phrasing.Scope()
-    scope.share = outage.share.map(PlainNumber.share)
-    scope.isMajority = outage.share ?? 0 > 500_000
+    // The table has the highest share, and outages that are alike share their sentence.
+    let share = card.callOutages.filter { isAlike($0, outage) }.compactMap(\.share).max()
+    let isEverywhere = place(of: outage) == Self.everywhere
+    scope.share = (isEverywhere ? share : outage.share).map(PlainNumber.share)
+    scope.isMajority = (isEverywhere ? share : outage.share) ?? 0 > 500_000
     scope.place = load(of: outage) + place(of: outage)
     return clause(.callDowntime, outage.downtime, scope)
   }
@@ -118,7 +123,7 @@ struct Statement {
       return ""
     }
     let alike = card.callOutages.filter { isAlike($0, outage) }.map { $0.downtime.filter[.region] }
-    if alike.distinct.count == all.count { return " in every region" }
+    if alike.distinct.count == all.count { return Self.everywhere }
     guard let count = card[.regionsDown]?.value, count > 1, outage == card.longestCallOutage,
       outage == card.mainCallOutage
     else { return " in \(region)" }
