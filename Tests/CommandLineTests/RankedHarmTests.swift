@@ -77,6 +77,17 @@ final class RankedHarmTests: XCTestCase {
     for row in ["apiDowntime", "deployPartlyBlocked"] { XCTAssertEqual(report[row]?.value, 0, row) }
   }
 
+  func testALimitThatThePodsHaveNotReachedIsNamedOnlyIfItIsTooLow() throws {
+    let text = scenario(
+      60, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, maxPods: 1, \(timers) }",
+      "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 4 }]", users(30, from: "a"))
+    for (limit, isTooLow) in [(4, true), (20, false)] {
+      let report = try PrintedReport.of(text, ["services.shop.maxReplicas=\(limit)"])
+      XCTAssertTrue(report.findings[0].contains("`kubernetes.maxPods`"), report.screen)
+      XCTAssertEqual(report.screen.contains("shop needs 7 replicas"), isTooLow, report.screen)
+    }
+  }
+
   func testPodsThatWaitForNodesNameAKeyThatTheShortFormAccepts() throws {
     try LongRun.require()
     try check(fullNodes, leadsWith: "no recovery", "`kubernetes.autoscaler.nodeStart`")

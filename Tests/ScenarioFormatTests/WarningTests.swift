@@ -12,6 +12,10 @@ final class WarningTests: XCTestCase {
     ["groups": "[{ \"name\": \"etcd\", \(keys) }]"]
   }
 
+  func testReportsKnowTheCodeOfTimersThatMustFail() {
+    XCTAssertEqual(ScenarioWarning.timersMustFail, DiagnosticCode.timersMustFail.rawValue)
+  }
+
   func testEvenVotersAndShortElectionTimeoutsAreWarnedOf() {
     let rows: [(members: String, labels: [String], line: UInt)] = [
       ("{ \"east\": 1 }", [], #line), ("{ \"east\": 3 }", [], #line),

@@ -15,7 +15,7 @@ extension Blocker {
       : outcome.clusters.count > 1 ? cluster.map { " in the cluster \($0)" } ?? "" : ""
     let (title, text, key) =
       wordsAboutLoss(of: outcome.clusters.count > 1 ? cluster : nil, in: outcome)
-      ?? words(place: place, service: service, settings)
+      ?? words(place: place, service: service, in: outcome)
     return Breakdown.Part(title, text, key, amount)
   }
 
@@ -49,10 +49,10 @@ extension Blocker {
     }
   }
 
-  private func words(place: String, service: String, _ settings: [String: String])
+  private func words(place: String, service: String, in outcome: Outcome)
     -> (title: String, text: String, setting: String?)
   {
-    let tool = settings["gitops.tool"] == "flux" ? "Flux" : "Argo CD"
+    let tool = outcome.gitOpsTool ?? "Argo CD"
     return switch self {
     case .controlPlaneDown:
       (
@@ -95,7 +95,8 @@ extension Blocker {
     case .markingQueue:
       ("marking pods", "the rate limit at which pods are marked as not ready", "kubernetes.calls")
     default:
-      wordsAboutDatabase(service, settings) ?? wordsAboutPods(place: place, service: service)
+      wordsAboutDatabase(service, outcome.settings)
+        ?? wordsAboutPods(place: place, service: service)
     }
   }
 

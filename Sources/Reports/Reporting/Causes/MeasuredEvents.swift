@@ -100,29 +100,7 @@ struct MeasuredEvents {
     {
       found.append("The leases expire \(why.detailed).")
     }
-    // More replicas do not help pods that wait for something else.
-    let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
-    for service in outcome.labelValues(.service, of: .neededReplicas) {
-      let (own, key) = (Labels(.service, service), "services.\(service).maxReplicas")
-      let needed = worst(.neededReplicas, own)
-      // A limit that the pods never reach in this run would hold them back next.
-      if let limit = outcome.settings[key].flatMap({ Int64($0) }), limit < needed,
-        outcome.clusters.count == 1,
-        card.isUnended(.callDowntime),
-        worst(causes, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
-      {
-        found.append(
-          "The autoscaler's limit is too low as well: \(service) needs \(needed.grouped) "
-            + "replicas (`\(key)` is \(limit.grouped))."
-        )
-      }
-      guard worst(causes, own.with(kind: CallFailure.overload.rawValue)) * 10 > worst(.callsFailed)
-      else { continue }
-      found.append(
-        "With \(needed.grouped) replicas, the busiest pods of "
-          + "\(service) would "
-          + "be at most 90% busy.")
-    }
+    found += neededReplicas
     guard outcome.hasData(.nodesTotal), !harms.isEmpty else { return found }
     let counts: [(Metric, String)] = [
       (.elections, "etcd elects a new leader"), (.apiRestarts, "an API server restarts"),
@@ -130,6 +108,33 @@ struct MeasuredEvents {
     ]
     let clauses = counts.filter { worst($0.0) > 0 }.map { "\($1) \(times(worst($0)))" }
     return found + (clauses.isEmpty ? [] : ["During the run, \(clauses.listed)."])
+  }
+
+  /// Sentences on the number of replicas that each overloaded service needs.
+  private var neededReplicas: [String] {
+    let causes: Metric = outcome.hasData(.callRootCauses) ? .callRootCauses : .callFailures
+    var found: [String] = []
+    for service in outcome.labelValues(.service, of: .neededReplicas) {
+      let (own, key) = (Labels(.service, service), "services.\(service).maxReplicas")
+      let needed = worst(.neededReplicas, own)
+      // A limit that the pods never reach in this run would hold them back next.
+      if let limit = outcome.settings[key].flatMap({ Int64($0) }), limit < needed,
+        outcome.clusters.count == 1, card.isUnended(.callDowntime),
+        worst(causes, own.with(kind: Blocker.replicaLimit.rawValue)) == 0
+      {
+        found.append(
+          "The autoscaler's limit is too low as well: \(service) needs \(needed.grouped) "
+            + "replicas (`\(key)` is \(limit.grouped))."
+        )
+      }
+      // More replicas do not help pods that wait for something else.
+      if worst(causes, own.with(kind: CallFailure.overload.rawValue)) * 10 > worst(.callsFailed) {
+        found.append(
+          "With \(needed.grouped) replicas, the busiest pods of \(service) would be at most "
+            + "90% busy.")
+      }
+    }
+    return found
   }
 
   /// The member that completes the quorum only during the fault; nil if writes are no slower then.

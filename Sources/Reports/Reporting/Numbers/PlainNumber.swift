@@ -37,11 +37,6 @@ package enum PlainNumber {
       : "$\(cents / 100).\(String(cents % 100 + 100).dropFirst())"
   }
 
-  /// Returns a duration, or "none" if it is 0.
-  static func durationOrNone(_ nanoseconds: Int64) -> String {
-    nanoseconds == 0 ? "none" : duration(nanoseconds)
-  }
-
   /// "74 to 231 ms".
   package static func range(_ low: Int64, _ high: Int64) -> String {
     let scale = commonScale(for: [low, high])

@@ -34,6 +34,7 @@ struct Headline {
 
   /// Creates the sentences about `limit` rows, and about every harm that has not ended.
   init(_ table: ScorecardTable, _ causes: [MeasuredCauses], limit: Int = 5) {
+    precondition(limit >= 2, "a headline has room for at least two rows")
     self.table = table
     self.causes = causes
     var clauses: [String]

@@ -54,9 +54,6 @@ extension Array where Element: Equatable {
 extension [Int64] {
   /// The range from the lowest to the highest value; nil if there are no values.
   var range: ClosedRange<Int64>? { self.min().flatMap { low in self.max().map { low...$0 } } }
-
-  /// The middle value, or the higher of the two middle ones; nil if there are no values.
-  var upperMedian: Int64? { sorted().dropFirst(count / 2).first }
 }
 
 /// Returns `part` as parts per million of `whole`, which counts as 1 if it is less.

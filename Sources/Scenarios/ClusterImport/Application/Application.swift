@@ -67,7 +67,7 @@ struct Application {
     let all = clusters.enumerated().map { cluster, own in
       own.groups.map { group in
         var key = [group.id.namespace, group.id.name]
-        // Two groups of one cluster can have come by the same name.
+        // Two groups of one cluster can have the same name.
         while let known = positions[key], services[known].groups[cluster] != nil {
           key.append(group.main.name)
         }
@@ -141,42 +141,6 @@ struct Application {
         services[$0.target].role != .proxy
       }
     }
-  }
-
-  /// The warnings about the parts of the application that the input does not show.
-  private var gaps: [String] {
-    func names(where condition: (Int, ImportedService) -> Bool) -> String? {
-      let all = services.enumerated().filter(condition).map(\.element.name)
-      return all.isEmpty ? nil : all.abbreviated(to: 5)
-    }
-    let external = names { index, service in
-      let callsDatabase = graph.calls[index].contains { services[$0.target].holdsData }
-      return graph.isReached(index) && service.role != .database
-        && (service.namesOtherDatabase
-          || service.main.configuration.hidesDatabaseAddress && !callsDatabase)
-    }
-    let dropped = Set(
-      services.indices.filter(graph.isReached).flatMap { services[$0].droppedReferences })
-    let unselected = services.count { !$0.isSelected && $0.role == .application }
-    return [
-      external.map {
-        "left out: a database of \($0) that is outside of the cluster or not in the input; declare "
-          + "it as a service with \"replication\": \"managed\", and add it to \"dependsOn\""
-      },
-      names { graph.isReached($0) && $1.lacksConfigMap && $1.role == .application }.map {
-        "the input lacks a ConfigMap of \($0), which may name further services"
-      },
-      names { index, _ in dropped.contains(index) }.map {
-        "left out: the calls to \($0), because no call of a user is taken to wait for a tool"
-      },
-      names { !graph.isReached($0) && $1.role != .loadGenerator && !dropped.contains($0) }.map {
-        "no call of a user reaches \($0); add \"dependsOn\" if users need that"
-      },
-      unselected == 0
-        ? nil
-        : "the input has no Service for \(counted(unselected, "workload")), so the default "
-          + "routing is assumed",
-    ].compactMap(\.self)
   }
 
   var count: Int { services.count }

@@ -13,11 +13,12 @@ struct CallGraphBuilder {
   private let services: [ImportedService]
   /// The services whose references have been followed.
   private var visited: Set<Int> = []
-  /// The calls that are left out, as "web to api", by the reason.
+  /// The calls, such as "web to api", that are left out because they would close a cycle.
   private var cycles: [String] = []
+  /// The calls that are left out because a cluster with the caller lacks the called service.
   private var unserved: [String] = []
 
-  /// The starts of the ingress classes whose load balancer runs outside of the cluster.
+  /// The prefixes of the ingress classes whose load balancer runs outside of the cluster.
   private static let cloudClasses: [String] = ["alb", "gce", "gke-", "azure"]
 
   init(_ services: [ImportedService], routes: [Route]) {
@@ -183,25 +184,25 @@ struct CallGraphBuilder {
   /// Guesses the callers of the services that nothing leads to, within each namespace.
   private mutating func guess(from fronts: [Int]) {
     let services = services
-    let silent = fronts.filter { services[$0].references.isEmpty }
-    let faces = silent.filter { services[$0].looksLikeFront }
+    let withoutReferences = fronts.filter { services[$0].references.isEmpty }
+    let frontEnds = withoutReferences.filter { services[$0].looksLikeFront }
     let named = Set(
       services.filter { $0.role == .application && $0.isSelected }.flatMap {
         $0.references.map(\.target)
       })
     // A front end that names nothing needs the services that no other one names.
-    link(faces.isEmpty ? silent : faces) { _, target in
+    link(frontEnds.isEmpty ? withoutReferences : frontEnds) { _, target in
       services[target].role == .application && !services[target].holdsData
         && !services[target].looksLikeFront && !named.contains(target)
     }
     let callers = services.indices.filter { graph.isReached($0) && !services[$0].holdsData }
     link(callers) { services[$1].holdsData && services[$1].belongs(to: services[$0]) }
-    let secretive = callers.filter { [graph] index in
+    let withHiddenAddress = callers.filter { [graph] index in
       services[index].main.configuration.mayHideAddress && !services[index].namesOtherDatabase
         && !graph.calls[index].contains { services[$0.target].database != nil }
     }
-    link(secretive) { services[$1].role == .database || services[$1].role == .pooler }
-    link(silent.filter { !services[$0].holdsData && !services[$0].namesOtherDatabase }) {
+    link(withHiddenAddress) { services[$1].role == .database || services[$1].role == .pooler }
+    link(withoutReferences.filter { !services[$0].holdsData && !services[$0].namesOtherDatabase }) {
       _, target in
       services[target].holdsData && services[target].role != .background
     }
