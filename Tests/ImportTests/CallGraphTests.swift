@@ -29,10 +29,12 @@ final class CallGraphTests: XCTestCase {
       "command: [sh, -c, 'until nc -z api 80; do :; done'], ",
       "envFrom: [{ configMapRef: { name: own } }], ",
       "env: [{ name: A, valueFrom: { configMapKeyRef: { name: own, key: conf } } }], ",
+      "env: [{ name: N, valueFrom: { configMapKeyRef: { name: own, key: word } } }, "
+        + "{ name: A, value: 'http://$(N)' }], ",
     ]
     let map = M.object(
       "ConfigMap", "own",
-      "data:\n  conf: |\n    proxy_pass http://api;\n    # peers: [\"other:80\"]")
+      "data:\n  word: api\n  conf: |\n    proxy_pass http://api;\n    # peers: [\"other:80\"]")
     for form in forms {
       let result = try M.application(
         M.served("web", container: form, isExposed: true), M.served("api"), map)
@@ -108,10 +110,29 @@ final class CallGraphTests: XCTestCase {
     let result = try M.application(
       M.served("web", container: hosts, isExposed: true), M.served("tempo-api"), M.served("jaeger"),
       M.served("orders", 0, container: "image: corp/orders-with-jaeger, "),
-      M.object("Rollout", "orders", "spec: { replicas: 5, workloadRef: { name: orders } }"))
+      M.object("Rollout", "canary", "spec: { replicas: 5, workloadRef: { name: orders } }"),
+      M.autoscaler(of: "canary", "maxReplicas: 9"))
     XCTAssertEqual(try outline(result), "web .orders .tempo-api")
-    try assertValues(result, ["services.3.replicas": "5"])
+    try assertValues(result, ["services.3.replicas": "5", "services.3.maxReplicas": "9"])
     assertWarns(result, "the calls to jaeger")
+  }
+
+  func testAnOperatorsDatabaseIsFoundByItsServiceAndThroughAPooler() throws {
+    let api = "postgresql.cnpg.io/v1"
+    let database =
+      M.object("Cluster", "pg", "spec: { instances: 3 }", api: api)
+      + M.object("Pooler", "pool", "spec: { cluster: { name: pg } }", api: api)
+    for values in [M.env(["DB": "pg-rw"]), M.env(["DB_HOST": "pool"])] {
+      let web = M.served("web", container: values, isExposed: true)
+      XCTAssertEqual(try outline(M.application(web, database)), "web .pg", values)
+    }
+  }
+
+  func testWarningsNameAServiceInAnotherNamespaceAndAnExposedLoadGenerator() throws {
+    let result = try M.application(
+      M.served("locust", isExposed: true), M.workload("web"),
+      M.service("web").replacing("namespace: shop", with: "namespace: other"))
+    assertWarns(result, "not in the same namespace", "the exposed locust")
   }
 
   func testEachSubfolderWithNodesIsACluster() throws {

@@ -30,6 +30,12 @@ extension Application {
       names { !graph.isReached($0) && $1.role != .loadGenerator && !dropped.contains($0) }.map {
         "no call of a user reaches \($0); add \"dependsOn\" if users need that"
       },
+      names {
+        $1.role == .loadGenerator && $1.isExposed && graph.entries.allSatisfy(\.isGuessed)
+      }.map {
+        "users do not call the exposed \($0), because the name is that of a load generator; set "
+          + "\"service\" in their load if they do"
+      },
       unselected == 0
         ? nil
         : "the input has no Service for \(counted(unselected, "workload")), so the default "

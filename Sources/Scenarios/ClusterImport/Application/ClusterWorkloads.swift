@@ -64,10 +64,11 @@ struct ClusterWorkloads {
         workloads.append(workload)
       }
     }
-    directory = NameDirectory(workloads, list.services)
+    directory = NameDirectory(workloads, list.services, poolers: list.poolers)
     references = References(directory, configMaps: list.configMaps)
     let splits = readRoutes(list.routes)
-    makeGroups(joining: splits, list.autoscalers, podNodes: podNodes)
+    let autoscalers = Dictionary(list.autoscalers.map { (list.target(of: $0), $0) }) { $1 }
+    makeGroups(joining: splits, autoscalers, podNodes: podNodes)
     warnOfOrphans(in: list)
   }
 
@@ -119,7 +120,7 @@ struct ClusterWorkloads {
   }
 
   private mutating func makeGroups(
-    joining splits: [[Int]], _ all: [AutoscalerObject], podNodes: Int
+    joining splits: [[Int]], _ autoscalers: [ObjectName: AutoscalerObject], podNodes: Int
   ) {
     let workloads = directory.workloads
     var parents = Array(workloads.indices)
@@ -145,7 +146,6 @@ struct ClusterWorkloads {
       }
     }
     let members = Dictionary(grouping: workloads.indices, by: root)
-    let autoscalers = Dictionary(all.map { ($0.target, $0) }) { $1 }
     groupOf = workloads.map { _ in 0 }
     for first in workloads.indices where parents[first] == first {
       let own = members[first] ?? []
@@ -195,9 +195,15 @@ struct ClusterWorkloads {
           !labels.contains([service.id.namespace, $0.key, $0.value.text])
         }
     }.map(\.0)
-    if !orphans.isEmpty {
-      warnings.append(
-        "left out: \(counted(orphans.count, "Service")) whose workload is not in the input")
+    let anywhere = Set(labels.map { Array($0.dropFirst()) })
+    let misplaced = orphans.count { service in
+      service.selector.allSatisfy { anywhere.contains([$0.key, $0.value.text]) }
+    }
+    for (count, reason) in [
+      (orphans.count - misplaced, "is not in the input"),
+      (misplaced, "is not in the same namespace; check \"metadata.namespace\" of both"),
+    ] where count > 0 {
+      warnings.append("left out: \(counted(count, "Service")) whose workload \(reason)")
     }
     if orphans.contains(where: {
       $0.selector.contains { $0.key == ReplicatedDatabase.cloudNativeLabel }
@@ -205,7 +211,7 @@ struct ClusterWorkloads {
       warnings.append("a database of CloudNativePG is left out; add its Cluster object")
     }
     let names = Set(list.workloads.map(\.id))
-    let unused = list.autoscalers.count { !names.contains($0.target) }
+    let unused = list.autoscalers.count { !names.contains(list.target(of: $0)) }
     if unused > 0 {
       warnings.append(
         "left out: \(counted(unused, "autoscaler")) whose workload is not in the input")

@@ -13,7 +13,10 @@ struct NameDirectory {
   /// The namespaces in which each of those names exists. Never iterated.
   private var namespaces: [String: [String]] = [:]
 
-  init(_ workloads: [WorkloadObject], _ services: [ServiceObject]) {
+  init(
+    _ workloads: [WorkloadObject], _ services: [ServiceObject],
+    poolers: [(id: ObjectName, host: String)]
+  ) {
     self.workloads = workloads
     self.services = services
     var instances: [ObjectName: [Int]] = [:]
@@ -57,6 +60,11 @@ struct NameDirectory {
       aliases[service.id] = service.externalName
       if !selected.isEmpty { targets[service.id] = selected }
       namespaces[service.id.name, default: []].append(service.id.namespace)
+    }
+    // A Pooler's name leads to its database, unless the input has the Pooler's own pods.
+    for pooler in poolers {
+      aliases[pooler.id] = pooler.host
+      namespaces[pooler.id.name, default: []].append(pooler.id.namespace)
     }
   }
 

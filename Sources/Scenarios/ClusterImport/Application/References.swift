@@ -38,7 +38,11 @@ struct References {
           }
         }
       }
-      var source = Self.source(configuration.values + entries, in: workload.namespace, directory)
+      let variables = Dictionary(entries.map { ($0.name[...], $0.text) }) { $1 }
+      let values = configuration.values.map {
+        (name: $0.name, text: PodConfiguration.expand($0.text, with: variables))
+      }
+      var source = Self.source(values + entries, in: workload.namespace, directory)
       source.targets += databases.compactMap { Self.instances(of: $0, usedBy: workload, directory) }
       source.namesOtherDatabase = source.namesOtherDatabase || configuration.hasDatabaseSidecar
       source.users = [index]

@@ -29,6 +29,8 @@ struct ValueName {
   func takesHost(_ word: String) -> Bool {
     isOfAddress && !ends(in: "_name", "-name", "type", "port", "scheme", "driver")
       || text.words == word.words
+      // Database operators give their Services these suffixes.
+      || isOfDatabase && ["-rw", "-ro", "-primary"].contains(where: word.hasSuffix)
   }
 }
 

@@ -57,23 +57,27 @@ struct PodConfiguration {
     return text.hasSuffix("m") ? number / 1_000 : number
   }
 
+  /// Replaces each "$(NAME)" with the value of that variable, as the kubelet does.
+  static func expand(_ text: String, with variables: [Substring: String]) -> String {
+    let parts = text.split(separator: "$", omittingEmptySubsequences: false)
+    return parts.dropFirst().reduce(into: String(parts[0])) { whole, part in
+      let name = part.dropFirst().prefix { $0 != ")" }
+      // A value that is longer than any host name stays unexpanded, which bounds the result.
+      let value =
+        part.first == "(" ? variables[name].flatMap { $0.utf8.count > 253 ? nil : $0 } : nil
+      whole += value.map { $0 + part.dropFirst(name.count + 2) } ?? "$" + part
+    }
+  }
+
   private mutating func read(_ container: JSONNode, namespace: String) {
     var known: [Substring: String] = [:]
-    /// Replaces each "$(NAME)" with the value of that earlier variable, as the kubelet does.
-    func expanded(_ text: String) -> String {
-      let parts = text.split(separator: "$", omittingEmptySubsequences: false)
-      return parts.dropFirst().reduce(into: String(parts[0])) { whole, part in
-        let name = part.dropFirst().prefix { $0 != ")" }
-        let value = part.first == "(" ? known[name] : nil
-        whole += value.map { $0 + part.dropFirst(name.count + 2) } ?? "$" + part
-      }
-    }
+    func expanded(_ text: String) -> String { Self.expand(text, with: known) }
     for variable in container["env"]?.elements ?? [] {
       let name = variable["name"]?.text ?? ""
       variableNames.append(name)
       if let text = variable["value"]?.text.map(expanded) {
         values.append((name, text))
-        if text.utf8.count <= 253 { known[name[...]] = text }
+        known[name[...]] = text
       }
       if variable["valueFrom"]?["fieldRef"]?["fieldPath"]?.text == "metadata.namespace" {
         known[name[...]] = namespace

@@ -26,10 +26,14 @@ struct WorkloadList {
 
   /// The replicas of the Deployments whose pods a Rollout runs in their place. Never iterated.
   private(set) var adopted: [ObjectName: Int] = [:]
+  /// The Deployment to which each of those Rollouts refers. Never iterated.
+  private var rolloutTargets: [ObjectName: ObjectName] = [:]
+  /// The Poolers of CloudNativePG, each with the host to which it passes calls on.
+  private(set) var poolers: [(id: ObjectName, host: String)] = []
 
   var count: Int {
     workloads.count + services.count + autoscalers.count + routes.count + configMaps.count
-      + adopted.count
+      + adopted.count + poolers.count
   }
   var isEmpty: Bool { count == 0 }
 
@@ -38,7 +42,8 @@ struct WorkloadList {
     let counts =
       WorkloadObject.Kind.allCases.map { kind in (kinds.count { $0 == kind }, kind.rawValue) } + [
         (services.count, "Service"), (autoscalers.count, "HorizontalPodAutoscaler"),
-        (adopted.count, "Rollout"), (routes.count, "route"), (configMaps.count, "ConfigMap"),
+        (adopted.count, "Rollout"), (poolers.count, "Pooler"), (routes.count, "route"),
+        (configMaps.count, "ConfigMap"),
       ]
     return counts.filter { $0.0 > 0 }.map(counted).listed
   }
@@ -58,6 +63,10 @@ struct WorkloadList {
     case ("Rollout", let spec?) where spec["workloadRef"] != nil:
       let target = ObjectName(spec["workloadRef"]?["name"]?.text ?? name, in: id.namespace)
       adopted[target] = spec["replicas"]?.text.flatMap { UInt16($0) }.map { Int($0) } ?? 1
+      rolloutTargets[id] = target
+    case ("Pooler", let spec?):
+      guard let cluster = spec["cluster"]?["name"]?.text else { return false }
+      poolers.append((id, cluster + "-rw"))
     default:
       if let workload = WorkloadObject(object, id) {
         workloads.append(workload)
@@ -78,6 +87,13 @@ struct WorkloadList {
     routes += other.routes
     configMaps.merge(other.configMaps) { $1 }
     adopted.merge(other.adopted) { $1 }
+    rolloutTargets.merge(other.rolloutTargets) { $1 }
+    poolers += other.poolers
+  }
+
+  /// Returns the workload whose pods `autoscaler` scales.
+  func target(of autoscaler: AutoscalerObject) -> ObjectName {
+    rolloutTargets[autoscaler.target] ?? autoscaler.target
   }
 
   static func isWorkload(_ object: JSONNode) -> Bool {
