@@ -147,6 +147,17 @@ final class RankedHarmTests: XCTestCase {
     XCTAssertTrue(equal.contains("No design is clearly better: "), equal)
   }
 
+  func testACauseOfSeveralDesignsDoesNotQuoteTheValueOfOne() throws {
+    let text = scenario(
+      40, "kubernetes: { controlPlane: { a: 1 }, nodes: { a: 2 }, \(timers) }",
+      "services: [{ name: shop, replicas: 2, podRate: 5/s, maxReplicas: 2 }]", users(90, from: "a"))
+    let output = try Programs.fastest().output(
+      of: ["compare", "-", "--seeds", "1", "--vary", "services.shop.maxReplicas=2,3"], input: text)
+    let screen = String(decoding: output, as: UTF8.self).replacing(/\s+/, with: " ")
+    XCTAssertTrue(screen.contains(/; in [AB], that is because[^;]*maxReplicas` is/), screen)
+    XCTAssertFalse(screen.contains(/(in B|designs), because[^;]*maxReplicas` is/), screen)
+  }
+
   func testPacketLossIsNotTakenForAPIServersThatAreDown() throws {
     let text = scenario(
       40, "kubernetes: { controlPlane: { a: 1 }, nodes: { b: 1 }, \(timers) }",
@@ -161,6 +172,10 @@ final class RankedHarmTests: XCTestCase {
     let expected = [
       (cappedAutoscaler, ["maxReplicas="]), (fullNodes, ["nodeStart=", "maxPods="]),
       (lostArgoPod, ["gitops.perCluster=true"]),
+      (
+        cappedAutoscaler.replacing("podsPerNode: 0", with: "podsPerNode: 0, maxPods: 1")
+          .replacing("duration: 90s", with: "duration: 150s"), ["maxReplicas=", "maxPods="]
+      ),
     ]
     for (text, keys) in expected {
       let screen = try advice(for: text)

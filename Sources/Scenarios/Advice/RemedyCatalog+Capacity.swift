@@ -84,6 +84,16 @@ extension RemedyCatalog {
     return all
   }
 
+  /// Whether an autoscaler is at its limit, and a cluster has no room for twice as many pods.
+  private var lacksRoomForHigherLimits: Bool {
+    let pods = plan.services.reduce(0) { $0 + 2 * ($1.maxReplicas ?? 0) }
+    return hasWaited(for: .replicaLimit)
+      && plan.kubernetes.contains {
+        let room = $0.settings.maxPods - $0.settings.podsPerNode
+        return $0.podNodeCount(of: plan.groups[$0.group]) * room < pods
+      }
+  }
+
   private var forNodes: [Remedy] {
     var all: [Remedy] = []
     let starts = plan.kubernetes.compactMap(\.settings.autoscaler?.nodeStart)
@@ -105,7 +115,7 @@ extension RemedyCatalog {
     if hasWaited(for: .noRoom) || highest(.nodesShort) > 0 {
       all.append(Remedy("kubernetes.autoscaler=true", field: "Cluster Autoscaler"))
     }
-    if hasWaited(for: .noRoom, .newNode, .nodeLimit) {
+    if hasWaited(for: .noRoom, .newNode, .nodeLimit) || lacksRoomForHigherLimits {
       let most = plan.kubernetes.map(\.settings.maxPods).max() ?? 0
       all.append(
         Remedy(

@@ -60,8 +60,10 @@ extension Headline {
   private func finding(about row: ScoreRow, after earlier: ScoreRow?, causes limit: Int) -> Finding
   {
     let ((design, reason), previous) = (worst(in: row), earlier.flatMap { worst(in: $0).reason })
+    // A cause that is given for all designs must not quote a value that only one of them has.
+    let settings = causes.map { $0.reason(for: row)?.cause?.textWithSetting(in: $0.outcome) }
     let isShared =
-      table.lowest(in: row).isEmpty
+      table.lowest(in: row).isEmpty && settings.distinct.count == 1
       && causes.allSatisfy { $0.reason(for: row)?.brief == reason?.brief }
     let values =
       row.isNormal && ![.traffic, .cost].contains(row)
